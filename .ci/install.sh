@@ -1,10 +1,14 @@
 #!/usr/bin/env bash
-# Installs what the tests need and a new Debian machine lacks: packages, Docker Compose v2, a running Docker Engine.
+# Installs what the tests need and a new Debian machine lacks: packages, Docker Compose v2, a running Docker Engine,
+# and Kubernetes, act and actionlint from conda-forge (with micromamba).
 # Safe to run again: it does only what is missing. Needs root, or sudo without a password.
 set -euo pipefail
 
 PACKAGES=(docker.io iptables openssh-server openssh-client busybox-static ansible-core shellcheck dash etcd-server
-  git sudo systemd procps ca-certificates mmdebstrap openssl)
+  git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins)
+CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-client=1.34.3 act=0.2.87 actionlint=1.7.12)
+# test/ground/programs.ts reads the Kubernetes binaries from here.
+TOOLS=/opt/fleet-role-tools
 # Debian 12 has only Compose 1, which is another program. The plugin binary of the next release runs here as it is.
 COMPOSE_SUITE=trixie
 PLUGINS=/usr/local/lib/docker/cli-plugins
@@ -29,6 +33,19 @@ install_packages() {
   as_root apt-get -q -o DPkg::Lock::Timeout=300 update >&2
   as_root env DEBIAN_FRONTEND=noninteractive \
     apt-get -q -y -o DPkg::Lock::Timeout=300 install --no-install-recommends "${missing[@]}" >&2
+}
+
+install_conda_packages() {
+  local micromamba name
+  if [ "$(cat "$TOOLS/versions" 2>/dev/null)" != "${CONDA_PACKAGES[*]}" ]; then
+    micromamba=$(command -v micromamba) || { say 'micromamba is not on the PATH: install it and run this again'; return 1; }
+    say "conda-forge: ${CONDA_PACKAGES[*]}"
+    as_root rm -rf "$TOOLS"
+    # These are self-contained Go programs. actionlint uses Debian's shellcheck.
+    as_root "$micromamba" create -q -y -p "$TOOLS" --override-channels -c conda-forge --no-deps "${CONDA_PACKAGES[@]}" >&2
+    printf '%s\n' "${CONDA_PACKAGES[*]}" | as_root tee "$TOOLS/versions" >/dev/null
+  fi
+  for name in act actionlint; do as_root ln -sf "$TOOLS/bin/$name" "/usr/local/bin/$name"; done
 }
 
 compose_is_v2() { docker compose version --short 2>/dev/null | grep -Eq '^v?([2-9]|[1-9][0-9])\.'; }
@@ -75,6 +92,7 @@ start_engine() {
 
 [ -r /etc/debian_version ] || { say 'this script knows Debian only; install the packages it lists by hand'; exit 1; }
 install_packages
+install_conda_packages
 install_compose
 start_engine
 as_root mkdir -p /run/sshd

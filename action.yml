@@ -30,6 +30,9 @@ inputs:
   inventory:
     description: "Path of the inventory in the fleet repository. Empty: it is found (ansible.cfg, then files that hold a k3s cluster)."
     default: ""
+  playbook-dir:
+    description: "Directory of the playbooks, whose group_vars and host_vars are read too. Empty: detected above the inventory."
+    default: ""
   cluster-groups:
     description: "Inventory groups that are clusters, by comma or one a line. Empty: found by the names of groups."
     default: ""
@@ -60,8 +63,11 @@ inputs:
   check-run:
     description: "true: report in a check run as well as in the job summary."
     default: "true"
+  check-name:
+    description: "Name of the check run. Empty: fleet-role, the mode and the inventory input."
+    default: ""
   rollout:
-    description: "true: bring the guards into force on every server now, one restart at a time."
+    description: "true: activate the guards on every server now, one restart at a time. all: on agents too."
     default: "false"
   drain:
     description: "Before a node is stopped: wait (for the runner pods), evict (do not wait) or none."
@@ -75,11 +81,20 @@ inputs:
   step-timeout:
     description: "How long one step may take, at least 5m."
     default: 10m
+  lock-timeout:
+    description: "How long to wait for another run's lock."
+    default: 30m
+  parallelism:
+    description: "How many hosts are observed or changed at the same time, from 1 to 200."
+    default: "20"
   force-unreachable:
     description: "true: a server that cannot be reached may be removed from its cluster. It must not be started again before fleet-role has reached it."
     default: "false"
   allow-rollback:
     description: "true: a head that is older than the last apply may be applied."
+    default: "false"
+  require-reviewed-plan:
+    description: "true: apply refuses role and membership changes that the merged pull request's plan did not show. Needs pull-requests: read."
     default: "false"
   drift-issue:
     description: "true: drift keeps one issue up to date and closes it when the drift is gone."
@@ -87,6 +102,22 @@ inputs:
   dry-run:
     description: "true: apply and rejoin look and plan, and write nothing."
     default: "false"
+  layout:
+    description: "Deprecated. How the inventory assigns roles: auto, ordered (by position in one group) or groups."
+    default: auto
+    deprecationMessage: "Use server-groups and agent-groups, or set github_runner_cluster_group for an ordered group."
+  server-group:
+    description: "Deprecated name of server-groups."
+    default: ""
+    deprecationMessage: "Use server-groups."
+  agent-group:
+    description: "Deprecated name of agent-groups."
+    default: ""
+    deprecationMessage: "Use agent-groups."
+  install-guards:
+    description: "Deprecated. auto, always (also replace a Compose entrypoint that has no guards) or never."
+    default: auto
+    deprecationMessage: "Guards are installed by default. Build node images with the entrypoint from examples/node."
 
 outputs:
   result:

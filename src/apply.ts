@@ -3,7 +3,7 @@ import type { ClusterLock } from './cluster/lock.js';
 import type { Host } from './fleet/fleet.js';
 import type { HostStep } from './hosts/hosts.js';
 import type { Judged } from './judge.js';
-import { type Hands, observe } from './observe.js';
+import { type Hands, hostLimit, observe } from './observe.js';
 import { Facts } from './plan/facts.js';
 import { makePlan } from './plan/make-plan.js';
 import type { DoneStep, HostObservation } from './plan/observation.js';
@@ -154,7 +154,7 @@ class ClusterRun {
     const done: DoneStep[] = [];
     // Hosts are worked on beside each other: who votes is told in the order in which things happen.
     let world = this.#world;
-    const work = [...batches].map(async ([name, batch]) => {
+    await hostLimit(this.#options).map(batches, async ([name, batch]) => {
       for (const step of batch) {
         // The only server is down by our own hand: its API tells nobody anything until it runs again.
         const isDown =
@@ -181,7 +181,6 @@ class ClusterRun {
       // What the cluster did shows on the host as well.
       seen.delete(name);
     });
-    await Promise.all(work);
     await this.#look(seen, done);
   }
 

@@ -26,8 +26,9 @@ export function readCommandLine(words: readonly string[]): Readonly<Record<strin
   );
   try {
     const help = { type: 'boolean', short: 'h' } as const;
+    const { rest, rollout } = takeRolloutValue(words);
     const { values, positionals } = parseArgs({
-      args: withSwitches(words, (name) => options[name]?.type === 'boolean'),
+      args: withSwitches(rest, (name) => options[name]?.type === 'boolean'),
       options: { ...options, help },
       allowPositionals: true,
       allowNegative: true,
@@ -40,11 +41,23 @@ export function readCommandLine(words: readonly string[]): Readonly<Record<strin
     return {
       ...(existsSync(known) && { 'ssh-known-hosts': readFileSync(known, 'utf8') }),
       ...Object.fromEntries(given),
+      ...(rollout !== undefined && { rollout }),
       ...{ mode, ...(host !== undefined && { host }) },
     };
   } catch (error) {
     throw new UserError(`${messageOf(error)}. "fleet-role --help" lists the options.`);
   }
+}
+
+/** `--rollout` is a switch that also takes a named value, which parseArgs cannot express. */
+function takeRolloutValue(words: readonly string[]): { readonly rest: readonly string[]; readonly rollout?: string } {
+  for (const [index, word] of words.entries()) {
+    const isSeparate = word === '--rollout';
+    const [, rollout] =
+      /^--rollout=(all|servers|changed)$/.exec(isSeparate ? `${word}=${words[index + 1]}` : word) ?? [];
+    if (rollout !== undefined) return { rest: words.toSpliced(index, isSeparate ? 2 : 1), rollout };
+  }
+  return { rest: words };
 }
 
 /** `--measure true`, `--measure=false` as parseArgs takes them: `--measure`, `--no-measure`. */
@@ -72,8 +85,8 @@ export function helpText(columns: number): string {
     .filter(([name]) => name !== 'mode' && name !== 'host')
     .map(([name, { description, default: usual }]) => {
       const also = usual === '' || usual.startsWith('$') ? '' : ` (${usual})`;
-      const lines = wrap(description + also, columns - 23, '');
-      return `  --${name.padEnd(18)} ${lines.join(`\n${' '.repeat(23)}`)}`;
+      const lines = wrap(description + also, columns - 26, '');
+      return `  --${name.padEnd(21)} ${lines.join(`\n${' '.repeat(26)}`)}`;
     });
   return [HELP, '', ...options].join('\n');
 }

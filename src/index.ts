@@ -4,12 +4,14 @@ import { tmpdir } from 'node:os';
 import * as core from '@actions/core';
 import { context } from '@actions/github';
 import { helpText, readCommandLine } from './command-line.js';
+import { deprecationNotices } from './deprecated-inputs.js';
 import { messageOf, UserError } from './errors.js';
 import { CheckRun, closeLeftOver } from './github/check-run.js';
 import { connectGitHub } from './github/client.js';
 import { keepDriftIssue } from './github/drift-issue.js';
 import { type Payload, readEvent, runUrl } from './github/events.js';
 import { runnerLogger, terminalLogger } from './github/logger.js';
+import { findReview } from './github/reviewed-plan.js';
 import { run } from './main.js';
 import type { Failure, RunReport } from './report/run.js';
 import type { TerminalOptions } from './report/terminal.js';
@@ -66,9 +68,11 @@ async function main(): Promise<void> {
     });
   }
   let checkRun: CheckRun | null = null;
-  const readers = (): Readers => ({ checkRun, logger, terminal: terminal(), docs: docsUrl() });
+  const pullRequest = context.payload.pull_request?.number;
+  const readers = (): Readers => ({ checkRun, pullRequest, logger, terminal: terminal(), docs: docsUrl() });
   try {
     const settings = readSettings(core.getInput);
+    for (const notice of deprecationNotices(core.getInput, isOnRunner)) logger.warning(notice);
     const event = readEvent(process.env, context.payload as object as Payload, settings);
     if (event.kind === 'nothing') {
       await tellNothing(event.reason, readers());
@@ -78,7 +82,7 @@ async function main(): Promise<void> {
     const isOnGitHub = event.checkCommit !== null && github !== null;
     if (isOnGitHub && settings.checkRun) {
       // A repository with several inventories has a job for each.
-      const name = ['fleet-role', event.mode, settings.inventory ?? ''].join(' ').trim();
+      const name = settings.checkName ?? ['fleet-role', event.mode, settings.inventory ?? ''].join(' ').trim();
       const place = { name, headSha: event.checkCommit, detailsUrl: runUrl(process.env) };
       checkRun = new CheckRun(github, { ...context.repo, ...place }, logger, (open) =>
         saveState(STATE_CHECK_RUN, open === null ? '' : JSON.stringify(open)),
@@ -95,6 +99,13 @@ async function main(): Promise<void> {
       signal: cancel.signal,
       temp: process.env.RUNNER_TEMP || tmpdir(),
       mask,
+      ...(isOnGitHub &&
+        event.isOwnRepository && {
+          findReview(commit: string, inventory: string | null) {
+            const branch = context.ref.replace(/^refs\/heads\//, '');
+            return findReview(github, { ...context.repo, commit, branch, inventory, appId: checkRun?.appId ?? null });
+          },
+        }),
       onSecretFiles: (paths) => {
         secretFiles.push(...paths);
         saveState(STATE_SECRETS, JSON.stringify(secretFiles));
@@ -110,9 +121,12 @@ async function main(): Promise<void> {
     // Where it is not known whether the fleet has drifted, the issue stays as it is.
     const isKnown = report.failures.length === 0 && (result !== 'refused' || changed);
     if (isOnGitHub && settings.driftIssue && event.mode === 'drift' && isKnown) {
-      const fleet = `${settings.repository ?? ''} ${report.plan.inventory ?? ''}`;
+      const { checkName, repository } = settings;
+      const inventory = report.plan.inventory ?? '';
+      const fleet = `${repository ?? ''} ${inventory}${checkName === null ? '' : ` ${checkName}`}`;
+      const legacyKey = `${checkName ?? 'fleet-role drift'} ${repository ?? process.env.GITHUB_REPOSITORY} ${inventory}`;
       const drift = result === 'unchanged' ? null : issueOf(report, docsUrl());
-      await keepDriftIssue({ github, logger, ...context.repo, fleet, runUrl: runUrl(process.env), drift });
+      await keepDriftIssue({ github, logger, ...context.repo, fleet, legacyKey, runUrl: runUrl(process.env), drift });
     }
   } catch (error) {
     process.exitCode = 1;

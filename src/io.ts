@@ -1,4 +1,5 @@
 import type { Logger } from './log.js';
+import type { Review } from './plan/world.js';
 import type { RunReport } from './report/run.js';
 
 /** The world of one run, given by the entry. */
@@ -13,6 +14,8 @@ export interface Io {
   readonly mask: (secret: string) => void;
   /** Told the paths of secret files before they are made, and of temporary folders: the post step removes what is left. */
   readonly onSecretFiles: (paths: readonly string[]) => void;
+  /** Finds the plan that was reviewed for a commit. Absent outside a workflow of the fleet repository. */
+  readonly findReview?: (commit: string, inventory: string | null) => Promise<Review>;
   /** Shown what an apply has done so far. */
   readonly progress: (report: RunReport) => void;
 }

@@ -8,26 +8,24 @@ import { UserError } from './errors.js';
 import type { Fitness } from './fitness/fitness.js';
 import { type Explanation, explainHost } from './fleet/explain.js';
 import { type RunContext, runUrl } from './github/events.js';
+import { unreviewed } from './github/reviewed-plan.js';
 import { createConnector } from './hosts/connection.js';
 import { createHosts } from './hosts/hosts.js';
 import { readPrivateKeys } from './hosts/private-key.js';
 import type { Io } from './io.js';
-import { type JudgeOptions, judge } from './judge.js';
+import { type Judged, type JudgeOptions, judge } from './judge.js';
 import { measure } from './measure.js';
 import type { Hands } from './observe.js';
 import { makePlan } from './plan/make-plan.js';
 import type { ClusterPlan, Plan } from './plan/plan.js';
 import { type PlanInput, prepare } from './plan/prepare.js';
-import { hostsToContact, type Intent } from './plan/world.js';
+import { hostsToContact, type Intent, type Review } from './plan/world.js';
 import { type Fleets, readFleets } from './read-fleets.js';
 import { withFitness } from './report/fitness.js';
 import type { Failure, RunReport } from './report/run.js';
 import { placed } from './report/words.js';
 import { openRepository, type Repository } from './repository/repository.js';
 import type { Settings } from './settings.js';
-
-/** How long a run waits for another one that changes the same cluster. */
-const LOCK_SECONDS = 1800;
 
 /** What one run is about: what was asked for, and what the fleet repository says. */
 interface Run {
@@ -62,8 +60,13 @@ export async function run(settings: Settings, event: RunContext, io: Io): Promis
     const explanation = event.mode === 'explain' ? explain(fleets, settings) : null;
     const inputs = prepare(fleets.head, fleets.base, { preview: !event.contactsHosts });
     if (event.mode === 'rejoin') checkRejoin(fleets, settings);
+    const skipGuards = settings.installGuards === 'never';
     const intent: Intent = {
-      ...{ mode: event.mode, host: settings.host, rollout: settings.rollout, drain: settings.drain },
+      skipGuards,
+      rollout: settings.rollout !== 'none' && !skipGuards,
+      rolloutAgents: settings.rollout === 'all' && !skipGuards,
+      ...(settings.requireReviewedPlan && event.mode === 'apply' && { review: await reviewOf(fleets, io) }),
+      ...{ mode: event.mode, host: settings.host, drain: settings.drain },
       ...{ forceUnreachable: settings.forceUnreachable, allowRollback: settings.allowRollback },
       ...{ head: fleets.head.commit, repository: repository.name, relation: 'none', runsOn: null },
     };
@@ -74,6 +77,11 @@ export async function run(settings: Settings, event: RunContext, io: Io): Promis
   } finally {
     await repository.close();
   }
+}
+
+async function reviewOf({ head }: Fleets, { findReview }: Io): Promise<Review> {
+  if (findReview !== undefined) return findReview(head.commit, head.inventory);
+  return unreviewed('Only a workflow of the fleet repository can look up the reviewed plan.');
 }
 
 function reportOf({ event, fleets, settings }: Run, clusters: readonly ClusterPlan[]): RunReport {
@@ -104,12 +112,13 @@ async function onHosts(all: Run): Promise<RunReport> {
     onSecretFiles: io.onSecretFiles,
   });
   const hosts = createHosts(connector);
+  const { parallelism } = settings;
   const clock = Date.now;
   const sleep = (milliseconds: number): Promise<void> =>
     setTimeout(milliseconds, undefined, { signal: io.signal }).catch(() => {});
   const clusterApi = (progress: (text: string) => void): ClusterApi =>
     createClusterApi((host) => kubectlOn(hosts.asFound(host), hosts.connection(host), hosts.kubectl(host)), {
-      ...{ clock, sleep, signal: io.signal, progress, lockSeconds: LOCK_SECONDS },
+      ...{ clock, sleep, signal: io.signal, progress, lockSeconds: settings.lockTimeout },
       run: runUrl(io.env) ?? 'a run outside GitHub',
       record: { commit: intent.head, repository: intent.repository },
       runner: [io.env.RUNNER_NAME, io.env.HOSTNAME].flatMap((each) => each?.toLowerCase() ?? []),
@@ -120,8 +129,10 @@ async function onHosts(all: Run): Promise<RunReport> {
     return { ...hands, repository, fleets, intent, followsRecord: event.base.kind === 'record' };
   };
   try {
-    const looking: Hands = { hosts, cluster: clusterApi(io.logger.debug), clock, sleep };
-    const looked = await Promise.all(inputs.map((input) => judge(input, optionsOf(looking))));
+    const looking: Hands = { hosts, cluster: clusterApi(io.logger.debug), clock, sleep, parallelism };
+    // One cluster at a time, so that `parallelism` limits the whole run.
+    const looked: Judged[] = [];
+    for (const input of inputs) looked.push(await judge(input, optionsOf(looking)));
     const plans = looked.map(({ input, intent: own, observed }) => makePlan(input, own, observed));
     const fitness = new Map<string, readonly Fitness[]>();
     for (const [index, judged] of event.mode === 'plan' || event.mode === 'drift' ? looked.entries() : []) {
@@ -142,7 +153,7 @@ async function onHosts(all: Run): Promise<RunReport> {
         waitsFor = text;
         tell(plans[index] as ClusterPlan);
       });
-      const hands: Hands = { hosts, cluster, clock, sleep };
+      const hands: Hands = { hosts, cluster, clock, sleep, parallelism };
       const applied = await applyCluster(judged, {
         ...{ ...hands, signal: io.signal, patience: settings.stepTimeout },
         judge: (input) => judge(input, optionsOf(hands)),

@@ -1,7 +1,7 @@
 import { type Fitness, judgeFitness, unknownFitness } from './fitness/fitness.js';
 import { readPublished } from './fitness/published.js';
 import type { Judged } from './judge.js';
-import type { Hands } from './observe.js';
+import { type Hands, hostLimit } from './observe.js';
 import { valueOr } from './plan/observation.js';
 
 /**
@@ -22,16 +22,14 @@ export async function measure({ input, observed }: Judged, hands: Hands, writes:
   const servers = hosts.filter(({ isServer }) => isServer).map(({ host }) => host);
   const text = await hands.cluster.publishedFitness(servers);
   const published = text === null ? null : readPublished(text, hands.clock());
-  return Promise.all(
-    hosts.map(async ({ host, seen, isServer }) => {
-      const node = (seen.kind === 'reached' ? seen.nodeName : null) ?? host.nodeName ?? host.name;
-      const known = published?.get(node);
-      if (known !== undefined) return { ...known, host: host.name };
-      if (seen.kind !== 'reached') return unknownFitness(host.name, isServer, 'it could not be looked at');
-      const said = await hands.hosts.figures(host, isServer ? 'server' : 'agent', writes && !isServer);
-      return said.kind === 'known'
-        ? judgeFitness(host.name, isServer, said.value)
-        : unknownFitness(host.name, isServer, said.why);
-    }),
-  );
+  return hostLimit(hands).map(hosts, async ({ host, seen, isServer }) => {
+    const node = (seen.kind === 'reached' ? seen.nodeName : null) ?? host.nodeName ?? host.name;
+    const known = published?.get(node);
+    if (known !== undefined) return { ...known, host: host.name };
+    if (seen.kind !== 'reached') return unknownFitness(host.name, isServer, 'it could not be looked at');
+    const said = await hands.hosts.figures(host, isServer ? 'server' : 'agent', writes && !isServer);
+    return said.kind === 'known'
+      ? judgeFitness(host.name, isServer, said.value)
+      : unknownFitness(host.name, isServer, said.why);
+  });
 }

@@ -1,4 +1,4 @@
-import pLimit from 'p-limit';
+import pLimit, { type LimitFunction } from 'p-limit';
 import type { ClusterApi } from './cluster/cluster.js';
 import type { Host } from './fleet/fleet.js';
 import type { Hosts } from './hosts/hosts.js';
@@ -10,14 +10,19 @@ import { type Desired, hostsToContact } from './plan/world.js';
 export interface Hands {
   readonly hosts: Hosts;
   readonly cluster: ClusterApi;
+  /** How many hosts are observed or changed at the same time. */
+  readonly parallelism?: number;
   /** Milliseconds since 1970. */
   readonly clock: () => number;
   /** Ends early once the run is cancelled. */
   readonly sleep: (milliseconds: number) => Promise<void>;
 }
 
-/** Connections that are opened at the same time. */
-const AT_ONCE = 20;
+/** Runs tasks on at most `parallelism` hosts at a time. */
+export function hostLimit({ parallelism = 20 }: Hands): LimitFunction {
+  return pLimit(parallelism);
+}
+
 /** A change of the members has reached every server long before that. */
 const AGAIN_MILLISECONDS = 3000;
 
@@ -31,7 +36,7 @@ export async function observe(
   done: readonly DoneStep[] = [],
   known: ReadonlyMap<string, HostObservation> = new Map(),
 ): Promise<Observation> {
-  const limit = pLimit(AT_ONCE);
+  const limit = hostLimit(hands);
   const entries = hostsToContact(desired).map(({ host }) => host);
   const look = async (host: Host): Promise<HostObservation> => known.get(host.name) ?? (await hands.hosts.look(host));
   const seen = await Promise.all(entries.map((host) => limit(async () => [host.name, await look(host)] as const)));

@@ -1,5 +1,6 @@
 import type { CheckRun, CheckRunOutput } from './github/check-run.js';
 import { annotateLines, writeJobSummary, writeOutputs } from './github/outputs.js';
+import { recordPlan } from './github/reviewed-plan.js';
 import type { Logger } from './log.js';
 import { annotationsOf } from './report/annotations.js';
 import { type Block, documentOf, titleOf } from './report/document.js';
@@ -14,6 +15,8 @@ import { type TerminalOptions, toTerminal } from './report/terminal.js';
 export interface Readers {
   /** Null: none is wanted or possible. */
   readonly checkRun: CheckRun | null;
+  /** The number of the pull request that is planned. */
+  readonly pullRequest?: number | undefined;
   readonly logger: Logger;
   readonly terminal: TerminalOptions;
   /** The address of the page that explains each code; null: there is none to link. */
@@ -34,11 +37,13 @@ export function checkRunOutput(report: RunReport, docs: string | null): CheckRun
  * line for whoever reads the run.
  */
 export async function tell(report: RunReport, hasLines: boolean, readers: Readers): Promise<Verdict> {
-  const { checkRun, logger, terminal, docs } = readers;
+  const { checkRun, logger, terminal, docs, pullRequest } = readers;
   const verdict = verdictOf(report);
   const { mode, clusters } = report.plan;
   const annotations = hasLines && mode !== 'explain' ? annotationsOf(report.plan) : [];
-  await checkRun?.close({ output: checkRunOutput(report, docs), annotations, conclusion: verdict.conclusion });
+  const record = mode === 'plan' && pullRequest !== undefined && { text: recordPlan(report.plan, pullRequest) };
+  const output = { ...checkRunOutput(report, docs), ...record };
+  await checkRun?.close({ output, annotations, conclusion: verdict.conclusion });
   const url = checkRun?.url ?? null;
   if (url === null && process.env.GITHUB_ACTIONS === 'true') annotateLines(logger, annotations);
   const blocks = documentOf(report);

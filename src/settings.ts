@@ -1,3 +1,4 @@
+import { translateInputs } from './deprecated-inputs.js';
 import { UserError } from './errors.js';
 import { isUserName } from './fleet/connection.js';
 import { hasControlCharacter } from './fleet/variables.js';
@@ -14,6 +15,8 @@ export interface Settings {
   readonly branch: string | null;
   readonly token: string | null;
   readonly inventory: string | null;
+  readonly playbookDir: string | null;
+  readonly layout: 'auto' | 'ordered' | 'groups';
   /** These three correct what is found by the names of groups; empty: find it. */
   readonly clusterGroups: readonly string[];
   readonly serverGroups: readonly string[];
@@ -26,12 +29,17 @@ export interface Settings {
   readonly sshKnownHosts: string | null;
   readonly sshUser: string | null;
   readonly checkRun: boolean;
-  readonly rollout: boolean;
+  readonly checkName: string | null;
+  readonly rollout: 'none' | 'servers' | 'all';
+  readonly installGuards: 'auto' | 'always' | 'never';
   readonly drain: 'wait' | 'evict' | 'none';
   readonly runnerSelector: string;
   /** Seconds, like every duration here. */
   readonly drainTimeout: number;
   readonly stepTimeout: number;
+  readonly lockTimeout: number;
+  readonly parallelism: number;
+  readonly requireReviewedPlan: boolean;
   readonly forceUnreachable: boolean;
   readonly allowRollback: boolean;
   readonly driftIssue: boolean;
@@ -41,10 +49,11 @@ export interface Settings {
 const MODES = ['auto', 'plan', 'apply', 'rejoin', 'drift', 'explain'] as const;
 
 /**
- * Reads all inputs through `read`, which gives an input's text ("" when it is not given). Throws a UserError that names
+ * Reads all inputs through `readInput`, which gives an input's text ("" when it is not given). Throws a UserError that names
  * the input and what it accepts.
  */
-export function readSettings(read: (name: string) => string): Settings {
+export function readSettings(readInput: (name: string) => string): Settings {
+  const read = translateInputs(readInput);
   const text = (name: string): string | null => {
     const value = read(name).trim();
     return value === '' ? null : value;
@@ -62,12 +71,12 @@ export function readSettings(read: (name: string) => string): Settings {
       throw new UserError(`The input ${name} is ${quote(value)}; give one of ${choices.join(', ')}.`);
     return found;
   };
-  const boolean = (name: string, fallback: boolean): boolean => {
+  const boolean = (name: string, fallback: boolean, accepted = 'true or false'): boolean => {
     const value = text(name);
     if (value === null) return fallback;
     if (/^(?:true|True|TRUE)$/.test(value)) return true;
     if (/^(?:false|False|FALSE)$/.test(value)) return false;
-    throw new UserError(`The input ${name} is ${quote(value)}; give true or false.`);
+    throw new UserError(`The input ${name} is ${quote(value)}; give ${accepted}.`);
   };
   const settings: Settings = {
     mode: choice('mode', MODES, 'auto'),
@@ -78,6 +87,8 @@ export function readSettings(read: (name: string) => string): Settings {
     branch: line('branch'),
     token: text('token'),
     inventory: line('inventory'),
+    playbookDir: line('playbook-dir'),
+    layout: choice('layout', ['auto', 'ordered', 'groups'], 'auto'),
     clusterGroups: readGroups('cluster-groups', text('cluster-groups')),
     serverGroups: readGroups('server-groups', text('server-groups')),
     agentGroups: readGroups('agent-groups', text('agent-groups')),
@@ -88,12 +99,17 @@ export function readSettings(read: (name: string) => string): Settings {
     sshKnownHosts: text('ssh-known-hosts'),
     sshUser: userName(line('ssh-user')),
     checkRun: boolean('check-run', true),
-    rollout: boolean('rollout', false),
+    checkName: line('check-name'),
+    rollout: text('rollout') === 'all' ? 'all' : boolean('rollout', false, 'true, false or all') ? 'servers' : 'none',
+    installGuards: choice('install-guards', ['auto', 'always', 'never'], 'auto'),
     drain: choice('drain', ['wait', 'evict', 'none'], 'wait'),
     runnerSelector: line('runner-selector') ?? 'actions-ephemeral-runner=True',
     drainTimeout: duration('drain-timeout', text('drain-timeout'), 3600, 1),
     // k3s may need most of five minutes for one membership change (docs/k3s-facts.md).
     stepTimeout: duration('step-timeout', text('step-timeout'), 600, 300),
+    lockTimeout: duration('lock-timeout', text('lock-timeout'), 1800, 1),
+    parallelism: parallelism(text('parallelism') ?? '20'),
+    requireReviewedPlan: boolean('require-reviewed-plan', false),
     forceUnreachable: boolean('force-unreachable', false),
     allowRollback: boolean('allow-rollback', false),
     driftIssue: boolean('drift-issue', false),
@@ -108,6 +124,11 @@ export function readSettings(read: (name: string) => string): Settings {
     throw new UserError('The input host goes with mode: rejoin or explain; remove it.');
   }
   return settings;
+}
+
+function parallelism(value: string): number {
+  if (/^\d+$/.test(value) && Number(value) >= 1 && Number(value) <= 200) return Number(value);
+  throw new UserError(`The input parallelism is ${quote(value)}; give a whole number from 1 to 200.`);
 }
 
 function userName(value: string | null): string | null {

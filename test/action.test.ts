@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { DEPRECATED_INPUTS } from '../src/deprecated-inputs.js';
 import { writeOutputs } from '../src/github/outputs.js';
 import { readSettings, secretsOf } from '../src/settings.js';
 import { useRunnerFiles } from './helpers/runner-files.js';
@@ -51,7 +52,8 @@ describe('action.yml', () => {
   });
 
   test.each(Object.keys(action.inputs))('gives the input %s a description and a default that is text', (name) => {
-    const input = action.inputs[name] ?? {};
+    const { deprecationMessage, ...input } = action.inputs[name] ?? {};
+    expect(deprecationMessage).toBe(DEPRECATED_INPUTS[name]);
     expect(Object.keys(input).sort()).toEqual(['default', 'description']);
     expect(input.description).toMatch(/^\S.*\.$/);
     expect(typeof input.default).toBe('string');

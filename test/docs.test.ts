@@ -57,7 +57,14 @@ test.each(blocks('yaml').filter((text) => /^jobs:/m.test(text)))(
 
 test('docs/messages.md explains every code, and no other', () => {
   const explained = [...read('docs/messages.md').matchAll(/^### (\S+)$/gm)].map(([, code = '']) => code);
-  const sources = ['fleet/changes', 'fleet/continuity', 'fleet/topology', 'fleet/read-fleet', 'report/fitness']
+  const sources = [
+    'fleet/changes',
+    'fleet/continuity',
+    'fleet/deprecated',
+    'fleet/topology',
+    'fleet/read-fleet',
+    'report/fitness',
+  ]
     .map((name) => read(`src/${name}.ts`))
     .join('');
   const warnings = [...sources.matchAll(/code: '([a-z-]+)'/g)].map(([, code = '']) => code);

@@ -7,7 +7,7 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
 /** The rooms of src/, folders and files. Each imports only from those above it, so that nothing goes in a circle. */
 const ROOMS =
-  'errors log assets fleet fitness plan report hosts cluster repository settings github read-fleets observe judge measure apply io main reporter command-line index'.split(
+  'errors log assets fleet fitness plan report hosts cluster repository deprecated-inputs settings github read-fleets observe judge measure apply io main reporter command-line index'.split(
     ' ',
   );
 const PURE = ['fleet', 'fitness', 'plan', 'report'];

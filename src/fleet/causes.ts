@@ -1,5 +1,6 @@
 import type { Cause } from './change.js';
 import { ROLE_SOURCE } from './declared-host.js';
+import { DEPRECATED_NAMES } from './deprecated.js';
 import type { Cluster, Host } from './fleet.js';
 import { joinUrlOf } from './join-url.js';
 import { assignRoles, type Roles } from './topology.js';
@@ -17,8 +18,15 @@ interface Edit {
 // Each edit costs one run of the topology rule over the whole cluster; a commit with more edits names none of them.
 const MOST_EDITS = 200;
 
-const ROLE_VARIABLES = [...SAID_ROLE_VARIABLES, 'node_role', 'bootstrap', 'node_mode'];
-const BOOTSTRAP_VARIABLES = ['bootstrap', 'node_role', 'server_url', 'node_mode'];
+const ROLE_VARIABLES = [
+  ...SAID_ROLE_VARIABLES,
+  'node_role',
+  'bootstrap',
+  'node_mode',
+  'server_pinned',
+  'server_eligible',
+];
+const BOOTSTRAP_VARIABLES = ['bootstrap', 'node_role', 'server_url', 'node_mode', 'server_pinned', 'server_eligible'];
 const ADDRESS_VARIABLES = ['node_address', 'node_name', 'tailnet_domain'];
 
 /** Settings that the topology rule goes by. */
@@ -184,6 +192,8 @@ const THEIRS: Readonly<Record<string, string>> = {
 function namesOf(short: string, before: Host, after: Host): readonly string[] {
   if (/^(?:ansible_|k3s_)/.test(short) || ENDPOINT_VARIABLES.includes(short)) return [short];
   const own = PREFIX + short;
+  const deprecated = DEPRECATED_NAMES.get(own);
+  if (deprecated !== undefined) return [own, deprecated];
   const theirs = THEIRS[short];
   if (theirs === undefined || !after.sources.has(ROLE_SOURCE)) return [own];
   return before.sources.has(own) && after.sources.has(own) ? [own] : [own, theirs];
@@ -204,7 +214,7 @@ export function roleReason({ sources, declaredBootstrap, runtime }: Host): strin
   const group = sources.get(ROLE_SOURCE);
   if (group !== undefined) return group.value;
   if (declaredBootstrap === true) return variable('bootstrap');
-  return runtime === 'native' ? variable('node_mode') : BY_ORDER;
+  return runtime === 'native' && !sources.has(`${PREFIX}runtime`) ? variable('node_mode') : BY_ORDER;
 }
 
 /** The join URL that the bootstrap host's address gives; null without one. */

@@ -1,4 +1,5 @@
 import { readConnection, withoutBrackets } from './connection.js';
+import { readRenamed } from './deprecated.js';
 import type { ClusterSettings, Host, Role, Source } from './fleet.js';
 import type { Member } from './found-cluster.js';
 import type { Inventory, Variable } from './inventory/inventory.js';
@@ -7,7 +8,10 @@ import { isJoinable, parseJoinUrl } from './join-url.js';
 import { ENDPOINT_VARIABLES, FLAG_VARIABLES, isRead, mentions, PREFIX, sourceOf, VariableReader } from './variables.js';
 
 /** What the topology rule looks at of one host; a `Host` is one too, so that a plan can ask "what if". */
-export type RoleInput = Pick<Host, 'name' | 'nodeRole' | 'declaredBootstrap' | 'serverUrl' | 'runtime'>;
+export type RoleInput = Pick<
+  Host,
+  'name' | 'nodeRole' | 'declaredBootstrap' | 'serverUrl' | 'runtime' | 'eligible' | 'pinned' | 'sources'
+>;
 
 /** One host as its own variables describe it, before the topology rule gives it a role. */
 export interface DeclaredHost extends RoleInput, Described {
@@ -58,9 +62,13 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
   const reach = new VariableReader(inventory, name, place);
   const byGroup = member.role !== null;
   const text = (short: string): string | undefined => reader.text(own(short));
+  const flag = (short: string): boolean | null =>
+    readRenamed(reader, own(short), (variable) => reader.boolean(variable, null));
   const connection = readConnection(reach);
   const nodeName = text('node_name') ?? (byGroup ? null : name);
-  const runtime = reader.choice(own('node_mode'), ['compose', 'native']) ?? (byGroup ? 'native' : 'compose');
+  const runtime =
+    readRenamed(reader, own('node_mode'), (variable) => reader.choice(variable, ['compose', 'native'] as const)) ??
+    (byGroup ? 'native' : 'compose');
   // Where groups give the roles, addresses only say what an apply writes.
   const addresses = byGroup ? reach : reader;
   const address = readAddress(addresses, nodeName, member.role, connection.host);
@@ -83,8 +91,8 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
     ),
     nodeName,
     address,
-    eligible: reader.boolean(own('voter_eligible'), null),
-    pinned: reader.boolean(own('voter_pinned'), false),
+    eligible: flag('voter_eligible'),
+    pinned: flag('voter_pinned') ?? false,
     runtime,
     // Units are root's: playbooks say so themselves, and inventories need not.
     connection: runtime === 'native' ? { ...connection, become: true } : connection,
@@ -96,14 +104,14 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
       'k3s-agent': reach.text(own('agent_container_name')) ?? 'github-runner-k3s-agent',
     },
     dockerContext: reach.text(own('docker_context')) ?? null,
-    dataDir: reach.text('k3s_server_location') ?? '/var/lib/rancher/k3s',
+    dataDir: readRenamed(reader, 'k3s_server_location', (variable) => reach.text(variable)) ?? '/var/lib/rancher/k3s',
     obstacle: reach.problems[0] ?? null,
     sources: sourcesOf(inventory, member),
     read: {
       endpoint,
       tlsSans: reader.texts(own('tls_sans')),
       settings: {
-        controller: reader.boolean(own('role_controller'), false),
+        controller: flag('role_controller') ?? false,
         maxServers: reader.integer(own('max_servers'), DEFAULT_MAX_SERVERS, 1, 99),
         apiPort: reader.integer(reader.nameOf(own('api_port'), 'api_port'), DEFAULT_API_PORT, 1, 65_535),
         datastore: datastore ?? 'etcd',

@@ -50,6 +50,10 @@ function roleOf(cluster: Cluster, host: Host): string {
   const is = `${host.name} is ${withArticle(host.role)} by ${reason}${at(source)}`;
   if (source !== undefined || cluster.settings === null) return `${is}.`;
   const { forced, target } = assignRoles(cluster.hosts, cluster.settings);
+  if (forced.has(host.name)) {
+    const variable = PREFIX + (host.role === 'server' ? 'server_pinned' : 'server_eligible');
+    return `${host.name} is ${withArticle(host.role)} because of ${variable}${at(host.sources.get(variable))}.`;
+  }
   const free = cluster.hosts.filter(({ name }) => !forced.has(name));
   const room = Math.max(0, target - [...forced.values()].filter((role) => role === 'server').length);
   return `${is}: the first ${room} of ${free.length} hosts without a role of their own are servers, and it is number ${free.indexOf(host) + 1} of them.`;

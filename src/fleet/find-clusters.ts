@@ -1,3 +1,4 @@
+import { usesDeprecatedController } from './deprecated.js';
 import type { Role } from './fleet.js';
 import { type FoundCluster, type Member, NAMELESS, notFound, placeOf } from './found-cluster.js';
 import type { Inventory } from './inventory/inventory.js';
@@ -20,6 +21,7 @@ export interface GroupInputs {
   readonly clusterGroups: readonly string[];
   readonly serverGroups: readonly string[];
   readonly agentGroups: readonly string[];
+  readonly layout?: 'auto' | 'ordered' | 'groups';
 }
 
 /** The collection's own name for the cluster's group. */
@@ -34,6 +36,8 @@ const COLLECTION_GROUP = 'github_runner_cluster';
  */
 export function findClusters(inventory: Inventory, given: GroupInputs): readonly FoundCluster[] {
   const { groups } = inventory;
+  const fixed = byFixedLayout(inventory, given);
+  if (fixed !== null) return fixed;
   const inputs = withNamedGroups(inventory, given);
   if (inputs.serverGroups.length > 0) {
     return clustersApart(inventory, inputs).map((scope) =>
@@ -57,6 +61,33 @@ export function findClusters(inventory: Inventory, given: GroupInputs): readonly
   if (said.length > 0) return said;
   const named = scopesOf(inventory).map((scope) => inGroups(inventory, inputs, scope));
   return byRoleVariables(inventory, named) ?? named;
+}
+
+/**
+ * Clusters by fixed group names, for the deprecated `layout` input and controller variable. Discovery could assign
+ * other roles to such an inventory. Null when discovery applies.
+ */
+function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly FoundCluster[] | null {
+  const { layout = 'auto', clusterGroups } = inputs;
+  if (layout === 'auto' && !usesDeprecatedController(inventory)) return null;
+  const exists = (name: string): boolean => inventory.groups.get(name) !== undefined;
+  const names = clusterGroups.length > 0 ? clusterGroups : [COLLECTION_GROUP];
+  if (layout === 'ordered' || (layout === 'auto' && inputs.serverGroups.length === 0 && names.some(exists))) {
+    return names.map((name) =>
+      exists(name) ? inOrder(inventory, name) : missingGroup(inventory, name, 'cluster-groups'),
+    );
+  }
+  const orDefault = (given: readonly string[], defaults: readonly string[]): readonly string[] =>
+    given.length > 0 ? given : defaults.filter(exists).slice(0, 1);
+  const serverGroups = orDefault(inputs.serverGroups, ['server', 'master']);
+  const agentGroups = orDefault(inputs.agentGroups, ['agent', 'node']);
+  if (serverGroups.length === 0 && layout === 'groups') return [missingGroup(inventory, 'server', 'layout')];
+  if (serverGroups.length !== 1 || names.length > 1) return null;
+  const found = inGroups(inventory, { clusterGroups, serverGroups, agentGroups }, null);
+  const name = sharedParent(inventory, [...serverGroups, ...agentGroups]) ?? names[0] ?? COLLECTION_GROUP;
+  if (agentGroups.length > 0) return [{ ...found, name }];
+  const members = found.members.filter(({ role }) => role === 'server');
+  return [{ ...found, name, members, how: found.how.replace(/Agents: .*/, 'Agents: none.') }];
 }
 
 /**

@@ -24,6 +24,7 @@ export const PROBLEM_CODES = [
   'bad-join-url',
   'unresolved-template',
   'misspelt-variable',
+  'conflicting-variables',
   'setting-differs',
   // Roles
   'unknown-role',

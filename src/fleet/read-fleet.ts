@@ -1,4 +1,5 @@
 import { declareClusters, unreadableFleet } from './declare.js';
+import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
 import type { GroupInputs } from './find-clusters.js';
 import type { Cluster, Fleet } from './fleet.js';
 import { CommitReader } from './inventory/commit-reader.js';
@@ -11,6 +12,7 @@ import {
   isExample,
   linkedVariables,
   mayBeInventory,
+  normalPath,
   placeAt,
   searchRounds,
 } from './inventory/where.js';
@@ -29,6 +31,8 @@ export interface CommitFiles {
 export interface FindInputs extends GroupInputs {
   /** Null: it is looked for. */
   readonly inventory: string | null;
+  /** Null or absent: detected above the inventory. */
+  readonly playbookDir?: string | null;
   readonly vaultPassword: string | null;
 }
 
@@ -58,7 +62,9 @@ type NotFound = Pick<Problem, 'code' | 'message' | 'file'>;
  */
 export async function readFleet(files: CommitFiles, inputs: FindInputs, usual: string | null): Promise<ReadFleet> {
   const { commit } = files;
-  const found = inputs.inventory === null ? await find(files, inputs, usual) : await readNamed(files, inputs);
+  const found =
+    checkPlaybookDir(files, inputs) ??
+    (inputs.inventory === null ? await find(files, inputs, usual) : await readNamed(files, inputs));
   if ('code' in found) {
     const problems = [{ ...found, line: null, hosts: [] }];
     return { fleet: unreadableFleet(commit, found.file, inputs.clusterGroups, problems), inventory: null, paths: [] };
@@ -69,6 +75,15 @@ export async function readFleet(files: CommitFiles, inputs: FindInputs, usual: s
       ? { commit, inventory: place.path, clusters }
       : unreadableFleet(commit, place.path, inputs.clusterGroups, inventory.problems);
   return { fleet, inventory, paths };
+}
+
+/** A missing playbook directory is an error: without its variables, hosts could get other roles. */
+function checkPlaybookDir({ entries }: CommitFiles, { playbookDir }: FindInputs): NotFound | null {
+  const folder = normalPath(playbookDir ?? '');
+  if (folder === '' || (folder !== null && [...entries.keys()].some((path) => path.startsWith(`${folder}/`))))
+    return null;
+  const message = `The input playbook-dir is ${playbookDir}, which is not a directory in this commit; give a path from the repository root.`;
+  return { code: 'unreadable-file', message, file: null };
 }
 
 /** The inventory that the input names. */
@@ -90,6 +105,9 @@ async function find(files: CommitFiles, inputs: FindInputs, usual: string | null
   const looks: Look[] = [];
   for (const round of [configured, before === null ? [] : [before], called, others]) {
     const seen = await look(files, inputs, round, round === others);
+    const legacy = seen.found.some(({ inventory }) => usesDeprecatedController(inventory));
+    const fixed = legacy ? FIXED_INVENTORY_PATHS.find((path) => placeAt(entries, path) !== null) : undefined;
+    if (fixed !== undefined) return readNamed(files, { ...inputs, inventory: fixed });
     const [one, ...more] = best(seen.found);
     // An example is no answer where the owner has an inventory that is only not understood.
     const own = [...looks, seen].flatMap(({ unclear }) => unclear ?? []).find(({ place }) => !isExample(place.path));
@@ -140,7 +158,8 @@ async function look(
   places: readonly InventoryPlace[],
   areGuesses = false,
 ): Promise<Look> {
-  const paths = filesToRead(files.entries, places);
+  const playbookDir = inputs.playbookDir == null ? null : normalPath(inputs.playbookDir);
+  const paths = filesToRead(files.entries, places, playbookDir);
   const contents = await files.read(paths);
   const reader = new CommitReader(contents, inputs.vaultPassword, paths);
   const found: Candidate[] = [];
@@ -148,9 +167,9 @@ async function look(
   let unclear: Candidate | null = null;
   for (const place of places) {
     if (areGuesses && !mayBeInventory(contents.get(place.path))) continue;
-    const inventory = new Inventory(place.files, reader);
+    const inventory = new Inventory(place.files, reader, playbookDir);
     const declared = declareClusters(inventory, inputs);
-    const links = linkedVariables(files.entries, place.files).map((file): Warning => {
+    const links = linkedVariables(files.entries, place.files, playbookDir).map((file): Warning => {
       const message = `${file} is a link or a submodule, which is not followed: what it sets is not known. Put the folder itself there.`;
       return { code: 'not-followed', message, file, line: null, hosts: [] };
     });

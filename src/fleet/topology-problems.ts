@@ -1,4 +1,5 @@
 import type { DeclaredHost } from './declared-host.js';
+import { isPinActive } from './deprecated.js';
 import type { ClusterSettings, Role } from './fleet.js';
 import type { FoundCluster } from './found-cluster.js';
 import { show } from './inventory/value.js';
@@ -41,7 +42,7 @@ export function sameOnce(problems: readonly Problem[]): readonly Problem[] {
 }
 
 const SETTINGS: { readonly [K in keyof ClusterSettings]: readonly string[] } = {
-  controller: [`${PREFIX}role_controller`],
+  controller: [`${PREFIX}role_controller`, `${PREFIX}controller`],
   maxServers: [`${PREFIX}max_servers`],
   apiPort: [`${PREFIX}api_port`, 'api_port'],
   datastore: [`${PREFIX}datastore`],
@@ -88,10 +89,11 @@ function bootstrapProblems({ declared }: Outcome): readonly Problem[] {
 
 function serverProblems({ found, declared, settings, roles, servers }: Outcome): readonly Problem[] {
   const problems = declared
-    .filter((host) => host.pinned && roles.get(host.name) === 'agent')
+    .filter((host) => isPinActive(host, settings.controller) && roles.get(host.name) === 'agent')
     .map((host) => {
-      const message = `${host.name} is pinned as a server (${PREFIX}voter_pinned) and would be an agent; make it a server again, or remove the pin.`;
-      return problemOf(host, 'pinned-agent', 'voter_pinned', message);
+      const variable = host.sources.has(`${PREFIX}voter_pinned`) ? 'voter_pinned' : 'server_pinned';
+      const message = `${host.name} is pinned as a server (${PREFIX}${variable}) and would be an agent; make it a server again, or remove the pin.`;
+      return problemOf(host, 'pinned-agent', variable, message);
     });
   const last = servers.at(-1);
   if (last === undefined && !declared.every((host) => host.serverUrl !== null)) {

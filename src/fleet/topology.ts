@@ -1,9 +1,11 @@
 import type { DeclaredHost, RoleInput } from './declared-host.js';
+import { deprecationWarnings, impliedRoles } from './deprecated.js';
 import type { Cluster, ClusterSettings, Host, Role } from './fleet.js';
 import type { FoundCluster } from './found-cluster.js';
 import { joinUrlOf } from './join-url.js';
 import type { Problem, Warning } from './problem.js';
 import { clusterProblems, sameOnce } from './topology-problems.js';
+import { PREFIX } from './variables.js';
 
 /** What the topology rule makes of a cluster's hosts, and how it came to it. */
 export interface Roles<H extends RoleInput> {
@@ -22,9 +24,9 @@ export interface Roles<H extends RoleInput> {
  */
 export function assignRoles<H extends RoleInput>(hosts: readonly H[], settings: ClusterSettings): Roles<H> {
   const forced = new Map<string, Role>();
+  const impliedRole = impliedRoles(hosts, settings.controller);
   for (const host of hosts) {
-    const role =
-      host.nodeRole ?? (host.declaredBootstrap === true ? 'server' : host.runtime === 'native' ? 'agent' : null);
+    const role = host.nodeRole ?? (host.declaredBootstrap === true ? 'server' : impliedRole(host));
     if (role !== null) forced.set(host.name, role);
   }
   const free = hosts.filter((host) => !forced.has(host.name));
@@ -57,7 +59,9 @@ export function declareCluster(
   const isSqlite = servers.length === 1 && !declared.some((host) => host.read.declaresDatastore);
   const settings: ClusterSettings = isSqlite ? { ...first.read.settings, datastore: 'sqlite' } : first.read.settings;
   const { bootstrap } = roles;
-  const certified = declared.filter((host) => servers.includes(host) || host.eligible === true);
+  const isStandby = (host: DeclaredHost): boolean =>
+    host.eligible === true && host.sources.has(`${PREFIX}voter_eligible`);
+  const certified = declared.filter((host) => servers.includes(host) || isStandby(host));
   const tlsSans = certified.map((host) => host.address);
   const urlOf = (address: string): string => joinUrlOf(address, settings.apiPort);
   const joinUrl = (host: DeclaredHost): string | null => {
@@ -92,7 +96,10 @@ export function declareCluster(
     bootstrap: bootstrap?.name ?? null,
     servers: servers.map((host) => host.name),
     problems: all,
-    warnings: all.length > 0 ? [] : [...evenServers(found, servers), ...unreachable(declared)],
+    warnings:
+      all.length > 0
+        ? []
+        : [...evenServers(found, servers), ...unreachable(declared), ...deprecationWarnings(declared)],
     hosts,
   };
   return settings.controller ? turnedOn(cluster) : cluster;

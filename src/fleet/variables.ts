@@ -1,3 +1,4 @@
+import { DEPRECATED_NAMES } from './deprecated.js';
 import type { Source } from './fleet.js';
 import type { Inventory, Resolved, Variable } from './inventory/inventory.js';
 import { isValueMap, show, type Value, Vaulted } from './inventory/value.js';
@@ -42,9 +43,11 @@ const READ = new Set([
   ...['api_port', 'k3s_server_location', 'k3s_etcd_datastore'],
 ]);
 
+const DEPRECATED = new Set(DEPRECATED_NAMES.values());
+
 /** Whether a plan can depend on a variable of this name. */
 export function isRead(name: string): boolean {
-  return READ.has(name);
+  return READ.has(name) || DEPRECATED.has(name);
 }
 
 /** Free texts, in which a token or a password may stand. */
@@ -73,7 +76,7 @@ const LAST_WORDS: Readonly<Record<string, string>> = {
  * and so is what begins with another plain word: `app_port` is not `api_port`.
  */
 export function misspelt(name: string): string | null {
-  if (READ.has(name)) return null;
+  if (isRead(name)) return null;
   const short = name.startsWith('github_runner_') ? name.replace(/^github_runner_(?:cluster_)?/, '') : null;
   const own = short === null ? undefined : OWN.find((each) => each === (LAST_WORDS[short] ?? short));
   if (own !== undefined) return PREFIX + own;

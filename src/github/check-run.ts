@@ -9,6 +9,8 @@ export interface CheckRunOutput {
   readonly title: string;
   /** Markdown. */
   readonly summary: string;
+  /** The record of a pull request's plan. */
+  readonly text?: string;
 }
 
 /** GitHub takes so many at once, and adds those of further requests. */
@@ -54,6 +56,8 @@ const PROGRESS_INTERVAL = 5_000;
 export class CheckRun {
   /** Its page; null as long as GitHub has none. */
   url: string | null = null;
+  /** The GitHub App that owns it, once it exists. */
+  appId: number | null = null;
   readonly #github: GitHub;
   readonly #place: CheckRunPlace;
   readonly #logger: Logger;
@@ -126,6 +130,7 @@ export class CheckRun {
           : await checks.update({ owner, repo, check_run_id: this.#id, ...body });
       this.#id = data.id;
       this.url = data.html_url;
+      this.appId = data.app?.id ?? null;
       return true;
     } catch (error) {
       this.#isRefused = this.#id === null;
@@ -151,10 +156,9 @@ export async function closeLeftOver(github: GitHub, { owner, repo, id }: OpenChe
   }
 }
 
-function outputOf({ title, summary }: CheckRunOutput, annotations: readonly Annotation[] = []) {
+function outputOf(output: CheckRunOutput, annotations: readonly Annotation[] = []) {
   return {
-    title,
-    summary,
+    ...output,
     annotations: annotations.map(({ path, line, level, title, message }) => {
       return { path, start_line: line, end_line: line, annotation_level: level, title, message };
     }),

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import type { Logger } from '../log.js';
 import { type GitHub, whyNot } from './client.js';
 
@@ -8,6 +9,8 @@ export interface DriftIssueOptions {
   readonly repo: string;
   /** What tells this fleet's issue from others of the same repository; the same text in every run. */
   readonly fleet: string;
+  /** The key by whose hash the first release marked this fleet's issue. */
+  readonly legacyKey?: string;
   /** The workflow run's page; null: it is not linked. */
   readonly runUrl: string | null;
   /** What was found, as `report/` renders it; null: there is no drift. Where it is not known, do not call. */
@@ -29,10 +32,16 @@ export async function keepDriftIssue(options: DriftIssueOptions): Promise<void> 
   const { issues } = github.rest;
   // People do not see it, and a name cannot end it.
   const marker = `<!-- fleet-role drift of ${encodeURIComponent(fleet)} -->`;
+  const hash = createHash('sha256')
+    .update(options.legacyKey ?? fleet)
+    .digest('hex');
+  const markers = [marker, `<!-- fleet-role drift ${hash.slice(0, 16)} -->`];
   const by = runUrl === null ? '' : `\n\n[The run that saw it](${runUrl}).`;
   try {
     const labelled = { owner, repo, labels: LABEL, state: 'open', per_page: 100 } as const;
-    const open = (await github.paginate(issues.listForRepo, labelled)).filter(({ body }) => body?.startsWith(marker));
+    const open = (await github.paginate(issues.listForRepo, labelled)).filter(({ body }) =>
+      markers.some((each) => body?.startsWith(each)),
+    );
     if (drift === null) {
       const body = `The drift is gone: every host is as the last apply left it.${by}`;
       for (const { number } of open) {

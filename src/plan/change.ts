@@ -198,7 +198,28 @@ function finish(facts: Facts, host: HostFacts): Next {
   if (steps.length > 0) return go(steps);
   const { rollout } = facts.world.intent;
   if (rollout && wanted === 'server' && !host.service('server')?.guarded) return guard(facts, host);
+  if (needsAgentRollout(facts, host)) return guardAgent(host);
   return host.isCordonedByUs ? go([step(host, { action: 'uncordon' }, 'its change is done')]) : NOTHING;
+}
+
+/** A running agent that must restart to activate its guards. */
+export function needsAgentRollout({ world }: Facts, host: HostFacts): boolean {
+  return (
+    world.intent.rolloutAgents === true &&
+    host.wanted === 'agent' &&
+    host.isUp('agent') &&
+    !host.service('agent')?.guarded
+  );
+}
+
+function guardAgent(host: HostFacts): Next {
+  const why = 'a restart activates its guards';
+  if (!host.isDrained) return go([step(host, host.drain, why)]);
+  return go([
+    step(host, { action: 'restart-service', role: 'agent' }, why),
+    step(host, { action: 'await-ready', role: 'agent' }, why),
+    ...(host.isCordonedByUs ? [step(host, { action: 'uncordon' }, why)] : []),
+  ]);
 }
 
 /** A server restarts for its guards alone. */
@@ -220,7 +241,8 @@ export function filesOf(facts: Facts, host: HostFacts): readonly Step[] {
   if (now === null || !host.isProvisioned) return [];
   const url = facts.joinUrl(host);
   const steps: Step[] = [];
-  if (!now.hasGuards) steps.push(step(host, { action: 'install-guards' }, 'a former server is not to start by itself'));
+  if (!now.hasGuards && !facts.world.intent.skipGuards)
+    steps.push(step(host, { action: 'install-guards' }, 'a former server is not to start by itself'));
   if (wanted !== 'nobody' && now.joinUrl !== url) {
     const isOther = wanted === 'server' && host.isUp('server') && wasFirst(host) !== host.host.bootstrap;
     const peer = isOther ? peersOf(facts, host).find((other) => wasFirst(other) === host.host.bootstrap) : undefined;

@@ -1,6 +1,6 @@
 import type { Change } from '../fleet/change.js';
 import type { Cluster } from '../fleet/fleet.js';
-import { filesOf, mustGrow, nextOf, step } from './change.js';
+import { filesOf, mustGrow, needsAgentRollout, nextOf, step } from './change.js';
 import { Facts, type HostFacts } from './facts.js';
 import { quorumOf } from './members.js';
 import { valueOr } from './observation.js';
@@ -71,6 +71,8 @@ function stopOf(facts: Facts, host: HostFacts, steps: readonly Step[]): Refusal 
 function movesMembers(facts: Facts, host: HostFacts): boolean {
   const { rollout } = facts.world.intent;
   const server = host.service('server');
+  // Agents take turns too, so that a rollout never drains all of them at once.
+  if (needsAgentRollout(facts, host)) return true;
   if (host.mustGo || mustGrow(facts, host) || host.isUp('server') !== (host.wanted === 'server')) return true;
   if (host.wanted === 'server')
     return !host.isHealthyVoter || (rollout && server?.guarded === false) || host.isCordonedByUs;

@@ -14,6 +14,7 @@ export const REFUSAL_CODES = [
   'no-majority',
   'no-quorum',
   'rollback',
+  'plan-differs',
   // What stops one host
   'unreachable',
   'obstacle',

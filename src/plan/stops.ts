@@ -2,6 +2,7 @@ import { keepsNodeName } from '../fleet/changes.js';
 import { withArticle } from '../fleet/fleet.js';
 import type { Facts, HostFacts } from './facts.js';
 import { valueOr } from './observation.js';
+import { checkPolicies } from './policy.js';
 import type { Refusal, RefusalCode } from './refusal.js';
 import { WHEN_GONE } from './safety.js';
 
@@ -44,7 +45,7 @@ export function clusterStops(facts: Facts): readonly Refusal[] {
           : `This commit does not come after ${last}: it would undo what nobody sees here. Apply from there, or set allow-rollback: true for this run to go on from here.`;
     return refuse('rollback', message);
   }
-  return [];
+  return checkPolicies(facts);
 }
 
 function nobodyAnswers(

@@ -1,5 +1,5 @@
 import type { Pairs } from '../fleet/causes.js';
-import type { Cluster, Host } from '../fleet/fleet.js';
+import type { Cluster, Host, Role } from '../fleet/fleet.js';
 import type { Observation } from './observation.js';
 
 export type Mode = 'plan' | 'apply' | 'rejoin' | 'drift' | 'explain';
@@ -31,6 +31,12 @@ export interface Intent {
   readonly host: string | null;
   /** Bring the guards into force on every server now, one restart after the other. */
   readonly rollout: boolean;
+  /** Also restart agents whose guards are not active. */
+  readonly rolloutAgents?: boolean;
+  /** Never install guards. */
+  readonly skipGuards?: boolean;
+  /** When set, only the role and membership changes that it includes are allowed. */
+  readonly review?: Review;
   readonly drain: 'wait' | 'evict' | 'none';
   /** A server that cannot be reached may be taken out of the cluster. */
   readonly forceUnreachable: boolean;
@@ -43,6 +49,13 @@ export interface Intent {
   readonly relation: Relation;
   /** The node that this run itself sits on; null: on none of the cluster, or not known. */
   readonly runsOn: string | null;
+}
+
+/** The role and membership changes that a pull request's plan showed. */
+export interface Review {
+  includes(cluster: string, host: string, role: Role | 'nobody'): boolean;
+  /** A sentence that says why any other change counts as unreviewed. */
+  readonly reason: string;
 }
 
 /** `none`: there is no record. `unknown`: the ancestry could not be found out. */

@@ -1,5 +1,5 @@
 import type { Change } from '../fleet/change.js';
-import type { Host } from '../fleet/fleet.js';
+import type { Host, Service } from '../fleet/fleet.js';
 import type { Problem, Warning } from '../fleet/problem.js';
 import { quorumOf } from '../plan/members.js';
 import { type ClusterPlan, type Plan, type PlannedStep, toleranceOf } from '../plan/plan.js';
@@ -7,7 +7,7 @@ import type { Note, Refusal } from '../plan/refusal.js';
 import { stepWords } from './words.js';
 
 /**
- * The `plan` output: the contract for tools, version 1. `test/plan.schema.json` is its JSON Schema. A cluster that cannot
+ * The `plan` output: the contract for tools, version 1. `docs/plan.schema.json` is its JSON Schema. A cluster that cannot
  * be read has nothing but `problems`, and an invalid one no changes, steps and refusals.
  */
 export function planToJson({ mode, base, head, inventory, observed, clusters }: Plan): object {
@@ -20,7 +20,7 @@ function clusterToJson({ cluster, preview, base, changes, steps, refusals, notes
     ...{ name, valid, base, preview, controller, datastore, bootstrap, servers },
     problems: problems.map(findingToJson),
     warnings: warnings.map(findingToJson),
-    hosts: hosts.map(hostToJson),
+    hosts: hosts.map((host) => hostToJson(host, controller === true)),
     changes: changes.map(changeToJson),
     steps: steps.map(stepToJson),
     refusals: refusals.map(reasonToJson),
@@ -32,7 +32,7 @@ function findingToJson({ code, message, file, line, hosts }: Problem | Warning):
   return { code, message, file, line, hosts };
 }
 
-function hostToJson(host: Host): object {
+function hostToJson(host: Host, controller: boolean): object {
   const { name, nodeName, address, role, bootstrap, joinUrl, tlsSans, eligible, pinned, runtime, directory } = host;
   const { type, host: to, port, user, become } = host.connection;
   return {
@@ -40,6 +40,10 @@ function hostToJson(host: Host): object {
     // The key file and the ssh options stay out: what they say concerns the runner, not the fleet.
     connection: { type, host: to, port, user, become },
     ...{ directory, file: host.place.file, line: host.place.line },
+    composeProject: host.composeProject,
+    publishesLabels: controller || eligible === true || pinned,
+    roleFile: controller ? role : null,
+    joinUrlFile: controller ? host.joinUrlFile : null,
   };
 }
 
@@ -63,7 +67,24 @@ function stepToJson(step: PlannedStep): object {
     words: stepWords(step),
     why,
     voters: counted,
+    service: serviceOf(step),
+    value: stepValue(step),
+    detail: `${stepWords(step)}: ${why}`,
   };
+}
+
+function serviceOf(step: PlannedStep): Service | null {
+  if (!('role' in step) || step.action === 'write-role') return null;
+  return step.role === 'server' ? 'k3s' : 'k3s-agent';
+}
+
+/** What the step writes or waits for. A fenced host has an empty role file. */
+function stepValue(step: PlannedStep): string | null {
+  if (step.action === 'write-role') return step.role === 'nobody' ? '' : step.role;
+  if (step.action === 'clean-node') return step.of === 'removal' ? 'stale' : null;
+  if ('url' in step) return step.url;
+  if ('identity' in step) return step.identity;
+  return 'member' in step ? step.member : null;
 }
 
 function reasonToJson({ code, message, hosts }: Refusal | Note): object {

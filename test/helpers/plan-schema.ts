@@ -5,7 +5,11 @@ import type { Cluster, Host } from '../../src/fleet/fleet.js';
 import type { PlannedStep } from '../../src/plan/plan.js';
 import type { Note, Refusal } from '../../src/plan/refusal.js';
 
-const schema = JSON.parse(readFileSync(new URL('../plan.schema.json', import.meta.url), 'utf8'));
+// The published schema allows future fields. Tests do not, so that every field gets documented.
+const schema = JSON.parse(
+  readFileSync(new URL('../../docs/plan.schema.json', import.meta.url), 'utf8'),
+  (_key, value) => (value?.properties ? { ...value, additionalProperties: false } : value),
+);
 const ajv = new Ajv2020({ allErrors: true, strict: true, strictTypes: false });
 const validate = ajv.compile<PlanJson>(schema);
 
@@ -31,9 +35,9 @@ export interface ClusterJson
   readonly notes: readonly Note[];
 }
 
-/** The plan in the output `plan`, or in what becomes it. Throws unless it is one by `test/plan.schema.json`. */
+/** The plan in the output `plan`, or in what becomes it. Throws unless it is one by `docs/plan.schema.json`. */
 export function validPlan(output: unknown): PlanJson {
   const json: unknown = JSON.parse(typeof output === 'string' ? output : JSON.stringify(output));
   if (validate(json)) return json;
-  throw new Error(`not a plan by test/plan.schema.json: ${ajv.errorsText(validate.errors)}`);
+  throw new Error(`not a plan by docs/plan.schema.json: ${ajv.errorsText(validate.errors)}`);
 }

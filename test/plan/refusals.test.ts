@@ -200,6 +200,13 @@ const CASES: readonly Case[] = [
     intent: { rollout: false },
   },
   {
+    code: 'plan-differs',
+    when: 'the reviewed plan showed only the promotion',
+    change: 'SS SA SS AS',
+    hosts: 'n2',
+    intent: { review: { includes: (_cluster, name) => name === 'n4', reason: 'The plan did not show this.' } },
+  },
+  {
     ...{
       code: 'joins-leaving',
       when: 'a host with a fixed server_url joins through who leaves',

@@ -46,9 +46,9 @@ export class Inventory {
   };
 
   /** `paths` are the inventory's files, in Ansible's order. */
-  constructor(paths: readonly string[], reader: CommitReader) {
+  constructor(paths: readonly string[], reader: CommitReader, playbookDir: string | null = null) {
     this.#reader = reader;
-    this.#folders = variablesFolders(paths, reader.paths);
+    this.#folders = variablesFolders(paths, reader.paths, playbookDir);
     this.#variablesFiles = variablesFiles(reader.paths);
     const problems = paths.map((path) =>
       reader.read(path, (written, budget) => {

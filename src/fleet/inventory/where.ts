@@ -96,10 +96,14 @@ export function placeAt(entries: Entries, path: string): InventoryPlace | null {
 }
 
 /** What is to be read for these places: their files, and the variables that Ansible reads beside them. */
-export function filesToRead(entries: Entries, places: readonly InventoryPlace[]): string[] {
+export function filesToRead(
+  entries: Entries,
+  places: readonly InventoryPlace[],
+  playbookDir: string | null = null,
+): string[] {
   const paths = places.flatMap(({ files }) => files);
   const all = [...entries.keys()];
-  const folders = new Set(places.flatMap(({ files }) => variablesFolders(files, all)));
+  const folders = new Set(places.flatMap(({ files }) => variablesFolders(files, all, playbookDir)));
   const isVariables = (path: string): boolean => {
     const parts = /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path);
     return parts !== null && folders.has(parts[1] ?? '');
@@ -108,18 +112,27 @@ export function filesToRead(entries: Entries, places: readonly InventoryPlace[])
 }
 
 /** Links and submodules in the place of `group_vars` or `host_vars` beside an inventory, which git has no files below. */
-export function linkedVariables(entries: Entries, inventory: readonly string[]): readonly string[] {
-  const folders = new Set(inventory.map(folderOf));
+export function linkedVariables(
+  entries: Entries,
+  inventory: readonly string[],
+  playbookDir: string | null = null,
+): readonly string[] {
+  const folders = new Set([...inventory.map(folderOf), playbookDir]);
   return [...entries.keys()].filter((path) => /(?:^|\/)(?:group|host)_vars$/.test(path) && folders.has(folderOf(path)));
 }
 
 /**
  * The folders whose `group_vars/` and `host_vars/` count, the weaker first: those of the inventory's files, and that of the
- * playbooks: the nearest one above that has any, or a folder `playbooks` there.
+ * playbooks: `playbookDir`, else the nearest one above that has any, or a folder `playbooks` there.
  */
-export function variablesFolders(inventory: readonly string[], all: readonly string[]): readonly string[] {
+export function variablesFolders(
+  inventory: readonly string[],
+  all: readonly string[],
+  playbookDir: string | null,
+): readonly string[] {
   const holders = new Set(all.flatMap((path) => /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? []));
   const own = [...new Set(inventory.map(folderOf))];
+  if (playbookDir !== null) return [...own.filter((folder) => folder !== playbookDir), playbookDir];
   // Beside a folder `playbooks` Ansible reads no variables, unless there is a playbook too.
   const isPlaybook = (path: string): boolean => /\.ya?ml$/.test(path) && !inventory.includes(path);
   const isOfPlaybooks = (folder: string): boolean =>
@@ -176,7 +189,7 @@ function folderOf(path: string): string {
 }
 
 /** Without `.` and `..`; null when it leads out of the repository. */
-function normalPath(path: string): string | null {
+export function normalPath(path: string): string | null {
   if (/^[/~$]/.test(path)) return null;
   const names: string[] = [];
   for (const name of path.split('/')) {

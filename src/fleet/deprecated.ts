@@ -1,0 +1,86 @@
+import type { Host, Role } from './fleet.js';
+import type { Inventory } from './inventory/inventory.js';
+import type { Warning } from './problem.js';
+import type { VariableReader } from './variables.js';
+
+const CONTROLLER = 'github_runner_cluster_controller';
+const ELIGIBLE = 'github_runner_cluster_server_eligible';
+const PINNED = 'github_runner_cluster_server_pinned';
+const RUNTIME = 'github_runner_cluster_runtime';
+
+/** The deprecated name of each renamed inventory variable, by its current name. */
+export const DEPRECATED_NAMES: ReadonlyMap<string, string> = new Map([
+  ['github_runner_cluster_role_controller', CONTROLLER],
+  ['github_runner_cluster_voter_eligible', ELIGIBLE],
+  ['github_runner_cluster_voter_pinned', PINNED],
+  ['github_runner_cluster_node_mode', RUNTIME],
+  ['k3s_server_location', 'github_runner_cluster_data_dir'],
+]);
+
+/** Reads a variable under its current and its deprecated name. Different values are a problem. */
+export function readRenamed<T>(reader: VariableReader, name: string, read: (name: string) => T): T {
+  const oldName = DEPRECATED_NAMES.get(name);
+  if (oldName === undefined || !reader.isSet(oldName)) return read(name);
+  const value = read(oldName);
+  if (reader.isSet(name) && read(name) !== value) {
+    const message = `${oldName} and ${name} have different values for ${reader.host}; keep only ${name}.`;
+    reader.problem('conflicting-variables', oldName, message);
+  }
+  return value;
+}
+
+/** One warning per deprecated variable that these hosts use. */
+export function deprecationWarnings(hosts: readonly Pick<Host, 'name' | 'sources'>[]): readonly Warning[] {
+  return [...DEPRECATED_NAMES].flatMap(([name, oldName]) => {
+    const users = hosts.filter(({ sources }) => sources.has(oldName));
+    const source = users[0]?.sources.get(oldName);
+    if (source === undefined) return [];
+    const message = `${oldName} is deprecated. Rename it to ${name}, and check that the plan shows no role change.`;
+    const { file, line } = source;
+    return [{ code: 'deprecated-variable', message, file, line, hosts: users.map((host) => host.name) }];
+  });
+}
+
+type Candidate = Pick<Host, 'sources' | 'eligible' | 'pinned' | 'runtime'>;
+
+/**
+ * Returns a function that gives a host's role unless its position decides (null). Deprecated names keep their effect,
+ * so that an upgrade moves no server: pins and eligibility select servers, and native hosts are chosen by position.
+ */
+export function impliedRoles(hosts: readonly Candidate[], controller: boolean): (host: Candidate) => Role | null {
+  const eligible = (host: Candidate): boolean | null => (host.sources.has(ELIGIBLE) ? host.eligible : null);
+  const isOptIn = hosts.some((host) => eligible(host) === true);
+  return (host) => {
+    if (controller && host.sources.has(CONTROLLER)) {
+      if (host.pinned && host.sources.has(PINNED)) return 'server';
+      if (!(eligible(host) ?? !isOptIn)) return 'agent';
+    }
+    return host.runtime === 'native' && !host.sources.has(RUNTIME) ? 'agent' : null;
+  };
+}
+
+/** The deprecated pin has no effect unless the deprecated controller variable is on. */
+export function isPinActive({ pinned, sources }: Candidate, controller: boolean): boolean {
+  return pinned && (sources.has('github_runner_cluster_voter_pinned') || (controller && sources.has(CONTROLLER)));
+}
+
+/** Whether the inventory was written for the release that found files and groups by fixed names. */
+export function usesDeprecatedController(inventory: Inventory): boolean {
+  return [...inventory.groups.hosts.keys()].some((host) => inventory.valuesOf(host, CONTROLLER).length > 0);
+}
+
+/** Where that release looked for the inventory, in order. */
+export const FIXED_INVENTORY_PATHS: readonly string[] = [
+  'inventory.yml',
+  'inventory.yaml',
+  'inventory.ini',
+  'inventory/hosts.yml',
+  'inventory/hosts.yaml',
+  'inventory/hosts.ini',
+  'inventory/hosts',
+  'inventory',
+  'hosts.yml',
+  'hosts.yaml',
+  'hosts.ini',
+  'hosts',
+];

@@ -1,0 +1,79 @@
+import { createHash } from 'node:crypto';
+import type { Plan } from '../plan/plan.js';
+import type { Action } from '../plan/step.js';
+import type { Review } from '../plan/world.js';
+import { type GitHub, whyNot } from './client.js';
+
+// A plan records its role changes in the `text` of its check run, which holds no user text. Later versions read
+// this record, so its format is fixed.
+const RECORD = /^<!-- fleet-role plan v1 pull=(\d+) inventory=(\w+) changes=([\w,]*) -->$/;
+
+const MEMBERSHIP_ACTIONS: readonly Action[] = ['prepare-service', 'await-voter', 'remove-member', 'delete-node'];
+
+/** The record of the role and membership changes that a pull request's plan shows. */
+export function recordPlan({ inventory, clusters }: Plan, pullRequest: number): string {
+  const digests = clusters.flatMap(({ cluster, changes, steps }) => {
+    // An observed plan also shows repairs, in which the declared role stays the same.
+    const repaired = new Set(steps.filter(({ action }) => MEMBERSHIP_ACTIONS.includes(action)).map(({ host }) => host));
+    return changes
+      .filter(({ host, role }) => role.from !== role.to || repaired.has(host))
+      .map(({ host, role }) => digest(cluster.name, host, role.to ?? 'nobody'));
+  });
+  return `<!-- fleet-role plan v1 pull=${pullRequest} inventory=${digest(inventory)} changes=${[...new Set(digests)].join(',')} -->`;
+}
+
+export interface ReviewQuery {
+  readonly owner: string;
+  readonly repo: string;
+  /** The commit being applied, and the name of the fleet branch. */
+  readonly commit: string;
+  readonly branch: string;
+  readonly inventory: string | null;
+  /** The GitHub App that owns this run's check run. Null means GitHub Actions. */
+  readonly appId: number | null;
+}
+
+/** Reads what the merged pull request's plan showed. If that cannot be determined, no change counts as reviewed. */
+export async function findReview(github: GitHub, query: ReviewQuery): Promise<Review> {
+  const { owner, repo, commit, branch, inventory, appId } = query;
+  const { repos, checks } = github.rest;
+  const page = { owner, repo, per_page: 100 };
+  let permission = 'pull-requests: read';
+  try {
+    const pulls = await github.paginate(repos.listPullRequestsAssociatedWithCommit, { ...page, commit_sha: commit });
+    const pull = pulls.find((each) => each.merged_at && each.base.ref === branch && each.merge_commit_sha === commit);
+    if (pull === undefined)
+      return unreviewed(`${commit.slice(0, 12)} is not the merge of a pull request into ${branch}.`);
+    permission = 'checks: write';
+    const runs = await github.paginate(checks.listForRef, { ...page, ref: pull.head.sha, filter: 'all' });
+    const plans = runs
+      .toSorted((a, b) => b.id - a.id)
+      .flatMap(({ app, name, output }) => {
+        const [, number, path, changes = ''] = RECORD.exec(output.text ?? '') ?? [];
+        const isTrusted = appId === null ? app?.slug === 'github-actions' : app?.id === appId;
+        return isTrusted && Number(number) === pull.number && path === digest(inventory) ? [{ name, changes }] : [];
+      });
+    if (plans.length === 0) {
+      return unreviewed(`Pull request ${pull.number} has no recorded plan of ${inventory} on its last commit.`);
+    }
+    // A pull request displays only the latest check run of each name.
+    const byName = [...Map.groupBy(plans, ({ name }) => name).values()];
+    const shown = new Set(byName.flatMap(([latest]) => latest?.changes.split(',') ?? []));
+    return {
+      includes: (cluster, host, role) => shown.has(digest(cluster, host, role)),
+      reason: `The plan of pull request ${pull.number} did not show this.`,
+    };
+  } catch (error) {
+    return unreviewed(`The reviewed plan could not be read. ${whyNot(error, permission)}`);
+  }
+}
+
+/** A review that includes no change. */
+export function unreviewed(reason: string): Review {
+  return { includes: () => false, reason };
+}
+
+/** 128 bits, so that the changes of a cluster with 1,000 hosts fit into a check run. */
+function digest(...parts: readonly (string | null)[]): string {
+  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 32);
+}

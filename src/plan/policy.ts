@@ -1,0 +1,40 @@
+import type { Facts, HostFacts } from './facts.js';
+import type { Refusal } from './refusal.js';
+
+/** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
+export function checkPolicies({ world, hosts }: Facts): readonly Refusal[] {
+  const { review, skipGuards } = world.intent;
+  if (review === undefined && !skipGuards) return [];
+  return hosts.filter(changesRoleOrMembership).flatMap((host): readonly Refusal[] => {
+    const { name, wanted } = host;
+    const change = `${name} would ${wanted === 'nobody' ? 'leave the cluster' : `get the ${wanted} role`}`;
+    if (review !== undefined && !review.includes(world.desired.cluster.name, name, wanted)) {
+      const message = `${change}. ${review.reason} Apply the merge of a pull request whose plan shows this change, or run once with require-reviewed-plan: false.`;
+      return [{ code: 'plan-differs', message, hosts: [name] }];
+    }
+    if (skipGuards && lacksGuards(host)) {
+      const message = `${change}, but its guards are not active and install-guards is never. Activate the guards, or remove that input.`;
+      return [{ code: 'guards', message, hosts: [name] }];
+    }
+    return [];
+  });
+}
+
+/** Based on observed state, because an apply also makes changes that no inventory diff contains. */
+function changesRoleOrMembership(host: HostFacts): boolean {
+  const { wanted, node } = host;
+  if (host.mustGo) return true;
+  if (wanted === 'nobody') return node !== null || host.isUp('server') || host.isUp('agent');
+  if (!host.isProvisioned) return false;
+  if (wanted === 'agent') return host.isUp('server') || (!host.isUp('agent') && (node === null || node.serverTraces));
+  // A running server is not listed as a member on SQLite, or while the member list is unavailable.
+  return !host.isMember && !(host.isUp('server') && (host.isOnSqlite || host.member === 'unknown'));
+}
+
+function lacksGuards(host: HostFacts): boolean {
+  const services = [host.service('server'), host.service('agent')];
+  return (
+    host.now?.hasGuards === false ||
+    services.some((service) => service !== null && service.state !== 'absent' && !service.guarded)
+  );
+}

@@ -151,7 +151,8 @@ function readAddress(reader: VariableReader, nodeName: string | null, role: Role
 }
 
 function readEndpoint(reader: VariableReader): string | null {
-  const name = reader.nameOf(...ENDPOINT_VARIABLES);
+  // Inventories with the deprecated controller variable predate the other names, and keep their join URLs.
+  const name = reader.isSet(own('controller')) ? 'api_endpoint' : reader.nameOf(...ENDPOINT_VARIABLES);
   const endpoint = reader.matching(
     name,
     (text) => isJoinable(withoutBrackets(text)),

@@ -8,6 +8,7 @@ import {
   configPaths,
   type Entries,
   filesToRead,
+  folderOf,
   type InventoryPlace,
   isExample,
   linkedVariables,
@@ -167,7 +168,15 @@ async function look(
   let unclear: Candidate | null = null;
   for (const place of places) {
     if (areGuesses && !mayBeInventory(contents.get(place.path))) continue;
-    const inventory = new Inventory(place.files, reader, playbookDir);
+    let inventory = new Inventory(place.files, reader, playbookDir);
+    if (playbookDir === null && usesDeprecatedController(inventory)) {
+      // It predates playbook directory detection, and additional variables could change its roles.
+      inventory = new Inventory(
+        place.files,
+        reader,
+        place.files.includes(place.path) ? folderOf(place.path) : place.path,
+      );
+    }
     const declared = declareClusters(inventory, inputs);
     const links = linkedVariables(files.entries, place.files, playbookDir).map((file): Warning => {
       const message = `${file} is a link or a submodule, which is not followed: what it sets is not known. Put the folder itself there.`;

@@ -11,10 +11,21 @@ import { stepWords } from './words.js';
  * be read has nothing but `problems`, and an invalid one no changes, steps and refusals.
  */
 export function planToJson({ mode, base, head, inventory, observed, clusters }: Plan): object {
-  return { version: 1, mode, base, head, inventory, observed, clusters: clusters.map(clusterToJson) };
+  return {
+    version: 1,
+    mode,
+    base,
+    head,
+    inventory,
+    observed,
+    clusters: clusters.map((cluster) => clusterToJson(cluster, observed)),
+  };
 }
 
-function clusterToJson({ cluster, preview, base, changes, steps, refusals, notes }: ClusterPlan): object {
+function clusterToJson(
+  { cluster, preview, base, changes, steps, refusals, notes }: ClusterPlan,
+  observed: boolean,
+): object {
   const { name, valid, controller, datastore, bootstrap, servers, problems, warnings, hosts } = cluster;
   return {
     ...{ name, valid, base, preview, controller, datastore, bootstrap, servers },
@@ -22,7 +33,7 @@ function clusterToJson({ cluster, preview, base, changes, steps, refusals, notes
     warnings: warnings.map(findingToJson),
     hosts: hosts.map((host) => hostToJson(host, controller === true)),
     changes: changes.map(changeToJson),
-    steps: steps.map(stepToJson),
+    steps: steps.map((step) => stepToJson(step, observed)),
     refusals: refusals.map(reasonToJson),
     notes: notes.map(reasonToJson),
   };
@@ -52,7 +63,7 @@ function changeToJson({ host, kind, cause, role, joinUrl }: Change): object {
   return { host, kind, cause: { commit, file, line, reason }, role, joinUrl };
 }
 
-function stepToJson(step: PlannedStep): object {
+function stepToJson(step: PlannedStep, observed: boolean): object {
   const { number, action, host, state, why, voters } = step;
   const counted = voters && {
     ...{ before: voters.before, after: voters.after, healthy: voters.healthy },
@@ -68,7 +79,7 @@ function stepToJson(step: PlannedStep): object {
     why,
     voters: counted,
     service: serviceOf(step),
-    value: stepValue(step),
+    value: stepValue(step, observed),
     detail: `${stepWords(step)}: ${why}`,
   };
 }
@@ -79,10 +90,13 @@ function serviceOf(step: PlannedStep): Service | null {
 }
 
 /** What the step writes or waits for. A fenced host has an empty role file. */
-function stepValue(step: PlannedStep): string | null {
+function stepValue(step: PlannedStep, observed: boolean): string | null {
   if (step.action === 'write-role') return step.role === 'nobody' ? '' : step.role;
-  if (step.action === 'clean-node') return step.of === 'removal' ? 'stale' : null;
+  if (step.action === 'clean-node') return step.of === 'removal' ? 'stale' : 'server';
+  if (step.action === 'set-datastore-aside') return 'db';
   if ('url' in step) return step.url;
+  // An offline plan has only placeholders for cluster IDs and member names.
+  if (!observed) return null;
   if ('identity' in step) return step.identity;
   return 'member' in step ? step.member : null;
 }

@@ -3,10 +3,11 @@ import { readFile, rm } from 'node:fs/promises';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { parse } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { command, tryCommand, until } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { isAlive, temporaryFolder } from '../helpers/temporary.js';
+import { createCertificate } from './certificate.js';
 import { DOCKER, loadNodeImage, mayRunDocker } from './engine.js';
 import { hostImage } from './image.js';
 import { Machine, standIn } from './machine.js';
@@ -53,6 +54,8 @@ export interface FleetOptions {
   readonly agents: number;
   /** Every disk is as fast as memory, whatever else this machine does. */
   readonly hasFastDisks?: boolean;
+  /** Additional k3s settings of a node, written to `config.yaml.d`. Only for systemd layouts. */
+  readonly k3sConfig?: (node: Node) => Readonly<Record<string, unknown>>;
 }
 
 /** On every container and network: the process that it belongs to. */
@@ -84,19 +87,20 @@ export class Fleet {
   readonly #folder: string;
   readonly #network: string;
   readonly #tool: Tool;
-  readonly #disk: readonly string[];
+  readonly #options: FleetOptions;
 
-  private constructor(folder: string, network: string, cluster: Cluster, tool: Tool, hasFastDisks: boolean) {
+  private constructor(folder: string, network: string, cluster: Cluster, options: FleetOptions) {
     this.#folder = folder;
     this.#network = network;
     this.cluster = cluster;
-    this.#tool = tool;
-    this.#disk = hasFastDisks ? ['--tmpfs', '/var/lib/rancher/k3s'] : [];
+    this.#tool = TOOLS[options.tool];
+    this.#options = options;
     this.privateKeyFile = join(folder, 'key');
   }
 
   /** A fleet without machines, which only `createFleet` has a use for. */
-  static async prepare({ tool, servers, agents, hasFastDisks = false }: FleetOptions): Promise<Fleet> {
+  static async prepare(options: FleetOptions): Promise<Fleet> {
+    const { servers, agents } = options;
     await sweep();
     const folder = await temporaryFolder('ground');
     await command('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', 'fleet', '-f', join(folder, 'key')]);
@@ -105,13 +109,7 @@ export class Fleet {
       const role: Role = index < servers ? 'server' : 'agent';
       return { name: `mini-${index + 1}`, address: `${prefix}.${index + 1}`, role };
     });
-    return new Fleet(
-      folder,
-      network,
-      { nodes, token: 'fleet-token', virtual: `${prefix}.200` },
-      TOOLS[tool],
-      hasFastDisks,
-    );
+    return new Fleet(folder, network, { nodes, token: 'fleet-token', virtual: `${prefix}.200` }, options);
   }
 
   /** Starts all machines, the first server before those that join it, and waits until they are one cluster. */
@@ -119,7 +117,8 @@ export class Fleet {
     const { nodes } = this.cluster;
     const begin = first(this.cluster);
     const servers = nodes.filter((node) => node.role === 'server');
-    await Promise.all(nodes.map((node) => this.#make(node)));
+    const certificate = await createCertificate(this.cluster, this.#folder);
+    await Promise.all(nodes.map((node) => this.#make(node, certificate)));
     if (this.#tool.hasVirtualAddress) await this.#addVirtualAddress();
     await this.#boot(begin);
     await this.until('the first server answers', async () => (await this.get('/api/v1/namespaces')) !== null);
@@ -132,11 +131,16 @@ export class Fleet {
   }
 
   /** Makes the machine of a node, which is off, with what the tool puts on a new one. */
-  async #make(node: Node): Promise<void> {
+  async #make(node: Node, shared: Left['files']): Promise<void> {
     const { name, address } = node;
     const network = this.#network;
     const runsDocker = this.#tool.compose !== undefined;
-    const create = ['--label', `${LABEL}=${process.pid}`, ...this.#disk, ...(runsDocker ? await mayRunDocker() : [])];
+    const create = [
+      '--label',
+      `${LABEL}=${process.pid}`,
+      ...(this.#options.hasFastDisks ? ['--tmpfs', '/var/lib/rancher/k3s'] : []),
+      ...(runsDocker ? await mayRunDocker() : []),
+    ];
     const machine = await Machine.create({ name, address, create, network, container: `${network}-${name}` });
     this.machines.set(name, machine);
     const login = {
@@ -144,9 +148,14 @@ export class Fleet {
       '/etc/ssh/sshd_config.d/fleet.conf': file('AuthorizedKeysFile /etc/ssh/fleet-keys\n'),
     };
     const { files, enabled } = this.#tool.begins?.(this.cluster, node)?.left ?? this.leaves(name);
+    const settings = this.#options.k3sConfig?.(node) ?? {};
+    const config =
+      Object.keys(settings).length === 0
+        ? {}
+        : { '/etc/rancher/k3s/config.yaml.d/50-site.yaml': file(stringify(settings)) };
     const host = runsDocker ? DOCKER : K3S;
     await machine.provision({
-      files: { ...files, ...login, ...host.files },
+      files: { ...files, ...login, ...shared, ...config, ...host.files },
       enabled: [...enabled, ...host.enabled],
       links: host.links,
     });
@@ -274,7 +283,7 @@ export class Fleet {
   /** What a server's API answers, as this machine reaches it; null when it does not. Costs less than kubectl. */
   async get<T>(path: string, through = first(this.cluster).name): Promise<T | null> {
     const options = {
-      headers: { authorization: `Bearer ${this.cluster.token}` },
+      auth: `server:${this.cluster.token}`,
       rejectUnauthorized: false,
       signal: AbortSignal.timeout(5000),
     };

@@ -1,7 +1,7 @@
 // An agent: registers its Node through any server that it knows, and says that it lives.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { askServer } from './client.mjs';
+import { callSupervisor } from './client.mjs';
 import { kubeletMarks, nodePassword } from './nodes.mjs';
 import { ADDRESS, DATA, fatal, log, NODE, option, sleep, TIMES, token } from './settings.mjs';
 
@@ -47,7 +47,7 @@ class Servers {
     const all = [this.#url, ...this.#addresses.map((address) => `https://${address}`)];
     for (const each of new Set(all.includes(this.#last) ? [this.#last, ...all] : all)) {
       try {
-        this.#learn(JSON.parse(await askServer(each, token(), path, body)));
+        this.#learn(JSON.parse(await callSupervisor(each, path, { auth: `node:${token()}`, body, timeout: 6000 })));
         this.#last = each;
         return true;
       } catch (error) {

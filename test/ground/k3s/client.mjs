@@ -1,27 +1,30 @@
-// How one node asks another's port 6443.
+// HTTP requests to supervisors, API servers and etcd.
 
-import { request } from 'node:https';
+import http from 'node:http';
+import https from 'node:https';
+import { text } from 'node:stream/consumers';
 
-/** Asks a server with a token. Throws with `status` (0: no answer) and the server's words. */
-export function askServer(url, token, path, body = null) {
+/** A response with an error status, or no response at all (status 0). */
+export class HttpError extends Error {
+  constructor(status, message) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** Sends `body` as JSON and returns the text of the response. Other options are those of `http.request`. */
+export function send(url, { body, timeout = 30_000, ...options } = {}) {
   return new Promise((resolve, reject) => {
-    const fail = (status, message) => reject(Object.assign(new Error(message), { status }));
-    const options = {
-      method: body === null ? 'GET' : 'POST',
-      headers: { authorization: `Bearer ${token}` },
-      // Whose certificate it is says the token's hash to k3s; here there is one for the whole fleet.
-      rejectUnauthorized: false,
-      timeout: 6000,
-    };
-    const asked = request(new URL(path, url), options, async (response) => {
-      const parts = [];
-      for await (const part of response) parts.push(part);
-      const text = Buffer.concat(parts).toString();
-      if (response.statusCode === 200) resolve(text);
-      else fail(response.statusCode, text);
+    const fail = (error) => reject(new HttpError(0, `${url}: ${error.message}`));
+    const defaults = { method: body === undefined ? 'GET' : 'POST', rejectUnauthorized: false, timeout };
+    const request = (url.startsWith('https:') ? https : http).request(url, { ...defaults, ...options }, (response) => {
+      const { statusCode } = response;
+      text(response).then((all) => (statusCode < 300 ? resolve(all) : reject(new HttpError(statusCode, all))), fail);
     });
-    asked.on('timeout', () => asked.destroy(new Error('timeout')));
-    asked.on('error', (error) => fail(0, `${url}: ${error.code ?? error.message}`));
-    asked.end(body === null ? undefined : JSON.stringify(body));
+    request.on('timeout', () => request.destroy(new Error('request timed out')));
+    request.on('error', fail).end(JSON.stringify(body));
   });
 }
+
+/** Calls the supervisor at `url`. The option `auth` is `server:TOKEN` or `node:TOKEN`. */
+export const callSupervisor = (url, path, options) => send(new URL(path, url).href, options);

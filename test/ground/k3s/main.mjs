@@ -2,8 +2,9 @@
 
 import { spawn } from 'node:child_process';
 import { runAgent } from './agent.mjs';
-import { runServer, snapshot } from './server.mjs';
+import { runServer } from './server.mjs';
 import { args, command, fatal, log, program, RELEASE } from './settings.mjs';
+import { runSnapshotCommand } from './snapshot-command.mjs';
 
 /** Tells systemd that a unit of `Type=notify` is up. */
 function up() {
@@ -13,7 +14,7 @@ function up() {
 
 const commands = {
   version: async () => console.log(`k3s version ${RELEASE.version} (stand-in with a real etcd)`),
-  'etcd-snapshot': snapshot,
+  'etcd-snapshot': runSnapshotCommand,
   server: runServer,
   agent: runAgent,
 };
@@ -21,4 +22,4 @@ const commands = {
 process.title = `${program} ${command}`;
 if (command === 'server' || command === 'agent')
   log(`starts: ${command} ${args.join(' ').replace(/(token[= ])\S+/g, '$1***')}`);
-commands[command](up).catch((error) => fatal(error.stack));
+commands[command](up).catch((error) => fatal(error.message));

@@ -49,9 +49,8 @@ const VARIABLES = {
 export function readOptions(command, args) {
   const flags = new Set([...NODE_FLAGS, ...(command === 'server' ? SERVER_FLAGS : [])]);
   const known = new Set([...flags].map((flag) => flag.replace('!', '')));
-  const given = readArguments(args, flags, known);
-  const file = process.env.K3S_CONFIG_FILE || given.get('config')?.at(-1) || '/etc/rancher/k3s/config.yaml';
-  const configured = readFiles(file);
+  const { given } = readArguments(args, flags, SHORT);
+  const configured = readFiles(given);
   for (const key of configured.keys()) {
     if (known.has(key)) continue;
     // Only a server passes over what it does not know.
@@ -70,22 +69,51 @@ export function readOptions(command, args) {
   return values;
 }
 
-function readArguments(args, flags, known) {
+const SNAPSHOT_FLAGS = words(`
+  debug! config log alsologtostderr! node-name data-dir etcd-token etcd-server name dir etcd-snapshot-dir
+  snapshot-compress! etcd-snapshot-compress! snapshot-retention etcd-snapshot-retention s3! etcd-s3!`);
+const SNAPSHOT_SHORT = { t: 'etcd-token', s: 'etcd-server', d: 'data-dir', c: 'config', o: 'output' };
+const SNAPSHOT_ALIASES = {
+  dir: 'etcd-snapshot-dir',
+  'snapshot-compress': 'etcd-snapshot-compress',
+  'snapshot-retention': 'etcd-snapshot-retention',
+  s3: 'etcd-s3',
+};
+
+/** The options and operands of `k3s etcd-snapshot OPERATION`, which also reads its flags from the configuration files. */
+export function readSnapshotOptions(operation, args) {
+  const flags = new Set([...SNAPSHOT_FLAGS, ...(operation === 'list' ? ['output'] : [])]);
+  const { given, operands } = readArguments(args, flags, SNAPSHOT_SHORT);
+  const options = { 'data-dir': process.env.K3S_DATA_DIR };
+  for (const [name, values] of [...readFiles(given), ...given]) {
+    if (flags.has(name) || flags.has(`${name}!`)) options[name] = values.at(-1);
+    else console.error(`level=warning msg="Unknown flag --${name} found in config.yaml, skipping"`);
+  }
+  for (const [alias, name] of Object.entries(SNAPSHOT_ALIASES)) {
+    if (alias in options && name in options) throw new Error(`Cannot use two forms of the same flag: ${name} ${alias}`);
+    options[name] ??= options[alias];
+  }
+  return { options, operands };
+}
+
+function readArguments(args, flags, short) {
   const given = new Map();
-  for (let i = 0; i < args.length; i++) {
+  let i = 0;
+  for (; i < args.length; i++) {
     const match = /^--?([^=]+)(?:=(.*))?$/s.exec(args[i]);
     // As in every Go program: the first word that is no flag ends them.
     if (match === null) break;
-    const name = SHORT[match[1]] ?? match[1];
-    if (!known.has(name)) throw new Error(`flag provided but not defined: -${name}`);
+    const name = short[match[1]] ?? match[1];
+    if (!flags.has(name) && !flags.has(`${name}!`)) throw new Error(`flag provided but not defined: -${name}`);
     const value = match[2] ?? (flags.has(`${name}!`) ? 'true' : args[++i]);
     if (value === undefined) throw new Error(`flag needs an argument: -${name}`);
     given.set(name, [...(given.get(name) ?? []), value]);
   }
-  return given;
+  return { given, operands: args.slice(i) };
 }
 
-function readFiles(file) {
+function readFiles(given) {
+  const file = process.env.K3S_CONFIG_FILE || given.get('config')?.at(-1) || '/etc/rancher/k3s/config.yaml';
   const folder = `${file}.d`;
   const more = existsSync(folder) ? readdirSync(folder).sort() : [];
   const all = [file, ...more.filter((name) => /\.ya?ml$/i.test(name)).map((name) => `${folder}/${name}`)];

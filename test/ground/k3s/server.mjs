@@ -14,11 +14,12 @@ import {
 import { createServer } from 'node:https';
 import { dirname } from 'node:path';
 import { answerApi, statusOf } from './api.mjs';
-import { askServer } from './client.mjs';
+import { callSupervisor } from './client.mjs';
 import { holdsLease, Leader, removals } from './controller.mjs';
 import * as etcd from './etcd.mjs';
 import * as nodes from './nodes.mjs';
 import * as me from './settings.mjs';
+import { handleSnapshot } from './snapshots.mjs';
 import { ApiError, FileBackend, Store } from './store.mjs';
 
 const { ADDRESS, fatal, isOn, log, NODE, option, PORT, RELEASE, SERVER, sleep, TIMES } = me;
@@ -49,7 +50,9 @@ export async function runServer(up) {
   for (const name of ['token', 'node-token'])
     writeFileSync(`${SERVER}/${name}`, `K10stand-in::server:${server.token}\n`, { mode: 0o600 });
   for (const folder of ['tls', 'cred']) mkdirSync(`${SERVER}/${folder}`, { recursive: true });
-  createServer({ cert: readFileSync(`${TLS}/crt`), key: readFileSync(`${TLS}/key`) }, serve).listen(PORT);
+  const bound = option('bind-address');
+  for (const host of ['', '0.0.0.0', '::'].includes(bound) ? [undefined] : new Set([bound, '127.0.0.1']))
+    createServer({ cert: readFileSync(`${TLS}/crt`), key: readFileSync(`${TLS}/key`) }, serve).listen(PORT, host);
 
   let stop = null;
   process.once('SIGTERM', async () => {
@@ -128,7 +131,7 @@ async function begin() {
 
 /** k3s ends where nobody answers at the URL, and its unit starts it again. */
 async function mustAnswer(url) {
-  await askServer(url, '', '/ping').catch((error) =>
+  await callSupervisor(url, '/ping').catch((error) =>
     fatal(`failed to validate token: failed to get CA certs: ${error.message}`),
   );
 }
@@ -151,14 +154,18 @@ async function join(url) {
   const peer = `http://${ADDRESS}:2380`;
   for (;;) {
     try {
-      const { members } = JSON.parse(await askServer(url, server.token, '/db/info'));
+      const { members } = JSON.parse(await callSupervisor(url, '/db/info', { auth: `server:${server.token}` }));
       if (members.some((each) => each.name !== name && each.name?.replace(/-[0-9a-f]{8}$/, '') === NODE)) {
         etcd.forgetName();
         return fatal('duplicate node name found, please use a unique name for this node');
       }
       // One without a name at our address is what an earlier try left.
       const mine = members.some((each) => each.name === name || (!each.name && each.peerURLs.includes(peer)));
-      if (!mine) await askServer(url, server.token, '/v1-k3s/member', { peer, critical: critical() });
+      if (!mine)
+        await callSupervisor(url, '/v1-k3s/member', {
+          auth: `server:${server.token}`,
+          body: { peer, critical: critical() },
+        });
       const others = members.filter((each) => each.name && each.name !== name);
       const stop = etcd.startEtcd(others.map((each) => `${each.name}=${each.peerURLs[0]}`));
       return { backend: etcd.etcdBackend, stop };
@@ -196,7 +203,15 @@ function writeKubeconfig() {
   const one = { name: 'default' };
   const config = {
     ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'default' },
-    clusters: [{ ...one, cluster: { 'certificate-authority-data': ca, server: `https://127.0.0.1:${PORT}` } }],
+    clusters: [
+      {
+        ...one,
+        cluster: {
+          'certificate-authority-data': ca,
+          server: `https://${option('bind-address') || '127.0.0.1'}:${PORT}`,
+        },
+      },
+    ],
     contexts: [{ ...one, context: { cluster: 'default', user: 'default' } }],
     users: [{ ...one, user: { token: server.token } }],
   };
@@ -231,12 +246,16 @@ async function answer(request, body, response) {
   const path = request.url.split('?')[0];
   if (path === '/ping') return 'pong';
   const local = /^(::ffff:)?127\.|^::1$/.test(request.socket.remoteAddress);
-  const secret = me.secretOf((request.headers.authorization ?? '').replace('Bearer ', ''));
+  const [scheme, value = ''] = (request.headers.authorization ?? '').split(' ');
+  const secret = scheme === 'Basic' ? atob(value).replace(/^\w+:/, '') : value;
+  if (path.startsWith('/db/') && scheme !== 'Basic' && !(local && path === '/db/info'))
+    throw new ApiError('Forbidden', 403, 'forbidden');
   const mayServe = local || secret === server.token;
   if (!mayServe && !(path.startsWith('/v1-k3s/node') && secret === server.agentToken)) {
     throw new ApiError('Unauthorized', 401, 'Unauthorized');
   }
   if (path === '/db/info') return memberList();
+  if (path === '/db/snapshot') return handleSnapshot(JSON.parse(body));
   if (path.startsWith('/openapi')) return '';
   if (server.store === null)
     throw new ApiError('ServiceUnavailable', 503, 'the server is currently unable to handle the request');
@@ -303,16 +322,4 @@ async function addNode({ password, ...node }) {
   await nodes.registerNode(server.store, node);
   await nodes.beat(server.store, node.name);
   return JSON.stringify(await nodes.endpoints(server.store));
-}
-
-/** `k3s etcd-snapshot save --name NAME`. */
-export async function snapshot() {
-  const [verb, ...rest] = me.args;
-  if (verb !== 'save') throw new Error(`etcd-snapshot ${verb} is not played`);
-  const name = rest[rest.indexOf('--name') + 1] ?? 'on-demand';
-  const file = `${SERVER}/db/snapshots/${name}-${NODE}-${Math.floor(Date.now() / 1000)}`;
-  const content = await etcd.etcdSnapshot();
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, content, { mode: 0o600 });
-  console.log(`Snapshot ${file} saved.`);
 }

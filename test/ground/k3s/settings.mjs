@@ -70,12 +70,13 @@ export const TIMES = {
 
 export const sleep = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-export function log(text) {
-  process.stderr.write(`k3s: ${text}\n`);
+/** Writes a line in k3s's log format. */
+export function log(text, level = 'info') {
+  const time = new Date().toISOString().replace(/\.\d+/, '');
+  process.stderr.write(`time="${time}" level=${level} msg=${JSON.stringify(text)}\n`);
 }
 
-/** k3s's last words, and its end. */
 export function fatal(text) {
-  process.stderr.write(`level=fatal msg="${text}"\n`);
+  log(text, 'fatal');
   process.exit(1);
 }

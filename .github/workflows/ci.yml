@@ -11,18 +11,22 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     permissions:
       contents: read
-    # The tests start an engine of their own, with its data on a volume: overlayfs does not lie on overlayfs.
+    # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.
     container:
       image: node:24-bookworm
-      options: --privileged --volume /var/lib/docker
+      options: --init --privileged --volume /var/lib/docker
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          micromamba-version: 2.9.0-0
+          init-shell: none
       - name: Trust the checkout, which belongs to another user than the container's
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - name: Everything that must hold
+      - name: Run all checks
         run: bash .ci/run

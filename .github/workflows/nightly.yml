@@ -1,5 +1,5 @@
 name: Nightly
-# What takes too long for every change: more accidents in the model, fleets of every provisioning tool, the time of a plan.
+# Checks that are too slow for every change: the model with two faults, the plan benchmark and all fleet layouts.
 on:
   workflow_dispatch:
   schedule:
@@ -18,10 +18,10 @@ jobs:
     timeout-minutes: 180
     permissions:
       contents: read
-    # The tests start an engine of their own, with its data on a volume: overlayfs does not lie on overlayfs.
+    # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.
     container:
       image: node:24-bookworm
-      options: --privileged --volume /var/lib/docker
+      options: --init --privileged --volume /var/lib/docker
     env:
       FLEET_ROLE_TOOLS: all
       COMMAND: ${{ matrix.command }}
@@ -29,6 +29,10 @@ jobs:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          micromamba-version: 2.9.0-0
+          init-shell: none
       - name: Install
         run: bash .ci/install.sh && npm ci --no-audit --no-fund
       - name: Run it

@@ -12,8 +12,12 @@ jobs:
     permissions:
       contents: read
     uses: ./.github/workflows/ci.yml
+  real-k3s:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/real-k3s.yml
   release:
-    needs: check
+    needs: [check, real-k3s]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:

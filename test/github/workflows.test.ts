@@ -16,7 +16,8 @@ const folder = join(root, '.github/workflows');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 interface Job {
-  readonly needs?: string;
+  readonly needs?: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
   /** A workflow of this repository that is called in place of steps. */
   readonly uses?: string;
   readonly permissions?: Readonly<Record<string, string>>;
@@ -90,11 +91,27 @@ describe('the workflows of this repository', () => {
     test('runs scripts that are there, and puts nothing of an event into a shell', () => {
       for (const { run = '' } of steps) {
         expect(run).not.toContain('${{');
-        for (const [path] of run.matchAll(/\.github\/(?:release)\/[\w.-]+\.(?:sh|mjs)|\.ci\/run/g)) {
+        for (const [path] of run.matchAll(/\.github\/[\w-]+\/[\w.-]+\.(?:sh|mjs)|\.ci\/run/g)) {
           expect(existsSync(join(root, path)), path).toBe(true);
         }
       }
     });
+  });
+
+  test.each(['ci', 'nightly', 'real-k3s'])('%s.yml sets up micromamba before the installer needs it', (name) => {
+    const { jobs } = parse(read(`.github/workflows/${name}.yml`)) as Workflow;
+    for (const { steps = [] } of Object.values(jobs)) {
+      expect(steps.map(({ uses, run }) => uses ?? run).join('\n')).toMatch(/setup-micromamba@.*bash \.ci\//s);
+    }
+  });
+
+  test('real-k3s.yml pins the binary and the image to the same release', () => {
+    const { jobs } = parse(read('.github/workflows/real-k3s.yml')) as Workflow;
+    const env = jobs.lifecycle?.env ?? {};
+    expect(env.K3S_VERSION).toMatch(/^v\d+\.\d+\.\d+\+k3s\d+$/);
+    expect(env.FLEET_ROLE_K3S_IMAGE).toBe(`rancher/k3s:${env.K3S_VERSION?.replace('+', '-')}`);
+    expect(env.K3S_IMAGE_DIGEST).toMatch(/^sha256:[0-9a-f]{64}$/);
+    expect(env.FLEET_ROLE_K3S_BINARY).toMatch(/^\/.*\/k3s$/);
   });
 
   test('have all their shell scripts in order', async () => {
@@ -127,7 +144,8 @@ describe('a release', () => {
     const { on, jobs } = parse(read('.github/workflows/release.yml')) as Workflow;
     expect(on).toEqual({ push: { branches: ['main'] } });
     expect(jobs.check?.uses).toBe('./.github/workflows/ci.yml');
-    expect(jobs.release?.needs).toBe('check');
+    expect(jobs['real-k3s']?.uses).toBe('./.github/workflows/real-k3s.yml');
+    expect(jobs.release?.needs).toEqual(['check', 'real-k3s']);
     const called = parse(read('.github/workflows/ci.yml')) as Workflow;
     expect(Object.keys(called.on)).toEqual(['pull_request', 'merge_group', 'workflow_call']);
   });

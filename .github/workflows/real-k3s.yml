@@ -1,0 +1,62 @@
+name: Real k3s
+# Runs the lifecycle scenario (adoption, a server move, rejoin, controller off) with k3s in place of the stand-in.
+on:
+  workflow_call:
+  workflow_dispatch:
+  schedule:
+    - cron: "23 3 * * 1"
+  pull_request:
+    paths:
+      - .github/real-k3s/**
+      - .github/workflows/real-k3s.yml
+      - examples/node/**
+      - src/cluster/**
+      - src/hosts/**
+      - src/node/**
+      - test/ground/**
+permissions: {}
+concurrency:
+  group: real-k3s-${{ github.event_name }}-${{ github.event.pull_request.number || github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+jobs:
+  lifecycle:
+    strategy:
+      fail-fast: false
+      matrix:
+        layout: [collection-compose, k3s-ansible]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    permissions:
+      contents: read
+    # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.
+    container:
+      image: node:24-bookworm
+      options: --init --privileged --volume /var/lib/docker --volume /lib/modules:/lib/modules:ro
+    env:
+      K3S_VERSION: v1.34.1+k3s1
+      K3S_IMAGE_DIGEST: sha256:5e0707cfd1239b358ef73f3254bc3eadc027dd30cd5ec6ca41e29e47652a1b8c
+      FLEET_ROLE_K3S_IMAGE: rancher/k3s:v1.34.1-k3s1
+      FLEET_ROLE_K3S_BINARY: /opt/real-k3s/k3s
+      FLEET_ROLE_TOOLS: ${{ matrix.layout }}
+    steps:
+      - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          micromamba-version: 2.9.0-0
+          init-shell: none
+      - name: Install
+        run: bash .ci/install.sh && npm ci --no-audit --no-fund
+      - name: Download and verify the k3s binary
+        run: bash .github/real-k3s/download.sh "$(dirname "$FLEET_ROLE_K3S_BINARY")"
+      - name: Pull the k3s image by digest
+        run: |
+          docker pull "rancher/k3s@$K3S_IMAGE_DIGEST"
+          docker tag "rancher/k3s@$K3S_IMAGE_DIGEST" "$FLEET_ROLE_K3S_IMAGE"
+      - name: Check that the binary and the image are the pinned release
+        run: |
+          "$FLEET_ROLE_K3S_BINARY" --version | grep -F "$K3S_VERSION"
+          docker run --rm --network none "$FLEET_ROLE_K3S_IMAGE" --version | grep -F "$K3S_VERSION"
+      - name: Run the lifecycle scenario
+        run: npm run e2e -- lifecycle

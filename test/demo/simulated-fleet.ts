@@ -1,0 +1,86 @@
+import type { ClusterApi } from '../../src/cluster/cluster.js';
+import type { Hosts } from '../../src/hosts/hosts.js';
+import type { Hands } from '../../src/observe.js';
+import { known, type Observation, type RecordObservation } from '../../src/plan/observation.js';
+import type { Step } from '../../src/plan/step.js';
+import { INTENT } from '../model/explore.js';
+import { happenings, type State, votersOf } from '../model/fleet.js';
+import { act, desiredOf, fleetOf, worldOf } from '../model/run.js';
+
+/** In the model's notation: n1 to n3 are servers, n4 and n5 are agents. */
+const ROLES = ['SS', 'SS', 'SS', 'AA', 'AA'];
+
+/** The model's in-memory k3s cluster, behind the interfaces that the executor uses for SSH and the Kubernetes API. */
+export class SimulatedFleet {
+  #state: State = fleetOf(ROLES);
+  #lastApplied: RecordObservation | null;
+  #milliseconds = 0;
+
+  constructor(lastApplied: RecordObservation) {
+    this.#lastApplied = lastApplied;
+  }
+
+  /** The etcd voters and the running agents, on one line. */
+  describe(): string {
+    const voters = votersOf(this.#state, 0).map(({ host }) => host);
+    const agents = Object.entries(this.#state.boxes).flatMap(([name, { agent }]) => (agent === 'runs' ? [name] : []));
+    return `etcd voters: ${voters.join(', ')}; agents: ${agents.join(', ')}`;
+  }
+
+  /** The clients for a run that applies `target`. */
+  clients(target: RecordObservation): Hands {
+    const hosts: Hosts = {
+      look: async ({ name }) => this.#observe().hosts.get(name) ?? notSimulated(`The host ${name}`),
+      carryOut: async (_host, step) => this.#execute(step),
+      asFound: (host) => host,
+      connection: () => notSimulated('SSH'),
+      kubectl: () => notSimulated('kubectl'),
+      figures: () => notSimulated('Disk latency'),
+      close: async () => {},
+    };
+    const cluster: ClusterApi = {
+      look: async ({ name }) => ({
+        ...(this.#observe().servers.get(name) ?? notSimulated(`The server ${name}`)),
+        record: known(this.#lastApplied),
+      }),
+      carryOut: async (_servers, step) => this.#execute(step),
+      record: async (_servers, isManaged) => {
+        this.#lastApplied = isManaged ? target : null;
+        return null;
+      },
+      acquire: async () => ({ kind: 'held', lock: { lost: async () => null, release: async () => null } }),
+      ownNode: async () => null,
+      publishedFitness: async () => null,
+    };
+    const sleep = async (milliseconds: number): Promise<void> => {
+      this.#milliseconds += milliseconds;
+      this.#advance();
+    };
+    return { hosts, cluster, sleep, clock: () => this.#milliseconds };
+  }
+
+  #observe(): Observation {
+    return worldOf(this.#state, desiredOf(ROLES), INTENT, []).observed;
+  }
+
+  /** Returns the reason for a failure, or null. */
+  #execute(step: Step): string | null {
+    let outcome = act(this.#state, step);
+    while (outcome === 'waits' && this.#advance()) outcome = act(this.#state, step);
+    if (outcome === 'waits') return 'The simulated cluster never reached the expected state.';
+    if ('failed' in outcome) return outcome.failed;
+    this.#state = outcome;
+    return null;
+  }
+
+  /** Lets k3s take its next background action, such as promoting a learner. Returns false if there is none. */
+  #advance(): boolean {
+    const [next] = happenings(this.#state);
+    if (next !== undefined) this.#state = next[1];
+    return next !== undefined;
+  }
+}
+
+function notSimulated(what: string): never {
+  throw new Error(`${what} is not simulated.`);
+}

@@ -1,69 +1,81 @@
-// npm run mutation [-- WORDS]: proves that each guard (only those whose name contains WORDS) is tested. A copy of the
-// node's files gets one edit that disables it, and the test that covers it must go red on that copy. Exit 1 unless all do.
+// npm run mutation [-- TEXT]: applies each mutation (or those whose label contains TEXT) to a copy of the repository and
+// expects its test to fail there. Exits 1 if a mutation survives or cannot be applied, or if a test fails unmutated.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { MUTATIONS } from './mutations.mjs';
+import { mutate, withoutComments } from './mutate.ts';
+import { MUTATIONS } from './mutations.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const SOURCE = join(ROOT, 'src/node');
-const work = mkdtempSync(join(tmpdir(), 'fleet-role-mutation-'));
-process.on('exit', () => rmSync(work, { recursive: true, force: true }));
+const labelOf = ({ row, name }) => (row === undefined ? name : `row ${row}: ${name}`);
 
-/** How the tests of `file` whose names match `name` end on the node files in `source`: `red`, `green` or what is wrong. */
-function verdict(file, name, source) {
-  const report = join(work, 'report.json');
+const filter = process.argv.slice(2).join(' ');
+const selected = MUTATIONS.filter((mutation) => labelOf(mutation).includes(filter));
+if (selected.length === 0) {
+  console.error(`No mutation has "${filter}" in its label. See test/mutation/mutations.ts.`);
+  process.exit(1);
+}
+
+const copy = mkdtempSync(join(tmpdir(), 'fleet-role-mutation-'));
+process.on('exit', () => rmSync(copy, { recursive: true, force: true }));
+for (const name of ['src', 'test', 'examples', 'action.yml', 'package.json', 'tsconfig.json']) {
+  cpSync(join(ROOT, name), join(copy, name), { recursive: true, verbatimSymlinks: true });
+}
+symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'));
+
+// The baseline runs without comments too, so that a mutant differs from it only by its edit.
+const original = (file) => withoutComments(file, readFileSync(join(ROOT, file), 'utf8'));
+const restore = (file) => writeFileSync(join(copy, file), original(file));
+
+/** Runs the matching tests in the copy. A file that does not load is an error, not a red test. */
+function runTests({ file, name }) {
+  const report = join(copy, 'report.json');
   rmSync(report, { force: true });
-  const args = [
-    'run',
-    '--config',
-    'test/vitest.config.ts',
-    file,
-    '-t',
-    name,
-    '--reporter=json',
-    `--outputFile=${report}`,
-  ];
-  // One shell will do: that the others agree is what the tests themselves say.
-  const env = { ...process.env, FLEET_ROLE_NODE_FILES: `${source}/`, FLEET_ROLE_ALL_SHELLS: '' };
-  const { stderr } = spawnSync(join(ROOT, 'node_modules/.bin/vitest'), args, { cwd: ROOT, env, encoding: 'utf8' });
+  const args = ['run', '--config=test/vitest.config.ts', '--bail=1', '--reporter=json', `--outputFile=${report}`];
+  // One shell is enough here. The unit tests compare the shells.
+  const options = { cwd: copy, env: { ...process.env, FLEET_ROLE_ALL_SHELLS: '' }, encoding: 'utf8' };
+  const { stderr } = spawnSync(join(ROOT, 'node_modules/.bin/vitest'), [...args, file, '-t', name], options);
+  if (!existsSync(report)) return { result: 'error', detail: `vitest wrote no report: ${stderr}` };
+  const { numPassedTests, testResults } = JSON.parse(readFileSync(report, 'utf8'));
+  const failure = testResults.flatMap((each) => each.assertionResults).find(({ status }) => status === 'failed');
+  if (failure) return { result: 'red', detail: `${failure.fullName}: ${failure.failureMessages[0]}` };
+  if (numPassedTests > 0) return { result: 'green', detail: `${numPassedTests} tests of ${file} still pass` };
+  return { result: 'error', detail: testResults[0]?.message || `no test of ${file} matches "${name}"` };
+}
+
+function runMutant(mutation) {
+  const path = join(copy, mutation.file);
   try {
-    const { numPassedTests, numFailedTests } = JSON.parse(readFileSync(report, 'utf8'));
-    return numFailedTests > 0 ? 'red' : numPassedTests > 0 ? 'green' : 'no test has that name';
-  } catch {
-    return `no report: ${stderr.trim().slice(-300)}`;
+    writeFileSync(path, mutate(original(mutation.file), mutation));
+    // A syntax error would fail every test and prove nothing.
+    const syntax = path.endsWith('.sh') ? spawnSync('sh', ['-n', path], { encoding: 'utf8' }) : { status: 0 };
+    return syntax.status === 0 ? runTests(mutation.test) : { result: 'error', detail: syntax.stderr };
+  } catch (error) {
+    return { result: 'error', detail: error.message };
+  } finally {
+    restore(mutation.file);
   }
 }
 
-/** How the covering test ends on a copy with the edit in it. */
-function broken({ file, from, to, test }) {
-  const copy = join(work, 'node');
-  rmSync(copy, { recursive: true, force: true });
-  cpSync(SOURCE, copy, { recursive: true });
-  const path = join(copy, file);
-  const parts = readFileSync(path, 'utf8').split(from);
-  if (parts.length !== 2) return `its text occurs ${parts.length - 1} times in ${file}, not once`;
-  writeFileSync(path, parts.join(to));
-  // A script that does not even parse would prove nothing: every test goes red for it.
-  const syntax = file.endsWith('.sh') ? spawnSync('sh', ['-n', path], { encoding: 'utf8' }) : { status: 0 };
-  return syntax.status === 0 ? verdict(test.file, test.name, copy) : `is no valid script: ${syntax.stderr.trim()}`;
+let failures = 0;
+function check(label, { result, detail }, expected) {
+  console.log(`${result === expected ? 'ok  ' : 'FAIL'} ${result.padEnd(5)} ${label}`);
+  if (result === expected) return;
+  failures += 1;
+  console.log(`           ${detail}`);
 }
 
-const words = process.argv.slice(2).join(' ');
-const chosen = MUTATIONS.filter((mutation) => mutation.name.includes(words));
-if (chosen.length === 0) throw new Error(`no mutation has "${words}" in its name`);
-let failed = 0;
-const tell = (what, result, wanted) => {
-  if (result !== wanted) failed += 1;
-  console.log(`${result === wanted ? 'ok ' : 'NOT'} ${result.padEnd(6)} ${what}`);
-};
-for (const file of new Set(chosen.map((mutation) => mutation.test.file))) {
-  const names = chosen.filter((mutation) => mutation.test.file === file).map((mutation) => mutation.test.name);
-  tell(`${file} on the files as they are`, verdict(file, names.join('|'), SOURCE), 'green');
+for (const { file } of selected) restore(file);
+for (const [file, mutations] of Map.groupBy(selected, ({ test }) => test.file)) {
+  check(
+    `${file} without mutations`,
+    runTests({ file, name: mutations.map(({ test }) => test.name).join('|') }),
+    'green',
+  );
 }
-for (const mutation of chosen) tell(mutation.name, broken(mutation), 'red');
-console.log(failed === 0 ? `all ${chosen.length} mutations are seen` : `${failed} of ${chosen.length} not proved`);
-process.exitCode = failed === 0 ? 0 : 1;
+for (const mutation of selected) check(labelOf(mutation), runMutant(mutation), 'red');
+console.log(failures === 0 ? `All ${selected.length} mutations were detected.` : `Failed checks: ${failures}.`);
+process.exitCode = failures === 0 ? 0 : 1;

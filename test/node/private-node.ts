@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import {
   chmodSync,
   closeSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   openSync,
@@ -15,8 +16,8 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onPath, type Shell } from './shells.js';
 
-/** The files that ship; the mutation runner names a copy that it has broken. */
-export const SOURCE = process.env.FLEET_ROLE_NODE_FILES ?? fileURLToPath(new URL('../../src/node/', import.meta.url));
+/** The directory of the production scripts. */
+export const SOURCE = fileURLToPath(new URL('../../src/node/', import.meta.url));
 
 /** Where the entrypoint looks on a node. The production file has no switch for tests: they replace these lines. */
 const ENTRYPOINT_PATHS = {
@@ -69,6 +70,10 @@ export interface RunOptions {
   /** Ends the run with TERM once this holds, for one that neither idles nor ends by itself. */
   readonly stopWhen?: (calls: readonly string[], stderr: string) => boolean;
   readonly args?: readonly string[];
+  /** The signal that ends the run. Default: SIGTERM. */
+  readonly signal?: NodeJS.Signals;
+  /** An idle entrypoint is not signalled until this holds. */
+  readonly keepIdlingUntil?: (calls: readonly string[]) => boolean;
 }
 
 /** A machine to run the node scripts on: a root folder of its own and stand-ins for all programs that have effects. */
@@ -158,12 +163,15 @@ export class PrivateNode {
     const end = Date.now() + TOO_LONG;
     while (run.ended() === undefined) {
       idle = /; idle until/.test(run.stderr()) && onlySleeps(run.child.pid ?? 0);
+      idle &&= options.keepIdlingUntil?.(this.calls()) ?? true;
       if (idle || options.stopWhen?.(this.calls(), run.stderr())) break;
       if (Date.now() > end) throw new Error(`the entrypoint goes on; it said: ${run.stderr()}`);
       await Promise.race([run.end, new Promise((resolve) => setTimeout(resolve, 20))]);
     }
-    if (run.ended() === undefined) run.child.kill('SIGTERM');
+    if (run.ended() === undefined) run.child.kill(options.signal ?? 'SIGTERM');
+    const kill = setTimeout(() => run.child.kill('SIGKILL'), TOO_LONG);
     const code = await run.end;
+    clearTimeout(kill);
     const calls = this.calls();
     const k3s = calls.filter((call) => call.startsWith('k3s ')).map((call) => call.slice('k3s '.length));
     return {
@@ -207,10 +215,12 @@ export class PrivateNode {
    * tools of its own instead of the stand-ins, so these are called by their paths.
    */
   #privateEntrypoint(): string {
+    const sleep = existsSync(this.path('bin/sleep')) ? `'${this.path('bin/sleep')}'` : 'sleep';
     return this.#privateCopy('node-entrypoint.sh', ENTRYPOINT_PATHS, (text) =>
       text
         .replaceAll(/\bpause [1-9]$/gm, 'pause 0.02')
         .replaceAll(/^( *(?:!|if)? *)(nslookup|wget) /gm, `$1'${this.path('bin')}/$2' `)
+        .replaceAll(/^( *)sleep /gm, `$1${sleep} `)
         .replaceAll('! nslookup ', `! '${this.path('bin')}/nslookup' `),
     );
   }

@@ -1,0 +1,291 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are source code
+import type { Edit } from './mutate.js';
+
+/** An edit that breaks one behaviour. Patterns contain code only, never the text of a comment or a message. */
+export interface Mutation extends Edit {
+  /** The row of the table of node behaviours in docs/testing.md. */
+  readonly row?: number;
+  readonly name: string;
+  /** The test that must fail: its file, and a regular expression for its full title. */
+  readonly test: { readonly file: string; readonly name: string };
+}
+
+const ENTRYPOINT = 'src/node/node-entrypoint.sh';
+const CONDITION = 'src/node/fleet-role-is.sh';
+const DROP_IN = 'src/node/systemd/fleet-role.conf';
+
+const entrypointTest = (name: string) => ({ file: 'test/node/entrypoint.test.ts', name });
+const conditionTest = (name: string) => ({ file: 'test/node/native.test.ts', name });
+
+const SCRIPT_ROWS: readonly Mutation[] = [
+  {
+    row: 1,
+    name: 'any role is accepted',
+    file: ENTRYPOINT,
+    from: '[ "$words" = "$service" ] ||',
+    to: '[ -n "$words" ] ||',
+  },
+  {
+    row: 1,
+    name: 'an empty role file counts as absent',
+    file: ENTRYPOINT,
+    from: 'if [ -e "$role_dir/role" ]; then',
+    to: 'if [ -s "$role_dir/role" ]; then',
+  },
+  {
+    row: 1,
+    name: 'an absent role file counts as empty',
+    file: ENTRYPOINT,
+    from: 'if [ -e "$role_dir/role" ]; then',
+    to: 'if true; then',
+  },
+  {
+    row: 2,
+    name: 'the tombstone is ignored',
+    file: ENTRYPOINT,
+    from: '[ -e "$server_dir/db/etcd/tombstone" ]',
+    to: 'false',
+  },
+  {
+    row: 2,
+    name: 'the role file overrides the tombstone',
+    file: ENTRYPOINT,
+    from: '[ -e "$server_dir/db/etcd/tombstone" ]',
+    to: '[ -e "$server_dir/db/etcd/tombstone" ] && [ ! -e "$role_dir/role" ]',
+  },
+  {
+    row: 2,
+    name: 'the tombstone stops an agent',
+    file: ENTRYPOINT,
+    from: '[ "$service" = server ] && [ -e "$server_dir/db/etcd/tombstone" ]',
+    to: '[ -e "$server_dir/db/etcd/tombstone" ]',
+  },
+  {
+    row: 3,
+    name: 'no --cluster-init with a datastore',
+    file: ENTRYPOINT,
+    from: 'set -- "$@" --cluster-init',
+    to: 'has_datastore || set -- "$@" --cluster-init',
+  },
+  {
+    row: 4,
+    name: 'a demoted server bootstraps',
+    file: ENTRYPOINT,
+    from: '[ -z "$join_url" ] && was_member',
+    to: 'false',
+  },
+  {
+    row: 4,
+    name: 'a demoted server bootstraps on SQLite',
+    file: ENTRYPOINT,
+    from: '[ -z "$join_url" ] && was_member',
+    to: '[ -z "$join_url" ] && was_member && [ "${K3S_DATASTORE:-}" != sqlite ]',
+  },
+  {
+    row: 5,
+    name: 'no --cluster-init on a first bootstrap',
+    file: ENTRYPOINT,
+    from: 'set -- "$@" --cluster-init',
+    to: '! has_datastore || set -- "$@" --cluster-init',
+  },
+  {
+    row: 6,
+    name: 'only the file lifts the refusal',
+    file: ENTRYPOINT,
+    from: '[ -z "$join_url" ] && was_member',
+    to: '[ ! -s "$role_dir/join-url" ] && was_member',
+  },
+  {
+    row: 6,
+    name: 'only the environment lifts the refusal',
+    file: ENTRYPOINT,
+    from: '[ -z "$join_url" ] && was_member',
+    to: '[ -z "${K3S_JOIN_SERVER_URL:-}" ] && was_member',
+  },
+  {
+    row: 7,
+    name: 'the environment takes precedence',
+    file: ENTRYPOINT,
+    from: 'join_url=$words',
+    to: 'join_url=${K3S_JOIN_SERVER_URL:-$words}',
+  },
+  {
+    row: 8,
+    name: 'the server always waits for the host in the environment',
+    file: ENTRYPOINT,
+    from: 'host=${join_url#https://}',
+    to: 'host=${K3S_JOIN_SERVER_URL#https://}',
+  },
+  { row: 8, name: 'the server does not wait', file: ENTRYPOINT, from: 'do await_join_host', to: 'do' },
+  {
+    row: 9,
+    name: 'the tombstone is ignored',
+    file: CONDITION,
+    from: 'if … "$server_dir/db/etcd/tombstone"; then',
+    to: 'if false; then',
+  },
+  {
+    row: 10,
+    name: 'the drop-in always passes the default directory',
+    file: DROP_IN,
+    from: '"@DATA_DIR@"',
+    to: '/var/lib/rancher/k3s',
+  },
+  {
+    row: 10,
+    name: 'the condition looks in the wrong directory',
+    file: CONDITION,
+    from: 'server_dir=$2/server',
+    to: 'server_dir=$2',
+  },
+  {
+    row: 13,
+    name: 'Tailscale starts before the guards',
+    file: ENTRYPOINT,
+    from: 'guards if [ "$service" = server ]; then',
+    to: 'if [ "$service" = server ]; then',
+  },
+  {
+    row: 13,
+    name: 'the Headscale loop skips the guards',
+    file: ENTRYPOINT,
+    from: 'until mesh_is_ready; do guards',
+    to: 'until mesh_is_ready; do',
+  },
+  { row: 14, name: 'SIGTERM is not handled', file: ENTRYPOINT, from: 'trap stop TERM INT', to: 'trap stop INT' },
+  { row: 14, name: 'SIGINT is not handled', file: ENTRYPOINT, from: 'trap stop TERM INT', to: 'trap stop TERM' },
+  { row: 14, name: 'sleep replaces the shell', file: ENTRYPOINT, from: 'pause 3600', to: 'exec sleep 3600' },
+  { row: 14, name: 'a foreground sleep delays the handler', file: ENTRYPOINT, from: 'pause 3600', to: 'sleep 3600' },
+  { row: 14, name: 'idling ends by itself', file: ENTRYPOINT, from: 'pause 3600', to: 'pause 3600; exit 0' },
+].map((edit) => ({ ...edit, test: { file: 'test/node/required.test.ts', name: `row ${edit.row}:` } }));
+
+const OTHER_GUARDS: readonly Mutation[] = [
+  {
+    name: 'entrypoint: an unreadable role file counts as absent',
+    file: ENTRYPOINT,
+    from: 'read_words "$role_dir/role" || words=',
+    to: 'read_words "$role_dir/role" || words=$service',
+    test: entrypointTest('one that cannot be read names nobody'),
+  },
+  {
+    name: 'entrypoint: an invalid join URL counts as none',
+    file: ENTRYPOINT,
+    from: 'grep -qxE "$pattern" || idle "…"',
+    to: 'grep -qxE "$pattern" || join_url=',
+    test: entrypointTest('http://node1:6443 is a bad one'),
+  },
+  {
+    name: 'entrypoint: an unreadable join-url file counts as none',
+    file: ENTRYPOINT,
+    from: 'read_words "$role_dir/join-url" || idle',
+    to: 'read_words "$role_dir/join-url" || :',
+    test: entrypointTest('a file that cannot be read is not none'),
+  },
+  {
+    name: 'entrypoint: the recorded cluster is ignored',
+    file: ENTRYPOINT,
+    from: '! read_words "$role_dir/cluster" || [ -n "$words" ]',
+    to: 'false',
+    test: entrypointTest('is refused by its cluster written down'),
+  },
+  {
+    name: 'entrypoint: an empty db directory counts as a datastore',
+    file: ENTRYPOINT,
+    from: '[ -d "$server_dir/db/etcd/member/wal" ]',
+    to: '[ -d "$server_dir/db" ]',
+    test: entrypointTest('is refused by a datastore set aside'),
+  },
+  {
+    name: 'entrypoint: joining needs no token',
+    file: ENTRYPOINT,
+    from: '[ -n "$join_url" ] && ! has_token',
+    to: 'false',
+    test: entrypointTest('nothing is none'),
+  },
+  {
+    name: 'entrypoint: a first bootstrap probes no peer',
+    file: ENTRYPOINT,
+    from: 'for address in …; do',
+    to: 'for address in; do',
+    test: entrypointTest('is refused when pong is the answer'),
+  },
+  {
+    name: 'entrypoint: a 401 counts as no cluster',
+    file: ENTRYPOINT,
+    from: "*'he connection to the server'*) continue",
+    to: '*) continue',
+    test: entrypointTest('is refused when 401 is the answer'),
+  },
+  {
+    name: 'entrypoint: the guards are not repeated before the start',
+    file: ENTRYPOINT,
+    from: 'guards start_on_mesh',
+    to: 'start_on_mesh',
+    test: entrypointTest('the guards come again right before the start'),
+  },
+  {
+    name: 'entrypoint: a joining server starts off the mesh',
+    file: ENTRYPOINT,
+    from: 'if [ -n "$join_url" ] && ! has_datastore; then',
+    to: 'if false; then',
+    test: entrypointTest('starts nothing off the mesh'),
+  },
+  {
+    name: 'condition: any role is accepted',
+    file: CONDITION,
+    from: '[ "$named" = "$role" ]',
+    to: '[ -n "$named" ]',
+    test: conditionTest('a unit that starts k3s server, and a role file that holds "agent'),
+  },
+  {
+    name: 'condition: every unit counts as a server',
+    file: CONDITION,
+    from: 'role=$word',
+    to: 'role=server',
+    test: conditionTest('a unit that starts k3s agent, and a role file that holds "server'),
+  },
+  {
+    name: 'condition: a flag hides the role',
+    file: CONDITION,
+    from: 'unknown:-*) ;;',
+    to: '',
+    test: conditionTest('a flag before the role does not hide it'),
+  },
+  {
+    name: 'condition: a unit with an unknown command starts',
+    file: CONDITION,
+    from: 'exit 255',
+    to: 'exit 0',
+    test: conditionTest('what systemd does not say is tried again'),
+  },
+  {
+    name: 'condition: a demoted datastore is ignored',
+    file: CONDITION,
+    from: '"$server_dir/db.demoted"',
+    to: '/nonexistent',
+    test: conditionTest('a server without a datastore > with one set aside'),
+  },
+  {
+    name: 'condition: the recorded cluster is ignored',
+    file: CONDITION,
+    from: '"$role_dir/cluster"',
+    to: '/nonexistent',
+    test: conditionTest('a server without a datastore > seen as a member'),
+  },
+  {
+    name: 'condition: an empty db directory counts as a datastore',
+    file: CONDITION,
+    from: '[ -d "$server_dir/db/etcd/member/wal" ]',
+    to: '[ -d "$server_dir/db" ]',
+    test: conditionTest('a server without a datastore > with only the folders of one'),
+  },
+  {
+    name: 'condition: joining needs no token',
+    file: CONDITION,
+    from: '*K3S_URL=https://*K3S_TOKEN=?*)',
+    to: '*K3S_URL=https://*)',
+    test: conditionTest('a server without a datastore > with a URL and no token'),
+  },
+];
+
+export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...OTHER_GUARDS];

@@ -7,9 +7,9 @@ import { type Hands, hostLimit, observe } from './observe.js';
 import { Facts } from './plan/facts.js';
 import { makePlan } from './plan/make-plan.js';
 import type { DoneStep, HostObservation } from './plan/observation.js';
-import { type ClusterPlan, nextSteps, type PlannedStep, through, unguardedServers } from './plan/plan.js';
+import { type ClusterPlan, isConverged, nextSteps, type PlannedStep, through, unguardedServers } from './plan/plan.js';
 import type { PlanInput } from './plan/prepare.js';
-import type { Refusal } from './plan/refusal.js';
+import type { Note, Refusal } from './plan/refusal.js';
 import { SAFETY_RULES } from './plan/safety.js';
 import type { Step } from './plan/step.js';
 import type { World } from './plan/world.js';
@@ -63,6 +63,7 @@ class ClusterRun {
   readonly #options: ApplyOptions;
   readonly #steps: PlannedStep[] = [];
   readonly #failures: StepFailure[] = [];
+  readonly #notes: Note[] = [];
 
   constructor(first: Judged, options: ApplyOptions) {
     this.#judged = first;
@@ -111,13 +112,13 @@ class ClusterRun {
       await this.#look(new Map());
     }
     if (!signal.aborted) await this.#uncordonFailed();
-    if (this.#failures.length === 0 && next.now.length === 0 && next.refused.length === 0) await this.#record();
+    if (this.#failures.length === 0 && !signal.aborted) await this.#record();
     return this.#end(next.refused);
   }
 
   /** The run as a whole cannot go on. */
   get #isOver(): boolean {
-    return this.#failures.some(({ step }) => step === null);
+    return this.#failures.some(({ step }) => step === null || step.action === 'snapshot');
   }
 
   #hasFailed(host: string): boolean {
@@ -200,6 +201,7 @@ class ClusterRun {
     const facts = this.#facts();
     const host = facts.hosts.find(({ name }) => name === step.host);
     if (host === undefined) throw new Error(`a step on ${step.host}, which is no host of this cluster`);
+    if (step.action === 'snapshot') return this.#snapshot(host.host);
     if (isClusterStep(step)) {
       // How the host itself is, its own steps say.
       const others = facts.hosts.filter(({ member, name }) => member === 'voter' && name !== step.host);
@@ -214,6 +216,16 @@ class ClusterRun {
     return hosts.carryOut(host.host, step, now, like?.host ?? null);
   }
 
+  async #snapshot(server: Host): Promise<string | null> {
+    const result = await this.#options.cluster.snapshot(server, server.nodeName ?? server.name);
+    if (result.kind === 'failed') return result.reason;
+    const location = result.location ?? 'run "k3s etcd-snapshot list" there for its path';
+    const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
+    const message = `An etcd snapshot was saved on ${server.name}: ${location}.${pruning}`;
+    this.#notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
+    return null;
+  }
+
   async #look(known: ReadonlyMap<string, HostObservation>, more: readonly DoneStep[] = []): Promise<void> {
     const { input, observed } = this.#judged;
     const done = [...observed.done, ...more];
@@ -222,9 +234,11 @@ class ClusterRun {
 
   /** A node that was drained for a change that does not go on takes work again. */
   async #uncordonFailed(): Promise<void> {
+    const isSnapshotFailed = this.#failures.some(({ step }) => step?.action === 'snapshot');
     for (const { name, host, isCordonedByUs, wanted } of this.#facts().hosts) {
-      const last = this.#judged.observed.done.findLast((step) => step.host === name)?.action;
-      if (!this.#hasFailed(name) || !isCordonedByUs || wanted === 'nobody' || last !== 'drain') continue;
+      const last = this.#judged.observed.done.findLast(({ host, action }) => host === name && action !== 'snapshot');
+      const isAbandoned = isSnapshotFailed || (this.#hasFailed(name) && wanted !== 'nobody');
+      if (!isAbandoned || !isCordonedByUs || last?.action !== 'drain') continue;
       const step = { action: 'uncordon', host: name, why: 'its change does not go on' } as const;
       const reason = await this.#options.cluster.carryOut(this.#through(name), step, host.nodeName, []);
       if (reason !== null) this.#failures.push({ step, reason });
@@ -234,14 +248,14 @@ class ClusterRun {
   /** Everything is as this commit declares it, and the next run may compare with it. */
   async #record(): Promise<void> {
     const { members, world } = this.#facts();
+    if (!isConverged(this.#world)) return;
     const isOn = world.desired.cluster.controller === true;
     if (members.through.length === 0 || (isOn && unguardedServers(world).length > 0)) return;
     if (isOn ? members.record?.commit === world.intent.head : members.record === null) return;
     if (this.#lock === null) {
       if (!(await this.#takeLock())) return;
       // Another run may have applied a newer commit while this one waited.
-      const next = nextSteps(this.#world);
-      return next.now.length > 0 || next.refused.length > 0 ? undefined : this.#record();
+      return this.#record();
     }
     const reason = await this.#options.cluster.record(this.#through(null), isOn);
     if (reason !== null)
@@ -255,7 +269,7 @@ class ClusterRun {
   /** What was done, and what is still to come from here. */
   #plan(refusals: readonly Refusal[]): ClusterPlan {
     const steps = [...this.#steps, ...this.#ahead.steps].map((step, index) => ({ ...step, number: index + 1 }));
-    return { ...this.#ahead, steps, refusals };
+    return { ...this.#ahead, steps, refusals, notes: [...this.#ahead.notes, ...this.#notes] };
   }
 
   #end(refused: readonly Refusal[]): Applied {
@@ -295,6 +309,6 @@ const HOST_ACTIONS: { readonly [A in HostStep['action']]: true } = {
   'remove-guards': true,
 };
 
-function isClusterStep(step: Step): step is ClusterStep {
+function isClusterStep(step: HostStep | ClusterStep): step is ClusterStep {
   return !(step.action in HOST_ACTIONS);
 }

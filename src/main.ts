@@ -117,7 +117,7 @@ async function onHosts(all: Run): Promise<RunReport> {
   const sleep = (milliseconds: number): Promise<void> =>
     setTimeout(milliseconds, undefined, { signal: io.signal }).catch(() => {});
   const clusterApi = (progress: (text: string) => void): ClusterApi =>
-    createClusterApi((host) => kubectlOn(hosts.asFound(host), hosts.connection(host), hosts.kubectl(host)), {
+    createClusterApi((host) => kubectlOn(host.name, hosts.connection(host), hosts.commands(host)), {
       ...{ clock, sleep, signal: io.signal, progress, lockSeconds: settings.lockTimeout },
       run: runUrl(io.env) ?? 'a run outside GitHub',
       record: { commit: intent.head, repository: intent.repository },
@@ -215,9 +215,7 @@ function checkRejoin(fleets: Fleets, settings: Settings): void {
       );
     }
     if (controller !== true) {
-      throw new UserError(
-        `fleet-role does not steer ${name}. Set github_runner_cluster_role_controller: true and apply it first.`,
-      );
+      throw new UserError(`fleet-role does not manage ${name}. Set fleet_role_enabled: true and apply it first.`);
     }
   }
 }

@@ -1,74 +1,66 @@
-import { expect, test } from 'vitest';
-import { type ApplyOptions, applyCluster } from '../src/apply.js';
-import { observe } from '../src/observe.js';
-import type { PlanInput } from '../src/plan/prepare.js';
-import type { Step } from '../src/plan/step.js';
-import { INTENT } from './model/explore.js';
-import { happenings, type State, withBox } from './model/fleet.js';
-import { act, type Change, desiredOf, fleetOf, worldOf } from './model/run.js';
-
-// An apply of the model's fleet, with what happens by itself happening while the run waits.
-
-/** What the run does, in order; `lock` where it takes the cluster's lock. `later` happens at the first wait. */
-async function applied(change: Change, start: State, later: (state: State) => State): Promise<readonly string[]> {
-  let state = start;
-  let heal = later;
-  const told: string[] = [];
-  const seen = () => worldOf(state, desiredOf(change), INTENT, []).observed;
-  const carryOut = async (step: Step): Promise<string | null> => {
-    for (let tries = 0; tries < 20; tries++) {
-      const outcome = act(state, step);
-      if (typeof outcome === 'object') {
-        if ('failed' in outcome) return outcome.failed;
-        state = outcome;
-        told.push(`${step.action} ${step.host}`);
-        return null;
-      }
-      state = happenings(state)[0]?.[1] ?? state;
-    }
-    return 'it waits for ever';
-  };
-  const lock = { lost: async () => null, release: async () => null };
-  const hands = {
-    clock: () => 0,
-    sleep: async () => {
-      state = heal(state);
-      heal = (same) => same;
-    },
-    hosts: {
-      look: async ({ name }: { name: string }) => seen().hosts.get(name),
-      carryOut: (_: unknown, step: Step) => carryOut(step),
-    },
-    cluster: {
-      look: async ({ name }: { name: string }) => seen().servers.get(name),
-      carryOut: (_: unknown, step: Step) => carryOut(step),
-      record: async () => null,
-      async acquire() {
-        told.push('lock');
-        return { kind: 'held', lock };
-      },
-    },
-  };
-  const input: PlanInput = { desired: desiredOf(change), preview: false, baseCommit: 'base', changes: [], notes: [] };
-  const options = {
-    ...hands,
-    signal: new AbortController().signal,
-    patience: 600,
-    progress() {},
-  } as unknown as ApplyOptions;
-  const judge = async () => ({ input, intent: INTENT, observed: await observe(input.desired, options) });
-  const { failures } = await applyCluster(await judge(), { ...options, judge });
-  expect(failures).toEqual([]);
-  return told;
-}
+import { describe, expect, test } from 'vitest';
+import { applyToModel } from './model/apply.js';
+import { type State, withBox } from './model/fleet.js';
+import { fleetOf } from './model/run.js';
 
 test('nothing is done without the lock, also when a run first had to wait', async () => {
   const change = ['SS', 'SS', 'SS', '-S', '-S'];
   const whole = fleetOf(change);
-  const up = (state: State): State => withBox(state, 'n3', { at: 'up' });
+  const onWait = (state: State): State => withBox(state, 'n3', { at: 'up' });
   for (const start of [whole, withBox(whole, 'n3', { at: 'cut' })]) {
-    const done = await applied(change, start, up);
-    expect(done[0]).toBe('lock');
-    expect(done).toContain('start-service n5');
+    const { log, failures } = await applyToModel(change, { start, onWait });
+    expect(failures).toEqual([]);
+    expect(log[0]).toBe('lock');
+    expect(log).toContain('start-service n5');
   }
+});
+
+describe.each([
+  ['SS SA SA', 'n1'],
+  ['SS S- S-', 'n1'],
+  ['SA SS SS AS', 'n2'],
+])('the snapshot of %s', (text, stays) => {
+  const change = text.split(' ');
+  const disruptive = (log: readonly string[]) =>
+    log.filter((line) => !/^(lock|drain|uncordon|write-join-url)/.test(line));
+
+  test('finishes on a server that stays before any host is fenced, and is reported', async () => {
+    const { log, plan } = await applyToModel(change);
+    expect(disruptive(log)[0]).toBe(`snapshot ${stays}`);
+    expect(plan.notes.map(({ message }) => message)).toEqual([
+      `An etcd snapshot was saved on ${stays}: /snapshots/new.`,
+    ]);
+  });
+
+  test('ends the run if it fails, and leaves no node cordoned', async () => {
+    const { log, failures, state } = await applyToModel(change, { failing: 'snapshot' });
+    expect(failures.map(({ step }) => step?.action)).toEqual(['snapshot']);
+    expect(disruptive(log)).toEqual([]);
+    expect(state.nodes).toEqual(fleetOf(change).nodes);
+  });
+});
+
+test('if every server is replaced, a new server also gets a snapshot before an old one leaves', async () => {
+  const { log } = await applyToModel(['SA', 'AS']);
+  expect(log.filter((line) => /^(snapshot|remove-member)/.test(line))).toEqual([
+    'snapshot n1',
+    'snapshot n2',
+    'remove-member n1',
+  ]);
+});
+
+test.each([
+  ['SS SA SA', ['', 'n1', 'n1']],
+  ['SA SA SS', ['n3', 'n3', '']],
+])('%s: the last server loses its join URL, and the agents keep one', async (change, joins) => {
+  const { state } = await applyToModel(change.split(' '));
+  expect(Object.values(state.boxes).map(({ join }) => join)).toEqual(joins);
+});
+
+test('a rejoin does not record a commit whose other changes are still pending', async () => {
+  const change = ['SS', 'SS', 'SS', 'A-'];
+  const start = withBox(fleetOf(change), 'n2', { data: null, server: 'held' });
+  const { log } = await applyToModel(change, { start, intent: { mode: 'rejoin', host: 'n2' } });
+  expect(log).toContain('await-voter n2');
+  expect(log).not.toContain('record');
 });

@@ -59,6 +59,7 @@ test('docs/messages.md explains every code, and no other', () => {
   const explained = [...read('docs/messages.md').matchAll(/^### (\S+)$/gm)].map(([, code = '']) => code);
   const sources = [
     'fleet/changes',
+    'fleet/collection-warnings',
     'fleet/continuity',
     'fleet/deprecated',
     'fleet/topology',

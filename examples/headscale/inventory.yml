@@ -1,7 +1,7 @@
 # A fleet that runs its own Headscale in its own cluster. head-1 is where it starts: off the mesh, until Headscale answers.
 github_runner_cluster:
   vars:
-    github_runner_cluster_role_controller: true
+    fleet_role_enabled: true
     github_runner_cluster_tailnet_domain: mesh.example.net
     ansible_user: fleet
   hosts:

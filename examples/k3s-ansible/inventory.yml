@@ -21,4 +21,4 @@ k3s_cluster:
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
     api_port: 6443
     # Off: fleet-role plans and writes nothing.
-    github_runner_cluster_role_controller: false
+    fleet_role_enabled: false

@@ -2,7 +2,7 @@
 # collection exadev.github_runner runs k3s natively, a host is an agent unless its own line says that it is a server.
 github_runner_cluster:
   vars:
-    github_runner_cluster_role_controller: true
+    fleet_role_enabled: true
     github_runner_cluster_node_mode: native
     ansible_user: fleet
     ansible_become: true

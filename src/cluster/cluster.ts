@@ -3,13 +3,14 @@ import type { RecordObservation, ServerObservation } from '../plan/observation.j
 import type { ClusterAction, Step } from '../plan/step.js';
 import { type Kubectl, list, Servers } from './kubectl.js';
 import { type Acquired, acquireLock, type LockOptions } from './lock.js';
-import { lookAt } from './look.js';
+import { observeServer } from './look.js';
+import { type SnapshotResult, saveSnapshot } from './snapshot.js';
 import { carryOut, record } from './steps.js';
 
 export type { Acquired, ClusterLock } from './lock.js';
 
 /** A step that goes through the API. */
-export type ClusterStep = Extract<Step, { readonly action: ClusterAction['action'] }>;
+export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction['action'], 'snapshot'> }>;
 
 /** What a run can do through the API of one cluster, by kubectl on its server hosts. Never throws for their faults. */
 export interface ClusterApi {
@@ -25,6 +26,8 @@ export interface ClusterApi {
     node: string | null,
     voters: readonly Host[],
   ): Promise<string | null>;
+  /** Saves an etcd snapshot on this server, and on no other. */
+  snapshot(server: Host, node: string): Promise<SnapshotResult>;
   /** Writes down that this apply is complete, or, without `isSteered`, forgets the last one. Null when it is done, else why not. */
   record(through: readonly Host[], isSteered: boolean): Promise<string | null>;
   /** Takes the lock of the cluster; waits while another run holds it. `through` is asked again each time. */
@@ -50,7 +53,8 @@ export interface ClusterOptions extends LockOptions {
 /** The API of one cluster. `kubectlOf` gives kubectl on a server host; nothing is contacted before the first call. */
 export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: ClusterOptions): ClusterApi {
   return {
-    look: (server) => lookAt(kubectlOf(server)),
+    look: (server) => observeServer(kubectlOf(server)),
+    snapshot: (server, node) => saveSnapshot(kubectlOf(server), node, options.stepSeconds),
     carryOut: (through, step, node, voters) =>
       carryOut({ through: through.map(kubectlOf), step, node, voters: voters.map(kubectlOf) }, options),
     record: (through, isSteered) => record(new Servers(() => through.map(kubectlOf)), isSteered, options),

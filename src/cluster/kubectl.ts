@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import type { Host } from '../fleet/fleet.js';
+import { isLoopback, parseJoinUrl } from '../fleet/join-url.js';
 import type { Connection, Result } from '../hosts/connection.js';
-import { type Known, known, unknown } from '../plan/observation.js';
+import type { K3sCommands } from '../hosts/hosts.js';
+import { type Known, known, unknown, valueOr } from '../plan/observation.js';
 
 /** One call of kubectl. No word may hold a line break. */
 export interface Question {
@@ -9,6 +10,8 @@ export interface Question {
   readonly args: readonly string[];
   /** One line for its standard input (`create -f -`); "" for nothing. */
   readonly input?: string;
+  /** k3s serves this path to the administrator only on a loopback address. */
+  readonly needsLoopback?: boolean;
 }
 
 /**
@@ -53,28 +56,59 @@ done
 rm -f "$errors"
 `;
 
-/**
- * kubectl through a connection. `words` is how it is called there (`k3s kubectl`, with `docker exec -i CONTAINER` before it
- * where k3s runs in one), with its standard input passed on.
- */
-export function kubectlOn(host: Host, connection: Connection, words: readonly string[]): Kubectl {
-  const k3s = words.slice(0, -1);
-  const dataDir = host.runtime === 'native' ? [`--data-dir=${host.dataDir}`] : [];
-  return {
-    host: host.name,
+/** Runs kubectl, and k3s's snapshot command, on a server. */
+export function kubectlOn(host: string, connection: Connection, { kubectl, k3s, dataDir }: K3sCommands): Kubectl {
+  return withLoopbackRetry({
+    host,
     async ask(questions, seconds = ASK_SECONDS) {
       const mark = randomUUID();
       const lines = questions.flatMap(({ args, input = '' }) => {
-        const isSnapshot = args[0] === 'etcd-snapshot';
-        const command = isSnapshot ? [...k3s, ...args, ...dataDir] : [...words, ...args, REQUEST_TIMEOUT];
+        // k3s stops parsing flags at the first positional argument.
+        const command =
+          args[0] === 'etcd-snapshot'
+            ? [...k3s, ...args.toSpliced(2, 0, `--data-dir=${dataDir}`)]
+            : [...kubectl, ...args, REQUEST_TIMEOUT];
         return [String(command.length), ...command, input];
       });
       if (lines.some((line) => /[\n\0]/.test(line))) throw new Error(`a line break in a call of kubectl: ${lines}`);
       const result = await connection.run(SCRIPT, `${[mark, ...lines].join('\n')}\n`, seconds);
-      const answers = result.kind === 'done' ? answersIn(result.stdout, mark, host.name) : [];
-      return questions.map((_, index) => answers[index] ?? withoutAnswer(host.name, result));
+      const answers = result.kind === 'done' ? answersIn(result.stdout, mark, host) : [];
+      return questions.map((_, index) => answers[index] ?? withoutAnswer(host, result));
+    },
+  });
+}
+
+/**
+ * With `bind-address`, the admin kubeconfig names that address. k3s listens on loopback as well, so a refused request that
+ * needs loopback is repeated there.
+ */
+function withLoopbackRetry(server: Kubectl): Kubectl {
+  const retry = async ({ args }: Question): Promise<Answer | undefined> => {
+    const target = parseJoinUrl(valueOr(await readApiUrl(server), ''));
+    if (target === null || isLoopback(target.host)) return undefined;
+    return (await server.ask([{ args: [...args, `--server=https://127.0.0.1:${target.port}`] }]))[0];
+  };
+  return {
+    host: server.host,
+    async ask(questions, seconds) {
+      const answers = await server.ask(questions, seconds);
+      return Promise.all(
+        answers.map(async (answer, index) => {
+          const question = questions[index];
+          return answer.kind === 'refused' && question?.needsLoopback ? ((await retry(question)) ?? answer) : answer;
+        }),
+      );
     },
   };
+}
+
+/** The API URL in the server's admin kubeconfig. No request is sent, so an unknown result means that kubectl is unusable. */
+export async function readApiUrl(server: Kubectl): Promise<Known<string>> {
+  const args = ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}'];
+  const [answer] = await server.ask([{ args }]);
+  if (answer?.kind !== 'answered') return unknown(answer?.why ?? `${server.host}: kubectl did not run`);
+  const url = answer.text.trim();
+  return parseJoinUrl(url) === null ? unknown(`${server.host}: the kubeconfig names no https server`) : known(url);
 }
 
 /** The answers in what the script printed, as far as they are there. */

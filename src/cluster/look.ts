@@ -7,7 +7,7 @@ import {
   type ServerObservation,
   unknown,
 } from '../plan/observation.js';
-import { type Answer, type Kubectl, type Row, rowsIn, table } from './kubectl.js';
+import { type Answer, type Kubectl, type Row, readApiUrl, rowsIn, table } from './kubectl.js';
 
 /** Our cordon carries the run that made it, so that nobody else's is ever lifted. */
 export const CORDON = 'fleet-role/cordoned-by';
@@ -65,6 +65,7 @@ export async function lookAt(kubectl: Kubectl, topics = ALL, node: string | null
   const only = node === null ? [] : [`--field-selector=metadata.name=${node}`];
   const questions = asked.map((topic) => ({
     args: [...QUESTIONS[topic], ...(topic === 'nodes' ? only : [])],
+    needsLoopback: topic === 'members',
   }));
   const answers = await kubectl.ask(questions, LOOK_SECONDS);
   const answerTo = (topic: Topic): Answer | undefined => answers[asked.indexOf(topic)];
@@ -78,6 +79,18 @@ export async function lookAt(kubectl: Kubectl, topics = ALL, node: string | null
     nodes: nodes.kind === 'unknown' ? nodes : known(new Map(nodes.value.map(nodeOf))),
     record: objects.kind === 'unknown' ? objects : recordIn(objects.value),
   };
+}
+
+/** The API server responded, or kubectl refused to trust it. Neither says anything about etcd. */
+const CREDENTIALS_ERROR = /Unauthorized|Forbidden|must be logged in|x509:/;
+
+/** Observes one server, and tells an API that does not respond from a kubectl that cannot be used. */
+export async function observeServer(kubectl: Kubectl): Promise<ServerObservation> {
+  const server = await lookAt(kubectl);
+  if (server.identity.kind === 'known') return server;
+  if (CREDENTIALS_ERROR.test(server.identity.why)) return { ...server, kubectlError: server.identity.why };
+  const url = await readApiUrl(kubectl);
+  return url.kind === 'known' ? server : { ...server, kubectlError: url.why };
 }
 
 function nodeOf(row: Row): readonly [string, NodeObservation] {

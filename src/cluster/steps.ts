@@ -35,14 +35,7 @@ export interface Errand {
 export async function carryOut(errand: Errand, options: ClusterOptions): Promise<string | null> {
   const { through, step, node, voters } = errand;
   const servers = new Servers(() => through);
-  switch (step.action) {
-    case 'snapshot':
-      return servers.tell(['etcd-snapshot', 'save', '--name=fleet-role'], options.stepSeconds);
-    case 'settle':
-      return settle(voters, options);
-    default:
-      break;
-  }
+  if (step.action === 'settle') return settle(voters, options);
   if (node === null) return `Nobody knows the node name of ${step.host}: its k3s has never run.`;
   switch (step.action) {
     case 'drain':

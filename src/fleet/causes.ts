@@ -190,7 +190,7 @@ const THEIRS: Readonly<Record<string, string>> = {
 };
 
 function namesOf(short: string, before: Host, after: Host): readonly string[] {
-  if (/^(?:ansible_|k3s_)/.test(short) || ENDPOINT_VARIABLES.includes(short)) return [short];
+  if (/^(?:ansible_|k3s_|fleet_role_)/.test(short) || ENDPOINT_VARIABLES.includes(short)) return [short];
   const own = PREFIX + short;
   const deprecated = DEPRECATED_NAMES.get(own);
   if (deprecated !== undefined) return [own, deprecated];

@@ -4,7 +4,7 @@ import { machineOf } from './connection.js';
 import { type Cluster, type Host, withArticle } from './fleet.js';
 import { parseJoinUrl, sameJoinUrl } from './join-url.js';
 import type { Place, Warning } from './problem.js';
-import { CONNECTION_VARIABLES, ENDPOINT_VARIABLES, PREFIX } from './variables.js';
+import { CONNECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX } from './variables.js';
 
 /** What differs between two commits for one cluster. */
 export interface Comparison {
@@ -122,7 +122,7 @@ function whyNew(host: Host, { name }: Cluster): string {
 }
 
 function controllerOff(before: Host, host: Host): Change {
-  const cause = ownEdit(before, host, ['role_controller']) ?? fallback(host, `${PREFIX}role_controller is off`);
+  const cause = ownEdit(before, host, [ENABLED, 'role_controller']) ?? fallback(host, 'fleet-role is disabled');
   return change(before, host, 'controller-off', cause);
 }
 
@@ -148,7 +148,7 @@ function hostChanges(base: Cluster, head: Cluster, before: Host, host: Host, fin
   }
   const turnedOn = base.controller === false && head.controller === true;
   if (turnedOn) {
-    const cause = ownEdit(before, host, ['role_controller']) ?? fallback(host, `${PREFIX}role_controller is on`);
+    const cause = ownEdit(before, host, [ENABLED, 'role_controller']) ?? fallback(host, 'fleet-role is enabled');
     changes.push(change(before, host, 'controller-on', cause));
   }
   if (before.role !== host.role) {

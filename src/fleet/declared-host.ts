@@ -5,7 +5,16 @@ import type { Member } from './found-cluster.js';
 import type { Inventory, Variable } from './inventory/inventory.js';
 import { show } from './inventory/value.js';
 import { isJoinable, parseJoinUrl } from './join-url.js';
-import { ENDPOINT_VARIABLES, FLAG_VARIABLES, isRead, mentions, PREFIX, sourceOf, VariableReader } from './variables.js';
+import {
+  ENABLED,
+  ENDPOINT_VARIABLES,
+  FLAG_VARIABLES,
+  isRead,
+  mentions,
+  PREFIX,
+  sourceOf,
+  VariableReader,
+} from './variables.js';
 
 /** What the topology rule looks at of one host; a `Host` is one too, so that a plan can ask "what if". */
 export type RoleInput = Pick<
@@ -27,6 +36,8 @@ export interface DeclaredHost extends RoleInput, Described {
     /** The variable that gives its cluster a database elsewhere; null: its servers keep the data themselves. */
     readonly database: Variable | null;
     readonly reader: VariableReader;
+    /** Reads variables that only inform warnings. Its problems are not reported. */
+    readonly lenientReader: VariableReader;
   };
 }
 
@@ -37,6 +48,7 @@ type Described = Pick<
   | 'address'
   | 'eligible'
   | 'pinned'
+  | 'collectionController'
   | 'runtime'
   | 'connection'
   | 'obstacle'
@@ -78,9 +90,11 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
   const written = FLAG_VARIABLES.map((variable) => inventory.valuesOf(name, variable)[0]?.written);
   const hasEtcd =
     written.some((value) => mentions(value, 'cluster-init')) || reader.boolean('k3s_etcd_datastore', false);
+  const collectionController = reader.boolean(own('role_controller'), false);
   return {
     name,
     place,
+    collectionController,
     nodeRole: reader.choice(own('node_role'), ['server', 'agent'], 'unknown-role') ?? member.role,
     declaredBootstrap: reader.boolean(own('bootstrap'), null),
     serverUrl: reader.matching(
@@ -111,7 +125,7 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
       endpoint,
       tlsSans: reader.texts(own('tls_sans')),
       settings: {
-        controller: flag('role_controller') ?? false,
+        controller: reader.boolean(ENABLED, flag('role_controller') ?? false),
         maxServers: reader.integer(own('max_servers'), DEFAULT_MAX_SERVERS, 1, 99),
         apiPort: reader.integer(reader.nameOf(own('api_port'), 'api_port'), DEFAULT_API_PORT, 1, 65_535),
         datastore: datastore ?? 'etcd',
@@ -119,6 +133,7 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
       declaresDatastore: datastore !== null || hasEtcd || !byGroup,
       database: databaseOf(inventory, reader),
       reader,
+      lenientReader: new VariableReader(inventory, name, place),
     },
   };
 }

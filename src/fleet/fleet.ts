@@ -70,6 +70,10 @@ export interface Host {
   readonly tlsSans: readonly string[];
   readonly eligible: boolean | null;
   readonly pinned: boolean;
+  /** The collection's own role controller is on, whether or not fleet-role is enabled. */
+  readonly collectionController: boolean;
+  /** The collection runs an in-cluster Headscale on this host. */
+  readonly hostsHeadscale: boolean;
   readonly runtime: Runtime;
   readonly connection: HostConnection;
   /** Why nothing can connect to the host as the inventory describes it; null where nothing speaks against it. */

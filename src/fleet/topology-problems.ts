@@ -5,7 +5,7 @@ import type { FoundCluster } from './found-cluster.js';
 import { show } from './inventory/value.js';
 import { isLoopback, parseJoinUrl } from './join-url.js';
 import type { Problem, ProblemCode } from './problem.js';
-import { PREFIX } from './variables.js';
+import { ENABLED, PREFIX } from './variables.js';
 
 /** What the topology rule made of a cluster, for the problems that only the whole shows. */
 export interface Outcome {
@@ -42,7 +42,7 @@ export function sameOnce(problems: readonly Problem[]): readonly Problem[] {
 }
 
 const SETTINGS: { readonly [K in keyof ClusterSettings]: readonly string[] } = {
-  controller: [`${PREFIX}role_controller`, `${PREFIX}controller`],
+  controller: [ENABLED, `${PREFIX}role_controller`, `${PREFIX}controller`],
   maxServers: [`${PREFIX}max_servers`],
   apiPort: [`${PREFIX}api_port`, 'api_port'],
   datastore: [`${PREFIX}datastore`],

@@ -1,3 +1,4 @@
+import { collectionWarnings } from './collection-warnings.js';
 import type { DeclaredHost, RoleInput } from './declared-host.js';
 import { deprecationWarnings, impliedRoles } from './deprecated.js';
 import type { Cluster, ClusterSettings, Host, Role } from './fleet.js';
@@ -76,6 +77,7 @@ export function declareCluster(
       ...described,
       role: roles.roles.get(host.name) ?? 'agent',
       bootstrap: host === bootstrap,
+      hostsHeadscale: host === bootstrap && read.reader.textIfKnown(`${PREFIX}mesh`) === 'headscale_in_cluster',
       joinUrl: joinUrl(host),
       tlsSans: read.tlsSans ?? tlsSans,
       joinUrlFile: null,
@@ -99,7 +101,12 @@ export function declareCluster(
     warnings:
       all.length > 0
         ? []
-        : [...evenServers(found, servers), ...unreachable(declared), ...deprecationWarnings(declared)],
+        : [
+            ...evenServers(found, servers),
+            ...unreachable(declared),
+            ...deprecationWarnings(declared),
+            ...collectionWarnings(declared, settings),
+          ],
     hosts,
   };
   return settings.controller ? turnedOn(cluster) : cluster;

@@ -7,6 +7,9 @@ import type { Place, Problem, ProblemCode } from './problem.js';
 /** The prefix of the collection exadev.github_runner, whose names for these things fleet-role takes over. */
 export const PREFIX = 'github_runner_cluster_';
 
+/** fleet-role's own switch. It defaults to the switch of the collection's role controller. */
+export const ENABLED = 'fleet_role_enabled';
+
 /** Variables of the collection that fleet-role reads, by their names without the prefix. */
 export const OWN = [
   ...['group', 'role_controller', 'max_servers', 'api_port', 'datastore', 'tailnet_domain'],
@@ -35,6 +38,7 @@ export const FLAG_VARIABLES = ['extra_server_args', 'extra_server_init_args', 's
 export const SAID_ROLE_VARIABLES = ['k3s_control_node', 'k3s_role', 'k3s_node_type'];
 
 const READ = new Set([
+  ENABLED,
   ...OWN.map((short) => PREFIX + short),
   ...CONNECTION_VARIABLES,
   ...ENDPOINT_VARIABLES,

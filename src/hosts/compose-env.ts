@@ -34,6 +34,18 @@ export const ENV_NAMES: readonly string[] = [
   'COMPOSE_FILE',
 ];
 
+/** The variable from which Compose gives this role its join URL; undefined if `.env` does not have it. */
+export function joinUrlIn(env: readonly EnvVariable[], role: Role): EnvVariable | undefined {
+  return env.findLast(({ name }) => name === PAIRS.joinUrl[role]);
+}
+
+export function editsForJoinUrl(env: readonly EnvVariable[], role: Role, url: string): readonly EnvEdit[] {
+  const variable = joinUrlIn(env, role);
+  return variable === undefined || variable.value === url
+    ? []
+    : [{ line: variable.line, text: `${variable.name}=${url}` }];
+}
+
 export interface NodeSettings {
   readonly joinUrl: string;
   /** Null: as it is. */

@@ -7,14 +7,17 @@ import {
   type ReachedHost,
   type ServiceObservation,
   type ServiceState,
+  SPLIT_FLAGS,
   type Unreachable,
   unknown,
 } from '../plan/observation.js';
+import { joinUrlIn } from './compose-env.js';
+import { keepsRoleFile, managedFilesOf } from './compose-files.js';
 import {
   type Container,
   DATA,
-  type Definition,
   enter,
+  isMounted,
   ROLE_MOUNT,
   readSurvey,
   type Survey,
@@ -46,7 +49,7 @@ export async function look(connection: Connection, host: Host): Promise<HostObse
   if ('kind' in seen) return seen;
   const containers = Object.values(seen.containers).filter((each) => each !== null);
   const result = await connection.run(`${enter(host, ':')}${insideScript(containers)}`, '', LOOK_SECONDS);
-  return result.kind === 'done' ? observe(seen, result.stdout) : unreachable(host, result);
+  return result.kind === 'done' ? observe(host, seen, result.stdout) : unreachable(host, result);
 }
 
 export function isUp(container: Container): boolean {
@@ -61,6 +64,9 @@ export function instanceOf(container: Container): string {
 /** What says what a server would start from, below the server's directory, and the word for it. */
 const TRACES = { etcd: 'db/etcd/member/wal', sqlite: 'db/state.db', tombstone: 'db/etcd/tombstone' };
 
+/** Prints the arguments or config.yaml lines that turn on one of `SPLIT_FLAGS`, and nothing else: both may hold a token. */
+const FIND_SPLIT_FLAGS = `grep -E '^(--|.?)(${SPLIT_FLAGS.join('|')})(=true|.?: *.?(true|True|yes).*)?$' | sed 's/^/split /'`;
+
 /** Run in a container: the programs that its first process has started, that one included, and the traces. */
 const INSIDE = `for process in /proc/[0-9]*; do
   read -r line 2>/dev/null <"$process/stat" || continue
@@ -68,6 +74,7 @@ const INSIDE = `for process in /proc/[0-9]*; do
   set -- \${line##*) }
   case \${process#/proc/}:$2 in 1:* | *:1) echo "runs \${name%)*}" ;; esac
 done
+cat /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.y*ml 2>/dev/null | ${FIND_SPLIT_FLAGS}
 cd ${DATA}/server 2>/dev/null && for trace in ${Object.values(TRACES).join(' ')}; do
   [ ! -e "$trace" ] || echo "there $trace"
 done
@@ -86,11 +93,13 @@ function insideScript(containers: readonly Container[]): string {
         : Object.values(TRACES)
             .map((trace) => `copied ${role} ${trace} ${id}:${DATA}/server/${trace}`)
             .join('\n');
-    return `${inside}\nguards ${role} ${quote(`${id}:${entrypoint}`)}`;
+    const flags = `docker inspect --format '{{range .Args}}{{println .}}{{end}}' ${id} | ${FIND_SPLIT_FLAGS} | sed 's/^/server /'\n`;
+    return `${inside}\n${role === 'server' ? flags : ''}guards ${role} ${quote(`${id}:${entrypoint}`)}`;
   };
   return `copied() { printf '%s copy %s %s\\n' "$1" "$2" "$(docker cp "$3" - 2>&1 | head -c 300 | tr '\\000\\n' '  ')"; }
 guards() {
   case $(docker cp "$2" - 2>/dev/null | head -c 200000 | tr -d '\\000') in
+    *'# fleet-role-guards '*) echo "$1 obeys"; echo "$1 own" ;;
     *${ROLE_MOUNT}*tombstone* | *tombstone*${ROLE_MOUNT}*) echo "$1 obeys" ;;
   esac
 }
@@ -112,6 +121,8 @@ function readInside(role: Role, text: string) {
   const runs = lines.filter((line) => line.startsWith('runs '));
   return {
     obeys: lines.includes('obeys'),
+    isOwnEntrypoint: lines.includes('own'),
+    splitFlag: SPLIT_FLAGS.find((flag) => lines.some((line) => line.startsWith('split ') && line.includes(flag))),
     k3s: runs.some((line) => line.includes('k3s')),
     // Guards come before Tailscale: where it runs, k3s is to follow.
     onItsWay: runs.some((line) => line.includes('tailscale')),
@@ -121,7 +132,27 @@ function readInside(role: Role, text: string) {
 
 type Inside = ReturnType<typeof readInside>;
 
-function observe(seen: Survey, text: string): ReachedHost {
+/** The container whose settings describe the node: that of the role file's role, else one that is up. */
+export function currentContainer({ containers, files }: Survey): Container | undefined {
+  const all = [containers.server, containers.agent].filter((each) => each !== null);
+  return all.find(({ role }) => role === files.get('role')) ?? all.find(isUp) ?? all[0];
+}
+
+/** Every entrypoint gives a server the join-url file. The collection's gives an agent only K3S_URL, which comes from .env. */
+function joinUrlOf(
+  { files, env }: Survey,
+  container: Container,
+  { isOwnEntrypoint }: Inside,
+): Pick<ReachedHost, 'joinUrl' | 'hasStaleJoinUrl'> {
+  const fromFile = container.role === 'server' || isOwnEntrypoint ? files.get('join-url') : undefined;
+  if (fromFile) return { joinUrl: fromFile };
+  const fromEnv = joinUrlIn(env, container.role)?.value;
+  // Only Compose can resolve a value that has a variable or a comment in it.
+  const joinUrl = fromEnv === undefined || /[$#]/.test(fromEnv) ? container.joinUrl : fromEnv;
+  return { joinUrl, hasStaleJoinUrl: container.role === 'agent' && isUp(container) && joinUrl !== container.joinUrl };
+}
+
+function observe(host: Host, seen: Survey, text: string): ReachedHost {
   const { containers, definitions, files, dockerSays, projectSays } = seen;
   const inside = { server: readInside('server', text), agent: readInside('agent', text) };
   const service = (role: Role): ServiceObservation => {
@@ -133,13 +164,14 @@ function observe(seen: Survey, text: string): ReachedHost {
       guarded: obeys(seen, inside, role) && isMounted(container, definition),
       restarts: container?.restarts ?? 0,
       instance: container === null ? '' : instanceOf(container),
+      splitFlag: inside[role].splitFlag,
     };
   };
   const services = { server: service('server'), agent: service('agent') };
   const role = files.get('role');
   const roleFile = role === undefined ? null : role === 'server' || role === 'agent' ? role : 'nobody';
   const all = [containers.server, containers.agent].filter((each) => each !== null);
-  const current = all.find((each) => each.role === roleFile) ?? all.find(isUp) ?? all[0];
+  const current = currentContainer(seen);
   const data = dataOf(seen, inside);
   return {
     kind: 'reached',
@@ -147,7 +179,13 @@ function observe(seen: Survey, text: string): ReachedHost {
     roleFile,
     // Whatever Compose makes next is mounted: what runs may need a restart for it.
     hasGuards: Object.values(definitions).every((each) => each === null || isMounted(null, each)),
-    joinUrl: files.get('join-url') || (current?.joinUrl ?? ''),
+    appliedRole: files.get('applied-role'),
+    managedFiles: managedFilesOf(host, seen),
+    keepsRoleFile: keepsRoleFile(host),
+    hostsHeadscale: containers.server?.hostsHeadscale === true,
+    ...(current === undefined
+      ? { joinUrl: files.get('join-url') ?? '' }
+      : joinUrlOf(seen, current, inside[current.role])),
     cluster: files.get('cluster') || null,
     nodeName: current?.nodeName ?? null,
     datastore: data.datastore,
@@ -168,12 +206,6 @@ function stateOf(container: Container, inside: Inside): ServiceState {
 function obeys({ containers, definitions }: Survey, inside: { readonly [R in Role]: Inside }, role: Role): boolean {
   if (containers[role] !== null) return inside[role].obeys;
   return inside[other(role)].obeys && definitions[role]?.entrypoint === containers[other(role)]?.entrypoint;
-}
-
-/** The container sees the role directory, and so does one that Compose would make in its place. */
-export function isMounted(container: Container | null, definition: Definition | null): boolean {
-  if (definition !== null && !definition.volumes.some((volume) => volume.target === ROLE_MOUNT)) return false;
-  return container === null || container.mounts.some((mount) => mount.Destination === ROLE_MOUNT);
 }
 
 function obstacleOf({ containers, definitions }: Survey, inside: { readonly [R in Role]: Inside }): string | null {

@@ -7,6 +7,9 @@ import { clean } from './words.js';
 /** Where both services see the role directory. */
 export const ROLE_MOUNT = '/etc/github-runner';
 export const DATA = '/var/lib/rancher/k3s';
+export const OVERRIDE = 'docker-compose.fleet-role.yml';
+/** The state files in the role directory, fleet-role.d. */
+export const ROLE_FILES: readonly string[] = ['role', 'join-url', 'applied-role', 'servers', 'cluster'];
 
 /** A container that was made to run k3s. */
 export interface Container {
@@ -23,6 +26,7 @@ export interface Container {
   readonly nodeName: string;
   readonly joinUrl: string;
   readonly token: boolean;
+  readonly hostsHeadscale: boolean;
   readonly mounts: readonly { readonly Source: string; readonly Destination: string }[];
   /** The Compose files that it was made from, absolute. */
   readonly files: readonly string[];
@@ -37,8 +41,10 @@ export interface Definition {
 
 /** What one command tells about a Compose host. */
 export interface Survey {
-  /** The role directory's files: `role`, `join-url` and `cluster`, without white space around them. */
+  /** The trimmed contents of those `ROLE_FILES` that exist. */
   readonly files: ReadonlyMap<string, string>;
+  /** Whether fleet-role or another tool wrote the override file; null if there is none. */
+  readonly override: 'own' | 'foreign' | null;
   readonly env: readonly EnvVariable[];
   readonly containers: { readonly [R in Role]: Container | null };
   readonly definitions: { readonly [R in Role]: Definition | null };
@@ -75,6 +81,7 @@ const CONTAINER =
 "command":[{{json .Path}}{{range $i, $word := .Args}}{{if lt $i 2}},{{json $word}}{{end}}{{end}}],
 "environment":{ {{- range .Config.Env}}{{$pair := split . "="}}{{$name := index $pair 0}}
 {{- if eq $name "K3S_URL" "K3S_JOIN_SERVER_URL" "K3S_NODE_NAME"}}{{json $name}}:{{json (index $pair 1)}},{{end}}
+{{- if eq $name "K3S_MESH_SELF_HOSTED_HEALTH_URL"}}{{if index $pair 1}}"headscale":"yes",{{end}}{{end}}
 {{- if eq $name "K3S_TOKEN" "K3S_TOKEN_FILE"}}{{if index $pair 1}}"token":"yes",{{end}}{{end}}{{end -}} "":""}}`.replaceAll(
     '\n',
     '',
@@ -85,9 +92,10 @@ export function surveyScript(host: Host): string {
   const names = [host.containers.k3s, host.containers['k3s-agent']].map(quote).join(' ');
   const label = '--filter "label=com.docker.compose.project=$project"';
   return `${enter(host, `{ echo 'project its directory is not there'; cd /; }`)}
-for file in role join-url cluster; do
+for file in ${ROLE_FILES.join(' ')}; do
   [ ! -e "fleet-role.d/$file" ] || printf '%s %s\\n' "$file" "$(tr -s '[:space:]' ' ' <"fleet-role.d/$file")"
 done
+[ ! -e ${OVERRIDE} ] || printf 'override %s\\n' "$(head -n 1 ${OVERRIDE})"
 grep -nsE '^(${ENV_NAMES.join('|')})=' .env | sed 's/^/env /'
 found=$(docker ps -aq --no-trunc ${label} 2>&1) || { printf 'docker %s\\n' "$found"; exit 0; }
 docker inspect --type container --format ${quote(CONTAINER)} ${names} $found 2>/dev/null
@@ -113,11 +121,11 @@ export function readSurvey(result: Result & { readonly kind: 'done' }): Survey {
     const of = (role: Role): T | null => all.find((each) => each?.role === role) ?? null;
     return { server: of('server'), agent: of('agent') };
   };
-  const files = ['role', 'join-url', 'cluster'].flatMap((name): [string, string][] =>
-    told(name).map((text) => [name, text]),
-  );
+  const files = ROLE_FILES.flatMap((name): [string, string][] => told(name).map((text) => [name, text]));
   return {
     files: new Map(files),
+    override:
+      told('override').map((header) => (header.startsWith('# Written by fleet-role') ? 'own' : 'foreign'))[0] ?? null,
     env: told('env').flatMap((line) => {
       const [, number = '', name = '', value = ''] = /^(\d+):([^=]+)=(.*)$/.exec(line) ?? [];
       return name === '' ? [] : { line: Number(number), name, value: value.trim().replace(/^(["'])(.*)\1$/, '$2') };
@@ -128,6 +136,12 @@ export function readSurvey(result: Result & { readonly kind: 'done' }): Survey {
     dockerSays: clean(told('docker').join('\n')) || null,
     projectSays: clean(told('project').join('\n') + refused) || null,
   };
+}
+
+/** The container sees the role directory, and so does one that Compose would make in its place. */
+export function isMounted(container: Container | null, definition: Definition | null): boolean {
+  if (definition !== null && !definition.volumes.some((volume) => volume.target === ROLE_MOUNT)) return false;
+  return container === null || container.mounts.some((mount) => mount.Destination === ROLE_MOUNT);
 }
 
 /** The role in which a command line starts k3s, and the program in it: `/bin/sh /usr/local/bin/node agent`. */
@@ -152,6 +166,7 @@ function readContainer(text: string): Container | null {
     nodeName: environment.K3S_NODE_NAME || hostname,
     joinUrl: (runs.role === 'server' ? environment.K3S_JOIN_SERVER_URL : environment.K3S_URL) ?? '',
     token: environment.token === 'yes',
+    hostsHeadscale: environment.headscale === 'yes',
     files: labels?.['com.docker.compose.project.config_files']?.split(',') ?? [],
   };
 }

@@ -1,9 +1,10 @@
 import { assertNever } from '../errors.js';
 import type { Host, Role } from '../fleet/fleet.js';
 import { type ReachedHost, type ServiceObservation, valueOr } from '../plan/observation.js';
-import { type EnvEdit, type EnvVariable, editsForRole } from './compose-env.js';
-import { instanceOf, isMounted, isUp, look, other, survey } from './compose-look.js';
-import { type Container, DATA, enter, ROLE_MOUNT, type Survey } from './compose-survey.js';
+import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './compose-env.js';
+import { editEnv, listOverride, removeManagedFiles, write } from './compose-files.js';
+import { currentContainer, instanceOf, isUp, look, other, survey } from './compose-look.js';
+import { type Container, DATA, enter, type Survey } from './compose-survey.js';
 import type { HostStep, Runtime } from './hosts.js';
 import { failureOf, quote, SET_DATASTORE_ASIDE } from './remote.js';
 
@@ -11,7 +12,6 @@ import { failureOf, quote, SET_DATASTORE_ASIDE } from './remote.js';
 const STOP = 'docker stop -t 60';
 /** Time for Compose to build an image that the host has not had to build before. */
 const BUILD_SECONDS = 900;
-const OVERRIDE = 'docker-compose.fleet-role.yml';
 
 /** k3s in the containers of a Compose project, one service for each role. */
 export const compose: Runtime = {
@@ -24,10 +24,9 @@ export const compose: Runtime = {
       case 'write-role': {
         const role = step.role === 'nobody' ? '' : step.role;
         // Whom to ask before a first bootstrap, for a project that gives its servers no K3S_TLS_SAN_LIST.
-        return run(write({ servers: role === null ? null : host.tlsSans.join(' '), role }));
+        const servers = role === null ? null : host.tlsSans.join(' ');
+        return run(write({ servers, 'applied-role': host.eligible === true ? role : null, role }));
       }
-      case 'write-join-url':
-        return run(write({ 'join-url': step.url }));
       case 'write-identity':
         return run(write({ cluster: step.identity }));
       default: {
@@ -112,13 +111,26 @@ function workOn(host: Host, step: HostStep, seen: ReachedHost, now: Survey, peer
 
   switch (step.action) {
     case 'install-guards':
-      return seen.obstacle === null ? listOverride(now) : { done: seen.obstacle };
+      return seen.obstacle === null ? { script: listOverride(now) } : { done: seen.obstacle };
+    case 'write-join-url': {
+      const role = currentContainer(now)?.role ?? host.role;
+      // The file has this URL already, so the service reads another source, and .env does not have that either.
+      if (now.files.get('join-url') === step.url && joinUrlIn(now.env, role) === undefined) {
+        const variable = role === 'server' ? 'K3S_JOIN_SERVER_URL' : 'K3S_URL';
+        return {
+          done: `The ${role} on ${host.name} takes its join URL from neither .env nor fleet-role.d/join-url. Set ${variable} to "${step.url}" in its Compose file and recreate the container.`,
+        };
+      }
+      // The collection gives its bootstrap server no URL in .env. The file takes precedence there.
+      const inEnv = role === 'server' && host.bootstrap ? '' : step.url;
+      return { script: write({ 'join-url': step.url }) + editEnv(editsForJoinUrl(now.env, role, inEnv)) };
+    }
     case 'prepare-service': {
       if (definitions[step.role] === null) {
         return { done: `No Compose file has a service that runs k3s ${step.role}.` };
       }
       const settings = { ...step, nodeName: seen.nodeName, agentContainer: host.containers['k3s-agent'] };
-      const edits = editEnv(editsForRole(now.env, step.role, settings, peer));
+      const edits = write({ 'join-url': step.joinUrl }) + editEnv(editsForRole(now.env, step.role, settings, peer));
       return { script: `${edits}${isRunning(step.role) ? '' : make(step.role)}`, seconds: BUILD_SECONDS };
     }
     case 'start-service':
@@ -150,11 +162,10 @@ function workOn(host: Host, step: HostStep, seen: ReachedHost, now: Survey, peer
     case 'remove-guards': {
       // What the guards hold would start k3s at the next reboot.
       const held = Object.values(containers).filter((each) => each !== null && isUp(each) && !isRunning(each.role));
-      const stop = held.map((each) => `${STOP} ${each?.id} && `).join('');
-      return { script: stop + write({ role: null, 'join-url': null, servers: null, cluster: null }), seconds: 120 };
+      const stop = held.map((each) => `${STOP} ${each?.id} || exit 1\n`).join('');
+      return { script: stop + removeManagedFiles(host, now), seconds: 120 };
     }
     case 'write-role':
-    case 'write-join-url':
     case 'write-identity':
       return { done: null };
     default:
@@ -168,51 +179,4 @@ function workOn(host: Host, step: HostStep, seen: ReachedHost, now: Survey, peer
  */
 function isStartedSince(before: ServiceObservation, now: Container): boolean {
   return before.instance !== instanceOf(now) && now.restarts <= before.restarts;
-}
-
-/** Replaces files of the role directory one by one, each at once; null removes one. */
-function write(files: Readonly<Record<string, string | null>>): string {
-  const each = Object.entries(files).map(([name, text]) =>
-    text === null
-      ? `rm -f ${name}`
-      : `printf '%s' ${quote(text === '' ? '' : `${text}\n`)} >.${name}.new && mv -f .${name}.new ${name}`,
-  );
-  return `mkdir -p fleet-role.d && cd fleet-role.d && ${each.join(' && ')}`;
-}
-
-/** Edits `.env` where it lies, since it holds secrets: mode, owner and every other line stay. */
-function editEnv(edits: readonly EnvEdit[]): string {
-  if (edits.length === 0) return '';
-  const lines = edits.filter((edit) => edit.line !== null);
-  const changes = lines.map(({ line, text }) =>
-    quote(text === null ? `${line}d` : `${line}s|.*|${text.replace(/[\\|&]/g, '\\$&')}|`),
-  );
-  const added = edits.filter((edit) => edit.line === null).map((edit) => quote(edit.text ?? ''));
-  const add = `[ -z "$(tail -c 1 .env)" ] || echo; printf '%s\\n' ${added.join(' ')}`;
-  return `[ -e .env ] || (umask 077; : >.env) || exit 1
-cp -p .env .env.new && { sed ${["''", ...changes].map((each) => `-e ${each}`).join(' ')} .env${added.length === 0 ? '' : `; ${add}`}; } >.env.new && mv -f .env.new .env || exit 1
-`;
-}
-
-/**
- * Lists the file that mounts the role directory, as the collection does where the controller is on. Its own file is taken
- * where there is one. A lost role directory must not look like one that says nothing: hence \`create_host_path\`.
- */
-function listOverride({ containers, definitions, env }: Survey): Work {
-  const all = Object.values(definitions).filter((each) => each !== null);
-  if (all.every((each) => isMounted(null, each))) return { script: 'mkdir -p fleet-role.d' };
-  const mount = `volumes: [{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }]`;
-  const text = `# Written by fleet-role: k3s starts only in the role that fleet-role.d names.\nservices:\n${all
-    .map(({ service }) => `  ${service}:\n    ${mount}\n`)
-    .join('')}`;
-  const list = env.findLast(({ name }) => name === 'COMPOSE_FILE');
-  const files = list?.value.split(':') ?? (containers.server ?? containers.agent)?.files ?? [];
-  const first = files[0] ?? 'docker-compose.yml';
-  const value = [...(files.length === 0 ? [first] : files), first.replace(/[^/]*$/, OVERRIDE)].join(':');
-  return {
-    script: `mkdir -p fleet-role.d && { [ -e ${OVERRIDE} ] || printf '%s' ${quote(text)} >${OVERRIDE}; } || exit 1
-mounts=$(COMPOSE_FILE=${quote(value)} compose --profile '*' config --no-interpolate) || exit 1
-case $mounts in *${ROLE_MOUNT}*) ;; *) echo '${OVERRIDE} is there and does not mount ${ROLE_MOUNT}: remove it' >&2; exit 1 ;; esac
-${editEnv([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`,
-  };
 }

@@ -1,5 +1,11 @@
 import type { Host, Role } from '../fleet/fleet.js';
-import { type HostObservation, type Known, type ReachedHost, valueOr } from '../plan/observation.js';
+import {
+  type HostObservation,
+  type Known,
+  type ReachedHost,
+  type ServiceObservation,
+  valueOr,
+} from '../plan/observation.js';
 import type { HostAction, Step } from '../plan/step.js';
 import { compose } from './compose.js';
 import type { Connection, Connector } from './connection.js';
@@ -17,16 +23,20 @@ export interface Hosts {
    */
   carryOut(host: Host, step: HostStep, seen: ReachedHost, like: Host | null): Promise<string | null>;
   connection(host: Host): Connection;
-  /** The host as it was seen last: whether k3s runs in a container there, and where it has its data. */
-  asFound(host: Host): Host;
-  /** The words that call kubectl on a host whose server runs. */
-  kubectl(host: Host): readonly string[];
+  /** How to run kubectl and k3s on a server, according to its last observation. */
+  commands(host: Host): K3sCommands;
   /**
    * What a host says of how well it holds the cluster's data, or would hold it, for `fitness/` to read. `role` is the one that
    * it runs. `writes`: it may write to its disk for a second to find out.
    */
   figures(host: Host, role: Role, writes: boolean): Promise<Known<string>>;
   close(): Promise<void>;
+}
+
+export interface K3sCommands {
+  readonly kubectl: readonly string[];
+  readonly k3s: readonly string[];
+  readonly dataDir: string;
 }
 
 /** A host together with the way to it. */
@@ -68,14 +78,14 @@ export function createHosts(connector: Connector): Hosts {
     return { ...host, runtime, dataDir: seen?.kind === 'reached' ? seen.dataDir : host.dataDir };
   };
   const runtimeOf = (host: Host): Runtime => RUNTIMES[asFound(host).runtime];
-  const inside = (host: Host, role: Role): readonly string[] => {
+  const serviceOf = (host: Host, role: Role): ServiceObservation | undefined => {
     const seen = found.get(keyOf(host))?.seen;
-    const services = seen?.kind === 'reached' ? valueOr(seen.services, null) : null;
-    return runtimeOf(host).inside(host, services?.[role].name ?? '');
+    return seen?.kind === 'reached' ? valueOr(seen.services, null)?.[role] : undefined;
   };
+  const inside = (host: Host, role: Role): readonly string[] =>
+    runtimeOf(host).inside(host, serviceOf(host, role)?.name ?? '');
   return {
     connection,
-    asFound,
     async look(host) {
       const { obstacle } = host;
       // As the inventory describes the way, it leads nowhere, or elsewhere.
@@ -93,7 +103,13 @@ export function createHosts(connector: Connector): Hosts {
       const peer = like === null ? null : { host: asFound(like), connection: connection(like) };
       return runtimeOf(host).carryOut(connection(host), asFound(host), step, seen, peer);
     },
-    kubectl: (host) => [...inside(host, 'server'), 'k3s', 'kubectl'],
+    commands(host) {
+      const { runtime, dataDir } = asFound(host);
+      const prefix = inside(host, 'server');
+      const k3s = [...prefix, serviceOf(host, 'server')?.program ?? 'k3s'];
+      // `k3s kubectl` fails in the rancher/k3s image (k3s issue 8696). On a host, a plain `kubectl` may not be k3s's.
+      return { kubectl: [...(runtime === 'compose' ? prefix : k3s), 'kubectl'], k3s, dataDir };
+    },
     figures: (host, role, writes) => figuresOf(connection(host), asFound(host), inside(host, role), writes),
     close: () => connector.close(),
   };

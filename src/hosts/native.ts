@@ -3,12 +3,28 @@ import { asset } from '../assets.js';
 import { assertNever } from '../errors.js';
 import type { Host, Role } from '../fleet/fleet.js';
 import type { ServiceObservation, ServiceState } from '../plan/observation.js';
-import { type HostObservation, known, type ReachedHost, type RoleFile, unknown } from '../plan/observation.js';
+import {
+  type HostObservation,
+  known,
+  type ReachedHost,
+  type RoleFile,
+  SPLIT_FLAGS,
+  unknown,
+} from '../plan/observation.js';
 import type { HostAction, Step } from '../plan/step.js';
 import type { Connection } from './connection.js';
 import type { Peer } from './hosts.js';
-import { filesNamedIn, joinFile, joinFileOf, lasting, likePeer, prepare, withSans } from './native/prepare.js';
-import type { TextFile } from './native/settings.js';
+import {
+  filesNamedIn,
+  isComplete,
+  joinFile,
+  joinFileOf,
+  lasting,
+  likePeer,
+  prepare,
+  withSans,
+} from './native/prepare.js';
+import { programOf, type TextFile } from './native/settings.js';
 import {
   HostFault,
   JOIN_FILE,
@@ -20,7 +36,7 @@ import {
   systemctl,
   type Unit,
 } from './native/survey.js';
-import { filesOf, joiningThrough, valueOfFlag } from './native/take-after.js';
+import { filesOf, isFlagOn, joiningThrough, valueOfFlag } from './native/take-after.js';
 import { SET_DATASTORE_ASIDE } from './remote.js';
 import { clean } from './words.js';
 
@@ -28,6 +44,7 @@ import { clean } from './words.js';
 const examples = new WeakMap<Connection, Map<Role, Machine>>();
 
 const IDENTITY_FILE = `${ROLE_DIRECTORY}/cluster`;
+const APPLIED_ROLE_FILE = `${ROLE_DIRECTORY}/applied-role`;
 
 /** Hosts where systemd runs k3s, whatever made their units. */
 export const native = {
@@ -83,7 +100,11 @@ function observationOf(machine: Machine): ReachedHost {
     kind: 'reached',
     services: machine.systemd === null ? unknown('no systemd answers there') : known(services),
     roleFile,
+    appliedRole: files.get(APPLIED_ROLE_FILE)?.text?.trim(),
     hasGuards: hasGuards(machine),
+    managedFiles: managedPaths(machine).some((path) => files.has(path)) ? 'own' : 'none',
+    keepsRoleFile: machine.hasOwnGuards,
+    needsServerPeer: !lasting(machine).some((each) => each.role === 'server' && isComplete(each)),
     joinUrl: flag('server') ?? join.url,
     cluster: files.get(IDENTITY_FILE)?.text?.trim() || null,
     nodeName: hasNumber ? null : (flag('node-name') ?? hostname).toLowerCase(),
@@ -99,6 +120,7 @@ function unseen(why: string, dataDir: string): ReachedHost {
   return {
     ...{ kind: 'reached', services: unknown(why), roleFile: null, hasGuards: false, joinUrl: '', cluster: null },
     ...{
+      managedFiles: 'none',
       nodeName: null,
       datastore: unknown(why),
       tombstone: unknown(why),
@@ -139,6 +161,8 @@ function serviceOf(machine: Machine, role: Role): ServiceObservation {
     guarded: isGuarded(unit),
     restarts,
     instance: properties.get('InvocationID') ?? '',
+    program: unit.files.filter(({ kind }) => kind === 'command').map(programOf)[0],
+    splitFlag: SPLIT_FLAGS.find((flag) => isFlagOn(unit, flag)),
   };
 }
 
@@ -193,7 +217,10 @@ async function change(
     case 'write-role': {
       // Where the host's own guards read it, a missing file would let nothing start.
       if (step.role === null && machine.hasOwnGuards) return;
-      return make(machine, [{ path: machine.roleFile, mode: '644', text: step.role }]);
+      return make(machine, [
+        { path: APPLIED_ROLE_FILE, mode: '644', text: machine.host.eligible === true ? step.role : null },
+        { path: machine.roleFile, mode: '644', text: step.role },
+      ]);
     }
     case 'write-identity': {
       // It has joined: k3s keeps the token itself from now on.
@@ -232,7 +259,8 @@ async function installGuards(machine: Machine): Promise<void> {
 
 /** `example` is the server whose place this one takes; null where it keeps its own. */
 async function writeJoinUrl(machine: Machine, url: string, example: Machine | null): Promise<void> {
-  const units = lasting(machine);
+  // An agent cannot start without a URL, so an idle agent unit on the only server keeps the one it has.
+  const units = lasting(machine).filter(({ role }) => url !== '' || role === 'server');
   const changed = units.flatMap((unit) => {
     const takesPlace = unit.role === 'server' && !machine.hasOwnGuards;
     const made = takesPlace ? likePeer(machine, unit, 'server', example) : null;
@@ -313,11 +341,22 @@ async function setDatastoreAside({ connection, dataDir, units }: Machine): Promi
   await run(connection, `read -r server && set -- "$server"\n${SET_DATASTORE_ASIDE}`, [`${dataDir}/server`]);
 }
 
+/** The files that fleet-role removes when it stops managing a host. The collection's guards and role file are not among them. */
+function managedPaths(machine: Machine): readonly string[] {
+  const guards = machine.hasOwnGuards ? [] : [...guardsOf(machine).map(({ path }) => path), machine.roleFile];
+  return [...guards, JOIN_FILE, APPLIED_ROLE_FILE, IDENTITY_FILE];
+}
+
 async function removeGuards(machine: Machine): Promise<void> {
-  const own = machine.hasOwnGuards ? [] : [...guardsOf(machine).map(({ path }) => path), machine.roleFile, JOIN_FILE];
+  const files = managedPaths(machine).map((path) => ({ path, mode: '600', text: null }));
+  // k3s cannot start while a loaded drop-in calls a missing script, so the drop-ins go first. The reload is
+  // unconditional because an earlier run may have been interrupted just before it.
+  const isDropIn = ({ path }: TextFile): boolean => path.includes('.service.d/');
+  await make(machine, files.filter(isDropIn));
+  await run(machine.connection, 'systemctl daemon-reload');
   await make(
     machine,
-    [...own, IDENTITY_FILE].map((path) => ({ path, mode: '600', text: null })),
+    files.filter((file) => !isDropIn(file)),
   );
   const running = lasting(machine).find(({ runs }) => runs !== null);
   if (running !== undefined) await systemctl(machine, 'enable', running.unit);

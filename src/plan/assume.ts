@@ -73,6 +73,9 @@ function assumeHost({ host, before }: DesiredHost, isEtcd: boolean, isSteered: b
     services: known({ server: service('server'), agent: service('agent') }),
     roleFile: runs,
     hasGuards: isSteered,
+    managedFiles: isSteered ? 'own' : 'none',
+    // The collection installs the server configuration on eligible hosts in advance.
+    needsServerPeer: host.runtime === 'native' && runs === 'agent' && host.eligible !== true,
     joinUrl: before?.joinUrlFile ?? before?.joinUrl ?? '',
     cluster: runs === 'server' ? ASSUMED : null,
     nodeName: null,

@@ -89,10 +89,10 @@ function keepDown(facts: Facts, host: HostFacts): Next {
     if (refused !== null) return { steps: [], refused };
     const restart = step(host, { action: 'restart-service', role: 'server' }, 'its guards come into force');
     // One that answers votes on while it gets its guards; one that does not is kept down by them.
-    if (!host.isHealthyVoter) return go([fence(host), restart]);
+    if (!host.isHealthyVoter) return go([...snapshotFirst(facts), fence(host), restart]);
     return go([restart, step(host, { action: 'await-ready', role: 'server' })]);
   }
-  if (host.now?.roleFile !== 'nobody') return go([fence(host)]);
+  if (host.now?.roleFile !== 'nobody') return go([...snapshotFirst(facts), fence(host)]);
   // k3s that has lost its data would join anew as soon as its old member is gone.
   return go([step(host, { action: 'stop-service', role: 'server' })]);
 }
@@ -112,9 +112,9 @@ function become(facts: Facts, host: HostFacts): Next {
     const state = host.service(role)?.state ?? 'absent';
     return state !== 'absent' && state !== 'stopped' && (role !== wanted || clears);
   });
-  if (stops.some((role) => host.isUp(role)) && !host.isDrained) return go([step(host, host.drain)]);
-  const refused = joins ? mayJoin(facts, host) : null;
+  const refused = joins ? (mayJoin(facts, host) ?? checkServerPeer(facts, host)) : null;
   if (refused !== null) return { steps: [], refused };
+  if (stops.some((role) => host.isUp(role)) && !host.isDrained) return go([step(host, host.drain)]);
   const stopped = stops.map((role) => step(host, { action: 'stop-service', role }));
   // Somebody started the other role beside it.
   if (wanted !== 'nobody' && host.isUp(wanted) && !stops.includes(wanted)) return go([...nameRole(host), ...stopped]);
@@ -133,6 +133,13 @@ function become(facts: Facts, host: HostFacts): Next {
     steps.push(step(host, { action: 'clean-node', of: 'removal' }));
   }
   return go([...steps, ...start(facts, host), ...(wanted === 'server' ? awaitMember(facts, host) : [])]);
+}
+
+/** A systemd host derives its server configuration from a peer. That is checked before its agent is drained. */
+function checkServerPeer(facts: Facts, host: HostFacts): Refusal | null {
+  if (host.now?.needsServerPeer !== true || peersOf(facts, host).length > 0) return null;
+  const message = `${host.name} cannot be promoted: it has no server configuration, and no other server runs under systemd to derive one from. Set github_runner_cluster_voter_eligible: true for it and run your playbook first, or promote another host.`;
+  return { code: 'no-peer', message, hosts: [host.name] };
 }
 
 /** The host gets what its role needs, as its own provisioning tool would leave it, and k3s starts. */
@@ -194,26 +201,25 @@ function finish(facts: Facts, host: HostFacts): Next {
     steps.push(step(host, { action: 'write-identity', identity }, 'it was seen to be a server of this cluster'));
   }
   if (node?.removeAsked) steps.push(step(host, { action: 'cancel-removal' }, 'it stays a server'));
-  if (now.roleFile !== wanted) steps.push(step(host, { action: 'write-role', role: wanted }));
+  // After a swap is accepted, the applied role must follow, or a swap back would look like fleet-role's own change.
+  const isSwapAccepted = host.host.eligible === true && (now.appliedRole ?? wanted) !== wanted;
+  if (now.roleFile !== wanted || isSwapAccepted) steps.push(step(host, { action: 'write-role', role: wanted }));
   if (steps.length > 0) return go(steps);
   const { rollout } = facts.world.intent;
   if (rollout && wanted === 'server' && !host.service('server')?.guarded) return guard(facts, host);
-  if (needsAgentRollout(facts, host)) return guardAgent(host);
+  if (needsAgentRollout(facts, host)) return restartAgent(host);
   return host.isCordonedByUs ? go([step(host, { action: 'uncordon' }, 'its change is done')]) : NOTHING;
 }
 
-/** A running agent that must restart to activate its guards. */
+/** A running agent that must restart to activate its guards or its new join URL. */
 export function needsAgentRollout({ world }: Facts, host: HostFacts): boolean {
-  return (
-    world.intent.rolloutAgents === true &&
-    host.wanted === 'agent' &&
-    host.isUp('agent') &&
-    !host.service('agent')?.guarded
-  );
+  if (host.wanted !== 'agent' || !host.isUp('agent')) return false;
+  const { rollout, rolloutAgents } = world.intent;
+  return (rolloutAgents === true && !host.service('agent')?.guarded) || (rollout && host.now?.hasStaleJoinUrl === true);
 }
 
-function guardAgent(host: HostFacts): Next {
-  const why = 'a restart activates its guards';
+function restartAgent(host: HostFacts): Next {
+  const why = `a restart activates its ${host.now?.hasStaleJoinUrl ? 'new join URL' : 'guards'}`;
   if (!host.isDrained) return go([step(host, host.drain, why)]);
   return go([
     step(host, { action: 'restart-service', role: 'agent' }, why),
@@ -252,13 +258,17 @@ export function filesOf(facts: Facts, host: HostFacts): readonly Step[] {
   return steps;
 }
 
-/** The datastore is saved once in a run, before the first step that leads to other members. */
-function snapshotFirst(facts: Facts): readonly Step[] {
-  const { done } = facts.world.observed;
-  const [through] = facts.members.through;
-  if (through === undefined || facts.members.all.length === 0 || done.some(({ action }) => action === 'snapshot'))
-    return [];
-  return [{ host: through.name, action: 'snapshot', why: 'before the servers change' }];
+/**
+ * A run saves one snapshot before its first membership change, on a healthy server that stays. If every server is being
+ * replaced, it saves one on a current server, and another on the first new server.
+ */
+function snapshotFirst({ hosts }: Facts): readonly Step[] {
+  const healthy = hosts.filter((host) => host.isHealthyVoter);
+  const server = healthy.find(({ wanted }) => wanted === 'server') ?? healthy[0];
+  const isSaved = hosts.some((host) => host.did('snapshot') && (host === server || host.wanted === 'server'));
+  return server === undefined || isSaved
+    ? []
+    : [step(server, { action: 'snapshot' }, 'etcd membership is about to change')];
 }
 
 function fence(host: HostFacts): Step {

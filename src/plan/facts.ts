@@ -53,6 +53,17 @@ export class HostFacts {
     return state === 'running' || state === 'starting';
   }
 
+  /** The role in which k3s runs or is starting; null if it does neither. */
+  get runningRole(): Role | null {
+    return this.isUp('server') ? 'server' : this.isUp('agent') ? 'agent' : null;
+  }
+
+  /** Why the host's services or datastore could not be observed; null if they were, or if the host is unreachable. */
+  get unknownState(): string | null {
+    const facts = [this.now?.services, this.now?.datastore, this.now?.tombstone];
+    return facts.find((fact) => fact?.kind === 'unknown')?.why ?? null;
+  }
+
   /** There is anything of k3s on it. */
   get isProvisioned(): boolean {
     if (this.now?.services.kind === 'unknown') return true;
@@ -207,7 +218,7 @@ export class Facts {
 
   /**
    * What a host should join through now: what its provisioning tool would write, once that server votes; until then what
-   * it has, as long as that one stays; else another server that stays. "" for the only one that does.
+   * it has, as long as that one stays; else another server that stays. "" for the only etcd member.
    */
   joinUrl(host: HostFacts): string {
     const declared = host.host.joinUrlFile ?? '';
@@ -219,6 +230,9 @@ export class Facts {
     const to = (server: HostFacts): string => (server === there ? written : this.urlOf(server.host));
     // Its one server stays where it is, whatever is declared.
     if (this.members.isSqlite) return wanted === undefined ? '' : wanted.isUp('server') ? to(wanted) : written;
+    // A join URL is only replaced or cleared on positive evidence from the member list.
+    if (there?.member === 'unknown' || wanted?.member === 'unknown') return written;
+    if (declared === '' && host.member === 'voter' && host.wanted === 'server' && this.members.all.length === 1) return '';
     const stays = (other: HostFacts | undefined): boolean =>
       other !== undefined &&
       other !== host &&
@@ -227,13 +241,13 @@ export class Facts {
       !other.isRejoined;
     if (wanted !== undefined && stays(wanted)) return to(wanted);
     // A server that has its data joins nobody meanwhile.
-    if (stays(there) || (host.isHealthyVoter && host.hasDatastore && !host.mustGo)) return written;
+    if (stays(there) || (host.member === 'voter' && host.hasDatastore && !host.mustGo)) return written;
     const others = this.hosts.filter((other) => other !== host);
     const next =
       others.find(stays) ??
       others.find((other) => other === there && other.member === 'voter') ??
       others.find((other) => other.isHealthyVoter);
-    return next === undefined ? '' : to(next);
+    return next === undefined ? written : to(next);
   }
 }
 

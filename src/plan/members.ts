@@ -65,12 +65,14 @@ export class Members {
   /** Why the list cannot be believed: nobody tells it, or it leaves out somebody who serves the cluster. */
   #doubt(told: readonly ServerObservation[]): string | null {
     const silent = told.find(({ members }) => members.kind === 'unknown')?.members;
-    if (this.all.length === 0) return silent?.kind === 'unknown' ? silent.why : 'no server tells who is a member';
+    if (this.all.length === 0) return silent?.kind === 'unknown' ? silent.why : 'no server returned the member list';
     const names = this.all.flatMap(({ nodeName }) => nodeName ?? []);
     const twice = names.find((name, index) => names.indexOf(name) !== index);
-    if (twice !== undefined) return `two members are of one node, ${twice}`;
+    if (twice !== undefined) return `two members belong to node ${twice}`;
     const missing = this.through.find((host) => host.nodeName !== null && !names.includes(host.nodeName));
-    return missing === undefined ? null : `${missing.name} serves the cluster and is not among its members`;
+    return missing === undefined
+      ? null
+      : `${missing.name} serves the API as node ${missing.nodeName}, but the members are ${names.join(', ')}`;
   }
 
   get voters(): readonly Member[] {
@@ -126,11 +128,13 @@ function sidesOf(hosts: readonly DesiredHost[], servers: ReadonlyMap<string, Ser
   for (const { host } of hosts) {
     const server = servers.get(host.name);
     if (server?.identity.kind !== 'known') continue;
-    // Who has not told its members is of the first side with its identity.
-    const names = valueOr(server.members, null)?.map(({ name, addresses }) => name || addresses.join());
+    // A server without a member list counts with the first list of its identity.
     const { value: identity } = server.identity;
-    const same = [...sides.entries()].find(([, side]) => side.identity === identity)?.[0];
-    const key = names === undefined ? (same ?? identity) : `${identity} ${names.sort().join()}`;
+    const listed = [server, ...servers.values()].find(
+      (other) => other.members.kind === 'known' && valueOr(other.identity, null) === identity,
+    );
+    const names = valueOr(listed?.members ?? NOT_TOLD, []).map(({ name, addresses }) => name || addresses.join());
+    const key = `${identity} ${names.sort().join()}`;
     const side = sides.get(key) ?? { identity, hosts: [] };
     side.hosts.push(host.name);
     sides.set(key, side);

@@ -39,6 +39,12 @@ export function notesOf(world: World): readonly Note[] {
     (names) =>
       `${names} would start again as ${names.includes(',') ? 'servers' : 'a server'} whatever the inventory says, until k3s has restarted there with the guards. Run this once with rollout: true; it restarts one server after the other.`,
   );
+  about(
+    'restart-pending',
+    (host) => cluster.controller === true && host.wanted === 'agent' && host.now?.hasStaleJoinUrl === true,
+    (names) =>
+      `The new join URL is in .env on ${names}, but a running agent container keeps the old one until it is recreated. Run fleet-role with rollout: true to drain and recreate these agents one at a time, or run your playbook.`,
+  );
   const ghosts = facts.members.all.filter((member) => member.name !== '' && facts.members.hostOf(member) === null);
   if (ghosts.length > 0) {
     const names = ghosts.map(({ nodeName, name }) => nodeName ?? name).join(', ');

@@ -41,6 +41,9 @@ export interface Unreachable {
  */
 export type ServiceState = 'running' | 'starting' | 'held' | 'stopped' | 'absent';
 
+export const SPLIT_FLAGS = ['disable-etcd', 'disable-apiserver', 'disable-agent'] as const;
+export type SplitFlag = (typeof SPLIT_FLAGS)[number];
+
 export interface ServiceObservation {
   readonly state: ServiceState;
   /** Its unit or container: `k3s-node.service`, `github-runner-k3s`; "" for none. */
@@ -54,6 +57,10 @@ export interface ServiceObservation {
   readonly restarts: number;
   /** Another one after each start: a step is not done to a service that somebody started since the plan saw it. */
   readonly instance: string;
+  /** The k3s binary that a systemd unit starts. It need not be on the PATH. */
+  readonly program?: string | undefined;
+  /** The flag, such as `disable-etcd`, that makes this server run only a part of the server role. */
+  readonly splitFlag?: SplitFlag | undefined;
 }
 
 /** What k3s would start from: etcd's log, else a SQLite file. The directories around them prove nothing. */
@@ -68,6 +75,21 @@ export interface ReachedHost {
   /** By role. Unknown when the program that runs them did not answer. */
   readonly services: Known<{ readonly [R in Role]: ServiceObservation }>;
   readonly roleFile: RoleFile;
+  /** The role that fleet-role last wrote on an eligible host. The collection's controller changes only the role file. */
+  readonly appliedRole?: string | undefined;
+  /**
+   * What `remove-guards` would remove. `own`: files that only fleet-role writes. `shared`: only files that the collection
+   * writes as well.
+   */
+  readonly managedFiles: 'own' | 'shared' | 'none';
+  /** The collection needs the role file, so `remove-guards` leaves it in place. */
+  readonly keepsRoleFile?: boolean;
+  /** The running agent container was created with another join URL than `joinUrl`, and uses it until it is recreated. */
+  readonly hasStaleJoinUrl?: boolean;
+  /** The server container runs the Headscale control server of the cluster's own mesh. */
+  readonly hostsHeadscale?: boolean;
+  /** The host has no usable server configuration, so a promotion must derive one from another systemd server. */
+  readonly needsServerPeer?: boolean;
   /**
    * The guards of this version lie there: whatever is started from now on meets them. Those of a service that runs may
    * need a restart to come into force (`ServiceObservation.guarded`).
@@ -117,6 +139,8 @@ export interface ServerObservation {
   readonly nodes: Known<ReadonlyMap<string, NodeObservation>>;
   /** The ConfigMap kube-system/fleet-role; known(null): there is none. */
   readonly record: Known<RecordObservation | null>;
+  /** Why kubectl cannot be used on this server. Nothing is known about its API or etcd in that case. */
+  readonly kubectlError?: string;
 }
 
 /** A Kubernetes Node. */

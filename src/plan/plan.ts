@@ -8,6 +8,7 @@ import { predict } from './predict.js';
 import type { Note, Refusal } from './refusal.js';
 import { SAFETY_RULES, type SafetyRules } from './safety.js';
 import type { Step } from './step.js';
+import { planFileRemoval } from './stop-managing.js';
 import { changeStop, clusterStops, hostStop } from './stops.js';
 import { hostsToContact, type Mode, type World } from './world.js';
 
@@ -28,9 +29,13 @@ export function nextSteps(world: World, rules: SafetyRules = SAFETY_RULES): Next
   if (contacted.size === 0) return { now: [], refused: [] };
   const facts = new Facts(world, rules);
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
-  if (cluster.controller !== true) return leaveAlone(facts, hosts);
+  if (cluster.controller !== true) {
+    const removals = hosts.map((host) => planFileRemoval(facts, host));
+    return { now: removals.flatMap(({ steps }) => steps), refused: removals.flatMap(({ refused }) => refused ?? []) };
+  }
   const stops = clusterStops(facts);
-  if (stops.length > 0) return { now: restoreQuorum(facts), refused: stops };
+  const mayRestore = stops.every(({ code }) => code === 'no-majority' || code === 'unreachable' || code === 'obstacle');
+  if (stops.length > 0) return { now: mayRestore ? restoreQuorum(facts) : [], refused: stops };
   // Nothing answers, and nothing ever ran: the fleet's own provisioning begins the cluster.
   if (facts.members.identity === null) return { now: [], refused: [] };
 
@@ -43,16 +48,27 @@ export function nextSteps(world: World, rules: SafetyRules = SAFETY_RULES): Next
 
   const now: Step[] = [];
   const refused = [...stopped.values()];
-  const turns = free.filter((host) => isAsked(host) && movesMembers(facts, host));
+  const pending = free
+    .filter(isAsked)
+    .map((host) => ({ host, next: nextOf(facts, host) }))
+    .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
+  const turns = pending.map(({ host }) => host).filter((host) => movesMembers(facts, host));
   const turn = turns.toSorted((a, b) => rank(facts, a) - rank(facts, b))[0];
-  for (const host of free.filter(isAsked)) {
+  for (const { host, next } of pending) {
     if (turns.includes(host) && host !== turn) continue;
-    const next = nextOf(facts, host);
-    const reason = next.refused ?? (next.steps.length === 0 ? null : stopOf(facts, host, next.steps));
+    const reason = next.refused ?? stopOf(facts, host, next.steps);
     if (reason !== null) refused.push(reason);
     else now.push(...next.steps);
   }
-  return { now, refused };
+  // Steps on different hosts run concurrently, so the snapshot gets a round of its own.
+  const snapshot = now.find(({ action }) => action === 'snapshot');
+  return { now: snapshot === undefined ? now : [snapshot], refused };
+}
+
+/** Whether the whole cluster is as declared. A rejoin that has finished with its own host may leave other changes pending. */
+export function isConverged(world: World): boolean {
+  const { now, refused } = nextSteps({ ...world, intent: { ...world.intent, mode: 'apply', host: null } });
+  return now.length === 0 && refused.length === 0;
 }
 
 function entryOf(host: HostFacts, stop: Refusal | null): readonly (readonly [string, Refusal])[] {
@@ -103,7 +119,7 @@ function restoreQuorum(facts: Facts): readonly Step[] {
   return facts.hosts
     .filter((host) => {
       const isHeldBack = host.hasDatastore && host.now?.cluster != null && host.now.roleFile !== null;
-      return (isHeldBack || hasTheOnlyData(facts, host)) && !host.isUp('server');
+      return (isHeldBack || hasTheOnlyData(facts, host)) && host.unknownState === null && !host.isUp('server');
     })
     .flatMap((host) => {
       const why = 'the cluster has no majority without it';
@@ -116,27 +132,9 @@ function restoreQuorum(facts: Facts): readonly Step[] {
 
 /** It has the cluster in a file, and nobody else has ever served it. */
 function hasTheOnlyData({ hosts }: Facts, host: HostFacts): boolean {
-  const isOther = (other: HostFacts): boolean => other !== host && (other.hasPast || other.isUp('server'));
+  const isOther = (other: HostFacts): boolean =>
+    other !== host && (other.hasPast || other.isUp('server') || other.unknownState !== null);
   return host.isOnSqlite && host.wanted === 'server' && host.now?.roleFile === 'server' && !hosts.some(isOther);
-}
-
-/** The controller was turned off: fleet-role's files go, and nothing restarts. */
-function leaveAlone(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
-  const now: Step[] = [];
-  const refused: Refusal[] = [];
-  for (const host of hosts) {
-    if (host.now === null) refused.push(...entryOf(host, hostStop(facts, host)).map(([, stop]) => stop));
-    else if (host.now.hasGuards || host.now.roleFile !== null) {
-      const runs = host.isUp('server') ? 'server' : host.isUp('agent') ? 'agent' : null;
-      if (runs === null || runs === host.wanted) {
-        now.push(step(host, { action: 'remove-guards' }, 'the controller is off'));
-      } else {
-        const message = `${host.name} runs as ${runs} and is declared ${host.wanted}: without the role file it would start as that. Declare it ${runs} in the same commit, or leave the controller on, which moves roles.`;
-        refused.push({ code: 'running-role', message, hosts: [host.name] });
-      }
-    }
-  }
-  return { now, refused };
 }
 
 // --- The whole plan

@@ -2,9 +2,10 @@ import type { Facts, HostFacts } from './facts.js';
 import type { Refusal } from './refusal.js';
 
 /** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
-export function checkPolicies({ world, hosts }: Facts): readonly Refusal[] {
+export function checkPolicies({ world, hosts, members }: Facts): readonly Refusal[] {
   const { review, skipGuards } = world.intent;
   if (review === undefined && !skipGuards) return [];
+  if (!world.observed.observed || members.identity === null) return [];
   return hosts.filter(changesRoleOrMembership).flatMap((host): readonly Refusal[] => {
     const { name, wanted } = host;
     const change = `${name} would ${wanted === 'nobody' ? 'leave the cluster' : `get the ${wanted} role`}`;

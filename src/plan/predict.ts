@@ -81,9 +81,9 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       return { onHost: { hasGuards: true, services: known({ server: guarded('server'), agent: guarded('agent') }) } };
     }
     case 'remove-guards':
-      return { onHost: { hasGuards: false, roleFile: null } };
+      return { onHost: { hasGuards: false, roleFile: null, managedFiles: 'none' } };
     case 'write-role':
-      return { onHost: { roleFile: step.role } };
+      return { onHost: { roleFile: step.role, appliedRole: step.role ?? undefined } };
     case 'write-join-url':
       return { onHost: { joinUrl: step.url } };
     case 'write-identity':
@@ -92,7 +92,12 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       if (step.toEtcd) return {};
       return { onHost: { ...service(step.role, { state: 'stopped', guarded: true }), joinUrl: step.joinUrl } };
     case 'restart-service':
-      return { onHost: service(step.role, { state: now?.roleFile === 'nobody' ? 'held' : 'running', guarded: true }) };
+      return {
+        onHost: {
+          ...service(step.role, { state: now?.roleFile === 'nobody' ? 'held' : 'running', guarded: true }),
+          hasStaleJoinUrl: false,
+        },
+      };
     case 'set-datastore-aside':
       return { onHost: { datastore: known('none'), tombstone: known(false) } };
     case 'stop-service': {
@@ -104,7 +109,8 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     }
     case 'start-service': {
       const started = service(step.role, { state: 'running', guarded: true });
-      if (step.role === 'agent') return { onHost: started, servers: tell(node({ ready: true })) };
+      if (step.role === 'agent')
+        return { onHost: { ...started, hasStaleJoinUrl: false }, servers: tell(node({ ready: true })) };
       const datastore = known<DatastoreObservation>(host.isOnSqlite && !isPrepared ? 'sqlite' : 'etcd');
       const joins = { members: known([...members.all, joined(true)]), ...node({ serverTraces: true }) };
       return {

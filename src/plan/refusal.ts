@@ -15,6 +15,12 @@ export const REFUSAL_CODES = [
   'no-quorum',
   'rollback',
   'plan-differs',
+  'kubectl-failed',
+  'untrusted-members',
+  'unknown-state',
+  'unsupported-server',
+  'swapped',
+  'hosts-headscale',
   // What stops one host
   'unreachable',
   'obstacle',
@@ -27,6 +33,7 @@ export const REFUSAL_CODES = [
   'sqlite-moves',
   'no-token',
   'old-k3s',
+  'no-peer',
   // What stops a change of members
   'unhealthy-voter',
   'pending-change',
@@ -43,6 +50,8 @@ export const NOTE_CODES = [
   'no-cluster',
   'guards-not-in-force',
   'ghost-member',
+  'restart-pending',
+  'snapshot-saved',
 ] as const;
 
 export type NoteCode = (typeof NOTE_CODES)[number];

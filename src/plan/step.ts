@@ -43,7 +43,8 @@ export type HostAction =
 export type ClusterAction =
   /** `waits`: for the jobs that run there; else they go with all other pods. */
   | { readonly action: 'drain'; readonly waits: boolean }
-  | { readonly action: 'uncordon' | 'snapshot' | 'settle' | 'cancel-removal' | 'delete-node' }
+  | { readonly action: 'uncordon' | 'settle' | 'cancel-removal' | 'delete-node' }
+  | { readonly action: 'snapshot' }
   | { readonly action: 'remove-member' | 'confirm-removed'; readonly member: string }
   | { readonly action: 'await-voter'; readonly identity: string }
   | { readonly action: 'await-ready'; readonly role: Role }

@@ -1,15 +1,32 @@
 import { keepsNodeName } from '../fleet/changes.js';
 import { withArticle } from '../fleet/fleet.js';
+import { checkHeadscale, checkSwaps } from './collection.js';
 import type { Facts, HostFacts } from './facts.js';
 import { valueOr } from './observation.js';
 import { checkPolicies } from './policy.js';
 import type { Refusal, RefusalCode } from './refusal.js';
 import { WHEN_GONE } from './safety.js';
+import { checkClusterLists, checkKubectl, checkSplitServers } from './unobserved.js';
 
 // What speaks against acting at all: on a whole cluster, or on one host. Rules about members are in `safety.ts`.
 
 /** Why nothing is done in this cluster; empty where nothing speaks against it. */
 export function clusterStops(facts: Facts): readonly Refusal[] {
+  for (const check of [
+    checkSplitServers,
+    checkKubectl,
+    checkIdentityAndRecord,
+    checkSwaps,
+    checkHeadscale,
+    checkPolicies,
+  ]) {
+    const refusals = check(facts);
+    if (refusals.length > 0) return refusals;
+  }
+  return [];
+}
+
+function checkIdentityAndRecord(facts: Facts): readonly Refusal[] {
   const { members, world, hosts } = facts;
   const { cluster } = world.desired;
   const { intent, observed } = world;
@@ -45,7 +62,7 @@ export function clusterStops(facts: Facts): readonly Refusal[] {
           : `This commit does not come after ${last}: it would undo what nobody sees here. Apply from there, or set allow-rollback: true for this run to go on from here.`;
     return refuse('rollback', message);
   }
-  return checkPolicies(facts);
+  return checkClusterLists(facts);
 }
 
 function nobodyAnswers(
@@ -55,8 +72,12 @@ function nobodyAnswers(
   const { hosts, world } = facts;
   const { cluster } = world.desired;
   // Why nobody answers may be a key that no host takes: whoever could not be asked is no lost server.
-  const unreached = hosts.flatMap((host) => (host.seen?.kind === 'unreachable' ? (hostStop(facts, host) ?? []) : []));
-  if (unreached.length === hosts.length) return unreached;
+  const unobserved = hosts.filter((host) => host.seen !== null && host.service('server') === null);
+  const unreached = unobserved.flatMap((host) => hostStop(facts, host) ?? []);
+  const servers = hosts.filter((host) => (host.entry.before ?? host.host).role === 'server' || host.isUp('server'));
+  // Quorum is reported as lost only if a server's API was queried, or every server was observed.
+  const isUnproven = world.observed.servers.size === 0 && servers.some((host) => unobserved.includes(host));
+  if (isUnproven && unreached.length > 0) return unreached;
   const withData = hosts.filter((host) => host.hasDatastore).map(({ name }) => name);
   const isNew = hosts.every((host) => host.now !== null && !host.isProvisioned);
   // The fleet's own provisioning begins a cluster, never fleet-role.
@@ -92,6 +113,24 @@ const cannotBeChanged: HostStop = (_facts, { now, name }) => {
     return ['obstacle', `It is not known what runs on ${name}: ${now.services.why.replace(/\.$/, '')}.`];
   }
   return now.obstacle === null ? null : ['obstacle', `${name} cannot be changed: ${now.obstacle}`];
+};
+
+/** Only an agent that keeps running can be managed without knowing its datastore. */
+const hasUnknownDatastore: HostStop = (_facts, { name, unknownState, wanted, runningRole }) => {
+  if (unknownState === null || (wanted === 'agent' && runningRole === 'agent')) return null;
+  return [
+    'unknown-state',
+    `The k3s data directory on ${name} could not be inspected: ${unknownState}. Fix that, then run this again.`,
+  ];
+};
+
+/** Without its node name, a host cannot be matched with its Node or its etcd member. */
+const hasUnknownNodeName: HostStop = (_facts, { name, host, isProvisioned }) => {
+  if (host.nodeName !== null || !isProvisioned) return null;
+  return [
+    'unknown-node',
+    `The node name of ${name} cannot be determined from its k3s configuration. Set github_runner_cluster_node_name for it.`,
+  ];
 };
 
 /** k3s knows a node by its name: a machine cannot get another one while it is a node. */
@@ -157,7 +196,7 @@ const carriesThisRun: HostStop = ({ world }, { host, name }) =>
 /** Before the first complete apply nothing moves: it is declared first, and applied once, what is. */
 const isNotAdopted: HostStop = (facts, host) => {
   if (facts.isAdopted || facts.world.intent.mode === 'rejoin' || !host.isProvisioned) return null;
-  const runs = host.isUp('server') ? 'server' : host.isUp('agent') ? 'agent' : null;
+  const runs = host.runningRole;
   if (runs === host.wanted || (runs === null && host.wanted !== 'server')) return null;
   const is = runs === null ? 'does not run' : `is ${withArticle(runs)}`;
   const way = runs === null ? 'Start it' : `Declare ${host.name} ${withArticle(runs)} until that is done`;
@@ -201,6 +240,8 @@ const ANY_STOPS: readonly HostStop[] = [
   cannotBeChanged,
   changesItsName,
   isSomebodyElse,
+  hasUnknownDatastore,
+  hasUnknownNodeName,
   isNotAdopted,
   hasTheOnlyCopy,
   lostItsData,
@@ -210,6 +251,11 @@ const CHANGE_STOPS: readonly HostStop[] = [carriesThisRun, isTooOld];
 /** Why nothing is done on this host; null where nothing speaks against it. */
 export function hostStop(facts: Facts, host: HostFacts): Refusal | null {
   return firstStop(ANY_STOPS, facts, host);
+}
+
+/** Why this host cannot be observed or written to; null if it can. */
+export function accessStop(facts: Facts, host: HostFacts): Refusal | null {
+  return firstStop([isOutOfReach, cannotBeChanged], facts, host);
 }
 
 /** Why this host may not change its role, or stop for another reason; null when it may. */

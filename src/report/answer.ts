@@ -33,7 +33,7 @@ export function answerOf(report: RunReport, plan: ClusterPlan): readonly string[
   const isLeft = plan.changes.some(({ kind }) => kind === 'controller-off');
   const preview = plan.preview
     ? [
-        'Nothing is written until github_runner_cluster_role_controller is true. Turn it on first, in a merge of its own; then this edit does the following.',
+        'Nothing is written until fleet_role_enabled is true. Turn it on first, in a merge of its own; then this edit does the following.',
       ]
     : [];
   if (!report.isOver || failed) return [whatChanges(plan), ...progress(report, plan), ...warnings];
@@ -141,7 +141,7 @@ function clauseOf({ kind, role: { to } }: Change): Clause {
 function nothing({ plan, sameInventory }: RunReport, { cluster, base, changes, notes }: ClusterPlan): string {
   const because = (why: string): string => `Nothing to do: ${why}. ${whoIsWhat(cluster)}`;
   if (plan.mode === 'drift' && cluster.controller !== true) {
-    return `Not checked: github_runner_cluster_role_controller is not true, so fleet-role does not look after ${cluster.name}.`;
+    return `Not checked: fleet_role_enabled is not true, so fleet-role does not look after ${cluster.name}.`;
   }
   if (plan.observed && cluster.controller === true) return because('every host is as this commit declares it');
   if (sameInventory) {

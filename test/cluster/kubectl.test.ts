@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { type Kubectl, kubectlOn, Servers } from '../../src/cluster/kubectl.js';
-import type { Host } from '../../src/fleet/fleet.js';
+import { observeServer } from '../../src/cluster/look.js';
 import type { Connection, Result } from '../../src/hosts/connection.js';
 import { N1, N2, World } from './world.js';
 
@@ -12,7 +12,6 @@ const here: Connection = {
     return status === 0 ? { kind: 'done', stdout } : { kind: 'exited', code: status ?? 1, stdout, stderr };
   },
 };
-const host = { name: 'n1', runtime: 'compose' } as Host;
 /** Prints its words and its input, complains, and ends with its first word as status. */
 const ECHO = 'printf "<%s>" "$@"; cat; echo "I1217 a log line" >&2; echo "a warning" >&2; exit "$1"';
 
@@ -20,7 +19,7 @@ const LIMIT = '--request-timeout=10s';
 
 describe('kubectl on a host', () => {
   it('gets every word as it is, and gives each answer by itself', async () => {
-    const kubectl = kubectlOn(host, here, ['sh', '-c', ECHO, 'kubectl']);
+    const kubectl = kubectlOn('n1', here, { kubectl: ['sh', '-c', ECHO, 'kubectl'], k3s: [], dataDir: '' });
     const odd = `$(id) 'a' "b" \\n ; * é`;
     expect(
       await kubectl.ask([{ args: ['0', odd, ''] }, { args: ['7'] }, { args: ['0'], input: '{"a":1}' }], 5),
@@ -31,10 +30,32 @@ describe('kubectl on a host', () => {
     ]);
   });
 
+  it('repeats a refused loopback-only request on loopback if the server has a bind-address', async () => {
+    const script = `case $* in
+      config*) printf https://192.0.2.1:7443 ;;
+      *--server=https://127.0.0.1:7443*) printf members ;;
+      *) echo Forbidden >&2; exit 1 ;; esac`.replaceAll('\n', ' ');
+    const kubectl = kubectlOn('n1', here, { kubectl: ['sh', '-c', script, 'kubectl'], k3s: [], dataDir: '' });
+    expect(await kubectl.ask([{ args: ['get'], needsLoopback: true }, { args: ['get'] }])).toEqual([
+      { kind: 'answered', text: 'members' },
+      { kind: 'refused', why: 'n1: Forbidden' },
+    ]);
+  });
+
   it.each([
-    [['k3s', 'kubectl'], 'native', 'k3s etcd-snapshot save --data-dir=/data'],
-    [['docker', 'exec', '-i', 'c', 'k3s', 'kubectl'], 'compose', 'docker exec -i c k3s etcd-snapshot save'],
-  ] as const)('hands a snapshot to k3s itself: %j', async (words, runtime, command) => {
+    ['unknown command "kubectl" for "kubectl"', 'false', true],
+    ['error: You must be logged in to the server', 'true', true],
+    ['The connection to the server was refused', 'true', false],
+  ])('tells an unusable kubectl from an API that is down: %s', async (error, readsConfig, isUnusable) => {
+    const script = `[ "$1" = config ] && ${readsConfig} && exec echo https://127.0.0.1:6443; echo '${error}' >&2; exit 1`;
+    const kubectl = kubectlOn('n1', here, { kubectl: ['sh', '-c', script, 'kubectl'], k3s: [], dataDir: '' });
+    expect((await observeServer(kubectl)).kubectlError).toBe(isUnusable ? `n1: ${error}` : undefined);
+  });
+
+  it.each([
+    [['k3s'], 'k3s etcd-snapshot delete --data-dir=/data old'],
+    [['docker', 'exec', '-i', 'c', 'k3s'], 'docker exec -i c k3s etcd-snapshot delete --data-dir=/data old'],
+  ] as const)('hands a snapshot to k3s itself: %j', async (k3s, command) => {
     let input = '';
     const connection: Connection = {
       async run(_, stdin) {
@@ -42,8 +63,8 @@ describe('kubectl on a host', () => {
         return { kind: 'timed-out', seconds: 5 };
       },
     };
-    const kubectl = kubectlOn({ ...host, runtime, dataDir: '/data' }, connection, words);
-    const [answer] = await kubectl.ask([{ args: ['etcd-snapshot', 'save'] }], 5);
+    const kubectl = kubectlOn('n1', connection, { kubectl: ['kubectl'], k3s, dataDir: '/data' });
+    const [answer] = await kubectl.ask([{ args: ['etcd-snapshot', 'delete', 'old'] }], 5);
     expect(input.split('\n').slice(2, -2).join(' ')).toBe(command);
     expect(answer).toEqual({ kind: 'timed-out', why: 'n1: kubectl gave no answer within 5 seconds' });
   });

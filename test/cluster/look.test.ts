@@ -41,7 +41,7 @@ describe('one look at a server', () => {
     world.gone.add('n1');
     const unknown = { kind: 'unknown', why: 'n1: Connection refused' };
     const all = { identity: unknown, members: unknown, ready: unknown, nodes: unknown, record: unknown };
-    expect(await world.api().look(N1)).toEqual(all);
+    expect(await world.api().look(N1)).toEqual({ ...all, kubectlError: unknown.why });
   });
 
   it.each([

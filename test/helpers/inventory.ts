@@ -22,7 +22,7 @@ export function inventoryText(...sketches: readonly InventorySketch[]): string {
   const lines: string[] = [];
   const put = (line: number, first: string, variables: Variables = {}): void => {
     const own = Object.entries(variables).map(([short, value]) => {
-      const name = /^(?:ansible_|github_runner|k3s_|api_endpoint)/.test(short)
+      const name = /^(?:ansible_|fleet_role_|github_runner|k3s_|api_endpoint)/.test(short)
         ? short
         : `github_runner_cluster_${short}`;
       return `${JSON.stringify(name)}: ${JSON.stringify(value)},`;

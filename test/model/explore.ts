@@ -156,7 +156,7 @@ function harmOfHappening(change: Change, before: State, label: string): string |
 }
 
 /** What a step did that none may do. */
-function harmOf(before: State, after: State, step: Step): string | null {
+export function harmOf(before: State, after: State, step: Step): string | null {
   const { server, agent, data } = boxOf(before, step.host);
   const isAnnounced = step.action === 'restart-service' || votersOf(before, 0).length < 3;
   if (hasQuorum(before, 0) && !hasQuorum(after, 0) && !isAnnounced) return 'the majority is lost';

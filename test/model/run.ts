@@ -44,6 +44,8 @@ function hostOf(name: string, role: Role, servers: readonly string[]): Host {
       tlsSans: servers,
       eligible: null,
       pinned: false,
+      collectionController: false,
+      hostsHeadscale: false,
     } as const),
     ...({ runtime: 'native', obstacle: null, directory: '', composeProject: '' } as const),
     ...({ composeFiles: [], containers: { k3s: '', 'k3s-agent': '' }, dockerContext: null, dataDir: '' } as const),
@@ -139,6 +141,7 @@ export function worldOf(state: State, desired: Desired, intent: Intent, done: Ob
       ...{ kind: 'reached', services: known({ server: service('server'), agent: service('agent') }), hasGuards: true },
       ...{
         roleFile: box.roleFile,
+        managedFiles: box.roleFile === null ? 'none' : 'own',
         joinUrl: box.join === '' ? '' : `https://${box.join}:6443`,
         nodeName: name,
         dataDir: '',

@@ -52,13 +52,20 @@ const node =
     return { ...world, observed: { ...world.observed, servers: new Map(servers) } };
   };
 
-const notReady =
-  (name: string) =>
+const server =
+  (name: string, more: Partial<ServerObservation>) =>
   (world: World): World => {
     const said = world.observed.servers.get(name) as ServerObservation;
-    const servers = new Map(world.observed.servers).set(name, { ...said, ready: known(false) });
+    const servers = new Map(world.observed.servers).set(name, { ...said, ...more });
     return { ...world, observed: { ...world.observed, servers } };
   };
+const notReady = (name: string) => server(name, { ready: known(false) });
+const noKubectl = (name: string) => server(name, { identity: unknown('not found'), kubectlError: 'k3s: not found' });
+
+const variables = (name: string, more: object) => (world: World) => {
+  const entry = world.desired.hosts.find((each) => each.host.name === name);
+  return declared(name, { host: { ...entry?.host, ...more } as never })(world);
+};
 
 const declared =
   (name: string, more: Partial<World['desired']['hosts'][number]>) =>
@@ -79,6 +86,70 @@ const withStray = (state: State): State => {
 };
 
 const CASES: readonly Case[] = [
+  { code: 'kubectl-failed', when: 'kubectl is missing', change: 'SS AA', hosts: 'n1', world: noKubectl('n1') },
+  {
+    code: 'untrusted-members',
+    when: "a server's hostname changed",
+    change: 'SS SS SS',
+    hosts: 'n1 n2 n3',
+    world: variables('n3', { nodeName: 'rack-3' }),
+  },
+  {
+    code: 'unknown-state',
+    when: 'Nodes cannot be listed',
+    change: 'SS A-',
+    hosts: 'n1 n2',
+    world: server('n1', { nodes: unknown('timeout') }),
+  },
+  {
+    code: 'unknown-state',
+    when: 'a data directory cannot be read',
+    change: 'SS AS AS',
+    hosts: 'n2',
+    world: host('n2', { datastore: unknown('I/O error') }),
+  },
+  {
+    code: 'unknown-node',
+    when: 'a stopped server has a generated node name',
+    change: 'SS SS SS',
+    hosts: 'n3',
+    fleet: box('n3', { server: 'off' }),
+    world: (world) => variables('n3', { nodeName: null })(host('n3', { nodeName: null })(world)),
+  },
+  {
+    code: 'unsupported-server',
+    when: 'a server is agentless',
+    change: 'SS SS SS',
+    hosts: 'n2',
+    world: host('n2', {
+      services: known({
+        server: { state: 'running', splitFlag: 'disable-agent' },
+        agent: { state: 'absent' },
+      }) as never,
+    }),
+  },
+  {
+    code: 'swapped',
+    when: 'an eligible server runs as an agent',
+    change: 'SS SS SS',
+    hosts: 'n3',
+    fleet: () => fleetOf(['SS', 'SS', 'AA']),
+    world: variables('n3', { eligible: true }),
+  },
+  {
+    code: 'hosts-headscale',
+    when: 'the container of a leaving server runs Headscale',
+    change: 'SA SS SS AS',
+    hosts: 'n1',
+    world: host('n1', { hostsHeadscale: true }),
+  },
+  {
+    code: 'no-peer',
+    when: 'the only server runs under Compose',
+    change: 'SS AS',
+    hosts: 'n2',
+    world: (world) => variables('n1', { runtime: 'compose' })(host('n2', { needsServerPeer: true })(world)),
+  },
   {
     ...{ code: 'two-identities', when: 'n3 has started a cluster of its own', change: 'SS SS SS AA', hosts: 'n3' },
     fleet: withStray,
@@ -306,6 +377,28 @@ test('a server takes the place of the first one after its example, and the only 
     'like' in step && step.like !== null ? [`${step.host} ${step.action} ${step.like}`] : [],
   );
   expect(likes).toEqual(['n2 write-join-url n1', 'n4 prepare-service n3', 'n1 prepare-service n4']);
+});
+
+test.each([
+  [
+    'kubectl fails on every server',
+    (world) => noKubectl('n1')(noKubectl('n2')(noKubectl('n3')(world))),
+    'kubectl-failed',
+  ],
+  ['kubectl fails on most servers', (world) => noKubectl('n2')(noKubectl('n3')(world)), 'kubectl-failed'],
+  [
+    'Docker cannot be queried on any server',
+    (world) =>
+      ['n1', 'n2', 'n3'].reduce((all, name) => host(name, { services: unknown('permission denied') })(all), {
+        ...world,
+        observed: { ...world.observed, servers: new Map() },
+      }),
+    'obstacle',
+  ],
+])('quorum is not reported as lost when %s', (_, world, code) => {
+  const { steps, refused } = planOf({ change: 'SA SS SS AS', world });
+  expect([...new Set(refused.map((each) => each.code))]).toEqual([code]);
+  expect(steps).toEqual([]);
 });
 
 test('every reason has a case', () => {

@@ -1,4 +1,4 @@
-github_runner_cluster_role_controller: true
+fleet_role_enabled: true
 github_runner_cluster_max_servers: 3
 # Nodes reach each other, and fleet-role reaches them, by their names on the tailnet.
 github_runner_cluster_tailnet_domain: example.ts.net

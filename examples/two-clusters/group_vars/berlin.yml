@@ -1,3 +1,3 @@
 github_runner_cluster_group: berlin
-github_runner_cluster_role_controller: true
+fleet_role_enabled: true
 github_runner_cluster_max_servers: 3

@@ -95,7 +95,7 @@ export function withSans(service: K3sService, names: readonly string[]): K3sServ
 }
 
 /** A host can have a unit whose configuration was never written. */
-function isComplete({ files }: K3sService): boolean {
+export function isComplete({ files }: K3sService): boolean {
   const config = files.flatMap(({ settings }) => settings).find(({ flag }) => flag === 'config')?.values[0];
   return config === undefined || files.some(({ path, mode }) => path === config && mode !== null);
 }

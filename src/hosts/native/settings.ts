@@ -71,6 +71,12 @@ export function parseUnit(path: string, mode: string, text: string): { role: Rol
   return { role, command: { kind: 'command', path, mode, head, settings, tail: text.slice(words.at(-1)?.end) } };
 }
 
+/** The k3s binary in a unit's command line, without systemd's prefixes such as `-`. */
+export function programOf({ head }: SettingsFile): string | undefined {
+  const line = head.slice(head.lastIndexOf('ExecStart=') + 'ExecStart='.length).replace(/^\s*[-@:+!]+/, '');
+  return [...line.matchAll(WORD)].map(([, word = '']) => unquoted(word)).find((word) => /(^|\/)k3s$/.test(word));
+}
+
 /** As systemd reads a word of a command line: quotes and `\` go, `%%` and `$$` are one character. */
 function unquoted(word: string): string {
   const plain = word.replace(/"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'/g, (_, double, single) => double ?? single);

@@ -123,8 +123,10 @@ export async function survey(connection: Connection, host: Host): Promise<Machin
     const all = (wanted: string) => lines.flatMap(([name, value]) => (name === wanted ? value.split(' ') : []));
     const environment = all('EnvironmentFiles').filter((path) => path.startsWith('/'));
     const service = serviceIn(files, unit, [...all('FragmentPath'), ...all('DropInPaths')], environment);
-    const runs = (/ (server|agent) /.exec(`${said(`runs ${unit}`)} `)?.[1] ?? null) as Role | null;
-    return service === null ? [] : { ...service, properties: new Map(lines), runs };
+    if (service === null) return [];
+    // With `log` set, the main process is a supervisor titled "k3s init", and the node is its child.
+    const title = / (server|agent|init) /.exec(`${said(`runs ${unit}`)} `)?.[1] ?? null;
+    return { ...service, properties: new Map(lines), runs: title === 'init' ? service.role : (title as Role | null) };
   });
   const ownRoleFile = units.flatMap(({ path }) => OWN_GUARD.exec(said(path))?.[1] ?? [])[0];
   const dataDir = (units.flatMap((unit) => valueOfFlag(unit, 'data-dir') ?? [])[0] ?? host.dataDir).replace(/\/+$/, '');

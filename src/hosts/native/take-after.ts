@@ -43,6 +43,12 @@ export function valueOfFlag(service: K3sService, flag: string): string | null {
   return settings.findLast((setting) => setting.flag === flag)?.values.at(-1) ?? null;
 }
 
+/** Whether a boolean flag is on. On the command line it needs no value. */
+export function isFlagOn(service: K3sService, flag: string): boolean {
+  const setting = service.files.flatMap((file) => file.settings).findLast((each) => each.flag === flag);
+  return setting !== undefined && !/^(?:false|f|0|no|off)$/i.test(setting.values.at(-1) ?? 'true');
+}
+
 /**
  * The service that `own` becomes in the role of `peer`, as the tool that made both would have written it: the peer's
  * files, in which everything that describes the node is the node's own.

@@ -1,0 +1,44 @@
+import { type Answer, type Kubectl, readApiUrl } from './kubectl.js';
+
+export type SnapshotResult =
+  /** `location` is null if k3s did not list the file. `pruneError` says why old snapshots were not deleted. */
+  | { readonly kind: 'saved'; readonly location: string | null; readonly pruneError: string | null }
+  | { readonly kind: 'failed'; readonly reason: string };
+
+const NAME = 'fleet-role';
+/** The number of fleet-role's own snapshots that each server keeps. */
+const RETENTION = 5;
+
+/** Saves an etcd snapshot on this server's disk, then deletes fleet-role's oldest snapshots there. */
+export async function saveSnapshot(server: Kubectl, node: string, seconds: number): Promise<SnapshotResult> {
+  const failed = (cause: string): SnapshotResult => ({
+    kind: 'failed',
+    reason: `The etcd snapshot could not be saved (${cause}), so the membership change was not started. Check the free disk space and the k3s log on ${server.host}.`,
+  });
+  const url = await readApiUrl(server);
+  if (url.kind === 'unknown') return failed(url.why);
+  const run = async (command: string, ...more: readonly string[]): Promise<Answer> => {
+    // S3 credentials are usually in the service's environment, which this command does not have.
+    const args = ['etcd-snapshot', command, `--etcd-server=${url.value}`, '--etcd-s3=false', ...more];
+    const [answer] = await server.ask([{ args }], seconds);
+    return answer ?? { kind: 'refused', why: 'k3s did not run' };
+  };
+  const saved = await run('save', `--name=${NAME}`);
+  if (saved.kind !== 'answered') return failed(saved.why);
+  const listed = await run('list');
+  if (listed.kind !== 'answered') return { kind: 'saved', location: null, pruneError: listed.why };
+  const own = ownSnapshots(listed.text, node);
+  const expired = own.slice(RETENTION).map(({ name }) => name);
+  // `etcd-snapshot prune` matches by prefix, and would also delete an operator's "fleet-role-before-upgrade".
+  const deleted = expired.length === 0 ? null : await run('delete', ...expired);
+  const pruneError = deleted === null || deleted.kind === 'answered' ? null : deleted.why;
+  return { kind: 'saved', location: own[0]?.path ?? null, pruneError };
+}
+
+/** fleet-role's local snapshots in the output of `etcd-snapshot list`, newest first. k3s names them NAME-NODE-UNIXTIME. */
+function ownSnapshots(table: string, node: string): readonly { readonly name: string; readonly path: string }[] {
+  return [...table.matchAll(/^((\S+)-(\d+)(?:\.zip)?)\s+file:\/\/(.*\/\1)\s/gm)]
+    .filter(([, , prefix]) => prefix === `${NAME}-${node}`)
+    .toSorted((a, b) => Number(b[3]) - Number(a[3]))
+    .map(([, name = '', , , path = '']) => ({ name, path }));
+}

@@ -1,0 +1,96 @@
+import type { Host } from '../fleet/fleet.js';
+import type { ReachedHost } from '../plan/observation.js';
+import type { EnvEdit } from './compose-env.js';
+import { isMounted, OVERRIDE, ROLE_FILES, ROLE_MOUNT, type Survey } from './compose-survey.js';
+import { quote } from './remote.js';
+
+// Scripts that write and remove fleet-role's files in a Compose project directory. None of them touches a container.
+
+/** Replaces files of the role directory one by one, each at once; null removes one. */
+export function write(files: Readonly<Record<string, string | null>>): string {
+  const each = Object.entries(files).map(([name, text]) =>
+    text === null
+      ? `rm -f ${name}`
+      : `printf '%s' ${quote(text === '' ? '' : `${text}\n`)} >.${name}.new && mv -f .${name}.new ${name}`,
+  );
+  return `(mkdir -p fleet-role.d && cd fleet-role.d && ${each.join(' && ')}) || exit 1\n`;
+}
+
+/** Edits `.env` where it lies, since it holds secrets: mode, owner and every other line stay. */
+export function editEnv(edits: readonly EnvEdit[]): string {
+  if (edits.length === 0) return '';
+  const lines = edits.filter((edit) => edit.line !== null);
+  const changes = lines.map(({ line, text }) =>
+    quote(text === null ? `${line}d` : `${line}s|.*|${text.replace(/[\\|&]/g, '\\$&')}|`),
+  );
+  const added = edits.filter((edit) => edit.line === null).map((edit) => quote(edit.text ?? ''));
+  const add = `[ -z "$(tail -c 1 .env)" ] || echo; printf '%s\\n' ${added.join(' ')}`;
+  return `[ -e .env ] || (umask 077; : >.env) || exit 1
+cp -p .env .env.new && { sed ${["''", ...changes].map((each) => `-e ${each}`).join(' ')} .env${added.length === 0 ? '' : `; ${add}`}; } >.env.new && mv -f .env.new .env || exit 1
+`;
+}
+
+/**
+ * Lists the file that mounts the role directory, as the collection does where the controller is on. Its own file is taken
+ * where there is one. A lost role directory must not look like one that says nothing: hence \`create_host_path\`.
+ */
+export function listOverride({ containers, definitions, env }: Survey): string {
+  const all = Object.values(definitions).filter((each) => each !== null);
+  if (all.every((each) => isMounted(null, each))) return 'mkdir -p fleet-role.d';
+  const mount = `volumes: [{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }]`;
+  const text = `# Written by fleet-role: k3s starts only in the role that fleet-role.d names.\nservices:\n${all
+    .map(({ service }) => `  ${service}:\n    ${mount}\n`)
+    .join('')}`;
+  const list = env.findLast(({ name }) => name === 'COMPOSE_FILE');
+  const files = list?.value.split(':') ?? (containers.server ?? containers.agent)?.files ?? [];
+  const first = files[0] ?? 'docker-compose.yml';
+  const value = [...(files.length === 0 ? [first] : files), first.replace(/[^/]*$/, OVERRIDE)].join(':');
+  return `mkdir -p fleet-role.d && { [ -e ${OVERRIDE} ] || { printf '%s' ${quote(text)} >.${OVERRIDE}.new && mv -f .${OVERRIDE}.new ${OVERRIDE}; }; } || exit 1
+mounts=$(COMPOSE_FILE=${quote(value)} compose --profile '*' config --no-interpolate) || exit 1
+case $mounts in *${ROLE_MOUNT}*) ;; *) echo '${OVERRIDE} is there and does not mount ${ROLE_MOUNT}: remove it' >&2; exit 1 ;; esac
+${editEnv([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`;
+}
+
+/** The files of the role directory that the collection exadev.github_runner writes and reads as well. */
+const SHARED_FILES: readonly string[] = ['role', 'join-url'];
+
+const isOverride = (path: string): boolean => path.split('/').at(-1) === OVERRIDE;
+
+export function keepsRoleFile(host: Host): boolean {
+  return host.collectionController || host.eligible === true;
+}
+
+function keepsOverride(host: Host): boolean {
+  return keepsRoleFile(host) || host.pinned || host.composeFiles.some(isOverride);
+}
+
+function removableRoleFiles(host: Host, { files }: Survey): readonly string[] {
+  return ROLE_FILES.filter((name) => files.has(name) && !(keepsRoleFile(host) && SHARED_FILES.includes(name)));
+}
+
+function editsToUnlistOverride({ env }: Survey): readonly EnvEdit[] {
+  return env.flatMap(({ name, value, line }) => {
+    const files = name === 'COMPOSE_FILE' ? value.split(':') : [];
+    if (!files.some(isOverride)) return [];
+    const others = files.filter((path) => !isOverride(path));
+    return { line, text: others.length === 0 ? null : `COMPOSE_FILE=${others.join(':')}` };
+  });
+}
+
+/** What `removeManagedFiles` would remove from this host. */
+export function managedFilesOf(host: Host, survey: Survey): ReachedHost['managedFiles'] {
+  const files = removableRoleFiles(host, survey);
+  const hasOverride = !keepsOverride(host) && (survey.override !== null || editsToUnlistOverride(survey).length > 0);
+  if (files.some((name) => !SHARED_FILES.includes(name)) || (hasOverride && survey.override === 'own')) return 'own';
+  return hasOverride || files.length > 0 ? 'shared' : 'none';
+}
+
+/**
+ * Removes the override and the role files, except what the collection keeps. The override is unlisted first, because
+ * Compose fails on a missing file. The role directory stays: running containers mount it and cannot restart without it.
+ */
+export function removeManagedFiles(host: Host, survey: Survey): string {
+  const override = keepsOverride(host) ? '' : `${editEnv(editsToUnlistOverride(survey))}rm -f ${OVERRIDE} || exit 1\n`;
+  const files = removableRoleFiles(host, survey).map((name) => [name, null]);
+  return override + (files.length === 0 ? '' : write(Object.fromEntries(files)));
+}

@@ -1,0 +1,53 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { listOverride, managedFilesOf, removeManagedFiles, write } from '../../src/hosts/compose-files.js';
+import { OVERRIDE, readSurvey, surveyScript } from '../../src/hosts/compose-survey.js';
+import { fleetOf } from '../helpers/inventory.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+
+const ENV = 'K3S_TOKEN=secret\nCOMPOSE_FILE=/project/docker-compose.yml:/project/extra.yml\n';
+
+/** A project directory after adoption. The scripts run in a real shell, where any call of docker fails. */
+async function adoptedProject(variables = {}) {
+  const dir = await temporaryFolder('compose-files');
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const host = fleetOf('commit', { hosts: { n1: { dir, ...variables } } }).clusters[0].hosts[0];
+  const sh = (script: string) =>
+    execFileSync('sh', ['-c', `docker() { exit 9; }\n${script}`], { cwd: dir, encoding: 'utf8' });
+  const survey = () => readSurvey({ kind: 'done', stdout: sh(surveyScript(host)) });
+  const read = (name: string) => readFileSync(join(dir, name), 'utf8');
+  writeFileSync(join(dir, '.env'), ENV, { mode: 0o600 });
+  const service = (name: string) => ({ service: name, entrypoint: '', volumes: [] });
+  const definitions = { server: service('k3s'), agent: service('k3s-agent') };
+  sh(`compose() { cat ${OVERRIDE}; }\n${listOverride({ ...survey(), definitions })}`);
+  sh(write({ role: 'server', 'join-url': 'https://n2:6443', servers: 'n1', cluster: 'uid', 'applied-role': 'server' }));
+  return { dir, host, sh, survey, read };
+}
+
+test('the override is listed, and mounts the role directory read-only in both services', async () => {
+  const { read } = await adoptedProject();
+  expect(read('.env')).toBe(`${ENV.trim()}:/project/${OVERRIDE}\n`);
+  const volumes = [{ source: './fleet-role.d', target: '/etc/github-runner', read_only: true }];
+  expect(parse(read(OVERRIDE)).services).toMatchObject({ k3s: { volumes }, 'k3s-agent': { volumes } });
+});
+
+test.each([
+  [{}, false, []],
+  [{ voter_pinned: true }, true, []],
+  [{ compose_files: [OVERRIDE] }, true, []],
+  [{ voter_eligible: true }, true, ['join-url', 'role']],
+  [{ role_controller: true, fleet_role_enabled: false }, true, ['join-url', 'role']],
+])('controller off with %j keeps the override: %s, and the files %j', async (variables, keepsOverride, files) => {
+  const { dir, host, sh, survey, read } = await adoptedProject(variables);
+  const listed = read('.env');
+  expect(managedFilesOf(host, survey())).toBe('own');
+  sh(removeManagedFiles(host, survey()));
+  expect(read('.env')).toBe(keepsOverride ? listed : ENV);
+  expect(statSync(join(dir, '.env')).mode & 0o777).toBe(0o600);
+  expect(existsSync(join(dir, OVERRIDE))).toBe(keepsOverride);
+  expect(readdirSync(join(dir, 'fleet-role.d')).sort()).toEqual(files);
+  expect(managedFilesOf(host, survey())).toBe('none');
+});

@@ -1,0 +1,81 @@
+import { type ApplyOptions, applyCluster } from '../../src/apply.js';
+import { observe } from '../../src/observe.js';
+import type { Observation } from '../../src/plan/observation.js';
+import type { Step } from '../../src/plan/step.js';
+import type { Intent } from '../../src/plan/world.js';
+import { INTENT } from './explore.js';
+import { happenings, type State } from './fleet.js';
+import { act, type Change, desiredOf, fleetOf, worldOf } from './run.js';
+
+interface Scenario {
+  readonly start?: State;
+  readonly intent?: Partial<Intent>;
+  /** Changes the fleet each time that the run waits. */
+  readonly onWait?: (state: State) => State;
+  /** Changes what the run observes, given the number of steps done. */
+  readonly distort?: (observed: Observation, steps: number) => Observation;
+  /** The action that fails. */
+  readonly failing?: Step['action'];
+}
+
+/** Runs the real executor on the model's fleet. `log` has each finished step, plus `lock` and `record`. */
+export async function applyToModel(change: Change, scenario: Scenario = {}) {
+  const { onWait = (same) => same, distort = (same) => same, failing } = scenario;
+  const intent = { ...INTENT, ...scenario.intent };
+  const desired = desiredOf(change);
+  let state = scenario.start ?? fleetOf(change);
+  let now = 0;
+  const log: string[] = [];
+  const trace: { step: Step; before: State; after: State }[] = [];
+  const observed = () => distort(worldOf(state, desired, intent, []).observed, trace.length);
+  const carryOut = async (_: unknown, step: Step) => {
+    // A snapshot is slow, so any step that runs concurrently finishes first.
+    if (step.action === 'snapshot') await new Promise((resolve) => setImmediate(resolve));
+    if (step.action === failing) return 'injected failure';
+    for (let tries = 0; tries < 20; tries++) {
+      const outcome = act(state, step);
+      if (outcome !== 'waits') {
+        if ('failed' in outcome) return outcome.failed;
+        trace.push({ step, before: state, after: outcome });
+        state = outcome;
+        log.push(`${step.action} ${step.host}`);
+        return null;
+      }
+      state = happenings(state)[0]?.[1] ?? state;
+    }
+    return 'timed out';
+  };
+  const options = {
+    signal: new AbortController().signal,
+    patience: 20,
+    progress() {},
+    clock: () => now,
+    async sleep(milliseconds: number) {
+      now += milliseconds;
+      state = onWait(state);
+    },
+    hosts: { look: async ({ name }) => observed().hosts.get(name), carryOut },
+    cluster: {
+      look: async ({ name }) => observed().servers.get(name),
+      carryOut,
+      async snapshot({ name }) {
+        const reason = await carryOut(null, { action: 'snapshot', host: name, why: '' });
+        return reason === null
+          ? { kind: 'saved', location: '/snapshots/new', pruneError: null }
+          : { kind: 'failed', reason };
+      },
+      async record() {
+        log.push('record');
+        return null;
+      },
+      async acquire() {
+        log.push('lock');
+        return { kind: 'held', lock: { lost: async () => null, release: async () => null } };
+      },
+    },
+  } as unknown as ApplyOptions;
+  const input = { desired, preview: false, baseCommit: 'base', changes: [], notes: [] };
+  const judge = async () => ({ input, intent, observed: await observe(desired, options) });
+  const result = await applyCluster(await judge(), { ...options, judge });
+  return { ...result, log, trace, state };
+}

@@ -1,0 +1,139 @@
+import { describe, expect, test } from 'vitest';
+import { assumeBase } from '../../src/plan/assume.js';
+import { makePlan } from '../../src/plan/make-plan.js';
+import { known, unknown } from '../../src/plan/observation.js';
+import { prepare } from '../../src/plan/prepare.js';
+import { fleetOf } from '../helpers/inventory.js';
+import { INTENT } from '../model/explore.js';
+
+const ON = { role_controller: true };
+const SWAP = { n2: { node_role: 'agent' }, n4: { node_role: 'server' } };
+
+const fleet = (groupVars, hosts = {}) =>
+  fleetOf('commit', { groupVars, hosts: { n1: {}, n2: {}, n3: {}, n4: {}, ...hosts } });
+const inputOf = (base, head) => prepare(head, { commit: 'base', fleet: base, unreadable: null })[0];
+const planOf = (base, head, observed = null, intent = {}) =>
+  makePlan(inputOf(base, head), { ...INTENT, ...intent }, observed);
+const stepsOf = ({ steps }) => steps.map(({ action, host }) => `${action} ${host}`);
+
+/** The observation of a healthy fleet that runs as declared, with changes to each host and each server. */
+function running(declared, onHost = (_) => ({}), onServer = {}) {
+  const { hosts, servers } = assumeBase(inputOf(declared, declared).desired);
+  return {
+    observed: true,
+    done: [],
+    hosts: new Map([...hosts].map(([name, host]) => [name, { ...host, ...onHost(host) }])),
+    servers: new Map([...servers].map(([name, server]) => [name, { ...server, ...onServer }])),
+  };
+}
+
+describe("a swap by the collection's controller", () => {
+  const before = fleet({ ...ON, voter_eligible: true });
+  const after = fleet({ ...ON, voter_eligible: true }, SWAP);
+
+  test('is not undone, and the message has the edit that accepts it', () => {
+    const plan = planOf(before, before, running(after));
+    expect(plan.steps).toEqual([]);
+    expect(plan.refusals[0]?.message).toContain(
+      'n2 (inventory.yml:20): github_runner_cluster_node_role: agent; n4 (inventory.yml:40): github_runner_cluster_node_role: server',
+    );
+  });
+
+  test('is accepted by that edit, which only updates the applied role', () => {
+    const plan = planOf(
+      before,
+      after,
+      running(after, ({ roleFile }) => (roleFile === 'agent' ? { appliedRole: 'server' } : {})),
+    );
+    expect([plan.refusals, stepsOf(plan)]).toEqual([[], ['write-role n2']]);
+  });
+
+  test("is not confused with fleet-role's own change, whose commit was reverted before it was recorded", () => {
+    const plan = planOf(
+      before,
+      before,
+      running(after, ({ roleFile }) => ({ appliedRole: roleFile })),
+    );
+    expect(plan.refusals).toEqual([]);
+    expect(stepsOf(plan)).toContain('remove-member n4');
+  });
+});
+
+test('the Headscale host is not demoted, and no other host changes; other servers still move', () => {
+  const mesh = { ...ON, mesh: 'headscale_in_cluster' };
+  const plan = planOf(fleet(mesh), fleet(mesh, { n1: { node_role: 'agent' } }));
+  expect(plan).toMatchObject({ steps: [], refusals: [{ code: 'hosts-headscale', hosts: ['n1'] }] });
+  expect(planOf(fleet(mesh), fleet(mesh, SWAP)).refusals).toEqual([]);
+});
+
+test('promoting the only systemd host is refused before the drain, unless it is eligible', () => {
+  const promote = (n4) => planOf(fleet(ON, { n4 }), fleet(ON, { ...SWAP, n4: { ...n4, ...SWAP.n4 } }));
+  const plan = promote({ node_mode: 'native' });
+  expect(plan.refusals).toMatchObject([{ code: 'no-peer', hosts: ['n4'] }]);
+  expect(stepsOf(plan)).not.toContain('drain n4');
+  expect(promote({ node_mode: 'native', voter_eligible: true }).refusals).toEqual([]);
+});
+
+test('an agent container with an old join URL is reported, and recreated only by a rollout', () => {
+  const observed = running(fleet(ON), ({ roleFile }) => ({ hasStaleJoinUrl: roleFile === 'agent' }));
+  expect(planOf(fleet(ON), fleet(ON), observed)).toMatchObject({
+    steps: [],
+    notes: [{ code: 'restart-pending', hosts: ['n4'] }],
+  });
+  expect(stepsOf(planOf(fleet(ON), fleet(ON), observed, { rollout: true }))).toEqual([
+    'drain n4',
+    'restart-service n4',
+    'await-ready n4',
+    'uncordon n4',
+  ]);
+});
+
+test.each([
+  [{}, false],
+  [ON, true],
+  [{ fleet_role_enabled: true }, true],
+  [{ ...ON, fleet_role_enabled: false }, false],
+])('%j enables fleet-role: %s', (variables, isEnabled) => {
+  expect(fleet(variables).clusters[0]).toMatchObject({ valid: true, controller: isEnabled });
+});
+
+test.each([
+  [ON, {}, []],
+  [{ ...ON, datastore: 'sqlite' }, {}, ['collection-rejects']],
+  [{ ...ON, max_servers: 3 }, {}, ['collection-rejects']],
+  [ON, { n4: { voter_eligible: true } }, ['collection-rejects']],
+  [{ fleet_role_enabled: true, datastore: 'sqlite' }, {}, []],
+  [{ ...ON, voter_eligible: true, github_runner_arc_role_controller_dry_run: false }, {}, ['collection-swaps']],
+])('%j with hosts %j warns of %j', (variables, hosts, codes) => {
+  expect(fleet(variables, hosts).clusters[0]?.warnings.map(({ code }) => code)).toEqual(codes);
+});
+
+describe('turning the controller off', () => {
+  const off = (onHost, onServer = {}) =>
+    planOf(
+      fleet(ON),
+      fleet({}),
+      running(fleet(ON), () => onHost, onServer),
+    );
+
+  test("is finished when only the collection's guards are left", () => {
+    expect(off({ hasGuards: true, managedFiles: 'none' })).toMatchObject({ steps: [], refusals: [] });
+  });
+
+  test('removes shared files only from a cluster that fleet-role has managed', () => {
+    expect(off({ managedFiles: 'shared' }).steps).toHaveLength(4);
+    expect(off({ managedFiles: 'shared' }, { record: known(null) }).steps).toEqual([]);
+  });
+
+  test('neither changes nor skips a host whose services are unknown', () => {
+    const { steps, refusals } = off({ services: unknown('Docker is down') });
+    expect([steps.length, refusals.length]).toEqual([0, 4]);
+  });
+
+  test('lifts the fence in a role file that stays', () => {
+    expect(off({ keepsRoleFile: true, roleFile: 'nobody' }).steps[0]).toMatchObject({
+      action: 'write-role',
+      role: 'server',
+    });
+  });
+});

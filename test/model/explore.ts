@@ -85,6 +85,8 @@ export function explore({
         if (harm !== null) return accident(harm, { moment: to, from: way, label });
         go(label, to);
       }
+      // A fault may also occur between the observation and the first step that it leads to.
+      if (left > 0 && steps !== moment.steps) go('the run plans', { ...moment, steps });
       const [step, ...others] = steps;
       if (step !== undefined) {
         const outcome = act(moment.state, step);

@@ -42,7 +42,7 @@ function commitInventory(servers: readonly string[], agents: readonly string[]):
   const hosts = (names: readonly string[]): string => names.map((name) => `        ${name}:`).join('\n');
   const inventory = `k3s_cluster:
   vars:
-    github_runner_cluster_role_controller: true
+    fleet_role_enabled: true
   children:
     server:
       hosts:

@@ -32,9 +32,8 @@ export class SimulatedFleet {
     const hosts: Hosts = {
       look: async ({ name }) => this.#observe().hosts.get(name) ?? notSimulated(`The host ${name}`),
       carryOut: async (_host, step) => this.#execute(step),
-      asFound: (host) => host,
       connection: () => notSimulated('SSH'),
-      kubectl: () => notSimulated('kubectl'),
+      commands: () => notSimulated('kubectl'),
       figures: () => notSimulated('Disk latency'),
       close: async () => {},
     };
@@ -44,6 +43,12 @@ export class SimulatedFleet {
         record: known(this.#lastApplied),
       }),
       carryOut: async (_servers, step) => this.#execute(step),
+      snapshot: async ({ name }) => {
+        const reason = this.#execute({ action: 'snapshot', host: name, why: '' });
+        return reason === null
+          ? { kind: 'saved', location: '(simulated)', pruneError: null }
+          : { kind: 'failed', reason };
+      },
       record: async (_servers, isManaged) => {
         this.#lastApplied = isManaged ? target : null;
         return null;

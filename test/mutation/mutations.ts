@@ -12,9 +12,11 @@ export interface Mutation extends Edit {
 
 const ENTRYPOINT = 'src/node/node-entrypoint.sh';
 const CONDITION = 'src/node/fleet-role-is.sh';
+const COMPOSE_FILES = 'src/hosts/compose-files.ts';
 const DROP_IN = 'src/node/systemd/fleet-role.conf';
 
 const entrypointTest = (name: string) => ({ file: 'test/node/entrypoint.test.ts', name });
+const composeTest = (name: string) => ({ file: 'test/hosts/compose-files.test.ts', name });
 const conditionTest = (name: string) => ({ file: 'test/node/native.test.ts', name });
 
 const SCRIPT_ROWS: readonly Mutation[] = [
@@ -159,6 +161,89 @@ const SCRIPT_ROWS: readonly Mutation[] = [
   { row: 14, name: 'idling ends by itself', file: ENTRYPOINT, from: 'pause 3600', to: 'pause 3600; exit 0' },
 ].map((edit) => ({ ...edit, test: { file: 'test/node/required.test.ts', name: `row ${edit.row}:` } }));
 
+const COMPOSE_ROWS: readonly Mutation[] = [
+  {
+    row: 11,
+    name: 'the mount is writable',
+    file: COMPOSE_FILES,
+    from: 'read_only: true',
+    to: 'read_only: false',
+    test: composeTest('the override is listed'),
+  },
+  {
+    row: 11,
+    name: 'the mount has another target',
+    file: COMPOSE_FILES,
+    from: 'target: ${ROLE_MOUNT},',
+    to: 'target: ${ROLE_MOUNT}.d,',
+    test: composeTest('the override is listed'),
+  },
+  {
+    row: 11,
+    name: 'only one service gets the mount',
+    file: COMPOSE_FILES,
+    from: '.map(({ service }) =>',
+    to: '.slice(0, 1).map(({ service }) =>',
+    test: composeTest('the override is listed'),
+  },
+  {
+    row: 12,
+    name: 'the override is not listed when the controller is on',
+    file: COMPOSE_FILES,
+    from: 'text: `COMPOSE_FILE=${value}`',
+    to: "text: `COMPOSE_FILE=${files.join(':')}`",
+    test: composeTest('the override is listed'),
+  },
+  {
+    row: 12,
+    name: 'the override stays listed when the controller is off',
+    file: COMPOSE_FILES,
+    from: '${editEnv(editsToUnlistOverride(survey))}',
+    to: '',
+    test: composeTest('controller off'),
+  },
+  {
+    row: 12,
+    name: 'the override file stays',
+    file: COMPOSE_FILES,
+    from: 'rm -f ${OVERRIDE}',
+    to: 'true',
+    test: composeTest('controller off'),
+  },
+  {
+    row: 12,
+    name: 'an eligible host loses the override',
+    file: COMPOSE_FILES,
+    from: 'host.eligible === true',
+    to: 'false',
+    test: composeTest('controller off'),
+  },
+  {
+    row: 12,
+    name: 'a pinned host loses the override',
+    file: COMPOSE_FILES,
+    from: 'host.pinned',
+    to: 'false',
+    test: composeTest('controller off'),
+  },
+  {
+    row: 12,
+    name: 'removing the override recreates containers',
+    file: COMPOSE_FILES,
+    from: 'rm -f ${OVERRIDE}',
+    to: 'rm -f ${OVERRIDE} && docker compose up --detach',
+    test: composeTest('controller off'),
+  },
+  {
+    row: 12,
+    name: 'a cluster that was never managed is written to',
+    file: 'src/plan/stop-managing.ts',
+    from: '!wasManaged ||',
+    to: '',
+    test: { file: 'test/plan/collection.test.ts', name: 'only from a cluster that fleet-role has managed' },
+  },
+];
+
 const OTHER_GUARDS: readonly Mutation[] = [
   {
     name: 'entrypoint: an unreadable role file counts as absent',
@@ -288,4 +373,4 @@ const OTHER_GUARDS: readonly Mutation[] = [
   },
 ];
 
-export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...OTHER_GUARDS];
+export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...COMPOSE_ROWS, ...OTHER_GUARDS];

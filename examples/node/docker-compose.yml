@@ -68,7 +68,7 @@ services:
     entrypoint: [/usr/local/bin/node-entrypoint.sh, agent]
     environment:
       <<: *environment
-      K3S_URL: ${K3S_AGENT_SERVER_URL:-}
+      K3S_URL: ${K3S_AGENT_SERVER_URL:-${K3S_URL:-}}
 
 volumes:
   k3s:

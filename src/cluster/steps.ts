@@ -12,6 +12,7 @@ import {
   SERVER_ANNOTATIONS,
   SERVER_LABELS,
 } from './look.js';
+import { WITHOUT_FORMAT_1_KEYS } from './upgrade.js';
 
 const POLL_SECONDS = 3;
 /**
@@ -74,7 +75,7 @@ export async function record(
   { record: applied, run }: ClusterOptions,
 ): Promise<string | null> {
   if (!isSteered) return servers.tell(['delete', ...RECORD, '--ignore-not-found']);
-  const data = { ...applied, run };
+  const data = { ...WITHOUT_FORMAT_1_KEYS, ...applied, run };
   const metadata = { name: 'fleet-role', namespace: 'kube-system' };
   // It may be there; the patch tells.
   await servers.ask([create({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);

@@ -20,6 +20,13 @@ const PAIRS = {
   nodeName: { server: 'K3S_NODE_NAME', agent: 'K3S_AGENT_NODE_NAME' },
 } as const;
 
+/** Projects of stored format 1 call the agent's join URL K3S_URL. The collection, known by K3S_CONTAINER_NAME, never does. */
+function pairsOf(env: readonly EnvVariable[]): Record<keyof typeof PAIRS, Record<Role, string>> {
+  const has = (wanted: string): boolean => env.some(({ name }) => name === wanted);
+  const isFormat1 = has('K3S_URL') && !has(PAIRS.joinUrl.agent) && !has('K3S_CONTAINER_NAME');
+  return isFormat1 ? { ...PAIRS, joinUrl: { ...PAIRS.joinUrl, agent: 'K3S_URL' } } : PAIRS;
+}
+
 /** What only servers have and all of them have alike. */
 const SERVER_SETTINGS = ['K3S_DATASTORE', 'K3S_ETCD_HEARTBEAT_INTERVAL', 'K3S_ETCD_ELECTION_TIMEOUT'];
 
@@ -27,6 +34,7 @@ const SERVER_SETTINGS = ['K3S_DATASTORE', 'K3S_ETCD_HEARTBEAT_INTERVAL', 'K3S_ET
 export const ENV_NAMES: readonly string[] = [
   ...Object.values(PAIRS).flatMap((pair) => [pair.server, pair.agent]),
   ...SERVER_SETTINGS,
+  'K3S_URL',
   'K3S_TLS_SAN_LIST',
   'K3S_CONTAINER_NAME',
   'K3S_AGENT_CONTAINER_NAME',
@@ -36,7 +44,7 @@ export const ENV_NAMES: readonly string[] = [
 
 /** The variable from which Compose gives this role its join URL; undefined if `.env` does not have it. */
 export function joinUrlIn(env: readonly EnvVariable[], role: Role): EnvVariable | undefined {
-  return env.findLast(({ name }) => name === PAIRS.joinUrl[role]);
+  return env.findLast(({ name }) => name === pairsOf(env).joinUrl[role]);
 }
 
 export function editsForJoinUrl(env: readonly EnvVariable[], role: Role, url: string): readonly EnvEdit[] {
@@ -76,9 +84,9 @@ export function editsForRole(
     const line = find(name)?.line;
     if (line !== undefined) edits.push({ line, text: null });
   };
-  const hasBoth = Object.values(PAIRS).some((pair) => find(pair.server) && find(pair.agent));
+  const hasBoth = Object.values(pairsOf(env)).some((pair) => find(pair.server) && find(pair.agent));
 
-  for (const [setting, pair] of Object.entries(PAIRS)) {
+  for (const [setting, pair] of Object.entries(pairsOf(env))) {
     const own = find(pair[role]);
     const other = find(pair[role === 'server' ? 'agent' : 'server']);
     const there = own ?? other;

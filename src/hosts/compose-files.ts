@@ -1,6 +1,6 @@
 import type { Host } from '../fleet/fleet.js';
 import type { ReachedHost } from '../plan/observation.js';
-import type { EnvEdit } from './compose-env.js';
+import { type EnvEdit, editsForJoinUrl } from './compose-env.js';
 import { isMounted, OVERRIDE, ROLE_FILES, ROLE_MOUNT, type Survey } from './compose-survey.js';
 import { quote } from './remote.js';
 
@@ -77,6 +77,13 @@ function editsToUnlistOverride({ env }: Survey): readonly EnvEdit[] {
   });
 }
 
+/** Earlier releases wrote a changed join URL to the join-url file only, so .env may still name a former server. */
+function editsToKeepJoinUrl(host: Host, { env, files }: Survey): readonly EnvEdit[] {
+  const url = files.get('join-url') ?? '';
+  const isLost = /^https:\/\/[\w.:[\]-]+$/.test(url) && !keepsRoleFile(host) && !host.bootstrap;
+  return isLost ? editsForJoinUrl(env, host.role, url) : [];
+}
+
 /** What `removeManagedFiles` would remove from this host. */
 export function managedFilesOf(host: Host, survey: Survey): ReachedHost['managedFiles'] {
   const files = removableRoleFiles(host, survey);
@@ -92,5 +99,7 @@ export function managedFilesOf(host: Host, survey: Survey): ReachedHost['managed
 export function removeManagedFiles(host: Host, survey: Survey): string {
   const override = keepsOverride(host) ? '' : `${editEnv(editsToUnlistOverride(survey))}rm -f ${OVERRIDE} || exit 1\n`;
   const files = removableRoleFiles(host, survey).map((name) => [name, null]);
-  return override + (files.length === 0 ? '' : write(Object.fromEntries(files)));
+  return (
+    editEnv(editsToKeepJoinUrl(host, survey)) + override + (files.length === 0 ? '' : write(Object.fromEntries(files)))
+  );
 }

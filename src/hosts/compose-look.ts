@@ -26,6 +26,7 @@ import {
 import type { Connection, Result } from './connection.js';
 import type { Peer } from './hosts.js';
 import { failureOf, quote } from './remote.js';
+import { upgradeScript } from './upgrade/compose.js';
 import { clean } from './words.js';
 
 const LOOK_SECONDS = 60;
@@ -100,7 +101,7 @@ function insideScript(containers: readonly Container[]): string {
 guards() {
   case $(docker cp "$2" - 2>/dev/null | head -c 200000 | tr -d '\\000') in
     *'# fleet-role-guards '*) echo "$1 obeys"; echo "$1 own" ;;
-    *${ROLE_MOUNT}*tombstone* | *tombstone*${ROLE_MOUNT}*) echo "$1 obeys" ;;
+    *'# fleet-role-guards'* | *${ROLE_MOUNT}*tombstone* | *tombstone*${ROLE_MOUNT}*) echo "$1 obeys" ;;
   esac
 }
 ${containers.map(about).join('\n')}
@@ -178,7 +179,8 @@ function observe(host: Host, seen: Survey, text: string): ReachedHost {
     services: dockerSays === null ? known(services) : unknown(`docker: ${dockerSays}`),
     roleFile,
     // Whatever Compose makes next is mounted: what runs may need a restart for it.
-    hasGuards: Object.values(definitions).every((each) => each === null || isMounted(null, each)),
+    hasGuards:
+      upgradeScript(seen) === '' && Object.values(definitions).every((each) => each === null || isMounted(null, each)),
     appliedRole: files.get('applied-role'),
     managedFiles: managedFilesOf(host, seen),
     keepsRoleFile: keepsRoleFile(host),

@@ -2,6 +2,7 @@ import type { Host, Role } from '../fleet/fleet.js';
 import { ENV_NAMES, type EnvVariable } from './compose-env.js';
 import type { Result } from './connection.js';
 import { quote } from './remote.js';
+import { FORMAT_1_SURVEY, type Format1, readFormat1 } from './upgrade/compose.js';
 import { clean } from './words.js';
 
 /** Where both services see the role directory. */
@@ -45,6 +46,7 @@ export interface Survey {
   readonly files: ReadonlyMap<string, string>;
   /** Whether fleet-role or another tool wrote the override file; null if there is none. */
   readonly override: 'own' | 'foreign' | null;
+  readonly format1: Format1;
   readonly env: readonly EnvVariable[];
   readonly containers: { readonly [R in Role]: Container | null };
   readonly definitions: { readonly [R in Role]: Definition | null };
@@ -96,6 +98,7 @@ for file in ${ROLE_FILES.join(' ')}; do
   [ ! -e "fleet-role.d/$file" ] || printf '%s %s\\n' "$file" "$(tr -s '[:space:]' ' ' <"fleet-role.d/$file")"
 done
 [ ! -e ${OVERRIDE} ] || printf 'override %s\\n' "$(head -n 1 ${OVERRIDE})"
+${FORMAT_1_SURVEY}
 grep -nsE '^(${ENV_NAMES.join('|')})=' .env | sed 's/^/env /'
 found=$(docker ps -aq --no-trunc ${label} 2>&1) || { printf 'docker %s\\n' "$found"; exit 0; }
 docker inspect --type container --format ${quote(CONTAINER)} ${names} $found 2>/dev/null
@@ -124,6 +127,7 @@ export function readSurvey(result: Result & { readonly kind: 'done' }): Survey {
   const files = ROLE_FILES.flatMap((name): [string, string][] => told(name).map((text) => [name, text]));
   return {
     files: new Map(files),
+    format1: readFormat1(lines),
     override:
       told('override').map((header) => (header.startsWith('# Written by fleet-role') ? 'own' : 'foreign'))[0] ?? null,
     env: told('env').flatMap((line) => {

@@ -7,6 +7,7 @@ import { currentContainer, instanceOf, isUp, look, other, survey } from './compo
 import { type Container, DATA, enter, type Survey } from './compose-survey.js';
 import type { HostStep, Runtime } from './hosts.js';
 import { failureOf, quote, SET_DATASTORE_ASIDE } from './remote.js';
+import { upgradeScript } from './upgrade/compose.js';
 
 /** k3s stops etcd first and the rest five seconds later; the pods of a busy node take their time. */
 const STOP = 'docker stop -t 60';
@@ -30,7 +31,13 @@ export const compose: Runtime = {
       case 'write-identity':
         return run(write({ cluster: step.identity }));
       default: {
-        const now = await survey({ connection, host });
+        const found = await survey({ connection, host });
+        if ('kind' in found) return found.message;
+        const upgrade = ['install-guards', 'remove-guards'].includes(step.action) ? upgradeScript(found) : '';
+        const failure = upgrade === '' ? null : await run(upgrade);
+        if (failure !== null) return failure;
+        // The upgrade can shift the line numbers of .env.
+        const now = upgrade === '' ? found : await survey({ connection, host });
         if ('kind' in now) return now.message;
         const peer = like?.host.runtime === 'compose' ? await survey(like) : null;
         if (peer !== null && 'kind' in peer) return peer.message;

@@ -38,6 +38,7 @@ import {
 } from './native/survey.js';
 import { filesOf, isFlagOn, joiningThrough, valueOfFlag } from './native/take-after.js';
 import { SET_DATASTORE_ASIDE } from './remote.js';
+import { needsUpgrade, upgrade } from './upgrade/systemd.js';
 import { clean } from './words.js';
 
 /** The machines of this run as they were last seen set up for a role: another may take after one that has left it since. */
@@ -102,7 +103,7 @@ function observationOf(machine: Machine): ReachedHost {
     roleFile,
     appliedRole: files.get(APPLIED_ROLE_FILE)?.text?.trim(),
     hasGuards: hasGuards(machine),
-    managedFiles: managedPaths(machine).some((path) => files.has(path)) ? 'own' : 'none',
+    managedFiles: needsUpgrade(machine) || managedPaths(machine).some((path) => files.has(path)) ? 'own' : 'none',
     keepsRoleFile: machine.hasOwnGuards,
     needsServerPeer: !lasting(machine).some((each) => each.role === 'server' && isComplete(each)),
     joinUrl: flag('server') ?? join.url,
@@ -180,6 +181,7 @@ function isGuarded({ properties }: Unit): boolean {
 }
 
 function hasGuards(machine: Machine): boolean {
+  if (needsUpgrade(machine)) return false;
   return machine.hasOwnGuards || guardsOf(machine).every(({ path, text }) => machine.files.get(path)?.text === text);
 }
 
@@ -238,13 +240,21 @@ async function change(
     case 'set-datastore-aside':
       return setDatastoreAside(machine);
     case 'remove-guards':
-      return removeGuards(machine);
+      return removeGuards(await upgraded(machine));
     default:
       return assertNever(step);
   }
 }
 
-async function installGuards(machine: Machine): Promise<void> {
+/** Upgrades a host that is in an earlier stored format, and returns its state afterwards. */
+async function upgraded(machine: Machine): Promise<Machine> {
+  if (!needsUpgrade(machine)) return machine;
+  await upgrade(machine, guardsOf(machine));
+  return survey(machine.connection, machine.host);
+}
+
+async function installGuards(found: Machine): Promise<void> {
+  const machine = await upgraded(found);
   if (machine.hasOwnGuards) return;
   await make(machine, guardsOf(machine));
   // Also where an earlier run died between the two.

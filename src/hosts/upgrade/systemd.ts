@@ -1,0 +1,75 @@
+// Upgrades a systemd host from stored format 1. See docs/stored-formats.md.
+import { joinFile, joinFileOf, lasting } from '../native/prepare.js';
+import type { TextFile } from '../native/settings.js';
+import { type Machine, make, ROLE_DIRECTORY, run, systemctl } from '../native/survey.js';
+import { filesOf, joiningThrough, valueOfFlag } from '../native/take-after.js';
+
+const ENVIRONMENT_FILE = `${ROLE_DIRECTORY}/k3s.env`;
+const ROLE_FILE = `${ROLE_DIRECTORY}/role`;
+/** The enablement state of k3s.service before an unfinished demotion disabled it. */
+const POLICY_FILE = `${ROLE_DIRECTORY}/restart-policy`;
+const DROP_INS = ['k3s', 'k3s-agent'].map((unit) => `/etc/systemd/system/${unit}.service.d/fleet-role.conf`);
+const OBSOLETE = [POLICY_FILE, `${ROLE_DIRECTORY}/join-url`, ENVIRONMENT_FILE, `${ROLE_DIRECTORY}/node-entrypoint.sh`];
+
+/** Whether the host is in format 1 or partly upgraded. */
+export function needsUpgrade(machine: Machine): boolean {
+  return oldDropIns(machine).length > 0 || removable(machine, OBSOLETE).length > 0;
+}
+
+/**
+ * Replaces format 1 with `guards` (the condition script first, then its drop-ins) without restarting k3s.
+ *
+ * The order makes every intermediate state safe, with or without a reboot: the join URL is in its new place before a
+ * drop-in stops loading k3s.env, the script accepts the arguments of both formats, and the old files are deleted only
+ * after systemd has reloaded. Until then `needsUpgrade` stays true, so the next run finishes an interrupted upgrade.
+ */
+export async function upgrade(machine: Machine, guards: readonly TextFile[]): Promise<void> {
+  const { files, hasOwnGuards, roleFile, units } = machine;
+  const dropIns = oldDropIns(machine);
+  // Units with their own condition get no drop-in, so a restriction in the old role file has to move to theirs.
+  const role = files.get(ROLE_FILE);
+  const disagrees = role !== undefined && role.text?.trim() !== files.get(roleFile)?.text?.trim();
+  const fence = disagrees && dropIns.length > 0 ? [{ path: roleFile, mode: '644', text: 'nobody' }] : [];
+  const replacements = hasOwnGuards ? fence : guards;
+  const replaced = new Set(replacements.map(({ path }) => path));
+  const removed = dropIns.filter((path) => !replaced.has(path));
+  await make(machine, [...joinSettings(machine), ...replacements, ...removed.map(deletion)]);
+  // An interrupted run may have written every file without reloading.
+  await run(machine.connection, 'systemctl daemon-reload');
+
+  const server = units.find(({ runs }) => runs === 'server');
+  if (server !== undefined && files.get(POLICY_FILE)?.text?.trim() === 'enabled') {
+    await systemctl(machine, 'enable', server.unit);
+  }
+  const unused = hasOwnGuards ? [ROLE_FILE, `${ROLE_DIRECTORY}/fleet-role-is.sh`] : [];
+  await make(machine, removable(machine, [...unused, ...OBSOLETE]).map(deletion));
+}
+
+/** The files that give each unit the join URL it has now, once k3s.env no longer overrides its own settings. */
+function joinSettings(machine: Machine): readonly TextFile[] {
+  return lasting(machine).flatMap((unit) => {
+    const own = { ...unit, files: unit.files.filter(({ path }) => path !== ENVIRONMENT_FILE) };
+    const url = valueOfFlag(unit, 'server');
+    if (url === null || own.files.length === unit.files.length) return [];
+    const updated = valueOfFlag(own, 'server') === url ? null : joiningThrough(own, url, false);
+    const usesJoinFile = unit.role === 'server' && !machine.hasOwnGuards;
+    return [
+      ...(updated === null ? [] : filesOf(updated)),
+      ...(usesJoinFile ? [joinFile(url, joinFileOf(machine).token)] : []),
+    ];
+  });
+}
+
+function oldDropIns({ files }: Machine): readonly string[] {
+  return DROP_INS.filter((path) => files.get(path)?.text?.includes(ENVIRONMENT_FILE));
+}
+
+/** The paths that exist and that no unit file or drop-in of the operator refers to. */
+function removable({ files, units }: Machine, paths: readonly string[]): readonly string[] {
+  const texts = units.flatMap(filesOf).flatMap(({ path, text }) => (path.includes('/systemd/') ? (text ?? []) : []));
+  return paths.filter((path) => files.has(path) && !texts.some((text) => text.includes(path)));
+}
+
+function deletion(path: string): TextFile {
+  return { path, mode: '600', text: null };
+}

@@ -1,0 +1,39 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { IDENTITY, N1, until, World } from '../cluster/world.js';
+import { clusterObjects } from './releases.js';
+
+const COMMIT = 'b'.repeat(40);
+const LEASES = 'leases.coordination.k8s.io';
+
+describe.each([1, 2] as const)('cluster objects of format %i', (format) => {
+  const { configMap, lease, holder, cordon } = clusterObjects(format, COMMIT, IDENTITY);
+  let world: World;
+  beforeEach(() => {
+    vi.useFakeTimers();
+    world = new World(1);
+  });
+  afterEach(() => {
+    vi.useRealTimers();
+  });
+
+  test('the ConfigMap gives the last applied commit and is rewritten in the current format', async () => {
+    world.put('configmaps', configMap);
+    expect((await world.api().look(N1)).record).toMatchObject({ value: { commit: COMMIT } });
+    expect(await world.api({ run: 'next' }).record([N1], true)).toBeNull();
+    const { data } = world.get('configmaps', 'fleet-role', 'kube-system');
+    expect(data).toEqual({ commit: 'a'.repeat(40), repository: 'o/fleet', run: 'next' });
+  });
+
+  test('a held Lease blocks this run until it expires', async () => {
+    world.put(LEASES, { ...lease, spec: { ...lease.spec, holderIdentity: holder } });
+    const acquire = (lockSeconds: number) => until(world.api({ lockSeconds }).acquire(() => [N1]));
+    expect(await acquire(30)).toMatchObject({ kind: 'busy', message: expect.stringContaining('actions/runs/1') });
+    expect(await acquire(90)).toMatchObject({ kind: 'held' });
+  });
+
+  test('a cordon is recognised as ours', async () => {
+    world.node('n1', cordon.metadata, cordon.spec);
+    const { nodes } = await world.api().look(N1);
+    expect(nodes.kind === 'known' && nodes.value.get('n1')?.cordonedBy).toContain('actions/runs/1');
+  });
+});

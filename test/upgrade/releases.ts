@@ -1,0 +1,123 @@
+// What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
+// so they never follow a change in src/. The files in format-1/ (f513c13) and format-2/ (86afccf) are verbatim copies.
+import { readFileSync } from 'node:fs';
+import { file, type Left, type Role } from '../ground/tools/tool.js';
+
+export type Format = 1 | 2;
+
+export const ROLE_DIRECTORY = '/etc/github-runner';
+export const PROJECT = '/home/fleet/.github-runner';
+export const OVERRIDE = 'docker-compose.fleet-role.yml';
+
+export function released(format: Format, name: string): string {
+  return readFileSync(new URL(`format-${format}/${name}`, import.meta.url), 'utf8');
+}
+
+export interface AdoptedHost {
+  readonly role: Role;
+  readonly joinUrl: string;
+  /** The UID of the kube-system namespace. */
+  readonly identity: string;
+  /** The addresses of all servers. */
+  readonly servers: readonly string[];
+}
+
+function roleDirectory(directory: string, host: AdoptedHost, texts: Record<string, string>): Left['files'] {
+  const all = { ...texts, ...(host.role === 'server' && { cluster: `${host.identity}\n` }) };
+  const modeOf = (name: string): number => (name.endsWith('.sh') ? 0o755 : name.endsWith('.env') ? 0o600 : 0o644);
+  return Object.fromEntries(
+    Object.entries(all).map(([name, text]) => [`${directory}/${name}`, file(text, modeOf(name))]),
+  );
+}
+
+function format1Files({ role, joinUrl }: AdoptedHost): Record<string, string> {
+  return {
+    role: `${role}\n`,
+    'join-url': `${joinUrl}\n`,
+    'fleet-role-is.sh': released(1, 'fleet-role-is.sh'),
+    'node-entrypoint.sh': released(1, 'node-entrypoint.sh'),
+  };
+}
+
+export function systemdFiles(format: Format, host: AdoptedHost): Left['files'] {
+  const dropIn = (unit: string, name: string): Left['files'] => ({
+    [`/etc/systemd/system/${unit}.service.d/fleet-role.conf`]: file(
+      released(format, name).replace('"@DATA_DIR@', '"/var/lib/rancher/k3s'),
+    ),
+  });
+  if (format === 1) {
+    return {
+      ...roleDirectory(ROLE_DIRECTORY, host, { ...format1Files(host), 'k3s.env': `K3S_URL="${host.joinUrl}"\n` }),
+      ...dropIn('k3s', 'k3s.conf'),
+      ...dropIn('k3s-agent', 'k3s-agent.conf'),
+    };
+  }
+  // The other hosts already have a join URL in their own configuration.
+  const isFirstServer = !host.joinUrl.includes(`//${host.servers[0]}:`);
+  return {
+    ...roleDirectory(ROLE_DIRECTORY, host, {
+      role: host.role,
+      'fleet-role-is.sh': released(2, 'fleet-role-is.sh'),
+      ...(isFirstServer && { 'join.env': `K3S_URL=${host.joinUrl}\n` }),
+    }),
+    ...dropIn('k3s', 'fleet-role.conf'),
+    ...dropIn('k3s-', 'fleet-role.conf'),
+  };
+}
+
+const FORMAT_2_MOUNT =
+  'volumes: [{ type: bind, source: ./fleet-role.d, target: /etc/github-runner, read_only: true, bind: { create_host_path: false } }]';
+
+/** `replacesEntrypoint` is format 1 with `install-guards: always`. */
+export function composeFiles(format: Format, host: AdoptedHost, replacesEntrypoint = false): Left['files'] {
+  const directory = `${PROJECT}/fleet-role.d`;
+  if (format === 1) {
+    const override = released(1, replacesEntrypoint ? 'docker-compose.fleet-role-entrypoint.yml' : OVERRIDE);
+    return { ...roleDirectory(directory, host, format1Files(host)), [`${PROJECT}/${OVERRIDE}`]: file(override) };
+  }
+  const isFirstServer = !host.joinUrl.includes(`//${host.servers[0]}:`);
+  return {
+    ...roleDirectory(directory, host, {
+      role: `${host.role}\n`,
+      servers: `${host.servers.join(' ')}\n`,
+      ...(isFirstServer && { 'join-url': `${host.joinUrl}\n` }),
+    }),
+    [`${PROJECT}/${OVERRIDE}`]: file(`# Written by fleet-role: k3s starts only in the role that fleet-role.d names.
+services:
+  k3s:
+    ${FORMAT_2_MOUNT}
+  k3s-agent:
+    ${FORMAT_2_MOUNT}
+`),
+  };
+}
+
+/** The lines appended to a .env without COMPOSE_FILE. Format 1 appends them only when it recreates the container. */
+export function composeListing(format: Format): string {
+  if (format === 2) return `COMPOSE_FILE=${PROJECT}/docker-compose.yml:${PROJECT}/${OVERRIDE}\n`;
+  const line = `COMPOSE_FILE=docker-compose.yml:${OVERRIDE}\n`;
+  return `# fleet-role wrote the next line: ${line}${line}`;
+}
+
+const RUN = 'https://github.example/octo/fleet/actions/runs/1';
+
+/** The ConfigMap and the released Lease after a complete apply, and the patch with which a run cordons a Node. */
+export function clusterObjects(format: Format, commit: string, identity: string) {
+  const metadata = { name: 'fleet-role', namespace: 'kube-system' };
+  const time = '2026-01-01T00:00:00.000000Z';
+  const data = {
+    ...{ commit, repository: 'octo/fleet', run: RUN },
+    ...(format === 1 && { started: commit, group: 'github_runner_cluster', identity }),
+  };
+  const spec = {
+    ...{ leaseDurationSeconds: 60, renewTime: time },
+    ...(format === 1 && { acquireTime: time, leaseTransitions: 0 }),
+  };
+  return {
+    configMap: { apiVersion: 'v1', kind: 'ConfigMap', metadata, data },
+    lease: { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec },
+    /** `spec.holderIdentity` while a run holds the Lease. */
+    holder: `${RUN}${format === 1 ? ' attempt 1' : ''} 5c0ffee0-0000-4000-8000-000000000001`,
+    cordon: { metadata: { annotations: { 'fleet-role/cordoned-by': RUN } }, spec: { unschedulable: true } },
+  };
+}

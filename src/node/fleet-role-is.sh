@@ -72,7 +72,7 @@ check_role_and_tombstone() {
   fi
   [ "$role" = server ] || exit 0
   if is_there "$server_dir/db/etcd/tombstone"; then
-    skip 'this server was taken out of its cluster (etcd tombstone), and its datastore must not be used again'
+    skip 'this server was removed from its cluster (etcd tombstone), and its datastore must not be used again'
   fi
 }
 

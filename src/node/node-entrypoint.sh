@@ -43,7 +43,7 @@ stop() {
 # Logs the reason and keeps running without k3s and Tailscale, so the restart policy has nothing to restart. Do not use
 # `exec sleep`: PID 1 ignores signals that it has no handler for, so `docker stop` would time out.
 idle() {
-  say "$1; idle until that changes and the service is restarted"
+  say "$1; idle until this is resolved and the service is restarted"
   [ -z "$mesh_pid" ] || kill "$mesh_pid" 2>/dev/null
   while :; do
     pause 3600
@@ -108,7 +108,7 @@ choose_join_url() {
   [ -n "$join_url" ] || return 0
   pattern='https://([A-Za-z0-9_][A-Za-z0-9._-]*|\[[0-9A-Fa-f:.]+\])(:[1-9][0-9]{0,4})?([/?#][^ ]*)?'
   printf '%s\n' "$join_url" | grep -qxE "$pattern" ||
-    idle "the join URL '$join_url' is no https URL"
+    idle "the join URL '$join_url' is not an https URL"
 }
 
 # Returns only if this service may start. Every call reads the files again, because they can change at any time.
@@ -116,21 +116,21 @@ guards() {
   [ -e "$role_dir/role" ] || [ ! -L "$role_dir/role" ] || idle "$role_dir/role is a dangling symbolic link"
   if [ -e "$role_dir/role" ]; then
     read_words "$role_dir/role" || words=
-    [ "$words" = "$service" ] || idle "role names '$words', not $service"
+    [ "$words" = "$service" ] || idle "the role file contains '$words', not $service"
   fi
   if [ "$service" = server ] && [ -e "$server_dir/db/etcd/tombstone" ]; then
-    idle "tombstone says this server's etcd member was removed"
+    idle "a tombstone shows that this server's etcd member was removed"
   fi
   choose_join_url
   if [ "$service" = agent ] || has_datastore; then
     return 0
   fi
   if [ -z "$join_url" ] && was_member; then
-    refuse "this server was a member and has no server to join: k3s would start a second cluster. Write the URL of a \
+    refuse "this former etcd member has no datastore and no server to join: k3s would start a second cluster. Write the URL of a \
 server of its cluster to $role_dir/join-url or set K3S_JOIN_SERVER_URL"
   fi
   if [ -n "$join_url" ] && ! has_token; then
-    refuse "this server is to join $join_url and has no token: k3s would start a cluster of its own. Set K3S_TOKEN"
+    refuse "this server has no token to join $join_url: k3s would start a second cluster. Set K3S_TOKEN"
   fi
 }
 
@@ -154,7 +154,7 @@ ask_before_first_bootstrap() {
     answer=$(get_raw "https://$address:${K3S_API_PORT:-6443}" /ping) || case $answer in
       *'nable to connect to the server'* | *'he connection to the server'*) continue ;;
     esac
-    refuse "a cluster answers at $address and this server has no server to join: k3s would start a second cluster. \
+    refuse "a cluster responds at $address and this server has no server to join: k3s would start a second cluster. \
 Write the URL of a server of that cluster to $role_dir/join-url or set K3S_JOIN_SERVER_URL"
   done
 }
@@ -197,7 +197,7 @@ join_mesh() {
         wait $!
         ;;
     esac
-    kill -0 "$mesh_pid" 2>/dev/null || refuse "tailscaled has ended and left this node without an address"
+    kill -0 "$mesh_pid" 2>/dev/null || refuse "tailscaled exited before this node got an address"
     pause 1
     guards
   done
@@ -227,7 +227,7 @@ start_on_mesh() {
   k3s "$service" "$@" &
   k3s_pid=$!
   wait "$k3s_pid"
-  say "k3s has ended with status $?"
+  say "k3s exited with status $?"
   k3s_pid=
 }
 
@@ -276,7 +276,7 @@ start_off_mesh() {
     done
     kill "$k3s_pid" 2>/dev/null
     wait "$k3s_pid"
-    say "k3s has ended with status $?"
+    say "k3s exited with status $?"
     k3s_pid=
     # Headscale may have been served by the k3s process that just exited.
     [ -z "$ready" ] || return 0

@@ -54,13 +54,13 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       node.role(text);
       node.datastore('etcd');
       const outcome = await node.entrypoint(service, { env: { K3S_URL: URL_1, ...TOKEN } });
-      expectIdle(outcome, `role names '${words}', not ${service}`);
+      expectIdle(outcome, `the role file contains '${words}', not ${service}`);
       expect(outcome.calls).toEqual([]);
     });
 
     test('one that cannot be read names nobody', async () => {
       node.folder('etc/github-runner/role');
-      expectIdle(await node.entrypoint('server'), "role names ''");
+      expectIdle(await node.entrypoint('server'), "the role file contains ''");
     });
 
     test('a service that is neither is refused with the usage', async () => {
@@ -72,7 +72,10 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
     node.datastore('etcd');
     node.tombstone();
     node.role('server');
-    expectIdle(await node.entrypoint('server', { env: TOKEN }), "tombstone says this server's etcd member was removed");
+    expectIdle(
+      await node.entrypoint('server', { env: TOKEN }),
+      "a tombstone shows that this server's etcd member was removed",
+    );
     node.role('agent');
     expect(started(await node.entrypoint('agent', { env: { K3S_URL: URL_1 } }))).toMatch(/^agent /);
   });
@@ -103,7 +106,10 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       'https://$(reboot)',
     ])('%s is a bad one and not none', async (url) => {
       node.joinUrl(url);
-      expectIdle(await node.entrypoint('server', { env: { ...TOKEN, K3S_JOIN_SERVER_URL: URL_2 } }), 'is no https URL');
+      expectIdle(
+        await node.entrypoint('server', { env: { ...TOKEN, K3S_JOIN_SERVER_URL: URL_2 } }),
+        'is not an https URL',
+      );
     });
 
     test('a file that cannot be read is not none either', async () => {
@@ -121,7 +127,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       make(node);
       // What k3s makes for SQLite as well, and what is left where a datastore was moved.
       node.write('var/lib/rancher/k3s/server/db/etcd/name', 'node1-1234');
-      expectRefused(await node.entrypoint('server', { env: TOKEN }), 'has no server to join');
+      expectRefused(await node.entrypoint('server', { env: TOKEN }), 'no server to join');
       node.joinUrl(URL_1);
       expect(started(await node.entrypoint('server', { env: TOKEN }))).toContain(`--server ${URL_1}`);
     });
@@ -185,7 +191,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       ['words that nobody knows', 'exit 1'],
     ])('is refused when %s is the answer', async (_, body) => {
       node.stub('kubectl', body);
-      expectRefused(await node.entrypoint('server', { env: sans }), 'a cluster answers at node1');
+      expectRefused(await node.entrypoint('server', { env: sans }), 'a cluster responds at node1');
     });
 
     test.each<[string, (n: PrivateNode) => void]>([
@@ -205,7 +211,10 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       'kubectl',
       'echo agent >"$root/etc/github-runner/role"; echo "Unable to connect to the server" >&2; exit 1',
     );
-    expectIdle(await node.entrypoint('server', { env: { K3S_TLS_SAN_LIST: 'node1' } }), "role names 'agent'");
+    expectIdle(
+      await node.entrypoint('server', { env: { K3S_TLS_SAN_LIST: 'node1' } }),
+      "the role file contains 'agent'",
+    );
   });
 
   describe('a name that has no address yet', () => {
@@ -220,7 +229,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       expect(lookups(outcome)).toEqual(Array(3).fill('nslookup node1.example.ts.net'));
       node.write('calls', '');
       node.stub('nslookup', `: >"$root/etc/github-runner/role"; ${noName}`);
-      expectIdle(await node.entrypoint('server', { env: TOKEN }), "role names ''");
+      expectIdle(await node.entrypoint('server', { env: TOKEN }), "the role file contains ''");
     });
 
     test('does not hold an agent, which k3s itself lets ask again, nor a member', async () => {
@@ -268,7 +277,7 @@ esac`;
       node.folder('etc/github-runner');
       node.stub('tailscale', 'echo agent >"$root/etc/github-runner/role"');
       const outcome = await node.entrypoint('server');
-      expectIdle(outcome, "role names 'agent'");
+      expectIdle(outcome, "the role file contains 'agent'");
       expect(outcome.calls).toContain('ended');
     });
   });

@@ -70,7 +70,7 @@ describe.each(shells())('fleet-role-is.sh under $name', (shell) => {
   test('a tombstone skips the server and not the agent', async () => {
     node.datastore('etcd');
     node.tombstone();
-    await expectSkip('taken out of its cluster');
+    await expectSkip('removed from its cluster');
     starts('agent');
     await expectStart();
   });

@@ -1,19 +1,65 @@
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { isNative, TOOL_NAMES, type ToolName } from './ground/fleet.js';
 
-// The others take an hour on two cores, for every provisioning tool, so they run each night: `FLEET_ROLE_TOOLS=all npm run e2e`.
-const GATE = ['ssh', 'apply', 'rejoin', 'grow', 'lost'].map((name) => `test/e2e/${name}.e2e.ts`);
+/** FLEET_ROLE_TOOLS is `all` or a comma-separated list of layouts, and selects the full suite for them. */
+function selectedTools(value: string): readonly ToolName[] | null {
+  if (value === '') return null;
+  if (value === 'all') return TOOL_NAMES;
+  return value.split(',').map((name) => {
+    const tool = TOOL_NAMES.find((each) => each === name.trim());
+    if (tool !== undefined) return tool;
+    throw new Error(`FLEET_ROLE_TOOLS: unknown layout "${name}". Use "all" or any of ${TOOL_NAMES.join(',')}.`);
+  });
+}
 
-/** The end-to-end suite: real systemd, sshd, Docker Engine and etcd. */
+/** The files that run once per layout, with their layouts in the default suite and in the full suite. */
+const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolName[]>>> = {
+  lifecycle: { default: ['collection-compose', 'k3s-ansible'], full: TOOL_NAMES },
+  // One layout for each implementation of the start guards.
+  recovery: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-native', 'collection-compose', 'example'] },
+  resize: { default: ['k3s-ansible'], full: TOOL_NAMES },
+  native: { default: [], full: TOOL_NAMES.filter(isNative) },
+};
+const FULL_SUITE_ONLY = ['cluster', 'fitness', 'ground'];
+const SLOWEST_FIRST = ['lifecycle', 'recovery', 'fitness', 'resize', 'compose'];
+
+/** Keeps a long scenario from running alone at the end. */
+class SlowestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const weight = (file: TestSpecification): number =>
+      SLOWEST_FIRST.toReversed().indexOf(basename(file.moduleId, '.e2e.ts'));
+    return files.toSorted((a, b) => weight(b) - weight(a));
+  }
+}
+
+const selected = selectedTools(process.env.FLEET_ROLE_TOOLS ?? '');
+const isFullSuite = selected !== null;
+const root = fileURLToPath(new URL('..', import.meta.url));
+const pathOf = (name: string): string => `test/e2e/${name}.e2e.ts`;
+const shared = {
+  root,
+  // A test that passes only on its second attempt is marked `retry` in the report: investigate it.
+  retry: process.env.CI === 'true' ? 1 : 0,
+  testTimeout: 1_200_000,
+  hookTimeout: 600_000,
+};
+
+const layouts = [...new Set(selected ?? TOOL_NAMES)].map((tool) => {
+  const names = Object.keys(MATRIX).filter((name) => MATRIX[name]?.[isFullSuite ? 'full' : 'default'].includes(tool));
+  return { test: { ...shared, name: tool, include: names.map(pathOf), provide: { tool, isFullSuite } } };
+});
+const exclude = [...Object.keys(MATRIX), ...(isFullSuite ? [] : FULL_SUITE_ONLY)].map(pathOf);
+
+/** The end-to-end suite: real systemd, sshd, Docker Engine, etcd and Kubernetes. */
 export default defineConfig({
   test: {
-    root: fileURLToPath(new URL('..', import.meta.url)),
-    include: process.env.FLEET_ROLE_TOOLS === 'all' ? ['test/e2e/**/*.e2e.ts'] : GATE,
-    // Two files at a time: more of them only wait for each other.
-    maxWorkers: 2,
-    // Real daemons meet at real moments. What passes only the second time is marked `retry` in the report: look into it.
-    retry: process.env.CI === 'true' ? 1 : 0,
-    testTimeout: 1_200_000,
-    hookTimeout: 600_000,
+    root,
+    projects: [...layouts, { test: { ...shared, name: 'common', include: [pathOf('*')], exclude } }],
+    // Each worker has one fleet, and spends much of its time waiting for it.
+    maxWorkers: 3,
+    sequence: { sequencer: SlowestFirst },
   },
 });

@@ -1,13 +1,14 @@
-import { readFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, inject, test } from 'vitest';
 import type { Host, Role } from '../../src/fleet/fleet.js';
-import { type Connection, type Connector, createConnector } from '../../src/hosts/connection.js';
+import type { Connection, Connector } from '../../src/hosts/connection.js';
 import { native } from '../../src/hosts/native.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
 import type { HostAction } from '../../src/plan/step.js';
-import { createFleet, type Fleet, isNative, TOOL_NAMES } from '../ground/fleet.js';
+import { createFleet, type Fleet } from '../ground/fleet.js';
 import { DOMAIN } from '../ground/tools/tool.js';
+import { connectorFor } from './connect.js';
+
+const tool = inject('tool');
 
 /** A host of the fleet as a run has it: over ssh, by a user who may use sudo. */
 interface Reached {
@@ -23,17 +24,7 @@ afterEach(async () => {
 });
 
 async function reach(ground: Fleet): Promise<(name: string) => Reached> {
-  const logger = { debug() {}, info() {}, warning() {}, error() {} } as never;
-  const privateKeys = [await readFile(ground.privateKeyFile, 'utf8')];
-  const knownHosts = await ground.knownHosts();
-  const made = createConnector({
-    temp: tmpdir(),
-    privateKeys,
-    knownHosts,
-    sshUser: 'fleet',
-    useInventoryKeyFiles: false,
-    logger,
-  });
+  const made = await connectorFor(ground);
   connector = made;
   const hosts = new Map(
     ground.cluster.nodes.map(({ name, address }) => {
@@ -94,7 +85,7 @@ async function compare(ground: Fleet, name: string, roles: Readonly<Record<strin
   expect(found, name).toEqual(wanted);
 }
 
-describe.each(TOOL_NAMES.filter(isNative))('hosts of %s', (tool) => {
+describe('systemd hosts', () => {
   test('a server and an agent change places and back, and have what the tool would write', async () => {
     const ground = await createFleet({ tool, servers: 2, agents: 2 });
     fleet = ground;
@@ -152,49 +143,51 @@ describe.each(TOOL_NAMES.filter(isNative))('hosts of %s', (tool) => {
   }, 1_800_000);
 });
 
-test('what cannot be done is said, and nothing is lost', async () => {
-  const ground = await createFleet({ tool: 'install-script', servers: 1, agents: 0 });
-  fleet = ground;
-  const machine = ground.machine('mini-1');
-  const server = (await reach(ground))('mini-1');
-  const fails = (action: HostAction) =>
-    does(server, [action]).then(
-      () => 'done',
-      (error: Error) => error.message,
+// These failures do not depend on the layout.
+if (tool === 'install-script')
+  test('a step that cannot be executed reports why and loses no data', async () => {
+    const ground = await createFleet({ tool, servers: 1, agents: 0 });
+    fleet = ground;
+    const machine = ground.machine('mini-1');
+    const server = (await reach(ground))('mini-1');
+    const fails = (action: HostAction) =>
+      does(server, [action]).then(
+        () => 'done',
+        (error: Error) => error.message,
+      );
+    const data = '/var/lib/rancher/k3s/server';
+    await does(server, [
+      { action: 'install-guards' },
+      { action: 'write-role', role: 'server' },
+      { action: 'write-identity', identity: 'x' },
+    ]);
+    expect(await look(server)).toMatchObject({
+      hasGuards: true,
+      roleFile: 'server',
+      cluster: 'x',
+      nodeName: 'mini-1',
+      obstacle: null,
+    });
+    expect(await fails({ action: 'set-datastore-aside' })).toContain('k3s.service runs k3s there');
+
+    await does(server, [{ action: 'stop-service', role: 'server' }, { action: 'set-datastore-aside' }]);
+    expect(await fails({ action: 'start-service', role: 'server' })).toMatch(
+      /not let start: .*k3s would start a second cluster/,
     );
-  const data = '/var/lib/rancher/k3s/server';
-  await does(server, [
-    { action: 'install-guards' },
-    { action: 'write-role', role: 'server' },
-    { action: 'write-identity', identity: 'x' },
-  ]);
-  expect(await look(server)).toMatchObject({
-    hasGuards: true,
-    roleFile: 'server',
-    cluster: 'x',
-    nodeName: 'mini-1',
-    obstacle: null,
-  });
-  expect(await fails({ action: 'set-datastore-aside' })).toContain('k3s.service runs k3s there');
+    await machine.run(`mkdir ${data}/db`);
+    await does(server, [{ action: 'set-datastore-aside' }]);
+    expect((await machine.run(`ls -d ${data}/db*`)).trim()).toBe(`${data}/db.demoted\n${data}/db.demoted.1`);
 
-  await does(server, [{ action: 'stop-service', role: 'server' }, { action: 'set-datastore-aside' }]);
-  expect(await fails({ action: 'start-service', role: 'server' })).toMatch(
-    /not let start: .*k3s would start a second cluster/,
-  );
-  await machine.run(`mkdir ${data}/db`);
-  await does(server, [{ action: 'set-datastore-aside' }]);
-  expect((await machine.run(`ls -d ${data}/db*`)).trim()).toBe(`${data}/db.demoted\n${data}/db.demoted.1`);
+    await machine.run(`mv ${data}/db.demoted.1 ${data}/db && echo nonsense: 1 >>/etc/rancher/k3s/config.yaml`);
+    await does(server, [{ action: 'start-service', role: 'server' }]);
+    await does(server, [{ action: 'stop-service', role: 'server' }]);
+    await machine.run(
+      "sed -i 's/^    server /    server --nonsense /' /etc/systemd/system/k3s.service && systemctl daemon-reload",
+    );
+    expect(await fails({ action: 'start-service', role: 'server' })).toContain(
+      'flag provided but not defined: -nonsense',
+    );
 
-  await machine.run(`mv ${data}/db.demoted.1 ${data}/db && echo nonsense: 1 >>/etc/rancher/k3s/config.yaml`);
-  await does(server, [{ action: 'start-service', role: 'server' }]);
-  await does(server, [{ action: 'stop-service', role: 'server' }]);
-  await machine.run(
-    "sed -i 's/^    server /    server --nonsense /' /etc/systemd/system/k3s.service && systemctl daemon-reload",
-  );
-  expect(await fails({ action: 'start-service', role: 'server' })).toContain(
-    'flag provided but not defined: -nonsense',
-  );
-
-  await does(server, [{ action: 'remove-guards' }]);
-  expect(await machine.run('ls -d /etc/github-runner /etc/systemd/system/k3s*.d 2>/dev/null || true')).toBe('');
-}, 1_800_000);
+    await does(server, [{ action: 'remove-guards' }]);
+    expect(await machine.run('ls -d /etc/github-runner /etc/systemd/system/k3s*.d 2>/dev/null || true')).toBe('');
+  }, 1_800_000);

@@ -1,24 +1,24 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { appendFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { createFleet, type Fleet, type FleetOptions, type Roles, TOOL_NAMES } from '../ground/fleet.js';
-import { runAction } from '../helpers/action.js';
+import { stringify } from 'yaml';
+import { createFleet, type Fleet, type FleetOptions, type Roles } from '../ground/fleet.js';
+import { type ActionResult, type RunActionOptions, runAction } from '../helpers/action.js';
 import { command } from '../helpers/command.js';
-import { plainEvent } from '../helpers/events.js';
+import { type ActionEvent, plainEvent } from '../helpers/events.js';
+import { GitHubServer } from '../helpers/github-server.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 
-/** Every provisioning tool takes its time: they have the night. */
-export const isNight = process.env.FLEET_ROLE_TOOLS === 'all';
-export const TOOLS = isNight ? TOOL_NAMES : (['k3s-ansible'] as const);
-
-/** A fleet as people have it: a repository with its tool's own inventory, and the bundle as a workflow of it runs it. */
+/** A test fleet, a repository with its inventory, and the bundle, run as a workflow of that repository runs it. */
 export class Steered {
   readonly fleet: Fleet;
-  /** What stands for GitHub: a folder with the repository `octo/fleet`. */
+  readonly github: GitHubServer;
+  /** The folder that holds the repository `octo/fleet`. */
   readonly #server: string;
 
-  private constructor(fleet: Fleet, server: string) {
+  private constructor(fleet: Fleet, github: GitHubServer, server: string) {
     this.fleet = fleet;
+    this.github = github;
     this.#server = server;
   }
 
@@ -26,42 +26,82 @@ export class Steered {
     return join(this.#server, 'octo/fleet');
   }
 
-  /** For one test: its machines go with it. */
+  /** For one test: closed when the test ends. */
   static async create(options: FleetOptions): Promise<Steered> {
-    const fleet = await createFleet(options);
-    onTestFinished(() => fleet.close());
-    const steered = new Steered(fleet, await temporaryFolder('steered'));
-    const folder = steered.#folder;
-    await command('git', ['init', '--quiet', '--initial-branch=main', folder]);
-    await mkdir(join(folder, 'inventory', 'group_vars'), { recursive: true });
+    const steered = await Steered.start(options);
+    onTestFinished(() => steered.close());
+    return steered;
+  }
+
+  /** For several tests: the caller closes it. */
+  static async start(options: FleetOptions): Promise<Steered> {
+    const steered = new Steered(
+      await createFleet(options),
+      await GitHubServer.start(),
+      await temporaryFolder('steered'),
+    );
+    await command('git', ['init', '--quiet', '--initial-branch=main', steered.#folder]);
     await steered.setController(true);
     return steered;
   }
 
-  /** The next apply has the controller on or off. */
-  setController(isOn: boolean): Promise<void> {
-    const text = `github_runner_cluster_role_controller: ${isOn}\n`;
-    return writeFile(join(this.#folder, 'inventory/group_vars/all.yml'), text);
+  async close(): Promise<void> {
+    await Promise.all([this.fleet.close(), this.github.close(), rm(this.#server, { recursive: true })]);
   }
 
-  /** Commits the inventory after an edit, and runs the bundle on it, whose machine dies once the log has `diesAt`. */
-  async apply(roles: Roles = {}, inputs: Readonly<Record<string, string>> = {}, diesAt?: RegExp): Promise<string> {
-    const git = (...words: readonly string[]) =>
-      command('git', ['-C', this.#folder, '-c', 'user.name=a', '-c', 'user.email=a@example.org', ...words]);
+  /** Turns the controller on or off in the next commit. */
+  setController(isOn: boolean): Promise<void> {
+    return this.#write('group_vars/all.yml', stringify({ github_runner_cluster_role_controller: isOn }));
+  }
+
+  /** Replaces a host's `host_vars` in the next commit. */
+  setHostVariables(name: string, variables: object): Promise<void> {
+    return this.#write(`host_vars/${this.fleet.calls(name)}.yml`, stringify(variables));
+  }
+
+  async git(...args: readonly string[]): Promise<string> {
+    const author = ['-c', 'user.name=a', '-c', 'user.email=a@example.org'];
+    return (await command('git', ['-C', this.#folder, ...author, ...args])).trim();
+  }
+
+  /** Commits the inventory with these roles and returns the commit's SHA. */
+  async commit(roles: Roles = {}): Promise<string> {
     const inventory = this.fleet.inventory(roles);
-    await writeFile(join(this.#folder, 'inventory', inventory.startsWith('[') ? 'hosts.ini' : 'hosts.yml'), inventory);
-    await git('add', '--all');
-    await git('commit', '--quiet', '--allow-empty', '--message', 'an edit');
-    const head = (await git('rev-parse', 'HEAD')).trim();
-    const { log, exitCode } = await runAction({
-      event: plainEvent('workflow_dispatch', head),
-      ...{ serverUrl: `file://${this.#server}`, token: '' },
-      inputs: {
-        ...{ mode: 'apply', drain: 'none', 'ssh-known-hosts': await this.fleet.knownHosts() },
-        ...{ 'ssh-private-key': await readFile(this.fleet.privateKeyFile, 'utf8'), ...inputs },
-      },
+    await this.#write(inventory.startsWith('[') ? 'hosts.ini' : 'hosts.yml', inventory);
+    await this.git('add', '--all');
+    await this.git('commit', '--quiet', '--allow-empty', '--message', 'Edit the inventory');
+    return this.git('rev-parse', 'HEAD');
+  }
+
+  /** Runs the bundle with SSH access to the fleet. Its log is kept if FLEET_ROLE_E2E_LOGS names a directory. */
+  async run(event: ActionEvent, options: RunActionOptions = {}): Promise<ActionResult> {
+    const inputs = {
+      'ssh-known-hosts': await this.fleet.knownHosts(),
+      'ssh-private-key': await readFile(this.fleet.privateKeyFile, 'utf8'),
+      ...options.inputs,
+    };
+    const serverUrl = `file://${this.#server}`;
+    const result = await runAction({ event, serverUrl, apiUrl: this.github.url, ...options, inputs });
+    const logs = process.env.FLEET_ROLE_E2E_LOGS;
+    if (logs) {
+      await mkdir(logs, { recursive: true });
+      await appendFile(join(logs, `${process.pid}.log`), `=== ${event.name}\n${result.log}exit ${result.exitCode}\n`);
+    }
+    return result;
+  }
+
+  /** Commits these roles and dispatches an apply, which is killed once its log matches `diesAt`. Returns log and status. */
+  async apply(roles: Roles = {}, inputs: Readonly<Record<string, string>> = {}, diesAt?: RegExp): Promise<string> {
+    const { log, exitCode } = await this.run(plainEvent('workflow_dispatch', await this.commit(roles)), {
+      inputs: { mode: 'apply', ...inputs },
       ...(diesAt === undefined ? {} : { killWhen: (text) => diesAt.test(text) }),
     });
     return `${log}exit ${exitCode}`;
+  }
+
+  async #write(path: string, text: string): Promise<void> {
+    const file = join(this.#folder, 'inventory', path);
+    await mkdir(dirname(file), { recursive: true });
+    await writeFile(file, text);
   }
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { chmod, copyFile, mkdir, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { command, tryCommand } from './command.js';
@@ -7,12 +7,10 @@ import { docker } from './docker.js';
 import { temporaryFolder } from './temporary.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const FOLDER = join(ROOT, 'test', 'e2e', 'stand-in');
 const ENTRYPOINT = join(ROOT, 'src', 'node', 'node-entrypoint.sh');
 
-/** Where the entrypoints lie in the image. */
+/** Where the entrypoint is in the image. */
 export const OUR_ENTRYPOINT = '/usr/local/bin/node-entrypoint.sh';
-export const FOREIGN_ENTRYPOINT = '/usr/local/bin/foreign-entrypoint.sh';
 
 /** Tools that busybox has and the rancher/k3s image lacks: a script that needs one of them must fail here too. */
 const LACKING = 'base64 httpd inotifyd nc netcat pgrep pkill stat timeout'.split(' ');
@@ -21,7 +19,7 @@ const built = new Map<string, Promise<string>>();
 
 /**
  * The name of the stand-in image, which is built when these files have no image yet (about a second).
- * `files` adds or replaces programs: path in the image to path on this machine. Throws with the way out when the
+ * `files` adds programs, such as the k3s stand-in: path in the image to path on this machine. Throws with the way out when the
  * entrypoint or busybox-static is missing.
  */
 export function standInImage(files: Readonly<Record<string, string>> = {}): Promise<string> {
@@ -38,10 +36,8 @@ async function build(files: Readonly<Record<string, string>>): Promise<string> {
   const programs: Record<string, string> = {
     '/bin/busybox': await staticBusybox(),
     [OUR_ENTRYPOINT]: ENTRYPOINT,
-    [FOREIGN_ENTRYPOINT]: join(FOLDER, 'foreign-entrypoint.sh'),
+    ...files,
   };
-  for (const name of await readdir(join(FOLDER, 'bin'))) programs[`/bin/${name}`] = join(FOLDER, 'bin', name);
-  Object.assign(programs, files);
 
   const hash = createHash('sha256').update(await readFile(fileURLToPath(import.meta.url)));
   for (const [path, source] of Object.entries(programs).sort()) {

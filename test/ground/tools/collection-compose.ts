@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { type Cluster, DOMAIN, file, first, type LeftFile, type Node, servers, type Tool } from './tool.js';
 
 /** The project directory of the user who provisions. */
-const DIRECTORY = '/home/fleet/.github-runner';
-const FILES = ['docker-compose.yml', 'docker-compose.fleet-role.yml', 'docker-compose.host-network.yml'];
+export const DIRECTORY = '/home/fleet/.github-runner';
+const FILES = ['docker-compose.yml', 'docker-compose.host-network.yml', 'docker-compose.fleet-role.yml'];
 
 const read = (name: string): string => readFileSync(new URL(`collection/${name}`, import.meta.url), 'utf8');
 
@@ -12,31 +12,26 @@ const variables = (values: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name}=${value}\n`)
     .join('');
 
-/** The whole `.env`, which each run of the playbook writes anew: one set of variables for servers, one for agents. */
+/** The playbook rewrites `.env` on every run, with the variables of both roles on every host. */
 function environment(cluster: Cluster, node: Node): string {
   const bootstrap = first(cluster);
   const url = node.name === bootstrap.name ? '' : `https://${bootstrap.name}.${DOMAIN}:6443`;
-  const own =
-    node.role === 'server'
-      ? { K3S_JOIN_SERVER_URL: url, K3S_NODE_NAME: node.name }
-      : {
-          K3S_AGENT_CONTAINER_NAME: 'github-runner-k3s-agent',
-          K3S_AGENT_SERVER_URL: url,
-          K3S_AGENT_NODE_NAME: node.name,
-        };
   return variables({
     COMPOSE_FILE: FILES.map((name) => `${DIRECTORY}/${name}`).join(':'),
     COMPOSE_PROJECT_NAME: 'github-runner',
     K3S_CONTAINER_NAME: 'github-runner-k3s',
     K3S_API_PORT: '6443',
     K3S_TOKEN: cluster.token,
-    K3S_VERSION: 'v1.33.6-k3s1',
-    TAILSCALE_VERSION: 'v1.102.4',
     K3S_TLS_SAN_LIST: servers(cluster)
       .map((each) => `${each.name}.${DOMAIN}`)
       .join(' '),
-    K3S_VPN_AUTH_JOIN_KEY: 'key',
-    ...own,
+    // Edits of the file must preserve characters that are special to sed.
+    K3S_VPN_AUTH_JOIN_KEY: 'a|secret&more',
+    K3S_NODE_NAME: node.name,
+    K3S_JOIN_SERVER_URL: url,
+    K3S_AGENT_CONTAINER_NAME: 'github-runner-k3s-agent',
+    K3S_AGENT_NODE_NAME: node.name,
+    K3S_AGENT_SERVER_URL: url,
   });
 }
 
@@ -51,7 +46,7 @@ function leaves(cluster: Cluster, node: Node) {
 
 /** The collection exadev.github_runner as it is without further settings: two services in Compose, on the host's network. */
 export const collectionCompose: Tool = {
-  compose: { container: 'github-runner-k3s', images: ['github-runner-k3s', 'github-runner-k3s-agent', 'docker:cli'] },
+  compose: { container: 'github-runner-k3s', images: ['github-runner-k3s', 'github-runner-k3s-agent', 'sidecar'] },
   inventory: (cluster) => `all:
   children:
     github_runner_cluster:

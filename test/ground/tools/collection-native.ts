@@ -1,15 +1,4 @@
-import {
-  type Cluster,
-  DOMAIN,
-  file,
-  first,
-  type Left,
-  type Node,
-  SERVICE,
-  SYSTEMD,
-  servers,
-  type Tool,
-} from './tool.js';
+import { type Cluster, DOMAIN, file, first, type Left, type Node, SYSTEMD, servers, type Tool } from './tool.js';
 
 const CONFIG = '/etc/rancher/k3s';
 const LIB = '/usr/local/lib/github-runner-k3s';
@@ -29,25 +18,16 @@ function joinHost(cluster: Cluster, node: Node): string {
 /** Both units are on every host, and start only where the role file names them. */
 function unit(cluster: Cluster, node: Node, role: Node['role']): string {
   const condition = `${LIB}/fleet-role-is ${role} ${DATA}/fleet-role${role === 'server' ? ` ${DATA}/server` : ''}`;
-  const nodeIp = `ExecStartPre=${LIB}/write-node-ip ${CONFIG}/server.yaml.d/00-node-ip.yaml ${CONFIG}/vpn-auth\n`;
-  return `[Unit]
-Description=k3s ${role} (a native node of the GitHub Actions runner fleet)
-Documentation=https://docs.k3s.io
-Wants=network-online.target tailscaled.service
-After=network-online.target tailscaled.service
-
-[Service]
-Type=exec
-Environment="PATH=${LIB}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-Environment="GITHUB_RUNNER_TAILSCALE=/usr/bin/tailscale"
-Environment="GITHUB_RUNNER_JOIN_HOST=${joinHost(cluster, node)}"
-User=root
-${SERVICE}RuntimeDirectory=github-runner-k3s-${role}
-RuntimeDirectoryPreserve=restart
+  const nodeIp = `ExecStartPre=${LIB}/write-node-ip ${CONFIG}/server.yaml.d/00-node-ip.yaml\n`;
+  return `[Service]
 ExecCondition=${condition}
-ExecStartPre=-/sbin/modprobe br_netfilter
-ExecStartPre=-/sbin/modprobe overlay
 ${role === 'server' ? nodeIp : ''}ExecStart=/usr/local/bin/k3s ${role} --config ${CONFIG}/${role}.yaml
+Environment="GITHUB_RUNNER_JOIN_HOST=${joinHost(cluster, node)}"
+Type=exec
+Restart=always
+RestartSec=5
+Delegate=yes
+KillMode=process
 
 [Install]
 WantedBy=multi-user.target
@@ -62,7 +42,7 @@ const HELPERS = {
 [ -z "\${3-}" ] || [ ! -e "$3/db/etcd/tombstone" ]
 `,
   [`${LIB}/write-node-ip`]: `#!/bin/sh
-mkdir -p "\${1%/*}" && printf 'node-ip: "%s"\\n' "$("$GITHUB_RUNNER_TAILSCALE" ip -4)" >"$1"
+mkdir -p "\${1%/*}" && printf 'node-ip: "%s"\\n' "$(tailscale ip -4)" >"$1"
 `,
 };
 

@@ -3,3 +3,5 @@ services:
     volumes: ["./fleet-role.d:/etc/github-runner:ro"]
   k3s-agent:
     volumes: ["./fleet-role.d:/etc/github-runner:ro"]
+  regrade:
+    volumes: ["./fleet-role.d:/etc/github-runner:ro"]

@@ -1,5 +1,5 @@
 #!/bin/sh
-# server|agent: as the collection's script from 2.34 on, it obeys the host's role directory and knows the tombstone.
+# Usage: node-entrypoint.sh server|agent. Behaves like the entrypoint of exadev.github_runner 2.34 or later.
 set -u
 role=$1
 role_dir=/etc/github-runner
@@ -7,7 +7,7 @@ server_dir=/var/lib/rancher/k3s/server
 
 # Never exits: the restart policy would start it again.
 idle() {
-  echo "github-runner-node: $1; idle until it is stopped" >&2
+  echo "blocked: $1" >&2
   trap 'exit 0' TERM INT
   while :; do
     sleep 3600 &
@@ -16,19 +16,20 @@ idle() {
 }
 
 if [ -e "$role_dir/role" ] && [ "$(cat "$role_dir/role")" != "$role" ]; then
-  idle "$role_dir/role does not name $role"
+  idle 'role mismatch'
 fi
 if [ "$role" = server ] && [ -e "$server_dir/db/etcd/tombstone" ]; then
-  idle 'this member was removed from its cluster'
+  idle 'etcd tombstone'
 fi
 if [ "$role" = server ]; then
   url=$(cat "$role_dir/join-url" 2>/dev/null)
   url=${url:-${K3S_JOIN_SERVER_URL:-}}
   if [ -z "$url" ] && [ ! -e "$server_dir/db" ] && [ -e "$server_dir/db.demoted" ]; then
-    echo 'github-runner-node: a former member with no server to join would start a second cluster' >&2
+    echo 'blocked: demoted datastore without a join URL' >&2
     exit 1
   fi
 else
+  # Agents ignore the join-url file.
   url=$K3S_URL
 fi
 
@@ -51,5 +52,4 @@ if [ "$role" = server ]; then
 else
   set -- agent
 fi
-for taint in $K3S_NODE_TAINTS; do set -- "$@" --node-taint "$taint"; done
 exec k3s "$@"

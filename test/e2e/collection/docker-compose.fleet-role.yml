@@ -1,8 +1,0 @@
-# Listed by the collection on hosts whose role may be moved.
-services:
-  k3s:
-    volumes:
-      - ./fleet-role.d:/etc/github-runner:ro
-  k3s-agent:
-    volumes:
-      - ./fleet-role.d:/etc/github-runner:ro

@@ -1,0 +1,84 @@
+import type { Host, Role } from '../../src/fleet/fleet.js';
+import { compose } from '../../src/hosts/compose.js';
+import type { Connection, Connector } from '../../src/hosts/connection.js';
+import type { ReachedHost } from '../../src/plan/observation.js';
+import type { HostAction } from '../../src/plan/step.js';
+import type { Fleet } from '../ground/fleet.js';
+import type { Machine } from '../ground/machine.js';
+import { DIRECTORY } from '../ground/tools/collection-compose.js';
+import { CONTAINERS } from './host-state.js';
+
+/** A machine of a Compose fleet, driven step by step through the Compose runtime. */
+export class ComposeHost {
+  readonly machine: Machine;
+  readonly #fleet: Fleet;
+  readonly #host: Host;
+  readonly #connection: Connection;
+
+  constructor(fleet: Fleet, connector: Connector, name: string, dockerContext: string | null = null) {
+    this.#fleet = fleet;
+    this.machine = fleet.machine(name);
+    const { address } = this.machine;
+    const host: Partial<Host> = {
+      name,
+      runtime: 'compose',
+      directory: DIRECTORY,
+      composeProject: 'github-runner',
+      composeFiles: [],
+      containers: { k3s: CONTAINERS.server, 'k3s-agent': CONTAINERS.agent },
+      dockerContext,
+      tlsSans: [],
+      connection: { type: 'ssh', host: address, port: 22, user: null, become: false, keyFile: null, options: [] },
+    };
+    this.#host = host as Host;
+    this.#connection = connector.connect(name, this.#host.connection);
+  }
+
+  async observe(): Promise<ReachedHost> {
+    const observed = await compose.look(this.#connection, this.#host);
+    if (observed.kind !== 'reached') throw new Error(observed.message);
+    return observed;
+  }
+
+  async states(): Promise<Record<Role, string>> {
+    const { services } = await this.observe();
+    if (services.kind === 'unknown') throw new Error(services.why);
+    return { server: services.value.server.state, agent: services.value.agent.state };
+  }
+
+  until(role: Role, state: string): Promise<void> {
+    return this.#fleet.until(`the ${role} is ${state}`, async () => (await this.states())[role] === state);
+  }
+
+  /** Executes the steps after one observation; throws at the first that fails. */
+  async execute(...actions: readonly HostAction[]): Promise<void> {
+    const observed = await this.observe();
+    for (const action of actions) {
+      const failure = await this.try(action, observed);
+      if (failure !== null) throw new Error(`${action.action}: ${failure}`);
+    }
+  }
+
+  /** Executes one step and returns its failure, or null. */
+  async try(action: HostAction, observed?: ReachedHost): Promise<string | null> {
+    const step = { host: this.#host.name, why: '', ...action };
+    return compose.carryOut(this.#connection, this.#host, step, observed ?? (await this.observe()), null);
+  }
+
+  /** Runs an operator's command in the project directory. */
+  shell(script: string): Promise<string> {
+    return this.machine.run(`cd ${DIRECTORY} && ${script}`);
+  }
+
+  /** The node password and the Tailscale state. */
+  identity(role: Role): Promise<string> {
+    return this.shell(
+      `docker exec ${CONTAINERS[role]} cat /etc/rancher/node/password /var/lib/tailscale/tailscaled.state`,
+    );
+  }
+
+  /** Changes when the container is restarted or recreated. */
+  instance(role: Role): Promise<string> {
+    return this.shell(`docker inspect --format '{{.Id}} {{.State.StartedAt}}' ${CONTAINERS[role]}`);
+  }
+}

@@ -1,0 +1,88 @@
+import { parseEnv } from 'node:util';
+import { expect } from 'vitest';
+import { type Fleet, isNative, type Roles, type ToolName } from '../ground/fleet.js';
+import type { Machine } from '../ground/machine.js';
+import { DIRECTORY } from '../ground/tools/collection-compose.js';
+import type { Role } from '../ground/tools/tool.js';
+
+// Reads the state of a host without any of fleet-role's code.
+
+export const OVERRIDE = `${DIRECTORY}/docker-compose.fleet-role.yml`;
+export const CONTAINERS = { server: 'github-runner-k3s', agent: 'github-runner-k3s-agent' } as const;
+
+interface ComposeService {
+  readonly environment: Readonly<Record<string, string>>;
+  readonly volumes: readonly { readonly source: string; readonly target: string; readonly read_only?: boolean }[];
+}
+
+/** The node services as Compose would create them now. */
+export async function composeServices(machine: Machine, flags = ''): Promise<Record<Role, ComposeService>> {
+  const config = await machine.run(`cd ${DIRECTORY} && docker compose ${flags} --profile '*' config --format json`);
+  const { services } = JSON.parse(config);
+  return { server: services.k3s, agent: services['k3s-agent'] };
+}
+
+export async function composeEnv(machine: Machine): Promise<NodeJS.Dict<string>> {
+  return parseEnv(await machine.run(`cat ${DIRECTORY}/.env`));
+}
+
+/** Runs a script in the file system that k3s sees: the host's, or that of the role's container. */
+export function runInNode(machine: Machine, tool: ToolName, role: Role, script: string): Promise<string> {
+  return machine.run(isNative(tool) ? 'sh' : `docker exec -i ${CONTAINERS[role]} sh`, script);
+}
+
+/** One value per host, which changes when a running container or k3s unit is stopped, restarted or recreated. */
+export function instances(fleet: Fleet, tool: ToolName): Promise<readonly string[]> {
+  const script = isNative(tool)
+    ? "systemctl show --state=active --property=InvocationID --value 'k3s*.service'"
+    : "docker inspect --format '{{.Name}} {{.Id}} {{.State.StartedAt}}' $(docker ps --quiet)";
+  return Promise.all([...fleet.machines.values()].map((machine) => machine.run(`${script} | sort | grep .`)));
+}
+
+/** Per host, the files in the directories that fleet-role writes to, with their modification times. */
+export function fileTimes(fleet: Fleet): Promise<readonly string[]> {
+  const roots = `${DIRECTORY} /etc/github-runner /etc/rancher /etc/systemd/system /var/lib/rancher/k3s/fleet-role`;
+  const script = `find ${roots} ! -type d -printf '%p %T@\\n' 2>/dev/null | sort | grep .`;
+  return Promise.all([...fleet.machines.values()].map((machine) => machine.run(script)));
+}
+
+/** The contents of the host's role file, or null. */
+export async function roleFile(machine: Machine, tool: ToolName): Promise<string | null> {
+  const native = tool === 'collection-native' ? '/var/lib/rancher/k3s/fleet-role' : '/etc/github-runner/role';
+  return (await machine.read(isNative(tool) ? native : `${DIRECTORY}/fleet-role.d/role`))?.trim() ?? null;
+}
+
+/** The join URLs that the host's k3s is configured with for this role. */
+export async function joinUrls(machine: Machine, tool: ToolName, role: Role): Promise<readonly string[]> {
+  if (isNative(tool)) {
+    const own = '/etc/systemd/system/k3s* /etc/rancher/k3s/config.yaml* /etc/github-runner/join.env';
+    const paths = tool === 'collection-native' ? `/etc/rancher/k3s/${role}.yaml*` : own;
+    const urls = await machine.run(`grep -rhosE 'https://[a-z0-9.-]+:6443' ${paths} | sort -u`);
+    return urls.split('\n').filter(Boolean);
+  }
+  const { environment } = (await composeServices(machine))[role];
+  const readsFile = role === 'server' || tool === 'example';
+  const fromFile = readsFile ? (await machine.read(`${DIRECTORY}/fleet-role.d/join-url`))?.trim() : '';
+  const url = fromFile || environment[role === 'server' ? 'K3S_JOIN_SERVER_URL' : 'K3S_URL'];
+  return url ? [url] : [];
+}
+
+/** Asserts that the provisioning tool's next run would change no file and no enabled unit, these `.env` variables aside. */
+export async function expectAsProvisioned(
+  fleet: Fleet,
+  name: string,
+  roles: Roles = {},
+  ignored: readonly string[] = [],
+): Promise<void> {
+  const comparable = (files: Readonly<Record<string, unknown>>): object => {
+    const path = `${DIRECTORY}/.env`;
+    if (!(path in files)) return files;
+    const lines = String(files[path]).split('\n');
+    return { ...files, [path]: lines.filter((line) => !ignored.some((each) => line.startsWith(`${each}=`))) };
+  };
+  const { found, wanted } = await fleet.files(name, roles);
+  expect.soft(comparable(found), name).toEqual(comparable(wanted));
+  const script = "systemctl list-unit-files --no-legend --state enabled 'k3s*' | cut -d' ' -f1";
+  const units = (await fleet.machine(name).run(script)).split('\n').filter(Boolean);
+  expect.soft(units.sort(), name).toEqual(fleet.leaves(name, roles).enabled.toSorted());
+}

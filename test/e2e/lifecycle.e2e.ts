@@ -1,0 +1,286 @@
+import { basename, dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, expect, inject } from 'vitest';
+import { type Fleet, isNative, type Roles } from '../ground/fleet.js';
+import { DIRECTORY } from '../ground/tools/collection-compose.js';
+import { DOMAIN, type Role } from '../ground/tools/tool.js';
+import type { ActionResult } from '../helpers/action.js';
+import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
+import {
+  composeEnv,
+  composeServices,
+  expectAsProvisioned,
+  fileTimes,
+  instances,
+  joinUrls,
+  OVERRIDE,
+  roleFile,
+  runInNode,
+} from './host-state.js';
+import { expectResult, stages, stepsOf } from './scenario.js';
+import { Steered } from './steered.js';
+
+// One fleet from adoption to controller off, through the bundle and the events of a workflow.
+
+const tool = inject('tool');
+const workloads = tool === 'k3s-ansible';
+const isCollection = tool.startsWith('collection-');
+const stage = stages();
+
+const HOSTS = ['mini-1', 'mini-2', 'mini-3', 'mini-4', 'mini-5'];
+/** Demotes the first server, which the other hosts join through. mini-5 stays an agent. */
+const MOVED: Roles = { 'mini-1': 'agent', 'mini-4': 'server' };
+const SERVERS = ['mini-2', 'mini-3', 'mini-4'];
+/** A server that no stage demotes or rejoins. */
+const WITNESS = 'mini-3';
+
+let steered: Steered;
+let fleet: Fleet;
+let move: ActionResult;
+beforeAll(async () => {
+  steered = await Steered.start({ tool, servers: 3, agents: 2, workloads });
+  fleet = steered.fleet;
+});
+afterAll(() => steered?.close());
+
+async function push(roles: Roles, inputs: Readonly<Record<string, string>> = {}): Promise<ActionResult> {
+  const before = await steered.git('rev-parse', 'HEAD');
+  return steered.run(pushEvent({ before, after: await steered.commit(roles) }), { inputs });
+}
+
+function expectCheckRun(mode: string, headSha: string, hosts: readonly string[]): void {
+  const { checkRuns, violations } = steered.github;
+  const runs = checkRuns.filter((run) => run.name === `fleet-role ${mode}` && run.headSha === headSha);
+  expect.soft(runs).toMatchObject([{ status: 'completed', conclusion: 'success' }]);
+  for (const name of hosts) expect.soft(runs[0]?.summary).toContain(fleet.calls(name));
+  expect.soft(violations).toEqual([]);
+}
+
+/** Polls while a run is in progress; false if the run ends before the condition holds. */
+async function happensDuring(run: Promise<unknown>, condition: () => Promise<boolean>): Promise<boolean> {
+  const ended = run.then(() => true);
+  while (!(await condition())) if (await Promise.race([ended, sleep(1000, false)])) return false;
+  return true;
+}
+
+async function cordoned(): Promise<readonly string[] | undefined> {
+  type Nodes = { items: { metadata: { name: string }; spec: { unschedulable?: boolean } }[] };
+  const nodes = await fleet.get<Nodes>('/api/v1/nodes', WITNESS);
+  return nodes?.items.filter(({ spec }) => spec.unschedulable).map(({ metadata }) => metadata.name);
+}
+
+async function memberNames(through: string): Promise<readonly string[]> {
+  const info = await fleet.get<{ members: { name: string }[] }>('/db/info', through);
+  if (info === null) throw new Error(`${through} returned no member list`);
+  return info.members.map(({ name }) => name).sort();
+}
+
+async function clusterId(through: string): Promise<string> {
+  const namespace = await fleet.get<{ metadata: { uid: string } }>('/api/v1/namespaces/kube-system', through);
+  if (namespace === null) throw new Error(`${through} did not return the kube-system namespace`);
+  return namespace.metadata.uid;
+}
+
+const nodePassword = (name: string, role: Role): Promise<string> =>
+  runInNode(fleet.machine(name), tool, role, 'grep . /etc/rancher/node/password');
+const configMaps = (): Promise<string | null> =>
+  fleet.kubectl('get configmap --namespace=kube-system --output=name', WITNESS);
+
+stage('a cluster that has never been managed is not written to', async () => {
+  const before = await fileTimes(fleet);
+  await steered.setController(false);
+  await steered.commit(MOVED);
+  expectResult(await push({}), 'unchanged');
+  expect(await fileTimes(fleet)).toEqual(before);
+  expect(await configMaps()).not.toContain('fleet-role');
+});
+
+stage('turning the controller on adopts the running cluster', async () => {
+  await steered.setController(true);
+  const run = await push({}, { rollout: 'true' });
+  expectResult(run, 'applied');
+  expect.soft(run.log).toMatch(/\n::group::1\/\d+ +\S.*\n::endgroup::\n/s);
+  expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
+  for (const { name, role } of fleet.cluster.nodes) expect(await roleFile(fleet.machine(name), tool), name).toBe(role);
+  expect(await configMaps()).toContain('fleet-role');
+});
+
+stage('a pull request gets a check run with the plan and changes no host', async () => {
+  const before = await fileTimes(fleet);
+  const baseSha = await steered.git('rev-parse', 'HEAD');
+  await steered.git('switch', '--create', 'move');
+  const headSha = await steered.commit(MOVED);
+  await steered.git('switch', 'main');
+  const run = await steered.run(pullRequestEvent({ baseSha, headSha }));
+  expectResult(run, 'planned');
+  expect(stepsOf(run)).toContain(`await-voter ${fleet.calls('mini-4')}`);
+  expect(stepsOf(run)).toContain(`remove-member ${fleet.calls('mini-1')}`);
+  expectCheckRun('plan', headSha, ['mini-1', 'mini-4']);
+  expect(await fileTimes(fleet)).toEqual(before);
+});
+
+/** The drain of mini-1 leaves its runner pod alone until the job ends, then evicts the Deployment's pod. */
+async function expectDrainToWait(run: Promise<ActionResult>): Promise<void> {
+  const isDraining = await happensDuring(run, async () => (await cordoned())?.includes('mini-1') === true);
+  if (!isDraining) expect.fail(`mini-1 was never cordoned:\n${(await run).log}`);
+  // A drain that did not wait would evict the pod during this time.
+  await sleep(15_000);
+  expect.soft(await fleet.pods('job-1')).toMatchObject([{ node: 'mini-1', phase: 'Running', isTerminating: false }]);
+  expect.soft(await fleet.voters(WITNESS)).toContain('mini-1');
+  await fleet.finishRunner('job-1');
+  expect.soft((await run).log).toContain('1 job on mini-1');
+  expect
+    .soft(await fleet.pods('web'))
+    .toMatchObject([{ node: expect.stringMatching(/^mini-[2-5]$/), phase: 'Running' }]);
+}
+
+stage(
+  `a push moves the first server${workloads ? ', waits for its runner and moves its Deployment' : ''}`,
+  async () => {
+    const passwords = [await nodePassword('mini-1', 'server'), await nodePassword('mini-4', 'agent')];
+    if (workloads) {
+      await Promise.all([fleet.startRunner('job-1', 'mini-1'), fleet.deploy('web', 'mini-1')]);
+      expect(await fleet.pods('web')).toMatchObject([{ node: 'mini-1' }]);
+    }
+    const before = await steered.git('rev-parse', 'HEAD');
+    await steered.git('merge', '--no-ff', '--no-edit', 'move');
+    const after = await steered.git('rev-parse', 'HEAD');
+    const running = steered.run(pushEvent({ before, after }));
+    if (workloads) await expectDrainToWait(running);
+    move = await running;
+    expectResult(move, 'applied');
+    expectCheckRun('apply', after, ['mini-1', 'mini-4']);
+    expect(await fleet.voters(WITNESS)).toEqual(SERVERS);
+    expect(await fleet.ready(WITNESS)).toEqual(HOSTS);
+    expect(await cordoned()).toEqual([]);
+    expect([await nodePassword('mini-1', 'agent'), await nodePassword('mini-4', 'server')]).toEqual(passwords);
+  },
+);
+
+stage('the snapshot is on a server that stays, and the log says where', async () => {
+  const steps = stepsOf(move);
+  const host = ['mini-2', 'mini-3'].find((name) => steps.includes(`snapshot ${fleet.calls(name)}`));
+  expect.soft(host, steps.join('\n')).toBeDefined();
+  if (host === undefined) return;
+  const script = "find /var/lib/rancher/k3s/server -type f -name 'fleet-role*' -size +0";
+  const path = (await runInNode(fleet.machine(host), tool, 'server', script)).trim();
+  expect.soft(path).toMatch(/^\S+\/snapshots\/\S+$/);
+  expect.soft(move.log).toContain(dirname(path));
+  expect.soft(move.log).toContain(basename(path));
+});
+
+stage('the agents are repointed to the new first server', async () => {
+  const { address } = fleet.machine('mini-2');
+  const targets = tool === 'techno-tim' ? [fleet.cluster.virtual] : [address, 'mini-2', `mini-2.${DOMAIN}`];
+  for (const name of ['mini-1', 'mini-5']) {
+    const urls = await joinUrls(fleet.machine(name), tool, 'agent');
+    expect.soft(urls, name).toEqual([expect.toBeOneOf(targets.map((host) => `https://${host}:6443`))]);
+  }
+});
+
+if (tool === 'collection-compose') {
+  stage('a rollout recreates the agent whose container still has the old K3S_URL', async () => {
+    expect.soft(move.outputs.plan).toContain('restart-pending');
+    expect.soft(await steered.apply(MOVED, { rollout: 'true' })).toMatch(/exit 0$/);
+    const url = await runInNode(fleet.machine('mini-5'), tool, 'agent', 'echo "$K3S_URL"');
+    expect.soft(url).toBe(`https://mini-2.${DOMAIN}:6443\n`);
+  });
+}
+
+stage('the files are as the provisioning tool would leave them, and its next run causes no drift', async () => {
+  for (const name of HOSTS) {
+    // A changed variable makes Compose recreate the container, so a host that keeps its role keeps these for now.
+    const deferred = ['K3S_TLS_SAN_LIST', 'K3S_JOIN_SERVER_URL', 'K3S_AGENT_SERVER_URL'];
+    // examples/node leaves the other role's URL empty, and fleet-role sets both.
+    const unused = tool !== 'example' ? [] : [name === 'mini-1' ? 'K3S_JOIN_SERVER_URL' : 'K3S_AGENT_SERVER_URL'];
+    await expectAsProvisioned(fleet, name, MOVED, name in MOVED ? unused : deferred);
+  }
+  for (const name of HOSTS) {
+    await fleet.provision(name, MOVED);
+    const through = SERVERS.includes(name) ? name : WITNESS;
+    await fleet.until(`${name} is back`, async () => String(await fleet.ready(through)) === String(HOSTS));
+    await fleet.until(`${through} is ready`, async () => (await fleet.kubectl('get --raw /readyz', through)) !== null);
+  }
+  expect.soft(await steered.apply(MOVED, { mode: 'drift' })).toMatch(/Nothing to do.*exit 0$/s);
+  expect(await fleet.voters(WITNESS)).toEqual(SERVERS);
+});
+
+stage('a dispatched rejoin returns the first server to the same cluster after it lost its datastore', async () => {
+  const id = await clusterId(WITNESS);
+  const password = await nodePassword('mini-2', 'server');
+  const [oldMember, ...others] = await memberNames(WITNESS);
+  await fleet.loseDatastore('mini-2');
+
+  const head = await steered.git('rev-parse', 'HEAD');
+  const inputs = { mode: 'rejoin', host: fleet.calls('mini-2') };
+  const running = steered.run(plainEvent('workflow_dispatch', head), { inputs });
+  const isRemoved = async (): Promise<boolean> => String(await memberNames(WITNESS).catch(() => [])) === String(others);
+  const wasRemoved = await happensDuring(running, isRemoved);
+  expectResult(await running, 'applied');
+  expect(wasRemoved, 'the old member is removed before the new one is added').toBe(true);
+  expectCheckRun('rejoin', head, ['mini-2']);
+  for (const name of SERVERS) expect([await fleet.voters(name), await clusterId(name)], name).toEqual([SERVERS, id]);
+  const [newMember, ...unchanged] = await memberNames('mini-2');
+  expect(newMember).not.toBe(oldMember);
+  expect(unchanged).toEqual(others);
+  expect(await nodePassword('mini-2', 'server')).toBe(password);
+  expect(await cordoned()).toEqual([]);
+});
+
+stage("turning the controller off removes fleet-role's files and restarts nothing", async () => {
+  const before = await instances(fleet, tool);
+  const kept = isCollection ? ['mini-2', 'mini-3'] : [];
+  if (isCollection) {
+    await steered.setHostVariables('mini-2', { github_runner_cluster_voter_pinned: true });
+    await steered.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
+  }
+  await steered.setController(false);
+  const run = await push(MOVED);
+  expectResult(run, 'applied');
+  expect(await instances(fleet, tool)).toEqual(before);
+  expect(await configMaps()).not.toContain('fleet-role');
+
+  for (const { name, role } of fleet.declared(MOVED).nodes) {
+    const machine = fleet.machine(name);
+    const keeps = kept.includes(name);
+    // The collection records an eligible host's role in that file, and its units do not start without it.
+    const keepsRole = (keeps && name === 'mini-3') || tool === 'collection-native';
+    expect.soft(await roleFile(machine, tool), name).toBe(keepsRole ? role : null);
+    if (isNative(tool)) {
+      const left = await machine.try('ls -d /etc/github-runner /etc/systemd/system/*.d/fleet-role.conf');
+      expect.soft(left.stdout, name).toBe('');
+      continue;
+    }
+    const files = (await composeEnv(machine)).COMPOSE_FILE?.split(':') ?? [];
+    expect.soft(files.includes(OVERRIDE), `${name} lists the override`).toBe(keeps);
+    expect.soft((await machine.read(OVERRIDE)) !== null, `${name} has the override`).toBe(keeps);
+    expect.soft((await composeServices(machine))[role], name).toMatchObject({ network_mode: 'host' });
+  }
+});
+
+stage('the next run reports no change', async () => {
+  const before = await fileTimes(fleet);
+  const run = await push(MOVED);
+  expectResult(run, 'unchanged');
+  expect(run.outputs.changed).toBe('false');
+  expect(await fileTimes(fleet)).toEqual(before);
+});
+
+if (tool === 'collection-compose') {
+  stage('turning the controller on again lists an override that mounts the role directory read-only', async () => {
+    const before = await instances(fleet, tool);
+    await steered.setController(true);
+    expectResult(await push(MOVED), 'applied');
+    expect(await instances(fleet, tool)).toEqual(before);
+    for (const machine of fleet.machines.values()) {
+      const mounts = async (flags?: string): Promise<unknown> =>
+        Object.values(await composeServices(machine, flags)).map(({ volumes }) =>
+          volumes.filter(({ target }) => target === '/etc/github-runner'),
+        );
+      const mount = { source: `${DIRECTORY}/fleet-role.d`, read_only: true };
+      expect((await composeEnv(machine)).COMPOSE_FILE?.split(':').filter((path) => path === OVERRIDE)).toHaveLength(1);
+      expect(await mounts(), machine.name).toMatchObject([[mount], [mount]]);
+      expect(await mounts('--file docker-compose.yml'), machine.name).toEqual([[], []]);
+    }
+  });
+}

@@ -1,0 +1,98 @@
+import { afterAll, beforeAll, expect, inject } from 'vitest';
+import type { Fleet, Roles } from '../ground/fleet.js';
+import type { Node } from '../ground/tools/tool.js';
+import { expectAsProvisioned, fileTimes } from './host-state.js';
+import { stages } from './scenario.js';
+import { Steered } from './steered.js';
+
+// One fleet with a renamed server, a lost machine and a killed run.
+
+const tool = inject('tool');
+const hasBindAddress = tool === 'k3s-ansible';
+const stage = stages();
+const HOSTS = ['mini-1', 'mini-2', 'mini-3', 'mini-4'];
+const REPLACED = ['mini-1', 'mini-3', 'mini-4'];
+
+let steered: Steered;
+let fleet: Fleet;
+beforeAll(async () => {
+  const k3sConfig = ({ role, address }: Node) => (role === 'server' ? { 'bind-address': address } : {});
+  steered = await Steered.start({ tool, servers: 3, agents: 1, ...(hasBindAddress ? { k3sConfig } : {}) });
+  fleet = steered.fleet;
+});
+afterAll(() => steered?.close());
+
+stage(
+  `adoption${hasBindAddress ? ' of servers with bind-address' : ''} preserves the hosts' configuration`,
+  async () => {
+    expect(await steered.apply()).toMatch(/exit 0$/);
+    for (const name of HOSTS) await expectAsProvisioned(fleet, name);
+  },
+);
+
+// The other layouts of this scenario do not take the node name from the machine's current hostname.
+if (tool === 'k3s-ansible') {
+  stage("a change of one server's hostname leaves every join URL in place", async () => {
+    const before = await fileTimes(fleet);
+    await fleet.machine('mini-3').run('hostname rack-3');
+    const log = await steered.apply();
+    expect(await fileTimes(fleet), log).toEqual(before);
+    expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
+    // The unit has Type=notify, so the restart returns once the agent has registered.
+    const restart = 'systemctl restart k3s-agent && systemctl show --property=NRestarts k3s-agent';
+    expect(await fleet.machine('mini-4').run(restart)).toBe('NRestarts=0\n');
+    await fleet.machine('mini-3').run('hostname mini-3');
+  });
+}
+
+stage('an unreachable server is replaced only with force-unreachable', async () => {
+  await fleet.machine('mini-2').kill();
+  await fleet.until('mini-2 is NotReady', async () => String(await fleet.ready()) === String(REPLACED));
+  const replaced: Roles = { 'mini-2': 'gone', 'mini-4': 'server' };
+  expect(await steered.apply(replaced)).toMatch(/force-unreachable: true.*exit 1$/s);
+  expect(await steered.apply(replaced, { 'force-unreachable': 'true' })).toMatch(/exit 0$/);
+  for (const name of REPLACED) expect(await fleet.voters(name)).toEqual(REPLACED);
+});
+
+stage('the replaced server returns as an agent', async () => {
+  const machine = fleet.machine('mini-2');
+  await machine.start();
+  const isUp = 'systemctl is-active ssh && { ! systemctl is-enabled docker || systemctl is-active docker; }';
+  await fleet.until('mini-2 has booted', async () => (await machine.try(isUp)).code === 0);
+  expect(await steered.apply({ 'mini-2': 'agent', 'mini-4': 'server' })).toMatch(/exit 0$/);
+  expect(await fleet.voters()).toEqual(REPLACED);
+  expect(await fleet.ready()).toEqual(HOSTS);
+});
+
+if (inject('isFullSuite')) {
+  const servers = ['mini-1', 'mini-2', 'mini-4'];
+
+  stage('a former server replaces one that leaves the inventory, although the first run is killed', async () => {
+    const roles: Roles = { 'mini-3': 'gone', 'mini-4': 'server' };
+    expect(await steered.apply(roles, {}, / starts k3s as server/)).toMatch(/exit null$/);
+    expect(await steered.apply(roles)).toMatch(/exit 0$/);
+    expect(await fleet.voters()).toEqual(servers);
+    expect(await fleet.ready()).toEqual(servers);
+  });
+
+  stage('the host that left is added again as an agent', async () => {
+    const roles: Roles = { 'mini-3': 'agent', 'mini-4': 'server' };
+    await fleet.provision('mini-3', roles);
+    expect(await steered.apply(roles)).toMatch(/exit 0$/);
+    await fleet.until('mini-3 is Ready', async () => String(await fleet.ready()) === String(HOSTS));
+    expect(await fleet.voters()).toEqual(servers);
+  });
+
+  stage('the original inventory restores the original roles', async () => {
+    expect(await steered.apply()).toMatch(/exit 0$/);
+    expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
+    expect(await fleet.ready()).toEqual(HOSTS);
+  });
+}
+
+stage('turning the controller off removes the record from the cluster', async () => {
+  await steered.setController(false);
+  const roles: Roles = inject('isFullSuite') ? {} : { 'mini-2': 'agent', 'mini-4': 'server' };
+  expect(await steered.apply(roles)).toMatch(/exit 0$/);
+  expect(await fleet.kubectl('get configmap --namespace=kube-system --output=name')).not.toContain('fleet-role');
+});

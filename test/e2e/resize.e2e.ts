@@ -1,0 +1,39 @@
+import { afterAll, beforeAll, expect, inject } from 'vitest';
+import type { Fleet, Roles } from '../ground/fleet.js';
+import { joinUrls } from './host-state.js';
+import { stages } from './scenario.js';
+import { Steered } from './steered.js';
+
+// From one server, which several layouts run on SQLite, to three, and back to one.
+
+const tool = inject('tool');
+const stage = stages();
+const HOSTS = ['mini-1', 'mini-2', 'mini-3'];
+
+let steered: Steered;
+let fleet: Fleet;
+beforeAll(async () => {
+  steered = await Steered.start({ tool, servers: 1, agents: 2 });
+  fleet = steered.fleet;
+});
+afterAll(() => steered?.close());
+
+stage('one server grows to three, although the first run is killed', async () => {
+  expect(await steered.apply()).toMatch(/exit 0$/);
+  const three: Roles = { 'mini-2': 'server', 'mini-3': 'server' };
+  // On SQLite, the only server is stopped at this point for its migration to etcd.
+  expect(await steered.apply(three, {}, / starts k3s as server/)).toMatch(/exit null$/);
+  expect(await steered.apply(three)).toMatch(/exit 0$/);
+  for (const name of HOSTS) expect(await fleet.voters(name)).toEqual(HOSTS);
+});
+
+stage('three servers shrink to one, whose join URL is cleared', async () => {
+  const machine = fleet.machine('mini-2');
+  const one: Roles = { 'mini-1': 'agent', 'mini-2': 'server' };
+  expect(await joinUrls(machine, tool, 'server')).not.toEqual([]);
+  expect(await steered.apply(one)).toMatch(/exit 0$/);
+  expect(await fleet.voters('mini-2')).toEqual(['mini-2']);
+  expect(await fleet.ready('mini-2')).toEqual(HOSTS);
+  expect(await joinUrls(machine, tool, 'server')).toEqual([]);
+  expect(await steered.apply(one, { mode: 'drift' })).toMatch(/Nothing to do.*exit 0$/s);
+});

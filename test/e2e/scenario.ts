@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import type { ToolName } from '../ground/fleet.js';
+import type { ActionResult } from '../helpers/action.js';
+
+declare module 'vitest' {
+  /** Provided by vitest.e2e.config.ts to the files that run once per layout. */
+  interface ProvidedContext {
+    tool: ToolName;
+    isFullSuite: boolean;
+  }
+}
+
+/**
+ * Returns a function that declares the stages of a scenario. Each stage continues from the state that the previous one
+ * left, so none is retried, and the rest are skipped once one throws. A failed `expect.soft` skips nothing.
+ */
+export function stages(): (title: string, body: () => Promise<void>) => void {
+  let unfinished: string | null = null;
+  return (title, body) =>
+    test(title, { retry: 0 }, async ({ skip }) => {
+      skip(unfinished !== null, `"${unfinished}" failed`);
+      unfinished = title;
+      await body();
+      unfinished = null;
+    });
+}
+
+/** Asserts that a run exited 0 with this `result` output. */
+export function expectResult(run: ActionResult, result: 'applied' | 'planned' | 'unchanged'): void {
+  expect([run.exitCode, run.outputs.result], run.log).toEqual([0, result]);
+}
+
+/** The steps of a run's `plan` output, each as `ACTION HOST`. */
+export function stepsOf({ outputs }: ActionResult): readonly string[] {
+  const plan: { clusters: { steps: { action: string; host: string }[] }[] } = JSON.parse(outputs.plan ?? '');
+  return plan.clusters.flatMap(({ steps }) => steps.map(({ action, host }) => `${action} ${host}`));
+}

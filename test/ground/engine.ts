@@ -1,6 +1,8 @@
+import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { command, tryCommand } from '../helpers/command.js';
-import { standInImage } from '../helpers/stand-in.js';
+import { command } from '../helpers/command.js';
+import { docker } from '../helpers/docker.js';
+import { OUR_ENTRYPOINT, standInImage } from '../helpers/stand-in.js';
 import type { Machine } from './machine.js';
 import { file, type Left, SYSTEMD } from './tools/tool.js';
 
@@ -14,13 +16,18 @@ const CAPABILITIES =
 const PROGRAMS = ['dockerd', 'containerd', 'containerd-shim-runc-v2', 'runc', 'docker-proxy', 'docker'];
 const PLUGINS = '/usr/local/lib/docker/cli-plugins';
 
+let composePlugin: Promise<string> | undefined;
+
 /** Further words for `docker create` of a machine that runs Docker itself. */
 export async function mayRunDocker(): Promise<readonly string[]> {
   const programs = (await command('which', PROGRAMS)).trim().split('\n');
+  const format = '{{range .ClientInfo.Plugins}}{{if eq .Name "compose"}}{{.Path}}{{end}}{{end}}';
+  composePlugin ??= docker(['info', '--format', format]);
   return [
     ...CAPABILITIES.split(' ').flatMap((name) => ['--cap-add', name]),
     ...['--security-opt', 'seccomp=unconfined', '--device-cgroup-rule', 'a *:* rwm', '--volume', '/var/lib/docker'],
-    ...[...programs, PLUGINS].flatMap((path) => ['--volume', `${path}:${path}:ro`]),
+    `--volume=${(await composePlugin).trim()}:${PLUGINS}/docker-compose:ro`,
+    ...programs.flatMap((path) => ['--volume', `${path}:${path}:ro`]),
   ];
 }
 
@@ -45,11 +52,11 @@ fi
 exec runc "$@"
 `;
 
-const SERVICE = `[Service]
+const service = (flags: string): string => `[Service]
 Type=notify
 ExecStartPre=/usr/sbin/groupadd -f docker
 ExecStartPre=/usr/sbin/usermod -aG docker fleet
-ExecStart=/usr/sbin/dockerd --storage-driver vfs --iptables=false --ip-masq=false --add-runtime test=/usr/local/lib/runtime --default-runtime test
+ExecStart=/usr/bin/env dockerd --iptables=false --ip-masq=false ${flags}
 Delegate=yes
 KillMode=process
 Restart=always
@@ -58,27 +65,41 @@ Restart=always
 WantedBy=multi-user.target
 `;
 
-/** Docker, as a machine has it that runs it as a service. */
-export const DOCKER: Left = {
-  files: { [`${SYSTEMD}/docker.service`]: file(SERVICE), '/usr/local/lib/runtime': file(RUNTIME, 0o755) },
-  enabled: ['docker.service'],
-};
+/** The Docker service of a machine. */
+export function dockerService(runsRealK3s: boolean): Left {
+  const flags = runsRealK3s
+    ? ''
+    : '--storage-driver vfs --add-runtime test=/usr/local/lib/runtime --default-runtime test';
+  return {
+    files: { [`${SYSTEMD}/docker.service`]: file(service(flags)), '/usr/local/lib/runtime': file(RUNTIME, 0o755) },
+    enabled: ['docker.service'],
+  };
+}
 
-/** Gives a machine's engine the image of a node, by all names that Compose projects call it. */
-export async function loadNodeImage(machine: Machine, names: readonly string[]): Promise<void> {
-  const k3s = (name: string) => fileURLToPath(new URL(`k3s/${name}`, import.meta.url));
-  const image = await standInImage({
-    ...{ '/bin/k3s': k3s('k3s'), '/bin/kubectl': k3s('k3s') },
-    ...{ '/bin/tailscale': k3s('tailscale'), '/bin/tailscaled': k3s('tailscale') },
-  });
-  const tags = names.map((name) => `docker tag ${image} ${name}`).join(' && ');
-  const loaded = await tryCommand('sh', [
-    '-c',
-    `docker save "$1" | docker exec -i "$2" docker load`,
-    'sh',
-    image,
-    machine.container,
-  ]);
-  if (loaded.code !== 0) throw new Error(`no image in the engine of ${machine.name}: ${loaded.stderr}`);
-  await machine.run(tags);
+const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
+const TAILSCALE = { '/bin/tailscale': pathOf('k3s/tailscale'), '/bin/tailscaled': pathOf('k3s/tailscale') };
+
+/** The stand-in's node image. */
+export function standInNodeImage(): Promise<string> {
+  return standInImage({ '/bin/k3s': pathOf('k3s/k3s'), '/bin/kubectl': pathOf('k3s/k3s'), ...TAILSCALE });
+}
+
+/** Loads the node image into a machine's engine under all of `names`. `base` is a k3s image, or null for the stand-in. */
+export async function loadNodeImage(machine: Machine, names: readonly string[], base: string | null): Promise<void> {
+  const image = base ?? (await standInNodeImage());
+  const script = 'docker save "$0" | docker exec -i "$1" docker load';
+  await command('sh', ['-c', script, image, machine.container], { timeout: 300_000 });
+  const node = base === null ? image : await addNodeFiles(machine, base);
+  await machine.run(names.map((name) => `docker tag ${node} ${name}`).join(' && '));
+}
+
+/** Adds Tailscale and the entrypoint to a k3s image, as examples/node/Dockerfile does. Returns the new image's ID. */
+async function addNodeFiles(machine: Machine, base: string): Promise<string> {
+  const sources = { ...TAILSCALE, [OUR_ENTRYPOINT]: pathOf('../../src/node/node-entrypoint.sh') };
+  for (const [path, source] of Object.entries(sources)) {
+    await machine.put({ [`/root/image${path}`]: file(await readFile(source, 'utf8'), 0o755) });
+  }
+  const id = await machine.run(`id=$(docker create ${base}) && docker cp /root/image/. "$id:/" &&
+    docker commit "$id" && docker rm -v "$id" >/dev/null`);
+  return id.trim();
 }

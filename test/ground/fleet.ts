@@ -1,16 +1,16 @@
 import { randomInt } from 'node:crypto';
 import { readFile, rm } from 'node:fs/promises';
-import { request } from 'node:https';
 import { join } from 'node:path';
-import { json } from 'node:stream/consumers';
 import { parse, stringify } from 'yaml';
 import { command, tryCommand, until } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { isAlive, temporaryFolder } from '../helpers/temporary.js';
+import { type ApiResponse, type Credentials, credentialsIn, send } from './api-client.js';
 import { createCertificate } from './certificate.js';
-import { DOCKER, loadNodeImage, mayRunDocker } from './engine.js';
+import { dockerService, loadNodeImage, mayRunDocker } from './engine.js';
 import { hostImage } from './image.js';
-import { Machine, standIn } from './machine.js';
+import { Machine } from './machine.js';
+import { type K3sSource, k3sSource, REAL_K3S_OPTIONS, scriptMounts, standInOptions } from './programs.js';
 import { collectionCompose } from './tools/collection-compose.js';
 import { collectionNative } from './tools/collection-native.js';
 import { example } from './tools/example.js';
@@ -19,6 +19,7 @@ import { k3sAnsible, k3sAnsibleOld } from './tools/k3s-ansible.js';
 import { pyratLabs } from './tools/pyratlabs.js';
 import { technoTim } from './tools/techno-tim.js';
 import { type Cluster, file, first, type Left, type Node, type Role, type Tool } from './tools/tool.js';
+import * as workloads from './workloads.js';
 
 const TOOLS = {
   'k3s-ansible': k3sAnsible,
@@ -36,14 +37,21 @@ export const TOOL_NAMES = Object.keys(TOOLS) as readonly ToolName[];
 /** Whether a tool has k3s run by systemd, and not in containers. */
 export const isNative = (name: ToolName): boolean => !('compose' in TOOLS[name]);
 
-/** The program where k3s runs on the host itself, under all its names. */
-const K3S: Left = {
-  files: {},
-  enabled: [],
-  links: Object.fromEntries(
-    ['k3s', 'kubectl', 'crictl', 'ctr'].map((name) => [`/usr/local/bin/${name}`, '/opt/stand-in/k3s/k3s']),
-  ),
-};
+/** Where a supplied k3s binary is mounted. */
+const SUPPLIED_BINARY = '/opt/k3s/k3s';
+
+/** Installs k3s on a host under all its names. */
+function k3sLinks({ supplied }: K3sSource): Left {
+  const program = supplied === null ? '/opt/stand-in/k3s/k3s' : SUPPLIED_BINARY;
+  const links = ['k3s', 'kubectl', 'crictl', 'ctr'].map((name) => [`/usr/local/bin/${name}`, program]);
+  return { files: {}, enabled: [], links: Object.fromEntries(links) };
+}
+
+interface NodeObject {
+  readonly metadata: { readonly name: string };
+  readonly spec: { readonly taints?: readonly { readonly key: string }[] };
+  readonly status: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
+}
 
 /** An edit of the inventory: nodes that get a role, or leave. */
 export type Roles = Readonly<Record<string, Role | 'gone'>>;
@@ -52,7 +60,9 @@ export interface FleetOptions {
   readonly tool: ToolName;
   readonly servers: number;
   readonly agents: number;
-  /** Every disk is as fast as memory, whatever else this machine does. */
+  /** Runs kubelets, containerd, the scheduler and the controller manager. Only for systemd layouts. */
+  readonly workloads?: boolean;
+  /** Keeps k3s's data in memory and lets etcd call fsync, so that disk latency can be measured. */
   readonly hasFastDisks?: boolean;
   /** Additional k3s settings of a node, written to `config.yaml.d`. Only for systemd layouts. */
   readonly k3sConfig?: (node: Node) => Readonly<Record<string, unknown>>;
@@ -62,7 +72,7 @@ export interface FleetOptions {
 const LABEL = 'fleet-role.ground';
 
 /** How long a machine that does much else may take for one step, in milliseconds. */
-const PATIENCE = 180_000;
+const PATIENCE = 300_000;
 
 /**
  * Machines `mini-1` … on a network of their own, provisioned as a tool does it, whose k3s has formed one cluster: the
@@ -88,19 +98,27 @@ export class Fleet {
   readonly #network: string;
   readonly #tool: Tool;
   readonly #options: FleetOptions;
+  readonly #k3s: K3sSource;
+  /** From the admin kubeconfig of the first server. */
+  #admin: Credentials = {};
 
-  private constructor(folder: string, network: string, cluster: Cluster, options: FleetOptions) {
+  private constructor(folder: string, network: string, cluster: Cluster, options: FleetOptions, k3s: K3sSource) {
     this.#folder = folder;
     this.#network = network;
     this.cluster = cluster;
     this.#tool = TOOLS[options.tool];
     this.#options = options;
+    this.#k3s = k3s;
     this.privateKeyFile = join(folder, 'key');
   }
 
   /** A fleet without machines, which only `createFleet` has a use for. */
   static async prepare(options: FleetOptions): Promise<Fleet> {
     const { servers, agents } = options;
+    if (!isNative(options.tool) && (options.workloads || options.k3sConfig)) {
+      throw new Error(`The options workloads and k3sConfig need a systemd layout, but ${options.tool} uses Compose.`);
+    }
+    const k3s = k3sSource(!isNative(options.tool));
     await sweep();
     const folder = await temporaryFolder('ground');
     await command('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', 'fleet', '-f', join(folder, 'key')]);
@@ -109,7 +127,7 @@ export class Fleet {
       const role: Role = index < servers ? 'server' : 'agent';
       return { name: `mini-${index + 1}`, address: `${prefix}.${index + 1}`, role };
     });
-    return new Fleet(folder, network, { nodes, token: 'fleet-token', virtual: `${prefix}.200` }, options);
+    return new Fleet(folder, network, { nodes, token: 'fleet-token', virtual: `${prefix}.200` }, options, k3s);
   }
 
   /** Starts all machines, the first server before those that join it, and waits until they are one cluster. */
@@ -118,30 +136,67 @@ export class Fleet {
     const begin = first(this.cluster);
     const servers = nodes.filter((node) => node.role === 'server');
     const certificate = await createCertificate(this.cluster, this.#folder);
-    await Promise.all(nodes.map((node) => this.#make(node, certificate)));
+    const shared = { ...certificate, ...(this.#options.hasFastDisks && { '/opt/stand-in/fast-disk': file('') }) };
+    const create = await this.#createOptions();
+    await Promise.all(nodes.map((node) => this.#make(node, shared, create)));
     if (this.#tool.hasVirtualAddress) await this.#addVirtualAddress();
-    await this.#boot(begin);
-    await this.until('the first server answers', async () => (await this.get('/api/v1/namespaces')) !== null);
-    await Promise.all(nodes.filter((node) => node !== begin).map((node) => this.#boot(node)));
+    const isListening = async () => (await this.#request('GET', '/ping', begin.name)).status === 200;
+    const firstServer = this.#boot(begin).then(() => this.until('the first server listens', isListening));
+    await Promise.all(nodes.map((node) => (node === begin ? firstServer : this.#boot(node, firstServer))));
+    await this.until('the admin kubeconfig exists', () => this.#loadCredentials());
     // A server alone is on SQLite with most of these tools.
     if (servers.length > 1) await this.untilVoters(servers.map((node) => node.name));
     await Promise.all(servers.map((node) => this.#end(node)));
     const names = nodes.map((node) => node.name);
     await this.until('all nodes are Ready', async () => String(await this.ready()) === String(names));
+    for (const { name } of servers) {
+      await this.until(`${name} is ready`, async () => (await this.#request('GET', '/readyz', name)).status === 200);
+      if (this.#tool.compose !== undefined) continue;
+      const isActive = `systemctl is-active ${this.leaves(name)
+        .enabled.filter((unit) => unit.startsWith('k3s'))
+        .join(' ')}`;
+      await this.until(`k3s is active on ${name}`, async () => (await this.machine(name).try(isActive)).code === 0);
+    }
+  }
+
+  async #loadCredentials(): Promise<boolean> {
+    const kubeconfig = await this.kubectl('config view --raw --minify -o json');
+    if (kubeconfig !== null) this.#admin = credentialsIn(kubeconfig);
+    return kubeconfig !== null;
+  }
+
+  /** The options of `docker create` for this fleet's machines. */
+  async #createOptions(): Promise<readonly string[]> {
+    const { hasFastDisks, workloads: hasWorkloads = false } = this.#options;
+    const { supplied, isReal } = this.#k3s;
+    const options = [
+      `--label=${LABEL}=${process.pid}`,
+      ...(isReal ? [...REAL_K3S_OPTIONS, ...scriptMounts()] : await standInOptions(hasWorkloads)),
+    ];
+    if (hasFastDisks) options.push('--tmpfs=/var/lib/rancher/k3s:exec');
+    if (this.#tool.compose !== undefined) options.push(...(await mayRunDocker()));
+    else if (supplied !== null) options.push(`--volume=${supplied}:${SUPPLIED_BINARY}:ro`);
+    if (hasWorkloads) {
+      const archive = join(this.#folder, 'workload.tar');
+      await workloads.saveWorkloadImage(archive);
+      options.push(`--volume=${archive}:${workloads.IMAGE_ARCHIVE}:ro`);
+    }
+    return options;
   }
 
   /** Makes the machine of a node, which is off, with what the tool puts on a new one. */
-  async #make(node: Node, shared: Left['files']): Promise<void> {
+  async #make(node: Node, shared: Left['files'], create: readonly string[]): Promise<void> {
     const { name, address } = node;
     const network = this.#network;
     const runsDocker = this.#tool.compose !== undefined;
-    const create = [
-      '--label',
-      `${LABEL}=${process.pid}`,
-      ...(this.#options.hasFastDisks ? ['--tmpfs', '/var/lib/rancher/k3s'] : []),
-      ...(runsDocker ? await mayRunDocker() : []),
-    ];
-    const machine = await Machine.create({ name, address, create, network, container: `${network}-${name}` });
+    const machine = await Machine.create({
+      name,
+      address,
+      create,
+      network,
+      container: `${network}-${name}`,
+      sharesMounts: this.#k3s.isReal,
+    });
     this.machines.set(name, machine);
     const login = {
       '/etc/ssh/fleet-keys': file(await readFile(`${this.privateKeyFile}.pub`, 'utf8')),
@@ -153,7 +208,7 @@ export class Fleet {
       Object.keys(settings).length === 0
         ? {}
         : { '/etc/rancher/k3s/config.yaml.d/50-site.yaml': file(stringify(settings)) };
-    const host = runsDocker ? DOCKER : K3S;
+    const host = runsDocker ? dockerService(this.#k3s.isReal) : k3sLinks(this.#k3s);
     await machine.provision({
       files: { ...files, ...login, ...shared, ...config, ...host.files },
       enabled: [...enabled, ...host.enabled],
@@ -161,15 +216,17 @@ export class Fleet {
     });
   }
 
-  /** Boots it for the first time, and has the tool run there what it runs on a new host. */
-  async #boot(node: Node): Promise<void> {
+  /** Boots a new machine and runs the tool's setup on it. k3s does not start until `firstServer` has resolved. */
+  async #boot(node: Node, firstServer?: Promise<void>): Promise<void> {
     const machine = this.machine(node.name);
-    await machine.start();
     const begins = this.#tool.begins?.(this.cluster, node) ?? null;
+    if (begins === null) await firstServer;
+    await machine.start();
     if (begins === null) return;
     const booted = async () => (await machine.try('systemctl is-system-running --wait')).code === 0;
     await this.until(`${node.name} has booted`, booted);
-    if (this.#tool.compose !== undefined) await loadNodeImage(machine, this.#tool.compose.images);
+    if (this.#tool.compose !== undefined) await loadNodeImage(machine, this.#tool.compose.images, this.#k3s.supplied);
+    await firstServer;
     await machine.run(begins.run);
   }
 
@@ -177,7 +234,7 @@ export class Fleet {
     const addresses = this.cluster.nodes.map((node) => node.address);
     await docker([
       ...['run', '-d', '--label', `${LABEL}=${process.pid}`, '--name', `${this.#network}-virtual`],
-      ...['--network', this.#network, '--ip', this.cluster.virtual, ...(await standIn()), await hostImage()],
+      ...['--network', this.#network, '--ip', this.cluster.virtual, ...scriptMounts(), await hostImage()],
       ...['/opt/stand-in/bin/node', '/opt/stand-in/k3s/virtual.mjs', ...addresses],
     ]);
   }
@@ -280,21 +337,84 @@ export class Fleet {
     return code === 0 ? stdout : null;
   }
 
-  /** What a server's API answers, as this machine reaches it; null when it does not. Costs less than kubectl. */
-  async get<T>(path: string, through = first(this.cluster).name): Promise<T | null> {
-    const options = {
-      auth: `server:${this.cluster.token}`,
-      rejectUnauthorized: false,
-      signal: AbortSignal.timeout(5000),
-    };
-    const url = `https://${this.machine(through).address}:6443${path}`;
-    return new Promise((resolve) => {
-      const asked = request(url, options, (response) => {
-        const answer = response.statusCode === 200 ? json(response) : Promise.resolve(null);
-        answer.then((value) => resolve(value as T | null)).catch(() => resolve(null));
-      });
-      asked.on('error', () => resolve(null)).end();
+  /** k3s's own endpoints take the server token, and the Kubernetes API takes the admin's credentials. */
+  #request(method: string, path: string, through: string, object?: object): Promise<ApiResponse> {
+    const credentials = path.startsWith('/db/') ? { auth: `server:${this.cluster.token}` } : this.#admin;
+    const node = this.cluster.nodes.find((each) => each.name === through);
+    const port = (node && this.#options.k3sConfig?.(node)['https-listen-port']) ?? 6443;
+    return send(method, `https://${this.machine(through).address}:${port}${path}`, credentials, object);
+  }
+
+  /** Tries all machines until one responds with success or with the status `tolerated`. Returns the body. */
+  async #requestAny(method: string, path: string, object?: object, tolerated?: number): Promise<string> {
+    let body = '';
+    await this.until(`${method} ${path}`, async () => {
+      for (const name of this.machines.keys()) {
+        const response = await this.#request(method, path, name, object);
+        body = response.body;
+        if ([200, 201, 202, tolerated].includes(response.status)) return true;
+        if ([400, 422].includes(response.status)) throw new Error(body);
+      }
+      return false;
     });
+    return body;
+  }
+
+  /** A server's JSON response, or null if the request fails. Cheaper than kubectl. */
+  async get<T>(path: string, through = first(this.cluster).name): Promise<T | null> {
+    const { status, body } = await this.#request('GET', path, through);
+    return status === 200 && /^[{[]/.test(body) ? JSON.parse(body) : null;
+  }
+
+  /** Creates an object in the collection at `path`, unless it exists. */
+  async create(path: string, object: object): Promise<void> {
+    await this.#requestAny('POST', path, object, 409);
+  }
+
+  /** The pods of a runner or a Deployment. */
+  async pods(name: string): Promise<readonly workloads.Pod[]> {
+    return JSON.parse(await this.#requestAny('GET', `${workloads.PODS}?labelSelector=app=${name}`)).items.map(
+      workloads.podOf,
+    );
+  }
+
+  /** Starts a runner pod with a job that lasts until `finishRunner`. */
+  async startRunner(name: string, node: string): Promise<void> {
+    await this.create(workloads.DEFINITIONS, workloads.RUNNER_DEFINITION);
+    await this.create(workloads.RUNNERS, workloads.busyRunner(name));
+    await this.create(workloads.PODS, workloads.runnerPod(name, node));
+    await this.#untilRunning(name, node);
+  }
+
+  /** Lets the job exit, then deletes the runner as its controller would. Throws if the job was interrupted before. */
+  async finishRunner(name: string): Promise<void> {
+    const [pod] = await this.pods(name);
+    if (!pod?.node || pod.phase !== 'Running' || pod.isTerminating)
+      throw new Error(`The job of ${name} was interrupted.`);
+    await this.machine(pod.node).run(`touch ${workloads.FINISHED_JOBS}/${name}`);
+    // A waiting drain may delete the pod as soon as it has succeeded.
+    await this.until(`${name} succeeds`, async () =>
+      (await this.pods(name)).every(({ phase }) => phase === 'Succeeded'),
+    );
+    for (const path of [workloads.PODS, workloads.RUNNERS])
+      await this.#requestAny('DELETE', `${path}/${name}`, undefined, 404);
+  }
+
+  /** Starts a Deployment whose only pod runs on `node` and may move to any other. */
+  async deploy(name: string, node: string): Promise<void> {
+    // The not-ready taint of a new Node outlasts its condition, and would send the pod elsewhere.
+    await this.until(`${node} is schedulable`, async () => {
+      const { spec }: NodeObject = JSON.parse(await this.#requestAny('GET', `/api/v1/nodes/${node}`));
+      return !spec.taints?.some(({ key }) => key.startsWith('node.kubernetes.io/'));
+    });
+    await this.create(workloads.DEPLOYMENTS, workloads.deployment(name, node));
+    await this.#untilRunning(name, node);
+  }
+
+  #untilRunning(name: string, node: string): Promise<void> {
+    if (!this.#options.workloads) throw new Error(`${name} cannot run: create the fleet with "workloads: true".`);
+    const isRunning = (pod: workloads.Pod): boolean => pod.node === node && pod.phase === 'Running';
+    return this.until(`${name} runs on ${node}`, async () => (await this.pods(name)).some(isRunning));
   }
 
   /** The node names of all voters as a server lists them, sorted; null when it does not answer. */
@@ -306,10 +426,9 @@ export class Fleet {
 
   /** The names of the Nodes that are Ready, sorted. */
   async ready(through?: string): Promise<readonly string[]> {
-    type Node = { metadata: { name: string }; status: { conditions: { type: string; status: string }[] } };
-    const list = await this.get<{ items: Node[] }>('/api/v1/nodes', through);
-    const isReady = (node: Node) =>
-      node.status.conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
+    const list = await this.get<{ items: NodeObject[] }>('/api/v1/nodes', through);
+    const isReady = (node: NodeObject) =>
+      node.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
     return (list?.items ?? [])
       .filter(isReady)
       .map((node) => node.metadata.name)
@@ -325,14 +444,14 @@ export class Fleet {
     try {
       await until(
         what,
-        () => condition().then((holds) => holds || new Promise((resolve) => setTimeout(resolve, 2000, false))),
+        () => condition().then((holds) => holds || new Promise((resolve) => setTimeout(resolve, 1000, false))),
         PATIENCE,
       );
     } catch (error) {
       const logs = [...this.machines.values()].map(async (machine) => {
         const services = "journalctl --no-pager -o cat -n 15 -u 'k3s*'";
         const { stdout } = await machine.try(
-          `${services}; for id in $(docker ps -aq); do docker logs -n 15 $id 2>&1; done`,
+          `${services}; tail -n 3 /var/log/stand-in/*; for id in $(docker ps -aq); do docker logs -n 15 $id 2>&1; done`,
         );
         return `--- ${machine.name}\n${stdout}`;
       });
@@ -370,6 +489,7 @@ async function sweep(): Promise<void> {
   const format = `{{.Name}} {{.Label "${LABEL}"}}`;
   const lines = (await docker(['network', 'ls', '--filter', `label=${LABEL}`, '--format', format])).trim().split('\n');
   for (const [name = '', owner = ''] of lines.filter(Boolean).map((line) => line.split(' '))) {
-    if (!isAlive(Number(owner))) await removeNetwork(name);
+    // Another test file may be removing the same network.
+    if (!isAlive(Number(owner))) await removeNetwork(name).catch(() => {});
   }
 }

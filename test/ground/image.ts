@@ -7,14 +7,10 @@ import { docker } from '../helpers/docker.js';
 
 /** What a host has besides Debian's essential packages: what k3s asks for, and what the stand-in needs. No Python. */
 const PACKAGES =
-  'systemd-sysv dbus openssh-server sudo procps iproute2 libstdc++6 kubernetes-client libdevmapper1.02.1'.split(' ');
+  'systemd-sysv dbus openssh-server sudo procps iproute2 libstdc++6 ca-certificates libdevmapper1.02.1'.split(' ');
 
-/** Run in the new root `$1`. The programs of the stand-in are nothing that a host would have on its PATH. */
+/** Commands that customize the new root, `$1`. */
 const HOOKS = [
-  'mkdir -p "$1/opt/stand-in/bin" && mv "$1/usr/bin/kubectl" "$1/opt/stand-in/bin"',
-  // What the stand-in serves https with: kubectl reaches it as 127.0.0.1, and the nodes do not look.
-  'mkdir "$1/opt/stand-in/tls" && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 ' +
-    '-subj /CN=k3s -addext subjectAltName=IP:127.0.0.1 -keyout "$1/opt/stand-in/tls/key" -out "$1/opt/stand-in/tls/crt"',
   // The one who provisions: sudo without a password, as these tools need it.
   'chroot "$1" useradd --create-home --shell /bin/bash --groups sudo fleet',
   'echo "fleet ALL=(ALL) NOPASSWD: ALL" >"$1/etc/sudoers.d/fleet"',

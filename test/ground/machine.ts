@@ -1,13 +1,13 @@
 import { chmod, chown, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { type CommandResult, command, tryCommand } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { hostImage } from './image.js';
 import { DOMAIN, type Left, SYSTEMD } from './tools/tool.js';
 
-const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
+/** In milliseconds. Several fleets may share the CPU. */
+const COMMAND_TIMEOUT = 180_000;
 
 /** Lets systemd write to its own part of the control groups, and to no other, before it begins. */
 const INIT =
@@ -21,6 +21,8 @@ export interface MachineOptions {
   readonly container: string;
   readonly network: string;
   readonly address: string;
+  /** Real k3s needs shared mount propagation, which systemd does not set up in a container. */
+  readonly sharesMounts?: boolean;
   /** Further words for `docker create`. */
   readonly create?: readonly string[];
 }
@@ -58,9 +60,8 @@ export class Machine {
         '--tmpfs',
         '/tmp',
       ],
-      ...(await standIn()),
       ...(options.create ?? []),
-      ...[await hostImage(), '/bin/sh', '-c', INIT],
+      ...[await hostImage(), '/bin/sh', '-c', options.sharesMounts ? `mount --make-rshared /; ${INIT}` : INIT],
     ]);
     return new Machine(options);
   }
@@ -99,7 +100,10 @@ export class Machine {
 
   /** Runs a shell command as root, whatever its exit status. */
   try(script: string, input = ''): Promise<CommandResult> {
-    return tryCommand('docker', ['exec', '-i', this.container, 'sh', '-c', script], { input });
+    return tryCommand('docker', ['exec', '-i', this.container, 'sh', '-c', script], {
+      input,
+      timeout: COMMAND_TIMEOUT,
+    });
   }
 
   /** Standard output of a shell command run by root; throws when it fails. */
@@ -128,17 +132,4 @@ export class Machine {
       ...['network', 'connect', '--ip', this.address, '--alias', this.name, '--alias', `${this.name}.${DOMAIN}`],
       ...[this.#options.network, this.container],
     ]);
-}
-
-/** What mounts the stand-in k3s, and what it is made of, into a container of the host image. */
-export async function standIn(): Promise<readonly string[]> {
-  const etcd = await tryCommand('which', ['etcd']);
-  if (etcd.code !== 0) throw new Error('etcd is not installed: run "bash .ci/install.sh" (package etcd-server)');
-  const mounts = {
-    'bin/node': process.execPath,
-    'bin/etcd': etcd.stdout.trim(),
-    k3s: join(REPOSITORY, 'test/ground/k3s'),
-    'node_modules/yaml': join(REPOSITORY, 'node_modules/yaml'),
-  };
-  return Object.entries(mounts).flatMap(([to, from]) => ['--volume', `${from}:/opt/stand-in/${to}:ro`]);
 }

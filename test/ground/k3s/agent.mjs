@@ -1,70 +1,79 @@
-// An agent: registers its Node through any server that it knows, and says that it lives.
+// `k3s agent`: presents its node password, and reaches the API through a local load balancer.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
+import { dirname } from 'node:path';
+import { pipeline } from 'node:stream';
 import { callSupervisor } from './client.mjs';
-import { kubeletMarks, nodePassword } from './nodes.mjs';
-import { ADDRESS, DATA, fatal, log, NODE, option, sleep, TIMES, token } from './settings.mjs';
+import { useApiToken } from './kubernetes.mjs';
+import { every, retry } from './loops.mjs';
+import { nodePassword } from './node-password.mjs';
+import { DATA, fatal, LOCAL_API_PORT, NODE, option, TIMES, token } from './settings.mjs';
 
-/** What k3s remembers of the servers, for the URL that it was told of. */
-const BALANCER = `${DATA}/agent/etc/k3s-agent-load-balancer.json`;
+/** The server addresses that the agent has learned. They apply only while its join URL stays the same. */
+const STATE = `${DATA}/agent/etc/k3s-agent-load-balancer.json`;
 
-/** Runs an agent until the process ends; `up` is called once a server has taken it. */
-export async function runAgent(up) {
-  const url = option('server');
-  if (url === '') fatal('--server is required');
+/** Resolves once the agent is up. Even a rejected node password is retried indefinitely. */
+export async function runAgent(startNode) {
+  if (option('server') === '') fatal('--server is required');
   if (token() === '') fatal('--token is required');
-  process.once('SIGTERM', () => process.exit(0));
-  const servers = new Servers(url);
-  const node = { name: NODE, address: ADDRESS, password: nodePassword(), ...kubeletMarks() };
-  // For ever, a refused password included.
-  while (!(await servers.tell('/v1-k3s/node', node))) await sleep(TIMES.retry);
-  up();
-  for (;;) {
-    await sleep(TIMES.heartbeat);
-    await servers.tell('/v1-k3s/node/heartbeat', { name: NODE });
-  }
+  const balancer = new LoadBalancer(option('server'));
+  const node = { name: NODE, password: nodePassword() };
+  const { apiToken } = await retry('a server', () => balancer.call('/v1-k3s/node', node));
+  useApiToken(apiToken);
+  balancer.listen();
+  every(TIMES.heartbeat, () => balancer.refresh());
+  await startNode();
 }
 
-/** The agent's own list of servers: that of its URL, and those that it has been told of. */
-class Servers {
+class LoadBalancer {
   #url;
   #addresses = [];
-  /** Who answered last is asked first: one that is gone costs its whole timeout. */
-  #last = null;
+  /** The URL of the server that responded last. */
+  #current;
+  #connections = new Set();
 
   constructor(url) {
     this.#url = url;
-    try {
-      const { ServerURL, ServerAddresses } = JSON.parse(readFileSync(BALANCER, 'utf8'));
-      if (ServerURL === url) this.#addresses = ServerAddresses;
-    } catch {
-      // The first start.
-    }
+    this.#current = url;
+    const state = existsSync(STATE) ? JSON.parse(readFileSync(STATE, 'utf8')) : {};
+    if (state.ServerURL === url) this.#addresses = state.ServerAddresses;
   }
 
-  /** Asks one after the other; whether one of them took it. */
-  async tell(path, body) {
-    const all = [this.#url, ...this.#addresses.map((address) => `https://${address}`)];
-    for (const each of new Set(all.includes(this.#last) ? [this.#last, ...all] : all)) {
+  /** Forwards local API connections to the current server. */
+  listen() {
+    createServer({ noDelay: true }, (client) => {
+      const { hostname, port } = new URL(this.#current);
+      const server = connect({ host: hostname, port: Number(port || 443), noDelay: true });
+      this.#connections.add(client);
+      pipeline(client, server, client, () => this.#connections.delete(client));
+    }).listen(LOCAL_API_PORT, '127.0.0.1');
+  }
+
+  /** Calls the current server, and fails over to the others. */
+  async call(path, body) {
+    let failure;
+    for (const url of new Set([this.#current, ...this.#addresses.map((each) => `https://${each}`), this.#url])) {
       try {
-        this.#learn(JSON.parse(await callSupervisor(each, path, { auth: `node:${token()}`, body, timeout: 6000 })));
-        this.#last = each;
-        return true;
+        const text = await callSupervisor(url, path, { auth: `node:${token()}`, body, timeout: 6000 });
+        if (url !== this.#current) for (const connection of this.#connections) connection.destroy();
+        this.#current = url;
+        return JSON.parse(text);
       } catch (error) {
-        log(error.message);
-        // A refusal is an answer.
-        if (error.status === 401 || error.status === 403) return false;
+        if (error.status === 401 || error.status === 403) throw error;
+        failure = error;
       }
     }
-    return false;
+    throw failure;
   }
 
-  /** Keeps the servers' own list, on disk too. An empty one tells nothing. */
-  #learn(found) {
-    const addresses = found.map((address) => `${address}:${new URL(this.#url).port || 6443}`);
-    if (found.length === 0 || JSON.stringify(addresses) === JSON.stringify(this.#addresses)) return;
+  /** Fetches and stores the addresses of the API servers. */
+  async refresh() {
+    const addresses = await this.call('/v1-k3s/apiservers');
+    if (addresses.length === 0 || String(addresses) === String(this.#addresses)) return;
     this.#addresses = addresses;
-    mkdirSync(`${DATA}/agent/etc`, { recursive: true });
-    writeFileSync(BALANCER, JSON.stringify({ ServerURL: this.#url, ServerAddresses: addresses }));
+    mkdirSync(dirname(STATE), { recursive: true });
+    writeFileSync(`${STATE}.new`, JSON.stringify({ ServerURL: this.#url, ServerAddresses: addresses }));
+    renameSync(`${STATE}.new`, STATE);
   }
 }

@@ -1,38 +1,72 @@
-// What k3s's controllers do to members and Nodes. The removal acts on whichever server holds the lease `k3s-etcd`;
-// learners and conditions are looked after by the k3s of the etcd leader.
+// k3s's Node controllers: role metadata, etcd member removal and Node deletion.
 
-import { hostname } from 'node:os';
 import * as etcd from './etcd.mjs';
-import { ETCD_LABEL, forgetNode, MEMBER_ADDRESS, MEMBER_NAME, REMOVE, REMOVED_NAME } from './nodes.mjs';
-import { log, RELEASE, TIMES } from './settings.mjs';
+import { monitorHollowNodes } from './hollow-node.mjs';
+import * as api from './kubernetes.mjs';
+import { every, retry } from './loops.mjs';
+import { deletePassword } from './node-password.mjs';
+import { ADDRESS, HAS_WORKLOADS, log, NODE, RELEASE, TIMES } from './settings.mjs';
 
-const hostOf = (url) => new URL(url).hostname.replace(/^\[|\]$/g, '');
+const ROLE = 'node-role.kubernetes.io';
+export const ETCD_LABEL = `${ROLE}/etcd`;
+const MEMBER_NAME = 'etcd.k3s.cattle.io/node-name';
+const MEMBER_ADDRESS = 'etcd.k3s.cattle.io/node-address';
+const REMOVE = 'etcd.k3s.cattle.io/remove';
+const REMOVED_NAME = 'etcd.k3s.cattle.io/removed-node-name';
+const FINALIZER = 'wrangler.cattle.io/node';
 
-/** Takes or renews the lease `k3s-etcd`; true while this server holds it. */
-export async function holdsLease(store) {
-  const now = Date.now();
-  const lease = await store.get('leases', 'kube-system', 'k3s-etcd');
-  const age = now - Date.parse(lease?.spec.renewTime ?? 0);
-  const mine = lease?.spec.holderIdentity === hostname();
-  if (age < (mine ? TIMES.lease / 3 : TIMES.lease)) return mine;
-  const next = {
-    ...{ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease' },
-    metadata: { name: 'k3s-etcd', namespace: 'kube-system', uid: 'k3s-etcd' },
-    spec: { holderIdentity: hostname(), renewTime: new Date(now).toISOString().replace('Z', '000Z') },
-  };
-  return store.put('leases', next, lease?.metadata.resourceVersion ?? '0').then(
-    () => true,
-    () => false,
-  );
+const patchMetadata = (name, metadata) => api.patch(`${api.NODES}/${name}`, { metadata });
+const annotate = (name, annotations) => patchMetadata(name, { annotations });
+
+/** Resolves once this server's Node has its role labels. `member` is the etcd member name, or null on SQLite. */
+export async function startControllers(member) {
+  every(TIMES.controllerTick, async () => {
+    if (!(await holdsLease())) return;
+    const nodes = await api.list(api.NODES);
+    for (const { metadata } of nodes) {
+      const handle = metadata.deletionTimestamp === undefined ? syncNode : finalizeNode;
+      await handle({ labels: {}, annotations: {}, finalizers: [], ...metadata }).catch((error) =>
+        log(`error syncing ${metadata.name}: ${error.message}`, 'error'),
+      );
+    }
+    if (!HAS_WORKLOADS) await monitorHollowNodes(nodes);
+  });
+  await retry('the Node of this server', () => syncOwnMetadata(member));
+  every(TIMES.heartbeat, () => syncOwnMetadata(member));
 }
 
-/** Looks at every Node for a removal that is asked for, or a deletion that waits for one. */
-export async function removals(store) {
-  for (const node of await store.list('nodes')) {
-    const act = node.metadata.deletionTimestamp === undefined ? sync : onRemove;
-    // It is tried again, for ever.
-    await act(store, node).catch((error) => log(`error syncing ${node.metadata.name}: ${error.message}`));
+async function syncOwnMetadata(member) {
+  const roles = ['control-plane', 'master', ...(member === null ? [] : ['etcd'])];
+  const labels = Object.fromEntries(roles.map((role) => [`${ROLE}/${role}`, 'true']));
+  const annotations = member === null ? {} : { [MEMBER_NAME]: member, [MEMBER_ADDRESS]: ADDRESS };
+  const { metadata } = JSON.parse(await api.request('GET', `${api.NODES}/${NODE}`));
+  const current = { ...metadata.labels, ...metadata.annotations };
+  if (Object.entries({ ...labels, ...annotations }).every(([key, value]) => current[key] === value)) return;
+  // A removed member still gets responses for a moment, and must not restore its annotations.
+  if (member !== null && !(await etcd.members()).some((each) => each.name === member)) return;
+  await patchMetadata(NODE, { labels, annotations, resourceVersion: metadata.resourceVersion });
+}
+
+/** The last known state of the Lease, and when it must be read again. */
+let election = { isLeader: false, validUntil: 0 };
+
+/** Acquires or renews the Lease `k3s-etcd`, whose holder runs the cluster-wide controllers. */
+async function holdsLease() {
+  if (Date.now() < election.validUntil) return election.isLeader;
+  const leases = api.leasesIn('kube-system');
+  const lease = await api.get(`${leases}/k3s-etcd`);
+  const expiry = lease === null ? 0 : Date.parse(lease.spec.renewTime) + TIMES.lease;
+  if (Date.now() < expiry && lease.spec.holderIdentity !== NODE) {
+    election = { isLeader: false, validUntil: expiry };
+    return false;
   }
+  const next = {
+    metadata: { name: 'k3s-etcd', resourceVersion: lease?.metadata.resourceVersion },
+    spec: { holderIdentity: NODE, renewTime: api.microTime() },
+  };
+  const written = await (lease === null ? api.create(leases, next) : api.patch(`${leases}/k3s-etcd`, next));
+  election = { isLeader: written !== null, validUntil: Date.now() + TIMES.lease / 3 };
+  return election.isLeader;
 }
 
 function memberOf({ name, annotations }) {
@@ -43,125 +77,54 @@ function memberOf({ name, annotations }) {
   return [member, address];
 }
 
-async function sync(store, { metadata }) {
-  const { name, labels, annotations } = metadata;
-  // Without the label it is skipped without a word.
+/** Adds the finalizer and carries out a requested member removal. */
+async function syncNode(metadata) {
+  const { name, labels, annotations, finalizers } = metadata;
+  if (!finalizers.includes(FINALIZER)) await patchMetadata(name, { finalizers: [FINALIZER] });
+  // k3s silently ignores the request on a Node without the etcd label.
   if (labels[ETCD_LABEL] === undefined || annotations[REMOVE]?.toLowerCase() !== 'true') return;
-  // What an old release leaves behind it errs on for ever.
   const [member, address] = memberOf(metadata);
   const removed = annotations[REMOVED_NAME];
   if (removed === member) return;
   if (removed !== undefined) {
-    // A second demotion: both go, and the member stays.
+    // The record of an earlier removal cancels the request.
     log(`resetting removed node flag of ${name}`);
-    await annotate(store, name, { [REMOVE]: null, [REMOVED_NAME]: null });
+    await annotate(name, { [REMOVE]: null, [REMOVED_NAME]: null });
     return;
   }
   try {
-    await removePeer(member, address);
+    await removeMember(member, address);
   } catch (error) {
-    // The last voter: the request goes, the member stays.
     if (!error.message.includes('not enough started members')) throw error;
     log(`refused to remove ${member}: ${error.message}`);
-    await annotate(store, name, { [REMOVE]: null });
+    await annotate(name, { [REMOVE]: null });
     return;
   }
-  const asked = RELEASE.removeStays ? {} : { [REMOVE]: null };
-  await annotate(store, name, { [REMOVED_NAME]: member, ...asked, [MEMBER_NAME]: null, [MEMBER_ADDRESS]: null });
+  const request = RELEASE.removeStays ? {} : { [REMOVE]: null };
+  await annotate(name, { [REMOVED_NAME]: member, ...request, [MEMBER_NAME]: null, [MEMBER_ADDRESS]: null });
 }
 
-/** A Node that is deleted takes its member with it, unless one was noted as removed before. */
-async function onRemove(store, { metadata }) {
+/** Deleting a Node deletes its password and removes its etcd member, unless a removal is already recorded. */
+async function finalizeNode(metadata) {
   if (metadata.labels[ETCD_LABEL] !== undefined && metadata.annotations[REMOVED_NAME] === undefined) {
-    await removePeer(...memberOf(metadata));
+    await removeMember(...memberOf(metadata));
   }
-  await forgetNode(store, metadata.name);
+  await deletePassword(metadata.name);
+  await patchMetadata(metadata.name, { '$deleteFromPrimitiveList/finalizers': [FINALIZER] });
+  await api.remove(`${api.leasesIn('kube-node-lease')}/${metadata.name}`);
 }
 
-/** Removes the member of exactly this name and address; that there is none is success as well. */
-async function removePeer(name, address) {
+/** Removes the member with exactly this name and address, if there is one. */
+async function removeMember(name, address) {
   const members = await etcd.members();
-  const found = members.find(
-    (member) => member.name === name && member.peerUrls.some((url) => hostOf(url) === address),
-  );
+  const found = members.find((member) => member.name === name && etcd.hasAddress(member, address));
   if (found === undefined) return;
   const { leader, header } = await etcd.status();
   if (leader === found.id && !RELEASE.removeStays) {
-    // A leader hands over first; the request goes to itself, so it has to be up.
     const others = members.filter((each) => !each.learner && each.id !== leader);
     const next = others.find((each) => each.id === header.member_id) ?? others[0];
     if (next !== undefined) await etcd.moveLeader(found.clientUrls[0], next.id);
   }
   log(`removing etcd member ${name}`);
   await etcd.remove(found.id);
-}
-
-const annotate = (store, name, changes) =>
-  store.update('nodes', '', name, ({ metadata }) => {
-    for (const [key, value] of Object.entries(changes)) {
-      if (value === null) delete metadata.annotations[key];
-      else metadata.annotations[key] = value;
-    }
-  });
-
-/** What a member says of itself; null where it says nothing. */
-const statusOf = async ({ clientUrls: [url] }) => (url === undefined ? null : etcd.status(url).catch(() => null));
-
-/** The leader's part: learners become voters or are evicted, and Nodes say whether they vote. */
-export class Leader {
-  /** Since when a learner is where it is, by its id. */
-  #progress = new Map();
-
-  async tick(store) {
-    const { leader, header } = await etcd.status();
-    if (leader !== header.member_id) {
-      this.#progress.clear();
-      return;
-    }
-    const learners = (await etcd.members()).filter((member) => member.learner);
-    for (const id of this.#progress.keys()) if (!learners.some((each) => each.id === id)) this.#progress.delete(id);
-    for (const member of learners) await this.#learner(member);
-    await conditions(store, await etcd.members());
-  }
-
-  async #learner(member) {
-    const index = BigInt((await statusOf(member))?.raftIndex ?? 0);
-    const before = this.#progress.get(member.id);
-    if (before === undefined || index > before.index) this.#progress.set(member.id, { index, since: Date.now() });
-    // One that has a name has started; etcd itself says when it has caught up.
-    if (
-      member.name !== '' &&
-      (await etcd.promote(member.id).then(
-        () => true,
-        () => false,
-      ))
-    ) {
-      log(`promoted learner ${member.name}`);
-      return;
-    }
-    if (Date.now() - this.#progress.get(member.id).since < TIMES.learnerStall) return;
-    log(`removing learner ${member.name || member.id} due to no raft progress`);
-    await etcd.remove(member.id);
-  }
-}
-
-/** EtcdIsVoter, only of Nodes with the label. */
-async function conditions(store, members) {
-  const health = new Map(await Promise.all(members.map(async (each) => [each.id, (await statusOf(each)) !== null])));
-  for (const node of await store.list('nodes')) {
-    if (node.metadata.labels[ETCD_LABEL] !== 'true') continue;
-    const { address } = node.status.addresses[0];
-    const member = members.find((each) => each.peerUrls.some((url) => hostOf(url) === address));
-    const [status, reason] =
-      member === undefined
-        ? ['False', 'NotAMember']
-        : member.learner
-          ? ['False', 'MemberIsLearner']
-          : health.get(member.id)
-            ? ['True', 'MemberNotLearner']
-            : ['False', 'Unhealthy'];
-    await store.update('nodes', '', node.metadata.name, (now) => {
-      now.status.conditions = [{ type: 'EtcdIsVoter', status, reason }];
-    });
-  }
 }

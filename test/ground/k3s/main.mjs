@@ -1,25 +1,28 @@
-// Which of k3s's commands it is.
+// Dispatches k3s's subcommands.
 
 import { spawn } from 'node:child_process';
 import { runAgent } from './agent.mjs';
+import { startHollowNode } from './hollow-node.mjs';
+import { startKubelet } from './kubelet.mjs';
+import { shutDown } from './processes.mjs';
 import { runServer } from './server.mjs';
-import { args, command, fatal, log, program, RELEASE } from './settings.mjs';
+import { args, command, fatal, HAS_WORKLOADS, log, program, RELEASE } from './settings.mjs';
 import { runSnapshotCommand } from './snapshot-command.mjs';
 
-/** Tells systemd that a unit of `Type=notify` is up. */
-function up() {
+async function runNode(run) {
+  log(`starts: ${command} ${args.join(' ').replace(/(token[= ])\S+/g, '$1***')}`);
+  for (const signal of ['SIGTERM', 'SIGINT']) process.once(signal, shutDown);
+  await run(HAS_WORKLOADS ? startKubelet : startHollowNode);
   log(`k3s ${command === 'agent' ? 'agent ' : ''}is up and running`);
   if (process.env.NOTIFY_SOCKET) spawn('systemd-notify', ['--ready'], { stdio: 'inherit' });
 }
 
 const commands = {
-  version: async () => console.log(`k3s version ${RELEASE.version} (stand-in with a real etcd)`),
+  version: async () => console.log(`k3s version ${RELEASE.version} (stand-in)`),
   'etcd-snapshot': runSnapshotCommand,
-  server: runServer,
-  agent: runAgent,
+  server: () => runNode(runServer),
+  agent: () => runNode(runAgent),
 };
-// As k3s shows itself to ps: its arguments are hidden.
+// k3s hides its arguments from ps.
 process.title = `${program} ${command}`;
-if (command === 'server' || command === 'agent')
-  log(`starts: ${command} ${args.join(' ').replace(/(token[= ])\S+/g, '$1***')}`);
-commands[command](up).catch((error) => fatal(error.message));
+commands[command]().catch((error) => fatal(error.message));

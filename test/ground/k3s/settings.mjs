@@ -1,4 +1,4 @@
-// What this k3s was started as, and the times of k3s, shortened so that a test does not wait for them.
+// The options, paths and intervals of this k3s process.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
@@ -14,7 +14,7 @@ try {
   fatal(error.message);
 }
 
-/** The value that counts, '' for none; all values; whether a switch is on. */
+/** The effective value of an option, or '' if it is not set. */
 export const option = (name) => options.get(name)?.at(-1) ?? '';
 export const optionList = (name) => (options.get(name) ?? []).flatMap((value) => value.split(',')).filter(Boolean);
 export const isOn = (name) => /^(true|1|t)$/i.test(option(name));
@@ -24,7 +24,7 @@ export const secretOf = (token) => token.trim().replace(/^K10[^:]*::[^:]*:/, '')
 export const token = (name = 'token') =>
   secretOf(option(name) || (option(`${name}-file`) === '' ? '' : readFileSync(option(`${name}-file`), 'utf8')));
 
-/** Where nothing is said: the address of the machine itself, as k3s takes that of the default route. */
+/** The default node IP: the address of the machine's own interface. */
 const ownAddress = () =>
   Object.entries(networkInterfaces())
     .filter(([name]) => !/^(lo|docker|br-|veth)/.test(name))
@@ -37,9 +37,28 @@ export const PORT = Number(option('https-listen-port') || 6443);
 export const DATA = option('data-dir') || '/var/lib/rancher/k3s';
 export const SERVER = `${DATA}/server`;
 
+/** The API server on a server, and the load balancer on an agent. */
+export const LOCAL_API_PORT = 6444;
+export const HOME = '/opt/stand-in';
+export const RUN = '/run/stand-in';
+export const TLS = { cert: `${HOME}/tls/crt`, key: `${HOME}/tls/key` };
+export const WORKLOAD_IMAGE = '/var/lib/rancher/k3s/agent/images/workload.tar';
+export const HAS_WORKLOADS = existsSync(`${HOME}/bin/containerd`);
+export const HAS_FAST_DISK = existsSync(`${HOME}/fast-disk`);
+
+const CRITICAL = `agent-token cluster-cidr cluster-dns cluster-domain disable-cloud-controller disable-helm-controller
+  disable-network-policy egress-selector-mode embedded-registry flannel-backend flannel-external-ip flannel-ipv6-masq
+  secrets-encryption service-cidr`.split(/\s+/);
+
+/** The options that a joining server must share with the cluster. */
+export const criticalOptions = () => ({
+  ...Object.fromEntries(CRITICAL.map((name) => [name, option(name)])),
+  'disable=servicelb': optionList('disable').includes('servicelb'),
+});
+
 /**
- * What releases do differently. `removeStays`: a removal leaves `remove` on the Node, and a leader is removed without
- * handing over. `removedFirst`: what a tombstone means to a server that has none to join.
+ * Differences between k3s releases. `removeStays`: a removal leaves the `remove` annotation, and does not transfer
+ * leadership first. `removedFirst`: what a server with a tombstone and no join URL does.
  */
 const RELEASES = {
   worst: { version: 'v1.33.6+k3s1', removeStays: false, removedFirst: 'new cluster' },
@@ -49,26 +68,23 @@ const RELEASES = {
 const RELEASE_FILE = '/opt/stand-in/release';
 export const RELEASE = RELEASES[existsSync(RELEASE_FILE) ? readFileSync(RELEASE_FILE, 'utf8').trim() : 'worst'];
 
-/** Milliseconds; k3s's own in brackets. */
+/** In milliseconds. The real values are in parentheses. */
 export const TIMES = {
-  /** How often the etcd leader's k3s looks at learners and conditions (15 s). */
-  leaderTick: 1000,
-  /** How long a learner may stay without progress before it is evicted (5 min). */
-  learnerStall: 15_000,
-  /** How often the controllers look at the Nodes (k3s watches). */
-  controllerTick: 1000,
-  /** How long the lease of the controllers counts without renewal (45 s). */
-  lease: 5000,
-  /** How often a node says that it lives (10 s), and how long it is believed (40 s). */
-  heartbeat: 2000,
-  heartbeatGrace: 12_000,
-  /** How long the agents are told of a server that says nothing more (15 s). */
-  endpoint: 8000,
-  /** How often what k3s tries for ever is tried (1 s). */
-  retry: 1000,
+  /** How often the etcd leader checks learners, and updates conditions (both 15 s). */
+  learnerTick: 1500,
+  conditionTick: 3000,
+  /** How long a learner may make no progress before it is removed (5 min). */
+  learnerStall: 60_000,
+  /** How often the controllers list the Nodes (k3s watches them). */
+  controllerTick: 2000,
+  /** The duration of the controllers' Lease (45 s). */
+  lease: 12_000,
+  /** How often a node renews its Lease (10 s), and how long it stays Ready without a renewal (50 s). */
+  heartbeat: 4000,
+  heartbeatGrace: 30_000,
+  retry: 500,
+  shutdown: 4000,
 };
-
-export const sleep = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /** Writes a line in k3s's log format. */
 export function log(text, level = 'info') {

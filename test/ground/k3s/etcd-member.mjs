@@ -1,0 +1,73 @@
+// This server's etcd process and its data directory.
+
+import { randomBytes } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { LOCAL_ETCD } from './etcd.mjs';
+import { startProgram } from './processes.mjs';
+import { ADDRESS, fatal, HAS_FAST_DISK, log, NODE, optionList, SERVER } from './settings.mjs';
+
+const DIRECTORY = `${SERVER}/db/etcd`;
+const NAME = `${DIRECTORY}/name`;
+const TOMBSTONE = `${DIRECTORY}/tombstone`;
+export const PEER_URL = `http://${ADDRESS}:2380`;
+
+/** What etcd logs when it learns that it was removed. */
+const REMOVED = /permanently removed from the cluster|data-dir used by this member must be removed/;
+
+/** As in k3s, only the write-ahead log counts. */
+export const isInitialized = () => existsSync(`${DIRECTORY}/member/wal`);
+export const hasTombstone = () => existsSync(TOMBSTONE);
+
+/** The member name on disk, or a new one: the node name and eight hexadecimal digits. */
+export function memberName() {
+  if (!existsSync(NAME)) {
+    mkdirSync(DIRECTORY, { recursive: true, mode: 0o700 });
+    writeFileSync(NAME, `${NODE}-${randomBytes(4).toString('hex')}`);
+  }
+  return readFileSync(NAME, 'utf8').trim();
+}
+
+export const forgetName = () => rmSync(NAME, { force: true });
+
+/** Moves a removed member's data aside, and keeps at most six such backups. */
+export function backUp() {
+  renameSync(DIRECTORY, `${SERVER}/db/etcd-backup-${Math.floor(Date.now() / 1000)}`);
+  const old = readdirSync(`${SERVER}/db`).filter((name) => name.startsWith('etcd-backup-'));
+  for (const name of old.sort().slice(0, -6)) rmSync(`${SERVER}/db/${name}`, { recursive: true });
+}
+
+/**
+ * Starts etcd. `peers` are the members to join, as `name=peerURL`. k3s exits when etcd does, and writes a tombstone
+ * first if the member was removed.
+ */
+export function startEtcd(peers = []) {
+  const name = memberName();
+  const child = startProgram('etcd', {
+    name,
+    'data-dir': DIRECTORY,
+    logger: 'zap',
+    'log-outputs': 'stderr',
+    'log-level': 'warn',
+    'listen-client-urls': `${LOCAL_ETCD},http://${ADDRESS}:2379`,
+    'advertise-client-urls': `http://${ADDRESS}:2379`,
+    'listen-peer-urls': PEER_URL,
+    'initial-advertise-peer-urls': PEER_URL,
+    'listen-metrics-urls': 'http://127.0.0.1:2381',
+    'initial-cluster': [...peers, `${name}=${PEER_URL}`],
+    'initial-cluster-state': peers.length === 0 ? 'new' : 'existing',
+    'heartbeat-interval': 300,
+    'election-timeout': 3000,
+    'pre-vote': true,
+    'unsafe-no-fsync': !HAS_FAST_DISK,
+    ...Object.fromEntries(optionList('etcd-arg').map((each) => each.split('='))),
+  });
+  let isRemoved = false;
+  child.stderr.on('data', (text) => {
+    if (isRemoved || !REMOVED.test(text)) return;
+    isRemoved = true;
+    writeFileSync(TOMBSTONE, '', { mode: 0o600 });
+    log('This node has been removed from the cluster - please restart k3s to rejoin the cluster');
+    setTimeout(fatal, 2000, 'leaderelection lost for k3s');
+  });
+  child.once('close', (code) => isRemoved || fatal(`etcd exited with ${code}`));
+}

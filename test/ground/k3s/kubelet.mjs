@@ -1,0 +1,27 @@
+// The real kubelet and containerd of a fleet with workloads.
+
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { COMPONENT_KUBECONFIG } from './kubernetes.mjs';
+import { retry } from './loops.mjs';
+import { superviseProgram } from './processes.mjs';
+import { ADDRESS, HOME, NODE, optionList, WORKLOAD_IMAGE } from './settings.mjs';
+
+const run = promisify(execFile);
+const CONFIG = `${HOME}/k3s/config`;
+
+export async function startKubelet() {
+  superviseProgram('containerd', { config: `${CONFIG}/containerd.toml` });
+  await run('mount', ['--make-rshared', '/var/lib/kubelet']);
+  await retry('containerd', () => run(`${HOME}/bin/ctr`, ['-n', 'k8s.io', 'images', 'import', WORKLOAD_IMAGE]));
+  const flags = {
+    config: `${CONFIG}/kubelet.yaml`,
+    kubeconfig: COMPONENT_KUBECONFIG,
+    'hostname-override': NODE,
+    'node-ip': ADDRESS,
+    'node-labels': optionList('node-label'),
+    'register-with-taints': optionList('node-taint'),
+  };
+  // In its rootless mode the kubelet needs neither the kernel log nor writable kernel settings.
+  superviseProgram('kubelet', flags, ['unshare', '--user', '--map-root-user']);
+}

@@ -31,7 +31,8 @@ const connectionTo = ({ name }: Host): Connection => ({
 });
 
 function apiOf(run: string): ClusterApi {
-  return createClusterApi((host) => kubectlOn(host, connectionTo(host), ['k3s', 'kubectl']), {
+  const commands = { kubectl: ['k3s', 'kubectl'], k3s: ['k3s'], dataDir: MINI1.dataDir };
+  return createClusterApi((host) => kubectlOn(host.name, connectionTo(host), commands), {
     run,
     record: { commit: 'a'.repeat(40), repository: 'o/fleet' },
     runner: [],
@@ -78,7 +79,7 @@ it('a server leaves and comes back', async () => {
   await machine.put({ [fence]: file('[Service]\nExecCondition=/bin/false\n') });
   await machine.run('systemctl daemon-reload');
 
-  expect(await carryOut({ action: 'snapshot' })).toBeNull();
+  expect(await api.snapshot(MINI1, 'mini-1')).toMatchObject({ kind: 'saved' });
   expect(await carryOut({ action: 'drain', waits: true })).toBeNull();
   expect(await carryOut({ action: 'remove-member', member })).toBeNull();
   expect(await carryOut({ action: 'confirm-removed', member })).toBeNull();

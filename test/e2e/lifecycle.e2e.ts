@@ -33,10 +33,13 @@ const MOVED: Roles = { 'mini-1': 'agent', 'mini-4': 'server' };
 const SERVERS = ['mini-2', 'mini-3', 'mini-4'];
 /** A server that no stage demotes or rejoins. */
 const WITNESS = 'mini-3';
+/** The ConfigMap that records the last apply. */
+const RECORD = 'fleet-role';
 
 let steered: Steered;
 let fleet: Fleet;
 let move: ActionResult;
+let adoptionRecord: unknown;
 beforeAll(async () => {
   steered = await Steered.start({ tool, servers: 3, agents: 2, workloads });
   fleet = steered.fleet;
@@ -102,8 +105,20 @@ stage('turning the controller on adopts the running cluster', async () => {
   expect.soft(run.log).toMatch(/\n::group::1\/\d+ +\S.*\n::endgroup::\n/s);
   expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
   for (const { name, role } of fleet.cluster.nodes) expect(await roleFile(fleet.machine(name), tool), name).toBe(role);
-  expect(await configMaps()).toContain('fleet-role');
+  adoptionRecord = (await fleet.get<{ data: unknown }>(`/api/v1/namespaces/kube-system/configmaps/${RECORD}`))?.data;
+  expect(JSON.stringify(adoptionRecord)).toContain(await steered.git('rev-parse', 'HEAD'));
 });
+
+// One layout per runtime.
+if (tool === 'k3s-ansible' || tool === 'collection-compose') {
+  stage('a server with disable-etcd is refused by name', async () => {
+    const path = '/etc/rancher/k3s/config.yaml.d/split.yaml';
+    const machine = fleet.machine('mini-2');
+    await runInNode(machine, tool, 'server', `mkdir -p ${dirname(path)} && echo 'disable-etcd: true' >${path}`);
+    expect.soft(await steered.apply()).toMatch(/mini-2 is a control-plane-only server.*exit 1$/s);
+    await runInNode(machine, tool, 'server', `rm ${path}`);
+  });
+}
 
 stage('a pull request gets a check run with the plan and changes no host', async () => {
   const before = await fileTimes(fleet);
@@ -184,6 +199,23 @@ if (tool === 'collection-compose') {
     expect.soft(await steered.apply(MOVED, { rollout: 'true' })).toMatch(/exit 0$/);
     const url = await runInNode(fleet.machine('mini-5'), tool, 'agent', 'echo "$K3S_URL"');
     expect.soft(url).toBe(`https://mini-2.${DOMAIN}:6443\n`);
+  });
+}
+
+if (isCollection) {
+  stage('a swap of eligible hosts is not undone, and an inventory edit accepts it', async () => {
+    // With the record of the adoption restored, the move looks like the work of the collection's controller.
+    const patch = JSON.stringify({ data: adoptionRecord });
+    expect(
+      await fleet.kubectl(`patch configmap ${RECORD} --namespace=kube-system --patch='${patch}'`, WITNESS),
+    ).not.toBeNull();
+    const swapped = Object.keys(MOVED);
+    for (const name of swapped) await steered.setHostVariables(name, { github_runner_cluster_voter_eligible: true });
+    const before = await instances(fleet, tool);
+    expect(await steered.apply()).toMatch(/swapped outside fleet-role.*mini-4 \(inventory\/hosts.yml:\d+\).*exit 1$/s);
+    expect(await steered.apply(MOVED)).toMatch(/exit 0$/);
+    expect(await instances(fleet, tool)).toEqual(before);
+    for (const name of swapped) await steered.setHostVariables(name, {});
   });
 }
 

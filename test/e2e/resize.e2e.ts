@@ -37,3 +37,11 @@ stage('three servers shrink to one, whose join URL is cleared', async () => {
   expect(await joinUrls(machine, tool, 'server')).toEqual([]);
   expect(await steered.apply(one, { mode: 'drift' })).toMatch(/Nothing to do.*exit 0$/s);
 });
+
+if (tool === 'k3s-ansible') {
+  stage('a k3s binary outside PATH is found through its unit', async () => {
+    await fleet.machine('mini-2').run(`mkdir /opt/bin && mv /usr/local/bin/k3s /usr/local/bin/kubectl /opt/bin &&
+      sed -i s,/usr/local/bin/k3s,/opt/bin/k3s, /etc/systemd/system/k3s.service && systemctl daemon-reload`);
+    expect(await steered.apply({ 'mini-1': 'agent', 'mini-2': 'server' })).toMatch(/Nothing to do.*exit 0$/s);
+  });
+}

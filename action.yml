@@ -67,7 +67,7 @@ inputs:
     description: "Name of the check run. Empty: fleet-role, the mode and the inventory input."
     default: ""
   rollout:
-    description: "true: activate the guards on every server now, one restart at a time. all: on agents too."
+    description: "true: restart servers with inactive guards and agents with a stale join URL, one at a time. all: also agents with inactive guards."
     default: "false"
   drain:
     description: "Before a node is stopped: wait (for the runner pods), evict (do not wait) or none."
@@ -115,7 +115,7 @@ inputs:
     default: ""
     deprecationMessage: "Use agent-groups."
   install-guards:
-    description: "Deprecated. auto, always (also replace a Compose entrypoint that has no guards) or never."
+    description: "Deprecated. auto, always (also replace the entrypoint of Compose services) or never."
     default: auto
     deprecationMessage: "Guards are installed by default. Build node images with the entrypoint from examples/node."
 

@@ -150,7 +150,7 @@ function logProgress({ plan, waitsFor }: RunReport): void {
 
 function terminal(): TerminalOptions {
   const { columns, isTTY } = process.stdout;
-  return { columns: Math.min(columns ?? 120, 120), colours: isTTY === true && !process.env.NO_COLOR };
+  return { columns: Math.min(columns || 120, 120), colours: isTTY === true && !process.env.NO_COLOR };
 }
 
 /** Why a run ended before there was a plan. A stack is for our own errors only, and only in debug. */

@@ -111,7 +111,7 @@ async function onHosts(all: Run): Promise<RunReport> {
     logger: io.logger,
     onSecretFiles: io.onSecretFiles,
   });
-  const hosts = createHosts(connector);
+  const hosts = createHosts(connector, { replaceEntrypoint: settings.installGuards === 'always' });
   const { parallelism } = settings;
   const clock = Date.now;
   const sleep = (milliseconds: number): Promise<void> =>

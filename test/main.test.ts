@@ -100,8 +100,9 @@ it('what was decrypted is masked', async () => {
     'v = VaultLib([("default", VaultSecret(b"open sesame"))]); sys.stdout.write(v.encrypt(b"secret-node-9").decode())';
   const vaulted = execFileSync('/usr/bin/python3', ['-c', script], { encoding: 'utf8' });
   const lines = vaulted.trim().replace(/^/gm, '        ');
-  const hosts = `\n    n1:\n      github_runner_cluster_node_name: !vault |\n${lines}`;
+  const hosts = `\n    n1:\n      github_runner_cluster_node_name: !vault |\n${lines}\n      ansible_user: '{{ github_runner_cluster_node_name | upper }}'`;
   const { json, masked } = await run([inventory(false, hosts)], { 'vault-password': 'open sesame' });
   expect(json.clusters[0]?.hosts[0]?.nodeName).toBe('secret-node-9');
   expect(masked).toContain('secret-node-9');
+  expect(masked).toContain('SECRET-NODE-9');
 });

@@ -10,6 +10,8 @@ describe('an input that is wrong is named with what it accepts', () => {
     ['a boolean that is neither', { 'dry-run': 'yes please' }, /dry-run is "yes please"; give true or false/],
     ['a duration that is none', { 'step-timeout': '10 minutes' }, /step-timeout is "10 minutes"; give seconds/],
     ['a duration that is too short', { 'step-timeout': '30s' }, /at least 300 seconds/],
+    ['no parallelism', { parallelism: '0' }, /parallelism is "0"; give a whole number from 1 to 200/],
+    ['an unknown rollout', { rollout: 'agents' }, /rollout is "agents"; give true, false or all/],
     ['a mode without its host', { mode: 'rejoin' }, /host is empty, and mode: rejoin needs/],
     ['a host without its mode', { host: 'n1' }, /host goes with mode: rejoin or explain/],
     ['a line break in a selector', { 'runner-selector': 'a=b\nc=d' }, /runner-selector is "a=b\\nc=d"; give one line/],

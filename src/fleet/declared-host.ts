@@ -125,7 +125,9 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
       endpoint,
       tlsSans: reader.texts(own('tls_sans')),
       settings: {
-        controller: reader.boolean(ENABLED, flag('role_controller') ?? false),
+        controller: readRenamed(reader, ENABLED, (variable) =>
+          reader.boolean(variable, flag('role_controller') ?? false),
+        ),
         maxServers: reader.integer(own('max_servers'), DEFAULT_MAX_SERVERS, 1, 99),
         apiPort: reader.integer(reader.nameOf(own('api_port'), 'api_port'), DEFAULT_API_PORT, 1, 65_535),
         datastore: datastore ?? 'etcd',

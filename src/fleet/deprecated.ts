@@ -11,6 +11,7 @@ const RUNTIME = 'github_runner_cluster_runtime';
 /** The deprecated name of each renamed inventory variable, by its current name. */
 export const DEPRECATED_NAMES: ReadonlyMap<string, string> = new Map([
   ['github_runner_cluster_role_controller', CONTROLLER],
+  ['fleet_role_enabled', CONTROLLER],
   ['github_runner_cluster_voter_eligible', ELIGIBLE],
   ['github_runner_cluster_voter_pinned', PINNED],
   ['github_runner_cluster_node_mode', RUNTIME],
@@ -31,7 +32,9 @@ export function readRenamed<T>(reader: VariableReader, name: string, read: (name
 
 /** One warning per deprecated variable that these hosts use. */
 export function deprecationWarnings(hosts: readonly Pick<Host, 'name' | 'sources'>[]): readonly Warning[] {
-  return [...DEPRECATED_NAMES].flatMap(([name, oldName]) => {
+  // Of two current names, the later one is recommended.
+  const replacements = new Map([...DEPRECATED_NAMES].map(([name, oldName]) => [oldName, name]));
+  return [...replacements].flatMap(([oldName, name]) => {
     const users = hosts.filter(({ sources }) => sources.has(oldName));
     const source = users[0]?.sources.get(oldName);
     if (source === undefined) return [];

@@ -44,13 +44,20 @@ function unreachable(host: Host, result: Exclude<Result, { kind: 'done' }>): Unr
   return { kind: 'unreachable', message: `${host.name} could not be looked at: ${failureOf(result)}.` };
 }
 
-/** Looks at a Compose host in two commands: what Docker and Compose say, then what is in the containers. */
-export async function look(connection: Connection, host: Host): Promise<HostObservation> {
+/**
+ * Looks at a Compose host in two commands: what Docker and Compose say, then what is in the containers. `entrypoint` is
+ * given when installing the guards replaces the services' own.
+ */
+export async function look(connection: Connection, host: Host, entrypoint?: string): Promise<HostObservation> {
   const seen = await survey({ connection, host });
   if ('kind' in seen) return seen;
   const containers = Object.values(seen.containers).filter((each) => each !== null);
   const result = await connection.run(`${enter(host, ':')}${insideScript(containers)}`, '', LOOK_SECONDS);
-  return result.kind === 'done' ? observe(host, seen, result.stdout) : unreachable(host, result);
+  if (result.kind !== 'done') return unreachable(host, result);
+  const observed = observe(host, seen, result.stdout, entrypoint !== undefined);
+  const isPending =
+    entrypoint !== undefined && Object.values(seen.definitions).some((each) => each && each.entrypoint !== entrypoint);
+  return isPending ? { ...observed, hasGuards: false } : observed;
 }
 
 export function isUp(container: Container): boolean {
@@ -153,7 +160,7 @@ function joinUrlOf(
   return { joinUrl, hasStaleJoinUrl: container.role === 'agent' && isUp(container) && joinUrl !== container.joinUrl };
 }
 
-function observe(host: Host, seen: Survey, text: string): ReachedHost {
+function observe(host: Host, seen: Survey, text: string, replacesEntrypoint: boolean): ReachedHost {
   const { containers, definitions, files, dockerSays, projectSays } = seen;
   const inside = { server: readInside('server', text), agent: readInside('agent', text) };
   const service = (role: Role): ServiceObservation => {
@@ -194,7 +201,10 @@ function observe(host: Host, seen: Survey, text: string): ReachedHost {
     tombstone: data.tombstone,
     token: all.length === 0 ? unknown('no container shows it') : known(all.some((each) => each.token)),
     dataDir: DATA,
-    obstacle: projectSays !== null ? `Its Compose project cannot be used: ${projectSays}.` : obstacleOf(seen, inside),
+    obstacle:
+      projectSays !== null
+        ? `Its Compose project cannot be used: ${projectSays}.`
+        : obstacleOf(seen, inside, replacesEntrypoint),
   };
 }
 
@@ -210,10 +220,14 @@ function obeys({ containers, definitions }: Survey, inside: { readonly [R in Rol
   return inside[other(role)].obeys && definitions[role]?.entrypoint === containers[other(role)]?.entrypoint;
 }
 
-function obstacleOf({ containers, definitions }: Survey, inside: { readonly [R in Role]: Inside }): string | null {
+function obstacleOf(
+  { containers, definitions }: Survey,
+  inside: { readonly [R in Role]: Inside },
+  replacesEntrypoint: boolean,
+): string | null {
   const all = [containers.server, containers.agent].filter((each) => each !== null);
   const stranger = all.find((each) => !inside[each.role].obeys);
-  if (stranger !== undefined) {
+  if (!replacesEntrypoint && stranger !== undefined) {
     return `The entrypoint ${stranger.entrypoint} of ${stranger.name} starts k3s whatever the role directory says. Update the collection exadev.github_runner to 2.34 or newer and run its playbook, or use the entrypoint of fleet-role's examples/node.`;
   }
   const service = (definitions.server ?? definitions.agent)?.service;

@@ -8,6 +8,7 @@ import {
 } from '../plan/observation.js';
 import type { HostAction, Step } from '../plan/step.js';
 import { compose } from './compose.js';
+import { composeWithEntrypoint } from './compose-entrypoint.js';
 import type { Connection, Connector } from './connection.js';
 import { figuresOf } from './figures.js';
 import { native } from './native.js';
@@ -59,10 +60,9 @@ export interface Runtime {
   inside(host: Host, service: string): readonly string[];
 }
 
-const RUNTIMES: { readonly [R in Host['runtime']]: Runtime } = { compose, native };
-
 /** The hosts of a run, each with one connection. `connector` is closed with them. */
-export function createHosts(connector: Connector): Hosts {
+export function createHosts(connector: Connector, { replaceEntrypoint = false } = {}): Hosts {
+  const runtimes = { compose: replaceEntrypoint ? composeWithEntrypoint : compose, native };
   const connections = new Map<string, Connection>();
   // A host is read again and again, and stays the same machine.
   const keyOf = (host: Host): string => JSON.stringify([host.name, host.connection]);
@@ -77,7 +77,7 @@ export function createHosts(connector: Connector): Hosts {
     const { runtime, seen } = found.get(keyOf(host)) ?? { runtime: host.runtime, seen: null };
     return { ...host, runtime, dataDir: seen?.kind === 'reached' ? seen.dataDir : host.dataDir };
   };
-  const runtimeOf = (host: Host): Runtime => RUNTIMES[asFound(host).runtime];
+  const runtimeOf = (host: Host): Runtime => runtimes[asFound(host).runtime];
   const serviceOf = (host: Host, role: Role): ServiceObservation | undefined => {
     const seen = found.get(keyOf(host))?.seen;
     return seen?.kind === 'reached' ? valueOr(seen.services, null)?.[role] : undefined;
@@ -91,9 +91,9 @@ export function createHosts(connector: Connector): Hosts {
       // As the inventory describes the way, it leads nowhere, or elsewhere.
       if (obstacle !== null) return { kind: 'unreachable', message: obstacle.message };
       let { runtime } = asFound(host);
-      let seen = await RUNTIMES[runtime].look(connection(host), asFound(host));
+      let seen = await runtimes[runtime].look(connection(host), asFound(host));
       if (runtime === 'native' && runsK3s(seen) === false) {
-        const other = await compose.look(connection(host), host);
+        const other = await runtimes.compose.look(connection(host), host);
         if (runsK3s(other) === true) [runtime, seen] = ['compose', other];
       }
       if (runsK3s(seen) !== null) found.set(keyOf(host), { runtime, seen });

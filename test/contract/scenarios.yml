@@ -102,3 +102,16 @@ voter variables:
   files:
     hosts: "[github_runner_cluster]\na @voter_eligible=false\nb @voter_pinned=true\nc\nd @voter_eligible=true"
     group_vars/all.yml: *on
+template filters:
+  only: f513c13
+  files:
+    hosts: "[github_runner_cluster]\nNode[1:5]"
+    group_vars/all.yml: |
+      blank: ""
+      CONTROLLER: "{{ 'Yes' | bool }}"
+      @max_servers: "{{ '3.7' | int }}"
+      @api_port: "{{ 'unset' | int(7443) | string }}"
+      @node_name: "{{ inventory_hostname | lower }}"
+      @dir: "/srv/{{ groups.all.0 | upper }}/node"
+      @tailnet_domain: "{{ blank | default('example.net', boolean=true) }}"
+      @compose_project: "{{ (site | default({})).name | default(none) | default('ci', true) }}"

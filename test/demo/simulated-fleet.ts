@@ -12,11 +12,12 @@ const ROLES = ['SS', 'SS', 'SS', 'AA', 'AA'];
 
 /** The model's in-memory k3s cluster, behind the interfaces that the executor uses for SSH and the Kubernetes API. */
 export class SimulatedFleet {
-  #state: State = fleetOf(ROLES);
+  #state: State;
   #lastApplied: RecordObservation | null;
   #milliseconds = 0;
 
-  constructor(lastApplied: RecordObservation) {
+  constructor(lastApplied: RecordObservation, setUp = (state: State): State => state) {
+    this.#state = setUp(fleetOf(ROLES));
     this.#lastApplied = lastApplied;
   }
 

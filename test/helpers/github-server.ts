@@ -10,6 +10,16 @@ const TOKENS: ReadonlyMap<string, { readonly writes: boolean }> = new Map([
   ['read-token', { writes: false }],
 ]);
 
+const ACTIONS_APP = { id: 15368, slug: 'github-actions' };
+
+export interface PullRequest {
+  readonly number: number;
+  readonly merged_at: string | null;
+  readonly merge_commit_sha: string;
+  readonly base: { readonly ref: string };
+  readonly head: { readonly sha: string };
+}
+
 interface Annotation {
   readonly path: string;
   readonly start_line: number;
@@ -25,7 +35,12 @@ interface CheckRunBody {
   readonly details_url?: string;
   readonly status?: string;
   readonly conclusion?: string;
-  readonly output: { readonly title: string; readonly summary: string; readonly annotations?: readonly Annotation[] };
+  readonly output: {
+    readonly title: string;
+    readonly summary: string;
+    readonly text?: string;
+    readonly annotations?: readonly Annotation[];
+  };
 }
 interface IssueBody {
   readonly title?: string;
@@ -44,6 +59,7 @@ export interface CheckRun {
   conclusion: string | null;
   title: string;
   summary: string;
+  app: typeof ACTIONS_APP;
   /** Of all requests together: GitHub appends them. */
   readonly annotations: Annotation[];
   /** The body of each request, in order. */
@@ -67,6 +83,7 @@ interface Answer {
 export class GitHubServer {
   readonly requests: { readonly method: string; readonly path: string; readonly body: unknown }[] = [];
   readonly checkRuns: CheckRun[] = [];
+  readonly pulls: PullRequest[] = [];
   readonly issues: Issue[] = [];
   /** What GitHub would not have taken. */
   readonly violations: string[] = [];
@@ -106,7 +123,7 @@ export class GitHubServer {
 
   /** Forgets what was asked and made. */
   reset(): void {
-    for (const list of [this.requests, this.checkRuns, this.issues, this.violations]) list.length = 0;
+    for (const list of [this.requests, this.checkRuns, this.pulls, this.issues, this.violations]) list.length = 0;
     this.#faults = [];
   }
 
@@ -117,6 +134,19 @@ export class GitHubServer {
 
   // biome-ignore lint/suspicious/noExplicitAny: Octokit's types say what a body is
   #answer(method: string, path: string, body: any, writes: boolean): Answer {
+    const [, commit, list] = /^\/repos\/[^/]+\/[^/]+\/commits\/(\w+)\/(pulls|check-runs)$/.exec(path) ?? [];
+    if (list === 'pulls') {
+      return {
+        status: 200,
+        body: this.pulls.filter((pull) => pull.merge_commit_sha === commit || pull.head.sha === commit),
+      };
+    }
+    if (list === 'check-runs') {
+      const runs = this.checkRuns
+        .filter(({ headSha }) => headSha === commit)
+        .map(({ id, name, app, history }) => ({ id, name, app, output: { text: null, ...history.at(-1)?.output } }));
+      return { status: 200, body: { total_count: runs.length, check_runs: runs } };
+    }
     const [, owner, repo, kind, id, part] =
       /^\/repos\/([^/]+)\/([^/]+)\/([^/]+)(?:\/(\d+))?(?:\/(\w+))?$/.exec(path) ?? [];
     const done = { status: method === 'POST' ? 201 : 200 };
@@ -129,7 +159,10 @@ export class GitHubServer {
           : this.checkRuns.find((each) => `${each.id}` === id);
       if (run === undefined) return GONE;
       this.#update(run, body);
-      return { ...done, body: { id: run.id, html_url: `https://github.com/${owner}/${repo}/runs/${run.id}` } };
+      return {
+        ...done,
+        body: { id: run.id, app: run.app, html_url: `https://github.com/${owner}/${repo}/runs/${run.id}` },
+      };
     }
     if (kind !== 'issues') return GONE;
     if (method === 'GET')
@@ -147,7 +180,7 @@ export class GitHubServer {
 
   #newCheckRun(repository: string, { name, head_sha: headSha, details_url: detailsUrl }: CheckRunBody): CheckRun {
     const id = 1000 + this.checkRuns.length;
-    const given = { id, repository, headSha, name, detailsUrl };
+    const given = { id, repository, headSha, name, detailsUrl, app: ACTIONS_APP };
     const run = { ...given, status: 'queued', conclusion: null, title: '', summary: '', annotations: [], history: [] };
     this.checkRuns.push(run);
     return run;
@@ -162,7 +195,7 @@ export class GitHubServer {
     run.annotations.push(...(output.annotations ?? []));
     const isWrong = {
       'completed without a conclusion': status === 'completed' && conclusion === undefined,
-      'over 65,535 characters': [...output.summary].length > 65_535,
+      'over 65,535 characters': [output.summary, output.text ?? ''].some((text) => [...text].length > 65_535),
       'more than 50 annotations': (output.annotations ?? []).length > 50,
       'an annotation on no line': output.annotations?.some(({ path, start_line: line }) => path === '' || line < 1),
     };

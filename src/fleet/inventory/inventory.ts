@@ -43,6 +43,11 @@ export class Inventory {
     variable: (host, name) => this.#valueOf(host, name),
     group: (name) => (this.groups.get(name) === undefined ? undefined : this.groups.namesOf(name)),
     hasHost: (name) => this.groups.hosts.has(name),
+    converted: (from, to) => {
+      const { secrets } = this.#reader;
+      const isSecret = [...secrets].some((secret) => secret !== '' && String(from).includes(secret));
+      if (isSecret && typeof to === 'string') secrets.add(to);
+    },
   };
 
   /** `paths` are the inventory's files, in Ansible's order. */

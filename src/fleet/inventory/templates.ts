@@ -1,3 +1,4 @@
+import { CONVERSIONS } from './filters.js';
 import { isValueMap, show, type Value, Vaulted } from './value.js';
 
 /** What a template may see: nothing but the inventory. */
@@ -7,6 +8,8 @@ export interface TemplateScope {
   /** The names of a group's hosts in order; undefined when there is no such group. */
   group(name: string): readonly string[] | undefined;
   hasHost(name: string): boolean;
+  /** Called for each conversion, so that a converted secret is masked too. */
+  converted?(from: Value, to: Value): void;
 }
 
 /** Why a template has no value here. Its message follows "because it". */
@@ -18,7 +21,8 @@ export function isTemplate(text: string): boolean {
 
 /**
  * The value of a text for a host, its `{{ … }}` replaced: names of variables, `groups[…]`, `hostvars[…]`, items by
- * `[…]` and `.name`, texts and numbers, and the filter `default`. A template that is one expression keeps its type.
+ * `[…]` and `.name`, texts and numbers, the filter `default` and those of `CONVERSIONS`. A template that is one
+ * expression keeps its type.
  *
  * Everything else that Jinja knows throws `Unresolved`: a template of a pull request is data and runs nothing.
  */
@@ -71,7 +75,7 @@ function defined(result: Result): Value {
   return result;
 }
 
-const TOKEN = /\s*(?:([A-Za-z_]\w*)|(-?\d+)|'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|([[\]().|,]))/y;
+const TOKEN = /\s*(?:([A-Za-z_]\w*)|(-?\d+)|'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|([[\]().|,{}]))/y;
 
 /** One expression between `{{` and `}}`: read and worked out in one go. */
 class Expression {
@@ -119,19 +123,39 @@ class Expression {
       const before = this.#at;
       if (!this.#takes('|')) return result;
       const name = this.#peek()?.[1];
-      if (name !== 'default' && name !== 'd') {
+      const convert = CONVERSIONS.get(name ?? '');
+      if (name !== 'default' && name !== 'd' && convert === undefined) {
         this.#at = before;
         throw this.#unknown();
       }
       this.#at += this.#peek()?.[0].length ?? 0;
-      const [fallback, alsoEmpty] = this.#arguments();
+      if (convert !== undefined) {
+        const [fallback] = this.#arguments(name === 'int' ? ['default'] : []);
+        const value = defined(result);
+        if (typeof value === 'object' && value !== null) throw new Unresolved(`applies ${name} to a list or a mapping`);
+        result = convert(value, fallback === undefined ? undefined : defined(fallback));
+        this.#scope.converted?.(value, result);
+        continue;
+      }
+      const [fallback, alsoEmpty] = this.#arguments(['default_value', 'boolean']);
       const isEmpty = result instanceof Missing || (alsoEmpty === true && !isTrue(result));
       if (isEmpty) result = fallback ?? '';
     }
   }
 
-  #arguments(): readonly Result[] {
-    return this.#takes('(') ? this.#results(')') : [];
+  /** A filter's positional and keyword arguments, in the order of `names`. */
+  #arguments(names: readonly string[]): readonly (Result | undefined)[] {
+    const results: Result[] = [];
+    if (!this.#takes('(')) return results;
+    while (!this.#takes(')')) {
+      if (results.length > 0) this.#expects(',');
+      const [prefix = '', keyword] = /^\s*(\w+)\s*=/.exec(this.#text.slice(this.#at)) ?? [];
+      const index = keyword === undefined ? results.length : names.indexOf(keyword);
+      if (names[index] === undefined) throw this.#unknown();
+      this.#at += prefix.length;
+      results[index] = this.#filtered();
+    }
+    return results;
   }
 
   /** What stands between commas, up to the closing sign. */
@@ -153,9 +177,9 @@ class Expression {
         result = this.#itemOf(result, key);
       } else if (this.#takes('.')) {
         const name = this.#peek();
-        if (name?.[1] === undefined) throw this.#unknown();
+        if (name === null || (name[1] ?? name[2]) === undefined) throw this.#unknown();
         this.#at += name[0].length;
-        result = this.#itemOf(result, name[1]);
+        result = this.#itemOf(result, name[1] ?? Number(name[2]));
       } else return result;
     }
   }
@@ -167,6 +191,10 @@ class Expression {
       return result;
     }
     if (this.#takes('[')) return this.#results(']').map(defined);
+    if (this.#takes('{')) {
+      this.#expects('}');
+      return {};
+    }
     const token = this.#peek();
     if (token === null || token[5] !== undefined) throw this.#unknown();
     this.#at += token[0].length;
@@ -174,7 +202,7 @@ class Expression {
     if (number !== undefined) return Number(number);
     if (name === undefined) return (single ?? double ?? '').replace(/\\(.)/g, '$1');
     if (/^[Tt]rue$|^[Ff]alse$/.test(name)) return /^t/i.test(name);
-    return this.#name(name);
+    return /^[Nn]one$/.test(name) ? null : this.#name(name);
   }
 
   #name(name: string): Result {

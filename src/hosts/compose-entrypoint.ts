@@ -1,0 +1,43 @@
+import { asset } from '../assets.js';
+import { compose } from './compose.js';
+import { look, survey } from './compose-look.js';
+import { enter, OVERRIDE, ROLE_MOUNT, type Survey } from './compose-survey.js';
+import type { Runtime } from './hosts.js';
+import { failureOf, quote } from './remote.js';
+
+const SCRIPT = 'node-entrypoint.sh';
+const ENTRYPOINT = `${ROLE_MOUNT}/${SCRIPT}`;
+
+/** The Compose runtime for `install-guards: always`: the override also replaces the entrypoint of both services. */
+export const composeWithEntrypoint: Runtime = {
+  ...compose,
+
+  look: (connection, host) => look(connection, host, ENTRYPOINT),
+
+  async carryOut(connection, host, step, seen, like) {
+    const failure = await compose.carryOut(connection, host, step, seen, like);
+    if (failure !== null || step.action !== 'install-guards') return failure;
+    const project = await survey({ connection, host });
+    if ('kind' in project) return project.message;
+    const reason = failureOf(await connection.run(enter(host) + installScript(project), '', 60));
+    return reason === null ? null : `The entrypoint could not be replaced: ${reason}.`;
+  },
+};
+
+/** Writes the script before the override that refers to it. No container is recreated. */
+function installScript({ definitions }: Survey): string {
+  const mount = `{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }`;
+  const services = Object.entries(definitions).map(([role, definition]) =>
+    definition === null
+      ? ''
+      : `  ${definition.service}:\n    entrypoint: [${ENTRYPOINT}, ${role}]\n    volumes: [${mount}]\n`,
+  );
+  const override = `# Written by fleet-role: both services start through the entrypoint in fleet-role.d.\nservices:\n${services.join('')}`;
+  const write = (path: string, text: string, mode: string): string =>
+    `printf '%s' ${quote(text)} >${path}.new && chmod ${mode} ${path}.new && mv -f ${path}.new ${path} || exit 1`;
+  return `${write(`fleet-role.d/${SCRIPT}`, asset(`node/${SCRIPT}`), '755')}
+${write(OVERRIDE, override, '644')}
+config=$(compose --profile '*' config --no-interpolate) || exit 1
+case $config in *${ENTRYPOINT}*) ;; *) echo 'list ${OVERRIDE} last in COMPOSE_FILE of .env' >&2; exit 1 ;; esac
+`;
+}

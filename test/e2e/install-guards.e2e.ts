@@ -1,0 +1,79 @@
+import { appendFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { stringify } from 'yaml';
+import type { Host } from '../../src/fleet/fleet.js';
+import { createConnector } from '../../src/hosts/connection.js';
+import { createHosts } from '../../src/hosts/hosts.js';
+import type { ReachedHost } from '../../src/plan/observation.js';
+import type { HostAction } from '../../src/plan/step.js';
+import { until } from '../helpers/command.js';
+import { docker } from '../helpers/docker.js';
+import { fleetOf } from '../helpers/inventory.js';
+import { RecordingLogger } from '../helpers/recording-logger.js';
+import { standInImage } from '../helpers/stand-in.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+
+const UNGUARDED = 'trap exit TERM\nsleep 600 & wait\n';
+
+test('install-guards: always replaces an entrypoint without guards at the next restart', async () => {
+  const dir = await temporaryFolder('entrypoint');
+  const project = `fleet-role-entrypoint-${process.pid}`;
+  const compose = (...args: string[]) => docker(['compose', '-p', project, ...args], { cwd: dir });
+  const image = await standInImage();
+  const service = (role: string) => ({
+    image,
+    network_mode: 'none',
+    entrypoint: ['/bin/sh', '/start.sh', role],
+    volumes: ['./start.sh:/start.sh:ro'],
+  });
+  await writeFile(join(dir, 'start.sh'), UNGUARDED);
+  await writeFile(
+    join(dir, 'docker-compose.yml'),
+    stringify({ services: { k3s: service('server'), 'k3s-agent': service('agent') } }),
+  );
+  const connector = createConnector({
+    temp: dir,
+    privateKeys: [],
+    knownHosts: null,
+    sshUser: null,
+    useInventoryKeyFiles: false,
+    logger: new RecordingLogger(),
+  });
+  onTestFinished(async () => {
+    await compose('down', '--volumes');
+    await connector.close();
+    await rm(dir, { recursive: true });
+  });
+  await compose('up', '--detach', 'k3s');
+  const original = await compose('ps', '--quiet', 'k3s');
+  const variables = {
+    ansible_connection: 'local',
+    dir,
+    compose_project: project,
+    container_name: `${project}-k3s-1`,
+    agent_container_name: `${project}-k3s-agent-1`,
+  };
+  const host = fleetOf('head', { hosts: { n1: variables } }).clusters[0]?.hosts[0] as Host;
+  const hosts = createHosts(connector, { replaceEntrypoint: true });
+  const observe = async () => (await hosts.look(host)) as ReachedHost;
+  const run = async (action: HostAction) =>
+    expect(await hosts.carryOut(host, { host: 'n1', why: '', ...action }, await observe(), null)).toBeNull();
+
+  expect(await createHosts(connector).look(host)).toMatchObject({ obstacle: expect.stringContaining('/start.sh') });
+  expect(await observe()).toMatchObject({ obstacle: null, hasGuards: false });
+
+  // A custom entrypoint can declare that it has guards.
+  await appendFile(join(dir, 'start.sh'), '# fleet-role-guards\n');
+  expect(await createHosts(connector).look(host)).toMatchObject({ obstacle: null });
+  await writeFile(join(dir, 'start.sh'), UNGUARDED);
+
+  await run({ action: 'install-guards' });
+  expect(await observe()).toMatchObject({ hasGuards: true, services: { value: { server: { guarded: false } } } });
+  expect(await compose('ps', '--quiet', 'k3s')).toBe(original);
+
+  await run({ action: 'write-role', role: 'nobody' });
+  await run({ action: 'restart-service', role: 'server' });
+  await until('the guards idle the server', async () => /node-entrypoint: .*idl/i.test(await compose('logs', 'k3s')));
+  expect(await observe()).toMatchObject({ services: { value: { server: { guarded: true, state: 'held' } } } });
+});

@@ -26,6 +26,8 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
+      - name: Delegate cgroup controllers to nested containers
+        run: bash .github/delegate-cgroups.sh /sys/fs/cgroup
       - name: Trust the checkout, which belongs to another user than the container's
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Run all checks

@@ -33,6 +33,8 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
+      - name: Delegate cgroup controllers to nested containers
+        run: bash .github/delegate-cgroups.sh /sys/fs/cgroup
       - name: Install
         run: bash .ci/install.sh && npm ci --no-audit --no-fund
       - name: Run it

@@ -88,32 +88,25 @@ it('does not fall back to the stand-in when real k3s is only partly supplied', (
   expect(() => k3sSource(false, { FLEET_ROLE_K3S_BINARY: '/missing' })).toThrow('/missing, which does not exist');
 });
 
-it.concurrent.each(TOOL_NAMES)('%s forms a cluster, and its enabled services return after a reboot', async (tool) => {
-  const fleet = await createFleet({ tool, servers: 3, agents: 1 });
-  try {
-    for (const name of SERVERS) expect(await fleet.voters(name)).toEqual(SERVERS);
-    expect(await fleet.ready()).toEqual([...SERVERS, 'mini-4']);
+it.each(TOOL_NAMES)('%s forms a cluster, and its enabled services return after a reboot', async (tool) => {
+  const fleet = await startFleet({ tool, servers: 3, agents: 1 });
+  for (const name of SERVERS) expect(await fleet.voters(name)).toEqual(SERVERS);
+  expect(await fleet.ready()).toEqual([...SERVERS, 'mini-4']);
 
-    const [server, agent] = [fleet.machine('mini-3'), fleet.machine('mini-4')];
-    const [unit] = fleet.leaves('mini-4').enabled;
-    if (unit === undefined) {
-      const { stderr } = await server.try('docker exec github-runner-k3s k3s kubectl get nodes');
-      expect(stderr).toContain('unknown command "kubectl"');
-      await agent.run('docker stop github-runner-k3s-agent');
-    } else {
-      expect(await server.run('k3s kubectl get nodes')).toContain('mini-4');
-      await agent.put({ [`/etc/systemd/system/${unit}.d/no.conf`]: file('[Service]\nExecCondition=/bin/false\n') });
-    }
-    await Promise.all([server.reboot(), agent.reboot()]);
-    await fleet.untilVoters(SERVERS, 'mini-3');
-    await fleet.until(
-      'only the agent is not Ready',
-      async () => String(await fleet.ready('mini-3')) === String(SERVERS),
-    );
-    if (unit === undefined) return;
-    const state = (await agent.run(`systemctl show --property ActiveState,Result ${unit}`)).split('\n');
-    expect(state).toEqual(expect.arrayContaining(['ActiveState=inactive', 'Result=exec-condition']));
-  } finally {
-    await fleet.close();
+  const [server, agent] = [fleet.machine('mini-3'), fleet.machine('mini-4')];
+  const [unit] = fleet.leaves('mini-4').enabled;
+  if (unit === undefined) {
+    const { stderr } = await server.try('docker exec github-runner-k3s k3s kubectl get nodes');
+    expect(stderr).toContain('unknown command "kubectl"');
+    await agent.run('docker stop github-runner-k3s-agent');
+  } else {
+    expect(await server.run('k3s kubectl get nodes')).toContain('mini-4');
+    await agent.put({ [`/etc/systemd/system/${unit}.d/no.conf`]: file('[Service]\nExecCondition=/bin/false\n') });
   }
+  await Promise.all([server.reboot(), agent.reboot()]);
+  await fleet.untilVoters(SERVERS, 'mini-3');
+  await fleet.until('only the agent is not Ready', async () => String(await fleet.ready('mini-3')) === String(SERVERS));
+  if (unit === undefined) return;
+  const state = (await agent.run(`systemctl show --property ActiveState,Result ${unit}`)).split('\n');
+  expect(state).toEqual(expect.arrayContaining(['ActiveState=inactive', 'Result=exec-condition']));
 });

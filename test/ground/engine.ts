@@ -6,19 +6,19 @@ import { OUR_ENTRYPOINT, standInImage } from '../helpers/stand-in.js';
 import type { Machine } from './machine.js';
 import { file, type Left, SYSTEMD } from './tools/tool.js';
 
-/** All that Docker gives a privileged container, but CAP_SYS_RESOURCE, which not every machine has to give. */
+/** The capabilities of a privileged container, except CAP_SYS_RESOURCE, which some environments lack. */
 const CAPABILITIES =
   'AUDIT_CONTROL AUDIT_READ BLOCK_SUSPEND DAC_READ_SEARCH IPC_LOCK IPC_OWNER LEASE LINUX_IMMUTABLE MAC_ADMIN ' +
   'MAC_OVERRIDE NET_ADMIN NET_BROADCAST SYSLOG SYS_ADMIN SYS_BOOT SYS_MODULE SYS_NICE SYS_PACCT SYS_PTRACE SYS_RAWIO ' +
   'SYS_TIME SYS_TTY_CONFIG WAKE_ALARM';
 
-/** This machine's own engine serves in the test machines, too. */
+/** The local engine's binaries are mounted into the machines. */
 const PROGRAMS = ['dockerd', 'containerd', 'containerd-shim-runc-v2', 'runc', 'docker-proxy', 'docker'];
 const PLUGINS = '/usr/local/lib/docker/cli-plugins';
 
 let composePlugin: Promise<string> | undefined;
 
-/** Further words for `docker create` of a machine that runs Docker itself. */
+/** Additional `docker create` options for a machine that runs Docker. */
 export async function mayRunDocker(): Promise<readonly string[]> {
   const programs = (await command('which', PROGRAMS)).trim().split('\n');
   const format = '{{range .ClientInfo.Plugins}}{{if eq .Name "compose"}}{{.Path}}{{end}}{{end}}';
@@ -31,10 +31,7 @@ export async function mayRunDocker(): Promise<readonly string[]> {
   ];
 }
 
-/**
- * What stands between the engine and runc: a privileged container gets no more than the machine has, and every one finds
- * the stand-in k3s, with the libraries that it needs.
- */
+/** A runc wrapper that limits containers to the machine's capabilities, and mounts the stand-in and its libraries. */
 const RUNTIME = `#!/bin/sh
 for word; do
   case $before in

@@ -34,7 +34,7 @@ const TOOLS = {
 
 export type ToolName = keyof typeof TOOLS;
 export const TOOL_NAMES = Object.keys(TOOLS) as readonly ToolName[];
-/** Whether a tool has k3s run by systemd, and not in containers. */
+/** Whether a layout runs k3s under systemd rather than in Compose. */
 export const isNative = (name: ToolName): boolean => !('compose' in TOOLS[name]);
 
 /** Where a supplied k3s binary is mounted. */
@@ -68,16 +68,13 @@ export interface FleetOptions {
   readonly k3sConfig?: (node: Node) => Readonly<Record<string, unknown>>;
 }
 
-/** On every container and network: the process that it belongs to. */
+/** The label of every container and network. Its value is the ID of the owning process. */
 const LABEL = 'fleet-role.ground';
 
-/** How long a machine that does much else may take for one step, in milliseconds. */
-const PATIENCE = 300_000;
+/** In milliseconds. Several fleets may share the CPU. */
+const WAIT_TIMEOUT = 300_000;
 
-/**
- * Machines `mini-1` … on a network of their own, provisioned as a tool does it, whose k3s has formed one cluster: the
- * first ones are servers, each with a vote, the others agents, all Ready. Whoever asks for it closes it.
- */
+/** Provisions `mini-1`, `mini-2`, … (servers first) and waits until all are Ready. The caller closes the fleet. */
 export async function createFleet(options: FleetOptions): Promise<Fleet> {
   const fleet = await Fleet.prepare(options);
   try {
@@ -92,7 +89,7 @@ export async function createFleet(options: FleetOptions): Promise<Fleet> {
 export class Fleet {
   readonly cluster: Cluster;
   readonly machines = new Map<string, Machine>();
-  /** The key that the user `fleet`, who may use sudo, is let in with on every machine. */
+  /** The SSH key of the user `fleet`, who has sudo on every machine. */
   readonly privateKeyFile: string;
   readonly #folder: string;
   readonly #network: string;
@@ -112,7 +109,7 @@ export class Fleet {
     this.privateKeyFile = join(folder, 'key');
   }
 
-  /** A fleet without machines, which only `createFleet` has a use for. */
+  /** Creates the network and the key, but no machines. Tests use `createFleet`. */
   static async prepare(options: FleetOptions): Promise<Fleet> {
     const { servers, agents } = options;
     if (!isNative(options.tool) && (options.workloads || options.k3sConfig)) {
@@ -144,7 +141,7 @@ export class Fleet {
     const firstServer = this.#boot(begin).then(() => this.until('the first server listens', isListening));
     await Promise.all(nodes.map((node) => (node === begin ? firstServer : this.#boot(node, firstServer))));
     await this.until('the admin kubeconfig exists', () => this.#loadCredentials());
-    // A server alone is on SQLite with most of these tools.
+    // In most layouts a single server uses SQLite.
     if (servers.length > 1) await this.untilVoters(servers.map((node) => node.name));
     await Promise.all(servers.map((node) => this.#end(node)));
     const names = nodes.map((node) => node.name);
@@ -184,7 +181,7 @@ export class Fleet {
     return options;
   }
 
-  /** Makes the machine of a node, which is off, with what the tool puts on a new one. */
+  /** Creates a stopped machine with the tool's initial files. */
   async #make(node: Node, shared: Left['files'], create: readonly string[]): Promise<void> {
     const { name, address } = node;
     const network = this.#network;
@@ -279,10 +276,7 @@ export class Fleet {
     return this.#tool.leaves(cluster, node);
   }
 
-  /**
-   * The tool's own files on a host, and what it would write there after an edit: configuration by what it says, the rest by
-   * its bytes; null for a file that is not there.
-   */
+  /** The tool's files on a host, as found and as wanted after an edit. YAML is parsed; a missing file is null. */
   async files(name: string, roles: Roles = {}): Promise<Record<'found' | 'wanted', Readonly<Record<string, unknown>>>> {
     const wanted = this.leaves(name, roles).files;
     const paths = (['server', 'agent'] as const).flatMap((role) =>
@@ -296,10 +290,10 @@ export class Fleet {
     return { found: Object.fromEntries(found), wanted: Object.fromEntries(written) };
   }
 
-  /** Has the tool run for a host that is an agent after this edit, or a server that runs already. */
+  /** Runs the tool again on an agent or on an existing server. */
   async provision(name: string, roles: Roles): Promise<void> {
     const { files, enabled } = this.leaves(name, roles);
-    // The collection leaves a role that is written.
+    // The collection does not overwrite an existing role file.
     const written = Object.entries(files).filter(([path]) => !path.endsWith('/fleet-role'));
     const machine = this.machine(name);
     await machine.provision({ files: Object.fromEntries(written), enabled });
@@ -329,7 +323,7 @@ export class Fleet {
     return (await Promise.all(lines)).join('');
   }
 
-  /** What kubectl says on a server; null when it fails. */
+  /** The output of kubectl on a server, or null if it fails. */
   async kubectl(words: string, through = first(this.cluster).name): Promise<string | null> {
     const { compose } = this.#tool;
     const program = compose === undefined ? 'k3s' : `docker exec ${compose.container}`;
@@ -439,13 +433,13 @@ export class Fleet {
     return this.until(`${names} vote`, async () => String(await this.voters(through)) === String([...names].sort()));
   }
 
-  /** Waits until it holds; throws with the last lines of every machine's k3s. */
+  /** Polls a condition. On failure, throws with the end of every machine's logs. */
   async until(what: string, condition: () => Promise<boolean>): Promise<void> {
     try {
       await until(
         what,
         () => condition().then((holds) => holds || new Promise((resolve) => setTimeout(resolve, 1000, false))),
-        PATIENCE,
+        WAIT_TIMEOUT,
       );
     } catch (error) {
       const logs = [...this.machines.values()].map(async (machine) => {
@@ -459,14 +453,14 @@ export class Fleet {
     }
   }
 
-  /** Removes the machines, with all they had, and the network. */
+  /** Removes the machines, their volumes and the network. */
   async close(): Promise<void> {
     await removeNetwork(this.#network);
     await rm(this.#folder, { recursive: true, force: true });
   }
 }
 
-/** Makes a network on a part of 10.0.0.0/8 that nobody here uses: its name, and the first three numbers of its addresses. */
+/** Creates a network on an unused /24. Returns its name and its first three octets. */
 async function makeNetwork(): Promise<readonly [string, string]> {
   for (let attempt = 0; ; attempt++) {
     const prefix = `10.${randomInt(90, 250)}.${randomInt(1, 250)}`;
@@ -484,7 +478,7 @@ async function removeNetwork(name: string): Promise<void> {
   await docker(['network', 'rm', name]);
 }
 
-/** Removes what test runs that were killed have left. */
+/** Removes the fleets of test runs that were killed. */
 async function sweep(): Promise<void> {
   const format = `{{.Name}} {{.Label "${LABEL}"}}`;
   const lines = (await docker(['network', 'ls', '--filter', `label=${LABEL}`, '--format', format])).trim().split('\n');

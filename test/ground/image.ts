@@ -5,28 +5,25 @@ import { join } from 'node:path';
 import { tryCommand } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 
-/** What a host has besides Debian's essential packages: what k3s asks for, and what the stand-in needs. No Python. */
+/** Installed in addition to Debian's essential packages. Hosts have no Python. */
 const PACKAGES =
   'systemd-sysv dbus openssh-server sudo procps iproute2 libstdc++6 ca-certificates libdevmapper1.02.1'.split(' ');
 
 /** Commands that customize the new root, `$1`. */
 const HOOKS = [
-  // The one who provisions: sudo without a password, as these tools need it.
+  // The provisioning user needs passwordless sudo.
   'chroot "$1" useradd --create-home --shell /bin/bash --groups sudo fleet',
   'echo "fleet ALL=(ALL) NOPASSWD: ALL" >"$1/etc/sudoers.d/fleet"',
-  // Nobody sits before it.
+  // There are no console logins.
   'chroot "$1" systemctl mask console-getty.service getty.target systemd-logind.service >/dev/null',
 ];
 
-/** The machine's own package sources, where it is a Debian. */
+/** The local package sources, used if they exist. */
 const SOURCES = '/etc/apt/sources.list.d/debian.sources';
 
 let image: Promise<string> | undefined;
 
-/**
- * The name of the image of a minimal Debian with systemd, sshd and sudo. It is built where there is none yet of these
- * packages, which takes about a minute.
- */
+/** The name of a minimal Debian image with systemd, sshd and sudo. Building it takes about a minute. */
 export function hostImage(): Promise<string> {
   image ??= build();
   return image;
@@ -41,11 +38,11 @@ async function build(): Promise<string> {
   const name = `fleet-role-host:${createHash('sha256').update(options.join('\0')).digest('hex').slice(0, 16)}`;
   if ((await tryCommand('docker', ['image', 'inspect', name])).code === 0) return name;
   const words = [...options, 'bookworm', '-', ...(existsSync(SOURCES) ? [SOURCES] : [])];
-  // Of two test files that want it at the same moment one builds it.
+  // The lock keeps concurrent test files from building it twice.
   const script = `docker image inspect "$0" >&2 && echo success >&2 || mmdebstrap "$@" | docker import - "$0"`;
   const lock = join(tmpdir(), 'fleet-role-image.lock');
   const made = await tryCommand('flock', [lock, 'sh', '-c', script, name, ...words], { timeout: 900_000 });
-  // The status is that of `docker import`, which takes the beginning of an image for a whole one.
+  // The exit status is that of `docker import`, which accepts a truncated archive.
   if (made.code !== 0 || !/success/.test(made.stderr)) {
     await tryCommand('docker', ['rmi', name]);
     throw new Error(`no image of a host (mmdebstrap comes with "bash .ci/install.sh"):\n${made.stderr.slice(-2000)}`);

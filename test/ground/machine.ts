@@ -9,11 +9,11 @@ import { DOMAIN, type Left, SYSTEMD } from './tools/tool.js';
 /** In milliseconds. Several fleets may share the CPU. */
 const COMMAND_TIMEOUT = 180_000;
 
-/** Lets systemd write to its own part of the control groups, and to no other, before it begins. */
+/** Makes the container's own cgroups writable, then starts systemd. */
 const INIT =
   'for each in /sys/fs/cgroup /sys/fs/cgroup/*; do mount -o remount,bind,rw $each; done 2>/dev/null; exec /sbin/init';
 
-/** The id of the user who provisions: the image's first one. */
+/** The UID of the user `fleet`. */
 const FLEET = 1000;
 
 export interface MachineOptions {
@@ -23,7 +23,7 @@ export interface MachineOptions {
   readonly address: string;
   /** Real k3s needs shared mount propagation, which systemd does not set up in a container. */
   readonly sharesMounts?: boolean;
-  /** Further words for `docker create`. */
+  /** Additional options for `docker create`. */
   readonly create?: readonly string[];
 }
 
@@ -31,7 +31,7 @@ export interface MachineOptions {
 export class Machine {
   readonly name: string;
   readonly address: string;
-  /** The container that it is. */
+  /** The container's name. */
   readonly container: string;
   readonly #options: MachineOptions;
 
@@ -42,7 +42,7 @@ export class Machine {
     this.#options = options;
   }
 
-  /** Makes one that is off. */
+  /** Creates a stopped machine. */
   static async create(options: MachineOptions): Promise<Machine> {
     await docker([
       ...['create', '--name', options.container, '--hostname', options.name, '--stop-signal', 'SIGRTMIN+3'],
@@ -66,12 +66,12 @@ export class Machine {
     return new Machine(options);
   }
 
-  /** Puts files there, whether it is on or off. Directories that are there stay as they are. */
+  /** Copies files to a running or stopped machine. Existing directories keep their owner and mode. */
   put(files: Left['files']): Promise<void> {
     return this.provision({ files, enabled: [] });
   }
 
-  /** Puts there what a tool leaves, units that start with the machine among it. */
+  /** Writes a tool's files and links, and enables its units. */
   async provision({ files, enabled, links = {} }: Left): Promise<void> {
     const folder = await temporaryFolder('files');
     const place = async (path: string) => {
@@ -119,13 +119,13 @@ export class Machine {
     return code === 0 ? stdout : null;
   }
 
-  /** Shuts it down as its owner would. */
+  /** A clean shutdown. */
   stop = () => docker(['stop', '-t', '30', this.container]);
-  /** Its power fails. */
+  /** A power failure. */
   kill = () => docker(['kill', this.container]);
   start = () => docker(['start', this.container]);
   reboot = () => docker(['restart', '-t', '30', this.container]);
-  /** Nobody reaches it, and it reaches nobody; what runs there goes on. */
+  /** A network partition: processes keep running. */
   disconnect = () => docker(['network', 'disconnect', this.#options.network, this.container]);
   connect = () =>
     docker([

@@ -1,5 +1,4 @@
-// What k3s reads of environment, configuration files and command line, and what it refuses. Of a flag with one value the
-// last counts: the environment only where nothing else sets it, then config.yaml, config.yaml.d, and the command line.
+// Parses k3s's options. In rising precedence: environment, config.yaml, config.yaml.d, command line.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
@@ -15,7 +14,7 @@ const NODE_FLAGS = words(`
   nonroot-devices! pause-image snapshotter private-registry airgap-extra-registry rootless! prefer-bundled-bin!
   image-credential-provider-bin-dir image-credential-provider-config enable-pprof! bind-address`);
 
-/** The flags that only servers take. `k3s agent` ends when one of them reaches it, from config.yaml as well. */
+/** Server-only flags. They are fatal to `k3s agent`, even in config.yaml. */
 const SERVER_FLAGS = words(`
   https-listen-port supervisor-port apiserver-port advertise-address advertise-port tls-san tls-san-security!
   cluster-cidr service-cidr service-node-port-range cluster-dns cluster-domain flannel-backend flannel-ipv6-masq!
@@ -45,7 +44,7 @@ const VARIABLES = {
   'write-kubeconfig-mode': 'K3S_KUBECONFIG_MODE',
 };
 
-/** All values of every option, in their order, of `k3s server` or `k3s agent`. Throws k3s's own words for a flag that it does not have. */
+/** All values of each option of `k3s server` or `k3s agent`, in order. Throws k3s's error for an unknown flag. */
 export function readOptions(command, args) {
   const flags = new Set([...NODE_FLAGS, ...(command === 'server' ? SERVER_FLAGS : [])]);
   const known = new Set([...flags].map((flag) => flag.replace('!', '')));
@@ -53,7 +52,7 @@ export function readOptions(command, args) {
   const configured = readFiles(given);
   for (const key of configured.keys()) {
     if (known.has(key)) continue;
-    // Only a server passes over what it does not know.
+    // Only a server skips unknown keys.
     if (command === 'agent') throw new Error(`flag provided but not defined: -${key}`);
     console.error(`Unknown flag --${key} found in config.yaml, skipping`);
   }
@@ -101,7 +100,7 @@ function readArguments(args, flags, short) {
   let i = 0;
   for (; i < args.length; i++) {
     const match = /^--?([^=]+)(?:=(.*))?$/s.exec(args[i]);
-    // As in every Go program: the first word that is no flag ends them.
+    // Go stops parsing flags at the first operand.
     if (match === null) break;
     const name = short[match[1]] ?? match[1];
     if (!flags.has(name) && !flags.has(`${name}!`)) throw new Error(`flag provided but not defined: -${name}`);

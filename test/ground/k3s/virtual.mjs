@@ -1,10 +1,10 @@
-// A virtual address, as kube-vip and load balancers make one: whoever connects reaches a server that answers.
+// A virtual API address, like kube-vip's: forwards each connection to a server that is listening.
 
 import { connect, createServer } from 'node:net';
 
 const addresses = process.argv.slice(2);
 
-/** A connection to the first of the addresses that takes one; null where none does. */
+/** A connection to the first address that accepts one, or null. */
 async function reach() {
   for (const host of addresses) {
     const socket = connect({ host, port: 6443, timeout: 1000 });

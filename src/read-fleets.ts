@@ -1,8 +1,8 @@
 import { withLocked, withLost, withUnread } from './fleet/continuity.js';
 import type { Fleet } from './fleet/fleet.js';
-import type { Inventory } from './fleet/inventory/inventory.js';
+import type { Inventory } from './inventory/inventory.js';
 import type { MovedBase } from './fleet/moved-base.js';
-import type { ProblemCode } from './fleet/problem.js';
+import type { ProblemCode } from './problem.js';
 import { type FindInputs, type ReadFleet, readFleet } from './fleet/read-fleet.js';
 import type { BaseSpec } from './github/events.js';
 import { type Base, NO_BASE } from './plan/prepare.js';

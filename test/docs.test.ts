@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { PROBLEM_CODES } from '../src/fleet/problem.js';
+import { PROBLEM_CODES } from '../src/problem.js';
 import { NOTE_CODES, REFUSAL_CODES } from '../src/plan/refusal.js';
 import { readSettings } from '../src/settings.js';
 import { command, tryCommand } from './helpers/command.js';

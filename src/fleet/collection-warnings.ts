@@ -1,6 +1,6 @@
 import { type DeclaredHost, ROLE_SOURCE } from './declared-host.js';
 import type { ClusterSettings } from './fleet.js';
-import type { Warning } from './problem.js';
+import type { Warning } from '../problem.js';
 import { ENABLED, PREFIX } from './variables.js';
 
 const SWITCH = `${PREFIX}role_controller`;

@@ -3,8 +3,8 @@ import { type DeclaredHost, declareHost } from './declared-host.js';
 import { findClusters, type GroupInputs } from './find-clusters.js';
 import type { Cluster, Fleet } from './fleet.js';
 import type { FoundCluster } from './found-cluster.js';
-import type { Inventory } from './inventory/inventory.js';
-import type { Problem } from './problem.js';
+import type { Inventory } from '../inventory/inventory.js';
+import type { Problem } from '../problem.js';
 import { declareCluster } from './topology.js';
 import { misspelt, PREFIX } from './variables.js';
 

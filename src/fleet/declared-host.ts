@@ -2,8 +2,8 @@ import { readConnection, withoutBrackets } from './connection.js';
 import { readRenamed } from './deprecated.js';
 import type { ClusterSettings, Host, Role, Source } from './fleet.js';
 import type { Member } from './found-cluster.js';
-import type { Inventory, Variable } from './inventory/inventory.js';
-import { show } from './inventory/value.js';
+import type { Inventory, Variable } from '../inventory/inventory.js';
+import { show } from '../inventory/value.js';
 import { isJoinable, parseJoinUrl } from './join-url.js';
 import {
   ENABLED,

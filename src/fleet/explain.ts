@@ -1,7 +1,7 @@
 import { bootstrapUrl, roleReason } from './causes.js';
 import { ROLE_SOURCE } from './declared-host.js';
 import { type Cluster, type Fleet, type Host, type Source, withArticle } from './fleet.js';
-import type { Inventory } from './inventory/inventory.js';
+import type { Inventory } from '../inventory/inventory.js';
 import { assignRoles } from './topology.js';
 import { isRead, PREFIX, sourceOf } from './variables.js';
 

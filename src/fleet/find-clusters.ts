@@ -1,8 +1,8 @@
 import { usesDeprecatedController } from './deprecated.js';
 import type { Role } from './fleet.js';
 import { type FoundCluster, type Member, NAMELESS, notFound, placeOf } from './found-cluster.js';
-import type { Inventory } from './inventory/inventory.js';
-import type { Place } from './problem.js';
+import type { Inventory } from '../inventory/inventory.js';
+import type { Place } from '../problem.js';
 import {
   agentGroupsOf,
   isBeside,

@@ -1,4 +1,4 @@
-import type { Place, Problem, Warning } from './problem.js';
+import type { Place, Problem, Warning } from '../problem.js';
 
 export type Role = 'server' | 'agent';
 

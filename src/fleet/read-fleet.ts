@@ -2,8 +2,8 @@ import { declareClusters, unreadableFleet } from './declare.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
 import type { GroupInputs } from './find-clusters.js';
 import type { Cluster, Fleet } from './fleet.js';
-import { CommitReader } from './inventory/commit-reader.js';
-import { Inventory } from './inventory/inventory.js';
+import { CommitReader } from '../inventory/commit-reader.js';
+import { Inventory } from '../inventory/inventory.js';
 import {
   configPaths,
   type Entries,
@@ -16,8 +16,8 @@ import {
   normalPath,
   placeAt,
   searchRounds,
-} from './inventory/where.js';
-import type { Problem, Warning } from './problem.js';
+} from '../inventory/paths.js';
+import type { Problem, Warning } from '../problem.js';
 import { namesK3s, roleName } from './role-groups.js';
 import { isOneSlip } from './variables.js';
 

@@ -1,6 +1,6 @@
 import { ROLE_SOURCE } from './declared-host.js';
 import type { Cluster, Host, Role } from './fleet.js';
-import type { Place } from './problem.js';
+import type { Place } from '../problem.js';
 import { PREFIX } from './variables.js';
 
 /** What to write in the inventory, and where, so that a host has another role. */

@@ -4,7 +4,7 @@ import { deprecationWarnings, impliedRoles } from './deprecated.js';
 import type { Cluster, ClusterSettings, Host, Role } from './fleet.js';
 import type { FoundCluster } from './found-cluster.js';
 import { joinUrlOf } from './join-url.js';
-import type { Problem, Warning } from './problem.js';
+import type { Problem, Warning } from '../problem.js';
 import { clusterProblems, sameOnce } from './topology-problems.js';
 import { PREFIX } from './variables.js';
 

@@ -1,8 +1,8 @@
 import { DEPRECATED_NAMES } from './deprecated.js';
 import type { Source } from './fleet.js';
-import type { Inventory, Resolved, Variable } from './inventory/inventory.js';
-import { isValueMap, show, type Value, Vaulted } from './inventory/value.js';
-import type { Place, Problem, ProblemCode } from './problem.js';
+import type { Inventory, Resolved, Variable } from '../inventory/inventory.js';
+import { isValueMap, show, type Value, Vaulted } from '../inventory/value.js';
+import type { Place, Problem, ProblemCode } from '../problem.js';
 
 /** The prefix of the collection exadev.github_runner, whose names for these things fleet-role takes over. */
 export const PREFIX = 'github_runner_cluster_';

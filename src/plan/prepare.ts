@@ -3,7 +3,7 @@ import { type Comparison, compareClusters, projectOf } from '../fleet/changes.js
 import { earlierCluster } from '../fleet/continuity.js';
 import { ROLE_SOURCE } from '../fleet/declared-host.js';
 import type { Cluster, Fleet, Host } from '../fleet/fleet.js';
-import type { Problem } from '../fleet/problem.js';
+import type { Problem } from '../problem.js';
 import { turnedOn } from '../fleet/topology.js';
 import { PREFIX } from '../fleet/variables.js';
 import type { Note } from './refusal.js';

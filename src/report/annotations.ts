@@ -1,4 +1,4 @@
-import type { Place } from '../fleet/problem.js';
+import type { Place } from '../problem.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
 import { whatChanges } from './answer.js';
 import { plain, visible } from './escape.js';

@@ -1,6 +1,6 @@
 import type { Change } from '../fleet/change.js';
 import type { Explanation } from '../fleet/explain.js';
-import type { Place } from '../fleet/problem.js';
+import type { Place } from '../problem.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import { answerOf } from './answer.js';
 import { fitnessBlocks } from './fitness.js';

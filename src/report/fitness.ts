@@ -1,5 +1,5 @@
 import { exchangeOf, type Fitness } from '../fitness/fitness.js';
-import type { Warning } from '../fleet/problem.js';
+import type { Warning } from '../problem.js';
 import { roleEdit } from '../fleet/role-edit.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Block } from './document.js';

@@ -1,6 +1,6 @@
 import type { Change } from '../fleet/change.js';
 import type { Host, Service } from '../fleet/fleet.js';
-import type { Problem, Warning } from '../fleet/problem.js';
+import type { Problem, Warning } from '../problem.js';
 import { quorumOf } from '../plan/members.js';
 import { type ClusterPlan, type Plan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import type { Note, Refusal } from '../plan/refusal.js';

@@ -10,8 +10,8 @@ import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { inventories, PASSWORD } from './inventories.mjs';
 
-const { CommitReader } = await import('../../src/fleet/inventory/commit-reader.ts');
-const { Inventory } = await import('../../src/fleet/inventory/inventory.ts');
+const { CommitReader } = await import('../../src/inventory/commit-reader.ts');
+const { Inventory } = await import('../../src/inventory/inventory.ts');
 const [count = 200, seed = 1] = process.argv.slice(2).map(Number);
 
 /** Groups with their hosts in order, and each host's variables, as read_with_ansible.py gives them. */

@@ -84,7 +84,7 @@ function names() {
     const codes = [
       literals(steps, 'REFUSAL_CODES ='),
       literals(steps, 'NOTE_CODES ='),
-      literals(read('src/fleet/problem.ts'), 'ProblemCode ='),
+      literals(read('src/problem.ts'), 'ProblemCode ='),
       warnings,
       matches(read('src/fleet/layout.ts'), /code: '([a-z-]+)'/g),
     ];

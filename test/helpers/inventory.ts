@@ -1,8 +1,8 @@
 import { declareClusters } from '../../src/fleet/declare.js';
 import type { Fleet } from '../../src/fleet/fleet.js';
-import { CommitReader } from '../../src/fleet/inventory/commit-reader.js';
-import { Inventory } from '../../src/fleet/inventory/inventory.js';
-import type { Value } from '../../src/fleet/inventory/value.js';
+import { CommitReader } from '../../src/inventory/commit-reader.js';
+import { Inventory } from '../../src/inventory/inventory.js';
+import type { Value } from '../../src/inventory/value.js';
 import { NO_INPUTS } from './commit-files.js';
 
 /** Variables as a test writes them; the collection's stand without their prefix. */

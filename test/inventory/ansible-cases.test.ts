@@ -18,7 +18,7 @@ interface InventoryCase {
   };
 }
 
-const cases = readFileSync(new URL('./cases/inventory.jsonl', import.meta.url), 'utf8')
+const cases = readFileSync(new URL('../fleet/cases/inventory.jsonl', import.meta.url), 'utf8')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as InventoryCase);

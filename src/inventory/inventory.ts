@@ -4,7 +4,7 @@ import { type Group, Groups } from './groups.js';
 import { addInventoryFile } from './inventory-files.js';
 import { isTemplate, Missing, resolveTemplate, type TemplateScope, Unresolved } from './templates.js';
 import { ReadingError, type Value, Vaulted } from './value.js';
-import { joinPath, variablesFiles, variablesFolders } from './where.js';
+import { joinPath, variablesFiles, variablesFolders } from './paths.js';
 
 /** A variable of one host: the value that wins, and where it stands. */
 export interface Variable extends Place {

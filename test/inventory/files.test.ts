@@ -1,8 +1,8 @@
 import { Vault } from 'ansible-vault';
 import { describe, expect, test } from 'vitest';
-import { CommitReader } from '../../src/fleet/inventory/commit-reader.js';
-import { Inventory } from '../../src/fleet/inventory/inventory.js';
-import type { ProblemCode } from '../../src/fleet/problem.js';
+import { CommitReader } from '../../src/inventory/commit-reader.js';
+import { Inventory } from '../../src/inventory/inventory.js';
+import type { ProblemCode } from '../../src/problem.js';
 import { readFleet } from '../../src/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 

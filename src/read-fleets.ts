@@ -1,7 +1,7 @@
-import { withLocked, withLost, withUnread } from './fleet/continuity.js';
+import { withLocked, withLost, withUnread } from './fleet/diff/continuity.js';
 import type { Fleet } from './fleet/fleet.js';
 import type { Inventory } from './inventory/inventory.js';
-import type { MovedBase } from './fleet/moved-base.js';
+import type { MovedBase } from './fleet/diff/moved-base.js';
 import type { ProblemCode } from './problem.js';
 import { type FindInputs, type ReadFleet, readFleet } from './fleet/read-fleet.js';
 import type { BaseSpec } from './github/events.js';

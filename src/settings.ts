@@ -1,6 +1,6 @@
 import { translateInputs } from './deprecated-inputs.js';
 import { UserError } from './errors.js';
-import { isUserName } from './fleet/connection.js';
+import { isUserName } from './fleet/topology/connection.js';
 import { hasControlCharacter } from './fleet/variables.js';
 import type { Mode } from './plan/world.js';
 

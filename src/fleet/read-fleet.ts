@@ -1,6 +1,6 @@
-import { declareClusters, unreadableFleet } from './declare.js';
+import { declareClusters, unreadableFleet } from './topology/clusters.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
-import type { GroupInputs } from './find-clusters.js';
+import type { GroupInputs } from './discovery/find-clusters.js';
 import type { Cluster, Fleet } from './fleet.js';
 import { CommitReader } from '../inventory/commit-reader.js';
 import { Inventory } from '../inventory/inventory.js';
@@ -18,7 +18,7 @@ import {
   searchRounds,
 } from '../inventory/paths.js';
 import type { Problem, Warning } from '../problem.js';
-import { namesK3s, roleName } from './role-groups.js';
+import { namesK3s, roleName } from './discovery/role-groups.js';
 import { isOneSlip } from './variables.js';
 
 /** One commit's files, as data. */

@@ -1,5 +1,5 @@
 import { type Role, withArticle } from '../fleet/fleet.js';
-import { roleEdit } from '../fleet/role-edit.js';
+import { roleEdit } from '../fleet/topology/role-edit.js';
 import { PREFIX } from '../fleet/variables.js';
 import type { Facts, HostFacts } from './facts.js';
 import type { Refusal } from './refusal.js';

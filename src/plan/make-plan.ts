@@ -1,5 +1,5 @@
-import { fallback } from '../fleet/causes.js';
-import type { Change } from '../fleet/change.js';
+import { fallback } from '../fleet/diff/causes.js';
+import type { Change } from '../fleet/diff/change.js';
 import { assumeBase } from './assume.js';
 import { notesOf } from './notes.js';
 import type { Observation } from './observation.js';

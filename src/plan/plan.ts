@@ -1,4 +1,4 @@
-import type { Change } from '../fleet/change.js';
+import type { Change } from '../fleet/diff/change.js';
 import type { Cluster } from '../fleet/fleet.js';
 import { filesOf, mustGrow, needsAgentRollout, nextOf, step } from './change.js';
 import { Facts, type HostFacts } from './facts.js';

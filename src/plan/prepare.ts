@@ -1,10 +1,10 @@
-import type { Change } from '../fleet/change.js';
-import { type Comparison, compareClusters, projectOf } from '../fleet/changes.js';
-import { earlierCluster } from '../fleet/continuity.js';
-import { ROLE_SOURCE } from '../fleet/declared-host.js';
+import type { Change } from '../fleet/diff/change.js';
+import { type Comparison, compareClusters, projectOf } from '../fleet/diff/compare-clusters.js';
+import { earlierCluster } from '../fleet/diff/continuity.js';
+import { ROLE_SOURCE } from '../fleet/topology/declared-host.js';
 import type { Cluster, Fleet, Host } from '../fleet/fleet.js';
 import type { Problem } from '../problem.js';
-import { turnedOn } from '../fleet/topology.js';
+import { turnedOn } from '../fleet/topology/assign-roles.js';
 import { PREFIX } from '../fleet/variables.js';
 import type { Note } from './refusal.js';
 import { type Desired, desire } from './world.js';

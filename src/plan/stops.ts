@@ -1,4 +1,4 @@
-import { keepsNodeName } from '../fleet/changes.js';
+import { keepsNodeName } from '../fleet/diff/compare-clusters.js';
 import { withArticle } from '../fleet/fleet.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
 import type { Facts, HostFacts } from './facts.js';

@@ -1,4 +1,4 @@
-import type { Pairs } from '../fleet/causes.js';
+import type { Pairs } from '../fleet/diff/causes.js';
 import type { Cluster, Host, Role } from '../fleet/fleet.js';
 import type { Observation } from './observation.js';
 

@@ -1,5 +1,5 @@
-import { BY_ORDER, roleReason } from '../fleet/causes.js';
-import type { Change, ChangeKind } from '../fleet/change.js';
+import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
+import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import type { Action } from '../plan/step.js';
 import { writes } from './result.js';

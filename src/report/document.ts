@@ -1,4 +1,4 @@
-import type { Change } from '../fleet/change.js';
+import type { Change } from '../fleet/diff/change.js';
 import type { Explanation } from '../fleet/explain.js';
 import type { Place } from '../problem.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';

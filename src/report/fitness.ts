@@ -1,6 +1,6 @@
 import { exchangeOf, type Fitness } from '../fitness/fitness.js';
 import type { Warning } from '../problem.js';
-import { roleEdit } from '../fleet/role-edit.js';
+import { roleEdit } from '../fleet/topology/role-edit.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Block } from './document.js';
 import { placeOf } from './words.js';

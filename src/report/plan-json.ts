@@ -1,4 +1,4 @@
-import type { Change } from '../fleet/change.js';
+import type { Change } from '../fleet/diff/change.js';
 import type { Host, Service } from '../fleet/fleet.js';
 import type { Problem, Warning } from '../problem.js';
 import { quorumOf } from '../plan/members.js';

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readCommandLine } from '../../src/command-line.js';
-import { CHANGE_KINDS } from '../../src/fleet/change.js';
+import { CHANGE_KINDS } from '../../src/fleet/diff/change.js';
 import { isRead } from '../../src/fleet/variables.js';
 import { readSettings } from '../../src/settings.js';
 import { RELEASES } from './releases.js';

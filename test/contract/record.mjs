@@ -115,7 +115,7 @@ const contract = {
     ),
     ...matches(read('src/fleet/variables.ts'), /'((?:ansible|k3s|api|apiserver|extra|server_config)_\w+)'/g),
   ],
-  changeKinds: literals(read('src/fleet/change.ts'), 'CHANGE_KINDS ='),
+  changeKinds: literals(read('src/fleet/diff/change.ts'), 'CHANGE_KINDS ='),
   ...names(),
 };
 const write = (extension, text) =>

@@ -1,6 +1,6 @@
 import { Vault } from 'ansible-vault';
 import { expect, test } from 'vitest';
-import { compareClusters } from '../../src/fleet/changes.js';
+import { compareClusters } from '../../src/fleet/diff/compare-clusters.js';
 import { type Explanation, explainHost } from '../../src/fleet/explain.js';
 import type { Cluster } from '../../src/fleet/fleet.js';
 import { readFleet } from '../../src/fleet/read-fleet.js';

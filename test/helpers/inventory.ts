@@ -1,4 +1,4 @@
-import { declareClusters } from '../../src/fleet/declare.js';
+import { declareClusters } from '../../src/fleet/topology/clusters.js';
 import type { Fleet } from '../../src/fleet/fleet.js';
 import { CommitReader } from '../../src/inventory/commit-reader.js';
 import { Inventory } from '../../src/inventory/inventory.js';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import type { Change } from '../../src/fleet/change.js';
+import type { Change } from '../../src/fleet/diff/change.js';
 import type { Cluster, Host } from '../../src/fleet/fleet.js';
 import type { PlannedStep } from '../../src/plan/plan.js';
 import type { Note, Refusal } from '../../src/plan/refusal.js';

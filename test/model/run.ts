@@ -1,6 +1,6 @@
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
 import { parseJoinUrl } from '../../src/fleet/join-url.js';
-import { turnedOn } from '../../src/fleet/topology.js';
+import { turnedOn } from '../../src/fleet/topology/assign-roles.js';
 import {
   known,
   type Observation,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withLost } from '../../src/fleet/continuity.js';
+import { withLost } from '../../src/fleet/diff/continuity.js';
 import { readFleet } from '../../src/fleet/read-fleet.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { prepare } from '../../src/plan/prepare.js';

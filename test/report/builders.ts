@@ -1,4 +1,4 @@
-import type { Change } from '../../src/fleet/change.js';
+import type { Change } from '../../src/fleet/diff/change.js';
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
 import type { ClusterPlan, Plan, PlannedStep } from '../../src/plan/plan.js';
 import type { RunReport } from '../../src/report/run.js';

@@ -1,12 +1,12 @@
 import { collectionWarnings } from './collection-warnings.js';
 import type { DeclaredHost, RoleInput } from './declared-host.js';
-import { deprecationWarnings, impliedRoles } from './deprecated.js';
-import type { Cluster, ClusterSettings, Host, Role } from './fleet.js';
-import type { FoundCluster } from './found-cluster.js';
-import { joinUrlOf } from './join-url.js';
-import type { Problem, Warning } from '../problem.js';
-import { clusterProblems, sameOnce } from './topology-problems.js';
-import { PREFIX } from './variables.js';
+import { deprecationWarnings, impliedRoles } from '../deprecated.js';
+import type { Cluster, ClusterSettings, Host, Role } from '../fleet.js';
+import type { FoundCluster } from '../discovery/discovered-cluster.js';
+import { joinUrlOf } from '../join-url.js';
+import type { Problem, Warning } from '../../problem.js';
+import { clusterProblems, sameOnce } from './validate.js';
+import { PREFIX } from '../variables.js';
 
 /** What the topology rule makes of a cluster's hosts, and how it came to it. */
 export interface Roles<H extends RoleInput> {

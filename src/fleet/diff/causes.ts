@@ -1,10 +1,10 @@
 import type { Cause } from './change.js';
-import { ROLE_SOURCE } from './declared-host.js';
-import { DEPRECATED_NAMES } from './deprecated.js';
-import type { Cluster, Host } from './fleet.js';
-import { joinUrlOf } from './join-url.js';
-import { assignRoles, type Roles } from './topology.js';
-import { ENDPOINT_VARIABLES, PREFIX, SAID_ROLE_VARIABLES } from './variables.js';
+import { ROLE_SOURCE } from '../topology/declared-host.js';
+import { DEPRECATED_NAMES } from '../deprecated.js';
+import type { Cluster, Host } from '../fleet.js';
+import { joinUrlOf } from '../join-url.js';
+import { assignRoles, type Roles } from '../topology/assign-roles.js';
+import { ENDPOINT_VARIABLES, PREFIX, SAID_ROLE_VARIABLES } from '../variables.js';
 
 /** Hosts of two commits that are one host: by head name, the host as the base has it. */
 export type Pairs = ReadonlyMap<string, Host>;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Cluster } from '../../src/fleet/fleet.js';
-import { type FindInputs, readFleet } from '../../src/fleet/read-fleet.js';
-import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
+import type { Cluster } from '../../../src/fleet/fleet.js';
+import { type FindInputs, readFleet } from '../../../src/fleet/read-fleet.js';
+import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
 /** An INI inventory from one line: `[master] a b=1 [node] c` has three hosts, and `b` is a variable of `a`. */
 function ini(line: string): string {

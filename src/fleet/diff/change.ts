@@ -1,5 +1,5 @@
-import type { Role } from './fleet.js';
-import type { Place } from '../problem.js';
+import type { Role } from '../fleet.js';
+import type { Place } from '../../problem.js';
 
 export const CHANGE_KINDS = [
   'promotion',

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
+import { readFleet } from '../../../src/fleet/read-fleet.js';
+import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
 /** Fleets in the shapes in which real ones are found, with what their owners would say. */
 interface FleetCase {
@@ -17,7 +17,7 @@ interface FleetCase {
   };
 }
 
-const cases = readFileSync(new URL('./cases/fleets.jsonl', import.meta.url), 'utf8')
+const cases = readFileSync(new URL('../cases/fleets.jsonl', import.meta.url), 'utf8')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as FleetCase);

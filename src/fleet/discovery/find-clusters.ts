@@ -1,8 +1,8 @@
-import { usesDeprecatedController } from './deprecated.js';
-import type { Role } from './fleet.js';
-import { type FoundCluster, type Member, NAMELESS, notFound, placeOf } from './found-cluster.js';
-import type { Inventory } from '../inventory/inventory.js';
-import type { Place } from '../problem.js';
+import { usesDeprecatedController } from '../deprecated.js';
+import type { Role } from '../fleet.js';
+import { type FoundCluster, type Member, NAMELESS, notFound, placeOf } from './discovered-cluster.js';
+import type { Inventory } from '../../inventory/inventory.js';
+import type { Place } from '../../problem.js';
 import {
   agentGroupsOf,
   isBeside,
@@ -13,8 +13,8 @@ import {
   roleName,
   serverGroupsOf,
 } from './role-groups.js';
-import { byControlNodes, byRoleVariables, separateClusters } from './said-roles.js';
-import { PREFIX } from './variables.js';
+import { byControlNodes, byRoleVariables, separateClusters } from './role-variables.js';
+import { PREFIX } from '../variables.js';
 
 /** Inputs that correct what is found; empty lists: find it. */
 export interface GroupInputs {

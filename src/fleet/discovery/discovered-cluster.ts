@@ -1,6 +1,6 @@
-import type { Role } from './fleet.js';
-import type { Inventory } from '../inventory/inventory.js';
-import type { Place, Problem, ProblemCode } from '../problem.js';
+import type { Role } from '../fleet.js';
+import type { Inventory } from '../../inventory/inventory.js';
+import type { Place, Problem, ProblemCode } from '../../problem.js';
 
 /** One host of a cluster. */
 export interface Member {

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { makePlan } from '../../src/plan/make-plan.js';
-import type { ClusterPlan } from '../../src/plan/plan.js';
-import { type Base, prepare } from '../../src/plan/prepare.js';
-import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
-import { INTENT } from '../model/explore.js';
+import { readFleet } from '../../../src/fleet/read-fleet.js';
+import { makePlan } from '../../../src/plan/make-plan.js';
+import type { ClusterPlan } from '../../../src/plan/plan.js';
+import { type Base, prepare } from '../../../src/plan/prepare.js';
+import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
+import { INTENT } from '../../model/explore.js';
 
 interface Move {
   readonly id: string;
@@ -23,7 +23,7 @@ const BY_VARIABLE: Move = {
   moved: said('', 'k3s_control_node=true'),
 };
 
-const moves = readFileSync(new URL('./cases/fleets.jsonl', import.meta.url), 'utf8')
+const moves = readFileSync(new URL('../cases/fleets.jsonl', import.meta.url), 'utf8')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as Move)

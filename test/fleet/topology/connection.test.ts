@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Host } from '../../src/fleet/fleet.js';
-import { fleetOf, type Variables } from '../helpers/inventory.js';
+import type { Host } from '../../../src/fleet/fleet.js';
+import { fleetOf, type Variables } from '../../helpers/inventory.js';
 
 function hostWith(variables: Variables): Host {
   const [cluster] = fleetOf('c', { hosts: { n1: variables } }).clusters;

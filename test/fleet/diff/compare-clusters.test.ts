@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { type Comparison, compareClusters } from '../../src/fleet/changes.js';
-import type { Cluster } from '../../src/fleet/fleet.js';
-import { fleetOf, type Variables } from '../helpers/inventory.js';
+import { type Comparison, compareClusters } from '../../../src/fleet/diff/compare-clusters.js';
+import type { Cluster } from '../../../src/fleet/fleet.js';
+import { fleetOf, type Variables } from '../../helpers/inventory.js';
 
 /** Hosts in order (the first on line 10, the next on line 20 …), the variables of some of them, and the group's. */
 type Side = readonly [hosts: string, own?: Readonly<Record<string, Variables>>, groupVars?: Variables];

@@ -1,7 +1,7 @@
 import { split } from 'shlex';
-import type { HostConnection, SshOption } from './fleet.js';
-import { isImpossible } from './join-url.js';
-import type { VariableReader } from './variables.js';
+import type { HostConnection, SshOption } from '../fleet.js';
+import { isImpossible } from '../join-url.js';
+import type { VariableReader } from '../variables.js';
 
 // Names and values of the inventory are hostile: what ssh, a shell or ssh's own %-tokens could take for something else
 // has no place in them. A `%` is the zone of an IPv6 address.

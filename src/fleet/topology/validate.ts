@@ -1,11 +1,11 @@
 import type { DeclaredHost } from './declared-host.js';
-import { isPinActive } from './deprecated.js';
-import type { ClusterSettings, Role } from './fleet.js';
-import type { FoundCluster } from './found-cluster.js';
-import { show } from '../inventory/value.js';
-import { isLoopback, parseJoinUrl } from './join-url.js';
-import type { Problem, ProblemCode } from '../problem.js';
-import { ENABLED, PREFIX } from './variables.js';
+import { isPinActive } from '../deprecated.js';
+import type { ClusterSettings, Role } from '../fleet.js';
+import type { FoundCluster } from '../discovery/discovered-cluster.js';
+import { show } from '../../inventory/value.js';
+import { isLoopback, parseJoinUrl } from '../join-url.js';
+import type { Problem, ProblemCode } from '../../problem.js';
+import { ENABLED, PREFIX } from '../variables.js';
 
 /** What the topology rule made of a cluster, for the problems that only the whole shows. */
 export interface Outcome {

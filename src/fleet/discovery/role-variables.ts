@@ -1,11 +1,11 @@
-import type { Role } from './fleet.js';
-import { type FoundCluster, type Member, NAMELESS, NOWHERE, notFound, placeOf } from './found-cluster.js';
-import type { Group } from '../inventory/groups.js';
-import type { Inventory } from '../inventory/inventory.js';
-import { show } from '../inventory/value.js';
-import type { Problem } from '../problem.js';
+import type { Role } from '../fleet.js';
+import { type FoundCluster, type Member, NAMELESS, NOWHERE, notFound, placeOf } from './discovered-cluster.js';
+import type { Group } from '../../inventory/groups.js';
+import type { Inventory } from '../../inventory/inventory.js';
+import { show } from '../../inventory/value.js';
+import type { Problem } from '../../problem.js';
 import { isClusterName, roleName } from './role-groups.js';
-import { VariableReader } from './variables.js';
+import { VariableReader } from '../variables.js';
 
 // Clusters whose hosts say by a variable what they are.
 

@@ -1,10 +1,10 @@
 import { bootstrapUrl, CauseFinder, fallback, ownEdit, type Pairs, roleReason } from './causes.js';
 import type { Cause, Change, ChangeKind } from './change.js';
-import { machineOf } from './connection.js';
-import { type Cluster, type Host, withArticle } from './fleet.js';
-import { parseJoinUrl, sameJoinUrl } from './join-url.js';
-import type { Place, Warning } from '../problem.js';
-import { CONNECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX } from './variables.js';
+import { machineOf } from '../topology/connection.js';
+import { type Cluster, type Host, withArticle } from '../fleet.js';
+import { parseJoinUrl, sameJoinUrl } from '../join-url.js';
+import type { Place, Warning } from '../../problem.js';
+import { CONNECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
 
 /** What differs between two commits for one cluster. */
 export interface Comparison {

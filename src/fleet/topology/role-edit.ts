@@ -1,7 +1,7 @@
 import { ROLE_SOURCE } from './declared-host.js';
-import type { Cluster, Host, Role } from './fleet.js';
-import type { Place } from '../problem.js';
-import { PREFIX } from './variables.js';
+import type { Cluster, Host, Role } from '../fleet.js';
+import type { Place } from '../../problem.js';
+import { PREFIX } from '../variables.js';
 
 /** What to write in the inventory, and where, so that a host has another role. */
 export interface RoleEdit extends Place {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { withLost } from '../../src/fleet/continuity.js';
-import type { ProblemCode } from '../../src/problem.js';
-import { fleetOf, type Variables } from '../helpers/inventory.js';
+import { withLost } from '../../../src/fleet/diff/continuity.js';
+import type { ProblemCode } from '../../../src/problem.js';
+import { fleetOf, type Variables } from '../../helpers/inventory.js';
 
 type Hosts = Readonly<Record<string, Variables>>;
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readFleet } from '../../src/fleet/read-fleet.js';
-import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
+import { readFleet } from '../../../src/fleet/read-fleet.js';
+import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
 /** One cluster of the collection exadev.github_runner, and what its topology rule makes of it. */
 interface TopologyCase {
@@ -17,7 +17,7 @@ interface TopologyCase {
 }
 
 const casesOf = (file: string): readonly TopologyCase[] =>
-  readFileSync(new URL(`./cases/${file}.jsonl`, import.meta.url), 'utf8')
+  readFileSync(new URL(`../cases/${file}.jsonl`, import.meta.url), 'utf8')
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line) as TopologyCase);

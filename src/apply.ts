@@ -8,11 +8,11 @@ import { Facts } from './plan/facts.js';
 import { makePlan } from './plan/make-plan.js';
 import type { DoneStep, HostObservation } from './plan/observation.js';
 import { type ClusterPlan, isConverged, nextSteps, type PlannedStep, through, unguardedServers } from './plan/plan.js';
-import type { PlanInput } from './plan/prepare.js';
+import type { PlanInput } from './plan/plan-inputs.js';
 import type { Note, Refusal } from './plan/refusal.js';
-import { SAFETY_RULES } from './plan/safety.js';
+import { SAFETY_RULES } from './plan/rules/membership.js';
 import type { Step } from './plan/step.js';
-import type { World } from './plan/world.js';
+import type { World } from './plan/state.js';
 
 export interface ApplyOptions extends Hands {
   /** Once aborted, no new step starts. */

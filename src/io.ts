@@ -1,5 +1,5 @@
 import type { Logger } from './log.js';
-import type { Review } from './plan/world.js';
+import type { Review } from './plan/state.js';
 import type { RunReport } from './report/run.js';
 
 /** The world of one run, given by the entry. */

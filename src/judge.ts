@@ -1,9 +1,9 @@
 import { type Hands, observe, recordIn } from './observe.js';
 import { Facts } from './plan/facts.js';
 import type { Observation, RecordObservation } from './plan/observation.js';
-import { type PlanInput, prepare } from './plan/prepare.js';
-import { SAFETY_RULES } from './plan/safety.js';
-import type { Intent, Relation } from './plan/world.js';
+import { type PlanInput, prepare } from './plan/plan-inputs.js';
+import { SAFETY_RULES } from './plan/rules/membership.js';
+import type { Intent, Relation } from './plan/state.js';
 import type { Fleets } from './read-fleets.js';
 import type { Repository } from './repository/repository.js';
 

@@ -4,7 +4,7 @@ import type { Host } from './fleet/fleet.js';
 import type { Hosts } from './hosts/hosts.js';
 import type { DoneStep, HostObservation, Observation, RecordObservation } from './plan/observation.js';
 import { valueOr } from './plan/observation.js';
-import { type Desired, hostsToContact } from './plan/world.js';
+import { type Desired, hostsToContact } from './plan/state.js';
 
 /** Everything that a run looks at and works with. */
 export interface Hands {

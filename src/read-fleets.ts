@@ -5,7 +5,7 @@ import type { MovedBase } from './fleet/diff/moved-base.js';
 import type { ProblemCode } from './problem.js';
 import { type FindInputs, type ReadFleet, readFleet } from './fleet/read-fleet.js';
 import type { BaseSpec } from './github/events.js';
-import { type Base, NO_BASE } from './plan/prepare.js';
+import { type Base, NO_BASE } from './plan/plan-inputs.js';
 import { CommitError, type CommitFiles, type Repository } from './repository/repository.js';
 import type { Settings } from './settings.js';
 

@@ -1,5 +1,5 @@
 import { UserError } from '../errors.js';
-import type { Mode } from '../plan/world.js';
+import type { Mode } from '../plan/state.js';
 import type { Settings } from '../settings.js';
 
 /** The environment of a run: `process.env`, or a part of it. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Plan } from '../plan/plan.js';
 import type { Action } from '../plan/step.js';
-import type { Review } from '../plan/world.js';
+import type { Review } from '../plan/state.js';
 import { type GitHub, whyNot } from './client.js';
 
 // A plan records its role changes in the `text` of its check run, which holds no user text. Later versions read

@@ -1,6 +1,6 @@
 import { type Host, type Role, withArticle } from '../fleet/fleet.js';
 import { joinUrlOf, parseJoinUrl, sameJoinUrl } from '../fleet/join-url.js';
-import { assumedNodeName } from './assume.js';
+import { assumedNodeName } from './offline.js';
 import { type MemberState, Members } from './members.js';
 import {
   type NodeObservation,
@@ -9,9 +9,9 @@ import {
   type Unreachable,
   valueOr,
 } from './observation.js';
-import type { SafetyRules } from './safety.js';
+import type { SafetyRules } from './rules/membership.js';
 import type { ClusterAction } from './step.js';
-import type { DesiredHost, World } from './world.js';
+import type { DesiredHost, World } from './state.js';
 
 /** Questions about one host, each asked in one place and under one name. */
 export class HostFacts {

@@ -1,11 +1,11 @@
 import { fallback } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
-import { assumeBase } from './assume.js';
+import { assumeBase } from './offline.js';
 import { notesOf } from './notes.js';
 import type { Observation } from './observation.js';
 import { type ClusterPlan, type PlannedStep, planSteps } from './plan.js';
-import type { PlanInput } from './prepare.js';
-import type { Intent } from './world.js';
+import type { PlanInput } from './plan-inputs.js';
+import type { Intent } from './state.js';
 
 /** The plan of one cluster. `observed` is null for a plan that contacts nobody: the fleet is taken to be as the base declares. */
 export function makePlan(input: PlanInput, intent: Intent, observed: Observation | null): ClusterPlan {

@@ -6,7 +6,7 @@ import {
   type ServerObservation,
   valueOr,
 } from './observation.js';
-import type { DesiredHost, World } from './world.js';
+import type { DesiredHost, World } from './state.js';
 
 /** How one host stands in the cluster's list of members; `unknown` where no list is believed. */
 export type MemberState = 'voter' | 'learner' | 'unstarted' | 'none' | 'unknown';

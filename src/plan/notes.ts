@@ -1,8 +1,8 @@
 import type { HostFacts } from './facts.js';
 import { Facts } from './facts.js';
 import type { Note } from './refusal.js';
-import { SAFETY_RULES } from './safety.js';
-import { hostsToContact, type World } from './world.js';
+import { SAFETY_RULES } from './rules/membership.js';
+import { hostsToContact, type World } from './state.js';
 
 /** What readers should know beside steps and refusals. Notes never change what is done. */
 export function notesOf(world: World): readonly Note[] {

@@ -1,16 +1,16 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Cluster } from '../fleet/fleet.js';
-import { filesOf, mustGrow, needsAgentRollout, nextOf, step } from './change.js';
+import { filesOf, mustGrow, needsAgentRollout, nextOf, step } from './host-steps.js';
 import { Facts, type HostFacts } from './facts.js';
 import { quorumOf } from './members.js';
 import { valueOr } from './observation.js';
 import { predict } from './predict.js';
 import type { Note, Refusal } from './refusal.js';
-import { SAFETY_RULES, type SafetyRules } from './safety.js';
+import { SAFETY_RULES, type SafetyRules } from './rules/membership.js';
 import type { Step } from './step.js';
 import { planFileRemoval } from './stop-managing.js';
-import { changeStop, clusterStops, hostStop } from './stops.js';
-import { hostsToContact, type Mode, type World } from './world.js';
+import { changeStop, clusterStops, hostStop } from './rules/blockers.js';
+import { hostsToContact, type Mode, type World } from './state.js';
 
 /** What may be done now, and why other things are not. Both are empty when the cluster is as declared. */
 export interface NextSteps {

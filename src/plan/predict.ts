@@ -13,9 +13,9 @@ import {
   type ServiceObservation,
   valueOr,
 } from './observation.js';
-import { SAFETY_RULES } from './safety.js';
+import { SAFETY_RULES } from './rules/membership.js';
 import type { Step } from './step.js';
-import type { World } from './world.js';
+import type { World } from './state.js';
 
 /** The world as it will be observed after a step, when all goes well. */
 export function predict(step: Step, world: World): World {

@@ -1,7 +1,7 @@
 import { withArticle } from '../fleet/fleet.js';
-import { type Next, step } from './change.js';
+import { type Next, step } from './host-steps.js';
 import type { Facts, HostFacts } from './facts.js';
-import { accessStop } from './stops.js';
+import { accessStop } from './rules/blockers.js';
 
 const WHY = 'the controller is off';
 

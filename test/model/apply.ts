@@ -2,7 +2,7 @@ import { type ApplyOptions, applyCluster } from '../../src/apply.js';
 import { observe } from '../../src/observe.js';
 import type { Observation } from '../../src/plan/observation.js';
 import type { Step } from '../../src/plan/step.js';
-import type { Intent } from '../../src/plan/world.js';
+import type { Intent } from '../../src/plan/state.js';
 import { INTENT } from './explore.js';
 import { happenings, type State } from './fleet.js';
 import { act, type Change, desiredOf, fleetOf, worldOf } from './run.js';

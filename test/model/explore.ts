@@ -1,9 +1,9 @@
 import type { DoneStep } from '../../src/plan/observation.js';
 import { nextSteps } from '../../src/plan/plan.js';
 import type { Refusal } from '../../src/plan/refusal.js';
-import { SAFETY_RULES, type SafetyRules } from '../../src/plan/safety.js';
+import { SAFETY_RULES, type SafetyRules } from '../../src/plan/rules/membership.js';
 import type { Step } from '../../src/plan/step.js';
-import type { Intent } from '../../src/plan/world.js';
+import type { Intent } from '../../src/plan/state.js';
 import { boxOf, faults, happenings, hasQuorum, isWell, type State, votersOf } from './fleet.js';
 import { act, type Change, desiredOf, fleetOf, worldOf } from './run.js';
 

@@ -10,7 +10,7 @@ import {
   unknown,
 } from '../../src/plan/observation.js';
 import type { Step } from '../../src/plan/step.js';
-import type { Desired, DesiredHost, Intent, World } from '../../src/plan/world.js';
+import type { Desired, DesiredHost, Intent, World } from '../../src/plan/state.js';
 import {
   boxOf,
   isWell,

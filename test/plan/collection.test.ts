@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { assumeBase } from '../../src/plan/assume.js';
+import { assumeBase } from '../../src/plan/offline.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { known, unknown } from '../../src/plan/observation.js';
-import { prepare } from '../../src/plan/prepare.js';
+import { prepare } from '../../src/plan/plan-inputs.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { INTENT } from '../model/explore.js';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFleet } from '../../src/fleet/read-fleet.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { prepare } from '../../src/plan/prepare.js';
+import { prepare } from '../../src/plan/plan-inputs.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { INTENT } from '../model/explore.js';
 

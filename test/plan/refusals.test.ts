@@ -8,7 +8,7 @@ import {
 } from '../../src/plan/observation.js';
 import { planSteps } from '../../src/plan/plan.js';
 import { REFUSAL_CODES, type RefusalCode } from '../../src/plan/refusal.js';
-import type { Intent, World } from '../../src/plan/world.js';
+import type { Intent, World } from '../../src/plan/state.js';
 import { INTENT } from '../model/explore.js';
 import { type Box, type State, withBox } from '../model/fleet.js';
 import { type Change, desiredOf, fleetOf, worldOf } from '../model/run.js';

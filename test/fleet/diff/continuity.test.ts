@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { withLost, withUnread } from '../../../src/fleet/diff/continuity.js';
 import { unreadableCluster } from '../../../src/fleet/topology/clusters.js';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
-import { prepare } from '../../../src/plan/prepare.js';
+import { prepare } from '../../../src/plan/plan-inputs.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
 // Edits of an INI inventory that touch no role, and could lead to other hosts. [before, added lines, what comes of it].

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
 import { makePlan } from '../../../src/plan/make-plan.js';
 import type { ClusterPlan } from '../../../src/plan/plan.js';
-import { type Base, prepare } from '../../../src/plan/prepare.js';
+import { type Base, prepare } from '../../../src/plan/plan-inputs.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { INTENT } from '../../model/explore.js';
 

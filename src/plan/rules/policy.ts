@@ -1,5 +1,5 @@
-import type { Facts, HostFacts } from './facts.js';
-import type { Refusal } from './refusal.js';
+import type { Facts, HostFacts } from '../facts.js';
+import type { Refusal } from '../refusal.js';
 
 /** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
 export function checkPolicies({ world, hosts, members }: Facts): readonly Refusal[] {

@@ -10,7 +10,7 @@ import {
   type ServiceObservation,
   unknown,
 } from './observation.js';
-import type { Desired, DesiredHost } from './world.js';
+import type { Desired, DesiredHost } from './state.js';
 
 /** Which cluster it is, only its servers know: an unobserved plan shows it nowhere. */
 const ASSUMED = 'the cluster';

@@ -1,7 +1,7 @@
-import type { Facts, HostFacts } from './facts.js';
-import { quorumOf } from './members.js';
-import { valueOr } from './observation.js';
-import type { Refusal, RefusalCode } from './refusal.js';
+import type { Facts, HostFacts } from '../facts.js';
+import { quorumOf } from '../members.js';
+import { valueOr } from '../observation.js';
+import type { Refusal, RefusalCode } from '../refusal.js';
 
 // The rules that keep a cluster alive while its members change. Each is asked right before the deed, and answers with
 // the reason against it, or with null.

@@ -1,12 +1,12 @@
-import { keepsNodeName } from '../fleet/diff/compare-clusters.js';
-import { withArticle } from '../fleet/fleet.js';
+import { keepsNodeName } from '../../fleet/diff/compare-clusters.js';
+import { withArticle } from '../../fleet/fleet.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
-import type { Facts, HostFacts } from './facts.js';
-import { valueOr } from './observation.js';
+import type { Facts, HostFacts } from '../facts.js';
+import { valueOr } from '../observation.js';
 import { checkPolicies } from './policy.js';
-import type { Refusal, RefusalCode } from './refusal.js';
-import { WHEN_GONE } from './safety.js';
-import { checkClusterLists, checkKubectl, checkSplitServers } from './unobserved.js';
+import type { Refusal, RefusalCode } from '../refusal.js';
+import { WHEN_GONE } from './membership.js';
+import { checkClusterLists, checkKubectl, checkSplitServers } from './unknown-state.js';
 
 // What speaks against acting at all: on a whole cluster, or on one host. Rules about members are in `safety.ts`.
 

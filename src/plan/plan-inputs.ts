@@ -7,7 +7,7 @@ import type { Problem } from '../problem.js';
 import { turnedOn } from '../fleet/topology/assign-roles.js';
 import { PREFIX } from '../fleet/variables.js';
 import type { Note } from './refusal.js';
-import { type Desired, desire } from './world.js';
+import { type Desired, desire } from './state.js';
 
 /** What a cluster's head is compared with. */
 export interface Base {

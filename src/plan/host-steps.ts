@@ -2,7 +2,7 @@ import type { Role } from '../fleet/fleet.js';
 import type { Facts, HostFacts } from './facts.js';
 import type { ReachedHost } from './observation.js';
 import type { Refusal } from './refusal.js';
-import { mayAskAway, mayJoin, mayRestart } from './safety.js';
+import { mayAskAway, mayJoin, mayRestart } from './rules/membership.js';
 import type { ClusterAction, HostAction, Step } from './step.js';
 
 /**

@@ -1,6 +1,6 @@
-import type { Facts, HostFacts } from './facts.js';
-import type { SplitFlag } from './observation.js';
-import type { Refusal } from './refusal.js';
+import type { Facts, HostFacts } from '../facts.js';
+import type { SplitFlag } from '../observation.js';
+import type { Refusal } from '../refusal.js';
 
 // Reasons why an observation cannot be the basis of a write. Each one stops the whole cluster.
 

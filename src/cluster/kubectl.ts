@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { isLoopback, parseJoinUrl } from '../fleet/join-url.js';
-import type { Connection, Result } from '../hosts/connection.js';
+import type { Connection, Result } from '../hosts/ssh/connection.js';
 import type { K3sCommands } from '../hosts/hosts.js';
 import { type Known, known, unknown, valueOr } from '../plan/observation.js';
 

@@ -7,11 +7,11 @@ import {
   valueOr,
 } from '../plan/observation.js';
 import type { HostAction, Step } from '../plan/step.js';
-import { compose } from './compose.js';
-import { composeWithEntrypoint } from './compose-entrypoint.js';
-import type { Connection, Connector } from './connection.js';
-import { figuresOf } from './figures.js';
-import { native } from './native.js';
+import { compose } from './compose/runtime.js';
+import { composeWithEntrypoint } from './compose/entrypoint.js';
+import type { Connection, Connector } from './ssh/connection.js';
+import { figuresOf } from './metrics.js';
+import { native } from './systemd/runtime.js';
 
 export type HostStep = Step & HostAction;
 

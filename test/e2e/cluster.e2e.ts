@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type ClusterApi, type ClusterStep, createClusterApi } from '../../src/cluster/cluster.js';
 import { kubectlOn } from '../../src/cluster/kubectl.js';
 import type { Host } from '../../src/fleet/fleet.js';
-import type { Connection } from '../../src/hosts/connection.js';
+import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { valueOr } from '../../src/plan/observation.js';
 import { createFleet, type Fleet } from '../ground/fleet.js';
 import { file } from '../ground/tools/tool.js';

@@ -1,6 +1,6 @@
 import type { Host, Role } from '../../src/fleet/fleet.js';
-import { compose } from '../../src/hosts/compose.js';
-import type { Connection, Connector } from '../../src/hosts/connection.js';
+import { compose } from '../../src/hosts/compose/runtime.js';
+import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
 import type { HostAction } from '../../src/plan/step.js';
 import type { Fleet } from '../ground/fleet.js';

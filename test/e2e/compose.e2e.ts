@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Connector } from '../../src/hosts/connection.js';
+import type { Connector } from '../../src/hosts/ssh/connection.js';
 import type { HostAction } from '../../src/plan/step.js';
 import { createFleet, type Fleet, type FleetOptions } from '../ground/fleet.js';
 import { DIRECTORY } from '../ground/tools/collection-compose.js';

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { type Connector, createConnector } from '../../src/hosts/connection.js';
+import { type Connector, createConnector } from '../../src/hosts/ssh/connection.js';
 import type { Fleet } from '../ground/fleet.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
 import type { Host } from '../../src/fleet/fleet.js';
-import { createConnector } from '../../src/hosts/connection.js';
+import { createConnector } from '../../src/hosts/ssh/connection.js';
 import { createHosts } from '../../src/hosts/hosts.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
 import type { HostAction } from '../../src/plan/step.js';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, inject, test } from 'vitest';
 import type { Host, Role } from '../../src/fleet/fleet.js';
-import type { Connection, Connector } from '../../src/hosts/connection.js';
-import { native } from '../../src/hosts/native.js';
+import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
+import { native } from '../../src/hosts/systemd/runtime.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
 import type { HostAction } from '../../src/plan/step.js';
 import { createFleet, type Fleet } from '../ground/fleet.js';

@@ -12,12 +12,12 @@ export interface Mutation extends Edit {
 
 const ENTRYPOINT = 'src/node/node-entrypoint.sh';
 const CONDITION = 'src/node/fleet-role-is.sh';
-const COMPOSE_FILES = 'src/hosts/compose-files.ts';
+const COMPOSE_FILES = 'src/hosts/compose/files.ts';
 const DROP_IN = 'src/node/systemd/fleet-role.conf';
 
 const entrypointTest = (name: string) => ({ file: 'test/node/entrypoint.test.ts', name });
-const composeTest = (name: string) => ({ file: 'test/hosts/compose-files.test.ts', name });
-const conditionTest = (name: string) => ({ file: 'test/node/native.test.ts', name });
+const composeTest = (name: string) => ({ file: 'test/hosts/compose/files.test.ts', name });
+const conditionTest = (name: string) => ({ file: 'test/node/systemd.test.ts', name });
 
 const SCRIPT_ROWS: readonly Mutation[] = [
   {

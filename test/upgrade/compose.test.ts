@@ -2,9 +2,9 @@ import { lstat, mkdir, readdir, readFile, rename, rm, stat, symlink, writeFile }
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { asset } from '../../src/assets.js';
-import { editsForJoinUrl, editsForRole } from '../../src/hosts/compose-env.js';
-import { removeManagedFiles } from '../../src/hosts/compose-files.js';
-import { readSurvey, surveyScript } from '../../src/hosts/compose-survey.js';
+import { editsForJoinUrl, editsForRole } from '../../src/hosts/compose/env.js';
+import { removeManagedFiles } from '../../src/hosts/compose/files.js';
+import { readSurvey, surveyScript } from '../../src/hosts/compose/project.js';
 import { FORMAT_1_SURVEY, readFormat1, upgradeScript } from '../../src/hosts/upgrade/compose.js';
 import { tryCommand } from '../helpers/command.js';
 import { fleetOf } from '../helpers/inventory.js';

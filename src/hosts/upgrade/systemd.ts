@@ -1,8 +1,8 @@
 // Upgrades a systemd host from stored format 1. See docs/stored-formats.md.
-import { joinFile, joinFileOf, lasting } from '../native/prepare.js';
-import type { TextFile } from '../native/settings.js';
-import { type Machine, make, ROLE_DIRECTORY, run, systemctl } from '../native/survey.js';
-import { filesOf, joiningThrough, valueOfFlag } from '../native/take-after.js';
+import { joinFile, joinFileOf, lasting } from '../systemd/prepare.js';
+import type { TextFile } from '../systemd/settings.js';
+import { type Machine, make, ROLE_DIRECTORY, run, systemctl } from '../systemd/machine.js';
+import { filesOf, joiningThrough, valueOfFlag } from '../systemd/derive-config.js';
 
 const ENVIRONMENT_FILE = `${ROLE_DIRECTORY}/k3s.env`;
 const ROLE_FILE = `${ROLE_DIRECTORY}/role`;

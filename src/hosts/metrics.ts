@@ -1,7 +1,7 @@
 import type { Host } from '../fleet/fleet.js';
 import { type Known, known, unknown } from '../plan/observation.js';
-import type { Connection } from './connection.js';
-import { failureOf, quote } from './remote.js';
+import type { Connection } from './ssh/connection.js';
+import { failureOf, quote } from './scripts.js';
 
 /**
  * `$1` is k3s's data directory. With `yes` as `$2` it writes, for a second at most, what etcd writes for each change

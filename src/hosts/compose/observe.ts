@@ -1,4 +1,4 @@
-import type { Host, Role } from '../fleet/fleet.js';
+import type { Host, Role } from '../../fleet/fleet.js';
 import {
   type DatastoreObservation,
   type HostObservation,
@@ -10,9 +10,9 @@ import {
   SPLIT_FLAGS,
   type Unreachable,
   unknown,
-} from '../plan/observation.js';
-import { joinUrlIn } from './compose-env.js';
-import { keepsRoleFile, managedFilesOf } from './compose-files.js';
+} from '../../plan/observation.js';
+import { joinUrlIn } from './env.js';
+import { keepsRoleFile, managedFilesOf } from './files.js';
 import {
   type Container,
   DATA,
@@ -22,12 +22,12 @@ import {
   readSurvey,
   type Survey,
   surveyScript,
-} from './compose-survey.js';
-import type { Connection, Result } from './connection.js';
-import type { Peer } from './hosts.js';
-import { failureOf, quote } from './remote.js';
-import { upgradeScript } from './upgrade/compose.js';
-import { clean } from './words.js';
+} from './project.js';
+import type { Connection, Result } from '../ssh/connection.js';
+import type { Peer } from '../hosts.js';
+import { failureOf, quote } from '../scripts.js';
+import { upgradeScript } from '../upgrade/compose.js';
+import { clean } from '../output.js';
 
 const LOOK_SECONDS = 60;
 

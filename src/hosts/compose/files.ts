@@ -1,8 +1,8 @@
-import type { Host } from '../fleet/fleet.js';
-import type { ReachedHost } from '../plan/observation.js';
-import { type EnvEdit, editsForJoinUrl } from './compose-env.js';
-import { isMounted, OVERRIDE, ROLE_FILES, ROLE_MOUNT, type Survey } from './compose-survey.js';
-import { quote } from './remote.js';
+import type { Host } from '../../fleet/fleet.js';
+import type { ReachedHost } from '../../plan/observation.js';
+import { type EnvEdit, editsForJoinUrl } from './env.js';
+import { isMounted, OVERRIDE, ROLE_FILES, ROLE_MOUNT, type Survey } from './project.js';
+import { quote } from '../scripts.js';
 
 // Scripts that write and remove fleet-role's files in a Compose project directory. None of them touches a container.
 

@@ -1,5 +1,5 @@
-import type { Result } from './connection.js';
-import { clean } from './words.js';
+import type { Result } from './ssh/connection.js';
+import { clean } from './output.js';
 
 /** One word of sh, whatever is in it. */
 export function quote(text: string): string {

@@ -1,9 +1,9 @@
-import { asset } from '../assets.js';
-import { compose } from './compose.js';
-import { look, survey } from './compose-look.js';
-import { enter, OVERRIDE, ROLE_MOUNT, type Survey } from './compose-survey.js';
-import type { Runtime } from './hosts.js';
-import { failureOf, quote } from './remote.js';
+import { asset } from '../../assets.js';
+import { compose } from './runtime.js';
+import { look, survey } from './observe.js';
+import { enter, OVERRIDE, ROLE_MOUNT, type Survey } from './project.js';
+import type { Runtime } from '../hosts.js';
+import { failureOf, quote } from '../scripts.js';
 
 const SCRIPT = 'node-entrypoint.sh';
 const ENTRYPOINT = `${ROLE_MOUNT}/${SCRIPT}`;

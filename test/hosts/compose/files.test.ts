@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync 
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { listOverride, managedFilesOf, removeManagedFiles, write } from '../../src/hosts/compose-files.js';
-import { OVERRIDE, readSurvey, surveyScript } from '../../src/hosts/compose-survey.js';
-import { fleetOf } from '../helpers/inventory.js';
-import { temporaryFolder } from '../helpers/temporary.js';
+import { listOverride, managedFilesOf, removeManagedFiles, write } from '../../../src/hosts/compose/files.js';
+import { OVERRIDE, readSurvey, surveyScript } from '../../../src/hosts/compose/project.js';
+import { fleetOf } from '../../helpers/inventory.js';
+import { temporaryFolder } from '../../helpers/temporary.js';
 
 const ENV = 'K3S_TOKEN=secret\nCOMPOSE_FILE=/project/docker-compose.yml:/project/extra.yml\n';
 

@@ -1,4 +1,4 @@
-import type { Role } from '../fleet/fleet.js';
+import type { Role } from '../../fleet/fleet.js';
 
 /** One variable of a Compose project's `.env`. Those that hold secrets are never read: see `ENV_NAMES`. */
 export interface EnvVariable {

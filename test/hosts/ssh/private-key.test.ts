@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { isKeyFor, readPrivateKeys } from '../../src/hosts/private-key.js';
-import { command } from '../helpers/command.js';
+import { isKeyFor, readPrivateKeys } from '../../../src/hosts/ssh/private-key.js';
+import { command } from '../../helpers/command.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'fleet-keys-'));
 let ed25519: string;

@@ -1,7 +1,7 @@
 import type { Role } from '../../fleet/fleet.js';
 import type { HostAction } from '../../plan/step.js';
 import { parseEnvironment, quoted, type TextFile } from './settings.js';
-import { HostFault, JOIN_FILE, type Machine, make, readFiles, systemctl } from './survey.js';
+import { HostFault, JOIN_FILE, type Machine, make, readFiles, systemctl } from './machine.js';
 import {
   certifiedAs,
   filesOf,
@@ -11,7 +11,7 @@ import {
   type K3sService,
   takeAfter,
   withoutServerFlags,
-} from './take-after.js';
+} from './derive-config.js';
 
 /** Units that last: a tool may begin with a transient one. */
 export function lasting({ units }: Machine): Machine['units'] {

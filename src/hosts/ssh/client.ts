@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { HostConnection } from '../fleet/fleet.js';
-import type { Unreachable } from '../plan/observation.js';
+import type { HostConnection } from '../../fleet/fleet.js';
+import type { Unreachable } from '../../plan/observation.js';
 import type { ConnectorOptions } from './connection.js';
 import { isKeyFor } from './private-key.js';
 import { execute } from './shell.js';

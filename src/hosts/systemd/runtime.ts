@@ -1,8 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
-import { asset } from '../assets.js';
-import { assertNever } from '../errors.js';
-import type { Host, Role } from '../fleet/fleet.js';
-import type { ServiceObservation, ServiceState } from '../plan/observation.js';
+import { asset } from '../../assets.js';
+import { assertNever } from '../../errors.js';
+import type { Host, Role } from '../../fleet/fleet.js';
+import type { ServiceObservation, ServiceState } from '../../plan/observation.js';
 import {
   type HostObservation,
   known,
@@ -10,10 +10,10 @@ import {
   type RoleFile,
   SPLIT_FLAGS,
   unknown,
-} from '../plan/observation.js';
-import type { HostAction, Step } from '../plan/step.js';
-import type { Connection } from './connection.js';
-import type { Peer } from './hosts.js';
+} from '../../plan/observation.js';
+import type { HostAction, Step } from '../../plan/step.js';
+import type { Connection } from '../ssh/connection.js';
+import type { Peer } from '../hosts.js';
 import {
   filesNamedIn,
   isComplete,
@@ -23,8 +23,8 @@ import {
   likePeer,
   prepare,
   withSans,
-} from './native/prepare.js';
-import { programOf, type TextFile } from './native/settings.js';
+} from './prepare.js';
+import { programOf, type TextFile } from './settings.js';
 import {
   HostFault,
   JOIN_FILE,
@@ -35,11 +35,11 @@ import {
   survey,
   systemctl,
   type Unit,
-} from './native/survey.js';
-import { filesOf, isFlagOn, joiningThrough, valueOfFlag } from './native/take-after.js';
-import { SET_DATASTORE_ASIDE } from './remote.js';
-import { needsUpgrade, upgrade } from './upgrade/systemd.js';
-import { clean } from './words.js';
+} from './machine.js';
+import { filesOf, isFlagOn, joiningThrough, valueOfFlag } from './derive-config.js';
+import { SET_DATASTORE_ASIDE } from '../scripts.js';
+import { needsUpgrade, upgrade } from '../upgrade/systemd.js';
+import { clean } from '../output.js';
 
 /** The machines of this run as they were last seen set up for a role: another may take after one that has left it since. */
 const examples = new WeakMap<Connection, Map<Role, Machine>>();

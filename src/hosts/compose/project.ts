@@ -1,9 +1,9 @@
-import type { Host, Role } from '../fleet/fleet.js';
-import { ENV_NAMES, type EnvVariable } from './compose-env.js';
-import type { Result } from './connection.js';
-import { quote } from './remote.js';
-import { FORMAT_1_SURVEY, type Format1, readFormat1 } from './upgrade/compose.js';
-import { clean } from './words.js';
+import type { Host, Role } from '../../fleet/fleet.js';
+import { ENV_NAMES, type EnvVariable } from './env.js';
+import type { Result } from '../ssh/connection.js';
+import { quote } from '../scripts.js';
+import { FORMAT_1_SURVEY, type Format1, readFormat1 } from '../upgrade/compose.js';
+import { clean } from '../output.js';
 
 /** Where both services see the role directory. */
 export const ROLE_MOUNT = '/etc/github-runner';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Role } from '../../src/fleet/fleet.js';
-import type { TextFile } from '../../src/hosts/native/settings.js';
-import { serviceIn } from '../../src/hosts/native/survey.js';
+import type { Role } from '../../../src/fleet/fleet.js';
+import type { TextFile } from '../../../src/hosts/systemd/settings.js';
+import { serviceIn } from '../../../src/hosts/systemd/machine.js';
 import {
   certifiedAs,
   filesOf,
@@ -12,12 +12,12 @@ import {
   takeAfter,
   valueOfFlag,
   withoutServerFlags,
-} from '../../src/hosts/native/take-after.js';
-import { installScript } from '../ground/tools/install-script.js';
-import { k3sAnsible, k3sAnsibleOld } from '../ground/tools/k3s-ansible.js';
-import { pyratLabs } from '../ground/tools/pyratlabs.js';
-import { technoTim } from '../ground/tools/techno-tim.js';
-import type { Cluster, Tool } from '../ground/tools/tool.js';
+} from '../../../src/hosts/systemd/derive-config.js';
+import { installScript } from '../../ground/tools/install-script.js';
+import { k3sAnsible, k3sAnsibleOld } from '../../ground/tools/k3s-ansible.js';
+import { pyratLabs } from '../../ground/tools/pyratlabs.js';
+import { technoTim } from '../../ground/tools/techno-tim.js';
+import type { Cluster, Tool } from '../../ground/tools/tool.js';
 
 const UNITS = '/etc/systemd/system';
 type Texts = Readonly<Record<string, string>>;

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { messageOf } from '../errors.js';
-import type { HostConnection } from '../fleet/fleet.js';
-import type { Logger } from '../log.js';
-import type { Unreachable } from '../plan/observation.js';
+import { messageOf } from '../../errors.js';
+import type { HostConnection } from '../../fleet/fleet.js';
+import type { Logger } from '../../log.js';
+import type { Unreachable } from '../../plan/observation.js';
 import { type Ended, execute, frame } from './shell.js';
-import { loginFailure, oneLine, type SshLogin, sshArguments, sshLogin, unreachable, writeSshFiles } from './ssh.js';
+import { loginFailure, oneLine, type SshLogin, sshArguments, sshLogin, unreachable, writeSshFiles } from './client.js';
 
 /** What became of one script on one host: always a value, never an exception. */
 export type Result =

@@ -1,10 +1,10 @@
 import { messageOf } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { Unreachable } from '../../plan/observation.js';
-import type { Connection } from '../connection.js';
-import { clean } from '../words.js';
+import type { Connection } from '../ssh/connection.js';
+import { clean } from '../output.js';
 import { parseConfig, parseEnvironment, parseUnit, type SettingsFile, type TextFile } from './settings.js';
-import { DEFAULT_CONFIG, type K3sService, valueOfFlag } from './take-after.js';
+import { DEFAULT_CONFIG, type K3sService, valueOfFlag } from './derive-config.js';
 
 export const ROLE_DIRECTORY = '/etc/github-runner';
 const CONFIG_DIRECTORY = '/etc/rancher/k3s';

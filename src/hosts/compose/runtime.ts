@@ -1,13 +1,13 @@
-import { assertNever } from '../errors.js';
-import type { Host, Role } from '../fleet/fleet.js';
-import { type ReachedHost, type ServiceObservation, valueOr } from '../plan/observation.js';
-import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './compose-env.js';
-import { editEnv, listOverride, removeManagedFiles, write } from './compose-files.js';
-import { currentContainer, instanceOf, isUp, look, other, survey } from './compose-look.js';
-import { type Container, DATA, enter, type Survey } from './compose-survey.js';
-import type { HostStep, Runtime } from './hosts.js';
-import { failureOf, quote, SET_DATASTORE_ASIDE } from './remote.js';
-import { upgradeScript } from './upgrade/compose.js';
+import { assertNever } from '../../errors.js';
+import type { Host, Role } from '../../fleet/fleet.js';
+import { type ReachedHost, type ServiceObservation, valueOr } from '../../plan/observation.js';
+import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './env.js';
+import { editEnv, listOverride, removeManagedFiles, write } from './files.js';
+import { currentContainer, instanceOf, isUp, look, other, survey } from './observe.js';
+import { type Container, DATA, enter, type Survey } from './project.js';
+import type { HostStep, Runtime } from '../hosts.js';
+import { failureOf, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
+import { upgradeScript } from '../upgrade/compose.js';
 
 /** k3s stops etcd first and the rest five seconds later; the pods of a busy node take their time. */
 const STOP = 'docker stop -t 60';

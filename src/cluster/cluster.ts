@@ -3,7 +3,7 @@ import type { RecordObservation, ServerObservation } from '../plan/observation.j
 import type { ClusterAction, Step } from '../plan/step.js';
 import { type Kubectl, list, Servers } from './kubectl.js';
 import { type Acquired, acquireLock, type LockOptions } from './lock.js';
-import { observeServer } from './look.js';
+import { observeServer } from './observe.js';
 import { type SnapshotResult, saveSnapshot } from './snapshot.js';
 import { carryOut, record } from './steps.js';
 

@@ -2,7 +2,7 @@ import { type Known, known, type NodeObservation } from '../plan/observation.js'
 import type { ClusterOptions } from './cluster.js';
 import { list, type Question, type Row, type Servers } from './kubectl.js';
 import { minutes } from './lock.js';
-import { CORDON, lookAt } from './look.js';
+import { CORDON, lookAt } from './observe.js';
 
 const POLL_SECONDS = 5;
 /** An hour's wait for jobs is not given up for the seconds that an election takes. */

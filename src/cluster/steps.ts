@@ -11,7 +11,7 @@ import {
   REMOVED,
   SERVER_ANNOTATIONS,
   SERVER_LABELS,
-} from './look.js';
+} from './observe.js';
 import { WITHOUT_FORMAT_1_KEYS } from './upgrade.js';
 
 const POLL_SECONDS = 3;

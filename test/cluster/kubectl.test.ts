@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { type Kubectl, kubectlOn, Servers } from '../../src/cluster/kubectl.js';
-import { observeServer } from '../../src/cluster/look.js';
+import { observeServer } from '../../src/cluster/observe.js';
 import type { Connection, Result } from '../../src/hosts/ssh/connection.js';
-import { N1, N2, World } from './world.js';
+import { N1, N2, World } from './fake-cluster.js';
 
 /** The script by a real shell, which reads it and its data as on a host. */
 const here: Connection = {

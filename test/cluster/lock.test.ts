@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterOptions } from '../../src/cluster/cluster.js';
 import type { Acquired, ClusterLock } from '../../src/cluster/lock.js';
-import { N1, N2, until, World } from './world.js';
+import { N1, N2, until, World } from './fake-cluster.js';
 
 let world: World;
 beforeEach(() => {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterStep } from '../../src/cluster/cluster.js';
-import { IDENTITY, memberOf, N1, N2, until, World } from './world.js';
+import { IDENTITY, memberOf, N1, N2, until, World } from './fake-cluster.js';
 
 let world: World;
 beforeEach(() => {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { IDENTITY, N1, until, World } from '../cluster/world.js';
+import { IDENTITY, N1, until, World } from '../cluster/fake-cluster.js';
 import { clusterObjects } from './releases.js';
 
 const COMMIT = 'b'.repeat(40);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { known, PLAIN_NODE, valueOr } from '../../src/plan/observation.js';
-import { IDENTITY, memberOf, N1, N2, World } from './world.js';
+import { IDENTITY, memberOf, N1, N2, World } from './fake-cluster.js';
 
 const RECORD = { commit: 'a'.repeat(40), repository: 'o/fleet' };
 

@@ -15,7 +15,7 @@ import { findReview } from './github/reviewed-plan.js';
 import { run } from './main.js';
 import type { Failure, RunReport } from './report/run.js';
 import type { TerminalOptions } from './report/terminal.js';
-import { stepWords } from './report/words.js';
+import { stepWords } from './report/text.js';
 import { checkRunOutput, issueOf, type Readers, tell, tellFailure, tellNothing } from './reporter.js';
 import { readSettings, secretsOf } from './settings.js';
 

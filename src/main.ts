@@ -23,7 +23,7 @@ import { hostsToContact, type Intent, type Review } from './plan/state.js';
 import { type Fleets, readFleets } from './read-fleets.js';
 import { withFitness } from './report/fitness.js';
 import type { Failure, RunReport } from './report/run.js';
-import { placed } from './report/words.js';
+import { placed } from './report/text.js';
 import { openRepository, type Repository } from './repository/repository.js';
 import type { Settings } from './settings.js';
 

@@ -1,5 +1,5 @@
 import type { Cluster } from '../fleet/fleet.js';
-import { type Figures, figure, tails, writeTail } from './figures.js';
+import { type Figures, figure, tails, writeTail } from './metrics.js';
 
 /** Whether a machine is fit to hold the cluster's data, and why. */
 export interface Fitness {

@@ -3,7 +3,7 @@ import { messageOf } from '../errors.js';
 import type { Logger } from '../log.js';
 import type { Annotation, AnnotationLevel } from '../report/annotations.js';
 import type { Result } from '../report/result.js';
-import { count } from '../report/words.js';
+import { count } from '../report/text.js';
 
 /** The runner keeps so many annotations of each level for a step. */
 const RUNNER_ANNOTATIONS_PER_LEVEL = 10;

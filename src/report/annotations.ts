@@ -1,6 +1,6 @@
 import type { Place } from '../problem.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
-import { whatChanges } from './answer.js';
+import { whatChanges } from './summary.js';
 import { plain, visible } from './escape.js';
 import { cut } from './markdown.js';
 

@@ -2,12 +2,12 @@ import type { Change } from '../fleet/diff/change.js';
 import type { Explanation } from '../fleet/explain.js';
 import type { Place } from '../problem.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
-import { answerOf } from './answer.js';
+import { answerOf } from './summary.js';
 import { fitnessBlocks } from './fitness.js';
-import { pictureOf } from './picture.js';
+import { pictureOf } from './timeline.js';
 import { writes } from './result.js';
 import type { RunReport } from './run.js';
-import { count, listing, placed, placeOf, stepWords } from './words.js';
+import { count, listing, placed, placeOf, stepWords } from './text.js';
 
 /**
  * A report as a list of blocks, the same for check run, job summary, issue and terminal. Texts are plain and may hold

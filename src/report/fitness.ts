@@ -3,7 +3,7 @@ import type { Warning } from '../problem.js';
 import { roleEdit } from '../fleet/topology/role-edit.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Block } from './document.js';
-import { placeOf } from './words.js';
+import { placeOf } from './text.js';
 
 /** The plan with a warning for each host that is declared a server and unfit to be one. */
 export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): ClusterPlan {

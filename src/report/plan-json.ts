@@ -4,7 +4,7 @@ import type { Problem, Warning } from '../problem.js';
 import { quorumOf } from '../plan/members.js';
 import { type ClusterPlan, type Plan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import type { Note, Refusal } from '../plan/refusal.js';
-import { stepWords } from './words.js';
+import { stepWords } from './text.js';
 
 /**
  * The `plan` output: the contract for tools, version 1. `docs/plan.schema.json` is its JSON Schema. A cluster that cannot

@@ -11,7 +11,7 @@ import type { Intent } from '../../src/plan/state.js';
 import { readFleets } from '../../src/read-fleets.js';
 import { documentOf } from '../../src/report/document.js';
 import { toTerminal } from '../../src/report/terminal.js';
-import { stepWords } from '../../src/report/words.js';
+import { stepWords } from '../../src/report/text.js';
 import { openRepository } from '../../src/repository/repository.js';
 import { readSettings } from '../../src/settings.js';
 import { runHere } from '../helpers/run-here.js';

@@ -4,8 +4,8 @@ import { readFleet } from '../../src/fleet/read-fleet.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { prepare } from '../../src/plan/plan-inputs.js';
 import type { Intent } from '../../src/plan/state.js';
-import { answerOf } from '../../src/report/answer.js';
-import { pictureOf } from '../../src/report/picture.js';
+import { answerOf } from '../../src/report/summary.js';
+import { pictureOf } from '../../src/report/timeline.js';
 import type { RunReport } from '../../src/report/run.js';
 import { INTENT } from '../model/explore.js';
 

@@ -4,7 +4,7 @@ import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js
 import type { Action } from '../plan/step.js';
 import { writes } from './result.js';
 import type { RunReport } from './run.js';
-import { count, listing, placed, secondsOf, stepWords } from './words.js';
+import { count, listing, placed, secondsOf, stepWords } from './text.js';
 
 /**
  * What a reader wants to know first of one cluster, in at most five plain sentences: what changes, what restarts and

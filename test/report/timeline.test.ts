@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { planSteps } from '../../src/plan/plan.js';
-import { pictureOf } from '../../src/report/picture.js';
+import { pictureOf } from '../../src/report/timeline.js';
 import { INTENT } from '../model/explore.js';
 import type { State } from '../model/fleet.js';
 import { type Change, desiredOf, fleetOf, worldOf } from '../model/run.js';

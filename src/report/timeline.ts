@@ -1,5 +1,5 @@
 import type { ClusterPlan } from '../plan/plan.js';
-import { secondsOf } from './words.js';
+import { secondsOf } from './text.js';
 
 /** Characters of a bar. */
 const WIDTH = 24;

@@ -24,7 +24,7 @@ import { type Fleets, readFleets } from './read-fleets.js';
 import { withFitness } from './report/fitness.js';
 import type { Failure, RunReport } from './report/run.js';
 import { placed } from './report/text.js';
-import { openRepository, type Repository } from './repository/repository.js';
+import { openRepository, type Repository } from './git/repository.js';
 import type { Settings } from './settings.js';
 
 /** What one run is about: what was asked for, and what the fleet repository says. */

@@ -6,7 +6,7 @@ import type { ProblemCode } from './problem.js';
 import { type FindInputs, type ReadFleet, readFleet } from './fleet/read-fleet.js';
 import type { BaseSpec } from './github/events.js';
 import { type Base, NO_BASE } from './plan/plan-inputs.js';
-import { CommitError, type CommitFiles, type Repository } from './repository/repository.js';
+import { CommitError, type CommitFiles, type Repository } from './git/repository.js';
 import type { Settings } from './settings.js';
 
 /** Decrypted values of fewer characters are not masked: the log would lose every such word. */

@@ -12,7 +12,7 @@ import { readFleets } from '../../src/read-fleets.js';
 import { documentOf } from '../../src/report/document.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { stepWords } from '../../src/report/text.js';
-import { openRepository } from '../../src/repository/repository.js';
+import { openRepository } from '../../src/git/repository.js';
 import { readSettings } from '../../src/settings.js';
 import { runHere } from '../helpers/run-here.js';
 import { INTENT } from '../model/explore.js';

@@ -13,14 +13,14 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { locate } from '../../src/repository/location.js';
+import { locate } from '../../src/git/location.js';
 import {
   CommitError,
   type CommitFiles,
   FILE_LIMIT,
   openRepository,
   type Repository,
-} from '../../src/repository/repository.js';
+} from '../../src/git/repository.js';
 import { type GitRepository, GitServer } from '../helpers/git-server.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 

@@ -1,6 +1,6 @@
 import type { ClusterApi } from '../../src/cluster/cluster.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
-import type { Hands } from '../../src/observe.js';
+import type { Hands } from '../../src/reconcile/observe.js';
 import { known, type Observation, type RecordObservation } from '../../src/plan/observation.js';
 import type { Step } from '../../src/plan/step.js';
 import { INTENT } from '../model/explore.js';

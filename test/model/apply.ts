@@ -1,5 +1,5 @@
-import { type ApplyOptions, applyCluster } from '../../src/apply.js';
-import { observe } from '../../src/observe.js';
+import { type ApplyOptions, applyCluster } from '../../src/reconcile/execute.js';
+import { observe } from '../../src/reconcile/observe.js';
 import type { Observation } from '../../src/plan/observation.js';
 import type { Step } from '../../src/plan/step.js';
 import type { Intent } from '../../src/plan/state.js';

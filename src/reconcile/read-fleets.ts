@@ -1,13 +1,13 @@
-import { withLocked, withLost, withUnread } from './fleet/diff/continuity.js';
-import type { Fleet } from './fleet/fleet.js';
-import type { Inventory } from './inventory/inventory.js';
-import type { MovedBase } from './fleet/diff/moved-base.js';
-import type { ProblemCode } from './problem.js';
-import { type FindInputs, type ReadFleet, readFleet } from './fleet/read-fleet.js';
-import type { BaseSpec } from './github/events.js';
-import { type Base, NO_BASE } from './plan/plan-inputs.js';
-import { CommitError, type CommitFiles, type Repository } from './git/repository.js';
-import type { Settings } from './settings.js';
+import { withLocked, withLost, withUnread } from '../fleet/diff/continuity.js';
+import type { Fleet } from '../fleet/fleet.js';
+import type { Inventory } from '../inventory/inventory.js';
+import type { MovedBase } from '../fleet/diff/moved-base.js';
+import type { ProblemCode } from '../problem.js';
+import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.js';
+import type { BaseSpec } from '../github/events.js';
+import { type Base, NO_BASE } from '../plan/plan-inputs.js';
+import { CommitError, type CommitFiles, type Repository } from '../git/repository.js';
+import type { Settings } from '../settings.js';
 
 /** Decrypted values of fewer characters are not masked: the log would lose every such word. */
 const SHORTEST_SECRET = 4;

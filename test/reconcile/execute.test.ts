@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { applyToModel } from './model/apply.js';
-import { type State, withBox } from './model/fleet.js';
-import { fleetOf } from './model/run.js';
+import { applyToModel } from '../model/apply.js';
+import { type State, withBox } from '../model/fleet.js';
+import { fleetOf } from '../model/run.js';
 
 test('nothing is done without the lock, also when a run first had to wait', async () => {
   const change = ['SS', 'SS', 'SS', '-S', '-S'];

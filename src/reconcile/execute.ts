@@ -1,18 +1,18 @@
-import type { ClusterStep } from './cluster/cluster.js';
-import type { ClusterLock } from './cluster/lock.js';
-import type { Host } from './fleet/fleet.js';
-import type { HostStep } from './hosts/hosts.js';
-import type { Judged } from './judge.js';
+import type { ClusterStep } from '../cluster/cluster.js';
+import type { ClusterLock } from '../cluster/lock.js';
+import type { Host } from '../fleet/fleet.js';
+import type { HostStep } from '../hosts/hosts.js';
+import type { Judged } from './assess.js';
 import { type Hands, hostLimit, observe } from './observe.js';
-import { Facts } from './plan/facts.js';
-import { makePlan } from './plan/make-plan.js';
-import type { DoneStep, HostObservation } from './plan/observation.js';
-import { type ClusterPlan, isConverged, nextSteps, type PlannedStep, through, unguardedServers } from './plan/plan.js';
-import type { PlanInput } from './plan/plan-inputs.js';
-import type { Note, Refusal } from './plan/refusal.js';
-import { SAFETY_RULES } from './plan/rules/membership.js';
-import type { Step } from './plan/step.js';
-import type { World } from './plan/state.js';
+import { Facts } from '../plan/facts.js';
+import { makePlan } from '../plan/make-plan.js';
+import type { DoneStep, HostObservation } from '../plan/observation.js';
+import { type ClusterPlan, isConverged, nextSteps, type PlannedStep, through, unguardedServers } from '../plan/plan.js';
+import type { PlanInput } from '../plan/plan-inputs.js';
+import type { Note, Refusal } from '../plan/refusal.js';
+import { SAFETY_RULES } from '../plan/rules/membership.js';
+import type { Step } from '../plan/step.js';
+import type { World } from '../plan/state.js';
 
 export interface ApplyOptions extends Hands {
   /** Once aborted, no new step starts. */

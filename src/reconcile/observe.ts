@@ -1,10 +1,10 @@
 import pLimit, { type LimitFunction } from 'p-limit';
-import type { ClusterApi } from './cluster/cluster.js';
-import type { Host } from './fleet/fleet.js';
-import type { Hosts } from './hosts/hosts.js';
-import type { DoneStep, HostObservation, Observation, RecordObservation } from './plan/observation.js';
-import { valueOr } from './plan/observation.js';
-import { type Desired, hostsToContact } from './plan/state.js';
+import type { ClusterApi } from '../cluster/cluster.js';
+import type { Host } from '../fleet/fleet.js';
+import type { Hosts } from '../hosts/hosts.js';
+import type { DoneStep, HostObservation, Observation, RecordObservation } from '../plan/observation.js';
+import { valueOr } from '../plan/observation.js';
+import { type Desired, hostsToContact } from '../plan/state.js';
 
 /** Everything that a run looks at and works with. */
 export interface Hands {

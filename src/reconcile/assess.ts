@@ -1,11 +1,11 @@
 import { type Hands, observe, recordIn } from './observe.js';
-import { Facts } from './plan/facts.js';
-import type { Observation, RecordObservation } from './plan/observation.js';
-import { type PlanInput, prepare } from './plan/plan-inputs.js';
-import { SAFETY_RULES } from './plan/rules/membership.js';
-import type { Intent, Relation } from './plan/state.js';
+import { Facts } from '../plan/facts.js';
+import type { Observation, RecordObservation } from '../plan/observation.js';
+import { type PlanInput, prepare } from '../plan/plan-inputs.js';
+import { SAFETY_RULES } from '../plan/rules/membership.js';
+import type { Intent, Relation } from '../plan/state.js';
 import type { Fleets } from './read-fleets.js';
-import type { Repository } from './git/repository.js';
+import type { Repository } from '../git/repository.js';
 
 /** What is known of one cluster once its hosts were looked at: head and base in the light of its record. */
 export interface Judged {

@@ -1,8 +1,8 @@
-import { type Fitness, judgeFitness, unknownFitness } from './fitness/fitness.js';
-import { readPublished } from './fitness/published.js';
-import type { Judged } from './judge.js';
+import { type Fitness, judgeFitness, unknownFitness } from '../fitness/fitness.js';
+import { readPublished } from '../fitness/published.js';
+import type { Judged } from './assess.js';
 import { type Hands, hostLimit } from './observe.js';
-import { valueOr } from './plan/observation.js';
+import { valueOr } from '../plan/observation.js';
 
 /**
  * How fit the hosts of a cluster are to hold its data, in inventory order: as the cluster itself publishes it, else as

@@ -3,8 +3,8 @@ import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as core from '@actions/core';
 import { context } from '@actions/github';
-import { helpText, readCommandLine } from './command-line.js';
-import { deprecationNotices } from './deprecated-inputs.js';
+import { helpText, readCommandLine } from './cli/arguments.js';
+import { deprecationNotices } from './settings/deprecated-inputs.js';
 import { messageOf, UserError } from './errors.js';
 import { CheckRun, closeLeftOver } from './github/check-run.js';
 import { connectGitHub } from './github/client.js';
@@ -12,12 +12,12 @@ import { keepDriftIssue } from './github/drift-issue.js';
 import { type Payload, readEvent, runUrl } from './github/events.js';
 import { runnerLogger, terminalLogger } from './github/logger.js';
 import { findReview } from './github/reviewed-plan.js';
-import { run } from './main.js';
+import { run } from './commands/run.js';
 import type { Failure, RunReport } from './report/run.js';
 import type { TerminalOptions } from './report/terminal.js';
 import { stepWords } from './report/text.js';
-import { checkRunOutput, issueOf, type Readers, tell, tellFailure, tellNothing } from './reporter.js';
-import { readSettings, secretsOf } from './settings.js';
+import { checkRunOutput, issueOf, type Readers, tell, tellFailure, tellNothing } from './action/publish.js';
+import { readSettings, secretsOf } from './settings/settings.js';
 
 // The only module with effects at import: main, or post when the saved state says that main ran.
 

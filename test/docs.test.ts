@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { PROBLEM_CODES } from '../src/problem.js';
 import { NOTE_CODES, REFUSAL_CODES } from '../src/plan/refusal.js';
-import { readSettings } from '../src/settings.js';
+import { readSettings } from '../src/settings/settings.js';
 import { command, tryCommand } from './helpers/command.js';
 import { temporaryFolder } from './helpers/temporary.js';
 import { workflowProblems } from './helpers/workflow-schema.js';

@@ -1,6 +1,6 @@
 import { UserError } from '../errors.js';
 import type { Mode } from '../plan/state.js';
-import type { Settings } from '../settings.js';
+import type { Settings } from '../settings/settings.js';
 
 /** The environment of a run: `process.env`, or a part of it. */
 export type Environment = Readonly<Record<string, string | undefined>>;

@@ -7,7 +7,7 @@ import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.
 import type { BaseSpec } from '../github/events.js';
 import { type Base, NO_BASE } from '../plan/plan-inputs.js';
 import { CommitError, type CommitFiles, type Repository } from '../git/repository.js';
-import type { Settings } from '../settings.js';
+import type { Settings } from '../settings/settings.js';
 
 /** Decrypted values of fewer characters are not masked: the log would lose every such word. */
 const SHORTEST_SECRET = 4;

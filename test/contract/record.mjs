@@ -100,7 +100,7 @@ function names() {
 }
 
 const { inputs, outputs } = parse(read('action.yml'));
-const settings = read('src/settings.ts');
+const settings = read('src/settings/settings.ts');
 const choices = matches(settings, /choice\('([a-z-]+)', \[/g).map((name) => [
   name,
   matches(settings.split(`choice('${name}', [`)[1].split(']')[0], /'(\w+)'/g),

@@ -13,7 +13,7 @@ import { documentOf } from '../../src/report/document.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { stepWords } from '../../src/report/text.js';
 import { openRepository } from '../../src/git/repository.js';
-import { readSettings } from '../../src/settings.js';
+import { readSettings } from '../../src/settings/settings.js';
 import { runHere } from '../helpers/run-here.js';
 import { INTENT } from '../model/explore.js';
 import { SimulatedFleet } from './simulated-fleet.js';

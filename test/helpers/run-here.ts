@@ -1,10 +1,10 @@
 import { rm } from 'node:fs/promises';
 import { readEvent } from '../../src/github/events.js';
-import { run } from '../../src/main.js';
+import { run } from '../../src/commands/run.js';
 import { planToJson } from '../../src/report/plan-json.js';
 import { type Verdict, verdictOf } from '../../src/report/result.js';
 import type { RunReport } from '../../src/report/run.js';
-import { readSettings } from '../../src/settings.js';
+import { readSettings } from '../../src/settings/settings.js';
 import { type PlanJson, validPlan } from './plan-schema.js';
 import { RecordingLogger } from './recording-logger.js';
 import { temporaryFolder } from './temporary.js';

@@ -1,6 +1,6 @@
-import type { Logger } from './log.js';
-import type { Review } from './plan/state.js';
-import type { RunReport } from './report/run.js';
+import type { Logger } from '../log.js';
+import type { Review } from '../plan/state.js';
+import type { RunReport } from '../report/run.js';
 
 /** The world of one run, given by the entry. */
 export interface Io {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { UserError } from '../src/errors.js';
-import { readSettings, secretsOf } from '../src/settings.js';
+import { UserError } from '../../src/errors.js';
+import { readSettings, secretsOf } from '../../src/settings/settings.js';
 
 const read = (inputs: Readonly<Record<string, string>>) => readSettings((name) => inputs[name] ?? '');
 

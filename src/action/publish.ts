@@ -1,15 +1,15 @@
-import type { CheckRun, CheckRunOutput } from './github/check-run.js';
-import { annotateLines, writeJobSummary, writeOutputs } from './github/outputs.js';
-import { recordPlan } from './github/reviewed-plan.js';
-import type { Logger } from './log.js';
-import { annotationsOf } from './report/annotations.js';
-import { type Block, documentOf, titleOf } from './report/document.js';
-import { visible } from './report/escape.js';
-import { cut, LIMITS, toMarkdown } from './report/markdown.js';
-import { planToJson } from './report/plan-json.js';
-import { type Verdict, verdictOf } from './report/result.js';
-import type { Failure, RunReport } from './report/run.js';
-import { type TerminalOptions, toTerminal } from './report/terminal.js';
+import type { CheckRun, CheckRunOutput } from '../github/check-run.js';
+import { annotateLines, writeJobSummary, writeOutputs } from '../github/outputs.js';
+import { recordPlan } from '../github/reviewed-plan.js';
+import type { Logger } from '../log.js';
+import { annotationsOf } from '../report/annotations.js';
+import { type Block, documentOf, titleOf } from '../report/document.js';
+import { visible } from '../report/escape.js';
+import { cut, LIMITS, toMarkdown } from '../report/markdown.js';
+import { planToJson } from '../report/plan-json.js';
+import { type Verdict, verdictOf } from '../report/result.js';
+import type { Failure, RunReport } from '../report/run.js';
+import { type TerminalOptions, toTerminal } from '../report/terminal.js';
 
 /** Who is told what a run came to, beside the outputs and the job summary. */
 export interface Readers {

@@ -2,12 +2,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { DEPRECATED_INPUTS } from '../src/deprecated-inputs.js';
-import { writeOutputs } from '../src/github/outputs.js';
-import { readSettings, secretsOf } from '../src/settings.js';
-import { useRunnerFiles } from './helpers/runner-files.js';
+import { DEPRECATED_INPUTS } from '../../src/settings/deprecated-inputs.js';
+import { writeOutputs } from '../../src/github/outputs.js';
+import { readSettings, secretsOf } from '../../src/settings/settings.js';
+import { useRunnerFiles } from '../helpers/runner-files.js';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
+const root = fileURLToPath(new URL('../..', import.meta.url));
 
 interface Action {
   readonly name: string;

@@ -3,9 +3,9 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
-import { asset } from './assets.js';
-import { messageOf, UserError } from './errors.js';
-import { wrap } from './report/terminal.js';
+import { asset } from '../assets.js';
+import { messageOf, UserError } from '../errors.js';
+import { wrap } from '../report/terminal.js';
 
 interface Input {
   readonly description: string;

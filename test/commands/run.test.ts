@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { UserError } from '../src/errors.js';
-import { command } from './helpers/command.js';
-import { GitRepository } from './helpers/git-server.js';
-import { type RunHere, runHere } from './helpers/run-here.js';
-import { temporaryFolder } from './helpers/temporary.js';
+import { UserError } from '../../src/errors.js';
+import { command } from '../helpers/command.js';
+import { GitRepository } from '../helpers/git-server.js';
+import { type RunHere, runHere } from '../helpers/run-here.js';
+import { temporaryFolder } from '../helpers/temporary.js';
 
 // One run from its inputs to its plan, without GitHub and without hosts.
 

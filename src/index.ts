@@ -3,8 +3,16 @@ import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as core from '@actions/core';
 import { context } from '@actions/github';
+import {
+  checkRunOutput,
+  type Destinations,
+  issueOf,
+  publishFailure,
+  publishReport,
+  publishSkipped,
+} from './action/publish.js';
 import { helpText, readCommandLine } from './cli/arguments.js';
-import { deprecationNotices } from './settings/deprecated-inputs.js';
+import { run } from './commands/run.js';
 import { messageOf, UserError } from './errors.js';
 import { CheckRun, closeLeftOver } from './github/check-run.js';
 import { connectGitHub } from './github/client.js';
@@ -12,11 +20,10 @@ import { keepDriftIssue } from './github/drift-issue.js';
 import { type Payload, readEvent, runUrl } from './github/events.js';
 import { runnerLogger, terminalLogger } from './github/logger.js';
 import { findReview } from './github/reviewed-plan.js';
-import { run } from './commands/run.js';
 import type { Failure, RunReport } from './report/run.js';
 import type { TerminalOptions } from './report/terminal.js';
-import { stepWords } from './report/text.js';
-import { checkRunOutput, issueOf, type Readers, tell, tellFailure, tellNothing } from './action/publish.js';
+import { describeStep } from './report/text.js';
+import { deprecationNotices } from './settings/deprecated-inputs.js';
 import { readSettings, secretsOf } from './settings/settings.js';
 
 // The only module with effects at import: main, or post when the saved state says that main ran.
@@ -69,13 +76,13 @@ async function main(): Promise<void> {
   }
   let checkRun: CheckRun | null = null;
   const pullRequest = context.payload.pull_request?.number;
-  const readers = (): Readers => ({ checkRun, pullRequest, logger, terminal: terminal(), docs: docsUrl() });
+  const readers = (): Destinations => ({ checkRun, pullRequest, logger, terminal: terminal(), docs: docsUrl() });
   try {
     const settings = readSettings(core.getInput);
     for (const notice of deprecationNotices(core.getInput, isOnRunner)) logger.warning(notice);
     const event = readEvent(process.env, context.payload as object as Payload, settings);
     if (event.kind === 'nothing') {
-      await tellNothing(event.reason, readers());
+      await publishSkipped(event.reason, readers());
       return;
     }
     const github = settings.token === null ? null : connectGitHub(settings.token);
@@ -116,7 +123,7 @@ async function main(): Promise<void> {
       },
     });
     logger.fold(null);
-    const { exitCode, result, changed } = await tell(report, event.isOwnRepository, readers());
+    const { exitCode, result, changed } = await publishReport(report, event.isOwnRepository, readers());
     process.exitCode = exitCode;
     // Where it is not known whether the fleet has drifted, the issue stays as it is.
     const isKnown = report.failures.length === 0 && (result !== 'refused' || changed);
@@ -131,7 +138,7 @@ async function main(): Promise<void> {
   } catch (error) {
     process.exitCode = 1;
     logger.fold(null);
-    await tellFailure(failureOf(error), readers());
+    await publishFailure(failureOf(error), readers());
   }
 }
 
@@ -143,7 +150,7 @@ function logProgress({ plan, waitsFor }: RunReport): void {
     told.add(line);
   };
   for (const step of steps.filter(({ state }) => state === 'running')) {
-    tellOnce(`${step.number}/${steps.length}  ${stepWords(step)}`, logger.fold);
+    tellOnce(`${step.number}/${steps.length}  ${describeStep(step)}`, logger.fold);
   }
   if (waitsFor !== null) tellOnce(`      ${waitsFor}`, logger.info);
 }

@@ -51,12 +51,12 @@ export const PROBLEM_CODES = [
 export type ProblemCode = (typeof PROBLEM_CODES)[number];
 
 /** A place in the fleet repository. `line` counts from 1; null when the cause has no line. */
-export interface Place {
+export interface SourceLocation {
   readonly file: string | null;
   readonly line: number | null;
 }
 
-export interface Problem extends Place {
+export interface Problem extends SourceLocation {
   readonly code: ProblemCode;
   /** A sentence that says what is wrong and the way out. */
   readonly message: string;
@@ -65,7 +65,7 @@ export interface Problem extends Place {
 }
 
 /** Something that a reviewer should see although the cluster is valid. */
-export interface Warning extends Place {
+export interface Warning extends SourceLocation {
   readonly code: string;
   readonly message: string;
   readonly hosts: readonly string[];

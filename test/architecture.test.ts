@@ -1,50 +1,60 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
 const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
-/** The rooms of src/, folders and files. Each imports only from those above it, so that nothing goes in a circle. */
-const ROOMS =
-  'errors log assets fleet fitness plan report hosts cluster repository deprecated-inputs settings github read-fleets observe judge measure apply io main reporter command-line index'.split(
+/** The top-level modules of src/. Each may import only from those listed before it. */
+const MODULES =
+  'errors log assets problem inventory fleet fitness plan report hosts cluster git settings github reconcile commands action cli index'.split(
     ' ',
   );
-const PURE = ['fleet', 'fitness', 'plan', 'report'];
+const PURE = ['inventory', 'fleet', 'fitness', 'plan', 'report'];
 
 const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'));
-const roomOf = (path: string): string => path.replace(/\.ts$/, '').split('/')[0] ?? '';
-const textOf = (path: string): string =>
+const moduleOf = (path: string) => path.replace(/\.ts$/, '').split('/')[0] ?? '';
+const codeOf = (path: string) =>
   readFileSync(join(SRC, path), 'utf8')
-    .replace(/\/\*[\s\S]*?\*\//g, '')
+    .replace(/^\s*\/\*[\s\S]*?\*\//gm, '')
     .replace(/(^|\s)\/\/.*$/gm, '$1');
-const importsOf = (path: string): readonly string[] =>
-  [...textOf(path).matchAll(/\bfrom '([^']+)'/g)].map(([, name = '']) =>
-    name.startsWith('.') ? relative(SRC, join(SRC, dirname(path), name)) : name,
-  );
+const importsOf = (path: string) => [...codeOf(path).matchAll(/\bfrom '([^']+)';/g)].map(([, name = '']) => name);
+const dependenciesOf = (path: string) =>
+  importsOf(path).flatMap((name) => (name.startsWith('.') ? join(dirname(path), name).replace(/\.js$/, '.ts') : []));
 
-it('the rooms are known, and import only from those above them', () => {
-  const wrong = files.flatMap((path) => {
-    const room = ROOMS.indexOf(roomOf(path));
-    const below = importsOf(path).filter(
-      (name) => name.endsWith('.js') && ROOMS.indexOf(roomOf(name.slice(0, -3))) > room,
-    );
-    return room < 0 ? [path] : below.map((name) => `${path} imports ${name}`);
+it('each module imports only from lower layers', () => {
+  const violations = files.flatMap((path) => {
+    const layer = MODULES.indexOf(moduleOf(path));
+    const higher = dependenciesOf(path).filter((name) => MODULES.indexOf(moduleOf(name)) > layer);
+    return layer < 0 ? [path] : higher.map((name) => `${path} imports ${name}`);
   });
-  expect(wrong).toEqual([]);
+  expect(violations).toEqual([]);
 });
 
-it.each(PURE)('%s touches nothing: no package of GitHub, no module of Node, no clock, no chance', (room) => {
-  const worlds =
+it('there are no import cycles, counting type imports', () => {
+  const cycles: string[] = [];
+  const visited = new Set<string>();
+  const visit = (path: string, chain: readonly string[]) => {
+    if (chain.includes(path)) cycles.push([...chain.slice(chain.indexOf(path)), path].join(' -> '));
+    if (visited.has(path)) return;
+    visited.add(path);
+    for (const next of dependenciesOf(path)) visit(next, [...chain, path]);
+  };
+  for (const path of files) visit(path, []);
+  expect(cycles).toEqual([]);
+});
+
+it.each(PURE)('%s is pure: no GitHub package, Node.js module, clock or randomness', (name) => {
+  const effects =
     /\b(?:process\.|Date\.now|new Date\(\)|Math\.random|globalThis|performance\.now|setTimeout|(?<![#.])fetch\()/;
   const impure = files.filter(
     (path) =>
-      roomOf(path) === room &&
-      (worlds.test(textOf(path)) || importsOf(path).some((name) => /^(?:@actions|@octokit|node:)/.test(name))),
+      moduleOf(path) === name &&
+      (effects.test(codeOf(path)) || importsOf(path).some((each) => /^(?:@actions|@octokit|node:)/.test(each))),
   );
   expect(impure).toEqual([]);
 });
 
-it('settings alone knows what an input is called', () => {
-  expect(files.filter((path) => /getInput\b/.test(textOf(path)))).toEqual(['index.ts']);
+it('only the front end reads Action inputs', () => {
+  expect(files.filter((path) => /getInput\b/.test(codeOf(path)))).toEqual(['index.ts']);
 });

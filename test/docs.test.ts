@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { PROBLEM_CODES } from '../src/problem.js';
 import { NOTE_CODES, REFUSAL_CODES } from '../src/plan/refusal.js';
+import { PROBLEM_CODES } from '../src/problem.js';
 import { readSettings } from '../src/settings/settings.js';
 import { command, tryCommand } from './helpers/command.js';
 import { temporaryFolder } from './helpers/temporary.js';
@@ -57,16 +57,9 @@ test.each(blocks('yaml').filter((text) => /^jobs:/m.test(text)))(
 
 test('docs/messages.md explains every code, and no other', () => {
   const explained = [...read('docs/messages.md').matchAll(/^### (\S+)$/gm)].map(([, code = '']) => code);
-  const sources = [
-    'fleet/changes',
-    'fleet/collection-warnings',
-    'fleet/continuity',
-    'fleet/deprecated',
-    'fleet/topology',
-    'fleet/read-fleet',
-    'report/fitness',
-  ]
-    .map((name) => read(`src/${name}.ts`))
+  const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.ts'))
+    .map((path) => read(`src/${path}`))
     .join('');
   const warnings = [...sources.matchAll(/code: '([a-z-]+)'/g)].map(([, code = '']) => code);
   const codes = new Set<string>([...PROBLEM_CODES, ...REFUSAL_CODES, ...NOTE_CODES, ...warnings]);

@@ -12,7 +12,7 @@ import type { Failure, RunReport } from '../report/run.js';
 import { type TerminalOptions, toTerminal } from '../report/terminal.js';
 
 /** Who is told what a run came to, beside the outputs and the job summary. */
-export interface Readers {
+export interface Destinations {
   /** Null: none is wanted or possible. */
   readonly checkRun: CheckRun | null;
   /** The number of the pull request that is planned. */
@@ -36,7 +36,7 @@ export function checkRunOutput(report: RunReport, docs: string | null): CheckRun
  * Tells what a run came to: check run, annotations, outputs, job summary, log. `hasLines`: a line of the inventory is a
  * line for whoever reads the run.
  */
-export async function tell(report: RunReport, hasLines: boolean, readers: Readers): Promise<Verdict> {
+export async function publishReport(report: RunReport, hasLines: boolean, readers: Destinations): Promise<Verdict> {
   const { checkRun, logger, terminal, docs, pullRequest } = readers;
   const verdict = verdictOf(report);
   const { mode, clusters } = report.plan;
@@ -73,7 +73,7 @@ export function issueOf(report: RunReport, docs: string | null): { readonly titl
 }
 
 /** Tells that a run ended before it had a plan. */
-export async function tellFailure({ reason, advice }: Failure, readers: Readers): Promise<void> {
+export async function publishFailure({ reason, advice }: Failure, readers: Destinations): Promise<void> {
   const { checkRun, logger, docs } = readers;
   const blocks: readonly Block[] = [{ kind: 'text', lines: [reason, ...(advice === null ? [] : [advice])] }];
   const output = { title: cut(visible(reason), TITLE_BYTES), summary: toMarkdown(blocks, LIMITS.checkRun, docs) };
@@ -89,7 +89,7 @@ export async function tellFailure({ reason, advice }: Failure, readers: Readers)
 }
 
 /** Tells that the event asks for nothing. */
-export async function tellNothing(reason: string, { logger, docs }: Readers): Promise<void> {
+export async function publishSkipped(reason: string, { logger, docs }: Destinations): Promise<void> {
   const text = `Nothing to do: ${reason}.`;
   await write([{ kind: 'text', lines: [text] }], '', docs, logger, { ...NOTHING, result: 'unchanged' });
   logger.info(text);

@@ -42,7 +42,8 @@ export function readCommandLine(words: readonly string[]): Readonly<Record<strin
       ...(existsSync(known) && { 'ssh-known-hosts': readFileSync(known, 'utf8') }),
       ...Object.fromEntries(given),
       ...(rollout !== undefined && { rollout }),
-      ...{ mode, ...(host !== undefined && { host }) },
+      mode,
+      ...(host !== undefined && { host }),
     };
   } catch (error) {
     throw new UserError(`${messageOf(error)}. "fleet-role --help" lists the options.`);

@@ -5,7 +5,7 @@ import { type Kubectl, list, Servers } from './kubectl.js';
 import { type Acquired, acquireLock, type LockOptions } from './lock.js';
 import { observeServer } from './observe.js';
 import { type SnapshotResult, saveSnapshot } from './snapshot.js';
-import { carryOut, record } from './steps.js';
+import { executeStep, record } from './steps.js';
 
 export type { Acquired, ClusterLock } from './lock.js';
 
@@ -15,12 +15,12 @@ export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction
 /** What a run can do through the API of one cluster, by kubectl on its server hosts. Never throws for their faults. */
 export interface ClusterApi {
   /** What one server says: identity, members, readiness, Nodes and record, by one remote command. */
-  look(server: Host): Promise<ServerObservation>;
+  observe(server: Host): Promise<ServerObservation>;
   /**
    * Does one step through the first of `through` that can be connected to. `node` is the node name of its host, null while
    * nobody knows it; `voters` are the hosts whose members vote. Null when it is done, else why not and the way out.
    */
-  carryOut(
+  executeStep(
     through: readonly Host[],
     step: ClusterStep,
     node: string | null,
@@ -29,7 +29,7 @@ export interface ClusterApi {
   /** Saves an etcd snapshot on this server, and on no other. */
   snapshot(server: Host, node: string): Promise<SnapshotResult>;
   /** Writes down that this apply is complete, or, without `isSteered`, forgets the last one. Null when it is done, else why not. */
-  record(through: readonly Host[], isSteered: boolean): Promise<string | null>;
+  record(through: readonly Host[], isManaged: boolean): Promise<string | null>;
   /** Takes the lock of the cluster; waits while another run holds it. `through` is asked again each time. */
   acquire(through: () => readonly Host[]): Promise<Acquired>;
   /** The node that this run's own pod sits on; null when it is on none. */
@@ -53,11 +53,11 @@ export interface ClusterOptions extends LockOptions {
 /** The API of one cluster. `kubectlOf` gives kubectl on a server host; nothing is contacted before the first call. */
 export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: ClusterOptions): ClusterApi {
   return {
-    look: (server) => observeServer(kubectlOf(server)),
+    observe: (server) => observeServer(kubectlOf(server)),
     snapshot: (server, node) => saveSnapshot(kubectlOf(server), node, options.stepSeconds),
-    carryOut: (through, step, node, voters) =>
-      carryOut({ through: through.map(kubectlOf), step, node, voters: voters.map(kubectlOf) }, options),
-    record: (through, isSteered) => record(new Servers(() => through.map(kubectlOf)), isSteered, options),
+    executeStep: (through, step, node, voters) =>
+      executeStep({ through: through.map(kubectlOf), step, node, voters: voters.map(kubectlOf) }, options),
+    record: (through, isManaged) => record(new Servers(() => through.map(kubectlOf)), isManaged, options),
     acquire: (through) => acquireLock(new Servers(() => through().map(kubectlOf)), options),
     async ownNode(through) {
       const servers = new Servers(() => through.map(kubectlOf));
@@ -72,7 +72,7 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
     async publishedFitness(through) {
       const status = ['configmap', 'fleet-role-status', '--namespace=github-runner-platform', '--ignore-not-found'];
       const question = { args: ['get', ...status, '--output=jsonpath={.data.status\\.json}'] };
-      const [answer] = await new Servers(() => through.map(kubectlOf)).ask([question]);
+      const [answer] = await new Servers(() => through.map(kubectlOf)).run([question]);
       return answer?.kind === 'answered' && answer.text.trim() !== '' ? answer.text : null;
     },
   };

@@ -1,8 +1,8 @@
 import { type Known, known, type NodeObservation } from '../plan/observation.js';
 import type { ClusterOptions } from './cluster.js';
-import { list, type Question, type Row, type Servers } from './kubectl.js';
+import { type KubectlCall, list, type Row, type Servers } from './kubectl.js';
 import { minutes } from './lock.js';
-import { CORDON, lookAt } from './observe.js';
+import { CORDON, queryServer } from './observe.js';
 
 const POLL_SECONDS = 5;
 /** An hour's wait for jobs is not given up for the seconds that an election takes. */
@@ -43,7 +43,7 @@ export async function uncordon(servers: Servers, node: string): Promise<string |
 
 /** The Node; null when the cluster has none of that name. */
 async function readNode(servers: Servers, node: string): Promise<Known<NodeObservation | null>> {
-  const { nodes } = await lookAt(servers, ['nodes'], node);
+  const { nodes } = await queryServer(servers, ['nodes'], node);
   return nodes.kind === 'unknown' ? nodes : known(nodes.value.get(node) ?? null);
 }
 
@@ -57,13 +57,13 @@ function cordon(servers: Servers, node: string, run: string | null): Promise<str
 
 /** Changes a Node by a merge patch, in which null takes a field away. Null when it is done, else why not. */
 export function patchNode(servers: Servers, node: string, patch: object): Promise<string | null> {
-  return servers.tell(['patch', 'node', node, '--type=merge', `--patch=${JSON.stringify(patch)}`]);
+  return servers.execute(['patch', 'node', node, '--type=merge', `--patch=${JSON.stringify(patch)}`]);
 }
 
 async function evict(servers: Servers, node: string, ready: boolean, seconds: number): Promise<string | null> {
   const how = ['--ignore-daemonsets', '--delete-emptydir-data', '--force', `--timeout=${seconds}s`];
   // kubectl's own limit comes first.
-  const why = await servers.tell(['drain', node, ...how], seconds + 30);
+  const why = await servers.execute(['drain', node, ...how], seconds + 30);
   if (why === null) return null;
   const wayOut = ready
     ? ''
@@ -93,7 +93,7 @@ async function awaitJobs(servers: Servers, node: string, options: ClusterOptions
         return `${what} still ran on ${node} after ${minutes(drainSeconds)} (input drain-timeout). Run this again when they have ended.`;
       }
       if (jobs > 0) options.progress(`waits for ${what} on ${node}, ${minutes(since(began))}`);
-      if (idle.length > 0) await servers.ask(idle);
+      if (idle.length > 0) await servers.run(idle);
     } else if (since(answered) >= SILENT_SECONDS) {
       return `Nobody can tell whether jobs run on ${node}: ${runners.why}.`;
     }
@@ -108,7 +108,7 @@ interface Runners {
   /** Those that run a job, or of which the cluster cannot tell. */
   readonly jobs: number;
   /** What lets those go that are signed on and have no job. */
-  readonly idle: readonly Question[];
+  readonly idle: readonly KubectlCall[];
 }
 
 const POD_FIELDS = ['.metadata.namespace', '.metadata.name'];
@@ -134,7 +134,7 @@ function hasJob(runner: Row): boolean {
   return JOB_FIELDS.some((field) => runner.get(field));
 }
 
-function signOff(runner: Row): Question {
+function signOff(runner: Row): KubectlCall {
   const [namespace, name = ''] = POD_FIELDS.map((field) => runner.get(field));
   const how = [`--namespace=${namespace}`, '--ignore-not-found', '--wait=false'];
   return { args: ['delete', RUNNERS, name, ...how] };

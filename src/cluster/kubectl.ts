@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { isLoopback, parseJoinUrl } from '../fleet/join-url.js';
-import type { Connection, Result } from '../hosts/ssh/connection.js';
 import type { K3sCommands } from '../hosts/hosts.js';
+import type { Connection, Result } from '../hosts/ssh/connection.js';
 import { type Known, known, unknown, valueOr } from '../plan/observation.js';
 
 /** One call of kubectl. No word may hold a line break. */
-export interface Question {
+export interface KubectlCall {
   /** Its arguments. `etcd-snapshot …` is a command of k3s itself and goes there. */
   readonly args: readonly string[];
   /** One line for its standard input (`create -f -`); "" for nothing. */
@@ -18,7 +18,7 @@ export interface Question {
  * `refused`: kubectl said no, by itself or because its API does not answer; `unreachable`: nobody could be asked;
  * `timed-out`: it may be done all the same.
  */
-export type Answer =
+export type KubectlResult =
   | { readonly kind: 'answered'; readonly text: string }
   | { readonly kind: 'refused' | 'unreachable' | 'timed-out'; readonly why: string };
 
@@ -27,7 +27,7 @@ export interface Kubectl {
   /** The host's inventory name. */
   readonly host: string;
   /** Asks one question after the other, by one remote command that takes at most `seconds`. */
-  ask(questions: readonly Question[], seconds?: number): Promise<readonly Answer[]>;
+  run(questions: readonly KubectlCall[], seconds?: number): Promise<readonly KubectlResult[]>;
 }
 
 /** Bounds a remote command of a few short questions. */
@@ -60,7 +60,7 @@ rm -f "$errors"
 export function kubectlOn(host: string, connection: Connection, { kubectl, k3s, dataDir }: K3sCommands): Kubectl {
   return withLoopbackRetry({
     host,
-    async ask(questions, seconds = ASK_SECONDS) {
+    async run(questions, seconds = ASK_SECONDS) {
       const mark = randomUUID();
       const lines = questions.flatMap(({ args, input = '' }) => {
         // k3s stops parsing flags at the first positional argument.
@@ -83,15 +83,15 @@ export function kubectlOn(host: string, connection: Connection, { kubectl, k3s, 
  * needs loopback is repeated there.
  */
 function withLoopbackRetry(server: Kubectl): Kubectl {
-  const retry = async ({ args }: Question): Promise<Answer | undefined> => {
+  const retry = async ({ args }: KubectlCall): Promise<KubectlResult | undefined> => {
     const target = parseJoinUrl(valueOr(await readApiUrl(server), ''));
     if (target === null || isLoopback(target.host)) return undefined;
-    return (await server.ask([{ args: [...args, `--server=https://127.0.0.1:${target.port}`] }]))[0];
+    return (await server.run([{ args: [...args, `--server=https://127.0.0.1:${target.port}`] }]))[0];
   };
   return {
     host: server.host,
-    async ask(questions, seconds) {
-      const answers = await server.ask(questions, seconds);
+    async run(questions, seconds) {
+      const answers = await server.run(questions, seconds);
       return Promise.all(
         answers.map(async (answer, index) => {
           const question = questions[index];
@@ -105,14 +105,14 @@ function withLoopbackRetry(server: Kubectl): Kubectl {
 /** The API URL in the server's admin kubeconfig. No request is sent, so an unknown result means that kubectl is unusable. */
 export async function readApiUrl(server: Kubectl): Promise<Known<string>> {
   const args = ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}'];
-  const [answer] = await server.ask([{ args }]);
+  const [answer] = await server.run([{ args }]);
   if (answer?.kind !== 'answered') return unknown(answer?.why ?? `${server.host}: kubectl did not run`);
   const url = answer.text.trim();
   return parseJoinUrl(url) === null ? unknown(`${server.host}: the kubeconfig names no https server`) : known(url);
 }
 
 /** The answers in what the script printed, as far as they are there. */
-function answersIn(stdout: string, mark: string, host: string): readonly Answer[] {
+function answersIn(stdout: string, mark: string, host: string): readonly KubectlResult[] {
   const each = new RegExp(`([^]*?)\\n${mark} (\\d+) (.*)\\n`, 'g');
   return [...stdout.matchAll(each)].map(([, text = '', status, said = '']) =>
     status === '0'
@@ -122,7 +122,7 @@ function answersIn(stdout: string, mark: string, host: string): readonly Answer[
 }
 
 /** What the end of the whole script says about a question that has no answer. */
-function withoutAnswer(host: string, result: Result): Answer {
+function withoutAnswer(host: string, result: Result): KubectlResult {
   if (result.kind === 'unreachable') return failed('unreachable', result.message);
   if (result.kind === 'timed-out') {
     return failed('timed-out', `${host}: kubectl gave no answer within ${result.seconds} seconds`);
@@ -130,13 +130,13 @@ function withoutAnswer(host: string, result: Result): Answer {
   return failed('refused', `${host}: ${(result.kind === 'exited' && result.stderr.trim()) || 'kubectl did not run'}`);
 }
 
-function failed(kind: 'refused' | 'unreachable' | 'timed-out', why: string): Answer {
+function failed(kind: 'refused' | 'unreachable' | 'timed-out', why: string): KubectlResult {
   // What a program says is data: one line, bounded, without control characters.
   return { kind, why: why.replace(/\p{Cc}+/gu, ' ').slice(0, 400) };
 }
 
 /** Makes an object; `apiVersion` and `kind` are in it. */
-export function create(object: object): Question {
+export function create(object: object): KubectlCall {
   // Unless told not to, kubectl fetches the API's whole schema first.
   return { args: ['create', '--filename=-', '--validate=false'], input: JSON.stringify(object) };
 }
@@ -157,12 +157,12 @@ export class Servers implements Kubectl {
    * Asks the first server that can be connected to. What it says is final, and so is a time limit that ran out: only
    * where nobody could be asked the next one is. So each question must bear to be asked twice.
    */
-  async ask(questions: readonly Question[], seconds?: number): Promise<readonly Answer[]> {
+  async run(questions: readonly KubectlCall[], seconds?: number): Promise<readonly KubectlResult[]> {
     const reasons: string[] = [];
     const isSilent = (server: Kubectl): boolean => this.#silent.has(server.host);
     const all = this.#all();
     for (const server of [...all.filter((each) => !isSilent(each)), ...all.filter(isSilent)]) {
-      const answers = await server.ask(questions, seconds);
+      const answers = await server.run(questions, seconds);
       const no = answers.find((answer) => answer.kind !== 'answered');
       this.#silent.delete(server.host);
       if (no === undefined || (no.kind === 'refused' && (await serves(server)))) return answers;
@@ -175,14 +175,14 @@ export class Servers implements Kubectl {
   }
 
   /** Asks one question of which only matters whether it was done: null, or why not. */
-  async tell(args: readonly string[], seconds?: number): Promise<string | null> {
-    const [answer] = await this.ask([{ args }], seconds);
+  async execute(args: readonly string[], seconds?: number): Promise<string | null> {
+    const [answer] = await this.run([{ args }], seconds);
     return answer === undefined || answer.kind === 'answered' ? null : answer.why;
   }
 }
 
 async function serves(server: Kubectl): Promise<boolean> {
-  const [answer] = await server.ask([{ args: ['get', '--raw', '/livez'] }]);
+  const [answer] = await server.run([{ args: ['get', '--raw', '/livez'] }]);
   return answer?.kind === 'answered';
 }
 
@@ -198,7 +198,7 @@ export function table(fields: readonly string[]): string {
 export type Row = ReadonlyMap<string, string>;
 
 /** The objects in an answer to a question with `table(fields)`. */
-export function rowsIn(answer: Answer | undefined, fields: readonly string[]): Known<readonly Row[]> {
+export function rowsIn(answer: KubectlResult | undefined, fields: readonly string[]): Known<readonly Row[]> {
   if (answer?.kind !== 'answered') return unknown(answer?.why ?? 'it was not asked');
   const lines = answer.text.split('\n').filter((line) => line !== '');
   const rows = lines.map((line) => line.split('\t'));
@@ -213,6 +213,6 @@ export async function list(
   fields: readonly string[],
   seconds?: number,
 ): Promise<Known<readonly Row[]>> {
-  const [answer] = await kubectl.ask([{ args: ['get', ...what, table(fields)] }], seconds);
+  const [answer] = await kubectl.run([{ args: ['get', ...what, table(fields)] }], seconds);
   return rowsIn(answer, fields);
 }

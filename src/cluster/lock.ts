@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { type Known, known, unknown, valueOr } from '../plan/observation.js';
-import { create, list, type Question, type Row, type Servers } from './kubectl.js';
+import { create, type KubectlCall, list, type Row, type Servers } from './kubectl.js';
 
 /** A lock on a cluster that this run holds. */
 export interface ClusterLock {
@@ -54,8 +54,10 @@ const SILENT_SECONDS = 30;
 const ASK_SECONDS = 12;
 
 const FIELDS = [
-  ...['.metadata.name', '.metadata.resourceVersion'],
-  ...['.spec.holderIdentity', '.spec.leaseDurationSeconds'],
+  '.metadata.name',
+  '.metadata.resourceVersion',
+  '.spec.holderIdentity',
+  '.spec.leaseDurationSeconds',
 ] as const;
 
 interface Lease {
@@ -203,14 +205,14 @@ async function readLeases(servers: Servers): Promise<Known<readonly Lease[]>> {
  * else why not.
  */
 async function write(servers: Servers, leases: readonly Lease[], spec: object): Promise<string | null> {
-  const questions = leases.map((lease): Question => {
+  const questions = leases.map((lease): KubectlCall => {
     const metadata = { name: lease.name, namespace: 'kube-system' };
     if (lease.version === '') return create({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
     const patch = JSON.stringify({ metadata: { resourceVersion: lease.version }, spec });
     const what = ['leases.coordination.k8s.io', lease.name, '--namespace=kube-system'];
     return { args: ['patch', ...what, '--type=merge', `--patch=${patch}`] };
   });
-  const answers = await servers.ask(questions, ASK_SECONDS);
+  const answers = await servers.run(questions, ASK_SECONDS);
   return answers.find((answer) => answer.kind !== 'answered')?.why ?? null;
 }
 

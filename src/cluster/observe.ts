@@ -7,7 +7,7 @@ import {
   type ServerObservation,
   unknown,
 } from '../plan/observation.js';
-import { type Answer, type Kubectl, type Row, readApiUrl, rowsIn, table } from './kubectl.js';
+import { type Kubectl, type KubectlResult, type Row, readApiUrl, rowsIn, table } from './kubectl.js';
 
 /** Our cordon carries the run that made it, so that nobody else's is ever lifted. */
 export const CORDON = 'fleet-role/cordoned-by';
@@ -25,8 +25,13 @@ export const REMOVED = `${PREFIX}removed-node-name`;
 /** What k3s leaves on the Node of a server that became an agent. */
 export const SERVER_LABELS = ['node-role.kubernetes.io/control-plane', ETCD_LABEL, 'node-role.kubernetes.io/master'];
 export const SERVER_ANNOTATIONS = [
-  ...[REMOVE, REMOVED, MEMBER_NAME, MEMBER_ADDRESS],
-  ...[`${PREFIX}local-snapshots-timestamp`, `${PREFIX}s3-snapshots-timestamp`, 'k3s.io/encryption-config-hash'],
+  REMOVE,
+  REMOVED,
+  MEMBER_NAME,
+  MEMBER_ADDRESS,
+  `${PREFIX}local-snapshots-timestamp`,
+  `${PREFIX}s3-snapshots-timestamp`,
+  'k3s.io/encryption-config-hash',
 ];
 
 const label = (name: string): string => `.metadata.labels.${name.replaceAll('.', '\\.')}`;
@@ -35,8 +40,13 @@ const condition = (type: string): string => `.status.conditions[?(@.type=="${typ
 
 const TRACES = [...SERVER_LABELS.map(label), ...SERVER_ANNOTATIONS.map(annotation)];
 const NODE_FIELDS = [
-  ...['.metadata.name', '.spec.unschedulable', '.status.nodeInfo.kubeletVersion'],
-  ...[condition('Ready'), condition('EtcdIsVoter'), annotation(CORDON), ...TRACES],
+  '.metadata.name',
+  '.spec.unschedulable',
+  '.status.nodeInfo.kubeletVersion',
+  condition('Ready'),
+  condition('EtcdIsVoter'),
+  annotation(CORDON),
+  ...TRACES,
 ];
 const OBJECT_FIELDS = ['.kind', '.metadata.uid', '.data.commit', '.data.repository'];
 
@@ -46,8 +56,12 @@ const QUESTIONS = {
   members: ['get', '--raw', '/db/info'],
   // A record that is not there is left out; the namespace beside it proves that it was Kubernetes that said so.
   objects: [
-    ...['get', 'namespaces/kube-system', 'configmaps/fleet-role'],
-    ...['--namespace=kube-system', '--ignore-not-found', table(OBJECT_FIELDS)],
+    'get',
+    'namespaces/kube-system',
+    'configmaps/fleet-role',
+    '--namespace=kube-system',
+    '--ignore-not-found',
+    table(OBJECT_FIELDS),
   ],
   ready: ['get', '--raw', '/readyz'],
 } as const;
@@ -60,15 +74,19 @@ const LOOK_SECONDS = 90;
  * What a server says, by one remote command. A wait asks for the topics that it needs, and for one Node alone: the rest is
  * unknown then.
  */
-export async function lookAt(kubectl: Kubectl, topics = ALL, node: string | null = null): Promise<ServerObservation> {
+export async function queryServer(
+  kubectl: Kubectl,
+  topics = ALL,
+  node: string | null = null,
+): Promise<ServerObservation> {
   const asked = ALL.filter((topic) => topics.includes(topic));
   const only = node === null ? [] : [`--field-selector=metadata.name=${node}`];
   const questions = asked.map((topic) => ({
     args: [...QUESTIONS[topic], ...(topic === 'nodes' ? only : [])],
     needsLoopback: topic === 'members',
   }));
-  const answers = await kubectl.ask(questions, LOOK_SECONDS);
-  const answerTo = (topic: Topic): Answer | undefined => answers[asked.indexOf(topic)];
+  const answers = await kubectl.run(questions, LOOK_SECONDS);
+  const answerTo = (topic: Topic): KubectlResult | undefined => answers[asked.indexOf(topic)];
   const objects = rowsIn(answerTo('objects'), OBJECT_FIELDS);
   const nodes = rowsIn(answerTo('nodes'), NODE_FIELDS);
   const ready = answerTo('ready');
@@ -86,7 +104,7 @@ const CREDENTIALS_ERROR = /Unauthorized|Forbidden|must be logged in|x509:/;
 
 /** Observes one server, and tells an API that does not respond from a kubectl that cannot be used. */
 export async function observeServer(kubectl: Kubectl): Promise<ServerObservation> {
-  const server = await lookAt(kubectl);
+  const server = await queryServer(kubectl);
   if (server.identity.kind === 'known') return server;
   if (CREDENTIALS_ERROR.test(server.identity.why)) return { ...server, kubectlError: server.identity.why };
   const url = await readApiUrl(kubectl);
@@ -101,9 +119,9 @@ function nodeOf(row: Row): readonly [string, NodeObservation] {
     unschedulable: text('.spec.unschedulable') === 'true',
     cordonedBy: text(annotation(CORDON)),
     isVoter: isVoter === null ? null : isVoter === 'True',
-    removeAsked: text(annotation(REMOVE))?.toLowerCase() === 'true',
-    removedBefore: text(annotation(REMOVED)) !== null,
-    serverTraces: TRACES.some((field) => text(field) !== null),
+    removalRequested: text(annotation(REMOVE))?.toLowerCase() === 'true',
+    previouslyRemoved: text(annotation(REMOVED)) !== null,
+    hasServerMetadata: TRACES.some((field) => text(field) !== null),
     version: text('.status.nodeInfo.kubeletVersion'),
   };
   return [row.get('.metadata.name') ?? '', node];
@@ -113,7 +131,7 @@ function nodeOf(row: Row): readonly [string, NodeObservation] {
  * The members that `/db/info` lists. A list that is empty or holds anything that etcd does not write is unknown as a
  * whole: half a list would be read as members that are gone.
  */
-function membersIn(answer: Answer | undefined): Known<readonly Member[]> {
+function membersIn(answer: KubectlResult | undefined): Known<readonly Member[]> {
   if (answer?.kind !== 'answered') return unknown(answer?.why ?? 'it was not asked');
   let listed: unknown;
   try {

@@ -1,4 +1,4 @@
-import { type Answer, type Kubectl, readApiUrl } from './kubectl.js';
+import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
 
 export type SnapshotResult =
   /** `location` is null if k3s did not list the file. `pruneError` says why old snapshots were not deleted. */
@@ -17,10 +17,10 @@ export async function saveSnapshot(server: Kubectl, node: string, seconds: numbe
   });
   const url = await readApiUrl(server);
   if (url.kind === 'unknown') return failed(url.why);
-  const run = async (command: string, ...more: readonly string[]): Promise<Answer> => {
+  const run = async (command: string, ...more: readonly string[]): Promise<KubectlResult> => {
     // S3 credentials are usually in the service's environment, which this command does not have.
     const args = ['etcd-snapshot', command, `--etcd-server=${url.value}`, '--etcd-s3=false', ...more];
-    const [answer] = await server.ask([{ args }], seconds);
+    const [answer] = await server.run([{ args }], seconds);
     return answer ?? { kind: 'refused', why: 'k3s did not run' };
   };
   const saved = await run('save', `--name=${NAME}`);

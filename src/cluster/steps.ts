@@ -4,9 +4,9 @@ import { drain, patchNode, uncordon } from './drain.js';
 import { create, type Kubectl, list, Servers } from './kubectl.js';
 import {
   ETCD_LABEL,
-  lookAt,
   MEMBER_ADDRESS,
   MEMBER_NAME,
+  queryServer,
   REMOVE,
   REMOVED,
   SERVER_ANNOTATIONS,
@@ -24,7 +24,7 @@ const SETTLE_SECONDS = 30;
 const NO_VOTER_SECONDS = 60;
 
 /** A step, and whom it goes through and is about. */
-export interface Errand {
+export interface StepContext {
   readonly through: readonly Kubectl[];
   readonly step: ClusterStep;
   /** The host's node name; null where nobody knows it. */
@@ -33,8 +33,8 @@ export interface Errand {
 }
 
 /** Does one step. Null when it is done, or was done already; else why not, for people. */
-export async function carryOut(errand: Errand, options: ClusterOptions): Promise<string | null> {
-  const { through, step, node, voters } = errand;
+export async function executeStep(context: StepContext, options: ClusterOptions): Promise<string | null> {
+  const { through, step, node, voters } = context;
   const servers = new Servers(() => through);
   if (step.action === 'settle') return settle(voters, options);
   if (node === null) return `Nobody knows the node name of ${step.host}: its k3s has never run.`;
@@ -48,21 +48,21 @@ export async function carryOut(errand: Errand, options: ClusterOptions): Promise
     case 'cancel-removal':
       return patchNode(servers, node, { metadata: { annotations: { [REMOVE]: null } } });
     case 'confirm-removed':
-      return confirmRemoved(errand, step.member, options);
+      return confirmRemoved(context, step.member, options);
     case 'await-voter':
-      return awaitVoter(errand, step.identity, options);
+      return awaitVoter(context, step.identity, options);
     case 'await-ready':
-      return awaitReady(servers, errand, step.role === 'agent', options);
+      return awaitReady(servers, context, step.role === 'agent', options);
     case 'clean-node': {
       if (step.of === 'removal') return patchNode(servers, node, without([], [REMOVE, REMOVED]));
       // Without the label k3s would never write it again, and the Node would say for ever that it votes.
       await until(NO_VOTER_SECONDS, options, async () => {
-        return nodeIn(await lookAt(servers, ['nodes'], node), errand)?.isVoter ? 'it votes' : null;
+        return nodeIn(await queryServer(servers, ['nodes'], node), context)?.isVoter ? 'it votes' : null;
       });
       return patchNode(servers, node, without(SERVER_LABELS, SERVER_ANNOTATIONS));
     }
     case 'delete-node':
-      return servers.tell(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
+      return servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
   }
 }
 
@@ -71,15 +71,15 @@ const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
 /** Writes down that this apply is complete, or forgets the last one. Null when it is done, else why not. */
 export async function record(
   servers: Servers,
-  isSteered: boolean,
+  isManaged: boolean,
   { record: applied, run }: ClusterOptions,
 ): Promise<string | null> {
-  if (!isSteered) return servers.tell(['delete', ...RECORD, '--ignore-not-found']);
+  if (!isManaged) return servers.execute(['delete', ...RECORD, '--ignore-not-found']);
   const data = { ...WITHOUT_FORMAT_1_KEYS, ...applied, run };
   const metadata = { name: 'fleet-role', namespace: 'kube-system' };
   // It may be there; the patch tells.
-  await servers.ask([create({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
-  return servers.tell(['patch', ...RECORD, '--type=merge', `--patch=${JSON.stringify({ data })}`]);
+  await servers.run([create({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
+  return servers.execute(['patch', ...RECORD, '--type=merge', `--patch=${JSON.stringify({ data })}`]);
 }
 
 /** A merge patch that takes these from a Node. */
@@ -93,27 +93,29 @@ function without(labels: readonly string[], annotations: readonly string[]): obj
  * request, and writes the label and the annotations by which k3s finds the member. That it is asked proves nothing.
  */
 async function removeMember(servers: Servers, node: string, name: string): Promise<string | null> {
-  const { members } = await lookAt(servers, ['members']);
+  const { members } = await queryServer(servers, ['members']);
   if (members.kind === 'unknown') return members.why;
   const member = members.value.find((each) => each.name === name);
   if (member === undefined) return null;
   const annotations = {
-    ...{ [REMOVE]: 'true', [REMOVED]: null },
-    ...{ [MEMBER_NAME]: name, [MEMBER_ADDRESS]: member.addresses[0] },
+    [REMOVE]: 'true',
+    [REMOVED]: null,
+    [MEMBER_NAME]: name,
+    [MEMBER_ADDRESS]: member.addresses[0],
   };
   return patchNode(servers, node, { metadata: { labels: { [ETCD_LABEL]: 'true' }, annotations } });
 }
 
 /** The proof of a removal: no server that answers lists the member any more. */
-async function confirmRemoved(errand: Errand, name: string, options: ClusterOptions): Promise<string | null> {
+async function confirmRemoved(context: StepContext, name: string, options: ClusterOptions): Promise<string | null> {
   let isRefused = false;
   const why = await until(options.stepSeconds, options, async () => {
-    const seen = await lookAtAll(errand, ['nodes', 'members']);
+    const seen = await lookAtAll(context, ['nodes', 'members']);
     const isListed = (server: ServerObservation): boolean =>
       valueOr(server.members, []).some((member) => member.name === name);
     if (!seen.some((server) => server.members.kind === 'known')) return 'No server says which members there are';
     // k3s clears a request that it refuses without a word.
-    isRefused = seen.some((server) => isListed(server) && nodeIn(server, errand)?.removeAsked === false);
+    isRefused = seen.some((server) => isListed(server) && nodeIn(server, context)?.removalRequested === false);
     return isRefused || !seen.some(isListed) ? null : `${name} is still a member`;
   });
   if (!isRefused) return why;
@@ -121,16 +123,16 @@ async function confirmRemoved(errand: Errand, name: string, options: ClusterOpti
 }
 
 /** Waits until every list of the same cluster shows a voter of that node, and the Node agrees where this k3s writes it. */
-function awaitVoter(errand: Errand, identity: string, options: ClusterOptions): Promise<string | null> {
+function awaitVoter(context: StepContext, identity: string, options: ClusterOptions): Promise<string | null> {
   return until(options.stepSeconds, options, async () => {
-    const seen = (await lookAtAll(errand, ['nodes', 'members', 'objects'])).filter(
+    const seen = (await lookAtAll(context, ['nodes', 'members', 'objects'])).filter(
       (server) => valueOr(server.identity, null) === identity && server.members.kind === 'known',
     );
     const votes = (server: ServerObservation): boolean =>
-      valueOr(server.members, []).some((member) => member.nodeName === errand.node && !member.learner) &&
-      nodeIn(server, errand)?.isVoter !== false;
+      valueOr(server.members, []).some((member) => member.nodeName === context.node && !member.learner) &&
+      nodeIn(server, context)?.isVoter !== false;
     if (seen.length > 0 && seen.every(votes)) return null;
-    return `${errand.node} does not vote yet; the log of k3s on ${errand.step.host} says more`;
+    return `${context.node} does not vote yet; the log of k3s on ${context.step.host} says more`;
   });
 }
 
@@ -140,20 +142,20 @@ function awaitVoter(errand: Errand, identity: string, options: ClusterOptions): 
  */
 function awaitReady(
   servers: Servers,
-  errand: Errand,
+  context: StepContext,
   isAgent: boolean,
   options: ClusterOptions,
 ): Promise<string | null> {
   const lease = ['leases.coordination.k8s.io', '--namespace=kube-node-lease'];
   const renewals = new Set<string>();
   return until(options.stepSeconds, options, async () => {
-    const node = nodeIn(await lookAt(servers, ['nodes'], errand.node), errand);
-    const rows = await list(servers, [...lease, `--field-selector=metadata.name=${errand.node}`], ['.spec.renewTime']);
+    const node = nodeIn(await queryServer(servers, ['nodes'], context.node), context);
+    const rows = await list(servers, [...lease, `--field-selector=metadata.name=${context.node}`], ['.spec.renewTime']);
     for (const row of valueOr(rows, [])) renewals.add(row.get('.spec.renewTime') ?? '');
-    const what = `The Node ${errand.node}`;
+    const what = `The Node ${context.node}`;
     if (!node?.ready || renewals.size < 2)
-      return `${what} is not Ready; the log of k3s on ${errand.step.host} says why`;
-    return isAgent && node.serverTraces ? `${what} still has the role of a server` : null;
+      return `${what} is not Ready; the log of k3s on ${context.step.host} says why`;
+    return isAgent && node.hasServerMetadata ? `${what} still has the role of a server` : null;
   });
 }
 
@@ -162,7 +164,7 @@ function settle(voters: readonly Kubectl[], options: ClusterOptions): Promise<st
   let since: number | null = null;
   return until(options.stepSeconds, options, async () => {
     const isHealthy = await Promise.all(
-      voters.map(async (each) => valueOr((await lookAt(each, ['ready'])).ready, false)),
+      voters.map(async (each) => valueOr((await queryServer(each, ['ready'])).ready, false)),
     );
     const sick = voters.filter((_, index) => !isHealthy[index]).map((voter) => voter.host);
     if (sick.length > 0 || voters.length === 0) {
@@ -174,11 +176,14 @@ function settle(voters: readonly Kubectl[], options: ClusterOptions): Promise<st
   });
 }
 
-function lookAtAll({ through, node }: Errand, topics: Parameters<typeof lookAt>[1]): Promise<ServerObservation[]> {
-  return Promise.all(through.map((server) => lookAt(server, topics, node)));
+function lookAtAll(
+  { through, node }: StepContext,
+  topics: Parameters<typeof queryServer>[1],
+): Promise<ServerObservation[]> {
+  return Promise.all(through.map((server) => queryServer(server, topics, node)));
 }
 
-function nodeIn(server: ServerObservation, { node }: Errand): NodeObservation | undefined {
+function nodeIn(server: ServerObservation, { node }: StepContext): NodeObservation | undefined {
   return valueOr(server.nodes, null)?.get(node ?? '');
 }
 

@@ -1,31 +1,31 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { applyCluster, type StepFailure } from '../reconcile/execute.js';
 import { type ClusterApi, createClusterApi } from '../cluster/cluster.js';
 import { kubectlOn } from '../cluster/kubectl.js';
 import { UserError } from '../errors.js';
 import type { Fitness } from '../fitness/fitness.js';
 import { type Explanation, explainHost } from '../fleet/explain.js';
+import { openRepository, type Repository } from '../git/repository.js';
 import { type RunContext, runUrl } from '../github/events.js';
 import { unreviewed } from '../github/reviewed-plan.js';
-import { createConnector } from '../hosts/ssh/connection.js';
 import { createHosts } from '../hosts/hosts.js';
+import { createConnector } from '../hosts/ssh/connection.js';
 import { readPrivateKeys } from '../hosts/ssh/private-key.js';
-import type { Io } from './io.js';
-import { type Judged, type JudgeOptions, judge } from '../reconcile/assess.js';
-import { measure } from '../reconcile/measure.js';
-import type { Hands } from '../reconcile/observe.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
-import { type PlanInput, prepare } from '../plan/plan-inputs.js';
+import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
 import { hostsToContact, type Intent, type Review } from '../plan/state.js';
+import { type Assessment, type AssessOptions, assess } from '../reconcile/assess.js';
+import { applyCluster, type StepFailure } from '../reconcile/execute.js';
+import { measure } from '../reconcile/measure.js';
+import type { Clients } from '../reconcile/observe.js';
 import { type Fleets, readFleets } from '../reconcile/read-fleets.js';
 import { withFitness } from '../report/fitness.js';
 import type { Failure, RunReport } from '../report/run.js';
-import { placed } from '../report/text.js';
-import { openRepository, type Repository } from '../git/repository.js';
+import { withLocation } from '../report/text.js';
 import type { Settings } from '../settings/settings.js';
+import type { Io } from './io.js';
 
 /** What one run is about: what was asked for, and what the fleet repository says. */
 interface Run {
@@ -58,7 +58,7 @@ export async function run(settings: Settings, event: RunContext, io: Io): Promis
   try {
     const fleets = await readFleets(repository, event.head, event.base, settings, io.mask);
     const explanation = event.mode === 'explain' ? explain(fleets, settings) : null;
-    const inputs = prepare(fleets.head, fleets.base, { preview: !event.contactsHosts });
+    const inputs = planInputs(fleets.head, fleets.base, { preview: !event.contactsHosts });
     if (event.mode === 'rejoin') checkRejoin(fleets, settings);
     const skipGuards = settings.installGuards === 'never';
     const intent: Intent = {
@@ -66,9 +66,15 @@ export async function run(settings: Settings, event: RunContext, io: Io): Promis
       rollout: settings.rollout !== 'none' && !skipGuards,
       rolloutAgents: settings.rollout === 'all' && !skipGuards,
       ...(settings.requireReviewedPlan && event.mode === 'apply' && { review: await reviewOf(fleets, io) }),
-      ...{ mode: event.mode, host: settings.host, drain: settings.drain },
-      ...{ forceUnreachable: settings.forceUnreachable, allowRollback: settings.allowRollback },
-      ...{ head: fleets.head.commit, repository: repository.name, relation: 'none', runsOn: null },
+      mode: event.mode,
+      host: settings.host,
+      drain: settings.drain,
+      forceUnreachable: settings.forceUnreachable,
+      allowRollback: settings.allowRollback,
+      head: fleets.head.commit,
+      repository: repository.name,
+      relation: 'none',
+      runsOn: null,
     };
     const all: Run = { settings, event, io, repository, fleets, inputs, intent };
     if (event.contactsHosts) return await onHosts(all);
@@ -91,10 +97,18 @@ function reportOf({ event, fleets, settings }: Run, clusters: readonly ClusterPl
   const [base = null] = bases.size === 1 ? bases : [];
   const plan: Plan = { mode: event.mode, base, head, inventory, observed: event.contactsHosts, clusters };
   return {
-    ...{ plan, dryRun: settings.dryRun, isOver: false, waitsFor: null, failures: [], cancelled: false },
+    plan,
+    dryRun: settings.dryRun,
+    isOver: false,
+    waitsFor: null,
+    failures: [],
+    cancelled: false,
     isWorkTree: event.head === null,
     outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !nodes.has(name)),
-    ...{ sameInventory: fleets.sameInventory, movedBase: fleets.movedBase, explanation: null, fitness: new Map() },
+    sameInventory: fleets.sameInventory,
+    movedBase: fleets.movedBase,
+    explanation: null,
+    fitness: new Map(),
   };
 }
 
@@ -118,32 +132,37 @@ async function onHosts(all: Run): Promise<RunReport> {
     setTimeout(milliseconds, undefined, { signal: io.signal }).catch(() => {});
   const clusterApi = (progress: (text: string) => void): ClusterApi =>
     createClusterApi((host) => kubectlOn(host.name, hosts.connection(host), hosts.commands(host)), {
-      ...{ clock, sleep, signal: io.signal, progress, lockSeconds: settings.lockTimeout },
+      clock,
+      sleep,
+      signal: io.signal,
+      progress,
+      lockSeconds: settings.lockTimeout,
       run: runUrl(io.env) ?? 'a run outside GitHub',
       record: { commit: intent.head, repository: intent.repository },
       runner: [io.env.RUNNER_NAME, io.env.HOSTNAME].flatMap((each) => each?.toLowerCase() ?? []),
       runnerSelector: settings.runnerSelector,
-      ...{ drainSeconds: settings.drainTimeout, stepSeconds: settings.stepTimeout },
+      drainSeconds: settings.drainTimeout,
+      stepSeconds: settings.stepTimeout,
     });
-  const optionsOf = (hands: Hands): JudgeOptions => {
-    return { ...hands, repository, fleets, intent, followsRecord: event.base.kind === 'record' };
+  const optionsOf = (clients: Clients): AssessOptions => {
+    return { ...clients, repository, fleets, intent, followsRecord: event.base.kind === 'record' };
   };
   try {
-    const looking: Hands = { hosts, cluster: clusterApi(io.logger.debug), clock, sleep, parallelism };
+    const looking: Clients = { hosts, cluster: clusterApi(io.logger.debug), clock, sleep, parallelism };
     // One cluster at a time, so that `parallelism` limits the whole run.
-    const looked: Judged[] = [];
-    for (const input of inputs) looked.push(await judge(input, optionsOf(looking)));
+    const looked: Assessment[] = [];
+    for (const input of inputs) looked.push(await assess(input, optionsOf(looking)));
     const plans = looked.map(({ input, intent: own, observed }) => makePlan(input, own, observed));
     const fitness = new Map<string, readonly Fitness[]>();
-    for (const [index, judged] of event.mode === 'plan' || event.mode === 'drift' ? looked.entries() : []) {
-      const found = await measure(judged, looking, settings.measure);
+    for (const [index, assessment] of event.mode === 'plan' || event.mode === 'drift' ? looked.entries() : []) {
+      const found = await measure(assessment, looking, settings.measure);
       plans[index] = withFitness(plans[index] as ClusterPlan, found);
-      fitness.set(judged.input.desired.cluster.name, found);
+      fitness.set(assessment.input.desired.cluster.name, found);
     }
     const failures: StepFailure[] = [];
     const writes = (event.mode === 'apply' || event.mode === 'rejoin') && !settings.dryRun;
     // One cluster after the other: what is wrong with an edit shows before it reaches them all.
-    for (const [index, judged] of writes ? looked.entries() : []) {
+    for (const [index, assessment] of writes ? looked.entries() : []) {
       let waitsFor: string | null = null;
       const tell = (plan: ClusterPlan): void => {
         plans[index] = plan;
@@ -153,10 +172,12 @@ async function onHosts(all: Run): Promise<RunReport> {
         waitsFor = text;
         tell(plans[index] as ClusterPlan);
       });
-      const hands: Hands = { hosts, cluster, clock, sleep, parallelism };
-      const applied = await applyCluster(judged, {
-        ...{ ...hands, signal: io.signal, patience: settings.stepTimeout },
-        judge: (input) => judge(input, optionsOf(hands)),
+      const clients: Clients = { hosts, cluster, clock, sleep, parallelism };
+      const applied = await applyCluster(assessment, {
+        ...clients,
+        signal: io.signal,
+        retryTimeoutSeconds: settings.stepTimeout,
+        assess: (input) => assess(input, optionsOf(clients)),
         progress(plan) {
           waitsFor = null;
           tell(plan);
@@ -227,7 +248,7 @@ function checkHost({ head, inventory }: Fleets, { host }: Settings): void {
   // A cluster that cannot be read may be the one that has it.
   const problem = head.clusters.find(({ readable }) => !readable)?.problems[0];
   if (problem !== undefined) {
-    throw new UserError(`The inventory cannot be read, so nothing is known of ${host}. ${placed(problem)}`);
+    throw new UserError(`The inventory cannot be read, so nothing is known of ${host}. ${withLocation(problem)}`);
   }
   const there = inventory?.groups.hosts.has(host) ? ' (the inventory has it, in no group of a cluster)' : '';
   const shown = names.length === 0 || names.length > 20 ? '' : `, one of ${names.join(', ')}`;

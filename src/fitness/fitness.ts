@@ -1,5 +1,5 @@
 import type { Cluster } from '../fleet/fleet.js';
-import { type Figures, figure, tails, writeTail } from './metrics.js';
+import { figure, type Metrics, tails, writeTail } from './metrics.js';
 
 /** Whether a machine is fit to hold the cluster's data, and why. */
 export interface Fitness {
@@ -12,7 +12,7 @@ export interface Fitness {
   /** Why it is not fit, or why nobody knows, with the number behind it. */
   readonly reasons: readonly string[];
   /** What was measured, for people. */
-  readonly figures: readonly string[];
+  readonly metrics: readonly string[];
   /** Milliseconds in which nearly all small writes are on its disk; null: not known. */
   readonly disk: number | null;
 }
@@ -30,7 +30,7 @@ const SERVER_MEMORY = 1_600_000;
 const SETTLED = 120;
 
 /** Judges a host by its figures. An agent's disk is known only where it was measured. */
-export function judgeFitness(host: string, isServer: boolean, text: Figures): Fitness {
+export function assessFitness(host: string, isServer: boolean, text: Metrics): Fitness {
   const [now, started] = [figure(text, 'now '), figure(text, 'process_start_time_seconds ')];
   const age = now === null || started === null ? null : now - started;
   const isSettled = age !== null && age >= SETTLED;
@@ -62,10 +62,12 @@ export function judgeFitness(host: string, isServer: boolean, text: Figures): Fi
   const said = (words: string, value: number | null, show = time): readonly string[] =>
     value === null ? [] : [`${words} ${show(value)}`];
   return {
-    ...{ host, isServer, disk },
+    host,
+    isServer,
+    disk,
     verdict: faults.length > 0 ? 'unfit' : gaps.length > 0 ? 'unknown' : 'fit',
     reasons: faults.length > 0 ? faults : gaps,
-    figures: [
+    metrics: [
       ...said('disk', disk),
       ...said('database', commit),
       ...said('nearest server', nearest),
@@ -78,7 +80,7 @@ export function judgeFitness(host: string, isServer: boolean, text: Figures): Fi
 
 /** A host that did not answer, or whose answer says nothing. */
 export function unknownFitness(host: string, isServer: boolean, why: string): Fitness {
-  return { host, isServer, verdict: 'unknown', reasons: [why], figures: [], disk: null };
+  return { host, isServer, verdict: 'unknown', reasons: [why], metrics: [], disk: null };
 }
 
 function whyNoFigure(age: number | null, isSettled: boolean): string {
@@ -111,7 +113,8 @@ export function exchangeOf({ hosts }: Cluster, all: readonly Fitness[]): Exchang
   const [pinned, eligible] = [marked('pinned'), marked('eligible')];
   const sorted = all.toSorted((a, b) => (a.disk ?? 0) - (b.disk ?? 0));
   const leaves = sorted.findLast((each) => each.isServer && each.verdict === 'unfit' && !pinned.has(each.host));
-  const mayJoin = ({ host, isServer }: Fitness): boolean => !isServer && (eligible.size === 0 || eligible.has(host));
-  const joins = sorted.find((each) => each.verdict === 'fit' && mayJoin(each)) ?? null;
+  const checkMemberJoin = ({ host, isServer }: Fitness): boolean =>
+    !isServer && (eligible.size === 0 || eligible.has(host));
+  const joins = sorted.find((each) => each.verdict === 'fit' && checkMemberJoin(each)) ?? null;
   return leaves === undefined ? null : { leaves, joins };
 }

@@ -1,8 +1,8 @@
 /** What a host said of itself, as `hosts/figures.ts` asks for it: one `NAME VALUE` a line, metrics of etcd among them. */
-export type Figures = string;
+export type Metrics = string;
 
 /** The last word of the first line that begins so; null where none does. */
-export function figure(text: Figures, start: string): number | null {
+export function figure(text: Metrics, start: string): number | null {
   const line = text.split('\n').find((each) => each.startsWith(start));
   const value = Number(/([\d.eE+-]+)(?: kB)?\s*$/.exec(line ?? '')?.[1] ?? Number.NaN);
   return Number.isFinite(value) ? value : null;
@@ -16,7 +16,7 @@ const ENOUGH = 100;
  * its other labels; values within a bucket are taken to be spread evenly. Histograms with fewer than 100 samples are left
  * out. etcd 3.4 to 3.6 give the same ones.
  */
-export function tails(text: Figures, histogram: string): readonly number[] {
+export function tails(text: Metrics, histogram: string): readonly number[] {
   const series = new Map<string, [upTo: number, count: number][]>();
   for (const [, labels = '', value = ''] of text.matchAll(new RegExp(`^${histogram}_bucket\\{(.*)\\} (\\S+)$`, 'gm'))) {
     const upTo = /(?:^|,)le="([^"]*)"/.exec(labels)?.[1] ?? '';
@@ -41,7 +41,7 @@ export function tails(text: Figures, histogram: string): readonly number[] {
  * What 9 of 10 writes stayed below, in milliseconds, from what `dd` says of each; null without any. The jobs of a busy agent
  * hold up some of them, whatever the disk is.
  */
-export function writeTail(text: Figures): number | null {
+export function writeTail(text: Metrics): number | null {
   // The first one makes the file.
   const times = [...text.matchAll(/copied, ([\d.e-]+) s/g)].map(([, seconds]) => Number(seconds) * 1000).slice(1);
   return times.toSorted((a, b) => a - b)[Math.ceil(times.length * 0.9) - 1] ?? null;

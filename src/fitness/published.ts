@@ -5,7 +5,7 @@ interface Published {
   readonly role?: unknown;
   readonly verdict?: unknown;
   readonly reasons?: unknown;
-  readonly figures?: Readonly<Record<string, unknown>>;
+  readonly metrics?: Readonly<Record<string, unknown>>;
 }
 
 /** Milliseconds; it publishes every quarter of a minute. */
@@ -24,14 +24,14 @@ export function readPublished(text: string, now: number): ReadonlyMap<string, Om
   }
   if (!status?.hosts || !(now - Date.parse(String(status.last_run)) < STALE)) return null;
   return new Map(
-    Object.entries(status.hosts).map(([node, { role, verdict, reasons, figures = {} }]) => {
-      const disk = figures.wal_fsync_p99_ms ?? figures.fdatasync_p99_ms;
-      const known = Object.entries(figures).filter(([, value]) => value !== null && value !== undefined);
+    Object.entries(status.hosts).map(([node, { role, verdict, reasons, metrics = {} }]) => {
+      const disk = metrics.wal_fsync_p99_ms ?? metrics.fdatasync_p99_ms;
+      const known = Object.entries(metrics).filter(([, value]) => value !== null && value !== undefined);
       const fitness: Omit<Fitness, 'host'> = {
         isServer: role === 'voter',
         verdict: verdict === 'fit' || verdict === 'unfit' ? verdict : 'unknown',
         reasons: Array.isArray(reasons) ? reasons.map(String) : [],
-        figures: known.map(([name, value]) => `${name.replaceAll('_', ' ')} ${value}`),
+        metrics: known.map(([name, value]) => `${name.replaceAll('_', ' ')} ${value}`),
         disk: typeof disk === 'number' ? disk : null,
       };
       return [node, fitness];

@@ -1,6 +1,6 @@
-import type { Host, Role } from './fleet.js';
 import type { Inventory } from '../inventory/inventory.js';
 import type { Warning } from '../problem.js';
+import type { Host, Role } from './fleet.js';
 import type { VariableReader } from './variables.js';
 
 const CONTROLLER = 'github_runner_cluster_controller';

@@ -1,8 +1,8 @@
-import { bootstrapUrl, roleReason } from './diff/causes.js';
-import { ROLE_SOURCE } from './topology/declared-host.js';
-import { type Cluster, type Fleet, type Host, type Source, withArticle } from './fleet.js';
 import type { Inventory } from '../inventory/inventory.js';
+import { bootstrapUrl, roleReason } from './diff/causes.js';
+import { type Cluster, type Fleet, type Host, type Source, withArticle } from './fleet.js';
 import { assignRoles } from './topology/assign-roles.js';
+import { ROLE_SOURCE } from './topology/declared-host.js';
 import { isRead, PREFIX, sourceOf } from './variables.js';
 
 /** Why one host is what it is: its variables, where they stand, and how its role came about. */

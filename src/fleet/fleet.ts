@@ -1,4 +1,4 @@
-import type { Place, Problem, Warning } from '../problem.js';
+import type { Problem, SourceLocation, Warning } from '../problem.js';
 
 export type Role = 'server' | 'agent';
 
@@ -90,12 +90,12 @@ export interface Host {
   /** What the join-url file should hold; null while the controller is off, and where there is nothing to join. */
   readonly joinUrlFile: string | null;
   /** Where the host is first listed in its cluster's group. */
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** Where each variable that was read for this host got its value. */
   readonly sources: ReadonlyMap<string, Source>;
 }
 
-export interface Source extends Place {
+export interface Source extends SourceLocation {
   /** The value as it is written, a text without quotes, anything else as JSON: `server`, `true` … */
   readonly value: string;
   /** The same for people; null when it may be a secret. */

@@ -1,7 +1,3 @@
-import { declareClusters, unreadableFleet } from './topology/clusters.js';
-import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
-import type { GroupInputs } from './discovery/find-clusters.js';
-import type { Cluster, Fleet } from './fleet.js';
 import { CommitReader } from '../inventory/commit-reader.js';
 import { Inventory } from '../inventory/inventory.js';
 import {
@@ -18,8 +14,12 @@ import {
   searchRounds,
 } from '../inventory/paths.js';
 import type { Problem, Warning } from '../problem.js';
+import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
+import type { GroupInputs } from './discovery/find-clusters.js';
 import { namesK3s, roleName } from './discovery/role-groups.js';
-import { isOneSlip } from './variables.js';
+import type { Cluster, Fleet } from './fleet.js';
+import { declareClusters, unreadableFleet } from './topology/clusters.js';
+import { isOneTypo } from './variables.js';
 
 /** One commit's files, as data. */
 export interface CommitFiles {
@@ -240,7 +240,7 @@ function withoutCluster(path: string, candidate: Candidate | null): NotFound {
   });
   if (names.length > MOST_GROUPS) shown.push(`${names.length - MOST_GROUPS} more`);
   const isSlip = (name: string): boolean =>
-    roleName(name) === null && ['server', 'master', 'servers', 'masters'].some((word) => isOneSlip(name, word));
+    roleName(name) === null && ['server', 'master', 'servers', 'masters'].some((word) => isOneTypo(name, word));
   const slip = named.find(({ name }) => isSlip(name));
   if (slip !== undefined) {
     const message = `No group of ${path} is called like the servers of a k3s cluster, and ${slip.name} is nearly: correct its name.`;

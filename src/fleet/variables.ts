@@ -1,8 +1,8 @@
-import { DEPRECATED_NAMES } from './deprecated.js';
-import type { Source } from './fleet.js';
 import type { Inventory, Resolved, Variable } from '../inventory/inventory.js';
 import { isValueMap, show, type Value, Vaulted } from '../inventory/value.js';
-import type { Place, Problem, ProblemCode } from '../problem.js';
+import type { Problem, ProblemCode, SourceLocation } from '../problem.js';
+import { DEPRECATED_NAMES } from './deprecated.js';
+import type { Source } from './fleet.js';
 
 /** The prefix of the collection exadev.github_runner, whose names for these things fleet-role takes over. */
 export const PREFIX = 'github_runner_cluster_';
@@ -12,30 +12,59 @@ export const ENABLED = 'fleet_role_enabled';
 
 /** Variables of the collection that fleet-role reads, by their names without the prefix. */
 export const OWN = [
-  ...['group', 'role_controller', 'max_servers', 'api_port', 'datastore', 'tailnet_domain'],
-  ...['node_role', 'node_mode', 'bootstrap', 'server_url', 'tls_sans', 'node_name', 'node_address'],
-  ...['voter_eligible', 'voter_pinned'],
-  ...['dir', 'compose_project', 'compose_files', 'container_name', 'agent_container_name', 'docker_context'],
+  'group',
+  'role_controller',
+  'max_servers',
+  'api_port',
+  'datastore',
+  'tailnet_domain',
+  'node_role',
+  'node_mode',
+  'bootstrap',
+  'server_url',
+  'tls_sans',
+  'node_name',
+  'node_address',
+  'voter_eligible',
+  'voter_pinned',
+  'dir',
+  'compose_project',
+  'compose_files',
+  'container_name',
+  'agent_container_name',
+  'docker_context',
 ];
 
 /** Ansible's connection variables that fleet-role reads; every other `ansible_*` is left alone. */
 export const CONNECTION_VARIABLES = [
-  ...['ansible_host', 'ansible_port', 'ansible_user', 'ansible_connection', 'ansible_become'],
-  ...['ansible_ssh_private_key_file', 'ansible_ssh_common_args', 'ansible_ssh_extra_args'],
+  'ansible_host',
+  'ansible_port',
+  'ansible_user',
+  'ansible_connection',
+  'ansible_become',
+  'ansible_ssh_private_key_file',
+  'ansible_ssh_common_args',
+  'ansible_ssh_extra_args',
   // Other names of the same, which old inventories have.
-  ...['ansible_ssh_host', 'ansible_ssh_port', 'ansible_ssh_user', 'ansible_private_key_file'],
+  'ansible_ssh_host',
+  'ansible_ssh_port',
+  'ansible_ssh_user',
+  'ansible_private_key_file',
 ];
 
 /** What other collections call the address that all nodes join through. */
 export const ENDPOINT_VARIABLES = [
-  ...['api_endpoint', 'apiserver_endpoint', 'k3s_registration_address', 'k3s_control_node_address'],
+  'api_endpoint',
+  'apiserver_endpoint',
+  'k3s_registration_address',
+  'k3s_control_node_address',
 ];
 
 /** Where other collections pass on flags of k3s, of which some say where the data is. */
 export const FLAG_VARIABLES = ['extra_server_args', 'extra_server_init_args', 'server_config_yaml', 'k3s_server'];
 
 /** By which hosts of other collections say their role themselves. */
-export const SAID_ROLE_VARIABLES = ['k3s_control_node', 'k3s_role', 'k3s_node_type'];
+export const HOST_ROLE_VARIABLES = ['k3s_control_node', 'k3s_role', 'k3s_node_type'];
 
 const READ = new Set([
   ENABLED,
@@ -43,8 +72,10 @@ const READ = new Set([
   ...CONNECTION_VARIABLES,
   ...ENDPOINT_VARIABLES,
   ...FLAG_VARIABLES,
-  ...SAID_ROLE_VARIABLES,
-  ...['api_port', 'k3s_server_location', 'k3s_etcd_datastore'],
+  ...HOST_ROLE_VARIABLES,
+  'api_port',
+  'k3s_server_location',
+  'k3s_etcd_datastore',
 ]);
 
 const DEPRECATED = new Set(DEPRECATED_NAMES.values());
@@ -87,12 +118,12 @@ export function misspelt(name: string): string | null {
   const firstWord = (text: string): string => text.slice(0, text.indexOf('_'));
   const isAlike = (read: string): boolean => PREFIXED.test(read) || firstWord(read) === firstWord(name);
   const isMeant = (read: string): boolean =>
-    isAlike(read) && (short !== null || name !== `${read}s`) && isOneSlip(name, read);
+    isAlike(read) && (short !== null || name !== `${read}s`) && isOneTypo(name, read);
   return [...READ].find(isMeant) ?? null;
 }
 
 /** One character more, fewer or other, or two that changed places. */
-export function isOneSlip(written: string, meant: string): boolean {
+export function isOneTypo(written: string, meant: string): boolean {
   let start = 0;
   while (start < written.length && written[start] === meant[start]) start++;
   let end = 0;
@@ -115,10 +146,10 @@ export class VariableReader {
   readonly host: string;
   readonly problems: Problem[] = [];
   readonly #inventory: Inventory;
-  readonly #fallback: Place;
+  readonly #fallback: SourceLocation;
 
   /** `fallback` is where the host is listed: the place of problems that have no other. */
-  constructor(inventory: Inventory, host: string, fallback: Place) {
+  constructor(inventory: Inventory, host: string, fallback: SourceLocation) {
     this.#inventory = inventory;
     this.host = host;
     this.#fallback = fallback;
@@ -135,7 +166,7 @@ export class VariableReader {
     return written !== undefined && written !== null && written !== '';
   }
 
-  place(name: string): Place {
+  place(name: string): SourceLocation {
     const variable = this.#inventory.valuesOf(this.host, name)[0];
     return variable === undefined ? this.#fallback : { file: variable.file, line: variable.line };
   }

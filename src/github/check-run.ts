@@ -1,7 +1,7 @@
 import type { Logger } from '../log.js';
 import type { Annotation } from '../report/annotations.js';
 import type { Verdict } from '../report/result.js';
-import { type GitHub, whyNot } from './client.js';
+import { describeApiError, type GitHub } from './client.js';
 
 /** What a check run shows, within GitHub's limits. */
 export interface CheckRunOutput {
@@ -124,7 +124,11 @@ export class CheckRun {
       const { data } =
         this.#id === null
           ? await checks.create({
-              ...{ owner, repo, name, head_sha: headSha, ...body },
+              owner,
+              repo,
+              name,
+              head_sha: headSha,
+              ...body,
               ...(detailsUrl === null ? {} : { details_url: detailsUrl }),
             })
           : await checks.update({ owner, repo, check_run_id: this.#id, ...body });
@@ -135,7 +139,7 @@ export class CheckRun {
     } catch (error) {
       this.#isRefused = this.#id === null;
       const what = this.#isRefused ? 'There is no check run' : 'The check run does not have the last report';
-      this.#logger.notice(`${what}, the job summary has the whole one. ${whyNot(error, 'checks: write')}`);
+      this.#logger.notice(`${what}, the job summary has the whole one. ${describeApiError(error, 'checks: write')}`);
       return false;
     }
   }
@@ -152,7 +156,7 @@ export async function closeLeftOver(github: GitHub, { owner, repo, id }: OpenChe
     const body = { status: 'completed', conclusion: 'cancelled', output } as const;
     await github.rest.checks.update({ owner, repo, check_run_id: id, ...body });
   } catch (error) {
-    logger.notice(`The check run ${id} stays in progress. ${whyNot(error, 'checks: write')}`);
+    logger.notice(`The check run ${id} stays in progress. ${describeApiError(error, 'checks: write')}`);
   }
 }
 

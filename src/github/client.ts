@@ -23,7 +23,7 @@ export function connectGitHub(token: string, baseUrl?: string): GitHub {
 }
 
 /** Why GitHub did not do what was asked, with the way out; `permission` is what a token needs for it. */
-export function whyNot(error: unknown, permission: string): string {
+export function describeApiError(error: unknown, permission: string): string {
   const { status, message } = error as { status?: number; message?: string };
   const said = message ?? String(error);
   if (status === 403 || status === 404) {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Logger } from '../log.js';
-import { type GitHub, whyNot } from './client.js';
+import { describeApiError, type GitHub } from './client.js';
 
 export interface DriftIssueOptions {
   readonly github: GitHub;
@@ -54,6 +54,6 @@ export async function keepDriftIssue(options: DriftIssueOptions): Promise<void> 
     if (open.length === 0) await issues.create({ owner, repo, ...text, labels: [LABEL] });
     for (const { number } of open) await issues.update({ owner, repo, issue_number: number, ...text });
   } catch (error) {
-    logger.notice(`The issue about drift is not kept up to date. ${whyNot(error, 'issues: write')}`);
+    logger.notice(`The issue about drift is not kept up to date. ${describeApiError(error, 'issues: write')}`);
   }
 }

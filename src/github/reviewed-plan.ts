@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { Plan } from '../plan/plan.js';
-import type { Action } from '../plan/step.js';
 import type { Review } from '../plan/state.js';
-import { type GitHub, whyNot } from './client.js';
+import type { Action } from '../plan/step.js';
+import { describeApiError, type GitHub } from './client.js';
 
 // A plan records its role changes in the `text` of its check run, which holds no user text. Later versions read
 // this record, so its format is fixed.
@@ -64,7 +64,7 @@ export async function findReview(github: GitHub, query: ReviewQuery): Promise<Re
       reason: `The plan of pull request ${pull.number} did not show this.`,
     };
   } catch (error) {
-    return unreviewed(`The reviewed plan could not be read. ${whyNot(error, permission)}`);
+    return unreviewed(`The reviewed plan could not be read. ${describeApiError(error, permission)}`);
   }
 }
 

@@ -7,22 +7,22 @@ import {
   valueOr,
 } from '../plan/observation.js';
 import type { HostAction, Step } from '../plan/step.js';
-import { compose } from './compose/runtime.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
+import { compose } from './compose/runtime.js';
+import { readMetrics } from './metrics.js';
 import type { Connection, Connector } from './ssh/connection.js';
-import { figuresOf } from './metrics.js';
-import { native } from './systemd/runtime.js';
+import { systemd } from './systemd/runtime.js';
 
 export type HostStep = Step & HostAction;
 
 /** What a run can do on hosts. Nothing is contacted before the first call. Never throws for a host's fault. */
 export interface Hosts {
-  look(host: Host): Promise<HostObservation>;
+  observe(host: Host): Promise<HostObservation>;
   /**
    * Does one step; null when it is done, else a sentence that says why not and the way out. `seen` is what the plan saw:
    * a service that somebody started since is left alone. `like` is the host that it takes after.
    */
-  carryOut(host: Host, step: HostStep, seen: ReachedHost, like: Host | null): Promise<string | null>;
+  executeStep(host: Host, step: HostStep, seen: ReachedHost, like: Host | null): Promise<string | null>;
   connection(host: Host): Connection;
   /** How to run kubectl and k3s on a server, according to its last observation. */
   commands(host: Host): K3sCommands;
@@ -30,7 +30,7 @@ export interface Hosts {
    * What a host says of how well it holds the cluster's data, or would hold it, for `fitness/` to read. `role` is the one that
    * it runs. `writes`: it may write to its disk for a second to find out.
    */
-  figures(host: Host, role: Role, writes: boolean): Promise<Known<string>>;
+  metrics(host: Host, role: Role, writes: boolean): Promise<Known<string>>;
   close(): Promise<void>;
 }
 
@@ -48,8 +48,8 @@ export interface Peer {
 
 /** One way in which k3s runs on a host. */
 export interface Runtime {
-  look(connection: Connection, host: Host): Promise<HostObservation>;
-  carryOut(
+  observe(connection: Connection, host: Host): Promise<HostObservation>;
+  executeStep(
     connection: Connection,
     host: Host,
     step: HostStep,
@@ -57,12 +57,12 @@ export interface Runtime {
     like: Peer | null,
   ): Promise<string | null>;
   /** The words that run a command where this service runs, by its name; none: the host itself. */
-  inside(host: Host, service: string): readonly string[];
+  execPrefix(host: Host, service: string): readonly string[];
 }
 
 /** The hosts of a run, each with one connection. `connector` is closed with them. */
 export function createHosts(connector: Connector, { replaceEntrypoint = false } = {}): Hosts {
-  const runtimes = { compose: replaceEntrypoint ? composeWithEntrypoint : compose, native };
+  const runtimes = { compose: replaceEntrypoint ? composeWithEntrypoint : compose, native: systemd };
   const connections = new Map<string, Connection>();
   // A host is read again and again, and stays the same machine.
   const keyOf = (host: Host): string => JSON.stringify([host.name, host.connection]);
@@ -83,25 +83,25 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
     return seen?.kind === 'reached' ? valueOr(seen.services, null)?.[role] : undefined;
   };
   const inside = (host: Host, role: Role): readonly string[] =>
-    runtimeOf(host).inside(host, serviceOf(host, role)?.name ?? '');
+    runtimeOf(host).execPrefix(host, serviceOf(host, role)?.name ?? '');
   return {
     connection,
-    async look(host) {
+    async observe(host) {
       const { obstacle } = host;
       // As the inventory describes the way, it leads nowhere, or elsewhere.
       if (obstacle !== null) return { kind: 'unreachable', message: obstacle.message };
       let { runtime } = asFound(host);
-      let seen = await runtimes[runtime].look(connection(host), asFound(host));
+      let seen = await runtimes[runtime].observe(connection(host), asFound(host));
       if (runtime === 'native' && runsK3s(seen) === false) {
-        const other = await runtimes.compose.look(connection(host), host);
+        const other = await runtimes.compose.observe(connection(host), host);
         if (runsK3s(other) === true) [runtime, seen] = ['compose', other];
       }
       if (runsK3s(seen) !== null) found.set(keyOf(host), { runtime, seen });
       return seen;
     },
-    carryOut(host, step, seen, like) {
+    executeStep(host, step, seen, like) {
       const peer = like === null ? null : { host: asFound(like), connection: connection(like) };
-      return runtimeOf(host).carryOut(connection(host), asFound(host), step, seen, peer);
+      return runtimeOf(host).executeStep(connection(host), asFound(host), step, seen, peer);
     },
     commands(host) {
       const { runtime, dataDir } = asFound(host);
@@ -110,7 +110,7 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
       // `k3s kubectl` fails in the rancher/k3s image (k3s issue 8696). On a host, a plain `kubectl` may not be k3s's.
       return { kubectl: [...(runtime === 'compose' ? prefix : k3s), 'kubectl'], k3s, dataDir };
     },
-    figures: (host, role, writes) => figuresOf(connection(host), asFound(host), inside(host, role), writes),
+    metrics: (host, role, writes) => readMetrics(connection(host), asFound(host), inside(host, role), writes),
     close: () => connector.close(),
   };
 }

@@ -1,7 +1,7 @@
 import type { Host } from '../fleet/fleet.js';
 import { type Known, known, unknown } from '../plan/observation.js';
-import type { Connection } from './ssh/connection.js';
 import { failureOf, quote } from './scripts.js';
+import type { Connection } from './ssh/connection.js';
 
 /**
  * `$1` is k3s's data directory. With `yes` as `$2` it writes, for a second at most, what etcd writes for each change
@@ -26,7 +26,7 @@ rm -f "$file"
  * What a host says of how well it holds, or would hold, the cluster's data, for `fitness/` to read. `inside` are the words
  * that run a command where k3s runs; none: on the host itself.
  */
-export async function figuresOf(
+export async function readMetrics(
   connection: Connection,
   { dataDir }: Host,
   inside: readonly string[],

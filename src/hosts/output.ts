@@ -1,7 +1,7 @@
 const UNSEEN = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
 
 /** One line of what a program printed, bounded and without control characters; empty when it printed nothing. */
-export function clean(text: string): string {
+export function firstLine(text: string): string {
   const line = text
     .split(/\r\n|\r|\n/)
     .map((each) => each.replace(UNSEEN, ' ').trim())

@@ -1,5 +1,5 @@
+import { firstLine } from './output.js';
 import type { Result } from './ssh/connection.js';
-import { clean } from './output.js';
 
 /** One word of sh, whatever is in it. */
 export function quote(text: string): string {
@@ -18,7 +18,7 @@ export function failureOf(result: Result): string | null {
     case 'exited': {
       // Programs tell their progress first and what went wrong last.
       const lines = result.stderr.split('\n').filter((line) => line.trim() !== '');
-      return clean(lines.at(-1) ?? '') || `it ended with status ${result.code}`;
+      return firstLine(lines.at(-1) ?? '') || `it ended with status ${result.code}`;
     }
   }
 }

@@ -1,15 +1,15 @@
-import type { Place, Problem } from '../problem.js';
+import type { Problem, SourceLocation } from '../problem.js';
 import { ReadingError, type Variables } from './value.js';
 
 /** A group as the inventory's files list it. */
 export interface Group {
   readonly name: string;
   /** Where it is first named. */
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** Hosts listed in it directly, in order, with where. */
-  readonly hosts: Map<string, Place>;
+  readonly hosts: Map<string, SourceLocation>;
   /** Groups listed in it directly. */
-  readonly children: Map<string, Place>;
+  readonly children: Map<string, SourceLocation>;
   readonly variables: Variables;
 }
 
@@ -37,7 +37,7 @@ export class Groups {
   }
 
   /** Like the other two that add something, it throws a ReadingError (`too-big`) for far more than any fleet has. */
-  add(name: string, place: Place): Group {
+  add(name: string, place: SourceLocation): Group {
     const known = this.#groups.get(name);
     if (known !== undefined) return known;
     atMost(MOST_GROUPS, this.#groups.size, 'groups', place);
@@ -46,7 +46,7 @@ export class Groups {
     return group;
   }
 
-  addChild(group: Group, child: string, place: Place): void {
+  addChild(group: Group, child: string, place: SourceLocation): void {
     if (child === 'all') throw new ReadingError('group-loop', 'all holds every group and lies in none', place.line);
     atMost(MOST_LINKS, this.#links++, 'groups within groups', place);
     if (!group.children.has(child)) group.children.set(child, place);
@@ -55,7 +55,7 @@ export class Groups {
   }
 
   /** Lists a host in a group, and gives the variables that are set for it directly. */
-  addHost(group: Group, name: string, place: Place): Variables {
+  addHost(group: Group, name: string, place: SourceLocation): Variables {
     if (!group.hosts.has(name)) group.hosts.set(name, place);
     addTo(this.#listed, name, group.name);
     const known = this.hosts.get(name);
@@ -81,8 +81,8 @@ export class Groups {
   }
 
   /** The hosts of a group and of all groups below it in Ansible's order: its own first, then level by level. */
-  hostsOf(name: string): ReadonlyMap<string, Place> {
-    const hosts = new Map<string, Place>();
+  hostsOf(name: string): ReadonlyMap<string, SourceLocation> {
+    const hosts = new Map<string, SourceLocation>();
     for (const member of this.#within(name, (each) => this.#childrenOf(each))) {
       for (const [host, place] of this.#groups.get(member)?.hosts ?? []) if (!hosts.has(host)) hosts.set(host, place);
     }
@@ -147,7 +147,7 @@ export class Groups {
     let child = [...this.#groups.keys()].find((name) => !depths.has(name)) as string;
     for (const _ of this.#groups) child = above(child);
     const parent = above(child);
-    const place = this.#groups.get(parent)?.children.get(child) as Place;
+    const place = this.#groups.get(parent)?.children.get(child) as SourceLocation;
     const message =
       child === parent
         ? `The group ${child} is its own child; remove it from its children.`
@@ -171,7 +171,7 @@ export class Groups {
   }
 }
 
-function atMost(most: number, count: number, what: string, { line }: Place): void {
+function atMost(most: number, count: number, what: string, { line }: SourceLocation): void {
   if (count < most) return;
   throw new ReadingError('too-big', `the inventory has more than ${most.toLocaleString('en')} ${what}`, line);
 }

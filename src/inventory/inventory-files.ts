@@ -1,6 +1,6 @@
 import { split } from 'shlex';
 import { isMap, isSeq, type YAMLMap } from 'yaml';
-import type { Place } from '../problem.js';
+import type { SourceLocation } from '../problem.js';
 import type { Group, Groups } from './groups.js';
 import { namedHosts } from './host-names.js';
 import { type Budget, ReadingError, show, type Value, type Variables } from './value.js';
@@ -62,7 +62,7 @@ class YamlInventory {
     if (meta !== undefined) this.#hostVariables(meta);
   }
 
-  #place(line: number): Place {
+  #place(line: number): SourceLocation {
     return { file: this.#file.path, line };
   }
 
@@ -172,7 +172,7 @@ class IniInventory {
       if (content.length > LONGEST_LINE) {
         throw new ReadingError('too-big', 'the line has more than 65,536 characters; use a variables file', line);
       }
-      const place: Place = { file: path, line };
+      const place: SourceLocation = { file: path, line };
       const header = /^\[([^:\]\s]+)(?::(hosts|children|vars))?\]\s*(?:#.*)?$/.exec(content);
       if (header !== null) {
         const name = header[1] as string;
@@ -202,7 +202,7 @@ class IniInventory {
     }
   }
 
-  #host(group: Group, content: string, place: Place): void {
+  #host(group: Group, content: string, place: SourceLocation): void {
     const line = place.line ?? 0;
     const [pattern = '', ...rest] = this.#words(content, line);
     const { names, port } = namedHosts(pattern, line);

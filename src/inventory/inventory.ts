@@ -1,13 +1,13 @@
-import type { Place, Problem } from '../problem.js';
+import type { Problem, SourceLocation } from '../problem.js';
 import { type CommitReader, isEncrypted, type Layer } from './commit-reader.js';
 import { type Group, Groups } from './groups.js';
 import { addInventoryFile } from './inventory-files.js';
+import { joinPath, variablesFiles, variablesFolders } from './paths.js';
 import { isTemplate, Missing, resolveTemplate, type TemplateScope, Unresolved } from './templates.js';
 import { ReadingError, type Value, Vaulted } from './value.js';
-import { joinPath, variablesFiles, variablesFolders } from './paths.js';
 
 /** A variable of one host: the value that wins, and where it stands. */
-export interface Variable extends Place {
+export interface Variable extends SourceLocation {
   readonly name: string;
   /** As written: templates and encrypted texts are left as they are. */
   readonly written: Value;

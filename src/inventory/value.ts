@@ -1,4 +1,4 @@
-import type { Place, ProblemCode } from '../problem.js';
+import type { ProblemCode, SourceLocation } from '../problem.js';
 
 /** A value as the inventory's files write it: what JSON can say, and texts that Ansible Vault keeps secret. */
 export type Value = null | boolean | number | string | Vaulted | readonly Value[] | ValueMap;
@@ -32,7 +32,7 @@ export function show(value: Value): string {
 }
 
 /** A value that a file gives to a variable, and the line that does. */
-export interface Assignment extends Place {
+export interface Assignment extends SourceLocation {
   readonly value: Value;
 }
 

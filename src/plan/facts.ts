@@ -1,6 +1,5 @@
 import { type Host, type Role, withArticle } from '../fleet/fleet.js';
 import { joinUrlOf, parseJoinUrl, sameJoinUrl } from '../fleet/join-url.js';
-import { assumedNodeName } from './offline.js';
 import { type MemberState, Members } from './members.js';
 import {
   type NodeObservation,
@@ -9,32 +8,33 @@ import {
   type Unreachable,
   valueOr,
 } from './observation.js';
+import { assumedNodeName } from './offline.js';
 import type { SafetyRules } from './rules/membership.js';
+import type { ClusterState, DesiredHost } from './state.js';
 import type { ClusterAction } from './step.js';
-import type { DesiredHost, World } from './state.js';
 
 /** Questions about one host, each asked in one place and under one name. */
 export class HostFacts {
   readonly entry: DesiredHost;
   readonly host: Host;
   /** What it should be: a server, an agent, or nothing of this cluster any more. */
-  readonly wanted: Role | 'nobody';
-  readonly seen: ReachedHost | Unreachable | null;
+  readonly desiredRole: Role | 'nobody';
+  readonly observation: ReachedHost | Unreachable | null;
   /** Null for a host that was not reached. */
-  readonly now: ReachedHost | null;
+  readonly current: ReachedHost | null;
   readonly member: MemberState;
   readonly node: NodeObservation | null;
-  readonly #world: World;
+  readonly #world: ClusterState;
   readonly #members: Members;
 
-  constructor(world: World, members: Members, entry: DesiredHost) {
+  constructor(world: ClusterState, members: Members, entry: DesiredHost) {
     this.#world = world;
     this.#members = members;
     this.entry = entry;
     this.host = entry.host;
-    this.wanted = entry.leaving ? 'nobody' : entry.host.role;
-    this.seen = world.observed.hosts.get(entry.host.name) ?? null;
-    this.now = this.seen?.kind === 'reached' ? this.seen : null;
+    this.desiredRole = entry.leaving ? 'nobody' : entry.host.role;
+    this.observation = world.observed.hosts.get(entry.host.name) ?? null;
+    this.current = this.observation?.kind === 'reached' ? this.observation : null;
     this.member = members.stateOf(entry.host);
     this.node = members.nodes?.get(entry.host.nodeName ?? '') ?? null;
   }
@@ -44,7 +44,7 @@ export class HostFacts {
   }
 
   service(role: Role): ServiceObservation | null {
-    return this.now === null ? null : (valueOr(this.now.services, null)?.[role] ?? null);
+    return this.current === null ? null : (valueOr(this.current.services, null)?.[role] ?? null);
   }
 
   /** k3s runs in this role, or is on its way. */
@@ -60,13 +60,13 @@ export class HostFacts {
 
   /** Why the host's services or datastore could not be observed; null if they were, or if the host is unreachable. */
   get unknownState(): string | null {
-    const facts = [this.now?.services, this.now?.datastore, this.now?.tombstone];
+    const facts = [this.current?.services, this.current?.datastore, this.current?.tombstone];
     return facts.find((fact) => fact?.kind === 'unknown')?.why ?? null;
   }
 
   /** There is anything of k3s on it. */
   get isProvisioned(): boolean {
-    if (this.now?.services.kind === 'unknown') return true;
+    if (this.current?.services.kind === 'unknown') return true;
     return (['server', 'agent'] as const).some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
   }
 
@@ -80,12 +80,12 @@ export class HostFacts {
   }
 
   /** It is a member that must not be one: it is declared something else, or is rejoined with a fresh datastore. */
-  get mustGo(): boolean {
-    return this.isMember && (this.wanted !== 'server' || this.isRejoined);
+  get needsMemberRemoval(): boolean {
+    return this.isMember && (this.desiredRole !== 'server' || this.needsRejoin);
   }
 
   /** This run is to give it a fresh datastore, and has not done so yet. */
-  get isRejoined(): boolean {
+  get needsRejoin(): boolean {
     const { mode, host } = this.#world.intent;
     if (mode !== 'rejoin' || host !== this.name || this.did('start-service')) return false;
     // Who votes in the right cluster has nothing to mend, and who is joining it is on its way already.
@@ -96,23 +96,30 @@ export class HostFacts {
   /** Nothing that could start k3s as a server there would do so: the role file says so, and guards read it. */
   get isFenced(): boolean {
     const server = this.service('server');
-    const names = this.now?.roleFile ?? 'server';
+    const names = this.current?.roleFile ?? 'server';
     return names !== 'server' && (server === null || server.guarded || server.state === 'absent');
   }
 
   /** What a server would start from and be a member with. */
   get hasDatastore(): boolean {
-    return this.now !== null && valueOr(this.now.datastore, 'none') === 'etcd' && !valueOr(this.now.tombstone, true);
+    return (
+      this.current !== null &&
+      valueOr(this.current.datastore, 'none') === 'etcd' &&
+      !valueOr(this.current.tombstone, true)
+    );
   }
 
   /** Something of a former server lies there, which would beat every join URL. */
-  get hasPast(): boolean {
-    return this.now !== null && (valueOr(this.now.datastore, 'none') !== 'none' || valueOr(this.now.tombstone, false));
+  get hasServerData(): boolean {
+    return (
+      this.current !== null &&
+      (valueOr(this.current.datastore, 'none') !== 'none' || valueOr(this.current.tombstone, false))
+    );
   }
 
   /** Its cluster has no other server: all data is in one file there. */
   get isOnSqlite(): boolean {
-    return this.now !== null && valueOr(this.now.datastore, 'none') === 'sqlite';
+    return this.current !== null && valueOr(this.current.datastore, 'none') === 'sqlite';
   }
 
   /** A run of fleet-role has its node take no new jobs. */
@@ -121,11 +128,11 @@ export class HostFacts {
   }
 
   /** What it is to be, as the end of a sentence: why its steps are done. */
-  get aim(): string {
-    if (this.isRejoined) return 'it gets a fresh start';
-    if (this.wanted === 'nobody') return 'it left the inventory';
-    const verb = this.isUp(this.wanted) ? 'is' : 'becomes';
-    return `it ${verb} ${withArticle(this.wanted)}`;
+  get reason(): string {
+    if (this.needsRejoin) return 'it gets a fresh start';
+    if (this.desiredRole === 'nobody') return 'it left the inventory';
+    const verb = this.isUp(this.desiredRole) ? 'is' : 'becomes';
+    return `it ${verb} ${withArticle(this.desiredRole)}`;
   }
 
   /** The step that frees it of its pods. */
@@ -149,18 +156,18 @@ export class HostFacts {
 
 /** One cluster as a run sees it. */
 export class Facts {
-  readonly world: World;
+  readonly state: ClusterState;
   readonly members: Members;
   readonly hosts: readonly HostFacts[];
 
   /** The rules for changes of members. */
   readonly rules: SafetyRules;
 
-  constructor(world: World, rules: SafetyRules) {
+  constructor(world: ClusterState, rules: SafetyRules) {
     this.rules = rules;
-    this.world = withNodeNames(world);
-    this.members = new Members(this.world);
-    this.hosts = this.world.desired.hosts.map((entry) => new HostFacts(this.world, this.members, entry));
+    this.state = withNodeNames(world);
+    this.members = new Members(this.state);
+    this.hosts = this.state.desired.hosts.map((entry) => new HostFacts(this.state, this.members, entry));
   }
 
   /** The last complete apply is written down: membership may be changed. */
@@ -177,7 +184,7 @@ export class Facts {
 
   /** What stands behind a node's name where the hosts join each other by name; null: they do by address. */
   get #domain(): string | null {
-    const urls = this.hosts.map(({ now }) => now?.joinUrl ?? '');
+    const urls = this.hosts.map(({ current }) => current?.joinUrl ?? '');
     // One host that was told a name is no custom of the fleet.
     if (urls.some((url) => this.#hostAt(url) !== undefined)) return null;
     const domains = urls.flatMap((url) => this.hosts.map((host) => this.#domainBehind(host, url)));
@@ -185,7 +192,7 @@ export class Facts {
   }
 
   #urlAt(address: string): string {
-    return joinUrlOf(address, this.world.desired.cluster.settings?.apiPort ?? 6443);
+    return joinUrlOf(address, this.state.desired.cluster.settings?.apiPort ?? 6443);
   }
 
   /** The host with the address that a join URL has; undefined where no single host has it. */
@@ -194,8 +201,8 @@ export class Facts {
   }
 
   /** The host through which another one would join at its next start: by its address, or by its name, as some tools have it. */
-  #joined({ host, now }: HostFacts): HostFacts | undefined {
-    const url = now?.joinUrl ?? '';
+  #joined({ host, current }: HostFacts): HostFacts | undefined {
+    const url = current?.joinUrl ?? '';
     // What is declared for it may be the name of no single host, and begin like one.
     const isDeclared = sameJoinUrl(url, host.joinUrlFile ?? '');
     return this.#hostAt(url) ?? this.hosts.find((other) => !isDeclared && this.#domainBehind(other, url) !== null);
@@ -222,7 +229,7 @@ export class Facts {
    */
   joinUrl(host: HostFacts): string {
     const declared = host.host.joinUrlFile ?? '';
-    const written = host.now?.joinUrl ?? '';
+    const written = host.current?.joinUrl ?? '';
     const [wanted, there] = [this.#hostAt(declared), this.#joined(host)];
     // Its own choice, or an address that no single host has.
     if (host.host.serverUrl !== null || (declared !== '' && wanted === undefined)) return declared;
@@ -232,16 +239,17 @@ export class Facts {
     if (this.members.isSqlite) return wanted === undefined ? '' : wanted.isUp('server') ? to(wanted) : written;
     // A join URL is only replaced or cleared on positive evidence from the member list.
     if (there?.member === 'unknown' || wanted?.member === 'unknown') return written;
-    if (declared === '' && host.member === 'voter' && host.wanted === 'server' && this.members.all.length === 1) return '';
+    if (declared === '' && host.member === 'voter' && host.desiredRole === 'server' && this.members.all.length === 1)
+      return '';
     const stays = (other: HostFacts | undefined): boolean =>
       other !== undefined &&
       other !== host &&
       other.member === 'voter' &&
-      other.wanted === 'server' &&
-      !other.isRejoined;
+      other.desiredRole === 'server' &&
+      !other.needsRejoin;
     if (wanted !== undefined && stays(wanted)) return to(wanted);
     // A server that has its data joins nobody meanwhile.
-    if (stays(there) || (host.member === 'voter' && host.hasDatastore && !host.mustGo)) return written;
+    if (stays(there) || (host.member === 'voter' && host.hasDatastore && !host.needsMemberRemoval)) return written;
     const others = this.hosts.filter((other) => other !== host);
     const next =
       others.find(stays) ??
@@ -255,7 +263,7 @@ export class Facts {
  * Where the inventory gives no node name, it is what the host itself says, or, where nobody asked, the host's name. A host
  * that is not reached is the node that its servers know by its address, or by its name if nobody else is that node.
  */
-function withNodeNames(world: World): World {
+function withNodeNames(world: ClusterState): ClusterState {
   const { desired, observed } = world;
   const taken = new Set(desired.hosts.flatMap(({ before }) => (before === null ? [] : assumedNodeName(before))));
   const assumed = ({ host, before }: DesiredHost): string =>

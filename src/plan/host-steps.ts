@@ -2,19 +2,19 @@ import type { Role } from '../fleet/fleet.js';
 import type { Facts, HostFacts } from './facts.js';
 import type { ReachedHost } from './observation.js';
 import type { Refusal } from './refusal.js';
-import { mayAskAway, mayJoin, mayRestart } from './rules/membership.js';
+import { checkMemberJoin, checkMemberRemoval, checkServerRestart } from './rules/membership.js';
 import type { ClusterAction, HostAction, Step } from './step.js';
 
 /**
  * What a host needs next, or why it may not have it. The steps are done in one go, in order, and then the host is looked
  * at afresh; nothing to do and no reason: it is as declared.
  */
-export interface Next {
+export interface HostPlan {
   readonly steps: readonly Step[];
   readonly refused: Refusal | null;
 }
 
-const NOTHING: Next = { steps: [], refused: null };
+const NOTHING: HostPlan = { steps: [], refused: null };
 const ROLES: readonly Role[] = ['server', 'agent'];
 
 /**
@@ -23,31 +23,35 @@ const ROLES: readonly Role[] = ['server', 'agent'];
  * for its role, and started. A promotion begins in the middle of it, a removal ends there, a rejoin is all of it. Where
  * an earlier run died is seen from the host alone.
  */
-export function nextOf(facts: Facts, host: HostFacts): Next {
-  if (host.mustGo) return takeOut(facts, host);
-  if (mustGrow(facts, host)) return grow(host);
+export function planHost(facts: Facts, host: HostFacts): HostPlan {
+  if (host.needsMemberRemoval) return planMemberRemoval(facts, host);
+  if (needsEtcdMigration(facts, host)) return planEtcdMigration(host);
   if (isAsDeclared(host)) return finish(facts, host);
-  return become(facts, host);
+  return planRoleChange(facts, host);
 }
 
 /** It runs what it is declared to run, and nothing else. */
 function isAsDeclared(host: HostFacts): boolean {
-  if (host.wanted === 'nobody') return !ROLES.some((role) => host.isUp(role)) && host.node === null;
-  const other = host.wanted === 'server' ? 'agent' : 'server';
-  if (!host.isUp(host.wanted) || host.isUp(other)) return false;
+  if (host.desiredRole === 'nobody') return !ROLES.some((role) => host.isUp(role)) && host.node === null;
+  const other = host.desiredRole === 'server' ? 'agent' : 'server';
+  if (!host.isUp(host.desiredRole) || host.isUp(other)) return false;
   // A server that runs and is no member is on its way, or has a past that keeps it out.
-  return host.wanted === 'server' ? host.member === 'voter' || host.member === 'unknown' : !host.node?.serverTraces;
+  return host.desiredRole === 'server'
+    ? host.member === 'voter' || host.member === 'unknown'
+    : !host.node?.hasServerMetadata;
 }
 
 /** The only server of a cluster keeps its data in a file, and is to have others beside it. */
-export function mustGrow({ hosts }: Facts, host: HostFacts): boolean {
+export function needsEtcdMigration({ hosts }: Facts, host: HostFacts): boolean {
   return (
-    host.isOnSqlite && host.wanted === 'server' && hosts.some((other) => other !== host && other.wanted === 'server')
+    host.isOnSqlite &&
+    host.desiredRole === 'server' &&
+    hosts.some((other) => other !== host && other.desiredRole === 'server')
   );
 }
 
 /** k3s itself takes the data over into etcd at a start with `--cluster-init`. */
-function grow(host: HostFacts): Next {
+function planEtcdMigration(host: HostFacts): HostPlan {
   const why = 'k3s moves its data from SQLite to etcd, so that other servers can join; the API is away meanwhile';
   if (host.did('prepare-service') && host.did('start-service')) {
     if (host.isCordonedByUs) return go([step(host, { action: 'uncordon' })]);
@@ -65,13 +69,13 @@ function grow(host: HostFacts): Next {
 }
 
 /** Its member is asked away through another server, and proved gone, once nothing speaks against it. */
-function takeOut(facts: Facts, host: HostFacts): Next {
-  const refused = mayAskAway(facts, host);
+function planMemberRemoval(facts: Facts, host: HostFacts): HostPlan {
+  const refused = checkMemberRemoval(facts, host);
   // The only reason that fleet-role can mend, which is asked last: any other is told before something is begun.
-  if (refused?.code === 'guards' && host.now !== null) return keepDown(facts, host);
+  if (refused?.code === 'guards' && host.current !== null) return planFencing(facts, host);
   if (refused !== null) return { steps: [], refused };
   const member = facts.members.memberOf(host.host)?.name ?? '';
-  const isAsked = host.node?.removeAsked === true && !host.node.removedBefore;
+  const isAsked = host.node?.removalRequested === true && !host.node.previouslyRemoved;
   return go([
     ...snapshotFirst(facts),
     ...(member === '' || isAsked ? [] : [step(host, { action: 'remove-member', member })]),
@@ -81,71 +85,72 @@ function takeOut(facts: Facts, host: HostFacts): Next {
 }
 
 /** Whatever restarts this server from now on leaves it down, while it still serves until it is asked away. */
-function keepDown(facts: Facts, host: HostFacts): Next {
+function planFencing(facts: Facts, host: HostFacts): HostPlan {
   if (host.isUp('server') && !host.isDrained) return go([step(host, host.drain)]);
   const server = host.service('server');
   if (server !== null && !server.guarded && server.state !== 'absent') {
-    const refused = mayRestart(facts, host);
+    const refused = checkServerRestart(facts, host);
     if (refused !== null) return { steps: [], refused };
     const restart = step(host, { action: 'restart-service', role: 'server' }, 'its guards come into force');
     // One that answers votes on while it gets its guards; one that does not is kept down by them.
     if (!host.isHealthyVoter) return go([...snapshotFirst(facts), fence(host), restart]);
     return go([restart, step(host, { action: 'await-ready', role: 'server' })]);
   }
-  if (host.now?.roleFile !== 'nobody') return go([...snapshotFirst(facts), fence(host)]);
+  if (host.current?.roleFile !== 'nobody') return go([...snapshotFirst(facts), fence(host)]);
   // k3s that has lost its data would join anew as soon as its old member is gone.
   return go([step(host, { action: 'stop-service', role: 'server' })]);
 }
 
 /** From whatever runs there to the role that it is declared to have. */
-function become(facts: Facts, host: HostFacts): Next {
-  const { wanted, now, node } = host;
-  if (now === null) {
+function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
+  const { desiredRole, current, node } = host;
+  if (current === null) {
     // Whatever still runs on a machine that nobody reaches, only its Node is left of it here.
-    return wanted === 'nobody' && node !== null ? go([step(host, { action: 'delete-node' })]) : NOTHING;
+    return desiredRole === 'nobody' && node !== null ? go([step(host, { action: 'delete-node' })]) : NOTHING;
   }
-  const joins = wanted === 'server' && !host.isMember;
+  const joins = desiredRole === 'server' && !host.isMember;
   // k3s that runs as a server and is no member yet may only need a moment.
-  if (joins && host.isUp('server') && !host.hasPast) return go(awaitMember(facts, host));
-  const clears = host.hasPast && (joins || wanted !== 'server');
+  if (joins && host.isUp('server') && !host.hasServerData) return go(awaitMember(facts, host));
+  const clears = host.hasServerData && (joins || desiredRole !== 'server');
   const stops = ROLES.filter((role) => {
     const state = host.service(role)?.state ?? 'absent';
-    return state !== 'absent' && state !== 'stopped' && (role !== wanted || clears);
+    return state !== 'absent' && state !== 'stopped' && (role !== desiredRole || clears);
   });
-  const refused = joins ? (mayJoin(facts, host) ?? checkServerPeer(facts, host)) : null;
+  const refused = joins ? (checkMemberJoin(facts, host) ?? checkServerPeer(facts, host)) : null;
   if (refused !== null) return { steps: [], refused };
   if (stops.some((role) => host.isUp(role)) && !host.isDrained) return go([step(host, host.drain)]);
   const stopped = stops.map((role) => step(host, { action: 'stop-service', role }));
   // Somebody started the other role beside it.
-  if (wanted !== 'nobody' && host.isUp(wanted) && !stops.includes(wanted)) return go([...nameRole(host), ...stopped]);
+  if (desiredRole !== 'nobody' && host.isUp(desiredRole) && !stops.includes(desiredRole))
+    return go([...nameRole(host), ...stopped]);
   const steps: Step[] = joins ? [...snapshotFirst(facts)] : [];
-  if (now.roleFile !== 'nobody') steps.push(fence(host));
+  if (current.roleFile !== 'nobody') steps.push(fence(host));
   steps.push(...stopped);
   if (clears) {
     steps.push(step(host, { action: 'set-datastore-aside' }));
   }
-  if (wanted === 'nobody') {
+  if (desiredRole === 'nobody') {
     return go([...steps, ...(node === null ? [] : [step(host, { action: 'delete-node' })])]);
   }
-  if (wanted === 'agent' && node?.serverTraces) {
+  if (desiredRole === 'agent' && node?.hasServerMetadata) {
     steps.push(step(host, { action: 'clean-node', of: 'server' }));
-  } else if (node?.removeAsked || node?.removedBefore) {
+  } else if (node?.removalRequested || node?.previouslyRemoved) {
     steps.push(step(host, { action: 'clean-node', of: 'removal' }));
   }
-  return go([...steps, ...start(facts, host), ...(wanted === 'server' ? awaitMember(facts, host) : [])]);
+  return go([...steps, ...start(facts, host), ...(desiredRole === 'server' ? awaitMember(facts, host) : [])]);
 }
 
 /** A systemd host derives its server configuration from a peer. That is checked before its agent is drained. */
 function checkServerPeer(facts: Facts, host: HostFacts): Refusal | null {
-  if (host.now?.needsServerPeer !== true || peersOf(facts, host).length > 0) return null;
+  if (host.current?.needsServerPeer !== true || peersOf(facts, host).length > 0) return null;
   const message = `${host.name} cannot be promoted: it has no server configuration, and no other server runs under systemd to derive one from. Set github_runner_cluster_voter_eligible: true for it and run your playbook first, or promote another host.`;
   return { code: 'no-peer', message, hosts: [host.name] };
 }
 
 /** The host gets what its role needs, as its own provisioning tool would leave it, and k3s starts. */
 function start(facts: Facts, host: HostFacts): readonly Step[] {
-  const role = host.wanted as Role;
-  const { roleFile } = host.now as ReachedHost;
+  const role = host.desiredRole as Role;
+  const { roleFile } = host.current as ReachedHost;
   // Who only stands still has all that it needs; who was fenced may have been left half ready.
   const isReady = host.service(role)?.state !== 'absent' && (roleFile === role || roleFile === null);
   const [like] = peersOf(facts, host);
@@ -165,7 +170,7 @@ function start(facts: Facts, host: HostFacts): readonly Step[] {
  * The server that a tool takes for the first has settings that no other has.
  */
 function peersOf(facts: Facts, host: HostFacts): readonly HostFacts[] {
-  const role = host.wanted as Role;
+  const role = host.desiredRole as Role;
   const runs = (other: HostFacts): boolean => other.service(role)?.state === 'running';
   const ran = (other: HostFacts): boolean => other.entry.before?.role === role && other.did('prepare-service');
   // One that stays what it is has not changed meanwhile.
@@ -182,8 +187,8 @@ function wasFirst({ host, entry }: HostFacts): boolean {
 
 /** The role file names the role that the host is declared to have. */
 function nameRole(host: HostFacts): readonly Step[] {
-  const role = host.wanted as Role;
-  return host.now?.roleFile === role ? [] : [step(host, { action: 'write-role', role })];
+  const role = host.desiredRole as Role;
+  return host.current?.roleFile === role ? [] : [step(host, { action: 'write-role', role })];
 }
 
 function awaitMember(facts: Facts, host: HostFacts): readonly Step[] {
@@ -192,34 +197,37 @@ function awaitMember(facts: Facts, host: HostFacts): readonly Step[] {
 }
 
 /** It is what it should be: what is written there says so, and its node takes work. */
-function finish(facts: Facts, host: HostFacts): Next {
-  const { now, wanted, node } = host;
-  if (now === null || wanted === 'nobody') return NOTHING;
+function finish(facts: Facts, host: HostFacts): HostPlan {
+  const { current, desiredRole, node } = host;
+  if (current === null || desiredRole === 'nobody') return NOTHING;
   const steps: Step[] = [];
   const { identity } = facts.members;
-  if (host.member === 'voter' && identity !== null && now.cluster !== identity) {
+  if (host.member === 'voter' && identity !== null && current.cluster !== identity) {
     steps.push(step(host, { action: 'write-identity', identity }, 'it was seen to be a server of this cluster'));
   }
-  if (node?.removeAsked) steps.push(step(host, { action: 'cancel-removal' }, 'it stays a server'));
+  if (node?.removalRequested) steps.push(step(host, { action: 'cancel-removal' }, 'it stays a server'));
   // After a swap is accepted, the applied role must follow, or a swap back would look like fleet-role's own change.
-  const isSwapAccepted = host.host.eligible === true && (now.appliedRole ?? wanted) !== wanted;
-  if (now.roleFile !== wanted || isSwapAccepted) steps.push(step(host, { action: 'write-role', role: wanted }));
+  const isSwapAccepted = host.host.eligible === true && (current.appliedRole ?? desiredRole) !== desiredRole;
+  if (current.roleFile !== desiredRole || isSwapAccepted)
+    steps.push(step(host, { action: 'write-role', role: desiredRole }));
   if (steps.length > 0) return go(steps);
-  const { rollout } = facts.world.intent;
-  if (rollout && wanted === 'server' && !host.service('server')?.guarded) return guard(facts, host);
+  const { rollout } = facts.state.intent;
+  if (rollout && desiredRole === 'server' && !host.service('server')?.guarded) return guard(facts, host);
   if (needsAgentRollout(facts, host)) return restartAgent(host);
   return host.isCordonedByUs ? go([step(host, { action: 'uncordon' }, 'its change is done')]) : NOTHING;
 }
 
 /** A running agent that must restart to activate its guards or its new join URL. */
-export function needsAgentRollout({ world }: Facts, host: HostFacts): boolean {
-  if (host.wanted !== 'agent' || !host.isUp('agent')) return false;
-  const { rollout, rolloutAgents } = world.intent;
-  return (rolloutAgents === true && !host.service('agent')?.guarded) || (rollout && host.now?.hasStaleJoinUrl === true);
+export function needsAgentRollout({ state }: Facts, host: HostFacts): boolean {
+  if (host.desiredRole !== 'agent' || !host.isUp('agent')) return false;
+  const { rollout, rolloutAgents } = state.intent;
+  return (
+    (rolloutAgents === true && !host.service('agent')?.guarded) || (rollout && host.current?.hasStaleJoinUrl === true)
+  );
 }
 
-function restartAgent(host: HostFacts): Next {
-  const why = `a restart activates its ${host.now?.hasStaleJoinUrl ? 'new join URL' : 'guards'}`;
+function restartAgent(host: HostFacts): HostPlan {
+  const why = `a restart activates its ${host.current?.hasStaleJoinUrl ? 'new join URL' : 'guards'}`;
   if (!host.isDrained) return go([step(host, host.drain, why)]);
   return go([
     step(host, { action: 'restart-service', role: 'agent' }, why),
@@ -229,9 +237,9 @@ function restartAgent(host: HostFacts): Next {
 }
 
 /** A server restarts for its guards alone. */
-function guard(facts: Facts, host: HostFacts): Next {
+function guard(facts: Facts, host: HostFacts): HostPlan {
   const why = 'its guards come into force';
-  const refused = mayRestart(facts, host);
+  const refused = checkServerRestart(facts, host);
   if (refused !== null) return { steps: [], refused };
   if (!host.isDrained) return go([step(host, host.drain, why)]);
   return go([
@@ -242,15 +250,15 @@ function guard(facts: Facts, host: HostFacts): Next {
 }
 
 /** The files of a host that any change needs, and none waits for: its guards, and whom it joins. */
-export function filesOf(facts: Facts, host: HostFacts): readonly Step[] {
-  const { now, wanted } = host;
-  if (now === null || !host.isProvisioned) return [];
+export function planFiles(facts: Facts, host: HostFacts): readonly Step[] {
+  const { current, desiredRole } = host;
+  if (current === null || !host.isProvisioned) return [];
   const url = facts.joinUrl(host);
   const steps: Step[] = [];
-  if (!now.hasGuards && !facts.world.intent.skipGuards)
+  if (!current.hasGuards && !facts.state.intent.skipGuards)
     steps.push(step(host, { action: 'install-guards' }, 'a former server is not to start by itself'));
-  if (wanted !== 'nobody' && now.joinUrl !== url) {
-    const isOther = wanted === 'server' && host.isUp('server') && wasFirst(host) !== host.host.bootstrap;
+  if (desiredRole !== 'nobody' && current.joinUrl !== url) {
+    const isOther = desiredRole === 'server' && host.isUp('server') && wasFirst(host) !== host.host.bootstrap;
     const peer = isOther ? peersOf(facts, host).find((other) => wasFirst(other) === host.host.bootstrap) : undefined;
     const why = url === '' ? 'it is the only server' : 'that server stays';
     steps.push(step(host, { action: 'write-join-url', url, like: peer?.name ?? null }, why));
@@ -264,8 +272,8 @@ export function filesOf(facts: Facts, host: HostFacts): readonly Step[] {
  */
 function snapshotFirst({ hosts }: Facts): readonly Step[] {
   const healthy = hosts.filter((host) => host.isHealthyVoter);
-  const server = healthy.find(({ wanted }) => wanted === 'server') ?? healthy[0];
-  const isSaved = hosts.some((host) => host.did('snapshot') && (host === server || host.wanted === 'server'));
+  const server = healthy.find(({ desiredRole }) => desiredRole === 'server') ?? healthy[0];
+  const isSaved = hosts.some((host) => host.did('snapshot') && (host === server || host.desiredRole === 'server'));
   return server === undefined || isSaved
     ? []
     : [step(server, { action: 'snapshot' }, 'etcd membership is about to change')];
@@ -275,10 +283,10 @@ function fence(host: HostFacts): Step {
   return step(host, { action: 'write-role', role: 'nobody' });
 }
 
-function go(steps: readonly Step[]): Next {
+function go(steps: readonly Step[]): HostPlan {
   return { steps, refused: null };
 }
 
-export function step(host: HostFacts, action: HostAction | ClusterAction, why = host.aim): Step {
+export function step(host: HostFacts, action: HostAction | ClusterAction, why = host.reason): Step {
   return { host: host.name, why, ...action };
 }

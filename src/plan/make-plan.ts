@@ -1,8 +1,8 @@
-import { fallback } from '../fleet/diff/causes.js';
+import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
-import { assumeBase } from './offline.js';
 import { notesOf } from './notes.js';
 import type { Observation } from './observation.js';
+import { assumeBase } from './offline.js';
 import { type ClusterPlan, type PlannedStep, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
 import type { Intent } from './state.js';
@@ -33,7 +33,7 @@ function unchanged(input: PlanInput, name: string, kind: Change['kind'], reason:
   const host = input.desired.hosts.find((entry) => entry.host.name === name)?.host;
   if (host === undefined) return [];
   const same = { role: { from: host.role, to: host.role }, joinUrl: { from: host.joinUrl, to: host.joinUrl } };
-  return [{ host: name, kind, cause: fallback(host, reason), ...same }];
+  return [{ host: name, kind, cause: causeAtHost(host, reason), ...same }];
 }
 
 function rejoinOf(input: PlanInput, { mode, host }: Intent): readonly Change[] {

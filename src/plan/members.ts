@@ -6,13 +6,13 @@ import {
   type ServerObservation,
   valueOr,
 } from './observation.js';
-import type { DesiredHost, World } from './state.js';
+import type { ClusterState, DesiredHost } from './state.js';
 
 /** How one host stands in the cluster's list of members; `unknown` where no list is believed. */
 export type MemberState = 'voter' | 'learner' | 'unstarted' | 'none' | 'unknown';
 
 /** A cluster that answers, told from others by its identity and its list of members. */
-interface Side {
+interface Partition {
   readonly identity: string;
   /** Inventory names of the hosts that serve it. */
   readonly hosts: readonly string[];
@@ -26,11 +26,11 @@ export class Members {
   /** The identity of the right cluster; null where none answers, and where it is not clear which one is right. */
   readonly identity: string | null;
   /** Why nobody can say who is a member; null where the list is believed. */
-  readonly doubt: string | null;
+  readonly untrustedReason: string | null;
   /** Other clusters that answer; more than none stops everything but a rejoin. */
-  readonly strays: readonly Side[];
+  readonly foreignClusters: readonly Partition[];
   /** The hosts through which the cluster can be told something: declared servers first. */
-  readonly through: readonly Host[];
+  readonly apiServers: readonly Host[];
   readonly all: readonly Member[];
   /** By node name; null where no server tells them. */
   readonly nodes: ReadonlyMap<string, NodeObservation> | null;
@@ -40,7 +40,7 @@ export class Members {
   readonly #hosts: readonly DesiredHost[];
   readonly #servers: ReadonlyMap<string, ServerObservation>;
 
-  constructor({ desired, observed, intent }: World) {
+  constructor({ desired, observed, intent }: ClusterState) {
     this.#hosts = desired.hosts;
     this.isSqlite = [...observed.servers.keys()].some((name) => {
       const now = observed.hosts.get(name);
@@ -50,16 +50,16 @@ export class Members {
     const sides = sidesOf(desired.hosts, observed.servers);
     const right = rightSide(sides, writtenBy(desired.hosts, observed, rejoined), rejoined);
     this.identity = right?.identity ?? null;
-    this.strays = sides.filter((side) => side !== right);
+    this.foreignClusters = sides.filter((side) => side !== right);
     this.#servers = new Map([...observed.servers].filter(([name]) => right?.hosts.includes(name)));
     const stays = ({ host, leaving }: DesiredHost): boolean => host.role === 'server' && !leaving;
     const serving = desired.hosts.filter(({ host }) => this.#servers.has(host.name));
-    this.through = [...serving.filter(stays), ...serving.filter((entry) => !stays(entry))].map(({ host }) => host);
-    const told = this.through.map(({ name }) => this.#servers.get(name) as ServerObservation);
+    this.apiServers = [...serving.filter(stays), ...serving.filter((entry) => !stays(entry))].map(({ host }) => host);
+    const told = this.apiServers.map(({ name }) => this.#servers.get(name) as ServerObservation);
     this.all = valueOr(told.find(({ members }) => members.kind === 'known')?.members ?? NOT_TOLD, []);
     this.nodes = valueOr(told.find(({ nodes }) => nodes.kind === 'known')?.nodes ?? NOT_TOLD, null);
     this.record = valueOr(told.find(({ record }) => record.kind === 'known')?.record ?? NOT_TOLD, null);
-    this.doubt = this.isSqlite || right === null ? null : this.#doubt(told);
+    this.untrustedReason = this.isSqlite || right === null ? null : this.#doubt(told);
   }
 
   /** Why the list cannot be believed: nobody tells it, or it leaves out somebody who serves the cluster. */
@@ -69,7 +69,7 @@ export class Members {
     const names = this.all.flatMap(({ nodeName }) => nodeName ?? []);
     const twice = names.find((name, index) => names.indexOf(name) !== index);
     if (twice !== undefined) return `two members belong to node ${twice}`;
-    const missing = this.through.find((host) => host.nodeName !== null && !names.includes(host.nodeName));
+    const missing = this.apiServers.find((host) => host.nodeName !== null && !names.includes(host.nodeName));
     return missing === undefined
       ? null
       : `${missing.name} serves the API as node ${missing.nodeName}, but the members are ${names.join(', ')}`;
@@ -92,7 +92,8 @@ export class Members {
   }
 
   stateOf(host: Host): MemberState {
-    if (this.identity === null || this.doubt !== null || this.isSqlite || host.nodeName === null) return 'unknown';
+    if (this.identity === null || this.untrustedReason !== null || this.isSqlite || host.nodeName === null)
+      return 'unknown';
     const member = this.memberOf(host);
     if (member === null) return 'none';
     return member.name === '' ? 'unstarted' : member.learner ? 'learner' : 'voter';
@@ -123,7 +124,7 @@ export function quorumOf(voters: number): number {
 const NOT_TOLD = { kind: 'unknown', why: 'nobody was asked' } as const;
 
 /** The clusters that answer. A restored one keeps its identity, so the names of its members count as well. */
-function sidesOf(hosts: readonly DesiredHost[], servers: ReadonlyMap<string, ServerObservation>): readonly Side[] {
+function sidesOf(hosts: readonly DesiredHost[], servers: ReadonlyMap<string, ServerObservation>): readonly Partition[] {
   const sides = new Map<string, { readonly identity: string; readonly hosts: string[] }>();
   for (const { host } of hosts) {
     const server = servers.get(host.name);
@@ -145,7 +146,7 @@ function sidesOf(hosts: readonly DesiredHost[], servers: ReadonlyMap<string, Ser
 /** By identity: how many declared servers have it written down as their cluster, but for the one that is rejoined. */
 function writtenBy(
   hosts: readonly DesiredHost[],
-  { hosts: seen }: World['observed'],
+  { hosts: seen }: ClusterState['observed'],
   rejoined: string | null,
 ): ReadonlyMap<string, number> {
   const written = new Map<string, number>();
@@ -158,9 +159,13 @@ function writtenBy(
 }
 
 /** The side that most declared servers have written down; of several with that identity the one with most servers. */
-function rightSide(sides: readonly Side[], written: ReadonlyMap<string, number>, rejoined: string | null): Side | null {
-  const votes = (side: Side): number => written.get(side.identity) ?? 0;
-  const servers = (side: Side): number => side.hosts.filter((name) => name !== rejoined).length;
+function rightSide(
+  sides: readonly Partition[],
+  written: ReadonlyMap<string, number>,
+  rejoined: string | null,
+): Partition | null {
+  const votes = (side: Partition): number => written.get(side.identity) ?? 0;
+  const servers = (side: Partition): number => side.hosts.filter((name) => name !== rejoined).length;
   const [first, second] = sides.toSorted((a, b) => votes(b) - votes(a) || servers(b) - servers(a));
   if (first === undefined || servers(first) === 0) return null;
   // What most have written down is right even while only one server of it answers.

@@ -2,10 +2,10 @@ import type { HostFacts } from './facts.js';
 import { Facts } from './facts.js';
 import type { Note } from './refusal.js';
 import { SAFETY_RULES } from './rules/membership.js';
-import { hostsToContact, type World } from './state.js';
+import { type ClusterState, hostsToContact } from './state.js';
 
 /** What readers should know beside steps and refusals. Notes never change what is done. */
-export function notesOf(world: World): readonly Note[] {
+export function notesOf(world: ClusterState): readonly Note[] {
   const { cluster } = world.desired;
   if (!cluster.valid || !world.observed.observed) return [];
   const notes: Note[] = [];
@@ -18,11 +18,12 @@ export function notesOf(world: World): readonly Note[] {
   };
   about(
     'unreachable',
-    (host) => host.wanted === 'nobody' && host.now === null,
+    (host) => host.desiredRole === 'nobody' && host.current === null,
     (names) =>
       `${names} left the inventory and cannot be reached. What runs there must not be started again before fleet-role has reached it.`,
   );
-  const isEmpty = (host: HostFacts): boolean => host.now !== null && host.wanted !== 'nobody' && !host.isProvisioned;
+  const isEmpty = (host: HostFacts): boolean =>
+    host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;
   if (hosts.length > 0 && hosts.every(isEmpty)) {
     const message = `There is no cluster ${cluster.name} yet. The fleet's own provisioning begins it; fleet-role takes over from there.`;
     notes.push({ code: 'no-cluster', message, hosts: cluster.servers });
@@ -35,13 +36,13 @@ export function notesOf(world: World): readonly Note[] {
   }
   about(
     'guards-not-in-force',
-    (host) => cluster.controller === true && host.wanted === 'server' && host.service('server')?.guarded === false,
+    (host) => cluster.controller === true && host.desiredRole === 'server' && host.service('server')?.guarded === false,
     (names) =>
       `${names} would start again as ${names.includes(',') ? 'servers' : 'a server'} whatever the inventory says, until k3s has restarted there with the guards. Run this once with rollout: true; it restarts one server after the other.`,
   );
   about(
     'restart-pending',
-    (host) => cluster.controller === true && host.wanted === 'agent' && host.now?.hasStaleJoinUrl === true,
+    (host) => cluster.controller === true && host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true,
     (names) =>
       `The new join URL is in .env on ${names}, but a running agent container keeps the old one until it is recreated. Run fleet-role with rollout: true to drain and recreate these agents one at a time, or run your playbook.`,
   );

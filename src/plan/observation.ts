@@ -153,11 +153,11 @@ export interface NodeObservation {
   /** Condition EtcdIsVoter; null where this k3s writes none. */
   readonly isVoter: boolean | null;
   /** Annotation etcd.k3s.cattle.io/remove is "true": k3s was asked to take its member out. */
-  readonly removeAsked: boolean;
+  readonly removalRequested: boolean;
   /** Annotation etcd.k3s.cattle.io/removed-node-name is there: left from a former removal, it swallows the next one. */
-  readonly removedBefore: boolean;
+  readonly previouslyRemoved: boolean;
   /** Any server label, etcd annotation or encryption hash that an agent must not have. */
-  readonly serverTraces: boolean;
+  readonly hasServerMetadata: boolean;
   /** kubeletVersion, such as v1.33.4+k3s1. */
   readonly version: string | null;
 }
@@ -168,9 +168,9 @@ export const PLAIN_NODE: NodeObservation = {
   unschedulable: false,
   cordonedBy: null,
   isVoter: null,
-  removeAsked: false,
-  removedBefore: false,
-  serverTraces: false,
+  removalRequested: false,
+  previouslyRemoved: false,
+  hasServerMetadata: false,
   version: null,
 };
 

@@ -55,10 +55,10 @@ export function assumedNodeName(host: Host): string {
 }
 
 function nodeOf(role: Role): NodeObservation {
-  return role === 'server' ? { ...PLAIN_NODE, isVoter: true, serverTraces: true } : PLAIN_NODE;
+  return role === 'server' ? { ...PLAIN_NODE, isVoter: true, hasServerMetadata: true } : PLAIN_NODE;
 }
 
-function assumeHost({ host, before }: DesiredHost, isEtcd: boolean, isSteered: boolean): ReachedHost {
+function assumeHost({ host, before }: DesiredHost, isEtcd: boolean, isManaged: boolean): ReachedHost {
   const runs = before?.role ?? null;
   const service = (role: Role): ServiceObservation => ({
     // An added host has what its provisioning gave it, and stands still.
@@ -72,8 +72,8 @@ function assumeHost({ host, before }: DesiredHost, isEtcd: boolean, isSteered: b
     kind: 'reached',
     services: known({ server: service('server'), agent: service('agent') }),
     roleFile: runs,
-    hasGuards: isSteered,
-    managedFiles: isSteered ? 'own' : 'none',
+    hasGuards: isManaged,
+    managedFiles: isManaged ? 'own' : 'none',
     // The collection installs the server configuration on eligible hosts in advance.
     needsServerPeer: host.runtime === 'native' && runs === 'agent' && host.eligible !== true,
     joinUrl: before?.joinUrlFile ?? before?.joinUrl ?? '',

@@ -1,13 +1,13 @@
 import type { Change } from '../fleet/diff/change.js';
 import { type Comparison, compareClusters, projectOf } from '../fleet/diff/compare-clusters.js';
 import { earlierCluster } from '../fleet/diff/continuity.js';
-import { ROLE_SOURCE } from '../fleet/topology/declared-host.js';
 import type { Cluster, Fleet, Host } from '../fleet/fleet.js';
-import type { Problem } from '../problem.js';
-import { turnedOn } from '../fleet/topology/assign-roles.js';
+import { asEnabled } from '../fleet/topology/assign-roles.js';
+import { ROLE_SOURCE } from '../fleet/topology/declared-host.js';
 import { PREFIX } from '../fleet/variables.js';
+import type { Problem } from '../problem.js';
 import type { Note } from './refusal.js';
-import { type Desired, desire } from './state.js';
+import { type Desired, desiredState } from './state.js';
 
 /** What a cluster's head is compared with. */
 export interface Base {
@@ -36,7 +36,7 @@ export const NO_BASE: Base = { commit: null, fleet: null, unreadable: null };
  * With `preview`, clusters whose controller is off at both ends are taken as if it were on, so that a plan shows what
  * turning it on would bring.
  */
-export function prepare(
+export function planInputs(
   head: Fleet,
   baseOf: Base | ((cluster: string) => Base),
   { preview = false }: { readonly preview?: boolean } = {},
@@ -47,8 +47,8 @@ export function prepare(
     const why = base.unreadable ?? unusable(found, base.commit);
     const usable = why === null ? found : null;
     const isPreview = preview && declared.controller === false && usable?.controller !== true;
-    const wanted = isPreview ? turnedOn(declared) : declared;
-    const before = isPreview && usable !== null ? turnedOn(usable) : usable;
+    const wanted = isPreview ? asEnabled(declared) : declared;
+    const before = isPreview && usable !== null ? asEnabled(usable) : usable;
     const doubt =
       why === null ? doubtful(usable) : `${why} Every host of ${declared.name} counts as added and none as removed.`;
     // A plan that is not made has no use for it.
@@ -93,7 +93,7 @@ export function prepare(
       return others.find((name) => name !== undefined && name !== cluster.name) ?? null;
     };
     const warned: Cluster = { ...cluster, warnings: [...cluster.warnings, ...comparison.warnings] };
-    const desired: Desired = desire(warned, before, comparison.pairs, comparison.leaving, elsewhere);
+    const desired: Desired = desiredState(warned, before, comparison.pairs, comparison.leaving, elsewhere);
     return { desired, preview, baseCommit: commit, changes: comparison.changes, notes };
   });
 }

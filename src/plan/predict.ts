@@ -14,11 +14,11 @@ import {
   valueOr,
 } from './observation.js';
 import { SAFETY_RULES } from './rules/membership.js';
+import type { ClusterState } from './state.js';
 import type { Step } from './step.js';
-import type { World } from './state.js';
 
 /** The world as it will be observed after a step, when all goes well. */
-export function predict(step: Step, world: World): World {
+export function predict(step: Step, world: ClusterState): ClusterState {
   const { observed } = world;
   const facts = new Facts(world, SAFETY_RULES);
   const host = facts.hosts.find(({ name }) => name === step.host);
@@ -26,7 +26,7 @@ export function predict(step: Step, world: World): World {
   if (host === undefined) return { ...world, observed: { ...observed, done } };
   const { onHost, servers = observed.servers } = effectOf(step, host, facts);
   const hosts = new Map(observed.hosts);
-  if (host.now !== null) hosts.set(step.host, { ...host.now, ...onHost });
+  if (host.current !== null) hosts.set(step.host, { ...host.current, ...onHost });
   return { ...world, observed: { ...observed, hosts, servers, done } };
 }
 
@@ -37,20 +37,20 @@ interface Effect {
 }
 
 function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
-  const { members, world } = facts;
-  const { now } = host;
+  const { members, state } = facts;
+  const { current } = host;
   const nodeName = host.host.nodeName ?? host.name;
   const own = members.memberOf(host.host);
   // A start from SQLite that was prepared for others moves the data to etcd.
   const isPrepared = host.did('prepare-service', 'start-service');
 
   const service = (role: Role, more: Partial<ServiceObservation>): Partial<ReachedHost> => {
-    const services = now === null ? null : valueOr(now.services, null);
+    const services = current === null ? null : valueOr(current.services, null);
     return services === null ? {} : { services: known({ ...services, [role]: { ...services[role], ...more } }) };
   };
   const tell = (more: Partial<ServerObservation>): Observation['servers'] => {
-    const right = new Set(members.through.map(({ name }) => name));
-    const told = [...world.observed.servers];
+    const right = new Set(members.apiServers.map(({ name }) => name));
+    const told = [...state.observed.servers];
     return new Map(told.map(([name, server]) => [name, right.has(name) ? { ...server, ...more } : server]));
   };
   const node = (change: Partial<NodeObservation>): Pick<ServerObservation, 'nodes'> => {
@@ -61,8 +61,8 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     from.size === 1 ? from : new Map([...from].filter(([name]) => name !== host.name));
   /** The host serves the cluster, with this list of members. */
   const serving = (all: readonly Member[]): Observation['servers'] => {
-    const said = { members: known(all), ...node({ ready: true, isVoter: true, serverTraces: true }) };
-    const [like] = world.observed.servers.values();
+    const said = { members: known(all), ...node({ ready: true, isVoter: true, hasServerMetadata: true }) };
+    const [like] = state.observed.servers.values();
     const same = { identity: known(members.identity ?? ''), ready: known(true), record: like?.record ?? known(null) };
     return new Map(tell(said)).set(host.name, { ...same, ...said });
   };
@@ -70,7 +70,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
 
   switch (step.action) {
     case 'install-guards': {
-      const services = now === null ? null : valueOr(now.services, null);
+      const services = current === null ? null : valueOr(current.services, null);
       if (services === null) return { onHost: { hasGuards: true } };
       // What does not run meets them at its next start, as everything does under systemd.
       const isInForce = (role: Role): boolean => !host.isUp(role) || host.host.runtime === 'native';
@@ -94,7 +94,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'restart-service':
       return {
         onHost: {
-          ...service(step.role, { state: now?.roleFile === 'nobody' ? 'held' : 'running', guarded: true }),
+          ...service(step.role, { state: current?.roleFile === 'nobody' ? 'held' : 'running', guarded: true }),
           hasStaleJoinUrl: false,
         },
       };
@@ -112,7 +112,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       if (step.role === 'agent')
         return { onHost: { ...started, hasStaleJoinUrl: false }, servers: tell(node({ ready: true })) };
       const datastore = known<DatastoreObservation>(host.isOnSqlite && !isPrepared ? 'sqlite' : 'etcd');
-      const joins = { members: known([...members.all, joined(true)]), ...node({ serverTraces: true }) };
+      const joins = { members: known([...members.all, joined(true)]), ...node({ hasServerMetadata: true }) };
       return {
         onHost: { ...started, datastore, tombstone: known(false) },
         servers:
@@ -128,15 +128,18 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
         servers: serving(members.all.map((member) => (member === own ? { ...member, learner: false } : member))),
       };
     case 'remove-member':
-      return { servers: tell(node({ removeAsked: true, removedBefore: false })) };
+      return { servers: tell(node({ removalRequested: true, previouslyRemoved: false })) };
     case 'cancel-removal':
-      return { servers: tell(node({ removeAsked: false })) };
+      return { servers: tell(node({ removalRequested: false })) };
     case 'confirm-removed': {
       const left = known(members.all.filter((member) => member !== own));
       return {
         // k3s learns that it was removed, notes it down and ends; whatever starts it again meets the guards.
-        onHost: now?.roleFile === 'server' ? {} : { ...service('server', { state: 'held' }), tombstone: known(true) },
-        servers: silent(tell({ members: left, ...node({ ready: false, removeAsked: false, removedBefore: true }) })),
+        onHost:
+          current?.roleFile === 'server' ? {} : { ...service('server', { state: 'held' }), tombstone: known(true) },
+        servers: silent(
+          tell({ members: left, ...node({ ready: false, removalRequested: false, previouslyRemoved: true }) }),
+        ),
       };
     }
     case 'drain':
@@ -144,8 +147,8 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'uncordon':
       return { servers: tell(node({ unschedulable: false, cordonedBy: null })) };
     case 'clean-node': {
-      const traces = step.of === 'server' && { serverTraces: false, isVoter: null };
-      return { servers: tell(node({ removeAsked: false, removedBefore: false, ...traces })) };
+      const traces = step.of === 'server' && { hasServerMetadata: false, isVoter: null };
+      return { servers: tell(node({ removalRequested: false, previouslyRemoved: false, ...traces })) };
     }
     case 'delete-node':
       return {

@@ -5,7 +5,7 @@ export interface Refusal {
   /** Inventory names. */
   readonly hosts: readonly string[];
   /** It may pass by itself within minutes: an apply waits before it gives up. */
-  readonly mayPass?: true;
+  readonly retryable?: true;
 }
 
 export const REFUSAL_CODES = [

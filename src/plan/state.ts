@@ -62,14 +62,14 @@ export interface Review {
 export type Relation = 'none' | 'forward' | 'same' | 'behind' | 'diverged' | 'unknown';
 
 /** Everything that a plan is made of. */
-export interface World {
+export interface ClusterState {
   readonly desired: Desired;
   readonly observed: Observation;
   readonly intent: Intent;
 }
 
 /** Puts head and base of one cluster together. `elsewhere` maps a machine to the other cluster that claims it. */
-export function desire(
+export function desiredState(
   head: Cluster,
   base: Cluster | null,
   pairs: Pairs,

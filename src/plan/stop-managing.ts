@@ -1,24 +1,25 @@
 import { withArticle } from '../fleet/fleet.js';
-import { type Next, step } from './host-steps.js';
 import type { Facts, HostFacts } from './facts.js';
-import { accessStop } from './rules/blockers.js';
+import { type HostPlan, step } from './host-steps.js';
+import { accessBlocker } from './rules/blockers.js';
 
 const WHY = 'the controller is off';
 
 /** Plans the removal of fleet-role's files from one host. Nothing restarts. */
-export function planFileRemoval(facts: Facts, host: HostFacts): Next {
-  const { now, runningRole, wanted, name } = host;
-  if (now === null || now.services.kind === 'unknown') return { steps: [], refused: accessStop(facts, host) };
+export function planFileRemoval(facts: Facts, host: HostFacts): HostPlan {
+  const { current, runningRole, desiredRole, name } = host;
+  if (current === null || current.services.kind === 'unknown')
+    return { steps: [], refused: accessBlocker(facts, host) };
   // The collection writes the override and the role file too, also in clusters that fleet-role has never managed.
-  const wasManaged = facts.isAdopted || facts.hosts.some((other) => other.now?.managedFiles === 'own');
-  if (!wasManaged || now.managedFiles === 'none') return { steps: [], refused: null };
-  const followsRoleFile = now.keepsRoleFile === true && host.host.eligible === true;
-  if (runningRole !== null && runningRole !== wanted && !followsRoleFile) {
+  const wasManaged = facts.isAdopted || facts.hosts.some((other) => other.current?.managedFiles === 'own');
+  if (!wasManaged || current.managedFiles === 'none') return { steps: [], refused: null };
+  const followsRoleFile = current.keepsRoleFile === true && host.host.eligible === true;
+  if (runningRole !== null && runningRole !== desiredRole && !followsRoleFile) {
     const message = `${name} runs as ${withArticle(runningRole)} but is declared ${withArticle(host.host.role)}, and would start in the declared role without its role file. Declare it ${withArticle(runningRole)} in the same commit, or keep fleet-role enabled until the role change is applied.`;
     return { steps: [], refused: { code: 'running-role', message, hosts: [name] } };
   }
   // A role file that stays must not keep the fence of an interrupted role change.
-  const isFenced = now.keepsRoleFile === true && now.roleFile === 'nobody' && runningRole !== null;
+  const isFenced = current.keepsRoleFile === true && current.roleFile === 'nobody' && runningRole !== null;
   const unfence = isFenced ? [step(host, { action: 'write-role', role: runningRole }, WHY)] : [];
   return { steps: [...unfence, step(host, { action: 'remove-guards' }, WHY)], refused: null };
 }

@@ -2,25 +2,32 @@ import type { ClusterStep } from '../cluster/cluster.js';
 import type { ClusterLock } from '../cluster/lock.js';
 import type { Host } from '../fleet/fleet.js';
 import type { HostStep } from '../hosts/hosts.js';
-import type { Judged } from './assess.js';
-import { type Hands, hostLimit, observe } from './observe.js';
 import { Facts } from '../plan/facts.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { DoneStep, HostObservation } from '../plan/observation.js';
-import { type ClusterPlan, isConverged, nextSteps, type PlannedStep, through, unguardedServers } from '../plan/plan.js';
+import {
+  type ClusterPlan,
+  isConverged,
+  nextSteps,
+  type PlannedStep,
+  simulateStep,
+  unguardedServers,
+} from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import type { Note, Refusal } from '../plan/refusal.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
+import type { ClusterState } from '../plan/state.js';
 import type { Step } from '../plan/step.js';
-import type { World } from '../plan/state.js';
+import type { Assessment } from './assess.js';
+import { type Clients, hostLimit, observe } from './observe.js';
 
-export interface ApplyOptions extends Hands {
+export interface ApplyOptions extends Clients {
   /** Once aborted, no new step starts. */
   readonly signal: AbortSignal;
   /** Seconds that something is waited for which may pass by itself. */
-  readonly patience: number;
+  readonly retryTimeoutSeconds: number;
   /** Looks again at everything, and judges head, base and record from it. */
-  readonly judge: (input: PlanInput) => Promise<Judged>;
+  readonly assess: (input: PlanInput) => Promise<Assessment>;
   /** Told the plan each time that a step begins or ends. */
   readonly progress: (plan: ClusterPlan) => void;
 }
@@ -31,7 +38,7 @@ export interface StepFailure {
   readonly reason: string;
 }
 
-export interface Applied {
+export interface ApplyResult {
   /** Its steps are those that were done, and those that are still to come. */
   readonly plan: ClusterPlan;
   readonly failures: readonly StepFailure[];
@@ -46,7 +53,7 @@ const MOST_TIMES = 10;
  * afresh in turns, until nothing is left that may be done. Hosts are independent: one that fails is left as it is, and the
  * others go on.
  */
-export async function applyCluster(first: Judged, options: ApplyOptions): Promise<Applied> {
+export async function applyCluster(first: Assessment, options: ApplyOptions): Promise<ApplyResult> {
   const run = new ClusterRun(first, options);
   try {
     return await run.apply();
@@ -56,7 +63,7 @@ export async function applyCluster(first: Judged, options: ApplyOptions): Promis
 }
 
 class ClusterRun {
-  #judged: Judged;
+  #judged: Assessment;
   /** As of the last look. Its steps are still to come: one that begins moves to `#steps`. */
   #ahead: ClusterPlan;
   #lock: ClusterLock | null = null;
@@ -65,15 +72,15 @@ class ClusterRun {
   readonly #failures: StepFailure[] = [];
   readonly #notes: Note[] = [];
 
-  constructor(first: Judged, options: ApplyOptions) {
+  constructor(first: Assessment, options: ApplyOptions) {
     this.#judged = first;
     this.#ahead = planOf(first);
     this.#options = options;
   }
 
-  #see(judged: Judged): void {
-    this.#judged = judged;
-    this.#ahead = planOf(judged);
+  #see(assessment: Assessment): void {
+    this.#judged = assessment;
+    this.#ahead = planOf(assessment);
   }
 
   async release(): Promise<void> {
@@ -85,18 +92,18 @@ class ClusterRun {
       });
   }
 
-  get #world(): World {
+  get #world(): ClusterState {
     const { input, intent, observed } = this.#judged;
     return { desired: input.desired, intent, observed };
   }
 
-  async apply(): Promise<Applied> {
-    const { signal, clock, sleep, patience } = this.#options;
+  async apply(): Promise<ApplyResult> {
+    const { signal, clock, sleep, retryTimeoutSeconds } = this.#options;
     let next = nextSteps(this.#world);
     let giveUp: number | null = null;
     while (!signal.aborted && !this.#isOver) {
       next = nextSteps(this.#world);
-      const now = next.now.filter(({ host }) => !this.#hasFailed(host));
+      const now = next.steps.filter(({ host }) => !this.#hasFailed(host));
       if (now.length > 0) {
         giveUp = null;
         // Without an API there is no lock to take, and nothing is done but what brings the API back.
@@ -105,8 +112,8 @@ class ClusterRun {
         else if (!(await this.#takeLock())) break;
         continue;
       }
-      giveUp ??= clock() + patience * 1000;
-      if (!next.refused.some(({ mayPass }) => mayPass) || clock() >= giveUp) break;
+      giveUp ??= clock() + retryTimeoutSeconds * 1000;
+      if (!next.refused.some(({ retryable }) => retryable) || clock() >= giveUp) break;
       this.#tell();
       await sleep(POLL_MILLISECONDS);
       await this.#look(new Map());
@@ -131,9 +138,9 @@ class ClusterRun {
 
   /** The servers through which the cluster is told something about a host: never through that one where another answers. */
   #through(about: string | null): readonly Host[] {
-    const { through } = this.#facts().members;
-    const others = through.filter(({ name }) => name !== about);
-    return others.length > 0 ? others : through;
+    const { apiServers } = this.#facts().members;
+    const others = apiServers.filter(({ name }) => name !== about);
+    return others.length > 0 ? others : apiServers;
   }
 
   /** False where the cluster is somebody else's for now. */
@@ -144,7 +151,7 @@ class ClusterRun {
       return false;
     }
     this.#lock = acquired.lock;
-    this.#see(await this.#options.judge(this.#judged.input));
+    this.#see(await this.#options.assess(this.#judged.input));
     return true;
   }
 
@@ -164,7 +171,7 @@ class ClusterRun {
         if (lost !== null) return;
         const shown = this.#ahead.steps.find((each) => isSame(each, step));
         this.#ahead = { ...this.#ahead, steps: this.#ahead.steps.filter((each) => each !== shown) };
-        const { after, voters } = through(step, world);
+        const { after, voters } = simulateStep(step, world);
         world = after;
         const entry: PlannedStep = { ...step, number: 0, voters, state: 'running' };
         const index = this.#steps.push(entry) - 1;
@@ -206,14 +213,14 @@ class ClusterRun {
       // How the host itself is, its own steps say.
       const others = facts.hosts.filter(({ member, name }) => member === 'voter' && name !== step.host);
       const voters = others.map((each) => each.host);
-      return this.#options.cluster.carryOut(this.#through(step.host), step, host.host.nodeName, voters);
+      return this.#options.cluster.executeStep(this.#through(step.host), step, host.host.nodeName, voters);
     }
     const { hosts } = this.#options;
-    const now = seen.get(step.host) ?? (await hosts.look(host.host));
+    const now = seen.get(step.host) ?? (await hosts.observe(host.host));
     if (now.kind !== 'reached') return now.message;
     const like = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
     seen.delete(step.host);
-    return hosts.carryOut(host.host, step, now, like?.host ?? null);
+    return hosts.executeStep(host.host, step, now, like?.host ?? null);
   }
 
   async #snapshot(server: Host): Promise<string | null> {
@@ -235,23 +242,23 @@ class ClusterRun {
   /** A node that was drained for a change that does not go on takes work again. */
   async #uncordonFailed(): Promise<void> {
     const isSnapshotFailed = this.#failures.some(({ step }) => step?.action === 'snapshot');
-    for (const { name, host, isCordonedByUs, wanted } of this.#facts().hosts) {
+    for (const { name, host, isCordonedByUs, desiredRole } of this.#facts().hosts) {
       const last = this.#judged.observed.done.findLast(({ host, action }) => host === name && action !== 'snapshot');
-      const isAbandoned = isSnapshotFailed || (this.#hasFailed(name) && wanted !== 'nobody');
+      const isAbandoned = isSnapshotFailed || (this.#hasFailed(name) && desiredRole !== 'nobody');
       if (!isAbandoned || !isCordonedByUs || last?.action !== 'drain') continue;
       const step = { action: 'uncordon', host: name, why: 'its change does not go on' } as const;
-      const reason = await this.#options.cluster.carryOut(this.#through(name), step, host.nodeName, []);
+      const reason = await this.#options.cluster.executeStep(this.#through(name), step, host.nodeName, []);
       if (reason !== null) this.#failures.push({ step, reason });
     }
   }
 
   /** Everything is as this commit declares it, and the next run may compare with it. */
   async #record(): Promise<void> {
-    const { members, world } = this.#facts();
+    const { members, state } = this.#facts();
     if (!isConverged(this.#world)) return;
-    const isOn = world.desired.cluster.controller === true;
-    if (members.through.length === 0 || (isOn && unguardedServers(world).length > 0)) return;
-    if (isOn ? members.record?.commit === world.intent.head : members.record === null) return;
+    const isOn = state.desired.cluster.controller === true;
+    if (members.apiServers.length === 0 || (isOn && unguardedServers(state).length > 0)) return;
+    if (isOn ? members.record?.commit === state.intent.head : members.record === null) return;
     if (this.#lock === null) {
       if (!(await this.#takeLock())) return;
       // Another run may have applied a newer commit while this one waited.
@@ -272,14 +279,14 @@ class ClusterRun {
     return { ...this.#ahead, steps, refusals, notes: [...this.#ahead.notes, ...this.#notes] };
   }
 
-  #end(refused: readonly Refusal[]): Applied {
+  #end(refused: readonly Refusal[]): ApplyResult {
     // A host that was lost on the way is a failure, and no refusal beside it.
     const refusals = refused.filter(({ hosts }) => hosts.length === 0 || !hosts.every((host) => this.#hasFailed(host)));
     return { plan: this.#plan(refusals), failures: this.#failures };
   }
 }
 
-function planOf({ input, intent, observed }: Judged): ClusterPlan {
+function planOf({ input, intent, observed }: Assessment): ClusterPlan {
   return makePlan(input, intent, observed);
 }
 

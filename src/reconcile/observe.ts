@@ -7,7 +7,7 @@ import { valueOr } from '../plan/observation.js';
 import { type Desired, hostsToContact } from '../plan/state.js';
 
 /** Everything that a run looks at and works with. */
-export interface Hands {
+export interface Clients {
   readonly hosts: Hosts;
   readonly cluster: ClusterApi;
   /** How many hosts are observed or changed at the same time. */
@@ -19,7 +19,7 @@ export interface Hands {
 }
 
 /** Runs tasks on at most `parallelism` hosts at a time. */
-export function hostLimit({ parallelism = 20 }: Hands): LimitFunction {
+export function hostLimit({ parallelism = 20 }: Clients): LimitFunction {
   return pLimit(parallelism);
 }
 
@@ -32,13 +32,14 @@ const AGAIN_MILLISECONDS = 3000;
  */
 export async function observe(
   desired: Desired,
-  hands: Hands,
+  clients: Clients,
   done: readonly DoneStep[] = [],
   known: ReadonlyMap<string, HostObservation> = new Map(),
 ): Promise<Observation> {
-  const limit = hostLimit(hands);
+  const limit = hostLimit(clients);
   const entries = hostsToContact(desired).map(({ host }) => host);
-  const look = async (host: Host): Promise<HostObservation> => known.get(host.name) ?? (await hands.hosts.look(host));
+  const look = async (host: Host): Promise<HostObservation> =>
+    known.get(host.name) ?? (await clients.hosts.observe(host));
   const seen = await Promise.all(entries.map((host) => limit(async () => [host.name, await look(host)] as const)));
   const hosts = new Map(seen);
   const serving = entries.filter((host) => {
@@ -48,12 +49,14 @@ export async function observe(
   });
   const ask = async (): Promise<Observation['servers']> =>
     new Map(
-      await Promise.all(serving.map((host) => limit(async () => [host.name, await hands.cluster.look(host)] as const))),
+      await Promise.all(
+        serving.map((host) => limit(async () => [host.name, await clients.cluster.observe(host)] as const)),
+      ),
     );
   let servers = await ask();
   if (listsDiffer(servers)) {
     // What looks like two clusters may be one that is just changing.
-    await hands.sleep(AGAIN_MILLISECONDS);
+    await clients.sleep(AGAIN_MILLISECONDS);
     servers = await ask();
   }
   return { observed: true, hosts, servers, done };
@@ -77,11 +80,14 @@ function listsDiffer(servers: Observation['servers']): boolean {
  * The last complete apply of a cluster that the run has no business with: its controller may have been turned off by a
  * commit whose apply never ended. Null where no server tells.
  */
-export async function recordIn({ cluster, hosts }: Desired, hands: Hands): Promise<RecordObservation | null> {
+export async function readLastApplied(
+  { cluster, hosts }: Desired,
+  clients: Clients,
+): Promise<RecordObservation | null> {
   if (!cluster.valid) return null;
   for (const { host } of hosts.filter((entry) => entry.host.role === 'server')) {
-    if ((await hands.hosts.look(host)).kind !== 'reached') continue;
-    const { record } = await hands.cluster.look(host);
+    if ((await clients.hosts.observe(host)).kind !== 'reached') continue;
+    const { record } = await clients.cluster.observe(host);
     if (record.kind === 'known') return record.value;
   }
   return null;

@@ -1,12 +1,12 @@
 import { withLocked, withLost, withUnread } from '../fleet/diff/continuity.js';
-import type { Fleet } from '../fleet/fleet.js';
-import type { Inventory } from '../inventory/inventory.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
-import type { ProblemCode } from '../problem.js';
+import type { Fleet } from '../fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.js';
-import type { BaseSpec } from '../github/events.js';
-import { type Base, NO_BASE } from '../plan/plan-inputs.js';
 import { CommitError, type CommitFiles, type Repository } from '../git/repository.js';
+import type { BaseSpec } from '../github/events.js';
+import type { Inventory } from '../inventory/inventory.js';
+import { type Base, NO_BASE } from '../plan/plan-inputs.js';
+import type { ProblemCode } from '../problem.js';
 import type { Settings } from '../settings/settings.js';
 
 /** Decrypted values of fewer characters are not masked: the log would lose every such word. */
@@ -83,7 +83,9 @@ export async function readFleets(
   const warned = withUnread(known, now.paths, isGroupOf(then?.inventory), isGroupOf(now.inventory));
   return {
     head: withLocked(warned, before.fleet, now.inventory?.locked ?? new Set()),
-    ...{ inventory: now.inventory, base: before, at },
+    inventory: now.inventory,
+    base: before,
+    at,
     sameInventory: then !== null && changedFiles([...now.paths, ...then.paths], then.files, files).length === 0,
     movedBase: then === null ? null : await movedSince(repository, base, then),
   };

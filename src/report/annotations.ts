@@ -1,8 +1,8 @@
-import type { Place } from '../problem.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
-import { whatChanges } from './summary.js';
+import type { SourceLocation } from '../problem.js';
 import { plain, visible } from './escape.js';
 import { cut } from './markdown.js';
+import { whatChanges } from './summary.js';
 
 /** A remark on a line of a file at the head. All texts are plain. */
 export interface Annotation {
@@ -60,7 +60,12 @@ function changes(plan: Plan, { cluster, changes: all, base }: ClusterPlan): read
   });
 }
 
-function on({ file, line }: Place, level: AnnotationLevel, title: string, message: string): readonly Annotation[] {
+function on(
+  { file, line }: SourceLocation,
+  level: AnnotationLevel,
+  title: string,
+  message: string,
+): readonly Annotation[] {
   if (file === null) return [];
   const texts = { title: cut(visible(title), TITLE_BYTES), message: cut(plain(message), MESSAGE_BYTES) };
   return [{ path: file, line: line ?? 1, level, ...texts }];

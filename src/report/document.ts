@@ -1,13 +1,13 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Explanation } from '../fleet/explain.js';
-import type { Place } from '../problem.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
-import { answerOf } from './summary.js';
+import type { SourceLocation } from '../problem.js';
 import { fitnessBlocks } from './fitness.js';
-import { pictureOf } from './timeline.js';
 import { writes } from './result.js';
 import type { RunReport } from './run.js';
-import { count, listing, placed, placeOf, stepWords } from './text.js';
+import { summaryOf } from './summary.js';
+import { count, describeStep, listing, locationOf, withLocation } from './text.js';
+import { timelineOf } from './timeline.js';
 
 /**
  * A report as a list of blocks, the same for check run, job summary, issue and terminal. Texts are plain and may hold
@@ -71,7 +71,7 @@ export function titleOf(report: RunReport): string {
   const loud = plan.clusters.filter((cluster) => !isQuiet(cluster));
   const [first] = loud.length > 0 ? loud : plan.clusters;
   if (first === undefined) return 'There is no cluster.';
-  const [answer = ''] = answerOf(report, first);
+  const [answer = ''] = summaryOf(report, first);
   return loud.length > 1 ? `${first.cluster.name}: ${answer} And ${count(loud.length - 1, 'more cluster')}.` : answer;
 }
 
@@ -81,17 +81,17 @@ function isQuiet({ cluster, steps, refusals, changes }: ClusterPlan): boolean {
 
 function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
   const { cluster, refusals, notes, steps } = plan;
-  const answer = answerOf(report, plan);
+  const answer = summaryOf(report, plan);
   const said = answer.join('\n');
   // No sentence twice.
   const list = (title: string, items: readonly Item[]): readonly Block[] => {
     const left = items.filter(({ text, code }) => code === null || !said.includes(text));
     return left.length === 0 ? [] : [{ kind: 'list', title, items: left }];
   };
-  const found = (finding: { readonly code: string; readonly message: string } & Place): Item => {
-    return { code: finding.code, text: placed(finding) };
+  const found = (finding: { readonly code: string; readonly message: string } & SourceLocation): Item => {
+    return { code: finding.code, text: withLocation(finding) };
   };
-  const picture = pictureOf(plan);
+  const picture = timelineOf(plan);
   return [
     { kind: 'text', lines: answer },
     ...(picture.length === 0 ? [] : [{ kind: 'picture', lines: picture } as const]),
@@ -119,12 +119,12 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
 /** The lines that caused the changes, each once with its hosts. */
 function causes(changes: readonly Change[]): readonly Item[] {
   const groups = Map.groupBy(changes, ({ host, cause }) =>
-    JSON.stringify([placeOf(cause), cause.reason.replaceAll(host, '')]),
+    JSON.stringify([locationOf(cause), cause.reason.replaceAll(host, '')]),
   );
   return [...groups.values()].map((group) => {
     const [first] = group as [Change, ...Change[]];
     const { commit, reason } = first.cause;
-    const place = placeOf(first.cause);
+    const place = locationOf(first.cause);
     const at = place === null ? '' : ` (${place}${commit === 'base' ? ', before the edit' : ''})`;
     const hosts = [...new Set(group.map(({ host }) => host))];
     const who = hosts.length === 1 && reason.includes(first.host) ? '' : `${listing(hosts)}: `;
@@ -146,7 +146,7 @@ function stepTable(report: RunReport, steps: readonly PlannedStep[]): Block {
   const rows = steps.map((step, index) => {
     const { number, voters, state, why, host } = step;
     const isSaid = steps.slice(0, index).findLast((before) => before.host === host)?.why === why;
-    const cells = [String(number), `${stepWords(step)}${isSaid ? '' : `, since ${why}`}`];
+    const cells = [String(number), `${describeStep(step)}${isSaid ? '' : `, since ${why}`}`];
     if (shown) cells.push(STATES[state]);
     if (isCounted)
       cells.push(...(voters === null ? ['', ''] : [String(voters.after.length), sparesOf(toleranceOf(voters))]));
@@ -176,7 +176,7 @@ function comparedWith({ plan, isWorkTree }: RunReport): string {
 const HIDDEN = '(set, not shown)';
 
 function roleLines({ host, cluster, role }: Explanation): readonly string[] {
-  const place = placeOf(host.place);
+  const place = locationOf(host.place);
   return [...role, `It is listed in ${cluster.name}${place === null ? '' : ` (${place})`}.`];
 }
 
@@ -185,8 +185,8 @@ function explained(explanation: Explanation): readonly Block[] {
   const rows = variables.map(({ name, shown, source, overrides, ...place }) => [
     name,
     shown ?? HIDDEN,
-    [source, placeOf(place)].filter((part) => part !== null && part !== '').join(', '),
-    overrides.map((lost) => `${lost.shown ?? HIDDEN} of ${placeOf(lost) ?? lost.source}`).join('; '),
+    [source, locationOf(place)].filter((part) => part !== null && part !== '').join(', '),
+    overrides.map((lost) => `${lost.shown ?? HIDDEN} of ${locationOf(lost) ?? lost.source}`).join('; '),
   ]);
   // Most inventories set a variable once.
   const width = rows.some(([, , , lost]) => lost !== '') ? 4 : 3;
@@ -198,7 +198,7 @@ function explained(explanation: Explanation): readonly Block[] {
     rows: rows.map((row) => row.slice(0, width)),
   } as const;
   const items = [...cluster.problems, ...cluster.warnings].map(({ code, message, ...place }) => {
-    return { code, text: `${placeOf(place) ?? cluster.name}: ${message}` };
+    return { code, text: `${locationOf(place) ?? cluster.name}: ${message}` };
   });
   return [
     { kind: 'text', lines: roleLines(explanation) },

@@ -1,9 +1,9 @@
 import { exchangeOf, type Fitness } from '../fitness/fitness.js';
-import type { Warning } from '../problem.js';
 import { roleEdit } from '../fleet/topology/role-edit.js';
 import type { ClusterPlan } from '../plan/plan.js';
+import type { Warning } from '../problem.js';
 import type { Block } from './document.js';
-import { placeOf } from './text.js';
+import { locationOf } from './text.js';
 
 /** The plan with a warning for each host that is declared a server and unfit to be one. */
 export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): ClusterPlan {
@@ -23,9 +23,9 @@ export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): Cluster
 /** What was measured of each host, and the edit of the inventory that would mend what is wrong. */
 export function fitnessBlocks({ cluster }: ClusterPlan, all: readonly Fitness[]): readonly Block[] {
   if (all.length === 0) return [];
-  const items = all.map(({ host, isServer, verdict, reasons, figures }) => {
+  const items = all.map(({ host, isServer, verdict, reasons, metrics }) => {
     const why = reasons.length === 0 ? '' : ` because ${reasons.join('; ')}`;
-    const measured = figures.length === 0 ? '' : ` (${figures.join(', ')})`;
+    const measured = metrics.length === 0 ? '' : ` (${metrics.join(', ')})`;
     return { code: null, text: `${host}, ${isServer ? 'a server' : 'an agent'}: ${verdict}${why}${measured}` };
   });
   return [{ kind: 'list', title: 'Fitness to be a server', items }, ...editBlocks(cluster, all)];
@@ -49,7 +49,7 @@ function editBlocks(cluster: ClusterPlan['cluster'], all: readonly Fitness[]): r
     const host = cluster.hosts.find((each) => each.name === name);
     return host === undefined ? [] : roleEdit(cluster, host, role);
   });
-  const lines = edits.map((edit) => `${placeOf(edit) ?? ''}  ${edit.host}  ${edit.text}`);
+  const lines = edits.map((edit) => `${locationOf(edit) ?? ''}  ${edit.host}  ${edit.text}`);
   return [
     { kind: 'text', lines: [`This edit makes ${joins.host} a server instead of ${leaves.host}:`] },
     { kind: 'picture', lines },

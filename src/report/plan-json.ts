@@ -1,10 +1,10 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Host, Service } from '../fleet/fleet.js';
-import type { Problem, Warning } from '../problem.js';
 import { quorumOf } from '../plan/members.js';
 import { type ClusterPlan, type Plan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import type { Note, Refusal } from '../plan/refusal.js';
-import { stepWords } from './text.js';
+import type { Problem, Warning } from '../problem.js';
+import { describeStep } from './text.js';
 
 /**
  * The `plan` output: the contract for tools, version 1. `docs/plan.schema.json` is its JSON Schema. A cluster that cannot
@@ -28,7 +28,14 @@ function clusterToJson(
 ): object {
   const { name, valid, controller, datastore, bootstrap, servers, problems, warnings, hosts } = cluster;
   return {
-    ...{ name, valid, base, preview, controller, datastore, bootstrap, servers },
+    name,
+    valid,
+    base,
+    preview,
+    controller,
+    datastore,
+    bootstrap,
+    servers,
     problems: problems.map(findingToJson),
     warnings: warnings.map(findingToJson),
     hosts: hosts.map((host) => hostToJson(host, controller === true)),
@@ -47,10 +54,21 @@ function hostToJson(host: Host, controller: boolean): object {
   const { name, nodeName, address, role, bootstrap, joinUrl, tlsSans, eligible, pinned, runtime, directory } = host;
   const { type, host: to, port, user, become } = host.connection;
   return {
-    ...{ name, nodeName, address, role, bootstrap, joinUrl, tlsSans, eligible, pinned, runtime },
+    name,
+    nodeName,
+    address,
+    role,
+    bootstrap,
+    joinUrl,
+    tlsSans,
+    eligible,
+    pinned,
+    runtime,
     // The key file and the ssh options stay out: what they say concerns the runner, not the fleet.
     connection: { type, host: to, port, user, become },
-    ...{ directory, file: host.place.file, line: host.place.line },
+    directory,
+    file: host.place.file,
+    line: host.place.line,
     composeProject: host.composeProject,
     publishesLabels: controller || eligible === true || pinned,
     roleFile: controller ? role : null,
@@ -66,8 +84,11 @@ function changeToJson({ host, kind, cause, role, joinUrl }: Change): object {
 function stepToJson(step: PlannedStep, observed: boolean): object {
   const { number, action, host, state, why, voters } = step;
   const counted = voters && {
-    ...{ before: voters.before, after: voters.after, healthy: voters.healthy },
-    ...{ quorum: quorumOf(voters.after.length), tolerance: toleranceOf(voters) },
+    before: voters.before,
+    after: voters.after,
+    healthy: voters.healthy,
+    quorum: quorumOf(voters.after.length),
+    tolerance: toleranceOf(voters),
   };
   return {
     number,
@@ -75,12 +96,12 @@ function stepToJson(step: PlannedStep, observed: boolean): object {
     host,
     role: 'role' in step ? step.role : null,
     state,
-    words: stepWords(step),
+    words: describeStep(step),
     why,
     voters: counted,
     service: serviceOf(step),
     value: stepValue(step, observed),
-    detail: `${stepWords(step)}: ${why}`,
+    detail: `${describeStep(step)}: ${why}`,
   };
 }
 

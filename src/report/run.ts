@@ -1,6 +1,6 @@
 import type { Fitness } from '../fitness/fitness.js';
-import type { Explanation } from '../fleet/explain.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
+import type { Explanation } from '../fleet/explain.js';
 import type { Plan } from '../plan/plan.js';
 
 /** One run as its readers see it: check run, job summary, terminal and outputs are made of this alone. */

@@ -4,13 +4,13 @@ import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js
 import type { Action } from '../plan/step.js';
 import { writes } from './result.js';
 import type { RunReport } from './run.js';
-import { count, listing, placed, secondsOf, stepWords } from './text.js';
+import { count, describeStep, listing, secondsOf, withLocation } from './text.js';
 
 /**
  * What a reader wants to know first of one cluster, in at most five plain sentences: what changes, what restarts and
  * whether jobs are cut, whether the cluster stays up, what to watch out for, and what to do next.
  */
-export function answerOf(report: RunReport, plan: ClusterPlan): readonly string[] {
+export function summaryOf(report: RunReport, plan: ClusterPlan): readonly string[] {
   const { cluster, refusals, steps } = plan;
   if (!cluster.valid) {
     const [first, ...others] = cluster.problems;
@@ -18,7 +18,7 @@ export function answerOf(report: RunReport, plan: ClusterPlan): readonly string[
       cluster.readable
         ? `Nothing is applied, because the inventory has ${cluster.problems.length === 1 ? 'a mistake' : 'mistakes'}.`
         : 'Nothing can be planned.',
-      first === undefined ? '' : placed(first),
+      first === undefined ? '' : withLocation(first),
       ...(others.length === 0 ? [] : [`${others.length} more below.`]),
     ];
   }
@@ -231,7 +231,7 @@ function warningOf({ cluster, refusals }: ClusterPlan): readonly string[] {
   }
   const [warning] = cluster.warnings;
   if (warning === undefined) return [];
-  return [`${count(cluster.warnings.length, 'warning')}: ${placed(warning)}`];
+  return [`${count(cluster.warnings.length, 'warning')}: ${withLocation(warning)}`];
 }
 
 function progress({ waitsFor, isOver, failures, cancelled }: RunReport, { steps }: ClusterPlan): readonly string[] {
@@ -245,12 +245,12 @@ function progress({ waitsFor, isOver, failures, cancelled }: RunReport, { steps 
       `${far}. ${failure?.advice ?? 'Run the same commit again: it goes on from what it finds.'}`,
     ];
   }
-  const now = steps.filter(({ state }) => state === 'running').map(stepWords);
+  const now = steps.filter(({ state }) => state === 'running').map(describeStep);
   const next = steps.find(({ state }) => state === 'to-come');
   return [
     `${far}${now.length === 0 ? '' : `; now: ${now.join('; ')}`}.`,
     ...(waitsFor === null ? [] : [`It waits for ${waitsFor}.`]),
-    ...(next === undefined ? [] : [`Next: ${stepWords(next)}.`]),
+    ...(next === undefined ? [] : [`Next: ${describeStep(next)}.`]),
   ];
 }
 

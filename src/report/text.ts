@@ -14,13 +14,22 @@ export function listing(names: readonly string[], most = 5): string {
 }
 
 /** `hosts.yml:12`, or null for no place. */
-export function placeOf({ file, line }: { readonly file: string | null; readonly line: number | null }): string | null {
+export function locationOf({
+  file,
+  line,
+}: {
+  readonly file: string | null;
+  readonly line: number | null;
+}): string | null {
   return file === null || line === null ? file : `${file}:${line}`;
 }
 
 /** A message behind its place, unless it names the file itself. */
-export function placed({ message, ...place }: { readonly message: string } & Parameters<typeof placeOf>[0]): string {
-  return place.file === null || message.includes(place.file) ? message : `${placeOf(place)}: ${message}`;
+export function withLocation({
+  message,
+  ...place
+}: { readonly message: string } & Parameters<typeof locationOf>[0]): string {
+  return place.file === null || message.includes(place.file) ? message : `${locationOf(place)}: ${message}`;
 }
 
 interface StepWords<A extends Action> {
@@ -68,7 +77,7 @@ const STEPS: { readonly [A in Action]: StepWords<A> } = {
 };
 
 /** What a step does, in words: `mini-4 starts k3s as server`. */
-export function stepWords(step: Step): string {
+export function describeStep(step: Step): string {
   const { says } = STEPS[step.action] as StepWords<Action>;
   return `${step.host} ${typeof says === 'string' ? says : says(step)}`;
 }

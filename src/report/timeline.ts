@@ -8,7 +8,7 @@ const WIDTH = 24;
  * Who is a server when, a line for each host, for places that show nothing but text; empty where the servers stay the
  * same. Time runs from left to right.
  */
-export function pictureOf({ steps }: ClusterPlan): readonly string[] {
+export function timelineOf({ steps }: ClusterPlan): readonly string[] {
   const times: { readonly servers: readonly string[]; seconds: number }[] = [];
   for (const step of steps) {
     const { voters } = step;

@@ -1,8 +1,8 @@
-import { translateInputs } from './deprecated-inputs.js';
 import { UserError } from '../errors.js';
 import { isUserName } from '../fleet/topology/connection.js';
 import { hasControlCharacter } from '../fleet/variables.js';
 import type { Mode } from '../plan/state.js';
+import { translateInputs } from './deprecated-inputs.js';
 
 /** Every input of the Action, checked and typed. An empty input is its default; no other file knows an input's name. */
 export interface Settings {

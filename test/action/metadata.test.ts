@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { DEPRECATED_INPUTS } from '../../src/settings/deprecated-inputs.js';
 import { writeOutputs } from '../../src/github/outputs.js';
+import { DEPRECATED_INPUTS } from '../../src/settings/deprecated-inputs.js';
 import { readSettings, secretsOf } from '../../src/settings/settings.js';
 import { useRunnerFiles } from '../helpers/runner-files.js';
 

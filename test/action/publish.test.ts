@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { type Destinations, publishFailure, publishReport, publishSkipped } from '../../src/action/publish.js';
 import { CheckRun } from '../../src/github/check-run.js';
 import { connectGitHub } from '../../src/github/client.js';
 import type { RunReport } from '../../src/report/run.js';
-import { type Readers, tell, tellFailure, tellNothing } from '../../src/action/publish.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
@@ -23,7 +23,7 @@ beforeEach(() => {
 });
 
 /** Who is told; `token` null: there is no check run. */
-function readers(token: string | null = 'full-token'): Readers {
+function readers(token: string | null = 'full-token'): Destinations {
   const place = { owner: 'acme', repo: 'fleet', name: 'fleet-role apply', headSha: '3'.repeat(40), detailsUrl: null };
   const checkRun = token === null ? null : new CheckRun(connectGitHub(token, server.url), place, logger);
   return { checkRun, logger, terminal: { columns: 100, colours: false }, docs: null };
@@ -38,7 +38,7 @@ const invalid = (more: Partial<RunReport> = {}): RunReport =>
 
 describe('what a run came to', () => {
   test('is told alike in the check run, the outputs, the job summary and the exit status', async () => {
-    const verdict = await tell(invalid(), true, readers());
+    const verdict = await publishReport(invalid(), true, readers());
     expect(verdict).toMatchObject({ result: 'refused', exitCode: 1, conclusion: 'failure' });
     expect(server.checkRuns).toMatchObject([
       { conclusion: 'failure', annotations: [{ path: 'inventory.yml', start_line: 7, title: 'unknown-role' }] },
@@ -50,18 +50,18 @@ describe('what a run came to', () => {
   });
 
   test('stands on the lines of the inventory where there is no check run', async () => {
-    await tell(invalid(), true, readers('read-token'));
+    await publishReport(invalid(), true, readers('read-token'));
     expect(files.outputs['check-run-url']).toBe('');
     expect(logger.lines).toContain('error: boss is no role');
   });
 
   test('has no lines where the inventory is of another repository', async () => {
-    await tell(invalid(), false, readers());
+    await publishReport(invalid(), false, readers());
     expect(server.checkRuns).toMatchObject([{ annotations: [] }]);
   });
 
   test('is cancelled where the run was', async () => {
-    const verdict = await tell(reportOf(planOf(), { cancelled: true }), true, readers());
+    const verdict = await publishReport(reportOf(planOf(), { cancelled: true }), true, readers());
     expect(verdict).toMatchObject({ result: 'failed', exitCode: 1 });
     expect(server.checkRuns).toMatchObject([{ conclusion: 'cancelled' }]);
   });
@@ -70,20 +70,20 @@ describe('what a run came to', () => {
 test('a run that cannot tell its result fails in the check run that it has made', async () => {
   const all = readers();
   vi.stubEnv('GITHUB_OUTPUT', '/nowhere/output');
-  await expect(tell(reportOf(planOf()), true, all)).rejects.toThrow('Missing file');
+  await expect(publishReport(reportOf(planOf()), true, all)).rejects.toThrow('Missing file');
   vi.stubEnv('GITHUB_OUTPUT', '');
-  await tellFailure({ step: null, reason: 'The disk is full.', advice: null }, all);
+  await publishFailure({ step: null, reason: 'The disk is full.', advice: null }, all);
   expect(server.checkRuns).toMatchObject([{ status: 'completed', conclusion: 'failure' }]);
 });
 
 test('a failure before there is a plan sets every output', async () => {
-  await tellFailure({ step: null, reason: 'Bad input.', advice: null }, readers(null));
+  await publishFailure({ step: null, reason: 'Bad input.', advice: null }, readers(null));
   expect(files.outputs).toMatchObject({ result: 'failed', changed: 'false', plan: '', 'failure-reason': 'Bad input.' });
   expect(logger.lines).toEqual(['error: Bad input.']);
 });
 
 test('an event that asks for nothing is no failure', async () => {
-  await tellNothing('pull request 7 is closed', readers(null));
+  await publishSkipped('pull request 7 is closed', readers(null));
   expect(files.outputs).toMatchObject({ result: 'unchanged', changed: 'false', plan: '' });
   expect(files.summary).toContain('Nothing to do: pull request 7 is closed.');
 });

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterOptions } from '../../src/cluster/cluster.js';
-import { N1, N2, until, World } from './fake-cluster.js';
+import { FakeCluster, N1, N2, until } from './fake-cluster.js';
 
-let world: World;
+let world: FakeCluster;
 beforeEach(() => {
   vi.useFakeTimers();
-  world = new World(2);
+  world = new FakeCluster(2);
   world.node('mini');
 });
 afterEach(() => {
@@ -15,7 +15,7 @@ afterEach(() => {
 const RUN = 'https://github.example/o/fleet/actions/runs/1/attempts/1';
 const ABOUT = { host: 'mini', why: '' };
 const drain = (options: Partial<ClusterOptions> = {}, waits = true) =>
-  world.api(options).carryOut([N1, N2], { ...ABOUT, action: 'drain', waits }, 'mini', []);
+  world.api(options).executeStep([N1, N2], { ...ABOUT, action: 'drain', waits }, 'mini', []);
 const node = () => {
   const { spec, metadata } = world.get('nodes', 'mini');
   return [spec.unschedulable === true, metadata.annotations?.['fleet-role/cordoned-by'] ?? null];
@@ -117,7 +117,7 @@ describe('a drain', () => {
 });
 
 describe('a cordon', () => {
-  const uncordon = () => world.api().carryOut([N1], { ...ABOUT, action: 'uncordon' }, 'mini', []);
+  const uncordon = () => world.api().executeStep([N1], { ...ABOUT, action: 'uncordon' }, 'mini', []);
 
   it('of ours is lifted, and one that cannot be lifted is told', async () => {
     await drain();

@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 import { type ClusterApi, type ClusterOptions, createClusterApi } from '../../src/cluster/cluster.js';
-import type { Answer, Kubectl } from '../../src/cluster/kubectl.js';
+import type { Kubectl, KubectlResult } from '../../src/cluster/kubectl.js';
 import type { Host } from '../../src/fleet/fleet.js';
 import { MemoryCluster } from '../helpers/kubectl.js';
 
@@ -18,7 +18,7 @@ export function memberOf(number: number): Listed {
 }
 
 /** A cluster in memory with its servers n1, n2 …, each of which has a member and a Ready Node. */
-export class World extends MemoryCluster {
+export class FakeCluster extends MemoryCluster {
   readonly abort = new AbortController();
   /** What was asked, as `HOST: kubectl's words`, and how many remote commands that took. */
   readonly asked: string[] = [];
@@ -30,7 +30,7 @@ export class World extends MemoryCluster {
   readonly down = new Set<string>();
   readonly sick = new Set<string>();
   /** Gives an answer instead of the API's own (which `answer` asks for), or null. */
-  meddle: (command: string, answer: () => Answer, host: string) => Answer | null = () => null;
+  meddle: (command: string, answer: () => KubectlResult, host: string) => KubectlResult | null = () => null;
   members: Listed[] = [];
 
   constructor(servers: number) {
@@ -58,7 +58,7 @@ export class World extends MemoryCluster {
 
   readonly kubectlOn = ({ name: host }: Pick<Host, 'name'>): Kubectl => ({
     host,
-    ask: async (questions) => {
+    run: async (questions) => {
       this.commands++;
       const answers = questions.map(({ args, input = '' }) => this.#answer(host, args, input));
       if (this.slowness > 0) await new Promise((resolve) => setTimeout(resolve, this.slowness));
@@ -66,12 +66,12 @@ export class World extends MemoryCluster {
     },
   });
 
-  #answer(host: string, args: readonly string[], input: string): Answer {
+  #answer(host: string, args: readonly string[], input: string): KubectlResult {
     const command = args.join(' ');
     this.asked.push(`${host}: ${command}`);
     if (this.gone.has(host)) return { kind: 'unreachable', why: `${host}: Connection refused` };
     if (this.down.has(host)) return { kind: 'refused', why: `${host}: The connection to the server was refused` };
-    const answer = (): Answer => {
+    const answer = (): KubectlResult => {
       try {
         return { kind: 'answered', text: args[1] === '--raw' ? this.#raw(host, args[2]) : this.kubectl(args, input) };
       } catch (error) {
@@ -93,7 +93,9 @@ export class World extends MemoryCluster {
       record: { commit: 'a'.repeat(40), repository: 'o/fleet' },
       runner: [],
       runnerSelector: 'actions-ephemeral-runner=True',
-      ...{ drainSeconds: 3600, stepSeconds: 600, lockSeconds: 1800 },
+      drainSeconds: 3600,
+      stepSeconds: 600,
+      lockSeconds: 1800,
       clock: Date.now,
       sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
       signal: this.abort.signal,

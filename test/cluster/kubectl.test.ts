@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Kubectl, kubectlOn, Servers } from '../../src/cluster/kubectl.js';
 import { observeServer } from '../../src/cluster/observe.js';
 import type { Connection, Result } from '../../src/hosts/ssh/connection.js';
-import { N1, N2, World } from './fake-cluster.js';
+import { FakeCluster, N1, N2 } from './fake-cluster.js';
 
 /** The script by a real shell, which reads it and its data as on a host. */
 const here: Connection = {
@@ -22,7 +22,7 @@ describe('kubectl on a host', () => {
     const kubectl = kubectlOn('n1', here, { kubectl: ['sh', '-c', ECHO, 'kubectl'], k3s: [], dataDir: '' });
     const odd = `$(id) 'a' "b" \\n ; * é`;
     expect(
-      await kubectl.ask([{ args: ['0', odd, ''] }, { args: ['7'] }, { args: ['0'], input: '{"a":1}' }], 5),
+      await kubectl.run([{ args: ['0', odd, ''] }, { args: ['7'] }, { args: ['0'], input: '{"a":1}' }], 5),
     ).toEqual([
       { kind: 'answered', text: `<0><${odd}><><${LIMIT}>\n` },
       { kind: 'refused', why: 'n1: a warning' },
@@ -36,7 +36,7 @@ describe('kubectl on a host', () => {
       *--server=https://127.0.0.1:7443*) printf members ;;
       *) echo Forbidden >&2; exit 1 ;; esac`.replaceAll('\n', ' ');
     const kubectl = kubectlOn('n1', here, { kubectl: ['sh', '-c', script, 'kubectl'], k3s: [], dataDir: '' });
-    expect(await kubectl.ask([{ args: ['get'], needsLoopback: true }, { args: ['get'] }])).toEqual([
+    expect(await kubectl.run([{ args: ['get'], needsLoopback: true }, { args: ['get'] }])).toEqual([
       { kind: 'answered', text: 'members' },
       { kind: 'refused', why: 'n1: Forbidden' },
     ]);
@@ -64,35 +64,35 @@ describe('kubectl on a host', () => {
       },
     };
     const kubectl = kubectlOn('n1', connection, { kubectl: ['kubectl'], k3s, dataDir: '/data' });
-    const [answer] = await kubectl.ask([{ args: ['etcd-snapshot', 'delete', 'old'] }], 5);
+    const [answer] = await kubectl.run([{ args: ['etcd-snapshot', 'delete', 'old'] }], 5);
     expect(input.split('\n').slice(2, -2).join(' ')).toBe(command);
     expect(answer).toEqual({ kind: 'timed-out', why: 'n1: kubectl gave no answer within 5 seconds' });
   });
 });
 
 describe('several servers', () => {
-  const ask = (world: World) => new Servers(() => [N1, N2].map(world.kubectlOn));
+  const ask = (world: FakeCluster) => new Servers(() => [N1, N2].map(world.kubectlOn));
 
   it('are asked in turn only until one can be connected to', async () => {
-    const world = new World(2);
+    const world = new FakeCluster(2);
     const servers = ask(world);
     world.gone.add('n1');
-    expect(await servers.tell(['delete', 'node', 'n9'])).toContain('n2: ');
+    expect(await servers.execute(['delete', 'node', 'n9'])).toContain('n2: ');
     world.gone.clear();
     world.down.add('n2');
     // Whoever gave no answer is asked last from then on.
     world.asked.length = 0;
-    expect(await servers.tell(['get', '--raw', '/readyz'])).toBeNull();
+    expect(await servers.execute(['get', '--raw', '/readyz'])).toBeNull();
     expect(world.asked.map((each) => each.slice(0, 2))).toEqual(['n2', 'n2', 'n1']);
     world.gone.add('n1');
-    expect(await servers.tell(['get', '--raw', '/readyz'])).toBe(
+    expect(await servers.execute(['get', '--raw', '/readyz'])).toBe(
       'n1: Connection refused; n2: The connection to the server was refused',
     );
   });
 
   it('do not repeat what ran out of time', async () => {
-    const late: Kubectl = { host: 'n1', ask: async () => [{ kind: 'timed-out', why: 'late' }] };
-    const never: Kubectl = { host: 'n2', ask: () => Promise.reject(new Error('asked')) };
-    expect(await new Servers(() => [late, never]).tell(['drain'])).toBe('late');
+    const late: Kubectl = { host: 'n1', run: async () => [{ kind: 'timed-out', why: 'late' }] };
+    const never: Kubectl = { host: 'n2', run: () => Promise.reject(new Error('asked')) };
+    expect(await new Servers(() => [late, never]).execute(['drain'])).toBe('late');
   });
 });

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterOptions } from '../../src/cluster/cluster.js';
 import type { Acquired, ClusterLock } from '../../src/cluster/lock.js';
-import { N1, N2, until, World } from './fake-cluster.js';
+import { FakeCluster, N1, N2, until } from './fake-cluster.js';
 
-let world: World;
+let world: FakeCluster;
 beforeEach(() => {
   vi.useFakeTimers();
-  world = new World(2);
+  world = new FakeCluster(2);
 });
 afterEach(() => {
   vi.useRealTimers();

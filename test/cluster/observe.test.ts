@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { known, PLAIN_NODE, valueOr } from '../../src/plan/observation.js';
-import { IDENTITY, memberOf, N1, N2, World } from './fake-cluster.js';
+import { FakeCluster, IDENTITY, memberOf, N1, N2 } from './fake-cluster.js';
 
 const RECORD = { commit: 'a'.repeat(40), repository: 'o/fleet' };
 
 describe('one look at a server', () => {
   it('tells everything that this server says, by one remote command', async () => {
-    const world = new World(1);
+    const world = new FakeCluster(1);
     world.node('mini', {}, { unschedulable: true });
     world.put('configmaps', {
       kind: 'ConfigMap',
@@ -17,7 +17,7 @@ describe('one look at a server', () => {
       { name: 'n1-0a1b2c31', peerURLs: ['https://[fd7a::1]:2380'] },
       { peerURLs: ['https://10.0.0.2:2380'], isLearner: true },
     ];
-    expect(await world.api().look(N2)).toEqual({
+    expect(await world.api().observe(N2)).toEqual({
       identity: known(IDENTITY),
       members: known([
         { name: 'n1-0a1b2c31', nodeName: 'n1', addresses: ['fd7a::1'], learner: false },
@@ -26,7 +26,7 @@ describe('one look at a server', () => {
       ready: known(true),
       nodes: known(
         new Map([
-          ['n1', { ...PLAIN_NODE, ready: true, serverTraces: true }],
+          ['n1', { ...PLAIN_NODE, ready: true, hasServerMetadata: true }],
           ['mini', { ...PLAIN_NODE, unschedulable: true }],
         ]),
       ),
@@ -37,11 +37,11 @@ describe('one look at a server', () => {
   });
 
   it('of one that does not answer leaves everything unknown, with the reason', async () => {
-    const world = new World(1);
+    const world = new FakeCluster(1);
     world.gone.add('n1');
     const unknown = { kind: 'unknown', why: 'n1: Connection refused' };
     const all = { identity: unknown, members: unknown, ready: unknown, nodes: unknown, record: unknown };
-    expect(await world.api().look(N1)).toEqual({ ...all, kubectlError: unknown.why });
+    expect(await world.api().observe(N1)).toEqual({ ...all, kubectlError: unknown.why });
   });
 
   it.each([
@@ -54,25 +54,25 @@ describe('one look at a server', () => {
       { kind: 'unknown', why: expect.stringContaining('damaged') },
     ],
   ])('reads %s', async (_, data, record) => {
-    const world = new World(1);
+    const world = new FakeCluster(1);
     const metadata = { name: 'fleet-role', namespace: 'kube-system' };
     if (data !== null) world.put('configmaps', { kind: 'ConfigMap', metadata, data });
-    expect((await world.api().look(N1)).record).toEqual(record);
+    expect((await world.api().observe(N1)).record).toEqual(record);
   });
 
   it.each(['', '<html>', '{"members":[]}', '{"members":[{"name":7}]}', '{"members":[null]}'])(
     'takes %o for no member list',
     async (text) => {
-      const world = new World(1);
+      const world = new FakeCluster(1);
       world.meddle = (command) => (command.includes('/db/info') ? { kind: 'answered', text } : null);
-      expect((await world.api().look(N1)).members.kind).toBe('unknown');
+      expect((await world.api().observe(N1)).members.kind).toBe('unknown');
     },
   );
 
   it('keeps members apart whose ids JavaScript rounds', async () => {
-    const world = new World(1);
+    const world = new FakeCluster(1);
     const text = `{"members":[${[1, 2].map((n) => `{"ID":1844674407370955161${n},${JSON.stringify(memberOf(n)).slice(1)}`)}]}`;
     world.meddle = (command) => (command.includes('/db/info') ? { kind: 'answered', text } : null);
-    expect(valueOr((await world.api().look(N1)).members, []).map((each) => each.nodeName)).toEqual(['n1', 'n2']);
+    expect(valueOr((await world.api().observe(N1)).members, []).map((each) => each.nodeName)).toEqual(['n1', 'n2']);
   });
 });

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import * as clusterModule from '../../src/cluster/cluster.js';
+import { run } from '../../src/commands/run.js';
 import { connectGitHub } from '../../src/github/client.js';
 import { type RunContext, readEvent } from '../../src/github/events.js';
 import { findReview, type ReviewQuery } from '../../src/github/reviewed-plan.js';
 import * as hostsModule from '../../src/hosts/hosts.js';
-import { run } from '../../src/commands/run.js';
 import { known } from '../../src/plan/observation.js';
 import { verdictOf } from '../../src/report/result.js';
 import { readSettings } from '../../src/settings/settings.js';
@@ -89,15 +89,15 @@ async function apply(
   vi.spyOn(clusterModule, 'createClusterApi').mockReturnValue(cluster);
   vi.spyOn(hostsModule, 'createHosts').mockImplementation((connector) => ({
     ...hosts,
-    async look(host) {
-      const seen = await counted('observed', () => hosts.look(host));
+    async observe(host) {
+      const seen = await counted('observed', () => hosts.observe(host));
       if (seen.kind !== 'reached' || seen.services.kind !== 'known') return seen;
       // The model tracks guards for the server service only. Extend that to the agent and, if none are installed, the files.
       const { server, agent } = seen.services.value;
       const hasGuards = server.guarded || inputs['install-guards'] !== 'never';
       return { ...seen, hasGuards, services: known({ server, agent: { ...agent, guarded: server.guarded } }) };
     },
-    carryOut: (...args) => counted('changed', () => hosts.carryOut(...args)),
+    executeStep: (...args) => counted('changed', () => hosts.executeStep(...args)),
     close: () => connector.close(),
   }));
   const given: Record<string, string> = {

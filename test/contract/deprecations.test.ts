@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { readCommandLine } from '../../src/cli/arguments.js';
-import { deprecationNotices } from '../../src/settings/deprecated-inputs.js';
 import { explainHost } from '../../src/fleet/explain.js';
 import { readFleet } from '../../src/fleet/read-fleet.js';
+import { deprecationNotices } from '../../src/settings/deprecated-inputs.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { fleetOf, sketchInventory, type Variables } from '../helpers/inventory.js';

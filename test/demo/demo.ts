@@ -3,16 +3,16 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { applyCluster } from '../../src/reconcile/execute.js';
+import { openRepository } from '../../src/git/repository.js';
 import { terminalLogger } from '../../src/github/logger.js';
-import { judge } from '../../src/reconcile/assess.js';
-import { type PlanInput, prepare } from '../../src/plan/plan-inputs.js';
+import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
 import type { Intent } from '../../src/plan/state.js';
+import { assess } from '../../src/reconcile/assess.js';
+import { applyCluster } from '../../src/reconcile/execute.js';
 import { readFleets } from '../../src/reconcile/read-fleets.js';
 import { documentOf } from '../../src/report/document.js';
 import { toTerminal } from '../../src/report/terminal.js';
-import { stepWords } from '../../src/report/text.js';
-import { openRepository } from '../../src/git/repository.js';
+import { describeStep } from '../../src/report/text.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { runHere } from '../helpers/run-here.js';
 import { INTENT } from '../model/explore.js';
@@ -69,17 +69,17 @@ async function apply(fleet: SimulatedFleet, head: string): Promise<void> {
   const fleets = await readFleets(repository, head, { kind: 'record', before: null }, settings, () => {});
   const intent: Intent = { ...INTENT, mode: 'apply', drain: settings.drain, head, repository: repository.name };
   const clients = fleet.clients({ commit: head, repository: repository.name });
-  const assess = (input: PlanInput) => judge(input, { ...clients, repository, fleets, intent, followsRecord: true });
-  for (const input of prepare(fleets.head, fleets.base)) {
-    const applied = await applyCluster(await assess(input), {
+  const reassess = (input: PlanInput) => assess(input, { ...clients, repository, fleets, intent, followsRecord: true });
+  for (const input of planInputs(fleets.head, fleets.base)) {
+    const applied = await applyCluster(await reassess(input), {
       ...clients,
       signal: new AbortController().signal,
-      patience: settings.stepTimeout,
-      judge: assess,
+      retryTimeoutSeconds: settings.stepTimeout,
+      assess: reassess,
       progress: () => {},
     });
     const done = applied.plan.steps.filter(({ state }) => state === 'done');
-    for (const step of done) console.log(`${String(step.number).padStart(4)}  ${stepWords(step)}`);
+    for (const step of done) console.log(`${String(step.number).padStart(4)}  ${describeStep(step)}`);
     const errors = [
       ...applied.failures.map(({ reason }) => reason),
       ...applied.plan.refusals.map(({ message }) => message),

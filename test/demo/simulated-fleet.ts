@@ -1,11 +1,11 @@
 import type { ClusterApi } from '../../src/cluster/cluster.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
-import type { Hands } from '../../src/reconcile/observe.js';
 import { known, type Observation, type RecordObservation } from '../../src/plan/observation.js';
 import type { Step } from '../../src/plan/step.js';
+import type { Clients } from '../../src/reconcile/observe.js';
 import { INTENT } from '../model/explore.js';
 import { happenings, type State, votersOf } from '../model/fleet.js';
-import { act, desiredOf, fleetOf, worldOf } from '../model/run.js';
+import { act, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
 /** In the model's notation: n1 to n3 are servers, n4 and n5 are agents. */
 const ROLES = ['SS', 'SS', 'SS', 'AA', 'AA'];
@@ -29,21 +29,21 @@ export class SimulatedFleet {
   }
 
   /** The clients for a run that applies `target`. */
-  clients(target: RecordObservation): Hands {
+  clients(target: RecordObservation): Clients {
     const hosts: Hosts = {
-      look: async ({ name }) => this.#observe().hosts.get(name) ?? notSimulated(`The host ${name}`),
-      carryOut: async (_host, step) => this.#execute(step),
+      observe: async ({ name }) => this.#observe().hosts.get(name) ?? notSimulated(`The host ${name}`),
+      executeStep: async (_host, step) => this.#execute(step),
       connection: () => notSimulated('SSH'),
       commands: () => notSimulated('kubectl'),
-      figures: () => notSimulated('Disk latency'),
+      metrics: () => notSimulated('Disk latency'),
       close: async () => {},
     };
     const cluster: ClusterApi = {
-      look: async ({ name }) => ({
+      observe: async ({ name }) => ({
         ...(this.#observe().servers.get(name) ?? notSimulated(`The server ${name}`)),
         record: known(this.#lastApplied),
       }),
-      carryOut: async (_servers, step) => this.#execute(step),
+      executeStep: async (_servers, step) => this.#execute(step),
       snapshot: async ({ name }) => {
         const reason = this.#execute({ action: 'snapshot', host: name, why: '' });
         return reason === null
@@ -66,7 +66,7 @@ export class SimulatedFleet {
   }
 
   #observe(): Observation {
-    return worldOf(this.#state, desiredOf(ROLES), INTENT, []).observed;
+    return clusterStateOf(this.#state, desiredOf(ROLES), INTENT, []).observed;
   }
 
   /** Returns the reason for a failure, or null. */

@@ -46,13 +46,13 @@ function apiOf(run: string): ClusterApi {
 }
 
 type Doing = ClusterStep extends infer Each ? (Each extends ClusterStep ? Omit<Each, 'host' | 'why'> : never) : never;
-const carryOut = (doing: Doing, voters = OTHERS): Promise<string | null> => {
+const executeStep = (doing: Doing, voters = OTHERS): Promise<string | null> => {
   const step = { ...doing, host: 'mini-3', why: '' } as ClusterStep;
-  return api.carryOut(OTHERS, step, 'mini-3', voters);
+  return api.executeStep(OTHERS, step, 'mini-3', voters);
 };
 
 it('every server tells the same cluster', async () => {
-  const [seen, ...rest] = await Promise.all([MINI1, MINI2, MINI3].map((host) => api.look(host)));
+  const [seen, ...rest] = await Promise.all([MINI1, MINI2, MINI3].map((host) => api.observe(host)));
   for (const each of rest)
     expect([each.identity, each.record]).toEqual([seen?.identity, { kind: 'known', value: null }]);
   expect(seen).toMatchObject({ identity: { kind: 'known' }, members: { kind: 'known' }, ready: { value: true } });
@@ -72,7 +72,7 @@ it('one of two runs gets the lock, and the other after it', async () => {
 });
 
 it('a server leaves and comes back', async () => {
-  const { identity, members } = await api.look(MINI1);
+  const { identity, members } = await api.observe(MINI1);
   const member = valueOr(members, []).find((each) => each.nodeName === 'mini-3')?.name ?? '';
   const machine = fleet.machine('mini-3');
   const fence = '/etc/systemd/system/k3s.service.d/fence.conf';
@@ -80,23 +80,23 @@ it('a server leaves and comes back', async () => {
   await machine.run('systemctl daemon-reload');
 
   expect(await api.snapshot(MINI1, 'mini-1')).toMatchObject({ kind: 'saved' });
-  expect(await carryOut({ action: 'drain', waits: true })).toBeNull();
-  expect(await carryOut({ action: 'remove-member', member })).toBeNull();
-  expect(await carryOut({ action: 'confirm-removed', member })).toBeNull();
+  expect(await executeStep({ action: 'drain', waits: true })).toBeNull();
+  expect(await executeStep({ action: 'remove-member', member })).toBeNull();
+  expect(await executeStep({ action: 'confirm-removed', member })).toBeNull();
   expect(await fleet.voters()).toEqual(['mini-1', 'mini-2']);
   await machine.run('systemctl stop k3s');
-  expect(await carryOut({ action: 'clean-node', of: 'server' })).toBeNull();
-  const left = valueOr((await api.look(MINI1)).nodes, null)?.get('mini-3');
-  expect(left).toMatchObject({ serverTraces: false, unschedulable: true, cordonedBy: 'run 1' });
+  expect(await executeStep({ action: 'clean-node', of: 'server' })).toBeNull();
+  const left = valueOr((await api.observe(MINI1)).nodes, null)?.get('mini-3');
+  expect(left).toMatchObject({ hasServerMetadata: false, unschedulable: true, cordonedBy: 'run 1' });
 
   await machine.run(`rm ${fence} && mv /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.demoted`);
   await machine.run('systemctl daemon-reload && systemctl start --no-block k3s');
-  expect(await carryOut({ action: 'await-voter', identity: valueOr(identity, '') })).toBeNull();
-  expect(await carryOut({ action: 'await-ready', role: 'server' })).toBeNull();
-  expect(await carryOut({ action: 'settle' }, [MINI1, MINI2, MINI3])).toBeNull();
-  expect(await carryOut({ action: 'uncordon' })).toBeNull();
+  expect(await executeStep({ action: 'await-voter', identity: valueOr(identity, '') })).toBeNull();
+  expect(await executeStep({ action: 'await-ready', role: 'server' })).toBeNull();
+  expect(await executeStep({ action: 'settle' }, [MINI1, MINI2, MINI3])).toBeNull();
+  expect(await executeStep({ action: 'uncordon' })).toBeNull();
   expect(await api.record(OTHERS, true)).toBeNull();
-  const seen = await api.look(MINI3);
+  const seen = await api.observe(MINI3);
   expect(seen.record).toMatchObject({ value: { commit: 'a'.repeat(40) } });
   expect(valueOr(seen.nodes, null)?.get('mini-3')).toMatchObject({ ready: true, unschedulable: false });
   expect(await api.record(OTHERS, false)).toBeNull();

@@ -35,7 +35,7 @@ export class ComposeHost {
   }
 
   async observe(): Promise<ReachedHost> {
-    const observed = await compose.look(this.#connection, this.#host);
+    const observed = await compose.observe(this.#connection, this.#host);
     if (observed.kind !== 'reached') throw new Error(observed.message);
     return observed;
   }
@@ -62,7 +62,7 @@ export class ComposeHost {
   /** Executes one step and returns its failure, or null. */
   async try(action: HostAction, observed?: ReachedHost): Promise<string | null> {
     const step = { host: this.#host.name, why: '', ...action };
-    return compose.carryOut(this.#connection, this.#host, step, observed ?? (await this.observe()), null);
+    return compose.executeStep(this.#connection, this.#host, step, observed ?? (await this.observe()), null);
   }
 
   /** Runs an operator's command in the project directory. */

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
 import type { Host } from '../../src/fleet/fleet.js';
-import { createConnector } from '../../src/hosts/ssh/connection.js';
 import { createHosts } from '../../src/hosts/hosts.js';
+import { createConnector } from '../../src/hosts/ssh/connection.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
 import type { HostAction } from '../../src/plan/step.js';
 import { until } from '../helpers/command.js';
@@ -56,16 +56,16 @@ test('install-guards: always replaces an entrypoint without guards at the next r
   };
   const host = fleetOf('head', { hosts: { n1: variables } }).clusters[0]?.hosts[0] as Host;
   const hosts = createHosts(connector, { replaceEntrypoint: true });
-  const observe = async () => (await hosts.look(host)) as ReachedHost;
+  const observe = async () => (await hosts.observe(host)) as ReachedHost;
   const run = async (action: HostAction) =>
-    expect(await hosts.carryOut(host, { host: 'n1', why: '', ...action }, await observe(), null)).toBeNull();
+    expect(await hosts.executeStep(host, { host: 'n1', why: '', ...action }, await observe(), null)).toBeNull();
 
-  expect(await createHosts(connector).look(host)).toMatchObject({ obstacle: expect.stringContaining('/start.sh') });
+  expect(await createHosts(connector).observe(host)).toMatchObject({ obstacle: expect.stringContaining('/start.sh') });
   expect(await observe()).toMatchObject({ obstacle: null, hasGuards: false });
 
   // A custom entrypoint can declare that it has guards.
   await appendFile(join(dir, 'start.sh'), '# fleet-role-guards\n');
-  expect(await createHosts(connector).look(host)).toMatchObject({ obstacle: null });
+  expect(await createHosts(connector).observe(host)).toMatchObject({ obstacle: null });
   await writeFile(join(dir, 'start.sh'), UNGUARDED);
 
   await run({ action: 'install-guards' });

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, inject, test } from 'vitest';
 import type { Host, Role } from '../../src/fleet/fleet.js';
 import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
-import { native } from '../../src/hosts/systemd/runtime.js';
+import { systemd } from '../../src/hosts/systemd/runtime.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
 import type { HostAction } from '../../src/plan/step.js';
 import { createFleet, type Fleet } from '../ground/fleet.js';
@@ -52,7 +52,7 @@ async function reach(ground: Fleet): Promise<(name: string) => Reached> {
 }
 
 async function look({ connection, host }: Reached): Promise<ReachedHost> {
-  const seen = await native.look(connection, host);
+  const seen = await systemd.observe(connection, host);
   if (seen.kind !== 'reached') throw new Error(seen.message);
   return seen;
 }
@@ -68,7 +68,7 @@ async function states(reached: Reached): Promise<Record<Role, string>> {
 async function does(reached: Reached, steps: readonly HostAction[], like: Reached | null = null): Promise<void> {
   const seen = await look(reached);
   for (const step of steps) {
-    const failed = await native.carryOut(
+    const failed = await systemd.executeStep(
       reached.connection,
       reached.host,
       { ...step, host: reached.host.name, why: '' },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exchangeOf, type Fitness, judgeFitness } from '../../src/fitness/fitness.js';
+import { assessFitness, exchangeOf, type Fitness } from '../../src/fitness/fitness.js';
 import { readPublished } from '../../src/fitness/published.js';
 
 const DISK = 'etcd_disk_wal_fsync_duration_seconds';
@@ -79,12 +79,12 @@ test.each([
     'it has 926 MiB of memory, and a server needs 1.5 GiB',
   ],
 ])('%s', (_, isServer, text, verdict, reason) => {
-  expect(judgeFitness('n1', isServer, text)).toMatchObject({ verdict, reasons: reason === '' ? [] : [reason] });
+  expect(assessFitness('n1', isServer, text)).toMatchObject({ verdict, reasons: reason === '' ? [] : [reason] });
 });
 
 const host = (name: string, marks = {}) => ({ name, pinned: false, eligible: null, ...marks });
 const fitness = (name: string, isServer: boolean, verdict: Fitness['verdict'], disk: number | null): Fitness => {
-  return { host: name, isServer, verdict, disk, reasons: [], figures: [] };
+  return { host: name, isServer, verdict, disk, reasons: [], metrics: [] };
 };
 const ALL = [
   fitness('n1', true, 'unfit', 30),
@@ -107,11 +107,11 @@ test.each([
 });
 
 test('what the collection publishes is taken as it is, while it is new', () => {
-  const figures = { rtt_p99_ms: 1.2, rtt_peer: 'n1', wal_fsync_p99_ms: 40, fdatasync_p99_ms: null };
+  const metrics = { rtt_p99_ms: 1.2, rtt_peer: 'n1', wal_fsync_p99_ms: 40, fdatasync_p99_ms: null };
   const reasons = ['WAL fsync p99 is 40 ms, not under 10 ms'];
   const status = {
     last_run: '2026-12-17T10:00:00Z',
-    hosts: { n2: { role: 'voter', verdict: 'unfit', reasons, figures }, n4: { role: 'standby', verdict: 'odd' } },
+    hosts: { n2: { role: 'voter', verdict: 'unfit', reasons, metrics }, n4: { role: 'standby', verdict: 'odd' } },
   };
   const at = Date.parse(status.last_run);
   const found = readPublished(JSON.stringify(status), at + 60_000);

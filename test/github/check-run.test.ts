@@ -65,8 +65,12 @@ test('a check run that was never opened is made when it is closed, with its anno
           ...OUTPUT,
           annotations: [
             {
-              ...{ path: 'inventory.yml', start_line: 1, end_line: 1 },
-              ...{ annotation_level: 'warning', title: 'title 0', message: 'message 0' },
+              path: 'inventory.yml',
+              start_line: 1,
+              end_line: 1,
+              annotation_level: 'warning',
+              title: 'title 0',
+              message: 'message 0',
             },
           ],
         },

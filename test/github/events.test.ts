@@ -26,7 +26,12 @@ const [BEFORE, AFTER, HEAD, BASE] = ['1', '2', '3', '4'].map((digit) => digit.re
   string,
 ];
 const NO_INPUTS: EventInputs = {
-  ...{ mode: 'auto', repository: null, ref: null, baseRef: null, branch: null, observe: false },
+  mode: 'auto',
+  repository: null,
+  ref: null,
+  baseRef: null,
+  branch: null,
+  observe: false,
 };
 
 const pull = { headSha: HEAD, baseSha: BASE };
@@ -201,11 +206,19 @@ test.each<[Name, Partial<EventInputs>, BaseSpec]>([
 
 test('without an event whoever runs it is the operator, whose own edits are planned', () => {
   expect(readEvent({}, {}, NO_INPUTS)).toMatchObject({
-    ...{ mode: 'plan', contactsHosts: false, trustsInventory: true, isOwnRepository: true, checkCommit: null },
-    ...{ head: null, base: { kind: 'fork' } },
+    mode: 'plan',
+    contactsHosts: false,
+    trustsInventory: true,
+    isOwnRepository: true,
+    checkCommit: null,
+    head: null,
+    base: { kind: 'fork' },
   });
   expect(readEvent({}, {}, { ...NO_INPUTS, mode: 'apply', ref: 'main' })).toMatchObject({
-    ...{ mode: 'apply', contactsHosts: true, head: 'main', base: record },
+    mode: 'apply',
+    contactsHosts: true,
+    head: 'main',
+    base: record,
   });
 });
 

@@ -1,5 +1,5 @@
-import { declareClusters } from '../../src/fleet/topology/clusters.js';
 import type { Fleet } from '../../src/fleet/fleet.js';
+import { declareClusters } from '../../src/fleet/topology/clusters.js';
 import { CommitReader } from '../../src/inventory/commit-reader.js';
 import { Inventory } from '../../src/inventory/inventory.js';
 import type { Value } from '../../src/inventory/value.js';

@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises';
-import { readEvent } from '../../src/github/events.js';
 import { run } from '../../src/commands/run.js';
+import { readEvent } from '../../src/github/events.js';
 import { planToJson } from '../../src/report/plan-json.js';
 import { type Verdict, verdictOf } from '../../src/report/result.js';
 import type { RunReport } from '../../src/report/run.js';

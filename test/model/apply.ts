@@ -1,11 +1,11 @@
+import type { Observation } from '../../src/plan/observation.js';
+import type { Intent } from '../../src/plan/state.js';
+import type { Step } from '../../src/plan/step.js';
 import { type ApplyOptions, applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
-import type { Observation } from '../../src/plan/observation.js';
-import type { Step } from '../../src/plan/step.js';
-import type { Intent } from '../../src/plan/state.js';
 import { INTENT } from './explore.js';
 import { happenings, type State } from './fleet.js';
-import { act, type Change, desiredOf, fleetOf, worldOf } from './run.js';
+import { act, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 
 interface Scenario {
   readonly start?: State;
@@ -27,8 +27,8 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
   let now = 0;
   const log: string[] = [];
   const trace: { step: Step; before: State; after: State }[] = [];
-  const observed = () => distort(worldOf(state, desired, intent, []).observed, trace.length);
-  const carryOut = async (_: unknown, step: Step) => {
+  const observed = () => distort(clusterStateOf(state, desired, intent, []).observed, trace.length);
+  const executeStep = async (_: unknown, step: Step) => {
     // A snapshot is slow, so any step that runs concurrently finishes first.
     if (step.action === 'snapshot') await new Promise((resolve) => setImmediate(resolve));
     if (step.action === failing) return 'injected failure';
@@ -47,19 +47,19 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
   };
   const options = {
     signal: new AbortController().signal,
-    patience: 20,
+    retryTimeoutSeconds: 20,
     progress() {},
     clock: () => now,
     async sleep(milliseconds: number) {
       now += milliseconds;
       state = onWait(state);
     },
-    hosts: { look: async ({ name }) => observed().hosts.get(name), carryOut },
+    hosts: { observe: async ({ name }) => observed().hosts.get(name), executeStep },
     cluster: {
-      look: async ({ name }) => observed().servers.get(name),
-      carryOut,
+      observe: async ({ name }) => observed().servers.get(name),
+      executeStep,
       async snapshot({ name }) {
-        const reason = await carryOut(null, { action: 'snapshot', host: name, why: '' });
+        const reason = await executeStep(null, { action: 'snapshot', host: name, why: '' });
         return reason === null
           ? { kind: 'saved', location: '/snapshots/new', pruneError: null }
           : { kind: 'failed', reason };
@@ -75,7 +75,7 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
     },
   } as unknown as ApplyOptions;
   const input = { desired, preview: false, baseCommit: 'base', changes: [], notes: [] };
-  const judge = async () => ({ input, intent, observed: await observe(desired, options) });
-  const result = await applyCluster(await judge(), { ...options, judge });
+  const assess = async () => ({ input, intent, observed: await observe(desired, options) });
+  const result = await applyCluster(await assess(), { ...options, assess });
   return { ...result, log, trace, state };
 }

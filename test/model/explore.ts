@@ -2,10 +2,10 @@ import type { DoneStep } from '../../src/plan/observation.js';
 import { nextSteps } from '../../src/plan/plan.js';
 import type { Refusal } from '../../src/plan/refusal.js';
 import { SAFETY_RULES, type SafetyRules } from '../../src/plan/rules/membership.js';
-import type { Step } from '../../src/plan/step.js';
 import type { Intent } from '../../src/plan/state.js';
+import type { Step } from '../../src/plan/step.js';
 import { boxOf, faults, happenings, hasQuorum, isWell, type State, votersOf } from './fleet.js';
-import { act, type Change, desiredOf, fleetOf, worldOf } from './run.js';
+import { act, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 
 export interface Options {
   readonly change: Change;
@@ -36,8 +36,16 @@ interface Way {
 }
 
 export const INTENT: Intent = {
-  ...{ mode: 'apply', host: null, rollout: false, drain: 'wait', forceUnreachable: false, allowRollback: false },
-  ...{ head: 'head', repository: 'fleet', relation: 'forward', runsOn: null },
+  mode: 'apply',
+  host: null,
+  rollout: false,
+  drain: 'wait',
+  forceUnreachable: false,
+  allowRollback: false,
+  head: 'head',
+  repository: 'fleet',
+  relation: 'forward',
+  runsOn: null,
 };
 
 /**
@@ -54,7 +62,7 @@ export function explore({
   const desired = desiredOf(change);
   const asked = { ...INTENT, ...intent };
   const decide = ({ state, done }: Moment): ReturnType<typeof nextSteps> =>
-    nextSteps(worldOf(state, desired, asked, done), rules);
+    nextSteps(clusterStateOf(state, desired, asked, done), rules);
   const seen = new Set<string>();
   const ended = new Set<string>();
   let level: Way[] = [];
@@ -78,7 +86,7 @@ export function explore({
       const wrong = brokenIn(start, way);
       if (wrong !== null) return accident(wrong, way);
       const go = (label: string, to: Moment, into = level): void => add(into, { moment: to, from: way, label });
-      const steps = moment.steps.length > 0 ? moment.steps : decide(moment).now;
+      const steps = moment.steps.length > 0 ? moment.steps : decide(moment).steps;
       for (const [label, state] of happenings(moment.state)) {
         const to = { ...moment, state };
         const harm = harmOfHappening(change, moment.state, label);
@@ -175,7 +183,7 @@ export function harmOf(before: State, after: State, step: Step): string | null {
 /** Runs until nothing is left to do. Null when the fleet ends as declared, or the run says what is in its way. */
 function runToEnd(
   start: State,
-  decide: (moment: Moment) => { readonly now: readonly Step[]; readonly refused: readonly Refusal[] },
+  decide: (moment: Moment) => { readonly steps: readonly Step[]; readonly refused: readonly Refusal[] },
   isAlone: boolean,
 ): { readonly what: string; readonly way: readonly string[] } | null {
   const way: string[] = [];
@@ -184,15 +192,15 @@ function runToEnd(
     let done: readonly DoneStep[] = [];
     for (;;) {
       state = calm(state, way);
-      const { now, refused } = decide({ state, steps: [], done });
+      const { steps, refused } = decide({ state, steps: [], done });
       if (way.length > 400) return { what: 'it does not end', way: way.slice(-30) };
-      if (now.length === 0) {
+      if (steps.length === 0) {
         // Where a machine or a disk is lost a person may have to help; else nobody.
         if (refused.length > 0) return isWhole(state) ? { what: `it is refused: ${refused[0]?.message}`, way } : null;
         const left = unlike(state, isAlone);
         return left === null ? null : { what: left, way };
       }
-      const failed = now.some((step) => {
+      const failed = steps.some((step) => {
         const outcome = act(state, step);
         way.push(`${step.action} ${step.host}`);
         if (outcome === 'waits' || 'failed' in outcome) return true;
@@ -227,7 +235,7 @@ function calm(start: State, way: string[]): State {
 function unlike(state: State, isAlone: boolean): string | null {
   for (const [name, node] of Object.entries(state.nodes)) {
     if (node.cordoned) return `${name} stays cordoned`;
-    if (node.removeAsked) return `the removal of ${name} is still asked for`;
+    if (node.removalRequested) return `the removal of ${name} is still asked for`;
   }
   // A rejoin minds its own host.
   for (const member of isAlone ? [] : (state.clusters[0] ?? [])) {

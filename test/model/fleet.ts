@@ -33,8 +33,8 @@ export interface MemberIs {
 
 export interface NodeIs {
   readonly cordoned: boolean;
-  readonly removeAsked: boolean;
-  readonly removedBefore: boolean;
+  readonly removalRequested: boolean;
+  readonly previouslyRemoved: boolean;
   readonly traces: boolean;
 }
 
@@ -47,7 +47,7 @@ export interface State {
   readonly nextId: number;
 }
 
-export const NEW_NODE: NodeIs = { cordoned: false, removeAsked: false, removedBefore: false, traces: false };
+export const NEW_NODE: NodeIs = { cordoned: false, removalRequested: false, previouslyRemoved: false, traces: false };
 
 export function withBox(state: State, name: string, more: Partial<Box>): State {
   return { ...state, boxes: { ...state.boxes, [name]: { ...boxOf(state, name), ...more } } };
@@ -172,7 +172,7 @@ export function happenings(state: State): readonly (readonly [string, State])[] 
       ]);
     }
   });
-  const asked = Object.entries(state.nodes).find(([, node]) => node.removeAsked);
+  const asked = Object.entries(state.nodes).find(([, node]) => node.removalRequested);
   if (asked !== undefined && hasQuorum(state, 0)) found.push([`${asked[0]} is taken out`, takenOut(state, asked[0])]);
   return found;
 }
@@ -181,9 +181,12 @@ export function happenings(state: State): readonly (readonly [string, State])[] 
 function takenOut(state: State, name: string): State {
   const members = state.clusters[0] ?? [];
   const left = members.filter(({ host }) => host !== name);
-  const done = withNode(state, name, { removeAsked: false, removedBefore: !state.nodes[name]?.removedBefore });
+  const done = withNode(state, name, {
+    removalRequested: false,
+    previouslyRemoved: !state.nodes[name]?.previouslyRemoved,
+  });
   const well = left.filter((member) => member.votes && isWell(state, 0, member)).length;
-  if (state.nodes[name]?.removedBefore || well <= left.filter(({ votes }) => votes).length / 2) return done;
+  if (state.nodes[name]?.previouslyRemoved || well <= left.filter(({ votes }) => votes).length / 2) return done;
   return settle(withMembers(done, 0, left));
 }
 

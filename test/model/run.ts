@@ -1,6 +1,6 @@
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
 import { parseJoinUrl } from '../../src/fleet/join-url.js';
-import { turnedOn } from '../../src/fleet/topology/assign-roles.js';
+import { asEnabled } from '../../src/fleet/topology/assign-roles.js';
 import {
   known,
   type Observation,
@@ -9,8 +9,8 @@ import {
   type ServiceState,
   unknown,
 } from '../../src/plan/observation.js';
+import type { ClusterState, Desired, DesiredHost, Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
-import type { Desired, DesiredHost, Intent, World } from '../../src/plan/state.js';
 import {
   boxOf,
   isWell,
@@ -37,20 +37,32 @@ function hostOf(name: string, role: Role, servers: readonly string[]): Host {
   const [first] = servers;
   const joinUrl = name === first ? null : `https://${first}:6443`;
   return {
-    ...({ name, nodeName: name, address: name, role, nodeRole: role, joinUrl, serverUrl: null } as const),
-    ...({
-      bootstrap: name === first,
-      declaredBootstrap: null,
-      tlsSans: servers,
-      eligible: null,
-      pinned: false,
-      collectionController: false,
-      hostsHeadscale: false,
-    } as const),
-    ...({ runtime: 'native', obstacle: null, directory: '', composeProject: '' } as const),
-    ...({ composeFiles: [], containers: { k3s: '', 'k3s-agent': '' }, dockerContext: null, dataDir: '' } as const),
+    name,
+    nodeName: name,
+    address: name,
+    role,
+    nodeRole: role,
+    joinUrl,
+    serverUrl: null,
+    bootstrap: name === first,
+    declaredBootstrap: null,
+    tlsSans: servers,
+    eligible: null,
+    pinned: false,
+    collectionController: false,
+    hostsHeadscale: false,
+    runtime: 'native',
+    obstacle: null,
+    directory: '',
+    composeProject: '',
+    composeFiles: [],
+    containers: { k3s: '', 'k3s-agent': '' },
+    dockerContext: null,
+    dataDir: '',
     connection: { type: 'ssh', host: name, port: 22, user: null, become: false, keyFile: null, options: [] },
-    ...({ joinUrlFile: joinUrl, place: { file: null, line: null }, sources: new Map() } as const),
+    joinUrlFile: joinUrl,
+    place: { file: null, line: null },
+    sources: new Map(),
   };
 }
 
@@ -59,9 +71,19 @@ function clusterOf(change: Change, at: 0 | 1): Cluster {
   const servers = roles.filter(([, role]) => role === 'server').map(([name]) => name);
   const hosts = roles.flatMap(([name, role]) => (role === null ? [] : [hostOf(name, role, servers)]));
   const settings = { controller: true, maxServers: 9, apiPort: 6443, datastore: 'etcd' } as const;
-  return turnedOn({
-    ...{ name: 'fleet', readable: true, valid: true, how: '', settings, controller: true, datastore: 'etcd' },
-    ...{ bootstrap: servers[0] ?? null, servers, problems: [], warnings: [], hosts },
+  return asEnabled({
+    name: 'fleet',
+    readable: true,
+    valid: true,
+    how: '',
+    settings,
+    controller: true,
+    datastore: 'etcd',
+    bootstrap: servers[0] ?? null,
+    servers,
+    problems: [],
+    warnings: [],
+    hosts,
   });
 }
 
@@ -88,15 +110,16 @@ export function fleetOf(change: Change, { guarded = true } = {}): State {
     const join = servers.find((server) => server !== name) ?? '';
     const is = (wanted: Role): ServiceIs => (role === wanted ? 'runs' : role === null ? 'off' : 'absent');
     const box = {
-      ...({
-        at: 'up',
-        server: is('server'),
-        agent: is('agent'),
-        guarded,
-        roleFile: guarded ? role : null,
-        join,
-      } as const),
-      ...{ written: guarded && role === 'server' ? 0 : null, data, tombstone: false, token: true },
+      at: 'up',
+      server: is('server'),
+      agent: is('agent'),
+      guarded,
+      roleFile: guarded ? role : null,
+      join,
+      written: guarded && role === 'server' ? 0 : null,
+      data,
+      tombstone: false,
+      token: true,
     };
     return [name, box] as const;
   });
@@ -106,7 +129,7 @@ export function fleetOf(change: Change, { guarded = true } = {}): State {
       : [
           [
             nameOf(index),
-            { cordoned: false, removeAsked: false, removedBefore: false, traces: move[0] === 'S' },
+            { cordoned: false, removalRequested: false, previouslyRemoved: false, traces: move[0] === 'S' },
           ] as const,
         ],
   );
@@ -119,7 +142,12 @@ export function fleetOf(change: Change, { guarded = true } = {}): State {
   };
 }
 
-export function worldOf(state: State, desired: Desired, intent: Intent, done: Observation['done']): World {
+export function clusterStateOf(
+  state: State,
+  desired: Desired,
+  intent: Intent,
+  done: Observation['done'],
+): ClusterState {
   const servers = new Map<string, ServerObservation>();
   const hosts = new Map<string, Observation['hosts'] extends ReadonlyMap<string, infer H> ? H : never>();
   for (const [name, box] of Object.entries(state.boxes)) {
@@ -138,17 +166,19 @@ export function worldOf(state: State, desired: Desired, intent: Intent, done: Ob
       return { state: state_, name: role, guarded: role === 'agent' || box.guarded, restarts: 0, instance: '' };
     };
     hosts.set(name, {
-      ...{ kind: 'reached', services: known({ server: service('server'), agent: service('agent') }), hasGuards: true },
-      ...{
-        roleFile: box.roleFile,
-        managedFiles: box.roleFile === null ? 'none' : 'own',
-        joinUrl: box.join === '' ? '' : `https://${box.join}:6443`,
-        nodeName: name,
-        dataDir: '',
-        obstacle: null,
-      },
-      ...{ cluster: box.written === null ? null : `cluster ${box.written}`, tombstone: known(box.tombstone) },
-      ...{ datastore: known(box.data === null ? 'none' : 'etcd'), token: known(box.token) },
+      kind: 'reached',
+      services: known({ server: service('server'), agent: service('agent') }),
+      hasGuards: true,
+      roleFile: box.roleFile,
+      managedFiles: box.roleFile === null ? 'none' : 'own',
+      joinUrl: box.join === '' ? '' : `https://${box.join}:6443`,
+      nodeName: name,
+      dataDir: '',
+      obstacle: null,
+      cluster: box.written === null ? null : `cluster ${box.written}`,
+      tombstone: known(box.tombstone),
+      datastore: known(box.data === null ? 'none' : 'etcd'),
+      token: known(box.token),
     });
     const cluster = servedBy(state, name);
     if (box.server === 'runs') servers.set(name, cluster === null ? SILENT : serverOf(state, cluster));
@@ -157,13 +187,19 @@ export function worldOf(state: State, desired: Desired, intent: Intent, done: Ob
 }
 
 const SILENT: ServerObservation = {
-  ...{ identity: unknown('its API does not answer'), members: unknown('silent'), ready: known(false) },
-  ...{ nodes: unknown('silent'), record: unknown('silent') },
+  identity: unknown('its API does not answer'),
+  members: unknown('silent'),
+  ready: known(false),
+  nodes: unknown('silent'),
+  record: unknown('silent'),
 };
 
 function serverOf(state: State, cluster: number): ServerObservation {
   const members = (state.clusters[cluster] ?? []).map(({ host, id, votes }) => ({
-    ...{ name: `${host}-${id}`, nodeName: host, addresses: [host], learner: !votes },
+    name: `${host}-${id}`,
+    nodeName: host,
+    addresses: [host],
+    learner: !votes,
   }));
   const nodes = Object.entries(state.nodes).map(([name, node]) => {
     const { server, agent, at } = boxOf(state, name);
@@ -171,23 +207,24 @@ function serverOf(state: State, cluster: number): ServerObservation {
     return [
       name,
       {
-        ...{ ready, unschedulable: node.cordoned, cordonedBy: node.cordoned ? 'a run' : null, isVoter: null },
-        ...{
-          removeAsked: node.removeAsked,
-          removedBefore: node.removedBefore,
-          serverTraces: node.traces,
-          version: null,
-        },
+        ready,
+        unschedulable: node.cordoned,
+        cordonedBy: node.cordoned ? 'a run' : null,
+        isVoter: null,
+        removalRequested: node.removalRequested,
+        previouslyRemoved: node.previouslyRemoved,
+        hasServerMetadata: node.traces,
+        version: null,
       },
     ] as const;
   });
   const record = { commit: 'base', repository: 'fleet' };
   return {
-    ...{ identity: known(`cluster ${cluster}`), members: known(members), ready: known(true) },
-    ...{
-      nodes: known(new Map(cluster === 0 ? nodes : [])),
-      record: known(state.record && cluster === 0 ? record : null),
-    },
+    identity: known(`cluster ${cluster}`),
+    members: known(members),
+    ready: known(true),
+    nodes: known(new Map(cluster === 0 ? nodes : [])),
+    record: known(state.record && cluster === 0 ? record : null),
   };
 }
 
@@ -231,14 +268,14 @@ export function act(state: State, step: Step): Outcome {
     case 'uncordon':
       return byApi(() => withNode(state, name, { cordoned: false }));
     case 'remove-member':
-      return byApi(() => withNode(state, name, { removeAsked: true, removedBefore: false }));
+      return byApi(() => withNode(state, name, { removalRequested: true, previouslyRemoved: false }));
     case 'cancel-removal':
-      return byApi(() => withNode(state, name, { removeAsked: false }));
+      return byApi(() => withNode(state, name, { removalRequested: false }));
     case 'clean-node':
       return byApi(() =>
         withNode(state, name, {
-          removeAsked: false,
-          removedBefore: false,
+          removalRequested: false,
+          previouslyRemoved: false,
           ...(step.of === 'server' && { traces: false }),
         }),
       );

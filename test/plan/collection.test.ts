@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { assumeBase } from '../../src/plan/offline.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { known, unknown } from '../../src/plan/observation.js';
-import { prepare } from '../../src/plan/plan-inputs.js';
+import { assumeBase } from '../../src/plan/offline.js';
+import { planInputs } from '../../src/plan/plan-inputs.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { INTENT } from '../model/explore.js';
 
@@ -11,7 +11,7 @@ const SWAP = { n2: { node_role: 'agent' }, n4: { node_role: 'server' } };
 
 const fleet = (groupVars, hosts = {}) =>
   fleetOf('commit', { groupVars, hosts: { n1: {}, n2: {}, n3: {}, n4: {}, ...hosts } });
-const inputOf = (base, head) => prepare(head, { commit: 'base', fleet: base, unreadable: null })[0];
+const inputOf = (base, head) => planInputs(head, { commit: 'base', fleet: base, unreadable: null })[0];
 const planOf = (base, head, observed = null, intent = {}) =>
   makePlan(inputOf(base, head), { ...INTENT, ...intent }, observed);
 const stepsOf = ({ steps }) => steps.map(({ action, host }) => `${action} ${host}`);

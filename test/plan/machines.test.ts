@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFleet } from '../../src/fleet/read-fleet.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { prepare } from '../../src/plan/plan-inputs.js';
+import { planInputs } from '../../src/plan/plan-inputs.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { INTENT } from '../model/explore.js';
 
@@ -38,7 +38,7 @@ test('a plan ends with the servers that are declared, and has never fewer on the
   await fc.assert(
     fc.asyncProperty(machines(3), machines(3), async (before, after) => {
       const base = { commit: 'b', fleet: await fleetWith(before), unreadable: null };
-      const [input] = prepare(await fleetWith(after), base);
+      const [input] = planInputs(await fleetWith(after), base);
       if (input === undefined || !input.desired.cluster.valid) return;
       const { steps, refusals } = makePlan(input, INTENT, null);
       if (refusals.length > 0) return;

@@ -8,10 +8,10 @@ import {
 } from '../../src/plan/observation.js';
 import { planSteps } from '../../src/plan/plan.js';
 import { REFUSAL_CODES, type RefusalCode } from '../../src/plan/refusal.js';
-import type { Intent, World } from '../../src/plan/state.js';
+import type { ClusterState, Intent } from '../../src/plan/state.js';
 import { INTENT } from '../model/explore.js';
 import { type Box, type State, withBox } from '../model/fleet.js';
-import { type Change, desiredOf, fleetOf, worldOf } from '../model/run.js';
+import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
 // Each reason why fleet-role does not do something: a fleet in which it is given, and the hosts that it is about.
 
@@ -22,7 +22,7 @@ interface Case {
   readonly change: string;
   readonly hosts: string;
   readonly fleet?: (state: State) => State;
-  readonly world?: (world: World) => World;
+  readonly world?: (world: ClusterState) => ClusterState;
   readonly intent?: Partial<Intent>;
 }
 
@@ -34,7 +34,7 @@ const dead = (name: string) => box(name, { at: 'dead' });
 
 const host =
   (name: string, more: Partial<ReachedHost>) =>
-  (world: World): World => {
+  (world: ClusterState): ClusterState => {
     const now = world.observed.hosts.get(name) as ReachedHost;
     const hosts = new Map(world.observed.hosts).set(name, { ...now, ...more });
     return { ...world, observed: { ...world.observed, hosts } };
@@ -42,7 +42,7 @@ const host =
 
 const node =
   (name: string, more: Partial<NodeObservation>) =>
-  (world: World): World => {
+  (world: ClusterState): ClusterState => {
     const servers = [...world.observed.servers].map(([server, said]) => {
       if (said.nodes.kind === 'unknown') return [server, said] as const;
       const nodes = new Map(said.nodes.value);
@@ -54,7 +54,7 @@ const node =
 
 const server =
   (name: string, more: Partial<ServerObservation>) =>
-  (world: World): World => {
+  (world: ClusterState): ClusterState => {
     const said = world.observed.servers.get(name) as ServerObservation;
     const servers = new Map(world.observed.servers).set(name, { ...said, ...more });
     return { ...world, observed: { ...world.observed, servers } };
@@ -62,21 +62,21 @@ const server =
 const notReady = (name: string) => server(name, { ready: known(false) });
 const noKubectl = (name: string) => server(name, { identity: unknown('not found'), kubectlError: 'k3s: not found' });
 
-const variables = (name: string, more: object) => (world: World) => {
+const variables = (name: string, more: object) => (world: ClusterState) => {
   const entry = world.desired.hosts.find((each) => each.host.name === name);
   return declared(name, { host: { ...entry?.host, ...more } as never })(world);
 };
 
 const declared =
-  (name: string, more: Partial<World['desired']['hosts'][number]>) =>
-  (world: World): World => {
+  (name: string, more: Partial<ClusterState['desired']['hosts'][number]>) =>
+  (world: ClusterState): ClusterState => {
     const hosts = world.desired.hosts.map((entry) => (entry.host.name === name ? { ...entry, ...more } : entry));
     return { ...world, desired: { ...world.desired, hosts } };
   };
 
 const datastore =
   (kind: 'sqlite' | 'etcd') =>
-  (world: World): World => {
+  (world: ClusterState): ClusterState => {
     return { ...world, desired: { ...world.desired, cluster: { ...world.desired.cluster, datastore: kind } } };
   };
 
@@ -151,51 +151,60 @@ const CASES: readonly Case[] = [
     world: (world) => variables('n1', { runtime: 'compose' })(host('n2', { needsServerPeer: true })(world)),
   },
   {
-    ...{ code: 'two-identities', when: 'n3 has started a cluster of its own', change: 'SS SS SS AA', hosts: 'n3' },
+    code: 'two-identities',
+    when: 'n3 has started a cluster of its own',
+    change: 'SS SS SS AA',
+    hosts: 'n3',
     fleet: withStray,
   },
   {
-    ...{ code: 'no-majority', when: 'two of three servers are gone', change: 'SS SS SS', hosts: 'n1 n2 n3' },
+    code: 'no-majority',
+    when: 'two of three servers are gone',
+    change: 'SS SS SS',
+    hosts: 'n1 n2 n3',
     fleet: (state) => dead('n3')(dead('n2')(state)),
   },
   {
-    ...{ code: 'rollback', when: 'an older commit is applied again', change: 'SS AA', hosts: 'n1 n2' },
+    code: 'rollback',
+    when: 'an older commit is applied again',
+    change: 'SS AA',
+    hosts: 'n1 n2',
     intent: { relation: 'behind' },
   },
   { code: 'unreachable', when: 'a host does not answer', change: 'SS AA', hosts: 'n2', fleet: dead('n2') },
   {
-    ...{ code: 'obstacle', when: 'nobody can say what runs there', change: 'SS AA', hosts: 'n2' },
+    code: 'obstacle',
+    when: 'nobody can say what runs there',
+    change: 'SS AA',
+    hosts: 'n2',
     world: host('n2', { services: unknown('Docker does not answer') }),
   },
   {
-    ...{ code: 'renamed', when: 'a machine goes from one cluster to another', change: 'SS AA', hosts: 'n2' },
+    code: 'renamed',
+    when: 'a machine goes from one cluster to another',
+    change: 'SS AA',
+    hosts: 'n2',
     world: declared('n2', { movedAcross: 'other' }),
   },
   {
-    ...{
-      code: 'unknown-node',
-      when: 'another machine answers than the inventory says',
-      change: 'SS AA AA',
-      hosts: 'n2',
-    },
+    code: 'unknown-node',
+    when: 'another machine answers than the inventory says',
+    change: 'SS AA AA',
+    hosts: 'n2',
     world: host('n2', { nodeName: 'n3' }),
   },
   {
-    ...{
-      code: 'runs-on-node',
-      when: 'this run sits on the host that is to change',
-      change: 'SS SS SS AS SA',
-      hosts: 'n4',
-    },
+    code: 'runs-on-node',
+    when: 'this run sits on the host that is to change',
+    change: 'SS SS SS AS SA',
+    hosts: 'n4',
     intent: { runsOn: 'n4' },
   },
   {
-    ...{
-      code: 'running-role',
-      when: 'the controller goes, and a host runs in another role',
-      change: 'SS AA',
-      hosts: 'n2',
-    },
+    code: 'running-role',
+    when: 'the controller goes, and a host runs in another role',
+    change: 'SS AA',
+    hosts: 'n2',
     world: (world) => {
       const cluster = { ...world.desired.cluster, controller: false };
       const hosts = world.desired.hosts.map((entry) => {
@@ -205,20 +214,24 @@ const CASES: readonly Case[] = [
     },
   },
   {
-    ...{ code: 'adoption', when: 'the first apply would move a server', change: 'SS AS AS', hosts: 'n2 n3' },
+    code: 'adoption',
+    when: 'the first apply would move a server',
+    change: 'SS AS AS',
+    hosts: 'n2 n3',
     fleet: (state) => ({ ...state, record: false }),
   },
   {
-    ...{ code: 'needs-rejoin', when: 'a server has lost its disk', change: 'SS SS SS', hosts: 'n2' },
+    code: 'needs-rejoin',
+    when: 'a server has lost its disk',
+    change: 'SS SS SS',
+    hosts: 'n2',
     fleet: box('n2', { data: null, server: 'off' }),
   },
   {
-    ...{
-      code: 'sqlite-moves',
-      when: 'the only copy of the cluster would be left behind',
-      change: 'SA AS',
-      hosts: 'n1 n2',
-    },
+    code: 'sqlite-moves',
+    when: 'the only copy of the cluster would be left behind',
+    change: 'SA AS',
+    hosts: 'n1 n2',
     world: (world) => datastore('sqlite')(host('n1', { datastore: known('sqlite') })(world)),
   },
   {
@@ -229,44 +242,47 @@ const CASES: readonly Case[] = [
     fleet: box('n2', { token: false }),
   },
   {
-    ...{ code: 'old-k3s', when: 'k3s loses track of members that go and come', change: 'SS AS AS', hosts: 'n2' },
+    code: 'old-k3s',
+    when: 'k3s loses track of members that go and come',
+    change: 'SS AS AS',
+    hosts: 'n2',
     world: node('n2', { version: 'v1.29.4+k3s1' }),
   },
   {
-    ...{ code: 'unhealthy-voter', when: 'another server does not answer', change: 'SS SS SS AS AS', hosts: 'n4' },
+    code: 'unhealthy-voter',
+    when: 'another server does not answer',
+    change: 'SS SS SS AS AS',
+    hosts: 'n4',
     fleet: dead('n3'),
   },
   {
-    ...{
-      code: 'no-quorum',
-      when: 'two of three servers do not say that they are well',
-      change: 'SA SS SS',
-      hosts: 'n1',
-    },
+    code: 'no-quorum',
+    when: 'two of three servers do not say that they are well',
+    change: 'SA SS SS',
+    hosts: 'n1',
     world: (world) => notReady('n2')(notReady('n3')(world)),
   },
   {
-    ...{ code: 'pending-change', when: 'somebody else is just joining', change: 'SS SS SS AS', hosts: 'n4' },
+    code: 'pending-change',
+    when: 'somebody else is just joining',
+    change: 'SS SS SS AS',
+    hosts: 'n4',
     fleet: ({ clusters: [members = [], ...others], ...state }) => {
       return { ...state, clusters: [[...members, { host: 'x', id: 9, votes: false }], ...others], nextId: 10 };
     },
   },
   {
-    ...{
-      code: 'pending-change',
-      when: 'the new server cannot come before the old one goes',
-      change: 'SA SS SS AS',
-      hosts: 'n1',
-    },
+    code: 'pending-change',
+    when: 'the new server cannot come before the old one goes',
+    change: 'SA SS SS AS',
+    hosts: 'n1',
     fleet: dead('n4'),
   },
   {
-    ...{
-      code: 'guards',
-      when: 'the API would be away while a server restarts for its guards',
-      change: 'SA SS',
-      hosts: 'n1',
-    },
+    code: 'guards',
+    when: 'the API would be away while a server restarts for its guards',
+    change: 'SA SS',
+    hosts: 'n1',
     fleet: box('n1', { guarded: false }),
     intent: { rollout: false },
   },
@@ -278,12 +294,10 @@ const CASES: readonly Case[] = [
     intent: { review: { includes: (_cluster, name) => name === 'n4', reason: 'The plan did not show this.' } },
   },
   {
-    ...{
-      code: 'joins-leaving',
-      when: 'a host with a fixed server_url joins through who leaves',
-      change: 'SA SS SS AS AA',
-      hosts: 'n1',
-    },
+    code: 'joins-leaving',
+    when: 'a host with a fixed server_url joins through who leaves',
+    change: 'SA SS SS AS AA',
+    hosts: 'n1',
     world: (world) => {
       const { host: own } = world.desired.hosts.find((entry) => entry.host.name === 'n5') as { host: object };
       const fixed = { host: { ...own, serverUrl: 'https://n1:6443', joinUrlFile: 'https://n1:6443' } };
@@ -299,7 +313,7 @@ const planOf = ({
   intent,
 }: Omit<Case, 'code' | 'when' | 'hosts'>) => {
   const moves: Change = change.split(' ');
-  const start = worldOf(fleet(fleetOf(moves)), desiredOf(moves), { ...INTENT, ...intent }, []);
+  const start = clusterStateOf(fleet(fleetOf(moves)), desiredOf(moves), { ...INTENT, ...intent }, []);
   return planSteps(world(start));
 };
 
@@ -310,7 +324,7 @@ test.each(CASES)('$code: $when', (each) => {
 });
 
 test('a server whose machine is gone leaves by force, also where only the machine could tell its node name', () => {
-  const nameless = (world: World): World => {
+  const nameless = (world: ClusterState): ClusterState => {
     const { host: own } = world.desired.hosts.find((entry) => entry.host.name === 'n2') as { host: object };
     return declared('n2', { host: { ...own, nodeName: null } as never })(world);
   };
@@ -331,7 +345,8 @@ test('an agent that left and runs on is not taken for gone', () => {
 });
 
 describe('a server alone, on SQLite, that is to get others', () => {
-  const alone = (world: World): World => datastore('sqlite')(host('n1', { datastore: known('sqlite') })(world));
+  const alone = (world: ClusterState): ClusterState =>
+    datastore('sqlite')(host('n1', { datastore: known('sqlite') })(world));
 
   test('is started again where a run died after it had stopped it', () => {
     const { steps } = planOf({ change: 'SS AS AS', fleet: box('n1', { server: 'off' }), world: alone });
@@ -340,7 +355,10 @@ describe('a server alone, on SQLite, that is to get others', () => {
 
   test('is not restarted again and again where it stays on SQLite', () => {
     const done = ['prepare-service', 'start-service'].map((action) => ({ action, host: 'n1' }) as const);
-    const again = (world: World): World => ({ ...world, observed: { ...world.observed, done: done as never } });
+    const again = (world: ClusterState): ClusterState => ({
+      ...world,
+      observed: { ...world.observed, done: done as never },
+    });
     const { steps, refused } = planOf({ change: 'SS AS AS', world: (world) => again(alone(world)) });
     expect(steps.filter(({ action }) => action === 'stop-service')).toEqual([]);
     expect(refused.map(({ message }) => message).join()).toContain('still on SQLite');
@@ -348,12 +366,13 @@ describe('a server alone, on SQLite, that is to get others', () => {
 });
 
 test('while the only server stays, nobody is sent to look for the cluster elsewhere', () => {
-  const onSqlite = (world: World): World => datastore('sqlite')(host('n1', { datastore: known('sqlite') })(world));
+  const onSqlite = (world: ClusterState): ClusterState =>
+    datastore('sqlite')(host('n1', { datastore: known('sqlite') })(world));
   expect(planOf({ change: 'SA AS AA', world: onSqlite }).steps).toEqual([]);
 });
 
 test('hosts that their tool has join each other by name go on doing so', () => {
-  const byName = (world: World): World =>
+  const byName = (world: ClusterState): ClusterState =>
     [...world.observed.hosts].reduce((all, [name, now]) => {
       const url = now.kind === 'reached' ? now.joinUrl.replace(/(n\d)/, '$1.lan') : '';
       return host(name, { joinUrl: url })(all);

@@ -71,7 +71,8 @@ export function stepOf(number: number, host: string, overrides: Partial<PlannedS
     number,
     host,
     why: 'node1 leaves',
-    ...{ action: 'write-join-url', url: 'https://node2.example.ts.net:6443' },
+    action: 'write-join-url',
+    url: 'https://node2.example.ts.net:6443',
     voters: { before: ['node1', 'node2', 'node4'], after: ['node1', 'node2', 'node4'], healthy: 3 },
     state: 'to-come',
     ...overrides,
@@ -105,8 +106,18 @@ export function planOf(overrides: Partial<Plan> = {}): Plan {
 
 export function reportOf(plan: Plan, overrides: Partial<RunReport> = {}): RunReport {
   return {
-    ...{ plan, dryRun: false, isOver: true, waitsFor: null, failures: [], cancelled: false },
-    ...{ isWorkTree: false, sameInventory: false, outside: [], movedBase: null, explanation: null, fitness: new Map() },
+    plan,
+    dryRun: false,
+    isOver: true,
+    waitsFor: null,
+    failures: [],
+    cancelled: false,
+    isWorkTree: false,
+    sameInventory: false,
+    outside: [],
+    movedBase: null,
+    explanation: null,
+    fitness: new Map(),
     ...overrides,
   };
 }

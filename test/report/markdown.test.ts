@@ -32,7 +32,10 @@ test.each([LIMITS.checkRun, 2_000, 300])(
 test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('a report forges nothing with %j', (_, text) => {
   const finding = { message: text, file: text, line: 3, hosts: [text] };
   const cluster = clusterOf({
-    ...{ name: text, how: text, servers: [text], hosts: [hostOf(text, 'server')] },
+    name: text,
+    how: text,
+    servers: [text],
+    hosts: [hostOf(text, 'server')],
     warnings: [{ ...finding, code: 'bootstrap-moved' }],
   });
   const changes = [changeOf(text, { cause: { commit: 'head', file: text, line: 3, reason: text } })];

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { withLost } from '../../src/fleet/diff/continuity.js';
 import { readFleet } from '../../src/fleet/read-fleet.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { prepare } from '../../src/plan/plan-inputs.js';
+import { planInputs } from '../../src/plan/plan-inputs.js';
 import type { Intent } from '../../src/plan/state.js';
-import { answerOf } from '../../src/report/summary.js';
-import { pictureOf } from '../../src/report/timeline.js';
 import type { RunReport } from '../../src/report/run.js';
+import { summaryOf } from '../../src/report/summary.js';
+import { timelineOf } from '../../src/report/timeline.js';
 import { INTENT } from '../model/explore.js';
 
 // What a reader is told first of each kind of edit. The answers are in answers.md, to be read from top to bottom.
@@ -109,7 +109,11 @@ const EDITS: readonly Edit[] = [
 ];
 
 const SETTINGS = {
-  ...{ inventory: null, clusterGroups: [], serverGroups: [], agentGroups: [], vaultPassword: null },
+  inventory: null,
+  clusterGroups: [],
+  serverGroups: [],
+  agentGroups: [],
+  vaultPassword: null,
 };
 
 async function answer([, edit, start = (text) => text]: Edit, intent: Partial<Intent> = {}): Promise<string> {
@@ -130,7 +134,7 @@ async function answer([, edit, start = (text) => text]: Edit, intent: Partial<In
     }),
   );
   if (base === undefined || head === undefined) throw new Error('nothing was read');
-  const inputs = prepare(
+  const inputs = planInputs(
     withLost(head, base, () => true),
     { commit: base.commit, fleet: base, unreadable: null },
     { preview: true },
@@ -145,22 +149,25 @@ async function answer([, edit, start = (text) => text]: Edit, intent: Partial<In
     clusters,
   } as const;
   const report: RunReport = {
-    ...{ plan, dryRun: false, isOver: true, waitsFor: null, failures: [], cancelled: false },
-    ...{
-      isWorkTree: true,
-      sameInventory: texts[0] === texts[1],
-      outside: [],
-      movedBase: null,
-      explanation: null,
-      fitness: new Map(),
-    },
+    plan,
+    dryRun: false,
+    isOver: true,
+    waitsFor: null,
+    failures: [],
+    cancelled: false,
+    isWorkTree: true,
+    sameInventory: texts[0] === texts[1],
+    outside: [],
+    movedBase: null,
+    explanation: null,
+    fitness: new Map(),
   };
   return clusters
-    .flatMap((cluster) => [...answerOf(report, cluster), ...pictureOf(cluster).map((line) => `    ${line}`)])
+    .flatMap((cluster) => [...summaryOf(report, cluster), ...timelineOf(cluster).map((line) => `    ${line}`)])
     .join('\n');
 }
 
 test('the first lines tell what an edit does', async () => {
   const answers = await Promise.all(EDITS.map(async (edit) => `## ${edit[0]}\n\n${await answer(edit)}\n`));
-  await expect(answers.join('\n')).toMatchFileSnapshot('answers.md');
+  await expect(answers.join('\n')).toMatchFileSnapshot('summaries.md');
 });

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { planSteps } from '../../src/plan/plan.js';
-import { pictureOf } from '../../src/report/timeline.js';
+import { timelineOf } from '../../src/report/timeline.js';
 import { INTENT } from '../model/explore.js';
 import type { State } from '../model/fleet.js';
-import { type Change, desiredOf, fleetOf, worldOf } from '../model/run.js';
+import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
 test('the servers stand in one order, whatever etcd lists first, and from one look to the next', () => {
   const change: Change = ['SS', 'SA', 'SS', 'AS'];
-  const steps = (state: State) => planSteps(worldOf(state, desiredOf(change), INTENT, [])).steps;
+  const steps = (state: State) => planSteps(clusterStateOf(state, desiredOf(change), INTENT, [])).steps;
   const state = fleetOf(change);
   const reversed = { ...state, clusters: state.clusters.map((members) => members.toReversed()) };
   const [done, toCome] = [steps(state), steps(reversed)];
-  const picture = pictureOf({ steps: [...done.slice(0, 3), ...toCome.slice(3)] } as never);
+  const picture = timelineOf({ steps: [...done.slice(0, 3), ...toCome.slice(3)] } as never);
   expect(picture).toEqual([
     'n1  ████████████████████████',
     'n2  ████████████░░░░░░░░░░░░   leaves once n4 is a server',

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { IDENTITY, N1, until, World } from '../cluster/fake-cluster.js';
+import { FakeCluster, IDENTITY, N1, until } from '../cluster/fake-cluster.js';
 import { clusterObjects } from './releases.js';
 
 const COMMIT = 'b'.repeat(40);
@@ -7,10 +7,10 @@ const LEASES = 'leases.coordination.k8s.io';
 
 describe.each([1, 2] as const)('cluster objects of format %i', (format) => {
   const { configMap, lease, holder, cordon } = clusterObjects(format, COMMIT, IDENTITY);
-  let world: World;
+  let world: FakeCluster;
   beforeEach(() => {
     vi.useFakeTimers();
-    world = new World(1);
+    world = new FakeCluster(1);
   });
   afterEach(() => {
     vi.useRealTimers();
@@ -18,7 +18,7 @@ describe.each([1, 2] as const)('cluster objects of format %i', (format) => {
 
   test('the ConfigMap gives the last applied commit and is rewritten in the current format', async () => {
     world.put('configmaps', configMap);
-    expect((await world.api().look(N1)).record).toMatchObject({ value: { commit: COMMIT } });
+    expect((await world.api().observe(N1)).record).toMatchObject({ value: { commit: COMMIT } });
     expect(await world.api({ run: 'next' }).record([N1], true)).toBeNull();
     const { data } = world.get('configmaps', 'fleet-role', 'kube-system');
     expect(data).toEqual({ commit: 'a'.repeat(40), repository: 'o/fleet', run: 'next' });
@@ -33,7 +33,7 @@ describe.each([1, 2] as const)('cluster objects of format %i', (format) => {
 
   test('a cordon is recognised as ours', async () => {
     world.node('n1', cordon.metadata, cordon.spec);
-    const { nodes } = await world.api().look(N1);
+    const { nodes } = await world.api().observe(N1);
     expect(nodes.kind === 'known' && nodes.value.get('n1')?.cordonedBy).toContain('actions/runs/1');
   });
 });

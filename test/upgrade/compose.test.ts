@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { asset } from '../../src/assets.js';
 import { editsForJoinUrl, editsForRole } from '../../src/hosts/compose/env.js';
 import { removeManagedFiles } from '../../src/hosts/compose/files.js';
-import { readSurvey, surveyScript } from '../../src/hosts/compose/project.js';
+import { inspectScript, parseProject } from '../../src/hosts/compose/project.js';
 import { FORMAT_1_SURVEY, readFormat1, upgradeScript } from '../../src/hosts/upgrade/compose.js';
 import { tryCommand } from '../helpers/command.js';
 import { fleetOf } from '../helpers/inventory.js';
@@ -36,7 +36,7 @@ async function createProject(format: Format, replacesEntrypoint = false) {
     upgradeScript({
       format1: await survey(),
       files: new Map([['role', role]]),
-      dockerSays: null,
+      dockerError: null,
       containers: { server: { id: 'c1' } },
     });
   return { files, path, run, script, read: (name: string) => readFile(path(name), 'utf8') };
@@ -106,8 +106,8 @@ test.each([1, 2] as const)('controller off keeps a join URL that format %i wrote
   await writeFile(path('.env'), 'K3S_JOIN_SERVER_URL=https://gone:6443\n');
   const hosts = { node2: {}, node1: { dir: path('.'), node_role: 'server' }, node3: {} };
   const host = fleetOf('commit', { groupVars: { tailnet_domain: 'example.ts.net' }, hosts }).clusters[0].hosts[1];
-  const { stdout } = await run(`docker() { exit 9; }\n${surveyScript(host)}`);
-  await run(removeManagedFiles(host, readSurvey({ kind: 'done', stdout })));
+  const { stdout } = await run(`docker() { exit 9; }\n${inspectScript(host)}`);
+  await run(removeManagedFiles(host, parseProject({ kind: 'done', stdout })));
   expect(await readdir(path('fleet-role.d'))).not.toContain('join-url');
   expect(await read('.env')).toBe(`K3S_JOIN_SERVER_URL=${HOST.joinUrl}\n`);
 });

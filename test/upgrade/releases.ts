@@ -106,11 +106,14 @@ export function clusterObjects(format: Format, commit: string, identity: string)
   const metadata = { name: 'fleet-role', namespace: 'kube-system' };
   const time = '2026-01-01T00:00:00.000000Z';
   const data = {
-    ...{ commit, repository: 'octo/fleet', run: RUN },
+    commit,
+    repository: 'octo/fleet',
+    run: RUN,
     ...(format === 1 && { started: commit, group: 'github_runner_cluster', identity }),
   };
   const spec = {
-    ...{ leaseDurationSeconds: 60, renewTime: time },
+    leaseDurationSeconds: 60,
+    renewTime: time,
     ...(format === 1 && { acquireTime: time, leaseTransitions: 0 }),
   };
   return {

@@ -1,10 +1,10 @@
-import type { Cause } from './change.js';
-import { ROLE_SOURCE } from '../topology/declared-host.js';
 import { DEPRECATED_NAMES } from '../deprecated.js';
 import type { Cluster, Host } from '../fleet.js';
 import { joinUrlOf } from '../join-url.js';
 import { assignRoles, type Roles } from '../topology/assign-roles.js';
-import { ENDPOINT_VARIABLES, PREFIX, SAID_ROLE_VARIABLES } from '../variables.js';
+import { ROLE_SOURCE } from '../topology/declared-host.js';
+import { ENDPOINT_VARIABLES, HOST_ROLE_VARIABLES, PREFIX } from '../variables.js';
+import type { Cause } from './change.js';
 
 /** Hosts of two commits that are one host: by head name, the host as the base has it. */
 export type Pairs = ReadonlyMap<string, Host>;
@@ -19,7 +19,7 @@ interface Edit {
 const MOST_EDITS = 200;
 
 const ROLE_VARIABLES = [
-  ...SAID_ROLE_VARIABLES,
+  ...HOST_ROLE_VARIABLES,
   'node_role',
   'bootstrap',
   'node_mode',
@@ -66,7 +66,7 @@ export class CauseFinder {
     return (
       this.ownRoleEdit(before, after) ??
       this.#find(({ roles }) => roles.get(after.name) === before.role) ??
-      fallback(after, `${after.name} becomes ${after.role} by the order of hosts`)
+      causeAtHost(after, `${after.name} becomes ${after.role} by the order of hosts`)
     );
   }
 
@@ -87,14 +87,14 @@ export class CauseFinder {
     if (now !== undefined && before !== undefined && before === then) {
       return (
         ownEdit(then, now, [...ADDRESS_VARIABLES, 'api_port']) ??
-        fallback(affected, `the address of ${now.name} changed`)
+        causeAtHost(affected, `the address of ${now.name} changed`)
       );
     }
     const after = this.#head.hosts.find((host) => this.#pairs.get(host.name) === then);
     return (
       (now && before && ownEdit(before, now, BOOTSTRAP_VARIABLES)) ??
       this.#find(({ bootstrap }) => bootstrap?.name === (after ?? then)?.name) ??
-      fallback(now ?? affected, `${now?.name ?? 'no host'} bootstraps the cluster now`)
+      causeAtHost(now ?? affected, `${now?.name ?? 'no host'} bootstraps the cluster now`)
     );
   }
 
@@ -122,7 +122,7 @@ export class CauseFinder {
       const before = this.#pairs.get(host.name);
       const cause =
         before === undefined
-          ? fallback(host, `${host.name} was added here`)
+          ? causeAtHost(host, `${host.name} was added here`)
           : ownEdit(before, host, BOOTSTRAP_VARIABLES);
       const others = before === undefined ? [] : [{ ...before, name: host.name }];
       if (cause !== null) edits.push({ cause, without: () => this.#rolesOf(hosts.toSpliced(index, 1, ...others)) });
@@ -138,7 +138,7 @@ export class CauseFinder {
     const ordered = hosts.toSorted((a, b) => rank(a) - rank(b));
     const moved = hosts.filter(({ name }) => this.#pairs.has(name)).find((host, index) => ordered[index] !== host);
     if (moved !== undefined) {
-      edits.push({ cause: fallback(moved, `${moved.name} was moved here`), without: () => this.#rolesOf(ordered) });
+      edits.push({ cause: causeAtHost(moved, `${moved.name} was moved here`), without: () => this.#rolesOf(ordered) });
     }
     return edits.length > MOST_EDITS ? [] : edits.map(({ cause, without }) => ({ cause, without: without() }));
   }
@@ -200,7 +200,7 @@ function namesOf(short: string, before: Host, after: Host): readonly string[] {
 }
 
 /** A cause on the host's own line of the head. */
-export function fallback(host: Host, reason: string): Cause {
+export function causeAtHost(host: Host, reason: string): Cause {
   return { commit: 'head', file: host.place.file, line: host.place.line, reason };
 }
 

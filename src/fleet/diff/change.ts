@@ -1,5 +1,5 @@
+import type { SourceLocation } from '../../problem.js';
 import type { Role } from '../fleet.js';
-import type { Place } from '../../problem.js';
 
 export const CHANGE_KINDS = [
   'promotion',
@@ -28,7 +28,7 @@ export interface Change {
 }
 
 /** The line that made the change: a person asks why a host changed whose own lines did not. */
-export interface Cause extends Place {
+export interface Cause extends SourceLocation {
   /** Which of the two commits the file and line are in. */
   readonly commit: 'base' | 'head';
   readonly reason: string;

@@ -1,10 +1,10 @@
-import { bootstrapUrl, CauseFinder, fallback, ownEdit, type Pairs, roleReason } from './causes.js';
-import type { Cause, Change, ChangeKind } from './change.js';
-import { machineOf } from '../topology/connection.js';
+import type { SourceLocation, Warning } from '../../problem.js';
 import { type Cluster, type Host, withArticle } from '../fleet.js';
 import { parseJoinUrl, sameJoinUrl } from '../join-url.js';
-import type { Place, Warning } from '../../problem.js';
+import { machineOf } from '../topology/connection.js';
 import { CONNECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
+import { bootstrapUrl, CauseFinder, causeAtHost, ownEdit, type Pairs, roleReason } from './causes.js';
+import type { Cause, Change, ChangeKind } from './change.js';
 
 /** What differs between two commits for one cluster. */
 export interface Comparison {
@@ -110,7 +110,7 @@ function added(host: Host, reason: string): Change {
   return {
     host: host.name,
     kind: 'added',
-    cause: fallback(host, reason),
+    cause: causeAtHost(host, reason),
     role: { from: null, to: host.role },
     joinUrl: { from: null, to: host.joinUrl },
   };
@@ -122,7 +122,7 @@ function whyNew(host: Host, { name }: Cluster): string {
 }
 
 function controllerOff(before: Host, host: Host): Change {
-  const cause = ownEdit(before, host, [ENABLED, 'role_controller']) ?? fallback(host, 'fleet-role is disabled');
+  const cause = ownEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is disabled');
   return change(before, host, 'controller-off', cause);
 }
 
@@ -144,11 +144,13 @@ function hostChanges(base: Cluster, head: Cluster, before: Host, host: Host, fin
       ? `${before.name} is called ${host.name} in the inventory now`
       : `the node ${before.nodeName} is called ${host.nodeName} now`;
     const cause = ownEdit(before, host, ['node_name']);
-    changes.push(change(before, host, 'renamed', cause === null ? fallback(host, what) : { ...cause, reason: what }));
+    changes.push(
+      change(before, host, 'renamed', cause === null ? causeAtHost(host, what) : { ...cause, reason: what }),
+    );
   }
-  const turnedOn = base.controller === false && head.controller === true;
-  if (turnedOn) {
-    const cause = ownEdit(before, host, [ENABLED, 'role_controller']) ?? fallback(host, 'fleet-role is enabled');
+  const asEnabled = base.controller === false && head.controller === true;
+  if (asEnabled) {
+    const cause = ownEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is enabled');
     changes.push(change(before, host, 'controller-on', cause));
   }
   if (before.role !== host.role) {
@@ -206,7 +208,7 @@ function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
 /** How the host is reached and where its project lies differs: the line that did it, or null when nothing does. */
 function connectionEdit(before: Host, host: Host): Cause | null {
   if (isReachedAlike(before, host)) return null;
-  return ownEdit(before, host, REACH_VARIABLES) ?? fallback(host, `${host.name} is reached in another way`);
+  return ownEdit(before, host, REACH_VARIABLES) ?? causeAtHost(host, `${host.name} is reached in another way`);
 }
 
 /** How many servers may fail before quorum is lost. */
@@ -227,7 +229,7 @@ function editWarnings(base: Cluster, head: Cluster, pairs: Pairs, finder: CauseF
 }
 
 /** A line of the base is no line of the head: then the reader is sent to the host that it is about. */
-function placeOf(cause: Cause, about: Host): Place {
+function locationOf(cause: Cause, about: Host): SourceLocation {
   return cause.commit === 'head' ? { file: cause.file, line: cause.line } : about.place;
 }
 
@@ -250,7 +252,7 @@ function bootstrapWarning(base: Cluster, head: Cluster, pairs: Pairs, finder: Ca
       : ` To keep ${then.name}, ${finder.appended.bootstrap?.name === kept.name ? 'list new hosts behind the others, or ' : ''}${setIt} it.`;
   const former = then.name === now.name ? `${then.name} at ${then.connection.host}` : then.name;
   const message = `When k3s starts, machines look for the cluster at ${now.name} instead of ${former} (${cause.reason}); they are told so.${wayOut}`;
-  return [{ code: 'bootstrap-moved', message, ...placeOf(cause, now), hosts: [now.name, then.name] }];
+  return [{ code: 'bootstrap-moved', message, ...locationOf(cause, now), hosts: [now.name, then.name] }];
 }
 
 /** A host gets another role although its own lines did not change. */
@@ -262,7 +264,7 @@ function roleWarning(head: Cluster, before: Host | undefined, host: Host, finder
   const isEven = before.role === 'server' && head.servers.length % 2 === 1 && append === '';
   const way = isEven ? 'add another machine that may be one' : `${append}set ${PREFIX}node_role: ${before.role} for it`;
   const message = `${host.name} becomes ${withArticle(host.role)} although its own lines did not change (${cause.reason}). To keep it ${withArticle(before.role)}, ${way}.`;
-  return [{ code: 'role-moved', message, ...placeOf(cause, host), hosts: [host.name] }];
+  return [{ code: 'role-moved', message, ...locationOf(cause, host), hosts: [host.name] }];
 }
 
 function toleranceWarning(base: Cluster, head: Cluster, pairs: Pairs, finder: CauseFinder): readonly Warning[] {
@@ -273,7 +275,7 @@ function toleranceWarning(base: Cluster, head: Cluster, pairs: Pairs, finder: Ca
   const place =
     demoted === undefined || before === undefined
       ? { file: head.hosts[0]?.place.file ?? null, line: null }
-      : placeOf(finder.ofRole(before, demoted), demoted);
+      : locationOf(finder.ofRole(before, demoted), demoted);
   const message = `The cluster goes from ${base.servers.length} to ${head.servers.length} servers and then survives the loss of ${now} instead of ${then}. To survive as much as before, keep ${2 * then + 1} servers.`;
   return [{ code: 'tolerance-lowered', message, ...place, hosts: head.servers }];
 }

@@ -1,7 +1,7 @@
-import { machineOf } from '../topology/connection.js';
-import { unreadableCluster } from '../topology/clusters.js';
-import type { Cluster, Fleet, Host } from '../fleet.js';
 import type { Problem, Warning } from '../../problem.js';
+import type { Cluster, Fleet, Host } from '../fleet.js';
+import { unreadableCluster } from '../topology/clusters.js';
+import { machineOf } from '../topology/connection.js';
 
 // A cluster is found anew in each commit, by the names of files and groups. So a slip of the pen, or a group that has
 // nothing to do with k3s, can lead to other hosts: that is no wish to change them.

@@ -1,8 +1,9 @@
+import type { Inventory } from '../../inventory/inventory.js';
+import type { SourceLocation } from '../../problem.js';
 import { usesDeprecatedController } from '../deprecated.js';
 import type { Role } from '../fleet.js';
-import { type FoundCluster, type Member, NAMELESS, notFound, placeOf } from './discovered-cluster.js';
-import type { Inventory } from '../../inventory/inventory.js';
-import type { Place } from '../../problem.js';
+import { PREFIX } from '../variables.js';
+import { type DiscoveredCluster, locationOf, type Member, NAMELESS, notFound } from './discovered-cluster.js';
 import {
   agentGroupsOf,
   isBeside,
@@ -14,7 +15,6 @@ import {
   serverGroupsOf,
 } from './role-groups.js';
 import { byControlNodes, byRoleVariables, separateClusters } from './role-variables.js';
-import { PREFIX } from '../variables.js';
 
 /** Inputs that correct what is found; empty lists: find it. */
 export interface GroupInputs {
@@ -34,7 +34,7 @@ const COLLECTION_GROUP = 'github_runner_cluster';
  * A guess never makes an agent a server: where groups contradict each other, the cluster has the problem
  * `unclear-roles`, which lists them.
  */
-export function findClusters(inventory: Inventory, given: GroupInputs): readonly FoundCluster[] {
+export function findClusters(inventory: Inventory, given: GroupInputs): readonly DiscoveredCluster[] {
   const { groups } = inventory;
   const fixed = byFixedLayout(inventory, given);
   if (fixed !== null) return fixed;
@@ -67,7 +67,7 @@ export function findClusters(inventory: Inventory, given: GroupInputs): readonly
  * Clusters by fixed group names, for the deprecated `layout` input and controller variable. Discovery could assign
  * other roles to such an inventory. Null when discovery applies.
  */
-function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly FoundCluster[] | null {
+function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly DiscoveredCluster[] | null {
   const { layout = 'auto', clusterGroups } = inputs;
   if (layout === 'auto' && !usesDeprecatedController(inventory)) return null;
   const exists = (name: string): boolean => inventory.groups.get(name) !== undefined;
@@ -140,8 +140,8 @@ function collectionGroups(inventory: Inventory): readonly string[] {
   return groups.get(COLLECTION_GROUP) === undefined ? [] : [COLLECTION_GROUP];
 }
 
-function inOrder(inventory: Inventory, name: string): FoundCluster {
-  const place = placeOf(inventory, name);
+function inOrder(inventory: Inventory, name: string): DiscoveredCluster {
+  const place = locationOf(inventory, name);
   const hosts = [...inventory.groups.hostsOf(name)];
   if (hosts.length === 0)
     return notFound(name, 'no-hosts', `The group ${name} has no hosts; list them. ${LEAVE}`, place);
@@ -175,7 +175,7 @@ function scopesOf(inventory: Inventory): readonly (string | null)[] {
 }
 
 /** One cluster by its groups of servers and of agents, below `scope` where there is such a group. */
-function inGroups(inventory: Inventory, inputs: GroupInputs, scope: string | null): FoundCluster {
+function inGroups(inventory: Inventory, inputs: GroupInputs, scope: string | null): DiscoveredCluster {
   const { groups } = inventory;
   const missing = [
     ...inputs.serverGroups.map((name) => ({ name, input: 'server-groups' })),
@@ -189,12 +189,12 @@ function inGroups(inventory: Inventory, inputs: GroupInputs, scope: string | nul
   const chosen = isNamed ? candidates : serverGroupsOf(inventory, candidates, agentGroups, scope);
   const holder = scope ?? sharedParent(inventory, [...candidates, ...agentGroups]);
   const name = holder ?? NAMELESS;
-  const place = placeOf(inventory, scope ?? candidates[0] ?? 'all');
+  const place = locationOf(inventory, scope ?? candidates[0] ?? 'all');
   const [other] = isNamed ? [] : clustersWithout(inventory, candidates);
   if (other !== undefined) {
     const list = [...(groups.get(other)?.children.keys() ?? [])].join(', ') || other;
     const message = `${other} is the cluster, it seems, and none of its hosts is in ${candidates.join(', ')}. Name the groups of its servers and agents with the inputs server-groups and agent-groups (it has ${list}).`;
-    return { ...notFound(other, 'unclear-roles', message, placeOf(inventory, other)), isSure: false };
+    return { ...notFound(other, 'unclear-roles', message, locationOf(inventory, other)), isSure: false };
   }
   if (candidates.length === 0) return unclear(inventory, name, candidates, agentGroups, place);
   if (candidates.every((group) => groups.hostsOf(group).size === 0)) {
@@ -281,12 +281,12 @@ function hasK3sVariables(inventory: Inventory, hosts: Iterable<string>): boolean
 
 // --- What is not found
 
-function missingGroup(inventory: Inventory, name: string, input: string): FoundCluster {
+function missingGroup(inventory: Inventory, name: string, input: string): DiscoveredCluster {
   const names = inventory.groups.named.map((group) => group.name);
   const message = `The inventory has no group ${name}, which the input ${input} names; it has ${names.join(', ') || 'none'}. ${LEAVE}`;
   const cluster = input === 'cluster-groups' ? name : NAMELESS;
   // Another inventory may have it.
-  return { ...notFound(cluster, 'no-such-group', message, placeOf(inventory, 'all')), isSure: false };
+  return { ...notFound(cluster, 'no-such-group', message, locationOf(inventory, 'all')), isSure: false };
 }
 
 /** Nothing tells which hosts are servers: a guess could make servers of agents. */
@@ -295,8 +295,8 @@ function unclear(
   name: string,
   candidates: readonly string[],
   agentGroups: readonly string[],
-  place: Place,
-): FoundCluster {
+  place: SourceLocation,
+): DiscoveredCluster {
   const list = candidates.map((group) => `${group} (${[...groups.hostsOf(group).keys()].join(', ')})`).join('; ');
   const agents = new Set(agentGroups.flatMap((group) => groups.namesOf(group)));
   const both = [...new Set(candidates.flatMap((group) => groups.namesOf(group)))].filter((host) => agents.has(host));

@@ -1,5 +1,5 @@
-import type { Role } from '../fleet.js';
 import type { Inventory } from '../../inventory/inventory.js';
+import type { Role } from '../fleet.js';
 
 /** What the name of a group says of its hosts' role in a k3s cluster. */
 export interface RoleName {

@@ -1,11 +1,11 @@
-import type { Role } from '../fleet.js';
-import { type FoundCluster, type Member, NAMELESS, NOWHERE, notFound, placeOf } from './discovered-cluster.js';
 import type { Group } from '../../inventory/groups.js';
 import type { Inventory } from '../../inventory/inventory.js';
 import { show } from '../../inventory/value.js';
 import type { Problem } from '../../problem.js';
-import { isClusterName, roleName } from './role-groups.js';
+import type { Role } from '../fleet.js';
 import { VariableReader } from '../variables.js';
+import { type DiscoveredCluster, locationOf, type Member, NAMELESS, NOWHERE, notFound } from './discovered-cluster.js';
+import { isClusterName, roleName } from './role-groups.js';
 
 // Clusters whose hosts say by a variable what they are.
 
@@ -46,7 +46,7 @@ export function byControlNodes(
   inventory: Inventory,
   scope: string | null,
   agentGroups: readonly string[],
-): FoundCluster | null {
+): DiscoveredCluster | null {
   const { groups } = inventory;
   const readers = [...groups.hostsOf(scope ?? 'all')]
     .filter(([name]) => inventory.valuesOf(name, 'k3s_control_node').length > 0)
@@ -59,7 +59,7 @@ export function byControlNodes(
   const apart = holder === 'all' ? groupsWithBoth(inventory, control) : [];
   if (apart.length > 1) {
     const message = `Hosts of ${apart.join(' and of ')} have k3s_control_node: true, and nothing says whether that is one cluster. Name each that is one with the input "cluster-groups: ${apart.join(',')}", or put a group above those that are one.`;
-    return { ...notFound(NAMELESS, 'unclear-roles', message, placeOf(inventory, apart[0] ?? 'all')), isSure: false };
+    return { ...notFound(NAMELESS, 'unclear-roles', message, locationOf(inventory, apart[0] ?? 'all')), isSure: false };
   }
   // Where no group holds them all, other machines are beside them: a storage, a load balancer.
   const isNear = ({ name }: Group): boolean =>
@@ -80,7 +80,10 @@ export function byControlNodes(
  * Hosts with `k3s_role` or the like, of which some say that they are servers and some that they are agents. `named` is
  * what the names of groups say: where they leave no doubt the variables only may not contradict them. Null: groups count.
  */
-export function byRoleVariables(inventory: Inventory, named: readonly FoundCluster[]): readonly FoundCluster[] | null {
+export function byRoleVariables(
+  inventory: Inventory,
+  named: readonly DiscoveredCluster[],
+): readonly DiscoveredCluster[] | null {
   const roles = new Map<string, Role>();
   for (const [name, place] of inventory.groups.hostsOf('all')) {
     const reader = new VariableReader(inventory, name, place);
@@ -89,7 +92,7 @@ export function byRoleVariables(inventory: Inventory, named: readonly FoundClust
     if (server !== undefined) roles.set(name, 'server');
     else if (agent !== undefined) roles.set(name, 'agent');
   }
-  const hasBoth = ({ members }: FoundCluster): boolean => new Set(members.map(({ role }) => role)).size === 2;
+  const hasBoth = ({ members }: DiscoveredCluster): boolean => new Set(members.map(({ role }) => role)).size === 2;
   if (named.length === 0 || !named.every(hasBoth)) {
     if (new Set(roles.values()).size < 2) return null;
     return [bySaidRoles(inventory, holderOf(inventory, [...roles.keys()]), roles, 'k3s_role')];
@@ -109,7 +112,7 @@ function bySaidRoles(
   roles: ReadonlyMap<string, Role>,
   variable: string,
   others = 'its others',
-): FoundCluster {
+): DiscoveredCluster {
   const members = [...inventory.groups.hostsOf(holder)].flatMap(([name, place]): readonly Member[] => {
     const role = roles.get(name);
     return role === undefined ? [] : [{ name, place, role, by: variable }];
@@ -119,7 +122,7 @@ function bySaidRoles(
   const those = holder === 'all' ? 'those' : `those of ${holder}`;
   return {
     name: holder === 'all' ? NAMELESS : holder,
-    place: placeOf(inventory, holder),
+    place: locationOf(inventory, holder),
     members: [...servers, ...agents],
     how: `Servers: ${those} with ${variable} (${servers.length}). Agents: ${others} (${agents.length}).`,
     isSure: true,

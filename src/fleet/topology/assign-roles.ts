@@ -1,12 +1,12 @@
+import type { Problem, Warning } from '../../problem.js';
+import { deprecationWarnings, impliedRoles } from '../deprecated.js';
+import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
+import type { Cluster, ClusterSettings, Host, Role } from '../fleet.js';
+import { joinUrlOf } from '../join-url.js';
+import { PREFIX } from '../variables.js';
 import { collectionWarnings } from './collection-warnings.js';
 import type { DeclaredHost, RoleInput } from './declared-host.js';
-import { deprecationWarnings, impliedRoles } from '../deprecated.js';
-import type { Cluster, ClusterSettings, Host, Role } from '../fleet.js';
-import type { FoundCluster } from '../discovery/discovered-cluster.js';
-import { joinUrlOf } from '../join-url.js';
-import type { Problem, Warning } from '../../problem.js';
-import { clusterProblems, sameOnce } from './validate.js';
-import { PREFIX } from '../variables.js';
+import { clusterProblems, mergeByLocation } from './validate.js';
 
 /** What the topology rule makes of a cluster's hosts, and how it came to it. */
 export interface Roles<H extends RoleInput> {
@@ -48,7 +48,7 @@ export function assignRoles<H extends RoleInput>(hosts: readonly H[], settings: 
  * those found while reading the inventory; any of them makes the cluster invalid.
  */
 export function declareCluster(
-  found: FoundCluster,
+  found: DiscoveredCluster,
   declared: readonly DeclaredHost[],
   problems: readonly Problem[],
 ): Cluster {
@@ -109,11 +109,11 @@ export function declareCluster(
           ],
     hosts,
   };
-  return settings.controller ? turnedOn(cluster) : cluster;
+  return settings.controller ? asEnabled(cluster) : cluster;
 }
 
 /** The cluster as it is with its controller on: every host has the override and its role files. */
-export function turnedOn(cluster: Cluster): Cluster {
+export function asEnabled(cluster: Cluster): Cluster {
   const { settings } = cluster;
   if (settings === null) return cluster;
   const servers = cluster.hosts.filter((host) => host.role === 'server');
@@ -130,7 +130,7 @@ export function turnedOn(cluster: Cluster): Cluster {
 }
 
 /** An even number survives the loss of no more servers than one fewer does. It is no reason to refuse a fleet that runs. */
-function evenServers(found: FoundCluster, servers: readonly DeclaredHost[]): readonly Warning[] {
+function evenServers(found: DiscoveredCluster, servers: readonly DeclaredHost[]): readonly Warning[] {
   const last = servers.at(-1);
   if (last === undefined || servers.length % 2 !== 0) return [];
   const message = `${servers.length} servers survive the loss of ${servers.length / 2 - 1}, just as ${servers.length - 1} would; an odd number is better for ${found.name}.`;
@@ -139,7 +139,7 @@ function evenServers(found: FoundCluster, servers: readonly DeclaredHost[]): rea
 
 /** Hosts that no apply can reach as the inventory describes them; a plan that contacts nobody can do without. */
 function unreachable(declared: readonly DeclaredHost[]): readonly Warning[] {
-  return sameOnce(declared.flatMap(({ obstacle }) => obstacle ?? [])).map((problem) => {
+  return mergeByLocation(declared.flatMap(({ obstacle }) => obstacle ?? [])).map((problem) => {
     const message = `An apply cannot reach ${problem.hosts.join(', ')}: ${problem.message}`;
     return { ...problem, code: 'cannot-connect', message };
   });

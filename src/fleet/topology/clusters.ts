@@ -1,12 +1,12 @@
-import { machineOf } from './connection.js';
-import { type DeclaredHost, declareHost } from './declared-host.js';
-import { findClusters, type GroupInputs } from '../discovery/find-clusters.js';
-import type { Cluster, Fleet } from '../fleet.js';
-import type { FoundCluster } from '../discovery/discovered-cluster.js';
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem } from '../../problem.js';
-import { declareCluster } from './assign-roles.js';
+import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
+import { findClusters, type GroupInputs } from '../discovery/find-clusters.js';
+import type { Cluster, Fleet } from '../fleet.js';
 import { misspelt, PREFIX } from '../variables.js';
+import { declareCluster } from './assign-roles.js';
+import { machineOf } from './connection.js';
+import { type DeclaredHost, declareHost } from './declared-host.js';
 
 /** What an inventory declares, and whether its groups leave no doubt that it is one of a k3s cluster. */
 export interface Declared {
@@ -104,7 +104,7 @@ function misspeltVariables(inventory: Inventory, hosts: readonly DeclaredHost[])
 }
 
 interface Entry {
-  readonly cluster: FoundCluster;
+  readonly cluster: DiscoveredCluster;
   readonly hosts: readonly DeclaredHost[];
 }
 

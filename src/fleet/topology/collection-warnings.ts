@@ -1,7 +1,7 @@
-import { type DeclaredHost, ROLE_SOURCE } from './declared-host.js';
-import type { ClusterSettings } from '../fleet.js';
 import type { Warning } from '../../problem.js';
+import type { ClusterSettings } from '../fleet.js';
 import { ENABLED, PREFIX } from '../variables.js';
+import { type DeclaredHost, ROLE_SOURCE } from './declared-host.js';
 
 const SWITCH = `${PREFIX}role_controller`;
 const DRY_RUN = 'github_runner_arc_role_controller_dry_run';

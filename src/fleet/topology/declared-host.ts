@@ -1,9 +1,8 @@
-import { readConnection, withoutBrackets } from './connection.js';
-import { readRenamed } from '../deprecated.js';
-import type { ClusterSettings, Host, Role, Source } from '../fleet.js';
-import type { Member } from '../discovery/discovered-cluster.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { show } from '../../inventory/value.js';
+import { readRenamed } from '../deprecated.js';
+import type { Member } from '../discovery/discovered-cluster.js';
+import type { ClusterSettings, Host, Role, Source } from '../fleet.js';
 import { isJoinable, parseJoinUrl } from '../join-url.js';
 import {
   ENABLED,
@@ -15,6 +14,7 @@ import {
   sourceOf,
   VariableReader,
 } from '../variables.js';
+import { readConnection, withoutBrackets } from './connection.js';
 
 /** What the topology rule looks at of one host; a `Host` is one too, so that a plan can ask "what if". */
 export type RoleInput = Pick<

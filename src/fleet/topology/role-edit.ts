@@ -1,10 +1,10 @@
-import { ROLE_SOURCE } from './declared-host.js';
+import type { SourceLocation } from '../../problem.js';
 import type { Cluster, Host, Role } from '../fleet.js';
-import type { Place } from '../../problem.js';
 import { PREFIX } from '../variables.js';
+import { ROLE_SOURCE } from './declared-host.js';
 
 /** What to write in the inventory, and where, so that a host has another role. */
-export interface RoleEdit extends Place {
+export interface RoleEdit extends SourceLocation {
   readonly host: string;
   /** In the layout of this inventory: a variable, or the group that the host belongs to. */
   readonly text: string;

@@ -1,15 +1,15 @@
-import type { DeclaredHost } from './declared-host.js';
-import { isPinActive } from '../deprecated.js';
-import type { ClusterSettings, Role } from '../fleet.js';
-import type { FoundCluster } from '../discovery/discovered-cluster.js';
 import { show } from '../../inventory/value.js';
-import { isLoopback, parseJoinUrl } from '../join-url.js';
 import type { Problem, ProblemCode } from '../../problem.js';
+import { isPinActive } from '../deprecated.js';
+import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
+import type { ClusterSettings, Role } from '../fleet.js';
+import { isLoopback, parseJoinUrl } from '../join-url.js';
 import { ENABLED, PREFIX } from '../variables.js';
+import type { DeclaredHost } from './declared-host.js';
 
 /** What the topology rule made of a cluster, for the problems that only the whole shows. */
 export interface Outcome {
-  readonly found: FoundCluster;
+  readonly found: DiscoveredCluster;
   readonly declared: readonly DeclaredHost[];
   readonly settings: ClusterSettings;
   readonly roles: ReadonlyMap<string, Role>;
@@ -22,7 +22,7 @@ export interface Outcome {
 export function clusterProblems(outcome: Outcome): readonly Problem[] {
   return [
     ...settingProblems(outcome),
-    ...sameOnce(outcome.declared.flatMap((host) => host.read.reader.problems)),
+    ...mergeByLocation(outcome.declared.flatMap((host) => host.read.reader.problems)),
     ...bootstrapProblems(outcome),
     ...serverProblems(outcome),
     ...joinProblems(outcome),
@@ -31,7 +31,7 @@ export function clusterProblems(outcome: Outcome): readonly Problem[] {
 }
 
 /** One line that is wrong for many hosts is one problem. */
-export function sameOnce(problems: readonly Problem[]): readonly Problem[] {
+export function mergeByLocation(problems: readonly Problem[]): readonly Problem[] {
   const lines = new Map<string, Problem>();
   for (const problem of problems) {
     const key = JSON.stringify([problem.code, problem.file, problem.line]);

@@ -1,9 +1,9 @@
 import { asset } from '../../assets.js';
-import { compose } from './runtime.js';
-import { look, survey } from './observe.js';
-import { enter, OVERRIDE, ROLE_MOUNT, type Survey } from './project.js';
 import type { Runtime } from '../hosts.js';
 import { failureOf, quote } from '../scripts.js';
+import { inspectProject, observe } from './observe.js';
+import { OVERRIDE, type Project, projectPreamble, ROLE_MOUNT } from './project.js';
+import { compose } from './runtime.js';
 
 const SCRIPT = 'node-entrypoint.sh';
 const ENTRYPOINT = `${ROLE_MOUNT}/${SCRIPT}`;
@@ -12,20 +12,20 @@ const ENTRYPOINT = `${ROLE_MOUNT}/${SCRIPT}`;
 export const composeWithEntrypoint: Runtime = {
   ...compose,
 
-  look: (connection, host) => look(connection, host, ENTRYPOINT),
+  observe: (connection, host) => observe(connection, host, ENTRYPOINT),
 
-  async carryOut(connection, host, step, seen, like) {
-    const failure = await compose.carryOut(connection, host, step, seen, like);
+  async executeStep(connection, host, step, seen, like) {
+    const failure = await compose.executeStep(connection, host, step, seen, like);
     if (failure !== null || step.action !== 'install-guards') return failure;
-    const project = await survey({ connection, host });
+    const project = await inspectProject({ connection, host });
     if ('kind' in project) return project.message;
-    const reason = failureOf(await connection.run(enter(host) + installScript(project), '', 60));
+    const reason = failureOf(await connection.run(projectPreamble(host) + installScript(project), '', 60));
     return reason === null ? null : `The entrypoint could not be replaced: ${reason}.`;
   },
 };
 
 /** Writes the script before the override that refers to it. No container is recreated. */
-function installScript({ definitions }: Survey): string {
+function installScript({ definitions }: Project): string {
   const mount = `{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }`;
   const services = Object.entries(definitions).map(([role, definition]) =>
     definition === null

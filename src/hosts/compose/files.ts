@@ -1,13 +1,13 @@
 import type { Host } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../plan/observation.js';
-import { type EnvEdit, editsForJoinUrl } from './env.js';
-import { isMounted, OVERRIDE, ROLE_FILES, ROLE_MOUNT, type Survey } from './project.js';
 import { quote } from '../scripts.js';
+import { type EnvEdit, editsForJoinUrl } from './env.js';
+import { isMounted, OVERRIDE, type Project, ROLE_FILES, ROLE_MOUNT } from './project.js';
 
 // Scripts that write and remove fleet-role's files in a Compose project directory. None of them touches a container.
 
 /** Replaces files of the role directory one by one, each at once; null removes one. */
-export function write(files: Readonly<Record<string, string | null>>): string {
+export function writeRoleFiles(files: Readonly<Record<string, string | null>>): string {
   const each = Object.entries(files).map(([name, text]) =>
     text === null
       ? `rm -f ${name}`
@@ -34,7 +34,7 @@ cp -p .env .env.new && { sed ${["''", ...changes].map((each) => `-e ${each}`).jo
  * Lists the file that mounts the role directory, as the collection does where the controller is on. Its own file is taken
  * where there is one. A lost role directory must not look like one that says nothing: hence \`create_host_path\`.
  */
-export function listOverride({ containers, definitions, env }: Survey): string {
+export function listOverride({ containers, definitions, env }: Project): string {
   const all = Object.values(definitions).filter((each) => each !== null);
   if (all.every((each) => isMounted(null, each))) return 'mkdir -p fleet-role.d';
   const mount = `volumes: [{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }]`;
@@ -64,11 +64,11 @@ function keepsOverride(host: Host): boolean {
   return keepsRoleFile(host) || host.pinned || host.composeFiles.some(isOverride);
 }
 
-function removableRoleFiles(host: Host, { files }: Survey): readonly string[] {
+function removableRoleFiles(host: Host, { files }: Project): readonly string[] {
   return ROLE_FILES.filter((name) => files.has(name) && !(keepsRoleFile(host) && SHARED_FILES.includes(name)));
 }
 
-function editsToUnlistOverride({ env }: Survey): readonly EnvEdit[] {
+function editsToUnlistOverride({ env }: Project): readonly EnvEdit[] {
   return env.flatMap(({ name, value, line }) => {
     const files = name === 'COMPOSE_FILE' ? value.split(':') : [];
     if (!files.some(isOverride)) return [];
@@ -78,14 +78,14 @@ function editsToUnlistOverride({ env }: Survey): readonly EnvEdit[] {
 }
 
 /** Earlier releases wrote a changed join URL to the join-url file only, so .env may still name a former server. */
-function editsToKeepJoinUrl(host: Host, { env, files }: Survey): readonly EnvEdit[] {
+function editsToKeepJoinUrl(host: Host, { env, files }: Project): readonly EnvEdit[] {
   const url = files.get('join-url') ?? '';
   const isLost = /^https:\/\/[\w.:[\]-]+$/.test(url) && !keepsRoleFile(host) && !host.bootstrap;
   return isLost ? editsForJoinUrl(env, host.role, url) : [];
 }
 
 /** What `removeManagedFiles` would remove from this host. */
-export function managedFilesOf(host: Host, survey: Survey): ReachedHost['managedFiles'] {
+export function managedFilesOf(host: Host, survey: Project): ReachedHost['managedFiles'] {
   const files = removableRoleFiles(host, survey);
   const hasOverride = !keepsOverride(host) && (survey.override !== null || editsToUnlistOverride(survey).length > 0);
   if (files.some((name) => !SHARED_FILES.includes(name)) || (hasOverride && survey.override === 'own')) return 'own';
@@ -96,10 +96,12 @@ export function managedFilesOf(host: Host, survey: Survey): ReachedHost['managed
  * Removes the override and the role files, except what the collection keeps. The override is unlisted first, because
  * Compose fails on a missing file. The role directory stays: running containers mount it and cannot restart without it.
  */
-export function removeManagedFiles(host: Host, survey: Survey): string {
+export function removeManagedFiles(host: Host, survey: Project): string {
   const override = keepsOverride(host) ? '' : `${editEnv(editsToUnlistOverride(survey))}rm -f ${OVERRIDE} || exit 1\n`;
   const files = removableRoleFiles(host, survey).map((name) => [name, null]);
   return (
-    editEnv(editsToKeepJoinUrl(host, survey)) + override + (files.length === 0 ? '' : write(Object.fromEntries(files)))
+    editEnv(editsToKeepJoinUrl(host, survey)) +
+    override +
+    (files.length === 0 ? '' : writeRoleFiles(Object.fromEntries(files)))
   );
 }

@@ -11,32 +11,32 @@ import {
   type Unreachable,
   unknown,
 } from '../../plan/observation.js';
+import type { Peer } from '../hosts.js';
+import { firstLine } from '../output.js';
+import { failureOf, quote } from '../scripts.js';
+import type { Connection, Result } from '../ssh/connection.js';
+import { upgradeScript } from '../upgrade/compose.js';
 import { joinUrlIn } from './env.js';
 import { keepsRoleFile, managedFilesOf } from './files.js';
 import {
   type Container,
   DATA,
-  enter,
+  inspectScript,
   isMounted,
+  type Project,
+  parseProject,
+  projectPreamble,
   ROLE_MOUNT,
-  readSurvey,
-  type Survey,
-  surveyScript,
 } from './project.js';
-import type { Connection, Result } from '../ssh/connection.js';
-import type { Peer } from '../hosts.js';
-import { failureOf, quote } from '../scripts.js';
-import { upgradeScript } from '../upgrade/compose.js';
-import { clean } from '../output.js';
 
 const LOOK_SECONDS = 60;
 
-export const other = (role: Role): Role => (role === 'server' ? 'agent' : 'server');
+export const otherRole = (role: Role): Role => (role === 'server' ? 'agent' : 'server');
 
 /** What Docker and Compose say of a host. */
-export async function survey({ connection, host }: Peer): Promise<Survey | Unreachable> {
-  const result = await connection.run(surveyScript(host), '', LOOK_SECONDS);
-  return result.kind === 'done' ? readSurvey(result) : unreachable(host, result);
+export async function inspectProject({ connection, host }: Peer): Promise<Project | Unreachable> {
+  const result = await connection.run(inspectScript(host), '', LOOK_SECONDS);
+  return result.kind === 'done' ? parseProject(result) : unreachable(host, result);
 }
 
 function unreachable(host: Host, result: Exclude<Result, { kind: 'done' }>): Unreachable {
@@ -48,13 +48,13 @@ function unreachable(host: Host, result: Exclude<Result, { kind: 'done' }>): Unr
  * Looks at a Compose host in two commands: what Docker and Compose say, then what is in the containers. `entrypoint` is
  * given when installing the guards replaces the services' own.
  */
-export async function look(connection: Connection, host: Host, entrypoint?: string): Promise<HostObservation> {
-  const seen = await survey({ connection, host });
+export async function observe(connection: Connection, host: Host, entrypoint?: string): Promise<HostObservation> {
+  const seen = await inspectProject({ connection, host });
   if ('kind' in seen) return seen;
   const containers = Object.values(seen.containers).filter((each) => each !== null);
-  const result = await connection.run(`${enter(host, ':')}${insideScript(containers)}`, '', LOOK_SECONDS);
+  const result = await connection.run(`${projectPreamble(host, ':')}${insideScript(containers)}`, '', LOOK_SECONDS);
   if (result.kind !== 'done') return unreachable(host, result);
-  const observed = observe(host, seen, result.stdout, entrypoint !== undefined);
+  const observed = toObservation(host, seen, result.stdout, entrypoint !== undefined);
   const isPending =
     entrypoint !== undefined && Object.values(seen.definitions).some((each) => each && each.entrypoint !== entrypoint);
   return isPending ? { ...observed, hasGuards: false } : observed;
@@ -121,10 +121,12 @@ function readInside(role: Role, text: string) {
   const has = (trace: string): Known<boolean> => {
     const copy = lines.find((line) => line.startsWith(`copy ${trace} `))?.slice(`copy ${trace} `.length);
     if (copy === undefined) {
-      return lines.includes('end') ? known(lines.includes(`there ${trace}`)) : unknown(clean(lines[0] ?? 'no answer'));
+      return lines.includes('end')
+        ? known(lines.includes(`there ${trace}`))
+        : unknown(firstLine(lines[0] ?? 'no answer'));
     }
     if (copy.startsWith(trace.split('/').at(-1) ?? '')) return known(true);
-    return /could not find|no such/i.test(copy) ? known(false) : unknown(clean(copy));
+    return /could not find|no such/i.test(copy) ? known(false) : unknown(firstLine(copy));
   };
   const runs = lines.filter((line) => line.startsWith('runs '));
   return {
@@ -141,14 +143,14 @@ function readInside(role: Role, text: string) {
 type Inside = ReturnType<typeof readInside>;
 
 /** The container whose settings describe the node: that of the role file's role, else one that is up. */
-export function currentContainer({ containers, files }: Survey): Container | undefined {
+export function currentContainer({ containers, files }: Project): Container | undefined {
   const all = [containers.server, containers.agent].filter((each) => each !== null);
   return all.find(({ role }) => role === files.get('role')) ?? all.find(isUp) ?? all[0];
 }
 
 /** Every entrypoint gives a server the join-url file. The collection's gives an agent only K3S_URL, which comes from .env. */
 function joinUrlOf(
-  { files, env }: Survey,
+  { files, env }: Project,
   container: Container,
   { isOwnEntrypoint }: Inside,
 ): Pick<ReachedHost, 'joinUrl' | 'hasStaleJoinUrl'> {
@@ -160,8 +162,8 @@ function joinUrlOf(
   return { joinUrl, hasStaleJoinUrl: container.role === 'agent' && isUp(container) && joinUrl !== container.joinUrl };
 }
 
-function observe(host: Host, seen: Survey, text: string, replacesEntrypoint: boolean): ReachedHost {
-  const { containers, definitions, files, dockerSays, projectSays } = seen;
+function toObservation(host: Host, seen: Project, text: string, replacesEntrypoint: boolean): ReachedHost {
+  const { containers, definitions, files, dockerError, composeError } = seen;
   const inside = { server: readInside('server', text), agent: readInside('agent', text) };
   const service = (role: Role): ServiceObservation => {
     const container = containers[role];
@@ -183,7 +185,7 @@ function observe(host: Host, seen: Survey, text: string, replacesEntrypoint: boo
   const data = dataOf(seen, inside);
   return {
     kind: 'reached',
-    services: dockerSays === null ? known(services) : unknown(`docker: ${dockerSays}`),
+    services: dockerError === null ? known(services) : unknown(`docker: ${dockerError}`),
     roleFile,
     // Whatever Compose makes next is mounted: what runs may need a restart for it.
     hasGuards:
@@ -202,8 +204,8 @@ function observe(host: Host, seen: Survey, text: string, replacesEntrypoint: boo
     token: all.length === 0 ? unknown('no container shows it') : known(all.some((each) => each.token)),
     dataDir: DATA,
     obstacle:
-      projectSays !== null
-        ? `Its Compose project cannot be used: ${projectSays}.`
+      composeError !== null
+        ? `Its Compose project cannot be used: ${composeError}.`
         : obstacleOf(seen, inside, replacesEntrypoint),
   };
 }
@@ -215,13 +217,13 @@ function stateOf(container: Container, inside: Inside): ServiceState {
 }
 
 /** The entrypoint of `role` obeys the role directory. One without a container is known by the other, which has the same. */
-function obeys({ containers, definitions }: Survey, inside: { readonly [R in Role]: Inside }, role: Role): boolean {
+function obeys({ containers, definitions }: Project, inside: { readonly [R in Role]: Inside }, role: Role): boolean {
   if (containers[role] !== null) return inside[role].obeys;
-  return inside[other(role)].obeys && definitions[role]?.entrypoint === containers[other(role)]?.entrypoint;
+  return inside[otherRole(role)].obeys && definitions[role]?.entrypoint === containers[otherRole(role)]?.entrypoint;
 }
 
 function obstacleOf(
-  { containers, definitions }: Survey,
+  { containers, definitions }: Project,
   inside: { readonly [R in Role]: Inside },
   replacesEntrypoint: boolean,
 ): string | null {
@@ -240,7 +242,7 @@ const makeOne = (service: string): string =>
 
 /** What a server would start from, in its own container or in the volume that it shares with the agent's. */
 function dataOf(
-  seen: Survey,
+  seen: Project,
   inside: { readonly [R in Role]: Inside },
 ): { readonly datastore: Known<DatastoreObservation>; readonly tombstone: Known<boolean> } {
   const { containers, definitions, volumes } = seen;

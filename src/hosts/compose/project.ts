@@ -1,9 +1,9 @@
 import type { Host, Role } from '../../fleet/fleet.js';
-import { ENV_NAMES, type EnvVariable } from './env.js';
-import type { Result } from '../ssh/connection.js';
+import { firstLine } from '../output.js';
 import { quote } from '../scripts.js';
+import type { Result } from '../ssh/connection.js';
 import { FORMAT_1_SURVEY, type Format1, readFormat1 } from '../upgrade/compose.js';
-import { clean } from '../output.js';
+import { ENV_NAMES, type EnvVariable } from './env.js';
 
 /** Where both services see the role directory. */
 export const ROLE_MOUNT = '/etc/github-runner';
@@ -41,7 +41,7 @@ export interface Definition {
 }
 
 /** What one command tells about a Compose host. */
-export interface Survey {
+export interface Project {
   /** The trimmed contents of those `ROLE_FILES` that exist. */
   readonly files: ReadonlyMap<string, string>;
   /** Whether fleet-role or another tool wrote the override file; null if there is none. */
@@ -53,16 +53,16 @@ export interface Survey {
   /** The volumes that are there, by the names that the Compose files give them. */
   readonly volumes: ReadonlySet<string>;
   /** Docker's own words when it does not answer. */
-  readonly dockerSays: string | null;
+  readonly dockerError: string | null;
   /** Why the Compose project cannot be used, in the words of Compose or ours. */
-  readonly projectSays: string | null;
+  readonly composeError: string | null;
 }
 
 /**
  * The beginning of every command for a Compose host: in its project directory, with `compose` as the shell's name for
  * Compose on that project. `$1` is the connecting user's home.
  */
-export function enter(host: Host, otherwise = 'exit 1'): string {
+export function projectPreamble(host: Host, otherwise = 'exit 1'): string {
   const home = /^~(?=\/|$)/.test(host.directory);
   const directory = home ? `"$1"${quote(host.directory.slice(1))}` : quote(host.directory);
   // Without COMPOSE_FILE in .env Compose knows nothing of the files that only the inventory names.
@@ -90,10 +90,10 @@ const CONTAINER =
   );
 
 /** The script whose answer `readSurvey` reads. `--no-interpolate` keeps the secrets of .env on the host. */
-export function surveyScript(host: Host): string {
+export function inspectScript(host: Host): string {
   const names = [host.containers.k3s, host.containers['k3s-agent']].map(quote).join(' ');
   const label = '--filter "label=com.docker.compose.project=$project"';
-  return `${enter(host, `{ echo 'project its directory is not there'; cd /; }`)}
+  return `${projectPreamble(host, `{ echo 'project its directory is not there'; cd /; }`)}
 for file in ${ROLE_FILES.join(' ')}; do
   [ ! -e "fleet-role.d/$file" ] || printf '%s %s\\n' "$file" "$(tr -s '[:space:]' ' ' <"fleet-role.d/$file")"
 done
@@ -109,7 +109,7 @@ echo config
 `;
 }
 
-export function readSurvey(result: Result & { readonly kind: 'done' }): Survey {
+export function parseProject(result: Result & { readonly kind: 'done' }): Project {
   const [before = '', json = ''] = result.stdout.split(/^config$/m);
   const [text = '', refused = ''] = json.split(/^project /m);
   const project = text.trim() === '' ? {} : JSON.parse(text);
@@ -137,8 +137,8 @@ export function readSurvey(result: Result & { readonly kind: 'done' }): Survey {
     containers: byRole(containers),
     definitions: byRole(readServices(project.services ?? {})),
     volumes: new Set([...told('volume'), ...external.map(([name]) => name)]),
-    dockerSays: clean(told('docker').join('\n')) || null,
-    projectSays: clean(told('project').join('\n') + refused) || null,
+    dockerError: firstLine(told('docker').join('\n')) || null,
+    composeError: firstLine(told('project').join('\n') + refused) || null,
   };
 }
 

@@ -1,13 +1,13 @@
 import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import { type ReachedHost, type ServiceObservation, valueOr } from '../../plan/observation.js';
-import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './env.js';
-import { editEnv, listOverride, removeManagedFiles, write } from './files.js';
-import { currentContainer, instanceOf, isUp, look, other, survey } from './observe.js';
-import { type Container, DATA, enter, type Survey } from './project.js';
 import type { HostStep, Runtime } from '../hosts.js';
 import { failureOf, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
 import { upgradeScript } from '../upgrade/compose.js';
+import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './env.js';
+import { editEnv, listOverride, removeManagedFiles, writeRoleFiles } from './files.js';
+import { currentContainer, inspectProject, instanceOf, isUp, observe, otherRole } from './observe.js';
+import { type Container, DATA, type Project, projectPreamble } from './project.js';
 
 /** k3s stops etcd first and the rest five seconds later; the pods of a busy node take their time. */
 const STOP = 'docker stop -t 60';
@@ -16,30 +16,30 @@ const BUILD_SECONDS = 900;
 
 /** k3s in the containers of a Compose project, one service for each role. */
 export const compose: Runtime = {
-  look,
+  observe,
 
-  async carryOut(connection, host, step, seen, like) {
+  async executeStep(connection, host, step, seen, like) {
     const run = async (script: string, seconds = 60): Promise<string | null> =>
-      sentence(failureOf(await connection.run(`${enter(host)}${script}`, '', seconds)));
+      sentence(failureOf(await connection.run(`${projectPreamble(host)}${script}`, '', seconds)));
     switch (step.action) {
       case 'write-role': {
         const role = step.role === 'nobody' ? '' : step.role;
         // Whom to ask before a first bootstrap, for a project that gives its servers no K3S_TLS_SAN_LIST.
         const servers = role === null ? null : host.tlsSans.join(' ');
-        return run(write({ servers, 'applied-role': host.eligible === true ? role : null, role }));
+        return run(writeRoleFiles({ servers, 'applied-role': host.eligible === true ? role : null, role }));
       }
       case 'write-identity':
-        return run(write({ cluster: step.identity }));
+        return run(writeRoleFiles({ cluster: step.identity }));
       default: {
-        const found = await survey({ connection, host });
+        const found = await inspectProject({ connection, host });
         if ('kind' in found) return found.message;
         const upgrade = ['install-guards', 'remove-guards'].includes(step.action) ? upgradeScript(found) : '';
         const failure = upgrade === '' ? null : await run(upgrade);
         if (failure !== null) return failure;
         // The upgrade can shift the line numbers of .env.
-        const now = upgrade === '' ? found : await survey({ connection, host });
+        const now = upgrade === '' ? found : await inspectProject({ connection, host });
         if ('kind' in now) return now.message;
-        const peer = like?.host.runtime === 'compose' ? await survey(like) : null;
+        const peer = like?.host.runtime === 'compose' ? await inspectProject(like) : null;
         if (peer !== null && 'kind' in peer) return peer.message;
         const work = workOn(host, step, seen, now, peer?.env ?? []);
         return 'script' in work ? run(work.script, work.seconds) : work.done;
@@ -47,7 +47,7 @@ export const compose: Runtime = {
     }
   },
 
-  inside({ dockerContext }, container) {
+  execPrefix({ dockerContext }, container) {
     return ['docker', ...(dockerContext ? ['--context', dockerContext] : []), 'exec', '-i', container];
   },
 };
@@ -95,9 +95,9 @@ carry() {
 
 const IDENTITY = ['/etc/rancher/node', '/var/lib/tailscale'];
 
-function workOn(host: Host, step: HostStep, seen: ReachedHost, now: Survey, peer: readonly EnvVariable[]): Work {
-  const { containers, definitions, dockerSays, projectSays } = now;
-  const said = dockerSays ?? projectSays;
+function workOn(host: Host, step: HostStep, seen: ReachedHost, now: Project, peer: readonly EnvVariable[]): Work {
+  const { containers, definitions, dockerError, composeError } = now;
+  const said = dockerError ?? composeError;
   if (said !== null) return { done: `${said}.` };
   const before = valueOr(seen.services, null);
   /** k3s runs there as far as anybody knows: it is up, and the plan did not see that the guards hold it. */
@@ -109,9 +109,9 @@ function workOn(host: Host, step: HostStep, seen: ReachedHost, now: Survey, peer
    * go with the old container, where no volume has it, waits in that of the other service meanwhile.
    */
   const make = (role: Role, stop = ''): string => {
-    const [old, spare] = [containers[role], containers[other(role)]];
+    const [old, spare] = [containers[role], containers[otherRole(role)]];
     const isKept = IDENTITY.every((path) => old?.mounts.some((mount) => mount.Destination === path));
-    const keep = `spare=$(make ${service(other(role))}) || exit 1\ncarry ${old?.id} "$spare"\n`;
+    const keep = `spare=$(make ${service(otherRole(role))}) || exit 1\ncarry ${old?.id} "$spare"\n`;
     const before = old !== null && !isKept ? keep : `spare=${spare?.id ?? ''}\n`;
     return `${VERBS}${before}${stop}new=$(make ${service(role)}) || exit 1\n[ -z "$spare" ] || carry "$spare" "$new"\n`;
   };
@@ -130,20 +130,21 @@ function workOn(host: Host, step: HostStep, seen: ReachedHost, now: Survey, peer
       }
       // The collection gives its bootstrap server no URL in .env. The file takes precedence there.
       const inEnv = role === 'server' && host.bootstrap ? '' : step.url;
-      return { script: write({ 'join-url': step.url }) + editEnv(editsForJoinUrl(now.env, role, inEnv)) };
+      return { script: writeRoleFiles({ 'join-url': step.url }) + editEnv(editsForJoinUrl(now.env, role, inEnv)) };
     }
     case 'prepare-service': {
       if (definitions[step.role] === null) {
         return { done: `No Compose file has a service that runs k3s ${step.role}.` };
       }
       const settings = { ...step, nodeName: seen.nodeName, agentContainer: host.containers['k3s-agent'] };
-      const edits = write({ 'join-url': step.joinUrl }) + editEnv(editsForRole(now.env, step.role, settings, peer));
+      const edits =
+        writeRoleFiles({ 'join-url': step.joinUrl }) + editEnv(editsForRole(now.env, step.role, settings, peer));
       return { script: `${edits}${isRunning(step.role) ? '' : make(step.role)}`, seconds: BUILD_SECONDS };
     }
     case 'start-service':
       if (isRunning(step.role) && before?.[step.role].state === 'running') return { done: null };
-      if (isRunning(other(step.role))) {
-        const name = containers[other(step.role)]?.name;
+      if (isRunning(otherRole(step.role))) {
+        const name = containers[otherRole(step.role)]?.name;
         return { done: `The container ${name} runs k3s, and two of them never run on one host: stop it first.` };
       }
       // Restarted, because one that the guards hold is up.

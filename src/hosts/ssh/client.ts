@@ -15,8 +15,11 @@ import { execute } from './shell.js';
 export function writeSshFiles(directory: string, options: ConnectorOptions): void {
   const keys = options.privateKeys.map((key, index) => [keyName(index), key] as const);
   const config = [
-    ...['BatchMode yes', 'ConnectTimeout 15', 'ServerAliveInterval 15'],
-    ...['StrictHostKeyChecking yes', 'UserKnownHostsFile known_hosts'],
+    'BatchMode yes',
+    'ConnectTimeout 15',
+    'ServerAliveInterval 15',
+    'StrictHostKeyChecking yes',
+    'UserKnownHostsFile known_hosts',
     // Seconds that a shared connection waits for another command: a run that was killed does not close it.
     'ControlPersist 120',
     ...(options.sshUser === null ? [] : [`User ${options.sshUser}`]),
@@ -46,7 +49,10 @@ export function sshArguments(name: string, connection: HostConnection, options: 
   );
   const ownFile = options.useInventoryKeyFiles && options.privateKeys.length === 0 ? keyFile : null;
   return [
-    ...['-F', 'config', '-p', String(port)],
+    '-F',
+    'config',
+    '-p',
+    String(port),
     ...(user === null ? [] : ['-l', user]),
     ...(ownFile === null ? [] : ['-i', ownFile.startsWith('~') ? ownFile : resolve(ownFile)]),
     ...settings,

@@ -5,8 +5,8 @@ import { messageOf } from '../../errors.js';
 import type { HostConnection } from '../../fleet/fleet.js';
 import type { Logger } from '../../log.js';
 import type { Unreachable } from '../../plan/observation.js';
-import { type Ended, execute, frame } from './shell.js';
 import { loginFailure, oneLine, type SshLogin, sshArguments, sshLogin, unreachable, writeSshFiles } from './client.js';
+import { type Ended, execute, frame } from './shell.js';
 
 /** What became of one script on one host: always a value, never an exception. */
 export type Result =

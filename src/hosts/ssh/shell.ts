@@ -27,8 +27,11 @@ export function execute(
       program,
       args,
       {
-        ...{ cwd: options.cwd, signal: options.signal, timeout: options.seconds * 1000 },
-        ...{ killSignal: 'SIGKILL', maxBuffer: Number.POSITIVE_INFINITY },
+        cwd: options.cwd,
+        signal: options.signal,
+        timeout: options.seconds * 1000,
+        killSignal: 'SIGKILL',
+        maxBuffer: Number.POSITIVE_INFINITY,
         // The words of ssh are read.
         env: { ...Object.fromEntries(environment), LC_ALL: 'C' },
       },

@@ -19,13 +19,46 @@ export interface K3sService {
  * `resolv-conf` is left out, since tools give each role its own.
  */
 const OF_NODE: ReadonlySet<string> = new Set([
-  ...['data-dir', 'node-name', 'with-node-id', 'node-label', 'node-taint', 'node-ip', 'node-external-ip'],
-  ...['node-internal-dns', 'node-external-dns', 'bind-address', 'flannel-iface', 'flannel-conf', 'flannel-cni-conf'],
-  ...['kubelet-arg', 'kube-proxy-arg', 'protect-kernel-defaults', 'selinux', 'rootless', 'lb-server-port', 'docker'],
-  ...['container-runtime-endpoint', 'image-service-endpoint', 'default-runtime', 'pause-image', 'snapshotter'],
-  ...['private-registry', 'disable-default-registry-endpoint', 'airgap-extra-registry', 'nonroot-devices'],
-  ...['image-credential-provider-bin-dir', 'image-credential-provider-config', 'prefer-bundled-bin'],
-  ...['vpn-auth', 'vpn-auth-file', 'debug', 'v', 'vmodule', 'log', 'alsologtostderr', 'enable-pprof'],
+  'data-dir',
+  'node-name',
+  'with-node-id',
+  'node-label',
+  'node-taint',
+  'node-ip',
+  'node-external-ip',
+  'node-internal-dns',
+  'node-external-dns',
+  'bind-address',
+  'flannel-iface',
+  'flannel-conf',
+  'flannel-cni-conf',
+  'kubelet-arg',
+  'kube-proxy-arg',
+  'protect-kernel-defaults',
+  'selinux',
+  'rootless',
+  'lb-server-port',
+  'docker',
+  'container-runtime-endpoint',
+  'image-service-endpoint',
+  'default-runtime',
+  'pause-image',
+  'snapshotter',
+  'private-registry',
+  'disable-default-registry-endpoint',
+  'airgap-extra-registry',
+  'nonroot-devices',
+  'image-credential-provider-bin-dir',
+  'image-credential-provider-config',
+  'prefer-bundled-bin',
+  'vpn-auth',
+  'vpn-auth-file',
+  'debug',
+  'v',
+  'vmodule',
+  'log',
+  'alsologtostderr',
+  'enable-pprof',
 ]);
 
 /** Labels and taints that say what a server is, and so come and go with the role. */
@@ -53,7 +86,7 @@ export function isFlagOn(service: K3sService, flag: string): boolean {
  * The service that `own` becomes in the role of `peer`, as the tool that made both would have written it: the peer's
  * files, in which everything that describes the node is the node's own.
  */
-export function takeAfter(peer: K3sService, own: K3sService | null): K3sService {
+export function deriveConfig(peer: K3sService, own: K3sService | null): K3sService {
   const left = new Set(
     (own?.files ?? []).flatMap((from) => from.settings.filter(isOfNode).map((setting) => ({ from, setting }))),
   );
@@ -97,7 +130,7 @@ function withValue(setting: Setting, value: string): Setting {
 const OF_FIRST: ReadonlySet<string> = new Set(['server', 'cluster-init', 'token', 'token-file', '']);
 
 /** Whether two servers have the same files, and are told the same but for whom they join and what is each node's own. */
-export function isAlike(one: K3sService, other: K3sService): boolean {
+export function hasSameSettings(one: K3sService, other: K3sService): boolean {
   const told = ({ files }: K3sService): string => {
     const settings = files.flatMap((file) =>
       file.settings.filter((each) => !OF_FIRST.has(each.flag) && !isOfNode(each)),
@@ -109,7 +142,7 @@ export function isAlike(one: K3sService, other: K3sService): boolean {
 }
 
 /** The service whose certificates name `to` where they named `from`. */
-export function certifiedAs(service: K3sService, from: string, to: string): K3sService {
+export function replaceTlsSan(service: K3sService, from: string, to: string): K3sService {
   if (from === '' || to === '') return service;
   const files = service.files.map((file) => {
     const settings = file.settings.map((each) =>
@@ -124,7 +157,7 @@ export function certifiedAs(service: K3sService, from: string, to: string): K3sS
  * The service with this join URL ("": with none), written where its tool keeps it; null where the tool keeps none, as for
  * a server that began the cluster. A new service joins even where the peer began the cluster.
  */
-export function joiningThrough(service: K3sService, url: string, isNew: boolean): K3sService | null {
+export function withJoinUrl(service: K3sService, url: string, isNew: boolean): K3sService | null {
   const holding = (flag: string) => service.files.find(({ settings }) => settings.some((each) => each.flag === flag));
   const old = holding('server') === undefined && isNew ? 'cluster-init' : 'server';
   // The collection exadev.github_runner has a file for nothing else.
@@ -134,7 +167,7 @@ export function joiningThrough(service: K3sService, url: string, isNew: boolean)
   const hostOf = (address: string): string => (URL.canParse(address) ? new URL(address).hostname : '');
   const [former, host] = [hostOf(valueOfFlag(service, 'server') ?? ''), hostOf(url)];
   // k3s-io/k3s-ansible names the host that all join through in the certificates of every server.
-  const files = certifiedAs(service, former, host).files.map((file) => {
+  const files = replaceTlsSan(service, former, host).files.map((file) => {
     const settings = file.settings.flatMap((each) => {
       if (each.flag !== old) return [each];
       const value = old === 'server' ? each.values[0] : undefined;

@@ -1,10 +1,10 @@
 import { messageOf } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { Unreachable } from '../../plan/observation.js';
+import { firstLine } from '../output.js';
 import type { Connection } from '../ssh/connection.js';
-import { clean } from '../output.js';
-import { parseConfig, parseEnvironment, parseUnit, type SettingsFile, type TextFile } from './settings.js';
 import { DEFAULT_CONFIG, type K3sService, valueOfFlag } from './derive-config.js';
+import { parseConfig, parseEnvironment, parseUnit, type SettingsFile, type TextFile } from './settings.js';
 
 export const ROLE_DIRECTORY = '/etc/github-runner';
 const CONFIG_DIRECTORY = '/etc/rancher/k3s';
@@ -12,7 +12,7 @@ const CONFIG_DIRECTORY = '/etc/rancher/k3s';
 export const JOIN_FILE = `${ROLE_DIRECTORY}/join.env`;
 
 /** Something on the host that stops a look or a step, in a sentence. */
-export class HostFault extends Error {
+export class HostError extends Error {
   /** Set where the host could not be asked at all. */
   readonly unreachable: Unreachable | null;
 
@@ -58,10 +58,10 @@ export async function run(
 ): Promise<string> {
   const result = await connection.run(script, input.map((line) => `${line}\n`).join(''), seconds);
   if (result.kind === 'done') return result.stdout;
-  if (result.kind === 'unreachable') throw new HostFault(result.message, result);
+  if (result.kind === 'unreachable') throw new HostError(result.message, result);
   if (result.kind === 'exited')
-    throw new HostFault(`The host refused: ${clean(result.stderr) || `exit status ${result.code}`}.`);
-  throw new HostFault(
+    throw new HostError(`The host refused: ${firstLine(result.stderr) || `exit status ${result.code}`}.`);
+  throw new HostError(
     `The host did not finish within ${result.seconds} seconds. Look at what keeps it busy, then run this again.`,
   );
 }
@@ -113,7 +113,7 @@ done`;
 const OWN_GUARD = /^ExecCondition=\S*fleet-role-is\S* \w+ (\/\S+)/m;
 
 /** Looks at a host in two short commands. Throws a HostFault. */
-export async function survey(connection: Connection, host: Host): Promise<Machine> {
+export async function inspectMachine(connection: Connection, host: Host): Promise<Machine> {
   const files = await ask(connection, `{ ${EVERYTHING}\n} 2>/dev/null`);
   const said = (name: string): string => files.get(name)?.text.trim() ?? '';
   const units = [...files.keys()].flatMap((key): Unit | [] => {
@@ -137,9 +137,17 @@ export async function survey(connection: Connection, host: Host): Promise<Machin
 while IFS= read -r path; do [ ! -e "$path" ] || say "$path" </dev/null; done`;
   for (const [path, file] of await ask(connection, script, [ownRoleFile ?? '-', ...marks])) files.set(path, file);
   return {
-    ...{ host, connection, files, units, dataDir, user: said('user'), hostname: said('hostname') },
-    ...{ systemd: Number.parseInt(said('systemd'), 10) || null, isWritable: files.has('writable') },
-    ...{ roleFile: ownRoleFile ?? `${ROLE_DIRECTORY}/role`, hasOwnGuards: ownRoleFile !== undefined },
+    host,
+    connection,
+    files,
+    units,
+    dataDir,
+    user: said('user'),
+    hostname: said('hostname'),
+    systemd: Number.parseInt(said('systemd'), 10) || null,
+    isWritable: files.has('writable'),
+    roleFile: ownRoleFile ?? `${ROLE_DIRECTORY}/role`,
+    hasOwnGuards: ownRoleFile !== undefined,
   };
 }
 
@@ -160,17 +168,19 @@ export function serviceIn(
   const { role, command } = found;
   const config = command.settings.findLast(({ flag }) => flag === 'config')?.values[0] ?? DEFAULT_CONFIG;
   if (!config.startsWith(`${CONFIG_DIRECTORY}/`))
-    throw new HostFault(`${unit} reads ${config}, and fleet-role only what is in ${CONFIG_DIRECTORY}.`);
+    throw new HostError(`${unit} reads ${config}, and fleet-role only what is in ${CONFIG_DIRECTORY}.`);
   const more = [...files.keys()].filter((path) => path.startsWith(`${config}.d/`)).sort();
   const parse = (parser: typeof parseConfig, path: string): SettingsFile => {
     try {
       return parser(path, files.get(path)?.mode ?? null, files.get(path)?.text ?? '');
     } catch (error) {
-      throw new HostFault(`${messageOf(error)}. Correct it, as k3s does not start with it either.`);
+      throw new HostError(`${messageOf(error)}. Correct it, as k3s does not start with it either.`);
     }
   };
   return {
-    ...{ role, unit, path: first.path },
+    role,
+    unit,
+    path: first.path,
     // Its own drop-ins alone: systemd has some for every service.
     others: texts.filter(
       ({ path }) => path.startsWith(first.path) && path !== command.path && !path.endsWith('/fleet-role.conf'),
@@ -212,7 +222,7 @@ done`;
 }
 
 /** Makes files as they should be, and lets systemd read its units again where one of them changed. */
-export async function make({ connection, files }: Machine, wanted: readonly TextFile[]): Promise<void> {
+export async function ensureFiles({ connection, files }: Machine, wanted: readonly TextFile[]): Promise<void> {
   const changed = wanted.filter(({ path, text }) => (files.get(path)?.text ?? null) !== text);
   if (changed.length > 0) await writeFiles(connection, changed);
   if (changed.some(({ path }) => path.includes('/systemd/'))) await run(connection, 'systemctl daemon-reload');

@@ -1,20 +1,20 @@
 import type { Role } from '../../fleet/fleet.js';
 import type { HostAction } from '../../plan/step.js';
-import { parseEnvironment, quoted, type TextFile } from './settings.js';
-import { HostFault, JOIN_FILE, type Machine, make, readFiles, systemctl } from './machine.js';
 import {
-  certifiedAs,
+  deriveConfig,
   filesOf,
   firstAgent,
-  isAlike,
-  joiningThrough,
+  hasSameSettings,
   type K3sService,
-  takeAfter,
+  replaceTlsSan,
+  withJoinUrl,
   withoutServerFlags,
 } from './derive-config.js';
+import { ensureFiles, HostError, JOIN_FILE, type Machine, readFiles, systemctl } from './machine.js';
+import { parseEnvironment, quoted, type TextFile } from './settings.js';
 
 /** Units that last: a tool may begin with a transient one. */
-export function lasting({ units }: Machine): Machine['units'] {
+export function persistentUnits({ units }: Machine): Machine['units'] {
   return units.filter(({ path }) => !path.startsWith('/run/'));
 }
 
@@ -28,13 +28,13 @@ export async function prepare(
   peer: Machine | null,
 ): Promise<void> {
   // Where its tool would say so is known of no peer: it stands in our own file until k3s has done it.
-  if (toEtcd) return make(machine, [{ path: JOIN_FILE, mode: '600', text: 'K3S_CLUSTER_INIT=true\n' }]);
+  if (toEtcd) return ensureFiles(machine, [{ path: JOIN_FILE, mode: '600', text: 'K3S_CLUSTER_INIT=true\n' }]);
   const running = machine.units.find(({ runs }) => runs !== null);
   if (running !== undefined)
-    throw new HostFault(`${running.unit} still runs k3s there. Stop it first: systemctl stop ${running.unit}.`);
-  const former = lasting(machine).find((unit) => unit.role !== role) ?? null;
-  const there = lasting(machine).find((unit) => unit.role === role && isComplete(unit));
-  const example = likePeer(machine, former, role, peer);
+    throw new HostError(`${running.unit} still runs k3s there. Stop it first: systemctl stop ${running.unit}.`);
+  const former = persistentUnits(machine).find((unit) => unit.role !== role) ?? null;
+  const there = persistentUnits(machine).find((unit) => unit.role === role && isComplete(unit));
+  const example = deriveFromPeer(machine, former, role, peer);
   // Who comes back in its own role has what it needs. What lies beside another role may be of long ago, but for the
   // collection, which keeps the files of both.
   const isBack = there !== undefined && (former === null || example === null || machine.hasOwnGuards);
@@ -47,10 +47,10 @@ export async function prepare(
   const marks = ['db/etcd/member/wal', 'db/state.db'].map((name) => `${machine.dataDir}/server/${name}`);
   const joins = role === 'server' && !marks.some((path) => machine.files.has(path));
   if (joins && joinUrl === '')
-    throw new HostFault('There is no server that it could join, and fleet-role begins no cluster.');
+    throw new HostError('There is no server that it could join, and fleet-role begins no cluster.');
   // Where our own file says whom to join, the first server may be told, as its tool has it, that it begins the cluster.
   const isTold = machine.hasOwnGuards || (!isBack && !machine.host.bootstrap);
-  const service = joiningThrough(made, joinUrl, isTold) ?? made;
+  const service = withJoinUrl(made, joinUrl, isTold) ?? made;
   const files = filesOf(machine.hasOwnGuards ? withSans(service, tlsSans) : service);
   const named = peer === null ? [] : await filesNamedIn(service, machine, peer);
   const token = joins && !machine.hasOwnGuards ? await tokenOf(peer ?? machine) : null;
@@ -64,11 +64,11 @@ export async function prepare(
   const gone = former === null ? [] : filesLeftBy(former).filter(goes);
   if (former !== null && gone.some(({ path }) => path === former.path))
     await systemctl(machine, 'disable', former.unit);
-  await make(machine, [...named, join, ...files, ...gone]);
+  await ensureFiles(machine, [...named, join, ...files, ...gone]);
 }
 
 /** What `own` becomes in this role after the example of a peer; null where that has none to give. */
-export function likePeer(
+export function deriveFromPeer(
   { host }: Machine,
   own: K3sService | null,
   role: Role,
@@ -77,10 +77,10 @@ export function likePeer(
   const example = peer?.units.findLast((unit) => unit.role === role && isComplete(unit));
   if (peer === null || example === undefined) return null;
   // Who stays in its role is not to be told anything else at its next start.
-  if (own?.role === role && !isAlike(own, example)) return null;
-  const made = takeAfter(example, own);
+  if (own?.role === role && !hasSameSettings(own, example)) return null;
+  const made = deriveConfig(example, own);
   // Tools name the server that all others join through in the certificates.
-  return host.bootstrap ? certifiedAs(made, peer.host.address, host.address) : made;
+  return host.bootstrap ? replaceTlsSan(made, peer.host.address, host.address) : made;
 }
 
 /** The collection writes every server, and whoever may become one, into the certificates; other tools have lists of their own. */
@@ -103,10 +103,10 @@ export function isComplete({ files }: K3sService): boolean {
 /** What a host gets that has nobody to take after. */
 async function alone(machine: Machine, role: Role, joinUrl: string, former: K3sService | null): Promise<K3sService> {
   if (role === 'agent' && former !== null) {
-    return takeAfter(firstAgent(former, joinUrl, await tokenOf(machine)), former);
+    return deriveConfig(firstAgent(former, joinUrl, await tokenOf(machine)), former);
   }
   const way = 'Run its provisioning tool for it, then run this again.';
-  throw new HostFault(`There is no other ${role} under systemd whose settings it could take. ${way}`);
+  throw new HostError(`There is no other ${role} under systemd whose settings it could take. ${way}`);
 }
 
 /** Files that the settings name and that are not there yet: a token file, the audit policy of the API server. */
@@ -125,7 +125,7 @@ export async function filesNamedIn(service: K3sService, machine: Machine, peer: 
 async function tokenOf({ connection, dataDir, host }: Machine): Promise<string> {
   const path = `${dataDir}/server/token`;
   const token = (await readFiles(connection, [path])).get(path)?.text.trim();
-  if (!token) throw new HostFault(`There is no token to join with: ${path} is missing on ${host.name}.`);
+  if (!token) throw new HostError(`There is no token to join with: ${path} is missing on ${host.name}.`);
   return token;
 }
 

@@ -12,34 +12,34 @@ import {
   unknown,
 } from '../../plan/observation.js';
 import type { HostAction, Step } from '../../plan/step.js';
-import type { Connection } from '../ssh/connection.js';
 import type { Peer } from '../hosts.js';
+import { firstLine } from '../output.js';
+import { SET_DATASTORE_ASIDE } from '../scripts.js';
+import type { Connection } from '../ssh/connection.js';
+import { needsUpgrade, upgrade } from '../upgrade/systemd.js';
+import { filesOf, isFlagOn, valueOfFlag, withJoinUrl } from './derive-config.js';
 import {
+  ensureFiles,
+  HostError,
+  inspectMachine,
+  JOIN_FILE,
+  type Machine,
+  ROLE_DIRECTORY,
+  run,
+  systemctl,
+  type Unit,
+} from './machine.js';
+import {
+  deriveFromPeer,
   filesNamedIn,
   isComplete,
   joinFile,
   joinFileOf,
-  lasting,
-  likePeer,
+  persistentUnits,
   prepare,
   withSans,
 } from './prepare.js';
 import { programOf, type TextFile } from './settings.js';
-import {
-  HostFault,
-  JOIN_FILE,
-  type Machine,
-  make,
-  ROLE_DIRECTORY,
-  run,
-  survey,
-  systemctl,
-  type Unit,
-} from './machine.js';
-import { filesOf, isFlagOn, joiningThrough, valueOfFlag } from './derive-config.js';
-import { SET_DATASTORE_ASIDE } from '../scripts.js';
-import { needsUpgrade, upgrade } from '../upgrade/systemd.js';
-import { clean } from '../output.js';
 
 /** The machines of this run as they were last seen set up for a role: another may take after one that has left it since. */
 const examples = new WeakMap<Connection, Map<Role, Machine>>();
@@ -48,20 +48,20 @@ const IDENTITY_FILE = `${ROLE_DIRECTORY}/cluster`;
 const APPLIED_ROLE_FILE = `${ROLE_DIRECTORY}/applied-role`;
 
 /** Hosts where systemd runs k3s, whatever made their units. */
-export const native = {
-  async look(connection: Connection, host: Host): Promise<HostObservation> {
+export const systemd = {
+  async observe(connection: Connection, host: Host): Promise<HostObservation> {
     try {
-      const machine = await survey(connection, host);
+      const machine = await inspectMachine(connection, host);
       const roles = machine.units.map(({ role }) => [role, machine] as const);
       examples.set(connection, new Map([...(examples.get(connection) ?? []), ...roles]));
       return observationOf(machine);
     } catch (error) {
-      if (!(error instanceof HostFault)) throw error;
+      if (!(error instanceof HostError)) throw error;
       return error.unreachable ?? unseen(error.message, host.dataDir);
     }
   },
 
-  async carryOut(
+  async executeStep(
     connection: Connection,
     host: Host,
     step: Step & HostAction,
@@ -71,17 +71,17 @@ export const native = {
     try {
       const exampleOf = async (role: Role): Promise<Machine | null> =>
         like?.host.runtime === 'native'
-          ? (examples.get(like.connection)?.get(role) ?? (await survey(like.connection, like.host)))
+          ? (examples.get(like.connection)?.get(role) ?? (await inspectMachine(like.connection, like.host)))
           : null;
-      await change(await survey(connection, host), step, seen, exampleOf);
+      await change(await inspectMachine(connection, host), step, seen, exampleOf);
       return null;
     } catch (error) {
-      if (!(error instanceof HostFault)) throw error;
+      if (!(error instanceof HostError)) throw error;
       return error.message;
     }
   },
 
-  inside: (): readonly string[] => [],
+  execPrefix: (): readonly string[] => [],
 };
 
 // --- What is there
@@ -105,7 +105,7 @@ function observationOf(machine: Machine): ReachedHost {
     hasGuards: hasGuards(machine),
     managedFiles: needsUpgrade(machine) || managedPaths(machine).some((path) => files.has(path)) ? 'own' : 'none',
     keepsRoleFile: machine.hasOwnGuards,
-    needsServerPeer: !lasting(machine).some((each) => each.role === 'server' && isComplete(each)),
+    needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && isComplete(each)),
     joinUrl: flag('server') ?? join.url,
     cluster: files.get(IDENTITY_FILE)?.text?.trim() || null,
     nodeName: hasNumber ? null : (flag('node-name') ?? hostname).toLowerCase(),
@@ -119,16 +119,19 @@ function observationOf(machine: Machine): ReachedHost {
 
 function unseen(why: string, dataDir: string): ReachedHost {
   return {
-    ...{ kind: 'reached', services: unknown(why), roleFile: null, hasGuards: false, joinUrl: '', cluster: null },
-    ...{
-      managedFiles: 'none',
-      nodeName: null,
-      datastore: unknown(why),
-      tombstone: unknown(why),
-      token: unknown(why),
-      obstacle: why,
-      dataDir,
-    },
+    kind: 'reached',
+    services: unknown(why),
+    roleFile: null,
+    hasGuards: false,
+    joinUrl: '',
+    cluster: null,
+    managedFiles: 'none',
+    nodeName: null,
+    datastore: unknown(why),
+    tombstone: unknown(why),
+    token: unknown(why),
+    obstacle: why,
+    dataDir,
   };
 }
 
@@ -210,7 +213,7 @@ async function change(
   exampleOf: (role: Role) => Promise<Machine | null>,
 ): Promise<void> {
   const obstacle = obstacleOf(machine);
-  if (obstacle !== null) throw new HostFault(`It cannot be changed: ${obstacle}.`);
+  if (obstacle !== null) throw new HostError(`It cannot be changed: ${obstacle}.`);
   switch (step.action) {
     // systemd heeds a drop-in once it has read it: k3s need not be restarted for its guards.
     case 'install-guards':
@@ -219,7 +222,7 @@ async function change(
     case 'write-role': {
       // Where the host's own guards read it, a missing file would let nothing start.
       if (step.role === null && machine.hasOwnGuards) return;
-      return make(machine, [
+      return ensureFiles(machine, [
         { path: APPLIED_ROLE_FILE, mode: '644', text: machine.host.eligible === true ? step.role : null },
         { path: machine.roleFile, mode: '644', text: step.role },
       ]);
@@ -227,7 +230,7 @@ async function change(
     case 'write-identity': {
       // It has joined: k3s keeps the token itself from now on.
       const joins = joinFile(joinFileOf(machine).url, null);
-      return make(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${step.identity}\n` }, joins]);
+      return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${step.identity}\n` }, joins]);
     }
     case 'write-join-url':
       return writeJoinUrl(machine, step.url, await exampleOf('server'));
@@ -250,19 +253,19 @@ async function change(
 async function upgraded(machine: Machine): Promise<Machine> {
   if (!needsUpgrade(machine)) return machine;
   await upgrade(machine, guardsOf(machine));
-  return survey(machine.connection, machine.host);
+  return inspectMachine(machine.connection, machine.host);
 }
 
 async function installGuards(found: Machine): Promise<void> {
   const machine = await upgraded(found);
   if (machine.hasOwnGuards) return;
-  await make(machine, guardsOf(machine));
+  await ensureFiles(machine, guardsOf(machine));
   // Also where an earlier run died between the two.
   await run(machine.connection, 'systemctl daemon-reload');
-  const { units } = await survey(machine.connection, machine.host);
+  const { units } = await inspectMachine(machine.connection, machine.host);
   const unit = units.find((each) => !isGuarded(each))?.unit;
   if (unit !== undefined)
-    throw new HostFault(
+    throw new HostError(
       `systemd does not heed the guards of ${unit}: look at systemctl cat ${unit} for a drop-in that takes ExecCondition away.`,
     );
 }
@@ -270,18 +273,18 @@ async function installGuards(found: Machine): Promise<void> {
 /** `example` is the server whose place this one takes; null where it keeps its own. */
 async function writeJoinUrl(machine: Machine, url: string, example: Machine | null): Promise<void> {
   // An agent cannot start without a URL, so an idle agent unit on the only server keeps the one it has.
-  const units = lasting(machine).filter(({ role }) => url !== '' || role === 'server');
+  const units = persistentUnits(machine).filter(({ role }) => url !== '' || role === 'server');
   const changed = units.flatMap((unit) => {
     const takesPlace = unit.role === 'server' && !machine.hasOwnGuards;
-    const made = takesPlace ? likePeer(machine, unit, 'server', example) : null;
-    const joining = joiningThrough(made ?? unit, url, false) ?? made;
+    const made = takesPlace ? deriveFromPeer(machine, unit, 'server', example) : null;
+    const joining = withJoinUrl(made ?? unit, url, false) ?? made;
     if (joining === null) return [];
     return machine.hasOwnGuards ? withSans(joining, machine.host.tlsSans) : joining;
   });
   const named = example === null ? [] : await Promise.all(changed.map((unit) => filesNamedIn(unit, machine, example)));
   // Tools give no URL to the server that they take for the first: ours says whom it would join, should it be rejoined.
   const isOurs = !machine.hasOwnGuards && units.some(({ role }) => role === 'server');
-  return make(machine, [
+  return ensureFiles(machine, [
     ...named.flat(),
     ...changed.flatMap(filesOf),
     ...(isOurs ? [joinFile(url, joinFileOf(machine).token)] : []),
@@ -295,10 +298,10 @@ const STEADY_SECONDS = 4;
 async function start(machine: Machine, role: Role): Promise<void> {
   const other = machine.units.find(({ runs }) => runs !== null && runs !== role);
   if (other !== undefined)
-    throw new HostFault(`${other.unit} still runs k3s ${other.runs} there, and both have the same ports and data.`);
-  const found = lasting(machine).findLast((each) => each.role === role);
+    throw new HostError(`${other.unit} still runs k3s ${other.runs} there, and both have the same ports and data.`);
+  const found = persistentUnits(machine).findLast((each) => each.role === role);
   if (found === undefined)
-    throw new HostFault(`It has no unit that starts k3s ${role}. Run its provisioning tool for it.`);
+    throw new HostError(`It has no unit that starts k3s ${role}. Run its provisioning tool for it.`);
   const { unit } = found;
   // The unit may be new, and its data elsewhere than the guards were told.
   if (!isGuarded(found) || !hasGuards(machine)) await installGuards(machine);
@@ -318,15 +321,15 @@ async function start(machine: Machine, role: Role): Promise<void> {
 }
 
 /** Says what the journal says, without a token that k3s might print. */
-async function ended({ connection }: Machine, unit: string, what: string): Promise<HostFault> {
+async function ended({ connection }: Machine, unit: string, what: string): Promise<HostError> {
   const journal = await run(connection, 'read -r unit && journalctl --no-pager -o cat -n 50 -u "$unit"', [unit]).catch(
     () => '',
   );
   const line = journal
     .split('\n')
     .findLast((each) => /fleet-role: |level=(fatal|error)|^(Error|FATA|flag|Incorrect)/.test(each));
-  const said = clean((line ?? '').replace(/K10\w+::\S+/g, '***'));
-  return new HostFault(`${unit} ${what}${said === '' ? '' : `: ${said}`}. Look at journalctl -u ${unit}.`);
+  const said = firstLine((line ?? '').replace(/K10\w+::\S+/g, '***'));
+  return new HostError(`${unit} ${what}${said === '' ? '' : `: ${said}`}. Look at journalctl -u ${unit}.`);
 }
 
 async function stop(machine: Machine, role: Role, seen: ReachedHost): Promise<void> {
@@ -336,7 +339,7 @@ async function stop(machine: Machine, role: Role, seen: ReachedHost): Promise<vo
   const isStarted = ({ runs, properties }: Unit): boolean =>
     runs !== null && properties.get('InvocationID') !== before && properties.get('NRestarts') === '0';
   const other = units.find(isStarted);
-  if (other !== undefined) throw new HostFault(`Somebody started ${other.unit} since this run looked. Run this again.`);
+  if (other !== undefined) throw new HostError(`Somebody started ${other.unit} since this run looked. Run this again.`);
   for (const { unit, path } of units) {
     // Disabled first: a reboot must not bring it back.
     if (!path.startsWith('/run/')) await systemctl(machine, 'disable', unit);
@@ -347,7 +350,7 @@ async function stop(machine: Machine, role: Role, seen: ReachedHost): Promise<vo
 async function setDatastoreAside({ connection, dataDir, units }: Machine): Promise<void> {
   const running = units.find(({ runs }) => runs !== null)?.unit;
   if (running !== undefined)
-    throw new HostFault(`${running} runs k3s there, and its data is moved only while it is stopped.`);
+    throw new HostError(`${running} runs k3s there, and its data is moved only while it is stopped.`);
   await run(connection, `read -r server && set -- "$server"\n${SET_DATASTORE_ASIDE}`, [`${dataDir}/server`]);
 }
 
@@ -362,12 +365,12 @@ async function removeGuards(machine: Machine): Promise<void> {
   // k3s cannot start while a loaded drop-in calls a missing script, so the drop-ins go first. The reload is
   // unconditional because an earlier run may have been interrupted just before it.
   const isDropIn = ({ path }: TextFile): boolean => path.includes('.service.d/');
-  await make(machine, files.filter(isDropIn));
+  await ensureFiles(machine, files.filter(isDropIn));
   await run(machine.connection, 'systemctl daemon-reload');
-  await make(
+  await ensureFiles(
     machine,
     files.filter((file) => !isDropIn(file)),
   );
-  const running = lasting(machine).find(({ runs }) => runs !== null);
+  const running = persistentUnits(machine).find(({ runs }) => runs !== null);
   if (running !== undefined) await systemctl(machine, 'enable', running.unit);
 }

@@ -34,7 +34,13 @@ export interface SettingsFile {
 /** A flag that the environment sets under another name than K3S_ and its own. */
 const VARIABLES: Readonly<Record<string, string>> = { K3S_URL: 'server', K3S_CONFIG_FILE: 'config' };
 const SHORT_FLAGS: Readonly<Record<string, string>> = {
-  ...{ c: 'config', d: 'data-dir', i: 'node-ip', l: 'log', o: 'write-kubeconfig', s: 'server', t: 'token' },
+  c: 'config',
+  d: 'data-dir',
+  i: 'node-ip',
+  l: 'log',
+  o: 'write-kubeconfig',
+  s: 'server',
+  t: 'token',
 };
 /** White space, with line ends that a `\` takes away, then a word that may have quoted parts. */
 const WORD = /(?:\\\n|\s)*((?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\\[^\n]|[^\s\\"'])+)/g;

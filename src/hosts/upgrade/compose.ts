@@ -39,7 +39,7 @@ export function readFormat1(lines: readonly string[]): Format1 {
 export interface Upgradable {
   readonly format1: Format1;
   readonly files: ReadonlyMap<string, string>;
-  readonly dockerSays: string | null;
+  readonly dockerError: string | null;
   readonly containers: { readonly server: { readonly id: string } | null };
 }
 
@@ -47,7 +47,7 @@ export interface Upgradable {
  * The script that upgrades a project directory, or "" if it is up to date. Its commands are atomic and independent of
  * each other. None changes the Compose configuration, so no container is recreated.
  */
-export function upgradeScript({ format1, files, dockerSays, containers: { server } }: Upgradable): string {
+export function upgradeScript({ format1, files, dockerError, containers: { server } }: Upgradable): string {
   const commands = format1.outdatedScripts.map((name) => {
     const temporary = `fleet-role.d/.${name}.new`;
     const write = `printf '%s' ${quote(asset(`node/${name}`))} >${temporary} && chmod 755 ${temporary}`;
@@ -58,7 +58,7 @@ export function upgradeScript({ format1, files, dockerSays, containers: { server
     commands.push(`env=$(readlink -f .env || echo .env) && ${write} && ${replace('"$env.new"', '"$env"')}`);
   }
   // While the role file names anything else, the policy `no` may be all that keeps an unguarded server stopped.
-  if (format1.restartPolicy !== null && files.get('role') === 'server' && dockerSays === null) {
+  if (format1.restartPolicy !== null && files.get('role') === 'server' && dockerError === null) {
     if (server !== null) commands.push(`docker update --restart=${quote(format1.restartPolicy)} ${server.id}`);
     commands.push(`rm -f ${POLICY_FILE}`);
   }

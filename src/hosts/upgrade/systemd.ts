@@ -1,8 +1,9 @@
 // Upgrades a systemd host from stored format 1. See docs/stored-formats.md.
-import { joinFile, joinFileOf, lasting } from '../systemd/prepare.js';
+
+import { filesOf, valueOfFlag, withJoinUrl } from '../systemd/derive-config.js';
+import { ensureFiles, type Machine, ROLE_DIRECTORY, run, systemctl } from '../systemd/machine.js';
+import { joinFile, joinFileOf, persistentUnits } from '../systemd/prepare.js';
 import type { TextFile } from '../systemd/settings.js';
-import { type Machine, make, ROLE_DIRECTORY, run, systemctl } from '../systemd/machine.js';
-import { filesOf, joiningThrough, valueOfFlag } from '../systemd/derive-config.js';
 
 const ENVIRONMENT_FILE = `${ROLE_DIRECTORY}/k3s.env`;
 const ROLE_FILE = `${ROLE_DIRECTORY}/role`;
@@ -33,7 +34,7 @@ export async function upgrade(machine: Machine, guards: readonly TextFile[]): Pr
   const replacements = hasOwnGuards ? fence : guards;
   const replaced = new Set(replacements.map(({ path }) => path));
   const removed = dropIns.filter((path) => !replaced.has(path));
-  await make(machine, [...joinSettings(machine), ...replacements, ...removed.map(deletion)]);
+  await ensureFiles(machine, [...joinSettings(machine), ...replacements, ...removed.map(deletion)]);
   // An interrupted run may have written every file without reloading.
   await run(machine.connection, 'systemctl daemon-reload');
 
@@ -42,16 +43,16 @@ export async function upgrade(machine: Machine, guards: readonly TextFile[]): Pr
     await systemctl(machine, 'enable', server.unit);
   }
   const unused = hasOwnGuards ? [ROLE_FILE, `${ROLE_DIRECTORY}/fleet-role-is.sh`] : [];
-  await make(machine, removable(machine, [...unused, ...OBSOLETE]).map(deletion));
+  await ensureFiles(machine, removable(machine, [...unused, ...OBSOLETE]).map(deletion));
 }
 
 /** The files that give each unit the join URL it has now, once k3s.env no longer overrides its own settings. */
 function joinSettings(machine: Machine): readonly TextFile[] {
-  return lasting(machine).flatMap((unit) => {
+  return persistentUnits(machine).flatMap((unit) => {
     const own = { ...unit, files: unit.files.filter(({ path }) => path !== ENVIRONMENT_FILE) };
     const url = valueOfFlag(unit, 'server');
     if (url === null || own.files.length === unit.files.length) return [];
-    const updated = valueOfFlag(own, 'server') === url ? null : joiningThrough(own, url, false);
+    const updated = valueOfFlag(own, 'server') === url ? null : withJoinUrl(own, url, false);
     const usesJoinFile = unit.role === 'server' && !machine.hasOwnGuards;
     return [
       ...(updated === null ? [] : filesOf(updated)),

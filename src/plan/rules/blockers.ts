@@ -1,17 +1,17 @@
 import { keepsNodeName } from '../../fleet/diff/compare-clusters.js';
 import { withArticle } from '../../fleet/fleet.js';
-import { checkHeadscale, checkSwaps } from './collection.js';
 import type { Facts, HostFacts } from '../facts.js';
 import { valueOr } from '../observation.js';
-import { checkPolicies } from './policy.js';
 import type { Refusal, RefusalCode } from '../refusal.js';
-import { WHEN_GONE } from './membership.js';
+import { checkHeadscale, checkSwaps } from './collection.js';
+import { FORCE_HINT } from './membership.js';
+import { checkPolicies } from './policy.js';
 import { checkClusterLists, checkKubectl, checkSplitServers } from './unknown-state.js';
 
 // What speaks against acting at all: on a whole cluster, or on one host. Rules about members are in `safety.ts`.
 
 /** Why nothing is done in this cluster; empty where nothing speaks against it. */
-export function clusterStops(facts: Facts): readonly Refusal[] {
+export function clusterBlockers(facts: Facts): readonly Refusal[] {
   for (const check of [
     checkSplitServers,
     checkKubectl,
@@ -27,17 +27,17 @@ export function clusterStops(facts: Facts): readonly Refusal[] {
 }
 
 function checkIdentityAndRecord(facts: Facts): readonly Refusal[] {
-  const { members, world, hosts } = facts;
-  const { cluster } = world.desired;
-  const { intent, observed } = world;
+  const { members, state, hosts } = facts;
+  const { cluster } = state.desired;
+  const { intent, observed } = state;
   if (!observed.observed) return [];
   const refuse = (code: RefusalCode, message: string, who = hosts.map(({ name }) => name)): readonly Refusal[] => [
     { code, message, hosts: who },
   ];
   const rejoins = intent.mode === 'rejoin' ? intent.host : null;
-  const strays = members.strays.filter((side) => side.hosts.some((name) => name !== rejoins));
-  if (strays.length > 0 || (members.identity === null && members.strays.length > 0)) {
-    const by = members.strays.map((side) => side.hosts.join(' and ')).join('; ');
+  const strays = members.foreignClusters.filter((side) => side.hosts.some((name) => name !== rejoins));
+  if (strays.length > 0 || (members.identity === null && members.foreignClusters.length > 0)) {
+    const by = members.foreignClusters.map((side) => side.hosts.join(' and ')).join('; ');
     const message =
       members.identity === null
         ? `Two clusters answer under the name ${cluster.name} (${by}), and nothing says which one is the fleet. Stop k3s on the servers of the wrong one, then run this again.`
@@ -69,55 +69,58 @@ function nobodyAnswers(
   facts: Facts,
   refuse: (code: RefusalCode, message: string) => readonly Refusal[],
 ): readonly Refusal[] {
-  const { hosts, world } = facts;
-  const { cluster } = world.desired;
+  const { hosts, state } = facts;
+  const { cluster } = state.desired;
   // Why nobody answers may be a key that no host takes: whoever could not be asked is no lost server.
-  const unobserved = hosts.filter((host) => host.seen !== null && host.service('server') === null);
-  const unreached = unobserved.flatMap((host) => hostStop(facts, host) ?? []);
+  const unobserved = hosts.filter((host) => host.observation !== null && host.service('server') === null);
+  const unreached = unobserved.flatMap((host) => hostBlocker(facts, host) ?? []);
   const servers = hosts.filter((host) => (host.entry.before ?? host.host).role === 'server' || host.isUp('server'));
   // Quorum is reported as lost only if a server's API was queried, or every server was observed.
-  const isUnproven = world.observed.servers.size === 0 && servers.some((host) => unobserved.includes(host));
+  const isUnproven = state.observed.servers.size === 0 && servers.some((host) => unobserved.includes(host));
   if (isUnproven && unreached.length > 0) return unreached;
   const withData = hosts.filter((host) => host.hasDatastore).map(({ name }) => name);
-  const isNew = hosts.every((host) => host.now !== null && !host.isProvisioned);
+  const isNew = hosts.every((host) => host.current !== null && !host.isProvisioned);
   // The fleet's own provisioning begins a cluster, never fleet-role.
   if (isNew) return [];
-  const [silent] = [...world.observed.servers.values()].flatMap(({ identity }) =>
+  const [silent] = [...state.observed.servers.values()].flatMap(({ identity }) =>
     identity.kind === 'unknown' ? [identity.why] : [],
   );
   const says = silent === undefined ? '' : ` (${silent})`;
   const message = `No server of ${cluster.name} answers with a majority${says}, so that nothing can be changed. Start the servers that still have their data${withData.length === 0 ? '' : ` (${withData.join(', ')})`}: more than half of them bring the cluster back. Only when more than half are gone for good: on one that is left run k3s server --cluster-reset, start it, then rejoin each other one with mode: rejoin.`;
-  const mayPass = hosts.some((host) => host.did('start-service')) && ({ mayPass: true } as const);
-  return [...unreached, ...refuse('no-majority', message).map((each) => ({ ...each, ...mayPass }))];
+  const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
+  return [...unreached, ...refuse('no-majority', message).map((each) => ({ ...each, ...retryable }))];
 }
 
 /** Why this host is left alone; null where it does not apply. */
 type HostStop = (facts: Facts, host: HostFacts) => readonly [RefusalCode, string] | null;
 
 /** It cannot be looked at, so it is never assumed to have what it should. */
-const isOutOfReach: HostStop = ({ world }, { seen, member, wanted, name, isMember, node }) => {
-  if (seen?.kind !== 'unreachable') return null;
+const isOutOfReach: HostStop = ({ state }, { observation, member, desiredRole, name, isMember, node }) => {
+  if (observation?.kind !== 'unreachable') return null;
   // Who left, is no member and does not run any more is done with, and a lost member may be taken out by force.
-  if (wanted === 'nobody' && member === 'none' && (!node?.ready || world.intent.forceUnreachable)) return null;
-  if (isMember && world.intent.forceUnreachable && (wanted !== 'server' || world.intent.host === name)) return null;
+  if (desiredRole === 'nobody' && member === 'none' && (!node?.ready || state.intent.forceUnreachable)) return null;
+  if (isMember && state.intent.forceUnreachable && (desiredRole !== 'server' || state.intent.host === name))
+    return null;
   return [
     'unreachable',
-    isMember && wanted !== 'server' ? `${seen.message.replace(/\.?$/, '.')} ${WHEN_GONE}` : seen.message,
+    isMember && desiredRole !== 'server'
+      ? `${observation.message.replace(/\.?$/, '.')} ${FORCE_HINT}`
+      : observation.message,
   ];
 };
 
 /** Its services do not answer, or cannot be changed. */
-const cannotBeChanged: HostStop = (_facts, { now, name }) => {
-  if (now === null) return null;
-  if (now.services.kind === 'unknown') {
-    return ['obstacle', `It is not known what runs on ${name}: ${now.services.why.replace(/\.$/, '')}.`];
+const cannotBeChanged: HostStop = (_facts, { current, name }) => {
+  if (current === null) return null;
+  if (current.services.kind === 'unknown') {
+    return ['obstacle', `It is not known what runs on ${name}: ${current.services.why.replace(/\.$/, '')}.`];
   }
-  return now.obstacle === null ? null : ['obstacle', `${name} cannot be changed: ${now.obstacle}`];
+  return current.obstacle === null ? null : ['obstacle', `${name} cannot be changed: ${current.obstacle}`];
 };
 
 /** Only an agent that keeps running can be managed without knowing its datastore. */
-const hasUnknownDatastore: HostStop = (_facts, { name, unknownState, wanted, runningRole }) => {
-  if (unknownState === null || (wanted === 'agent' && runningRole === 'agent')) return null;
+const hasUnknownDatastore: HostStop = (_facts, { name, unknownState, desiredRole, runningRole }) => {
+  if (unknownState === null || (desiredRole === 'agent' && runningRole === 'agent')) return null;
   return [
     'unknown-state',
     `The k3s data directory on ${name} could not be inspected: ${unknownState}. Fix that, then run this again.`,
@@ -151,21 +154,21 @@ const changesItsName: HostStop = (_facts, { host, entry: { before, leaving, move
 };
 
 /** The machine that answers is another node than the inventory says: a step would hit the wrong one. */
-const isSomebodyElse: HostStop = ({ hosts, members }, { host, now, name, node, isMember, wanted }) => {
-  if (now === null) return null;
-  const [said, declared] = [now.nodeName, host.nodeName];
+const isSomebodyElse: HostStop = ({ hosts, members }, { host, current, name, node, isMember, desiredRole }) => {
+  if (current === null) return null;
+  const [said, declared] = [current.nodeName, host.nodeName];
   if (said !== null && declared !== null && said !== declared && members.nodes?.has(said)) {
     return [
       'unknown-node',
       `${name} is the node ${declared} by the inventory, and the machine that answers is ${said}. Correct its ansible_host, or its github_runner_cluster_node_name.`,
     ];
   }
-  const instances = Object.values(valueOr(now.services, {})).flatMap(({ instance, state }) =>
+  const instances = Object.values(valueOr(current.services, {})).flatMap(({ instance, state }) =>
     state === 'running' ? instance : [],
   );
   const twin = hosts.find((other) => {
-    if (other.host === host || other.now === null || other.now.services.kind === 'unknown') return false;
-    return Object.values(other.now.services.value).some(
+    if (other.host === host || other.current === null || other.current.services.kind === 'unknown') return false;
+    return Object.values(other.current.services.value).some(
       ({ instance }) => instance !== '' && instances.includes(instance),
     );
   });
@@ -175,8 +178,8 @@ const isSomebodyElse: HostStop = ({ hosts, members }, { host, now, name, node, i
       `${name} and ${twin.name} are one machine. Correct ansible_host for the wrong one, or remove it.`,
     ];
   }
-  const runs = Object.values(valueOr(now.services, {})).some(({ state }) => state === 'running');
-  if (!runs || node !== null || isMember || members.nodes === null || wanted === 'nobody') return null;
+  const runs = Object.values(valueOr(current.services, {})).some(({ state }) => state === 'running');
+  if (!runs || node !== null || isMember || members.nodes === null || desiredRole === 'nobody') return null;
   const names = [...members.nodes.keys()].slice(0, 20).join(', ');
   return [
     'unknown-node',
@@ -185,8 +188,8 @@ const isSomebodyElse: HostStop = ({ hosts, members }, { host, now, name, node, i
 };
 
 /** A run that sits on a node would cut itself off when it stops that node. */
-const carriesThisRun: HostStop = ({ world }, { host, name }) =>
-  world.intent.runsOn !== null && world.intent.runsOn === host.nodeName
+const carriesThisRun: HostStop = ({ state }, { host, name }) =>
+  state.intent.runsOn !== null && state.intent.runsOn === host.nodeName
     ? [
         'runs-on-node',
         `The runner of this workflow sits on ${name}, which would be stopped. Run it on a GitHub-hosted runner, or on a machine that stays.`,
@@ -195,9 +198,9 @@ const carriesThisRun: HostStop = ({ world }, { host, name }) =>
 
 /** Before the first complete apply nothing moves: it is declared first, and applied once, what is. */
 const isNotAdopted: HostStop = (facts, host) => {
-  if (facts.isAdopted || facts.world.intent.mode === 'rejoin' || !host.isProvisioned) return null;
+  if (facts.isAdopted || facts.state.intent.mode === 'rejoin' || !host.isProvisioned) return null;
   const runs = host.runningRole;
-  if (runs === host.wanted || (runs === null && host.wanted !== 'server')) return null;
+  if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;
   const is = runs === null ? 'does not run' : `is ${withArticle(runs)}`;
   const way = runs === null ? 'Start it' : `Declare ${host.name} ${withArticle(runs)} until that is done`;
   return [
@@ -209,7 +212,8 @@ const isNotAdopted: HostStop = (facts, host) => {
 /** One server on SQLite cannot hand its data to another, unless both are servers for a while. */
 const hasTheOnlyCopy: HostStop = ({ hosts }, host) => {
   const owner = hosts.find((each) => each.isOnSqlite && each.isUp('server'));
-  if (owner === undefined || owner.wanted === 'server' || (host !== owner && host.wanted !== 'server')) return null;
+  if (owner === undefined || owner.desiredRole === 'server' || (host !== owner && host.desiredRole !== 'server'))
+    return null;
   const out = `First let the cluster grow: declare three servers, ${owner.name} among them, and apply; then take ${owner.name} out.`;
   return [
     'sqlite-moves',
@@ -219,12 +223,12 @@ const hasTheOnlyCopy: HostStop = ({ hosts }, host) => {
 
 /** It is counted as a server and has lost what it served from. */
 const lostItsData: HostStop = (_facts, host) => {
-  if (host.wanted !== 'server' || !host.isMember || host.isRejoined || host.now === null) return null;
+  if (host.desiredRole !== 'server' || !host.isMember || host.needsRejoin || host.current === null) return null;
   if (host.hasDatastore || host.isHealthyVoter || host.did('start-service')) return null;
   if (host.isUp('server') && host.member !== 'voter') return null;
   return [
     'needs-rejoin',
-    `${host.name} is counted as a server, and its data is ${host.hasPast ? 'that of a removed one' : 'gone'}. Give it a fresh start with mode: rejoin and host: ${host.name}.`,
+    `${host.name} is counted as a server, and its data is ${host.hasServerData ? 'that of a removed one' : 'gone'}. Give it a fresh start with mode: rejoin and host: ${host.name}.`,
   ];
 };
 
@@ -249,17 +253,17 @@ const ANY_STOPS: readonly HostStop[] = [
 const CHANGE_STOPS: readonly HostStop[] = [carriesThisRun, isTooOld];
 
 /** Why nothing is done on this host; null where nothing speaks against it. */
-export function hostStop(facts: Facts, host: HostFacts): Refusal | null {
+export function hostBlocker(facts: Facts, host: HostFacts): Refusal | null {
   return firstStop(ANY_STOPS, facts, host);
 }
 
 /** Why this host cannot be observed or written to; null if it can. */
-export function accessStop(facts: Facts, host: HostFacts): Refusal | null {
+export function accessBlocker(facts: Facts, host: HostFacts): Refusal | null {
   return firstStop([isOutOfReach, cannotBeChanged], facts, host);
 }
 
 /** Why this host may not change its role, or stop for another reason; null when it may. */
-export function changeStop(facts: Facts, host: HostFacts): Refusal | null {
+export function disruptionBlocker(facts: Facts, host: HostFacts): Refusal | null {
   return firstStop(CHANGE_STOPS, facts, host);
 }
 

@@ -7,20 +7,20 @@ import type { Refusal } from '../refusal.js';
 // Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.
 
 /** An in-cluster Headscale is a static pod of one server, and its data does not move with the role. */
-export function checkHeadscale({ hosts, world }: Facts): readonly Refusal[] {
+export function checkHeadscale({ hosts, state }: Facts): readonly Refusal[] {
   return hosts.flatMap((host): readonly Refusal[] => {
-    const { name, now, entry, wanted } = host;
-    const isHost = entry.before?.hostsHeadscale === true || now?.hostsHeadscale === true;
-    const isServer = now === null ? !world.intent.forceUnreachable : host.isMember || host.isUp('server');
-    if (!isHost || !isServer || wanted === 'server') return [];
+    const { name, current, entry, desiredRole } = host;
+    const isHost = entry.before?.hostsHeadscale === true || current?.hostsHeadscale === true;
+    const isServer = current === null ? !state.intent.forceUnreachable : host.isMember || host.isUp('server');
+    if (!isHost || !isServer || desiredRole === 'server') return [];
     const message = `${name} runs the in-cluster Headscale, and the mesh would lose its control server if ${name} stopped being a k3s server. Keep it a server, or first move Headscale elsewhere (${PREFIX}mesh) and apply that in a separate commit.`;
     return [{ code: 'hosts-headscale', message, hosts: [name] }];
   });
 }
 
 /** On an eligible host, the collection's role controller may override the inventory. fleet-role does not undo that. */
-export function checkSwaps({ hosts, world, isAdopted }: Facts): readonly Refusal[] {
-  const { mode, host: target } = world.intent;
+export function checkSwaps({ hosts, state, isAdopted }: Facts): readonly Refusal[] {
+  const { mode, host: target } = state.intent;
   const swapped = hosts.flatMap((host) => {
     const role = isAdopted ? swappedRole(host) : null;
     return role === null ? [] : [{ host: host.host, role }];
@@ -29,7 +29,7 @@ export function checkSwaps({ hosts, world, isAdopted }: Facts): readonly Refusal
   if (!swapped.some(({ host }) => mode !== 'rejoin' || host.name === target)) return [];
   const roles = swapped.map(({ host, role }) => `${host.name} is ${withArticle(role)}`);
   const edits = swapped.map(({ host, role }) => {
-    const { file, line, text } = roleEdit(world.desired.cluster, host, role);
+    const { file, line, text } = roleEdit(state.desired.cluster, host, role);
     const bootstrap = host.declaredBootstrap === true ? `, and move ${PREFIX}bootstrap to a server` : '';
     return `${host.name}${file === null ? '' : ` (${file}:${line})`}: ${text}${bootstrap}`;
   });
@@ -38,8 +38,8 @@ export function checkSwaps({ hosts, world, isAdopted }: Facts): readonly Refusal
 }
 
 /** The role that an eligible host runs although neither the inventory nor fleet-role assigned it; otherwise null. */
-function swappedRole({ host, entry, now, wanted, runningRole }: HostFacts): Role | null {
-  if (host.eligible !== true || now === null || runningRole === wanted) return null;
-  const isUnedited = (entry.before?.role ?? now.appliedRole) === wanted;
-  return isUnedited && now.roleFile === runningRole && now.appliedRole !== runningRole ? runningRole : null;
+function swappedRole({ host, entry, current, desiredRole, runningRole }: HostFacts): Role | null {
+  if (host.eligible !== true || current === null || runningRole === desiredRole) return null;
+  const isUnedited = (entry.before?.role ?? current.appliedRole) === desiredRole;
+  return isUnedited && current.roleFile === runningRole && current.appliedRole !== runningRole ? runningRole : null;
 }

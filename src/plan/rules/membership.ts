@@ -8,8 +8,8 @@ import type { Refusal, RefusalCode } from '../refusal.js';
 
 export type SafetyRule = (facts: Facts, host: HostFacts) => Refusal | null;
 
-function refuse(code: RefusalCode, host: HostFacts, message: string, mayPass = false): Refusal {
-  return { code, message, hosts: [host.name], ...(mayPass && { mayPass }) };
+function refuse(code: RefusalCode, host: HostFacts, message: string, retryable = false): Refusal {
+  return { code, message, hosts: [host.name], ...(retryable && { retryable }) };
 }
 
 /** etcd changes its members only while more than half of its voters answer. */
@@ -24,7 +24,7 @@ const quorumNow: SafetyRule = ({ members }, host) => {
 const oneAtATime: SafetyRule = ({ members, hosts }, host) => {
   const own = members.memberOf(host.host);
   const open = members.all.find((member) => member !== own && (member.learner || member.name === ''));
-  const asked = hosts.find((other) => other !== host && other.isMember && other.node?.removeAsked === true);
+  const asked = hosts.find((other) => other !== host && other.isMember && other.node?.removalRequested === true);
   // A server that runs and is not listed yet may join at any moment.
   const joining = hosts.find(
     (other) => other !== host && other.member === 'none' && other.isUp('server') && !other.isFenced,
@@ -36,22 +36,22 @@ const oneAtATime: SafetyRule = ({ members, hosts }, host) => {
 };
 
 /** The way out for a server that is to go and cannot be reached. */
-export const WHEN_GONE = 'If its machine is gone for good, run this again with force-unreachable: true.';
+export const FORCE_HINT = 'If its machine is gone for good, run this again with force-unreachable: true.';
 
 /** A server that does not answer leaves no room for another change; it is mended, or taken out, first. */
 const othersAnswer: SafetyRule = ({ members, hosts }, host) => {
   const own = members.memberOf(host.host);
   const sick = members.voters.find((member) => member !== own && !members.isHealthy(member));
   // Taking the sick one itself out is what makes the others well.
-  if (sick === undefined || (host.mustGo && !host.isHealthyVoter)) return null;
+  if (sick === undefined || (host.needsMemberRemoval && !host.isHealthyVoter)) return null;
   const name = members.hostOf(sick);
-  const wanted = hosts.find((other) => other.name === name)?.wanted ?? 'nobody';
+  const wanted = hosts.find((other) => other.name === name)?.desiredRole ?? 'nobody';
   const way =
     wanted === 'server'
       ? `Bring it up, or give it a fresh start with mode: rejoin and host: ${name}.`
       : name === null
-        ? `It is no host of the inventory: list its machine as an agent. ${WHEN_GONE}`
-        : WHEN_GONE;
+        ? `It is no host of the inventory: list its machine as an agent. ${FORCE_HINT}`
+        : FORCE_HINT;
   const message = `${host.name} stays as it is: the server ${name ?? sick.name} does not answer, and no server is added or taken out beside one that is lost. ${way}`;
   // Nobody brings back a machine that has left the inventory.
   return refuse('unhealthy-voter', host, message, wanted !== 'nobody');
@@ -59,16 +59,16 @@ const othersAnswer: SafetyRule = ({ members, hosts }, host) => {
 
 /** Without a token k3s would not join, but start a cluster of its own. */
 const hasToken: SafetyRule = (_facts, host) => {
-  if (host.now === null || valueOr(host.now.token, false)) return null;
-  const why = host.now.token.kind === 'unknown' ? ` (${host.now.token.why})` : '';
+  if (host.current === null || valueOr(host.current.token, false)) return null;
+  const why = host.current.token.kind === 'unknown' ? ` (${host.current.token.why})` : '';
   const message = `${host.name} does not join: it has no token that k3s could join with${why}, and without one k3s starts a cluster of its own. Set K3S_TOKEN for it.`;
   return refuse('no-token', host, message);
 };
 
 /** Who takes a server's place comes before the server goes. */
 const addedFirst: SafetyRule = ({ hosts }, host) => {
-  if (!host.isHealthyVoter || host.isRejoined) return null;
-  const missing = hosts.filter((other) => other.wanted === 'server' && !other.isMember);
+  if (!host.isHealthyVoter || host.needsRejoin) return null;
+  const missing = hosts.filter((other) => other.desiredRole === 'server' && !other.isMember);
   if (missing.length === 0) return null;
   const names = missing.map(({ name }) => name).join(', ');
   const message = `${host.name} stays a server: ${names} should be one and is not yet, and a server joins before another leaves. Make ${names} reachable, or declare another host in its place.`;
@@ -76,10 +76,10 @@ const addedFirst: SafetyRule = ({ hosts }, host) => {
 };
 
 /** A former server that starts by itself would come back, or begin a second cluster. */
-const staysDown: SafetyRule = ({ world }, host) => {
+const staysDown: SafetyRule = ({ state }, host) => {
   // k3s that runs without its data joins anew as soon as its old member is gone.
   const wouldJoin = host.isUp('server') && !host.hasDatastore;
-  if ((host.isFenced && !wouldJoin) || (host.now === null && world.intent.forceUnreachable)) return null;
+  if ((host.isFenced && !wouldJoin) || (host.current === null && state.intent.forceUnreachable)) return null;
   const message = `${host.name} stays a server: nothing would keep it from starting as one again. Let fleet-role bring its guards into force (rollout: true), then run this again.`;
   return refuse('guards', host, message);
 };
@@ -88,7 +88,7 @@ const staysDown: SafetyRule = ({ world }, host) => {
 const nobodyJoinsThrough: SafetyRule = (facts, host) => {
   // A server that has its data needs nobody to join.
   const needs = (other: HostFacts): boolean =>
-    other.wanted !== 'nobody' && !(other.member === 'voter' && other.hasDatastore);
+    other.desiredRole !== 'nobody' && !(other.member === 'voter' && other.hasDatastore);
   const others = facts.joiningThrough(host).filter(needs);
   if (others.length === 0) return null;
   const names = others.map(({ name }) => name).join(', ');
@@ -119,20 +119,20 @@ export const SAFETY_RULES: SafetyRules = {
 };
 
 /** Why this host may not join the cluster as a server now; null when it may. */
-export function mayJoin(facts: Facts, host: HostFacts): Refusal | null {
+export function checkMemberJoin(facts: Facts, host: HostFacts): Refusal | null {
   return firstReason(facts.rules.join, facts, host);
 }
 
 /** Why this member may not be asked away now; null when it may. */
-export function mayAskAway(facts: Facts, host: HostFacts): Refusal | null {
+export function checkMemberRemoval(facts: Facts, host: HostFacts): Refusal | null {
   return firstReason(facts.rules.leave, facts, host);
 }
 
 /** Why this server may not restart now, which it does for its guards alone; null when it may. */
-export function mayRestart(facts: Facts, host: HostFacts): Refusal | null {
+export function checkServerRestart(facts: Facts, host: HostFacts): Refusal | null {
   const { length } = facts.members.voters;
   if (!host.isHealthyVoter) return null;
-  if (length > 2 || facts.world.intent.rollout) return firstReason([quorumNow, oneAtATime, othersAnswer], facts, host);
+  if (length > 2 || facts.state.intent.rollout) return firstReason([quorumNow, oneAtATime, othersAnswer], facts, host);
   const message = `${host.name} runs without the guards, and while it restarts with them the API is away, since there ${length === 1 ? 'is no other server' : 'are only two servers'}. Run this once with rollout: true, at a time when that may be.`;
   return refuse('guards', host, message);
 }

@@ -2,14 +2,14 @@ import type { Facts, HostFacts } from '../facts.js';
 import type { Refusal } from '../refusal.js';
 
 /** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
-export function checkPolicies({ world, hosts, members }: Facts): readonly Refusal[] {
-  const { review, skipGuards } = world.intent;
+export function checkPolicies({ state, hosts, members }: Facts): readonly Refusal[] {
+  const { review, skipGuards } = state.intent;
   if (review === undefined && !skipGuards) return [];
-  if (!world.observed.observed || members.identity === null) return [];
+  if (!state.observed.observed || members.identity === null) return [];
   return hosts.filter(changesRoleOrMembership).flatMap((host): readonly Refusal[] => {
-    const { name, wanted } = host;
-    const change = `${name} would ${wanted === 'nobody' ? 'leave the cluster' : `get the ${wanted} role`}`;
-    if (review !== undefined && !review.includes(world.desired.cluster.name, name, wanted)) {
+    const { name, desiredRole } = host;
+    const change = `${name} would ${desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`}`;
+    if (review !== undefined && !review.includes(state.desired.cluster.name, name, desiredRole)) {
       const message = `${change}. ${review.reason} Apply the merge of a pull request whose plan shows this change, or run once with require-reviewed-plan: false.`;
       return [{ code: 'plan-differs', message, hosts: [name] }];
     }
@@ -23,11 +23,12 @@ export function checkPolicies({ world, hosts, members }: Facts): readonly Refusa
 
 /** Based on observed state, because an apply also makes changes that no inventory diff contains. */
 function changesRoleOrMembership(host: HostFacts): boolean {
-  const { wanted, node } = host;
-  if (host.mustGo) return true;
-  if (wanted === 'nobody') return node !== null || host.isUp('server') || host.isUp('agent');
+  const { desiredRole, node } = host;
+  if (host.needsMemberRemoval) return true;
+  if (desiredRole === 'nobody') return node !== null || host.isUp('server') || host.isUp('agent');
   if (!host.isProvisioned) return false;
-  if (wanted === 'agent') return host.isUp('server') || (!host.isUp('agent') && (node === null || node.serverTraces));
+  if (desiredRole === 'agent')
+    return host.isUp('server') || (!host.isUp('agent') && (node === null || node.hasServerMetadata));
   // A running server is not listed as a member on SQLite, or while the member list is unavailable.
   return !host.isMember && !(host.isUp('server') && (host.isOnSqlite || host.member === 'unknown'));
 }
@@ -35,7 +36,7 @@ function changesRoleOrMembership(host: HostFacts): boolean {
 function lacksGuards(host: HostFacts): boolean {
   const services = [host.service('server'), host.service('agent')];
   return (
-    host.now?.hasGuards === false ||
+    host.current?.hasGuards === false ||
     services.some((service) => service !== null && service.state !== 'absent' && !service.guarded)
   );
 }

@@ -14,7 +14,7 @@ const SPLIT_SERVERS: Readonly<Record<SplitFlag, string>> = {
 export function checkSplitServers({ hosts }: Facts): readonly Refusal[] {
   return hosts.flatMap((host): readonly Refusal[] => {
     const flag = host.service('server')?.splitFlag;
-    if (flag === undefined || (host.wanted !== 'server' && !host.isUp('server'))) return [];
+    if (flag === undefined || (host.desiredRole !== 'server' && !host.isUp('server'))) return [];
     const message = `${host.name} is ${SPLIT_SERVERS[flag]} (${flag}). fleet-role manages only clusters whose servers all run etcd, the control plane and a kubelet. Remove ${flag} there, or change roles with your provisioning tool.`;
     return [{ code: 'unsupported-server', message, hosts: [host.name] }];
   });
@@ -22,12 +22,12 @@ export function checkSplitServers({ hosts }: Facts): readonly Refusal[] {
 
 /** A server whose kubectl is unusable may be healthy, so it must not count as a failed member. */
 export function checkKubectl(facts: Facts): readonly Refusal[] {
-  const { members, world } = facts;
+  const { members, state } = facts;
   // A server that is joining, or has lost its datastore, has no kubeconfig yet.
   const matters = (host: HostFacts): boolean =>
-    members.identity === null || (host.member === 'voter' && host.hasDatastore && !host.isRejoined);
+    members.identity === null || (host.member === 'voter' && host.hasDatastore && !host.needsRejoin);
   return facts.hosts.filter(matters).flatMap(({ name }): readonly Refusal[] => {
-    const error = world.observed.servers.get(name)?.kubectlError;
+    const error = state.observed.servers.get(name)?.kubectlError;
     if (error === undefined) return [];
     const message = `The kubectl command could not be run on ${name} (${error}), so that server's health is unknown. Fix its k3s binary or its kubeconfig (/etc/rancher/k3s/k3s.yaml), then run this again.`;
     return [{ code: 'kubectl-failed', message, hosts: [name], ...retryDuringApply(facts) }];
@@ -36,19 +36,19 @@ export function checkKubectl(facts: Facts): readonly Refusal[] {
 
 /** Join URLs and membership changes are derived from the member list, and drains from the Node list. */
 export function checkClusterLists(facts: Facts): readonly Refusal[] {
-  const { members, world } = facts;
+  const { members, state } = facts;
   const common = { hosts: facts.hosts.map(({ name }) => name), ...retryDuringApply(facts) };
-  const cluster = world.desired.cluster.name;
-  if (members.doubt !== null) {
+  const cluster = state.desired.cluster.name;
+  if (members.untrustedReason !== null) {
     const fix =
       members.all.length === 0
         ? 'Check the k3s logs on the servers'
         : "If a server's hostname changed, restore it or set node-name in its k3s configuration to the old name";
-    const message = `The etcd member list of ${cluster} cannot be trusted: ${members.doubt}. ${fix}, then run this again.`;
+    const message = `The etcd member list of ${cluster} cannot be trusted: ${members.untrustedReason}. ${fix}, then run this again.`;
     return [{ code: 'untrusted-members', message, ...common }];
   }
   if (members.nodes !== null) return [];
-  const cause = [...world.observed.servers.values()]
+  const cause = [...state.observed.servers.values()]
     .map(({ nodes }) => nodes)
     .find((nodes) => nodes.kind === 'unknown');
   const message = `No server of ${cluster} returned the list of Nodes (${cause?.why}). Check that "kubectl get nodes" works on a server, then run this again.`;
@@ -56,6 +56,6 @@ export function checkClusterLists(facts: Facts): readonly Refusal[] {
 }
 
 /** The API may be briefly unavailable after a step, so an apply that has started waits instead of giving up. */
-function retryDuringApply({ world }: Facts): Pick<Refusal, 'mayPass'> {
-  return world.observed.done.length > 0 ? { mayPass: true } : {};
+function retryDuringApply({ state }: Facts): Pick<Refusal, 'retryable'> {
+  return state.observed.done.length > 0 ? { retryable: true } : {};
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { withLost, withUnread } from '../../../src/fleet/diff/continuity.js';
-import { unreadableCluster } from '../../../src/fleet/topology/clusters.js';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
-import { prepare } from '../../../src/plan/plan-inputs.js';
+import { unreadableCluster } from '../../../src/fleet/topology/clusters.js';
+import { planInputs } from '../../../src/plan/plan-inputs.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
 // Edits of an INI inventory that touch no role, and could lead to other hosts. [before, added lines, what comes of it].
@@ -70,7 +70,7 @@ test.each(CASES)('%s', async (_, before, edit, expected) => {
   const read = (text: string) => readFleet(commitOf({ 'hosts.ini': text + ON }), NO_INPUTS, null);
   const [base, head] = [await read(before), await read(edit(before))];
   const fleet = withLost(head.fleet, base.fleet, (host) => head.inventory?.groups.hosts.has(host) === true);
-  const [input, ...others] = prepare(fleet, { commit: 'b'.repeat(40), fleet: base.fleet, unreadable: null });
+  const [input, ...others] = planInputs(fleet, { commit: 'b'.repeat(40), fleet: base.fleet, unreadable: null });
   expect(others).toEqual([]);
   const problems = input?.desired.cluster.problems.map(({ code }) => code) ?? [];
   const changes =
@@ -99,7 +99,7 @@ test('each of two clusters is known by its hosts when its group has another name
   const of = async (text: string) => {
     const { fleet, inventory } = await read(text);
     const head = withLost(fleet, base, (host) => inventory?.groups.hosts.has(host) === true);
-    return prepare(head, { commit: 'b'.repeat(40), fleet: base, unreadable: null });
+    return planInputs(head, { commit: 'b'.repeat(40), fleet: base, unreadable: null });
   };
   const [renamed] = await of(all(cluster('test_k3s', 'l1', 'l2'), cluster('prod_k3s', 'p1', 'p2')));
   expect([renamed?.desired.cluster.valid, renamed?.changes]).toEqual([true, []]);

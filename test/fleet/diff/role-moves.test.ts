@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
 import { makePlan } from '../../../src/plan/make-plan.js';
 import type { ClusterPlan } from '../../../src/plan/plan.js';
-import { type Base, prepare } from '../../../src/plan/plan-inputs.js';
+import { type Base, planInputs } from '../../../src/plan/plan-inputs.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { INTENT } from '../../model/explore.js';
 
@@ -33,7 +33,7 @@ async function planOf({ files, moved }: Move): Promise<readonly ClusterPlan[]> {
   const before = await readFleet(commitOf(files, 'a'.repeat(40)), NO_INPUTS, null);
   const after = await readFleet(commitOf(moved ?? {}, 'b'.repeat(40)), NO_INPUTS, before.fleet.inventory);
   const base: Base = { commit: before.fleet.commit, fleet: before.fleet, unreadable: null };
-  return prepare(after.fleet, base, { preview: true }).map((input) =>
+  return planInputs(after.fleet, base, { preview: true }).map((input) =>
     makePlan(input, { ...INTENT, mode: 'plan' }, null),
   );
 }

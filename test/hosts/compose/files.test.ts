@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync 
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { listOverride, managedFilesOf, removeManagedFiles, write } from '../../../src/hosts/compose/files.js';
-import { OVERRIDE, readSurvey, surveyScript } from '../../../src/hosts/compose/project.js';
+import { listOverride, managedFilesOf, removeManagedFiles, writeRoleFiles } from '../../../src/hosts/compose/files.js';
+import { inspectScript, OVERRIDE, parseProject } from '../../../src/hosts/compose/project.js';
 import { fleetOf } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
@@ -17,13 +17,21 @@ async function adoptedProject(variables = {}) {
   const host = fleetOf('commit', { hosts: { n1: { dir, ...variables } } }).clusters[0].hosts[0];
   const sh = (script: string) =>
     execFileSync('sh', ['-c', `docker() { exit 9; }\n${script}`], { cwd: dir, encoding: 'utf8' });
-  const survey = () => readSurvey({ kind: 'done', stdout: sh(surveyScript(host)) });
+  const survey = () => parseProject({ kind: 'done', stdout: sh(inspectScript(host)) });
   const read = (name: string) => readFileSync(join(dir, name), 'utf8');
   writeFileSync(join(dir, '.env'), ENV, { mode: 0o600 });
   const service = (name: string) => ({ service: name, entrypoint: '', volumes: [] });
   const definitions = { server: service('k3s'), agent: service('k3s-agent') };
   sh(`compose() { cat ${OVERRIDE}; }\n${listOverride({ ...survey(), definitions })}`);
-  sh(write({ role: 'server', 'join-url': 'https://n2:6443', servers: 'n1', cluster: 'uid', 'applied-role': 'server' }));
+  sh(
+    writeRoleFiles({
+      role: 'server',
+      'join-url': 'https://n2:6443',
+      servers: 'n1',
+      cluster: 'uid',
+      'applied-role': 'server',
+    }),
+  );
   return { dir, host, sh, survey, read };
 }
 

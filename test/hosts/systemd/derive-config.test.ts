@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import type { Role } from '../../../src/fleet/fleet.js';
-import type { TextFile } from '../../../src/hosts/systemd/settings.js';
-import { serviceIn } from '../../../src/hosts/systemd/machine.js';
 import {
-  certifiedAs,
+  deriveConfig,
   filesOf,
   firstAgent,
-  isAlike,
-  joiningThrough,
+  hasSameSettings,
   type K3sService,
-  takeAfter,
+  replaceTlsSan,
   valueOfFlag,
+  withJoinUrl,
   withoutServerFlags,
 } from '../../../src/hosts/systemd/derive-config.js';
+import { serviceIn } from '../../../src/hosts/systemd/machine.js';
+import type { TextFile } from '../../../src/hosts/systemd/settings.js';
 import { installScript } from '../../ground/tools/install-script.js';
 import { k3sAnsible, k3sAnsibleOld } from '../../ground/tools/k3s-ansible.js';
 import { pyratLabs } from '../../ground/tools/pyratlabs.js';
@@ -78,9 +78,9 @@ describe.each(TOOLS)('%s', (_, tool) => {
   const readBy = (texts: Texts, role: Role): Texts => written(serviceOf(texts, role));
 
   test('an agent that becomes a server has what the tool would write', () => {
-    const made = takeAfter(serviceOf(leaves('mini-2'), 'server'), serviceOf(leaves('mini-3'), 'agent'));
+    const made = deriveConfig(serviceOf(leaves('mini-2'), 'server'), serviceOf(leaves('mini-3'), 'agent'));
     const wanted = readBy(leaves('mini-3', { 'mini-3': 'server' }), 'server');
-    expect(written(joiningThrough(made, joinUrl, true) ?? made)).toEqual(wanted);
+    expect(written(withJoinUrl(made, joinUrl, true) ?? made)).toEqual(wanted);
   });
 
   test('a server that joins through another one has what the tool would write', () => {
@@ -88,14 +88,14 @@ describe.each(TOOLS)('%s', (_, tool) => {
     const wanted = serviceOf(leaves('mini-4', first), 'server');
     const url = valueOfFlag(wanted, 'server') ?? '';
     const other = { ...first, 'mini-1': 'server', 'mini-3': 'agent' } as const;
-    const made = joiningThrough(serviceOf(leaves('mini-4', other), 'server'), url, false);
+    const made = withJoinUrl(serviceOf(leaves('mini-4', other), 'server'), url, false);
     expect(written(made ?? wanted)).toEqual(written(wanted));
   });
 
   test('a server that all others join through from now on has what the tool would write', () => {
     const [first, own] = [serviceOf(leaves('mini-1'), 'server'), serviceOf(leaves('mini-2'), 'server')];
-    expect(isAlike(own, first)).toBe(true);
-    const made = certifiedAs(takeAfter(first, own), '10.0.0.1', '10.0.0.2');
+    expect(hasSameSettings(own, first)).toBe(true);
+    const made = replaceTlsSan(deriveConfig(first, own), '10.0.0.1', '10.0.0.2');
     expect(written(made)).toEqual(readBy(leaves('mini-2', { 'mini-1': 'agent', 'mini-3': 'server' }), 'server'));
   });
 
@@ -108,14 +108,14 @@ describe.each(TOOLS)('%s', (_, tool) => {
   });
 
   test('a server that becomes an agent has what the tool would write', () => {
-    const made = takeAfter(serviceOf(leaves('mini-4'), 'agent'), serviceOf(leaves('mini-2'), 'server'));
+    const made = deriveConfig(serviceOf(leaves('mini-4'), 'agent'), serviceOf(leaves('mini-2'), 'server'));
     const wanted = readBy(leaves('mini-2', { 'mini-2': 'agent' }), 'agent');
-    expect(written(joiningThrough(made, joinUrl, true) ?? made)).toEqual(wanted);
+    expect(written(withJoinUrl(made, joinUrl, true) ?? made)).toEqual(wanted);
   });
 
   test('the first agent of a fleet is told the same, with nobody to take after', () => {
     const own = serviceOf(leaves('mini-2'), 'server');
-    const made = takeAfter(firstAgent(own, joinUrl, 'its token'), own);
+    const made = deriveConfig(firstAgent(own, joinUrl, 'its token'), own);
     const wanted = serviceOf(leaves('mini-2', { 'mini-2': 'agent' }), 'agent');
     expect([made.unit, told(made)]).toEqual([wanted.unit, told(wanted)]);
     // Nobody but root reads it, and no data of the former server is needed for it.
@@ -182,8 +182,8 @@ describe('on the command line', () => {
     const unit = (command: string) => ({
       [`${UNITS}/k3s.service`]: `[Service]\nExecStart=/usr/local/bin/k3s ${command}\nRestart=always\n`,
     });
-    const made = takeAfter(serviceOf(unit(`server ${peer}`), 'server'), serviceOf(unit(`agent ${own}`), 'agent'));
-    const joins = joiningThrough(made, 'https://10.0.0.1:6443', true) ?? made;
+    const made = deriveConfig(serviceOf(unit(`server ${peer}`), 'server'), serviceOf(unit(`agent ${own}`), 'agent'));
+    const joins = withJoinUrl(made, 'https://10.0.0.1:6443', true) ?? made;
     expect(written(joins)).toEqual(unit(`server ${expected}`.trimEnd()));
   });
 });
@@ -196,7 +196,7 @@ test('comments and files of the node’s own stay as they are', () => {
     [`${UNITS}/k3s.service`]: 'ExecStart=/usr/local/bin/k3s agent\n',
     [`${config}.d/a.yaml`]: 'node-ip: 10.0.0.4 # eth1\nnode-label+:\n  - a=b\n',
   };
-  expect(written(takeAfter(serviceOf(peer, 'server'), serviceOf(own, 'agent')))).toEqual({
+  expect(written(deriveConfig(serviceOf(peer, 'server'), serviceOf(own, 'agent')))).toEqual({
     ...unit,
     [config]: '# all servers\ndisable: [traefik] # we have our own\nnode-ip: 10.0.0.4 # eth1\nnode-label+:\n  - a=b\n',
   });
@@ -206,7 +206,7 @@ test('a server that is told something of its own takes the place of no other', (
   const unit = (flags: string) => ({ [`${UNITS}/k3s.service`]: `ExecStart=/usr/local/bin/k3s server ${flags}\n` });
   const join = { '/etc/rancher/k3s/config.yaml.d/join.yaml': 'server: https://10.0.0.1:6443\n' };
   const first = serviceOf(unit('--cluster-init --node-ip 10.0.0.1'), 'server');
-  const isOther = (texts: Texts): boolean => !isAlike(serviceOf(texts, 'server'), first);
+  const isOther = (texts: Texts): boolean => !hasSameSettings(serviceOf(texts, 'server'), first);
   expect(isOther(unit('--server https://10.0.0.1:6443 --node-ip 10.0.0.2'))).toBe(false);
   expect(isOther(unit('--server https://10.0.0.1:6443 --etcd-snapshot-dir /mnt'))).toBe(true);
   expect(isOther({ ...unit(''), ...join })).toBe(true);
@@ -215,10 +215,10 @@ test('a server that is told something of its own takes the place of no other', (
 test('data that lies elsewhere stays there, wherever that is said', () => {
   const unit = (command: string) => ({ [`${UNITS}/k3s.service`]: `ExecStart=/usr/local/bin/k3s ${command}\n` });
   const own = { ...unit('agent'), '/etc/rancher/k3s/config.yaml': 'data-dir: /mnt/k3s\n' };
-  const made = takeAfter(serviceOf(unit('server --data-dir /srv/k3s'), 'server'), serviceOf(own, 'agent'));
+  const made = deriveConfig(serviceOf(unit('server --data-dir /srv/k3s'), 'server'), serviceOf(own, 'agent'));
   expect(valueOfFlag(made, 'data-dir')).toBe('/mnt/k3s');
   const twice = { '/etc/rancher/k3s/config.yaml': 'data-dir: /srv/k3s\n', ...unit('server --data-dir /srv/k3s') };
-  const other = takeAfter(serviceOf(twice, 'server'), serviceOf(twice, 'server'));
+  const other = deriveConfig(serviceOf(twice, 'server'), serviceOf(twice, 'server'));
   expect(valueOfFlag(other, 'data-dir')).toBe('/srv/k3s');
 });
 

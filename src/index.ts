@@ -10,7 +10,7 @@ import {
   publishFailure,
   publishReport,
   publishSkipped,
-} from './action/publish.js';
+} from './github/publish.js';
 import { helpText, readCommandLine } from './cli/arguments.js';
 import { run } from './commands/run.js';
 import { messageOf, UserError } from './errors.js';

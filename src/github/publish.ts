@@ -1,6 +1,6 @@
-import type { CheckRun, CheckRunOutput } from '../github/check-run.js';
-import { annotateLines, writeJobSummary, writeOutputs } from '../github/outputs.js';
-import { recordPlan } from '../github/reviewed-plan.js';
+import type { CheckRun, CheckRunOutput } from './check-run.js';
+import { annotateLines, writeJobSummary, writeOutputs } from './outputs.js';
+import { recordPlan } from './reviewed-plan.js';
 import type { Logger } from '../log.js';
 import { annotationsOf } from '../report/annotations.js';
 import { type Block, documentOf, titleOf } from '../report/document.js';

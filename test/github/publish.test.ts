@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { type Destinations, publishFailure, publishReport, publishSkipped } from '../../src/action/publish.js';
+import { type Destinations, publishFailure, publishReport, publishSkipped } from '../../src/github/publish.js';
 import { CheckRun } from '../../src/github/check-run.js';
 import { connectGitHub } from '../../src/github/client.js';
 import type { RunReport } from '../../src/report/run.js';

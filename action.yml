@@ -1,5 +1,5 @@
 name: fleet-role
-description: Moves the k3s server part of a runner fleet between machines by a reviewed edit of its Ansible inventory.
+description: Promote and demote k3s servers through reviewed edits to an Ansible inventory.
 author: fleet-role contributors
 branding:
   icon: shuffle
@@ -7,100 +7,100 @@ branding:
 
 inputs:
   mode:
-    description: "What to do: auto (by the event), plan, apply, rejoin, drift or explain."
+    description: "Command to run: plan, apply, rejoin, drift or explain. With auto, the event selects the command."
     default: auto
   host:
-    description: "Inventory name of the one host of rejoin and explain."
+    description: "Inventory name of the host to rejoin or explain."
     default: ""
   repository:
-    description: "The fleet repository: owner/name, a git URL or a path. Empty: the workflow's own. Credentials in it are an error."
+    description: "Fleet repository, as owner/name, a git URL without credentials, or a path. Defaults to the current repository."
     default: ""
   ref:
-    description: "SHA or ref name that replaces the head of any event."
+    description: "SHA or ref to plan or apply. Overrides the event's head commit."
     default: ""
   base-ref:
-    description: "SHA or ref name that replaces the base of any event."
+    description: "SHA or ref to compare with. Overrides the event's base commit."
     default: ""
   branch:
-    description: "The fleet branch, the only one that is applied. Empty: the repository's default branch."
+    description: "The only branch from which a workflow may change hosts. Defaults to the repository's default branch."
     default: ""
   token:
-    description: "Token that reads the fleet repository and writes check runs."
+    description: "GitHub token for reading the fleet repository and writing check runs."
     default: ${{ github.token }}
   inventory:
-    description: "Path of the inventory in the fleet repository. Empty: it is found (ansible.cfg, then files that hold a k3s cluster)."
+    description: "Inventory path in the fleet repository. By default, fleet-role checks ansible.cfg, then searches for a k3s inventory."
     default: ""
   playbook-dir:
-    description: "Directory of the playbooks, whose group_vars and host_vars are read too. Empty: detected above the inventory."
+    description: "Playbook directory whose group_vars and host_vars are also read. By default, it is detected among the inventory's parent directories."
     default: ""
   cluster-groups:
-    description: "Inventory groups that are clusters, by comma or one a line. Empty: found by the names of groups."
+    description: "Inventory groups that each form a cluster, separated by commas or newlines. Detected from group names by default."
     default: ""
   server-groups:
-    description: "Groups whose hosts are servers. Only to correct what was found."
+    description: "Inventory groups that contain servers. Overrides automatic detection."
     default: ""
   agent-groups:
-    description: "Groups whose hosts are agents. Only to correct what was found."
+    description: "Inventory groups that contain agents. Overrides automatic detection."
     default: ""
   vault-password:
-    description: "Password of Ansible Vault, when a needed value is vaulted. Decrypted in memory only."
+    description: "Ansible Vault password, if a required value is encrypted. Values are decrypted in memory only."
     default: ""
   observe:
-    description: "true: a plan looks at the hosts as well. Never done for a pull request from a fork."
+    description: "Connect to the hosts and plan from their current state. Ignored for pull requests from forks."
     default: "false"
   measure:
-    description: "true: drift, and a plan with observe, write to each agent's disk for a second, to know which would be a good server."
+    description: "Run a one-second disk write test on each agent to rate it as a server candidate. Applies to drift, and to plan with observe."
     default: "false"
   ssh-private-key:
-    description: "Private keys in PEM, tried in order. Empty: the ssh agent, or the inventory's key file."
+    description: "SSH private keys in PEM format, tried in order. Defaults to the SSH agent or the key file set in the inventory."
     default: ""
   ssh-known-hosts:
-    description: "The hosts' public keys as lines of a known_hosts file. Needed when a host is reached by ssh."
+    description: "Host public keys in known_hosts format. Required for SSH. The CLI defaults to the contents of ~/.ssh/known_hosts."
     default: ""
   ssh-user:
-    description: "User to connect as where the inventory names none."
+    description: "SSH user for hosts that have none in the inventory."
     default: ""
   check-run:
-    description: "true: report in a check run as well as in the job summary."
+    description: "Publish the report as a check run in addition to the job summary."
     default: "true"
   check-name:
-    description: "Name of the check run. Empty: fleet-role, the mode and the inventory input."
+    description: "Name of the check run. Defaults to fleet-role followed by the mode and the inventory input."
     default: ""
   rollout:
-    description: "true: restart servers with inactive guards and agents with a stale join URL, one at a time. all: also agents with inactive guards."
+    description: "Restart servers with inactive guards and agents with a stale join URL, one at a time. Set to all to also restart agents with inactive guards."
     default: "false"
   drain:
-    description: "Before a node is stopped: wait (for the runner pods), evict (do not wait) or none."
+    description: "How to drain a node before stopping it: wait (let runner jobs finish), evict (interrupt them) or none."
     default: wait
   runner-selector:
-    description: "Label selector of the runner pods that are waited for."
+    description: "Label selector for the runner pods that a drain waits for."
     default: actions-ephemeral-runner=True
   drain-timeout:
-    description: "How long to wait for the runner pods of a node: seconds, or a number with s, m or h."
+    description: "Maximum wait for a node's runner pods, in seconds or with the suffix s, m or h."
     default: 60m
   step-timeout:
-    description: "How long one step may take, at least 5m."
+    description: "Maximum duration of one step. Must be at least 5m."
     default: 10m
   lock-timeout:
-    description: "How long to wait for another run's lock."
+    description: "Maximum wait for another run to release the cluster lock."
     default: 30m
   parallelism:
-    description: "How many hosts are observed or changed at the same time, from 1 to 200."
+    description: "Maximum number of hosts to observe or change concurrently, from 1 to 200."
     default: "20"
   force-unreachable:
-    description: "true: a server that cannot be reached may be removed from its cluster. It must not be started again before fleet-role has reached it."
+    description: "Allow an unreachable server to be removed from its cluster. Do not start k3s on it again until fleet-role has reconfigured it."
     default: "false"
   allow-rollback:
-    description: "true: a head that is older than the last apply may be applied."
+    description: "Allow applying a commit that is older than the last applied commit."
     default: "false"
   require-reviewed-plan:
-    description: "true: apply refuses role and membership changes that the merged pull request's plan did not show. Needs pull-requests: read."
+    description: "Refuse role and membership changes that the merged pull request's plan did not show. Requires pull-requests: read."
     default: "false"
   drift-issue:
-    description: "true: drift keeps one issue up to date and closes it when the drift is gone."
+    description: "Track drift in a GitHub issue, and close the issue when the drift is resolved."
     default: "false"
   dry-run:
-    description: "true: apply and rejoin look and plan, and write nothing."
+    description: "Make apply and rejoin observe the hosts and show the plan without changing anything."
     default: "false"
   layout:
     description: "Deprecated. How the inventory assigns roles: auto, ordered (by position in one group) or groups."
@@ -121,17 +121,17 @@ inputs:
 
 outputs:
   result:
-    description: "unchanged, planned, applied, drifted, refused or failed."
+    description: "Outcome of the run: unchanged, planned, applied, drifted, refused or failed."
   changed:
-    description: "true when something is to be changed (a plan) or was changed (an apply)."
+    description: "Whether the plan contains changes or the apply made changes: true or false."
   plan:
     description: "The plan as JSON, version 1."
   summary:
-    description: "The report as markdown."
+    description: "The report as Markdown."
   check-run-url:
-    description: "Address of the check run; empty when there is none."
+    description: "URL of the check run, or empty if there is none."
   failed-step:
-    description: "The step that failed, as ACTION HOST; empty when none did."
+    description: "The failed step as ACTION HOST, or empty if no step failed."
   failure-reason:
     description: "Why the run failed or was refused, in one line; empty otherwise."
 

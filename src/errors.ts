@@ -1,17 +1,16 @@
 /**
- * The user's mistake: bad input, an event that is not allowed, a commit that cannot be had. Its message says what is
- * wrong, where, and the way out; it is shown without a stack. Anything else that is thrown is our own error.
+ * An error that the user can fix, such as an invalid input or an unreadable commit. Its message gives the cause, the
+ * location and the fix, and is shown without a stack trace. Any other exception is a bug.
  */
 export class UserError extends Error {
   override readonly name = 'UserError';
 }
 
-/** The message of anything that was thrown. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Marks a branch that the types exclude; throws when a value reaches it all the same. */
+/** Checks at compile time that a branch is unreachable, and throws if it is reached. */
 export function assertNever(value: never): never {
   throw new Error(`unexpected value: ${JSON.stringify(value)}`);
 }

@@ -1,18 +1,18 @@
-/** Where a run's words go. Passed in, so that nothing below main knows whether it runs on GitHub or in a terminal. */
+/** Abstracts over the GitHub Actions log and a terminal. */
 export interface Logger {
   debug(message: string): void;
   info(message: string): void;
-  /** Something a person should see although the run goes on. `at` puts it on a line of the fleet repository. */
+  /** Highlights a non-fatal message. `at` attaches it to a line in the fleet repository. */
   notice(message: string, at?: LogPlace): void;
   warning(message: string, at?: LogPlace): void;
   error(message: string, at?: LogPlace): void;
-  /** Folds what follows under `name`, until the next call; null: it is not folded. */
+  /** Ends the current log group and starts a new one, unless `name` is null. */
   fold(name: string | null): void;
 }
 
 export interface LogPlace {
   readonly file: string;
-  /** From 1. */
+  /** One-based. */
   readonly line: number | null;
   readonly title?: string;
 }

@@ -55,6 +55,15 @@ it.each(PURE)('%s is pure: no GitHub package, Node.js module, clock or randomnes
   expect(impure).toEqual([]);
 });
 
-it('only the front end reads Action inputs', () => {
-  expect(files.filter((path) => /getInput\b/.test(codeOf(path)))).toEqual(['index.ts']);
+it('only the Action reads inputs through the Actions toolkit', () => {
+  expect(files.filter((path) => /getInput\b/.test(codeOf(path)))).toEqual(['action/main.ts', 'action/post.ts']);
+});
+
+it('the CLI does not depend on the Action', () => {
+  expect(
+    files
+      .filter((path) => moduleOf(path) === 'cli')
+      .flatMap(dependenciesOf)
+      .map(moduleOf),
+  ).not.toContain('action');
 });

@@ -1,11 +1,16 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { ActionResult } from './helpers/action.js';
+import { tryCommand } from './helpers/command.js';
 import { pullRequestEvent, pushEvent, scheduleEvent } from './helpers/events.js';
+import { temporaryFolder } from './helpers/temporary.js';
 import { expectAgreement, inventory, KNOWN_HOSTS, planOf, UnreachableFleet } from './helpers/unreachable-fleet.js';
 import { forgedIn, HOSTILE, hiddenIn } from './report/hostile.js';
 
-// dist/ as GitHub runs it, against GitHub's API as it describes itself. No host is there: whatever is
-// contacted refuses the connection. What a function can prove is proved where the function is tested.
+// Runs dist/ as a runner would, against a stand-in for the GitHub API. Every host refuses connections.
+// These tests cover the wiring. Unit tests cover the details.
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
@@ -30,7 +35,7 @@ const push = () => pushEvent({ before: sha.base, after: sha.main });
 const noticesOf = ({ annotations }: ActionResult): string =>
   annotations.flatMap(({ level, message }) => (level === 'notice' ? [message] : [])).join('\n');
 
-test('a pull request is planned at its head, and its check run says what the job says', async () => {
+test('a pull request is planned at its head, and the check run matches the job', async () => {
   const result = await fleet.run(pullRequest());
   expectAgreement(fleet.github, result, 'failure');
   expect(planOf(result)).toMatchObject({ mode: 'plan', base: sha.base, head: sha.change, observed: false });
@@ -49,7 +54,7 @@ test('a pull request is planned at its head, and its check run says what the job
   expect(result.summary.trimEnd()).toBe(result.outputs.summary?.trimEnd());
 });
 
-test('a pull request from a fork contacts nobody, and is told in the job summary alone', async () => {
+test('a pull request from a fork contacts no hosts and is reported without a check run', async () => {
   const inputs = { observe: 'true', ...KNOWN_HOSTS };
   const result = await fleet.run(pullRequest({ headRepository: 'stranger/fleet' }), { token: 'read-token', inputs });
   expect(planOf(result)).toMatchObject({ base: sha.base, head: sha.change, observed: false });
@@ -61,7 +66,7 @@ test('a pull request from a fork contacts nobody, and is told in the job summary
   expect(result.summary).toContain('node2 is "boss"');
 });
 
-test('a push to the fleet branch is applied, with a check run that is open meanwhile', async () => {
+test('a push to the fleet branch is applied with a check run in progress', async () => {
   const result = await fleet.run(push(), { inputs: KNOWN_HOSTS });
   expectAgreement(fleet.github, result, 'success');
   expect(planOf(result)).toMatchObject({ mode: 'apply', base: sha.base, head: sha.main });
@@ -70,7 +75,7 @@ test('a push to the fleet branch is applied, with a check run that is open meanw
   expect(check?.history[0]).toMatchObject({ status: 'in_progress' });
 });
 
-test('a schedule that reaches nobody says why, and opens no issue about a drift that nobody saw', async () => {
+test('a scheduled run reports unreachable hosts and opens no drift issue', async () => {
   const head = await fleet.repository.commit(
     { 'inventory.yml': inventory(THREE, true) },
     { branch: 'on', from: sha.base },
@@ -81,22 +86,22 @@ test('a schedule that reaches nobody says why, and opens no issue about a drift 
   expect(fleet.github.issues).toEqual([]);
 });
 
-test('another repository is read at its default branch, and the check run stays here, without lines', async () => {
+test('another repository is read at its default branch and reported without annotations', async () => {
   const other = await fleet.git.createRepository('octo/hosts');
   const head = await other.commit({ 'inventory.yml': inventory(THREE).replace('node3', 'Node_3') });
   const inputs = { repository: 'octo/hosts', mode: 'plan', inventory: 'inventory.yml' };
   const result = await fleet.run(push(), { inputs });
   expectAgreement(fleet.github, result, 'failure');
   expect(planOf(result)).toMatchObject({ head, base: null });
-  // Whoever names an inventory may have a job for each.
+  // The name includes the inventory because each inventory may have its own job.
   const name = 'fleet-role plan inventory.yml';
   expect(fleet.github.checkRuns).toMatchObject([
     { name, headSha: sha.main, repository: 'octo/fleet', annotations: [] },
   ]);
 });
 
-describe('a run that goes wrong', () => {
-  test('names an input that is wrong, in one line and in every output', async () => {
+describe('a failed run', () => {
+  test('reports an invalid input without a stack trace', async () => {
     const result = await fleet.run(push(), { inputs: { mode: 'destroy' } });
     expect(result.exitCode).toBe(1);
     expect(result.outputs).toMatchObject({
@@ -107,13 +112,13 @@ describe('a run that goes wrong', () => {
     expect(result.log).not.toMatch(/^\s+at .*:\d+:\d+/m);
   });
 
-  test('because its token may not read the repository names the permission', async () => {
+  test('names the missing permission if the token cannot read the repository', async () => {
     const result = await fleet.run(pullRequest(), { token: 'no-such-token' });
     expect([result.exitCode, result.outputs.result]).toEqual([1, 'failed']);
     expect(result.outputs['failure-reason']).toMatch(/contents: read/);
   });
 
-  test('because it is killed leaves no check run open', async () => {
+  test('leaves no check run open if it is killed', async () => {
     const { git, github } = fleet;
     git.requests.length = 0;
     const result = await fleet.run(push(), { inputs: KNOWN_HOSTS, killWhen: () => git.requests.length > 0 });
@@ -122,7 +127,7 @@ describe('a run that goes wrong', () => {
   });
 });
 
-test('an inventory with hostile texts forges nothing in check run, summary, outputs, annotations and log', async () => {
+test('inventory text cannot inject content into the check run, summary, outputs, annotations or log', async () => {
   const texts = HOSTILE.filter((text) => text !== '' && !/[\ud800-\udfff](?![\udc00-\udfff])/.test(text));
   const hosts = texts.map((text, at) => {
     const shown = text.slice(0, 400);
@@ -134,11 +139,11 @@ test('an inventory with hostile texts forges nothing in check run, summary, outp
     return [at % 2 === 0 ? shown : `node${at}`, vars];
   });
   const inventory = JSON.stringify({ github_runner_cluster: { hosts: Object.fromEntries(hosts) } });
-  // What ends a line for Ansible is refused as it is, and taken when it is written in letters.
+  // Ansible treats these characters as line breaks, so they are accepted only as escape sequences.
   const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   const tree = { 'inventory.yml': inventory.replace(/[\u0085\u2028\u2029]/g, escaped) };
   const head = await fleet.repository.commit(tree, { branch: 'hostile', from: sha.base });
-  // Without a right to write checks all annotations go through the log.
+  // Without the checks: write permission, annotations are written to the log.
   for (const token of ['full-token', 'read-token']) {
     const result = await fleet.run(pullRequest({ headSha: head }), { token });
     expect(planOf(result).clusters[0]?.problems.length).toBeGreaterThan(5);
@@ -152,4 +157,21 @@ test('an inventory with hostile texts forges nothing in check run, summary, outp
   const [check, ...others] = fleet.github.checkRuns;
   expect(others).toEqual([]);
   expect([...forgedIn(check?.summary ?? ''), ...hiddenIn(check?.title ?? '')]).toEqual([]);
+});
+
+test('the CLI reads INPUT_* variables, lets options override them and writes GITHUB_OUTPUT', async () => {
+  const folder = await temporaryFolder('cli');
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const output = join(folder, 'output');
+  await writeFile(output, '');
+  const env = {
+    GITHUB_EVENT_NAME: '',
+    GITHUB_STEP_SUMMARY: '',
+    GITHUB_OUTPUT: output,
+    INPUT_REPOSITORY: fleet.repository.dir,
+    INPUT_REF: sha.change,
+  };
+  const bundle = fileURLToPath(new URL('../dist/index.js', import.meta.url));
+  expect(await tryCommand(process.execPath, [bundle, 'plan', '--ref', sha.base], { env })).toMatchObject({ code: 0 });
+  expect(await readFile(output, 'utf8')).toContain(`"head":"${sha.base}"`);
 });

@@ -2,20 +2,20 @@ import type { Logger } from '../log.js';
 import type { Review } from '../plan/state.js';
 import type { RunReport } from '../report/run.js';
 
-/** The world of one run, given by the entry. */
+/** The process environment and callbacks available to a command. */
 export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly logger: Logger;
   /** Aborted by SIGINT and SIGTERM. */
   readonly signal: AbortSignal;
-  /** RUNNER_TEMP. */
+  /** The directory for temporary files. */
   readonly temp: string;
   /** Keeps a secret out of the log of a run on GitHub. */
   readonly mask: (secret: string) => void;
-  /** Told the paths of secret files before they are made, and of temporary folders: the post step removes what is left. */
+  /** Called with secret files before they are created, and with temporary directories, for cleanup in the post step. */
   readonly onSecretFiles: (paths: readonly string[]) => void;
   /** Finds the plan that was reviewed for a commit. Absent outside a workflow of the fleet repository. */
   readonly findReview?: (commit: string, inventory: string | null) => Promise<Review>;
-  /** Shown what an apply has done so far. */
+  /** Called whenever an apply makes progress. */
   readonly progress: (report: RunReport) => void;
 }

@@ -3,30 +3,30 @@ import { messageOf } from '../errors.js';
 import type { Logger } from '../log.js';
 
 /**
- * Runs git in `gitDir` (a bare repository, or the `.git` of a work tree) and gives its standard output; `input` is for
- * its standard input. It rejects with git's own reason, in one line.
+ * Runs git in `gitDir` (a bare repository or a `.git` directory) with `input` on stdin, and returns stdout. Rejects
+ * with git's one-line error message.
  */
 export type Git = (gitDir: string, args: readonly string[], input?: string) => Promise<Buffer>;
 
 /**
- * More than the wanted files of a commit with their headers, and about half a million paths. A tree can name itself so
- * often that its listing never ends.
+ * Enough for a commit's inventory files, or a listing of about 500,000 paths. A limit is needed because nested
+ * references to the same subtree can make a listing exponentially large.
  */
 const OUTPUT_LIMIT = 80 * 1024 * 1024;
 
 /**
- * What git may know of our environment: neither the inputs, which hold keys and passwords, nor what would lead it to
- * another repository, as in a hook. How this machine reaches servers (ssh, certificates, proxies) stays as it is.
+ * Excludes inputs, which contain secrets, and variables that select another repository, such as those set in a git
+ * hook. SSH, certificate and proxy settings are inherited.
  */
-const PASSED_ON = /^(?!INPUT_|GIT_)|^GIT_(?:SSH|SSL|HTTP|CONFIG_GLOBAL$|CONFIG_SYSTEM$|CONFIG_NOSYSTEM$)/;
+const INHERITED_VARIABLES = /^(?!INPUT_|GIT_)|^GIT_(?:SSH|SSL|HTTP|CONFIG_GLOBAL$|CONFIG_SYSTEM$|CONFIG_NOSYSTEM$)/;
 
-/** Paths as they are, and no program that the configuration of a clone names. */
-const ALWAYS = ['-c', 'core.quotePath=false', '-c', 'core.fsmonitor=false'];
+/** Keeps non-ASCII paths unquoted, and prevents a clone's configuration from running an fsmonitor program. */
+const COMMON_ARGS = ['-c', 'core.quotePath=false', '-c', 'core.fsmonitor=false'];
 
 /**
- * A runner of git that asks nobody for a password, and gives up a server that is silent for a minute.
- * @param settings name and value, in order, stronger than every configuration file. They are not in git's arguments,
- * which everybody on the machine can read.
+ * Creates a git runner that never prompts for credentials and times out after a minute without a response.
+ * @param settings ordered overrides of git's configuration. They are passed in the environment because other users on
+ * the machine can read process arguments.
  */
 export function createGit(
   environment: Readonly<Record<string, string | undefined>>,
@@ -39,17 +39,17 @@ export function createGit(
     GIT_HTTP_LOW_SPEED_TIME: '60',
   };
   for (const [name, value] of Object.entries(environment)) {
-    if (value !== undefined && PASSED_ON.test(name)) env[name] = value;
+    if (value !== undefined && INHERITED_VARIABLES.test(name)) env[name] = value;
   }
   Object.assign(env, {
-    // What a partial clone lacks is fetched from wherever it says, and what a server lacks again and again.
+    // A partial clone would fetch missing objects from any remote it configures, and repeat fetches that fail.
     GIT_NO_LAZY_FETCH: '1',
     GIT_NO_REPLACE_OBJECTS: '1',
     GIT_TERMINAL_PROMPT: '0',
     GIT_ASKPASS: '',
     GCM_INTERACTIVE: 'never',
     GIT_CONFIG_COUNT: String(settings.length),
-    // A reason is found by its English label.
+    // Error parsing relies on the English prefixes.
     LC_ALL: 'C',
   });
   for (const [index, [name, value]] of settings.entries()) {
@@ -63,23 +63,23 @@ export function createGit(
       const output: Buffer[] = [];
       let bytes = 0;
       let errors = '';
-      const fail = (why: string): void => {
-        logger.debug(`git: ${why}`);
-        reject(new Error(why));
+      const fail = (reason: string): void => {
+        logger.debug(`git: ${reason}`);
+        reject(new Error(reason));
       };
       const stdout = (data: Buffer): void => {
         bytes += data.length;
         if (bytes <= OUTPUT_LIMIT) output.push(data);
-        // exec cannot stop it. It ends with this process, which reads no more of it.
-        else fail(`git has more than ${OUTPUT_LIMIT} bytes to say`);
+        // `exec` cannot kill the child. Its output is discarded until this process exits.
+        else fail(`git produced more than ${OUTPUT_LIMIT} bytes of output`);
       };
       const stderr = (data: Buffer): void => {
         errors += data.toString();
       };
       const options = { env, silent: true, listeners: { stdout, stderr } };
-      // Only where git reads it: what it does not wait for breaks the pipe.
-      const given = input === undefined ? {} : { input: Buffer.from(input) };
-      exec('git', [...ALWAYS, `--git-dir=${gitDir}`, ...args], { ...options, ...given }).then(
+      // Writing to a command that does not read stdin causes a broken pipe.
+      const stdin = input === undefined ? {} : { input: Buffer.from(input) };
+      exec('git', [...COMMON_ARGS, `--git-dir=${gitDir}`, ...args], { ...options, ...stdin }).then(
         () => resolve(Buffer.concat(output)),
         (error: unknown) => fail(/^(?:fatal|error): (.+?)\.?$/m.exec(errors)?.[1] ?? messageOf(error)),
       );

@@ -4,61 +4,60 @@ import { UserError } from '../errors.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Where the fleet repository is. */
 export interface Location {
-  /** For people: `owner/name`, a URL or a path. */
+  /** The display name: `owner/name`, a URL or a path. */
   readonly name: string;
-  /** On this machine: nothing is fetched. */
+  /** Local repositories are read in place, without fetching. */
   readonly isLocal: boolean;
-  /** A URL to fetch from; of a local repository the `.git` of its work tree, or the bare repository. */
+  /** The remote URL, or the git directory of a local repository. */
   readonly at: string;
-  /** What a person does about a commit that cannot be had. */
-  readonly wayOut: string;
+  /** The fix to suggest when a commit cannot be read. */
+  readonly advice: string;
 }
 
 /**
- * Finds the repository that the input `repository` names: `owner/name` at the GitHub server, a URL of git, or a path
- * relative to the workspace (`./owner/name` where it looks like the first). Without the input it is the workflow's own;
- * outside GitHub the one around the workspace, as git would find it.
- * @throws UserError when a URL has credentials.
+ * Resolves the `repository` input: `owner/name` on GitHub, a git URL, or a path relative to the workspace
+ * (`./owner/name` forces a path). The default is the workflow's repository or, outside GitHub, the repository that
+ * contains the working directory.
+ * @throws UserError if a URL contains credentials.
  */
-export function locate(given: string | null, environment: Environment): Location {
+export function locate(input: string | null, environment: Environment): Location {
   const workspace = resolve(environment.GITHUB_WORKSPACE ?? '');
-  const name = given ?? (environment.GITHUB_REPOSITORY || null);
+  const name = input ?? (environment.GITHUB_REPOSITORY || null);
   if (name === null) {
-    let top = workspace;
-    while (!existsSync(join(top, '.git')) && top !== dirname(top)) top = dirname(top);
-    return local(top, workspace);
+    let root = workspace;
+    while (!existsSync(join(root, '.git')) && root !== dirname(root)) root = dirname(root);
+    return local(root, workspace);
   }
   if (/^\w[\w-]*\/[\w.-]+$/.test(name)) return remote(name, `${serverUrl(environment)}/${name}`);
-  // As git tells them apart: `host:path` is on a server, `./host:path` is not.
+  // As in git, `host:path` is remote and `./host:path` is local.
   if (!/^[^/]+:/.test(name)) return local(resolve(workspace, name), name);
   const url = URL.canParse(name) ? new URL(name) : null;
   if (url !== null && (url.password !== '' || (url.username !== '' && url.protocol.startsWith('http')))) {
-    // The value is not repeated: it holds the secret.
+    // The message omits the URL because it contains a secret.
     throw new UserError(
-      'The input repository has credentials in its URL. Remove them: the input token is used for the GitHub server, and an ssh key or a credential helper of git for others.',
+      'The input repository has credentials in its URL. Remove them. Use the token input for GitHub, and an SSH key or a git credential helper for other servers.',
     );
   }
   return remote(name, name);
 }
 
-/** GITHUB_SERVER_URL, without a slash at its end. */
+/** GITHUB_SERVER_URL without a trailing slash. */
 export function serverUrl(environment: Environment): string {
   return (environment.GITHUB_SERVER_URL || 'https://github.com').replace(/\/+$/, '');
 }
 
 function remote(name: string, at: string): Location {
-  const wayOut =
-    'Check the input repository, and that it may be read: at GitHub by the input token (permissions: contents: read), elsewhere by this machine (an ssh key, or a credential helper of git)';
-  return { name, isLocal: false, at, wayOut };
+  const advice =
+    'Check the input repository and your read access. GitHub requires a token with "permissions: contents: read". Other servers require an SSH key or a git credential helper';
+  return { name, isLocal: false, at, advice };
 }
 
 function local(folder: string, name: string): Location {
   const dotGit = join(folder, '.git');
   const at = existsSync(dotGit) ? dotGit : folder;
-  const wayOut = existsSync(join(at, 'HEAD'))
-    ? 'Check its name; a clone that is not complete lacks older ones (git fetch --unshallow; actions/checkout: fetch-depth: 0)'
-    : 'Run it in a folder of the fleet repository';
-  return { name, isLocal: true, at, wayOut };
+  const advice = existsSync(join(at, 'HEAD'))
+    ? 'Check the ref. If the clone is shallow, run "git fetch --unshallow" or set "fetch-depth: 0" on actions/checkout'
+    : 'Run fleet-role inside the fleet repository';
+  return { name, isLocal: true, at, advice };
 }

@@ -15,18 +15,17 @@ import type { Logger } from '../log.js';
 import { createGit, type Git } from './git.js';
 import { type Location, locate, serverUrl } from './location.js';
 
-/** One commit's files, as data. */
 export interface CommitFiles {
-  /** Full SHA; for a work tree that of HEAD. */
+  /** The full SHA. For a working tree, this is the SHA of HEAD. */
   readonly commit: string;
   /**
-   * Every file by its path from the top of the repository, with `/`. A path with quotes, backslashes or control
-   * characters is written as git quotes it.
+   * Files by slash-separated path from the repository root. Paths that contain quotes, backslashes or control
+   * characters use git's quoting.
    */
   readonly entries: ReadonlyMap<string, FileEntry>;
   /**
-   * The contents of those of the paths that are files.
-   * @throws CommitError for a file over FILE_LIMIT, and when all that was asked for is over COMMIT_LIMIT.
+   * Reads regular files and skips other paths.
+   * @throws CommitError if a file exceeds FILE_LIMIT or the total exceeds COMMIT_LIMIT.
    */
   read(paths: readonly string[]): Promise<ReadonlyMap<string, Uint8Array>>;
 }
@@ -34,7 +33,7 @@ export interface CommitFiles {
 export interface FileEntry {
   /** Neither a symbolic link nor a submodule (`module`) is followed. */
   readonly type: 'file' | 'link' | 'module';
-  /** git's id of the content: files with one id are the same. */
+  /** The git object ID. Equal IDs mean equal content. */
   readonly oid: string;
   /** Bytes. */
   readonly size: number;
@@ -42,33 +41,30 @@ export interface FileEntry {
 
 /** The fleet repository. It is read from git's objects; nothing in it is checked out or run. */
 export interface Repository {
-  /** For people: `owner/name`, a URL or a path. */
+  /** The display name: `owner/name`, a URL or a path. */
   readonly name: string;
   /**
-   * The SHA of what git takes for a commit: a branch, a tag or a SHA; `HEAD` is the default branch of a server, and what
-   * is checked out in a local repository, which also knows `HEAD~1`. A full SHA is given back unseen.
-   * @param input the input that gave `ref`, for the message.
-   * @throws UserError when there is no such commit.
+   * Resolves a branch, tag or SHA to a commit. On a remote, `HEAD` is the default branch. Local repositories also
+   * accept revisions such as `HEAD~1`. A full SHA is returned without verification.
+   * @param input the name of the input that supplied `ref`, for error messages.
+   * @throws UserError if the commit does not exist.
    */
   resolve(ref: string, input: string): Promise<string>;
-  /** The commit of the default branch that a local repository knows of its server; null where it knows none. */
+  /** The tip of a local clone's default branch, or null if it cannot be determined. */
   defaultBranch(): Promise<string | null>;
-  /** @throws CommitError when the commit cannot be had. */
+  /** @throws CommitError if the commit cannot be read. */
   files(commit: string): Promise<CommitFiles>;
-  /**
-   * What lies in the work tree of a local repository: with uncommitted edits and new files, without ignored ones. Where
-   * there is no work tree, the files of HEAD.
-   */
+  /** Includes uncommitted and untracked files, but not ignored ones. Falls back to HEAD without a working tree. */
   workTree(): Promise<CommitFiles>;
-  /** The SHA of the best common ancestor; null when there is none, or the history cannot be had. */
+  /** The best common ancestor, or null if there is none or the history is unavailable. */
   mergeBase(one: string, other: string): Promise<string | null>;
-  /** Whether a commit is the other one or in its history; `unknown` when that history cannot be had. */
+  /** A commit counts as its own ancestor. Returns `unknown` if the history is unavailable. */
   isAncestor(ancestor: string, descendant: string): Promise<'yes' | 'no' | 'unknown'>;
-  /** Removes what was fetched. */
+  /** Deletes the fetched data. */
   close(): Promise<void>;
 }
 
-/** A commit that cannot be had, or is too big. It says which, so that a plan can do without a base. */
+/** A commit is unreadable or too large. Planning can continue if it is only the base commit. */
 export class CommitError extends UserError {
   readonly commit: string;
 
@@ -78,31 +74,31 @@ export class CommitError extends UserError {
   }
 }
 
-/** Bytes of one file, and of all that are read of one commit. */
+/** Read limits in bytes, per file and per commit. */
 export const FILE_LIMIT = 16 * 1024 * 1024;
 export const COMMIT_LIMIT = 64 * 1024 * 1024;
 
 export interface RepositoryOptions {
   /** The input `repository`; see `locate`. */
   readonly repository: string | null;
-  /** For the GitHub server alone. */
+  /** Sent only to the GitHub server. */
   readonly token: string | null;
-  /** Of the runner: where the repository is, and what git itself needs. */
+  /** Used to locate the repository and to run git. */
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Makes a temporary folder, for what is fetched; `close` removes it. */
+  /** Creates a temporary directory for fetched data. `close` removes it. */
   readonly makeFolder: () => string;
   readonly mask: (secret: string) => void;
   readonly logger: Logger;
 }
 
-/** Opens the fleet repository, and contacts nobody yet. Throws a UserError for an input that cannot be one. */
+/** Makes no network request. Throws a UserError if the `repository` input is invalid. */
 export function openRepository(options: RepositoryOptions): Repository {
   return new GitRepository(options);
 }
 
 /**
- * Settings of git that send the token to the GitHub server, and to no other. The first drops a header that this machine
- * is configured with: GitHub refuses two. A redirect would take the token along.
+ * Configures git to send the token only to the GitHub server. The empty value clears any existing header, because
+ * GitHub rejects duplicates. Redirects are disabled because they would forward the token.
  */
 function authorization(server: string, token: string, mask: (secret: string) => void): [string, string][] {
   const credentials = Buffer.from(`x-access-token:${token}`).toString('base64');
@@ -120,9 +116,9 @@ class GitRepository implements Repository {
   readonly #git: Git;
   readonly #makeFolder: () => string;
   #folder: string | null = null;
-  /** Directories of git by what was fetched into them. */
+  /** Git directories, keyed by fetch scope and commits. */
   readonly #fetched = new Map<string, Promise<string>>();
-  /** What was read, by object id. */
+  /** File contents, cached by object ID. */
   readonly #contents = new Map<string, Uint8Array>();
 
   constructor({ repository, token, environment, makeFolder, mask, logger }: RepositoryOptions) {
@@ -135,10 +131,10 @@ class GitRepository implements Repository {
 
   async resolve(ref: string, input: string): Promise<string> {
     if (/^[0-9a-f]{40}$/i.test(ref)) return ref.toLowerCase();
-    if (ref.includes('..')) throw new UserError(`The input ${input} is ${ref}, a range; give one commit of it.`);
-    const { isLocal, wayOut } = this.#location;
+    if (ref.includes('..')) throw new UserError(`The input ${input} is ${ref}, which is a range. Use a single commit.`);
+    const { isLocal, advice } = this.#location;
     try {
-      const gitDir = await this.#holding('files', [ref]);
+      const gitDir = await this.#ensureFetched('files', [ref]);
       const name = isLocal ? ref : 'FETCH_HEAD';
       const found = await this.#git(gitDir, ['rev-list', '--max-count=1', '--end-of-options', name, '--']);
       const commit = found.toString().trim();
@@ -146,13 +142,15 @@ class GitRepository implements Repository {
       return commit;
     } catch (error) {
       if (isLocal && ref === 'HEAD' && /bad revision/.test(messageOf(error))) {
-        throw new UserError(`${this.name} has no commit yet. Commit the inventory first: edits are compared with it.`);
+        throw new UserError(
+          `${this.name} has no commit yet. Commit the inventory first, so that edits have a base to compare with.`,
+        );
       }
       if (isLocal && /not a git repository/.test(messageOf(error))) {
-        throw new UserError(`${this.name} is in no git repository. ${wayOut}.`);
+        throw new UserError(`${this.name} is not in a git repository. ${advice}.`);
       }
       throw new UserError(
-        `The input ${input} is ${JSON.stringify(ref)}, which cannot be read from ${this.name}: ${messageOf(error)}. ${wayOut}.`,
+        `The input ${input} is ${JSON.stringify(ref)}, which cannot be read from ${this.name}: ${messageOf(error)}. ${advice}.`,
       );
     }
   }
@@ -167,16 +165,16 @@ class GitRepository implements Repository {
 
   async files(commit: string): Promise<CommitFiles> {
     try {
-      const gitDir = await this.#holding('files', [commit]);
+      const gitDir = await this.#ensureFetched('files', [commit]);
       const listing = await this.#git(gitDir, ['ls-tree', '-r', '-l', '--full-tree', commit]);
-      return this.#filesOf(commit, entriesOf(listing), (files) => this.#objects(gitDir, commit, files));
+      return this.#filesOf(commit, parseTree(listing), (files) => this.#readBlobs(gitDir, commit, files));
     } catch (error) {
       throw this.#unreadable(commit, messageOf(error));
     }
   }
 
-  #unreadable(commit: string, why: string): CommitError {
-    const message = `Commit ${commit} cannot be read from ${this.name}: ${why}. ${this.#location.wayOut}.`;
+  #unreadable(commit: string, reason: string): CommitError {
+    const message = `Commit ${commit} cannot be read from ${this.name}: ${reason}. ${this.#location.advice}.`;
     return new CommitError(message, commit);
   }
 
@@ -184,17 +182,17 @@ class GitRepository implements Repository {
     const { at } = this.#location;
     const commit = await this.resolve('HEAD', 'ref');
     if (basename(at) !== '.git') return this.files(commit);
-    const top = realpathSync(dirname(at));
-    const listing = await this.#git(at, ['-C', top, 'ls-files', '--cached', '--others', '--exclude-standard']);
+    const root = realpathSync(dirname(at));
+    const listing = await this.#git(at, ['-C', root, 'ls-files', '--cached', '--others', '--exclude-standard']);
     const entries = new Map<string, FileEntry>();
     for (const path of linesOf(listing)) {
-      const entry = entryAt(join(top, path));
+      const entry = entryAt(join(root, path));
       if (entry !== null) entries.set(path, entry);
     }
-    return this.#filesOf(commit, entries, async (files) => files.map(([path]) => readFileSync(join(top, path))));
+    return this.#filesOf(commit, entries, async (files) => files.map(([path]) => readFileSync(join(root, path))));
   }
 
-  /** @param load gives the contents of files in their order. */
+  /** @param load returns file contents in the order requested. */
   #filesOf(
     commit: string,
     entries: ReadonlyMap<string, FileEntry>,
@@ -214,7 +212,7 @@ class GitRepository implements Repository {
           bytes += size;
           if (size > FILE_LIMIT || bytes > COMMIT_LIMIT) {
             throw new CommitError(
-              `${path} of commit ${commit} is too much to read (${size} bytes): a file may have 16 MiB, and all inventory files together 64 MiB. Point the input inventory at fewer.`,
+              `${path} in commit ${commit} (${size} bytes) exceeds the read limit of 16 MiB per file or 64 MiB in total. Set the input inventory to a path with fewer or smaller files.`,
               commit,
             );
           }
@@ -226,10 +224,10 @@ class GitRepository implements Repository {
     };
   }
 
-  /** The contents of files from git's objects, in their order. */
-  async #objects(gitDir: string, commit: string, files: readonly PathAndEntry[]): Promise<readonly Uint8Array[]> {
+  /** Returns file contents in the order requested. */
+  async #readBlobs(gitDir: string, commit: string, files: readonly PathAndEntry[]): Promise<readonly Uint8Array[]> {
     const output = await this.#git(gitDir, ['cat-file', '--batch'], files.map(([, { oid }]) => `${oid}\n`).join(''));
-    // Of each object: ID TYPE SIZE\n, its content, \n.
+    // Each object is printed as `ID TYPE SIZE\nCONTENT\n`.
     let end = -1;
     return files.map(([path]) => {
       const start = output.indexOf('\n', end + 1) + 1;
@@ -259,31 +257,31 @@ class GitRepository implements Repository {
     }
   }
 
-  /** Where the whole history of both commits is. */
+  /** Returns a git directory with the full history of both commits. */
   async #history(one: string, other: string): Promise<string> {
-    const gitDir = await this.#holding('history', [one, other].sort());
+    const gitDir = await this.#ensureFetched('history', [one, other].sort());
     const shallow = await this.#git(gitDir, ['rev-parse', '--is-shallow-repository']);
-    if (shallow.toString().trim() !== 'false') throw new Error('the history is cut off');
+    if (shallow.toString().trim() !== 'false') throw new Error('the clone is shallow');
     return gitDir;
   }
 
   /**
-   * A directory of git that has the commits with their files, or with their whole history. From a server they are
-   * fetched once for all who ask, each time into a bare repository of its own: so fetches can run side by side.
+   * Returns a git directory with the files or the history of the commits. Fetches are cached, and each uses its own
+   * bare repository so that they can run concurrently.
    */
-  #holding(what: 'files' | 'history', commits: readonly string[]): Promise<string> {
+  #ensureFetched(scope: 'files' | 'history', commits: readonly string[]): Promise<string> {
     if (this.#location.isLocal) return Promise.resolve(this.#location.at);
-    const key = [what, ...commits].join(' ');
-    const fetched = this.#fetched.get(key) ?? this.#fetch(what, commits);
+    const key = [scope, ...commits].join(' ');
+    const fetched = this.#fetched.get(key) ?? this.#fetch(scope, commits);
     this.#fetched.set(key, fetched);
     return fetched;
   }
 
-  async #fetch(what: 'files' | 'history', commits: readonly string[]): Promise<string> {
+  async #fetch(scope: 'files' | 'history', commits: readonly string[]): Promise<string> {
     this.#folder ??= this.#makeFolder();
-    const gitDir = mkdtempSync(join(this.#folder, `${what}-`));
+    const gitDir = mkdtempSync(join(this.#folder, `${scope}-`));
     await this.#git(gitDir, ['init', '--quiet', '--bare', '--template=']);
-    const extent = what === 'files' ? '--depth=1' : '--filter=tree:0';
+    const extent = scope === 'files' ? '--depth=1' : '--filter=tree:0';
     await this.#git(gitDir, ['fetch', '--quiet', '--no-tags', extent, '--', this.#location.at, ...commits]);
     return gitDir;
   }
@@ -296,13 +294,13 @@ class GitRepository implements Repository {
 
 type PathAndEntry = readonly [path: string, entry: FileEntry];
 
-/** By line feeds alone: a path may have other characters that end a line elsewhere. */
+/** Splits on line feeds only, because paths may contain other line separators. */
 function linesOf(output: Buffer): string[] {
   return output.toString().split('\n').slice(0, -1);
 }
 
-/** Reads `git ls-tree -r -l`. Lines: `MODE TYPE ID SIZE\tPATH`, the size of a submodule being `-`. */
-function entriesOf(listing: Buffer): Map<string, FileEntry> {
+/** Parses `git ls-tree -r -l` lines: `MODE TYPE ID SIZE\tPATH`. A submodule's size is `-`. */
+function parseTree(listing: Buffer): Map<string, FileEntry> {
   const entries = new Map<string, FileEntry>();
   for (const line of linesOf(listing)) {
     const tab = line.indexOf('\t');
@@ -313,19 +311,19 @@ function entriesOf(listing: Buffer): Map<string, FileEntry> {
   return entries;
 }
 
-/** What lies at a real path; null where nothing does, or where a link leads there. */
+/** Returns null if the path does not exist or one of its parent directories is a symbolic link. */
 function entryAt(path: string): FileEntry | null {
-  // Also where a folder has become a file, or a file a folder, since the last commit.
+  // A directory may have been replaced by a file since the last commit, or the reverse.
   if (!existsSync(dirname(path)) || realpathSync(dirname(path)) !== dirname(path)) return null;
   const found = statSync(dirname(path)).isDirectory() ? lstatSync(path, { throwIfNoEntry: false }) : undefined;
   if (found === undefined) return null;
   if (found.isDirectory()) return existsSync(join(path, '.git')) ? { type: 'module', oid: '', size: 0 } : null;
-  // To read a pipe is to wait for somebody who writes.
+  // Reading a named pipe would block.
   if (!found.isFile() && !found.isSymbolicLink()) return null;
   return {
     type: found.isSymbolicLink() ? 'link' : 'file',
     size: found.size,
-    // Made when it is asked for: a repository may have gigabytes that are no inventory.
+    // Computed lazily because a repository may contain gigabytes of unrelated files.
     get oid() {
       const content = found.isSymbolicLink() ? readlinkSync(path, 'buffer') : readFileSync(path);
       return createHash('sha1').update(`blob ${content.length}\0`).update(content).digest('hex');

@@ -3,7 +3,7 @@ import type { Annotation } from '../report/annotations.js';
 import type { Verdict } from '../report/result.js';
 import { describeApiError, type GitHub } from './client.js';
 
-/** What a check run shows, within GitHub's limits. */
+/** The content of a check run, already truncated to GitHub's limits. */
 export interface CheckRunOutput {
   /** Plain text, one line. */
   readonly title: string;
@@ -13,11 +13,10 @@ export interface CheckRunOutput {
   readonly text?: string;
 }
 
-/** GitHub takes so many at once, and adds those of further requests. */
+/** GitHub's limit. Annotations from later requests are appended. */
 const ANNOTATIONS_PER_REQUEST = 50;
 
-/** Where a check run stands, and how it is called. */
-export interface CheckRunPlace {
+export interface CheckRunTarget {
   readonly owner: string;
   readonly repo: string;
   readonly name: string;
@@ -26,14 +25,13 @@ export interface CheckRunPlace {
   readonly detailsUrl: string | null;
 }
 
-/** What the post step needs to close a check run that main left open. */
+/** Identifies a check run that the post step may need to close. */
 export interface OpenCheckRun {
   readonly owner: string;
   readonly repo: string;
   readonly id: number;
 }
 
-/** What a finished check run says. */
 export interface FinalReport {
   readonly output: CheckRunOutput;
   readonly annotations: readonly Annotation[];
@@ -46,50 +44,49 @@ interface Body {
   readonly output: ReturnType<typeof outputOf>;
 }
 
-/** Milliseconds between two reports of progress. */
+/** Milliseconds between progress updates. */
 const PROGRESS_INTERVAL = 5_000;
 
 /**
- * The check run of one run. What GitHub does not take of it is a notice, and the job goes on: its summary has the whole
- * report. It is made when it is opened, or else when it is closed.
+ * A check run, created by the first call to `open` or `close`. API errors are logged as notices and do not fail the
+ * job, because the job summary also contains the report.
  */
 export class CheckRun {
-  /** Its page; null as long as GitHub has none. */
+  /** Null until the check run exists. */
   url: string | null = null;
   /** The GitHub App that owns it, once it exists. */
   appId: number | null = null;
   readonly #github: GitHub;
-  readonly #place: CheckRunPlace;
+  readonly #target: CheckRunTarget;
   readonly #logger: Logger;
-  readonly #remember: (open: OpenCheckRun | null) => void;
+  readonly #saveState: (open: OpenCheckRun | null) => void;
   #id: number | null = null;
-  /** GitHub did not make it: nothing more is asked. */
-  #isRefused = false;
+  /** Suppresses further requests. */
+  #creationFailed = false;
   #latest: (() => CheckRunOutput) | null = null;
   #timer: NodeJS.Timeout | null = null;
   #sending: Promise<unknown> = Promise.resolve();
 
-  /** `remember` is given an open check run for the post step, and null once it is closed. */
+  /** `saveState` receives the check run when it opens, and null when it closes. */
   constructor(
     github: GitHub,
-    place: CheckRunPlace,
+    target: CheckRunTarget,
     logger: Logger,
-    remember: (open: OpenCheckRun | null) => void = () => {},
+    saveState: (open: OpenCheckRun | null) => void = () => {},
   ) {
     this.#github = github;
-    this.#place = place;
+    this.#target = target;
     this.#logger = logger;
-    this.#remember = remember;
+    this.#saveState = saveState;
   }
 
-  /** Shows that the run has begun. */
   async open(output: CheckRunOutput): Promise<void> {
     await this.#send({ status: 'in_progress', output: outputOf(output) });
-    const { owner, repo } = this.#place;
-    if (this.#id !== null) this.#remember({ owner, repo, id: this.#id });
+    const { owner, repo } = this.#target;
+    if (this.#id !== null) this.#saveState({ owner, repo, id: this.#id });
   }
 
-  /** Shows how far an open check run is: the newest report, every few seconds. Returns at once and never throws. */
+  /** Schedules a throttled update with the latest report. Never blocks or throws. */
   progress(render: () => CheckRunOutput): void {
     if (this.#id === null) return;
     this.#latest = render;
@@ -100,25 +97,23 @@ export class CheckRun {
     }, PROGRESS_INTERVAL);
   }
 
-  /** Says what the run came to, with all annotations. */
   async close({ output, annotations, conclusion }: FinalReport): Promise<void> {
     if (this.#timer !== null) clearTimeout(this.#timer);
-    // A report that is on its way must not arrive after the last one.
+    // An update in flight must not overwrite the final report.
     await this.#sending;
-    // GitHub adds the annotations of each request to those that are there.
-    let at = 0;
+    let offset = 0;
     do {
-      const batch = annotations.slice(at, at + ANNOTATIONS_PER_REQUEST);
+      const batch = annotations.slice(offset, offset + ANNOTATIONS_PER_REQUEST);
       const body = { status: 'completed', conclusion, output: outputOf(output, batch) } as const;
       if (!(await this.#send(body))) return;
-      at += ANNOTATIONS_PER_REQUEST;
-    } while (at < annotations.length);
-    this.#remember(null);
+      offset += ANNOTATIONS_PER_REQUEST;
+    } while (offset < annotations.length);
+    this.#saveState(null);
   }
 
   async #send(body: Body): Promise<boolean> {
-    if (this.#isRefused) return false;
-    const { owner, repo, name, headSha, detailsUrl } = this.#place;
+    if (this.#creationFailed) return false;
+    const { owner, repo, name, headSha, detailsUrl } = this.#target;
     const { checks } = this.#github.rest;
     try {
       const { data } =
@@ -137,26 +132,32 @@ export class CheckRun {
       this.appId = data.app?.id ?? null;
       return true;
     } catch (error) {
-      this.#isRefused = this.#id === null;
-      const what = this.#isRefused ? 'There is no check run' : 'The check run does not have the last report';
-      this.#logger.notice(`${what}, the job summary has the whole one. ${describeApiError(error, 'checks: write')}`);
+      this.#creationFailed = this.#id === null;
+      const problem = this.#creationFailed ? 'Cannot create the check run' : 'Cannot update the check run';
+      this.#logger.notice(
+        `${problem}. See the job summary for the report. ${describeApiError(error, 'checks: write')}`,
+      );
       return false;
     }
   }
 }
 
-/** Closes a check run that main left open, for the post step. */
-export async function closeLeftOver(github: GitHub, { owner, repo, id }: OpenCheckRun, logger: Logger): Promise<void> {
+/** Cancels a check run that the main step left open. */
+export async function cancelAbandonedCheckRun(
+  github: GitHub,
+  { owner, repo, id }: OpenCheckRun,
+  logger: Logger,
+): Promise<void> {
   const output = {
-    title: 'Ended before it could report',
+    title: 'The run was interrupted',
     summary:
-      'What the run left is not known here; the job has its log. Run the same workflow again: it looks at every host afresh and goes on from what it finds.',
+      'The run ended without a report. Check the job log, then run the workflow again. It observes every host and performs the remaining steps.',
   };
   try {
     const body = { status: 'completed', conclusion: 'cancelled', output } as const;
     await github.rest.checks.update({ owner, repo, check_run_id: id, ...body });
   } catch (error) {
-    logger.notice(`The check run ${id} stays in progress. ${describeApiError(error, 'checks: write')}`);
+    logger.notice(`Cannot close check run ${id}. ${describeApiError(error, 'checks: write')}`);
   }
 }
 

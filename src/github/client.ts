@@ -1,33 +1,32 @@
 import { getOctokit } from '@actions/github';
 import { retry } from '@octokit/plugin-retry';
 
-/** GitHub's REST API as one token sees it. What fails for a moment is repeated; what is refused throws at once. */
+/** An authenticated REST client that retries transient errors. */
 export type GitHub = ReturnType<typeof getOctokit>;
 
-/** The longest that one attempt may take, in milliseconds. */
-const PATIENCE = 30_000;
+const REQUEST_TIMEOUT_MS = 30_000;
 
-/** The API that `baseUrl` or else GITHUB_API_URL names, through the proxy of the runner's environment. */
+/** Creates a client for `baseUrl`, or GITHUB_API_URL by default. It honours the runner's proxy settings. */
 export function connectGitHub(token: string, baseUrl?: string): GitHub {
   return getOctokit(
     token,
     baseUrl === undefined ? {} : { baseUrl },
-    // Before `retry`, so that it holds for each attempt.
+    // Registered before `retry` so that each attempt has its own timeout.
     (octokit) => {
       octokit.hook.before('request', ({ request }) => {
-        Object.assign(request, { signal: AbortSignal.timeout(PATIENCE) });
+        Object.assign(request, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
       });
     },
     retry,
   );
 }
 
-/** Why GitHub did not do what was asked, with the way out; `permission` is what a token needs for it. */
+/** Describes an API error and its fix. `permission` is the token permission that the request needs. */
 export function describeApiError(error: unknown, permission: string): string {
   const { status, message } = error as { status?: number; message?: string };
-  const said = message ?? String(error);
+  const detail = message ?? String(error);
   if (status === 403 || status === 404) {
-    return `The token may not do that: give the job "permissions: ${permission}" and the input token the job's own github.token. A pull request from a fork or by Dependabot never has it. (${said})`;
+    return `GitHub denied access (${detail}). Add "permissions: ${permission}" to the job and use github.token as the token input. Pull requests from a fork or from Dependabot get a read-only token.`;
   }
-  return `${said}.`;
+  return `${detail}.`;
 }

@@ -7,53 +7,52 @@ export interface DriftIssueOptions {
   readonly logger: Logger;
   readonly owner: string;
   readonly repo: string;
-  /** What tells this fleet's issue from others of the same repository; the same text in every run. */
+  /** A stable key that distinguishes this fleet's issue from others in the repository. */
   readonly fleet: string;
-  /** The key by whose hash the first release marked this fleet's issue. */
+  /** The first release identified the issue by a hash of this key. */
   readonly legacyKey?: string;
-  /** The workflow run's page; null: it is not linked. */
   readonly runUrl: string | null;
-  /** What was found, as `report/` renders it; null: there is no drift. Where it is not known, do not call. */
+  /** The rendered report. Null means that there is no drift, and must not be used for unknown state. */
   readonly drift: { readonly title: string; readonly body: string } | null;
 }
 
 /**
- * The label by which the issue is found. Only who may write to a repository can set labels, so that nobody else's issue
- * is taken for ours. GitHub makes it when it is first used.
+ * Setting a label requires repository permissions, so an outsider's issue cannot be mistaken for the drift issue.
+ * GitHub creates the label on first use.
  */
 const LABEL = 'fleet-role-drift';
 
 /**
- * Keeps one issue in step with the drift: opens it, rewrites it (which notifies nobody), and closes it once the drift is
- * gone. Issues of other fleets and issues without our label are left alone. What GitHub refuses is a notice.
+ * Opens or updates the fleet's drift issue, and closes it when the drift is resolved. Updates edit the body, which
+ * sends no notifications. API errors are logged as notices.
  */
-export async function keepDriftIssue(options: DriftIssueOptions): Promise<void> {
+export async function syncDriftIssue(options: DriftIssueOptions): Promise<void> {
   const { github, logger, owner, repo, fleet, runUrl, drift } = options;
   const { issues } = github.rest;
-  // People do not see it, and a name cannot end it.
+  // Encoding prevents the key from closing the HTML comment.
   const marker = `<!-- fleet-role drift of ${encodeURIComponent(fleet)} -->`;
   const hash = createHash('sha256')
     .update(options.legacyKey ?? fleet)
     .digest('hex');
   const markers = [marker, `<!-- fleet-role drift ${hash.slice(0, 16)} -->`];
-  const by = runUrl === null ? '' : `\n\n[The run that saw it](${runUrl}).`;
+  const runLink = runUrl === null ? '' : `\n\n[Workflow run](${runUrl}).`;
   try {
     const labelled = { owner, repo, labels: LABEL, state: 'open', per_page: 100 } as const;
     const open = (await github.paginate(issues.listForRepo, labelled)).filter(({ body }) =>
       markers.some((each) => body?.startsWith(each)),
     );
     if (drift === null) {
-      const body = `The drift is gone: every host is as the last apply left it.${by}`;
+      const body = `The drift is resolved: every host matches the last applied commit.${runLink}`;
       for (const { number } of open) {
         await issues.createComment({ owner, repo, issue_number: number, body });
         await issues.update({ owner, repo, issue_number: number, state: 'closed' });
       }
       return;
     }
-    const text = { title: drift.title, body: `${marker}\n${drift.body.trim()}${by}` };
+    const text = { title: drift.title, body: `${marker}\n${drift.body.trim()}${runLink}` };
     if (open.length === 0) await issues.create({ owner, repo, ...text, labels: [LABEL] });
     for (const { number } of open) await issues.update({ owner, repo, issue_number: number, ...text });
   } catch (error) {
-    logger.notice(`The issue about drift is not kept up to date. ${describeApiError(error, 'issues: write')}`);
+    logger.notice(`Cannot update the drift issue. ${describeApiError(error, 'issues: write')}`);
   }
 }

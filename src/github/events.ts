@@ -2,10 +2,9 @@ import { UserError } from '../errors.js';
 import type { Mode } from '../plan/state.js';
 import type { Settings } from '../settings/settings.js';
 
-/** The environment of a run: `process.env`, or a part of it. */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What is read of a webhook's payload, as GitHub documents it; a scheduled run has hardly any of it. */
+/** The webhook fields that fleet-role reads. Scheduled runs omit most of them. */
 export interface Payload {
   readonly action?: string;
   readonly before?: string;
@@ -22,7 +21,6 @@ export interface Payload {
   };
 }
 
-/** The inputs that an event is read with. */
 export type EventInputs = Pick<Settings, 'mode' | 'repository' | 'ref' | 'baseRef' | 'branch' | 'observe'>;
 
 export type EventContext = NothingToDo | RunContext;
@@ -36,44 +34,45 @@ export interface NothingToDo {
 export interface RunContext {
   readonly kind: 'run';
   readonly mode: Mode;
-  /** False: no host is contacted, whatever the mode. */
+  /** If false, no host is contacted in any mode. */
   readonly contactsHosts: boolean;
-  /** False for a pull request: private key files and local connections that its inventory names are not taken. */
+  /** False for pull requests, whose inventory must not select private key files or local connections. */
   readonly trustsInventory: boolean;
-  /** The fleet repository is the workflow's own, or the operator's: lines of the plan are lines for whoever reads it. */
+  /** True unless a workflow reads another repository, whose lines cannot be annotated. */
   readonly isOwnRepository: boolean;
-  /** A SHA or ref name of the fleet repository; null: what lies in the operator's work tree, uncommitted edits included. */
+  /** A SHA or ref in the fleet repository. Null selects the working tree, including uncommitted changes. */
   readonly head: string | null;
   readonly base: BaseSpec;
-  /** The commit of the workflow's repository that the check run stands on; null without an event. */
+  /** The commit in the workflow's repository that receives the check run. Null outside a workflow. */
   readonly checkCommit: string | null;
 }
 
-/** What the head is compared with; it is data, `repository/` finds the commit. */
+/** Describes how to find the commit that the head is compared with. */
 export type BaseSpec =
   /** A SHA or ref name. */
   | { readonly kind: 'ref'; readonly ref: string }
-  /** Where the operator's branch left the default branch. */
+  /** The merge base of the local branch and the default branch. */
   | { readonly kind: 'fork' }
   /** The merge base of the head with that branch; `tip` is its commit when the event happened. */
   | { readonly kind: 'merge-base'; readonly branch: string; readonly tip: string }
   /**
-   * Per cluster, the commit in its record when that is the head or an ancestor of it. Where no record is read, `before`
-   * when it is a known ancestor; else none: every host is added, and nothing counts as removed.
+   * Each cluster's last applied commit, if it is the head or an ancestor. Without a record, `before` is used if it is a
+   * known ancestor. Otherwise there is no base, and every host counts as added.
    */
   | { readonly kind: 'record'; readonly before: string | null };
 
 const RECORD: BaseSpec = { kind: 'record', before: null };
-/** What a server calls the tip of its default branch. */
+/** On a remote, HEAD is the tip of the default branch. */
 const DEFAULT_BRANCH = 'HEAD';
 
 /**
- * What the event asks for. Throws a `UserError` for an event that needs `mode`, and where it may not change the fleet. `ref` and `base-ref` replace head and
- * base of any event; they never move the check run. Without `GITHUB_EVENT_NAME` whoever runs it is the operator.
+ * Derives the mode, commits and trust level from the event. Without GITHUB_EVENT_NAME, the run is local. The `ref` and
+ * `base-ref` inputs override the head and base, but not the check run's commit.
+ * @throws UserError if the event needs an explicit mode or does not permit the requested one.
  */
 export function readEvent(env: Environment, payload: Payload, inputs: EventInputs): EventContext {
   const event = env.GITHUB_EVENT_NAME;
-  if (!event) return operatorRun(inputs);
+  if (!event) return localRun(inputs);
   const ref = env.GITHUB_REF ?? '';
   const pull = payload.pull_request;
   const isPullRequest = pull !== undefined || event.startsWith('pull_request');
@@ -82,7 +81,7 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
   // Scheduled workflows run on the default branch only, and their payload may not name it.
   const defaultBranch = payload.repository?.default_branch ?? (event === 'schedule' ? ref : null);
   const fleetRef = fullRef(inputs.branch ?? defaultBranch);
-  const mode = inputs.mode === 'auto' ? modeOf(event, ref === fleetRef) : inputs.mode;
+  const mode = inputs.mode === 'auto' ? defaultMode(event, ref === fleetRef) : inputs.mode;
   const writes = mode === 'apply' || mode === 'rejoin';
   if (!writes && isPullRequest && payload.action === 'closed') {
     return { kind: 'nothing', reason: `pull request ${pull?.number} is closed` };
@@ -91,7 +90,7 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
   if (writes) checkBranch(mode, event, isPullRequest, ref, fleetRef);
   const isOwnRepository = isOwn(env, inputs);
   const commit = commitOf(event, env, payload);
-  const contactsHosts = pull === undefined ? contacts(mode, inputs) : contactsFor(pull, mode, inputs);
+  const contactsHosts = pull === undefined ? needsHosts(mode, inputs) : pullRequestContactsHosts(pull, mode, inputs);
   const base = isOwnRepository ? baseOf(payload, mode) : RECORD;
   return {
     kind: 'run',
@@ -105,10 +104,10 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
   };
 }
 
-function operatorRun(inputs: EventInputs): RunContext {
+function localRun(inputs: EventInputs): RunContext {
   const mode = inputs.mode === 'auto' ? 'plan' : inputs.mode;
-  const contactsHosts = contacts(mode, inputs);
-  // An edit is planned before it is committed; what is applied can be found again.
+  const contactsHosts = needsHosts(mode, inputs);
+  // Uncommitted changes can be planned but not applied, because later runs must be able to read the applied commit.
   const head = mode === 'plan' || mode === 'explain' ? null : DEFAULT_BRANCH;
   const base = contactsHosts ? RECORD : ({ kind: 'fork' } as const);
   return {
@@ -123,8 +122,7 @@ function operatorRun(inputs: EventInputs): RunContext {
   };
 }
 
-/** The mode that `auto` means. */
-function modeOf(event: string, isFleetBranch: boolean): Mode {
+function defaultMode(event: string, isFleetBranch: boolean): Mode {
   switch (event) {
     case 'pull_request':
     case 'merge_group':
@@ -136,61 +134,60 @@ function modeOf(event: string, isFleetBranch: boolean): Mode {
       return isFleetBranch ? 'apply' : 'plan';
     default:
       throw new UserError(
-        `The event ${event} does not say whether to plan or to apply: set the input mode to plan, apply, rejoin, drift or explain.`,
+        `The ${event} event has no default mode. Set the input mode to plan, apply, rejoin, drift or explain.`,
       );
   }
 }
 
-/** Only what was merged changes a fleet. Throws a UserError for apply and rejoin anywhere but on the fleet branch. */
+/** Restricts apply and rejoin to the fleet branch, so that only merged changes reach the hosts. */
 function checkBranch(mode: Mode, event: string, isPullRequest: boolean, ref: string, fleetRef: string | null): void {
   if (isPullRequest) {
     throw new UserError(
-      `${mode} never runs on a pull request, and this is the event ${event}: use mode plan here, and ${mode} after the merge.`,
+      `Cannot run ${mode} on a pull request (event ${event}). Use mode: plan here, and run ${mode} after the merge.`,
     );
   }
   if (fleetRef === null) {
-    throw new UserError('The event does not name the default branch: set the input branch to the fleet branch.');
+    throw new UserError('The event does not include the default branch. Set the input branch to the fleet branch.');
   }
   if (ref === fleetRef) return;
   throw new UserError(
-    `${mode} runs only on the fleet branch ${fleetRef.slice(HEADS.length)}, and this event is on ${ref}: run the workflow there, or name another fleet branch with the input branch.`,
+    `Cannot run ${mode} on ${ref} because the fleet branch is ${fleetRef.slice(HEADS.length)}. Run the workflow on that branch, or change the input branch.`,
   );
 }
 
-/** Whether a trusted run turns to the hosts. */
-function contacts(mode: Mode, { observe }: EventInputs): boolean {
+function needsHosts(mode: Mode, { observe }: EventInputs): boolean {
   return mode === 'plan' ? observe : mode !== 'explain';
 }
 
-/** The same for a pull request: only when asked for, and never from a fork, whose inventory would say where to. */
-function contactsFor(
+/** Requires `observe`. Forks are excluded because their inventory would control which addresses are contacted. */
+function pullRequestContactsHosts(
   { head, base }: NonNullable<Payload['pull_request']>,
   mode: Mode,
   { observe }: EventInputs,
 ): boolean {
   const isFork = head.repo?.full_name.toLowerCase() !== base.repo.full_name.toLowerCase();
-  const may = observe && !isFork;
-  if (mode === 'drift' && !may) {
+  const allowed = observe && !isFork;
+  if (mode === 'drift' && !allowed) {
     throw new UserError(
       isFork
-        ? 'drift contacts hosts, which never happens for a pull request from a fork: run it on schedule or workflow_dispatch.'
-        : 'drift contacts hosts, which happens on a pull request only with observe: true. Set it, or run drift on schedule.',
+        ? 'Cannot check drift because a pull request from a fork may not contact hosts. Run drift on schedule or workflow_dispatch.'
+        : 'Checking drift on a pull request requires observe: true. Set that input, or run drift on a schedule.',
     );
   }
-  return may && (mode === 'plan' || mode === 'drift');
+  return allowed && (mode === 'plan' || mode === 'drift');
 }
 
 function baseOf({ pull_request: pull, merge_group: group, before }: Payload, mode: Mode): BaseSpec {
   if (pull !== undefined) return { kind: 'merge-base', branch: pull.base.ref, tip: pull.base.sha };
   if (group !== undefined) return { kind: 'ref', ref: group.base_sha };
-  // A new branch has zeros for what was there before.
+  // For a new branch, `before` is all zeros.
   if (before === undefined || /^0+$/.test(before)) return RECORD;
   return mode === 'plan' || mode === 'explain' ? { kind: 'ref', ref: before } : { kind: 'record', before };
 }
 
-/** The commit that the event is about: the head, and where the check run stands. */
+/** The event's commit, which is the default head and receives the check run. */
 function commitOf(event: string, env: Environment, { pull_request: pull, head_commit: pushed }: Payload): string {
-  // GITHUB_SHA of a pull request is a merge that GitHub made, and that of an annotated tag is the tag's own object.
+  // GITHUB_SHA is a synthetic merge commit for a pull request, and the tag object for an annotated tag.
   const sha = pull?.head.sha ?? (event === 'push' ? pushed?.id : null) ?? env.GITHUB_SHA;
   if (!sha) throw new UserError(`The event ${event} has no commit: GITHUB_SHA is empty. Set the input ref.`);
   return sha;
@@ -199,7 +196,7 @@ function commitOf(event: string, env: Environment, { pull_request: pull, head_co
 /** Whether the fleet repository is the workflow's own. */
 function isOwn(env: Environment, { repository }: EventInputs): boolean {
   if (repository === null) return true;
-  // GitHub's names have no case.
+  // GitHub repository names are case-insensitive.
   const server = `${env.GITHUB_SERVER_URL || 'https://github.com'}/`.toLowerCase();
   const name = repository
     .toLowerCase()

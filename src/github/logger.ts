@@ -1,8 +1,9 @@
 import * as core from '@actions/core';
 import type { Logger, LogPlace } from '../log.js';
 import { logText } from '../report/escape.js';
+import type { TerminalOptions } from '../report/terminal.js';
 
-/** The log of a run on GitHub: workflow commands for what people should see, and no command in what is quoted. */
+/** Logs with workflow commands. Messages are escaped so that they cannot inject commands. */
 export const runnerLogger: Logger = {
   debug: (message) => core.debug(logText(message)),
   info: (message) => core.info(logText(message)),
@@ -10,37 +11,37 @@ export const runnerLogger: Logger = {
   warning: (message, at) => core.warning(logText(message), propertiesOf(at)),
   error: (message, at) => core.error(logText(message), propertiesOf(at)),
   fold(name) {
-    if (isFolded) core.endGroup();
-    isFolded = name !== null;
+    if (isGroupOpen) core.endGroup();
+    isGroupOpen = name !== null;
     if (name !== null) core.startGroup(oneLine(name));
   },
 };
-let isFolded = false;
+let isGroupOpen = false;
 
-/** The log of a run in a terminal: plain lines, places in front as compilers write them. */
+/** Logs plain lines with a compiler-style `file:line:` prefix. */
 export const terminalLogger: Logger = {
   debug: (message) => {
     if (core.isDebug()) process.stderr.write(`debug: ${logText(message)}\n`);
   },
   info: (message) => core.info(logText(message)),
-  notice: (message, at) => tell('notice', message, at),
-  warning: (message, at) => tell('warning', message, at),
-  error: (message, at) => tell('error', message, at),
+  notice: (message, at) => writeDiagnostic('notice', message, at),
+  warning: (message, at) => writeDiagnostic('warning', message, at),
+  error: (message, at) => writeDiagnostic('error', message, at),
   fold(name) {
     if (name !== null) core.info(oneLine(name));
   },
 };
 
-function tell(word: string, message: string, at?: LogPlace): void {
-  const place = at === undefined ? '' : `${oneLine(at.file)}${at.line === null ? '' : `:${at.line}`}: `;
+function writeDiagnostic(level: string, message: string, at?: LogPlace): void {
+  const location = at === undefined ? '' : `${oneLine(at.file)}${at.line === null ? '' : `:${at.line}`}: `;
   const title = at?.title === undefined ? '' : `${oneLine(at.title)}: `;
-  process.stderr.write(`${place}${word}: ${title}${logText(message)}\n`);
+  process.stderr.write(`${location}${level}: ${title}${logText(message)}\n`);
 }
 
 function propertiesOf(at: LogPlace | undefined): core.AnnotationProperties {
   if (at === undefined) return {};
   return {
-    // The path is data for the runner, which `@actions/core` escapes; changed, it would name another file.
+    // `@actions/core` escapes the path. Sanitizing it here would make it refer to a different file.
     file: at.file,
     ...(at.line === null ? {} : { startLine: at.line }),
     ...(at.title === undefined ? {} : { title: oneLine(at.title) }),
@@ -49,4 +50,22 @@ function propertiesOf(at: LogPlace | undefined): core.AnnotationProperties {
 
 function oneLine(text: string): string {
   return logText(text.replace(/[\r\n]+/g, ' '));
+}
+
+export function isOnRunner(): boolean {
+  return process.env.GITHUB_ACTIONS === 'true';
+}
+
+export function processLogger(): Logger {
+  return isOnRunner() ? runnerLogger : terminalLogger;
+}
+
+/** Does nothing outside a runner, where the masking command would print the secret. */
+export function maskSecret(secret: string): void {
+  if (isOnRunner()) core.setSecret(secret);
+}
+
+export function terminalOptions(): TerminalOptions {
+  const { columns, isTTY } = process.stdout;
+  return { columns: Math.min(columns || 120, 120), colours: isTTY === true && !process.env.NO_COLOR };
 }

@@ -5,18 +5,17 @@ import type { Annotation, AnnotationLevel } from '../report/annotations.js';
 import type { Result } from '../report/result.js';
 import { count } from '../report/text.js';
 
-/** The runner keeps so many annotations of each level for a step. */
+/** The runner's limit for one step. */
 const RUNNER_ANNOTATIONS_PER_LEVEL = 10;
 
-/** Every output of the Action; all are always set. */
+/** Every output is always set. Null is written as an empty string. */
 export interface Outputs {
   readonly result: Result;
   readonly changed: boolean;
-  /** Null when the run ended before there was a plan: the output is then empty. */
+  /** Null if the run ended without a plan. */
   readonly plan: object | null;
   /** Markdown. */
   readonly summary: string;
-  /** Null without a check run: empty. */
   readonly checkRunUrl: string | null;
   /** `ACTION HOST`, or "". */
   readonly failedStep: string;
@@ -24,7 +23,7 @@ export interface Outputs {
   readonly failureReason: string;
 }
 
-/** Sets every output; none in a terminal, where no file takes them and `@actions/core` would print them. */
+/** Does nothing without GITHUB_OUTPUT, because `@actions/core` would print the outputs instead. */
 export function writeOutputs(outputs: Outputs): void {
   if (!process.env.GITHUB_OUTPUT) return;
   core.setOutput('result', outputs.result);
@@ -36,33 +35,30 @@ export function writeOutputs(outputs: Outputs): void {
   core.setOutput('failure-reason', outputs.failureReason);
 }
 
-/** Writes the job summary; where that is not possible a notice says so and the run goes on. */
+/** A write error is logged as a notice and does not fail the run. */
 export async function writeJobSummary(markdown: string, logger: Logger): Promise<void> {
   if (!process.env.GITHUB_STEP_SUMMARY) return;
   try {
-    // Without what an attempt that failed left there.
+    // A failed write leaves its text in the buffer.
     await core.summary.emptyBuffer().addRaw(markdown).write();
   } catch (error) {
-    logger.notice(`The job summary is not written: ${messageOf(error)}`);
+    logger.notice(`Cannot write the job summary: ${messageOf(error)}`);
   }
 }
 
-/**
- * Puts annotations on their lines without a check run. The runner keeps ten of each level for a step: the worst are
- * given, and the log says how many are not.
- */
+/** Writes annotations to the log when there is no check run, and reports how many exceed the runner's limit. */
 export function annotateLines(logger: Logger, annotations: readonly Annotation[]): void {
-  const given: Record<AnnotationLevel, number> = { failure: 0, warning: 0, notice: 0 };
-  let left = 0;
+  const counts: Record<AnnotationLevel, number> = { failure: 0, warning: 0, notice: 0 };
+  let omitted = 0;
   for (const { path, line, level, title, message } of annotations) {
-    if (given[level]++ >= RUNNER_ANNOTATIONS_PER_LEVEL) {
-      left++;
+    if (counts[level]++ >= RUNNER_ANNOTATIONS_PER_LEVEL) {
+      omitted++;
       continue;
     }
-    const place = { file: path, line, title };
-    if (level === 'failure') logger.error(message, place);
-    else if (level === 'warning') logger.warning(message, place);
-    else logger.notice(message, place);
+    const location = { file: path, line, title };
+    if (level === 'failure') logger.error(message, location);
+    else if (level === 'warning') logger.warning(message, location);
+    else logger.notice(message, location);
   }
-  if (left > 0) logger.info(`${count(left, 'more annotation')} had no room: the job summary has everything.`);
+  if (omitted > 0) logger.info(`Omitted ${count(omitted, 'annotation')}. See the job summary for the full report.`);
 }

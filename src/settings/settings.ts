@@ -4,11 +4,11 @@ import { hasControlCharacter } from '../fleet/variables.js';
 import type { Mode } from '../plan/state.js';
 import { translateInputs } from './deprecated-inputs.js';
 
-/** Every input of the Action, checked and typed. An empty input is its default; no other file knows an input's name. */
+/** The validated inputs of the Action or CLI. Empty inputs take their defaults. */
 export interface Settings {
   readonly mode: 'auto' | Mode;
   readonly host: string | null;
-  /** `owner/name`, a git URL or a path; null: the workflow's own repository. */
+  /** `owner/name`, a git URL or a path. Null selects the workflow's repository. */
   readonly repository: string | null;
   readonly ref: string | null;
   readonly baseRef: string | null;
@@ -17,14 +17,14 @@ export interface Settings {
   readonly inventory: string | null;
   readonly playbookDir: string | null;
   readonly layout: 'auto' | 'ordered' | 'groups';
-  /** These three correct what is found by the names of groups; empty: find it. */
+  /** The three group lists override discovery by group name, unless they are empty. */
   readonly clusterGroups: readonly string[];
   readonly serverGroups: readonly string[];
   readonly agentGroups: readonly string[];
   readonly vaultPassword: string | null;
   readonly observe: boolean;
   readonly measure: boolean;
-  /** PEM text as given; `hosts/private-key` reads it. */
+  /** Unparsed PEM text. */
   readonly sshPrivateKey: string | null;
   readonly sshKnownHosts: string | null;
   readonly sshUser: string | null;
@@ -34,7 +34,7 @@ export interface Settings {
   readonly installGuards: 'auto' | 'always' | 'never';
   readonly drain: 'wait' | 'evict' | 'none';
   readonly runnerSelector: string;
-  /** Seconds, like every duration here. */
+  /** All timeouts are in seconds. */
   readonly drainTimeout: number;
   readonly stepTimeout: number;
   readonly lockTimeout: number;
@@ -49,8 +49,8 @@ export interface Settings {
 const MODES = ['auto', 'plan', 'apply', 'rejoin', 'drift', 'explain'] as const;
 
 /**
- * Reads all inputs through `readInput`, which gives an input's text ("" when it is not given). Throws a UserError that names
- * the input and what it accepts.
+ * Validates all inputs. `readInput` returns an empty string for an unset input.
+ * @throws UserError with the name of the invalid input and its accepted values.
  */
 export function readSettings(readInput: (name: string) => string): Settings {
   const read = translateInputs(readInput);
@@ -61,14 +61,14 @@ export function readSettings(readInput: (name: string) => string): Settings {
   const line = (name: string): string | null => {
     const value = text(name);
     if (value === null || !hasControlCharacter(value)) return value;
-    throw new UserError(`The input ${name} is ${quote(value)}; give one line without control characters.`);
+    throw new UserError(`The input ${name} is ${quote(value)}. Use one line without control characters.`);
   };
   const choice = <T extends string>(name: string, choices: readonly T[], fallback: T): T => {
     const value = text(name);
     if (value === null) return fallback;
     const found = choices.find((candidate) => candidate === value);
     if (found === undefined)
-      throw new UserError(`The input ${name} is ${quote(value)}; give one of ${choices.join(', ')}.`);
+      throw new UserError(`The input ${name} is ${quote(value)}. Use one of ${choices.join(', ')}.`);
     return found;
   };
   const boolean = (name: string, fallback: boolean, accepted = 'true or false'): boolean => {
@@ -76,7 +76,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     if (value === null) return fallback;
     if (/^(?:true|True|TRUE)$/.test(value)) return true;
     if (/^(?:false|False|FALSE)$/.test(value)) return false;
-    throw new UserError(`The input ${name} is ${quote(value)}; give ${accepted}.`);
+    throw new UserError(`The input ${name} is ${quote(value)}. Use ${accepted}.`);
   };
   const settings: Settings = {
     mode: choice('mode', MODES, 'auto'),
@@ -116,24 +116,26 @@ export function readSettings(readInput: (name: string) => string): Settings {
     dryRun: boolean('dry-run', false),
   };
 
-  const ofOneHost = settings.mode === 'rejoin' || settings.mode === 'explain';
-  if (ofOneHost && settings.host === null) {
-    throw new UserError(`The input host is empty, and mode: ${settings.mode} needs the inventory name of one host.`);
+  const needsHost = settings.mode === 'rejoin' || settings.mode === 'explain';
+  if (needsHost && settings.host === null) {
+    throw new UserError(
+      `The ${settings.mode} command requires a host. Pass its inventory name as the HOST argument or the host input.`,
+    );
   }
-  if (settings.host !== null && !ofOneHost) {
-    throw new UserError('The input host goes with mode: rejoin or explain; remove it.');
+  if (settings.host !== null && !needsHost) {
+    throw new UserError('Only rejoin and explain accept a host. Remove the HOST argument or the host input.');
   }
   return settings;
 }
 
 function parallelism(value: string): number {
   if (/^\d+$/.test(value) && Number(value) >= 1 && Number(value) <= 200) return Number(value);
-  throw new UserError(`The input parallelism is ${quote(value)}; give a whole number from 1 to 200.`);
+  throw new UserError(`The input parallelism is ${quote(value)}. Use a whole number from 1 to 200.`);
 }
 
 function userName(value: string | null): string | null {
   if (value === null || isUserName(value)) return value;
-  throw new UserError(`The input ssh-user is ${quote(value)}; give a user name of letters, digits, "_", ".", "-".`);
+  throw new UserError(`The input ssh-user is ${quote(value)}. Use a user name of letters, digits, "_", ".", "-".`);
 }
 
 function readGroups(input: string, value: string | null): readonly string[] {
@@ -141,21 +143,22 @@ function readGroups(input: string, value: string | null): readonly string[] {
     .split(/[,\r\n]+/)
     .map((name) => name.trim())
     .filter((name) => name !== '');
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
-  if (twice !== undefined) throw new UserError(`The input ${input} names ${quote(twice)} twice.`);
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate !== undefined)
+    throw new UserError(`The input ${input} lists ${quote(duplicate)} twice. Remove the duplicate.`);
   return names;
 }
 
-/** Seconds; `90`, `90s`, `5m`, `1h`. */
+/** Parses `90`, `90s`, `5m` or `1h` into seconds. */
 function duration(name: string, value: string | null, fallback: number, min: number): number {
   if (value === null) return fallback;
   const match = /^(\d{1,9})([smh]?)$/.exec(value);
   const seconds =
     match === null ? Number.NaN : Number(match[1]) * { '': 1, s: 1, m: 60, h: 3600 }[match[2] as '' | 's' | 'm' | 'h'];
-  // A timer of Node.js holds 2^31 milliseconds; 24 days are more than any run has.
+  // Node.js timers overflow at 2^31 milliseconds, which is about 24 days.
   if (seconds >= min && seconds <= 2_000_000) return seconds;
   throw new UserError(
-    `The input ${name} is ${quote(value)}; give seconds, or a number with s, m or h, of at least ${min} seconds.`,
+    `The input ${name} is ${quote(value)}. Use a duration such as 600, 10m or 1h, of at least ${min}s and at most 23 days.`,
   );
 }
 
@@ -164,10 +167,10 @@ function quote(value: string): string {
   return text.length > 60 ? `${text.slice(0, 57)}…` : text;
 }
 
-/** Every secret among the inputs, line by line where it has lines: what must be masked before anything is printed. */
+/** The values to mask before anything is logged: each secret input and its individual lines. */
 export function secretsOf(read: (name: string) => string): readonly string[] {
   const secrets = ['token', 'vault-password', 'ssh-private-key'].map(read).filter((secret) => secret.trim() !== '');
   const lines = secrets.flatMap((secret) => secret.split(/\r?\n/)).map((line) => line.trim());
-  // The frame of a PEM block is no secret, and masking it would blot out harmless texts.
+  // PEM boundary lines are not secret, and masking them would hide harmless text.
   return [...new Set([...secrets, ...lines.filter((line) => line.length >= 8 && !line.startsWith('-----'))])];
 }

@@ -21,7 +21,7 @@ interface Action {
 
 const action = parse(readFileSync(`${root}action.yml`, 'utf8')) as Action;
 
-/** What the runner gives for an input that the workflow leaves out. */
+/** The value that the runner passes for an omitted input. */
 const defaultOf = (name: string): string =>
   String(action.inputs[name]?.default ?? '').replaceAll(/\$\{\{.*?\}\}/g, 'token-of-the-job');
 
@@ -37,13 +37,13 @@ function namesReadBy(work: (read: (name: string) => string) => unknown): Set<str
 const files = useRunnerFiles();
 
 describe('action.yml', () => {
-  test('runs on Node 24, with a main and a post that are there', () => {
+  test('runs existing main and post scripts on Node 24', () => {
     expect(Object.keys(action.runs).sort()).toEqual(['main', 'post', 'using']);
     expect(action.runs.using).toBe('node24');
     for (const phase of ['main', 'post']) expect(existsSync(`${root}${action.runs[phase]}`), phase).toBe(true);
   });
 
-  test('has what a published action needs: name, description, author and branding of the allowed colours', () => {
+  test('has the metadata that the Marketplace requires', () => {
     for (const text of [action.name, action.description, action.author, action.branding.icon]) {
       expect(text).toMatch(/\S/);
     }
@@ -51,7 +51,7 @@ describe('action.yml', () => {
     expect(colors).toContain(action.branding.color);
   });
 
-  test.each(Object.keys(action.inputs))('gives the input %s a description and a default that is text', (name) => {
+  test.each(Object.keys(action.inputs))('gives the input %s a description and a string default', (name) => {
     const { deprecationMessage, ...input } = action.inputs[name] ?? {};
     expect(deprecationMessage).toBe(DEPRECATED_INPUTS[name]);
     expect(Object.keys(input).sort()).toEqual(['default', 'description']);
@@ -64,13 +64,13 @@ describe('action.yml', () => {
     expect([...read].sort()).toEqual(Object.keys(action.inputs).sort());
   });
 
-  test('has every secret that is masked among its inputs', () => {
+  test('declares every masked input', () => {
     const read = namesReadBy(secretsOf);
     expect(read.size).toBeGreaterThan(0);
     for (const name of read) expect(Object.keys(action.inputs), name).toContain(name);
   });
 
-  test('has the defaults that the settings take for an empty input', () => {
+  test('has the same defaults as readSettings', () => {
     const given = readSettings(defaultOf);
     expect({ ...given, token: null }).toEqual(readSettings(() => ''));
     expect(given.token).toBe('token-of-the-job');

@@ -6,7 +6,7 @@ import { GitRepository } from '../helpers/git-server.js';
 import { type RunHere, runHere } from '../helpers/run-here.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 
-// One run from its inputs to its plan, without GitHub and without hosts.
+// Runs commands in process, without GitHub or hosts.
 
 let folder: string;
 let repository: GitRepository;
@@ -36,7 +36,7 @@ describe('a plan', () => {
     expect(json.clusters[0]?.steps.length).toBeGreaterThan(0);
   });
 
-  it('takes a base that cannot be had as none, and says so', async () => {
+  it('reports an unreadable base and treats every host as added', async () => {
     const { json } = await run([inventory(true)], { 'base-ref': 'f'.repeat(40) });
     expect(json.clusters[0]?.notes.map(({ code }) => code)).toEqual(['base-unreadable']);
     expect(json.clusters[0]?.changes.every(({ kind }) => kind === 'added')).toBe(true);
@@ -45,12 +45,12 @@ describe('a plan', () => {
   it.each<[string, Record<string, string>, Record<string, string>]>([
     ['another file', { 'fleet/hosts': '[server]\na\nd\nc\n[agent]\nb\n' }, { inventory: 'fleet/hosts' }],
     ['other groups', { hosts: '[one]\na\nd\nc\n[two]\nb\n' }, { 'server-groups': 'one', 'agent-groups': 'two' }],
-  ])('knows the fleet again where the inputs name %s than the base has', async (_what, after, inputs) => {
+  ])('matches the base cluster after it moves to %s', async (_what, after, inputs) => {
     const { json } = await run([{ hosts: '[server]\na\nb\nc\n[agent]\nd\n' }, after], inputs);
     expect(json.clusters[0]?.changes.map(({ host, kind }) => `${host} ${kind}`)).toEqual(['d promotion', 'b demotion']);
   });
 
-  it('never takes a file for empty that is encrypted now', async () => {
+  it('does not treat a newly encrypted file as empty', async () => {
     const hosts = '[k3s]\na k3s_control_node=true\nb\nc\n';
     const trees = ['k3s_control_node: true\n', '$ANSIBLE_VAULT;1.1;AES256\n6162\n'].map((text) => ({
       hosts,
@@ -61,7 +61,7 @@ describe('a plan', () => {
     expect(json.clusters[0]?.problems).toMatchObject([{ code: 'vault-locked', file: 'host_vars/b.yml' }]);
   });
 
-  it('of an inventory that is invalid is refused', async () => {
+  it('is refused if the inventory is invalid', async () => {
     const { json, verdict } = await run([
       inventory(true),
       inventory(true, '{ n1: { github_runner_cluster_node_role: boss } }'),
@@ -71,17 +71,17 @@ describe('a plan', () => {
   });
 });
 
-describe('what a run needs of its inputs', () => {
+describe('input validation', () => {
   it.each<[string, Record<string, string>, RegExp]>([
     [
-      'a private key that is one',
+      'a valid private key',
       { mode: 'apply', 'ssh-private-key': 'hello', 'ssh-known-hosts': 'n1 ssh-ed25519 AAAA' },
       /ssh-private-key/,
     ],
-    ['known hosts for ssh', { mode: 'apply' }, /ssh-known-hosts is empty, and n1 is reached by ssh/],
-    ['a commit that is there', { ref: 'e'.repeat(40) }, /e{40}/],
-    ['a host that a cluster has', { mode: 'explain', host: 'n9' }, /"n9", which no cluster of the inventory has; give/],
-  ])('is %s', async (_what, inputs, expected) => {
+    ['known hosts for ssh', { mode: 'apply' }, /ssh-known-hosts is empty, but n1 uses SSH/],
+    ['an existing commit', { ref: 'e'.repeat(40) }, /e{40}/],
+    ['a host in a cluster', { mode: 'explain', host: 'n9' }, /"n9" is not in the inventory. Use/],
+  ])('requires %s', async (_what, inputs, expected) => {
     const running = run([inventory(true)], inputs);
     await expect(running).rejects.toThrow(UserError);
     await expect(running).rejects.toThrow(expected);
@@ -94,7 +94,7 @@ it('explains one host', async () => {
   expect(report.explanation).toMatchObject({ host: { name: 'n2', role: 'server' } });
 });
 
-it('what was decrypted is masked', async () => {
+it('masks decrypted values', async () => {
   const script =
     'import sys; from ansible.parsing.vault import VaultLib, VaultSecret; ' +
     'v = VaultLib([("default", VaultSecret(b"open sesame"))]); sys.stdout.write(v.encrypt(b"secret-node-9").decode())';

@@ -28,10 +28,10 @@ const TOKEN = 'ghs_16C7e42F292c6912E7710c838347Ae178B4a';
 const BASIC = Buffer.from(`x-access-token:${TOKEN}`).toString('base64');
 const UNKNOWN = '1234567890123456789012345678901234567890';
 
-/** Serves `octo/fleet`: root ← one ← two on main, root ← side, and `away`, which was on main until it was forced. */
+/** Serves `octo/fleet`: root ← one ← two on main, root ← side, and `orphan`, which a force push removed from main. */
 let server: GitServer;
 let origin: GitRepository;
-const sha = { root: '', one: '', two: '', side: '', away: '' };
+const sha = { root: '', one: '', two: '', side: '', orphan: '' };
 let folder: string;
 let log: string[];
 let masked: string[];
@@ -42,7 +42,7 @@ beforeAll(async () => {
   origin = await server.createRepository('octo/fleet');
   sha.root = await origin.commit({ hosts: 'a', 'group_vars/all.yml': 'x: 1\n' });
   sha.side = await origin.commit({ hosts: 'side' }, { branch: 'side', from: sha.root });
-  sha.away = await origin.commit({ hosts: 'away' });
+  sha.orphan = await origin.commit({ hosts: 'orphan' });
   await origin.setBranch('main', sha.root);
   sha.one = await origin.commit({ hosts: 'b' });
   sha.two = await origin.commit({ hosts: 'c' });
@@ -58,10 +58,10 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** Opens what the input `repository` names, for a workflow of `octo/fleet`. */
+/** Opens a repository from a workflow in `octo/fleet`. */
 function open(repository: string | null = null, environment: Record<string, string> = {}, token = TOKEN) {
-  const keep = (message: string): void => void log.push(message);
-  const all = { debug: keep, info: keep, notice: keep, warning: keep, error: keep };
+  const record = (message: string): void => void log.push(message);
+  const all = { debug: record, info: record, notice: record, warning: record, error: record };
   const result = openRepository({
     repository,
     token,
@@ -97,21 +97,21 @@ function clone(name: string, ...options: string[]): string {
 }
 
 describe.each(['on a server', 'on this machine'])('a repository %s', (where) => {
-  const there = (): Repository => open(where === 'on a server' ? null : origin.dir);
+  const openOrigin = (): Repository => open(where === 'on a server' ? null : origin.dir);
 
-  it('gives the files of commits, also of one that was forced away', async () => {
-    const repository = there();
-    const [two, away] = await Promise.all([repository.files(sha.two), repository.files(sha.away)]);
+  it('reads commits, including one removed by a force push', async () => {
+    const repository = openOrigin();
+    const [two, orphan] = await Promise.all([repository.files(sha.two), repository.files(sha.orphan)]);
     expect(two.commit).toBe(sha.two);
     expect([...two.entries]).toEqual([
       ['group_vars/all.yml', { type: 'file', oid: expect.stringMatching(/^[0-9a-f]{40}$/), size: 5 }],
       ['hosts', { type: 'file', oid: expect.any(String), size: 1 }],
     ]);
-    expect([await textOf(two), await textOf(away), await textOf(two, 'nowhere')]).toEqual(['c', 'away', undefined]);
+    expect([await textOf(two), await textOf(orphan), await textOf(two, 'nowhere')]).toEqual(['c', 'orphan', undefined]);
   });
 
-  it('reads an object once, whatever commit or path has it', async () => {
-    const repository = there();
+  it('caches objects across commits', async () => {
+    const repository = openOrigin();
     const [one, two] = [await repository.files(sha.one), await repository.files(sha.two)];
     await one.read(['group_vars/all.yml', 'hosts']);
     log.length = 0;
@@ -119,8 +119,8 @@ describe.each(['on a server', 'on this machine'])('a repository %s', (where) => 
     expect(log).toEqual([]);
   });
 
-  it('resolves what git takes', async () => {
-    const repository = there();
+  it('resolves branches, tags and SHAs', async () => {
+    const repository = openOrigin();
     await origin.git('-c', 'user.name=a', '-c', 'user.email=a@b.c', 'tag', '-f', '-m', 'x', 'v1', sha.one);
     const refs = ['main', 'refs/heads/side', 'v1', UNKNOWN.toUpperCase()];
     const found = await Promise.all(refs.map((ref) => repository.resolve(ref, 'ref')));
@@ -135,21 +135,21 @@ describe.each(['on a server', 'on this machine'])('a repository %s', (where) => 
     ['root', 'two', 'yes', 'root'],
     ['two', 'one', 'no', 'one'],
     ['side', 'two', 'no', 'root'],
-    ['away', 'two', 'no', 'root'],
+    ['orphan', 'two', 'no', 'root'],
     ['two', 'two', 'yes', 'two'],
-  ] as const)('knows of %s and %s: ancestor %s, merge base %s', async (one, other, ancestor, base) => {
-    const repository = there();
+  ] as const)('compares %s and %s: ancestor %s, merge base %s', async (one, other, ancestor, base) => {
+    const repository = openOrigin();
     expect(await repository.isAncestor(sha[one], sha[other])).toBe(ancestor);
     expect(await repository.mergeBase(sha[one], sha[other])).toBe(sha[base]);
   });
 
-  it('says which commit is missing, and does not guess its history', async () => {
-    const repository = there();
+  it('names a missing commit and reports its ancestry as unknown', async () => {
+    const repository = openOrigin();
     const error = await repository.files(UNKNOWN).catch((thrown: unknown) => thrown);
     expect(error).toBeInstanceOf(CommitError);
     expect(error).toMatchObject({
       commit: UNKNOWN,
-      message: expect.stringMatching(/Check the input repository|Check its name/),
+      message: expect.stringMatching(/Check the input repository|Check the ref/),
     });
     expect(await repository.isAncestor(UNKNOWN, sha.two)).toBe('unknown');
     expect(await repository.mergeBase(UNKNOWN, sha.two)).toBeNull();
@@ -157,13 +157,13 @@ describe.each(['on a server', 'on this machine'])('a repository %s', (where) => 
 });
 
 describe('the repository of the workflow', () => {
-  it('is fetched where the checkout in the workspace is shallow', async () => {
+  it('is fetched even if the workspace has a shallow checkout', async () => {
     const repository = open(null, { GITHUB_WORKSPACE: clone('workspace', '--depth=1') });
     expect(await textOf(await repository.files(sha.root))).toBe('a');
     expect(await repository.mergeBase(sha.side, sha.two)).toBe(sha.root);
   });
 
-  it('comes without files where only the history is asked for, and is removed in the end', async () => {
+  it('is fetched without files for history queries, and deleted on close', async () => {
     const repository = open();
     await repository.isAncestor(sha.root, sha.two);
     const fetched = join(folder, readdirSync(folder)[0] ?? '');
@@ -176,7 +176,7 @@ describe('the repository of the workflow', () => {
 });
 
 describe('the token', () => {
-  it('is sent with every request, and stands in no argument, log or file', async () => {
+  it('is sent with every request and appears in no argument, log or file', async () => {
     const config = join(folder, 'gitconfig');
     writeFileSync(config, `[http "${server.url}/"]\n\textraHeader = Authorization: Basic b3RoZXI=\n`);
     const repository = open(null, { GIT_CONFIG_GLOBAL: config });
@@ -191,7 +191,7 @@ describe('the token', () => {
     for (const secret of [TOKEN, BASIC]) expect([...log, ...written].join('\n')).not.toContain(secret);
   });
 
-  it('goes to no other server, and along with no redirect', async () => {
+  it('is not sent to other servers or redirect targets', async () => {
     const other = await GitServer.start({ tokens: null });
     const redirect = createServer(({ url }, response) => {
       response.writeHead(302, { location: `${other.url}${url}` }).end();
@@ -210,7 +210,7 @@ describe('the token', () => {
     }
   });
 
-  it('that is wrong is an error with the permission, and nobody is asked for another', async () => {
+  it('causes a permission error without a prompt if it is invalid', async () => {
     const [asked, askpass] = [join(folder, 'asked'), join(folder, 'askpass')];
     writeFileSync(askpass, `#!/bin/sh\ntouch '${asked}'\n`, { mode: 0o755 });
     const refused = open(null, { GIT_ASKPASS: askpass, SSH_ASKPASS: askpass }, 'wrong').files(sha.two);
@@ -219,27 +219,27 @@ describe('the token', () => {
   });
 });
 
-it('gives up a server that says nothing', async () => {
+it('times out on an unresponsive server', async () => {
   server.onNext(/info/, 'hang');
   const silent = open(null, { GIT_HTTP_LOW_SPEED_TIME: '1' }).files(sha.two);
   await expect(silent).rejects.toThrow(/too slow/i);
 });
 
 describe('a hostile repository', () => {
-  let witness: string;
+  let marker: string;
   let hostile: string;
   beforeEach(() => {
-    witness = join(folder, 'witness');
+    marker = join(folder, 'marker');
     hostile = clone('hostile');
     for (const key of ['core.fsmonitor', 'core.sshCommand', 'filter.x.smudge', 'filter.x.clean', 'diff.x.textconv']) {
-      git('-C', hostile, 'config', key, `touch '${witness}'; cat`);
+      git('-C', hostile, 'config', key, `touch '${marker}'; cat`);
     }
     for (const hook of ['post-index-change', 'reference-transaction']) {
-      writeFileSync(join(hostile, '.git/hooks', hook), `#!/bin/sh\ntouch '${witness}'\n`, { mode: 0o755 });
+      writeFileSync(join(hostile, '.git/hooks', hook), `#!/bin/sh\ntouch '${marker}'\n`, { mode: 0o755 });
     }
   });
 
-  it('has links, submodules and filters that nobody follows, and names that hide no other file', async () => {
+  it('cannot affect reads through links, submodules, filters or misleading file names', async () => {
     const tree = await origin.commit(
       {
         '.gitattributes': '* filter=x diff=x text eol=crlf\n',
@@ -255,24 +255,24 @@ describe('a hostile repository', () => {
     const id = execFileSync('git', ['-C', hostile, 'mktree'], { input }).toString().trim();
     const commit = git('-C', hostile, '-c', 'user.name=a', '-c', 'user.email=a@b.c', 'commit-tree', '-m', 'x', id);
     git('-C', hostile, 'replace', commit, sha.two);
-    rmSync(witness, { force: true });
+    rmSync(marker, { force: true });
     const files = await open('./hostile').files(commit);
     expect([files.entries.get('group_vars')?.type, files.entries.get('roles')?.type]).toEqual(['link', 'module']);
     expect([...(await files.read([...files.entries.keys()])).keys()]).toHaveLength(4);
     expect(await textOf(files)).toBe('real\n');
     await open('./hostile').workTree();
-    expect(existsSync(witness)).toBe(false);
+    expect(existsSync(marker)).toBe(false);
   });
 
-  it('may not have files fetched from wherever it says', async () => {
+  it('cannot trigger a lazy fetch', async () => {
     const partial = clone('partial', '--filter=blob:none', '--no-checkout');
-    git('-C', partial, 'config', 'remote.origin.uploadpack', `touch '${witness}'; git-upload-pack`);
-    rmSync(witness, { force: true });
+    git('-C', partial, 'config', 'remote.origin.uploadpack', `touch '${marker}'; git-upload-pack`);
+    rmSync(marker, { force: true });
     await expect(open('./partial').files(sha.two)).rejects.toThrow(/fetch-depth: 0/);
-    expect(existsSync(witness)).toBe(false);
+    expect(existsSync(marker)).toBe(false);
   });
 
-  it('is an error where a content is missing, not a commit without that file', async () => {
+  it('causes an error if a blob is missing', async () => {
     const commit = await origin.commit({ hosts: 'lost' }, { branch: 'lost', from: null });
     const oid = await origin.git('rev-parse', `${commit}:hosts`);
     await origin.deleteBranch('lost');
@@ -281,35 +281,37 @@ describe('a hostile repository', () => {
     await expect(files.read(['hosts'])).rejects.toMatchObject({ commit, message: expect.stringContaining('missing') });
   });
 
-  it('is not read beyond the bounds', async () => {
-    const most = Buffer.alloc(FILE_LIMIT, 'a: 1\n');
-    const parts = { 1: most, 2: most, 3: most, 4: most, 5: most };
-    const commit = await origin.commit({ ...parts, big: `${most}\n` }, { branch: 'big', from: null });
+  it('cannot exceed the read limits', async () => {
+    const largest = Buffer.alloc(FILE_LIMIT, 'a: 1\n');
+    const parts = { 1: largest, 2: largest, 3: largest, 4: largest, 5: largest };
+    const commit = await origin.commit({ ...parts, big: `${largest}\n` }, { branch: 'big', from: null });
     const read = async (...paths: string[]) => (await open(origin.dir).files(commit)).read(paths);
     expect((await read('1', '2', '3', '4')).get('4')).toHaveLength(FILE_LIMIT);
     await expect(read('1', '2', '3', '4', '5')).rejects.toMatchObject({ commit });
-    await expect(read('big')).rejects.toThrow(/^big of commit .+ is too much to read/);
+    await expect(read('big')).rejects.toThrow(/^big in commit .+ exceeds the read limit/);
   });
 
-  it('is given up when its tree has no end', async () => {
+  it('is rejected if its tree listing is too large', async () => {
     let tree = git('-C', hostile, 'rev-parse', 'main:group_vars');
     for (let level = 0; level < 8; level++) {
       const input = Array.from({ length: 10 }, (_, i) => `040000 tree ${tree}\t${'n'.repeat(50)}${i}\n`).join('');
       tree = execFileSync('git', ['-C', hostile, 'mktree'], { input }).toString().trim();
     }
     await expect(open('./hostile').files(tree)).rejects.toThrow(/more than \d+ bytes/);
-    // What goes on until the run ends would slow the other tests.
+    // The git child would record running and slow down the other tests.
     const running = execFileSync('ps', ['-o', 'pid=,args=', '--ppid', String(process.pid)]);
     for (const [, pid] of running.toString().matchAll(/^ *(\d+) .+ ls-tree /gm)) process.kill(Number(pid));
   });
 });
 
-describe('the work tree', () => {
-  it('takes no range for a commit', async () => {
-    await expect(open(clone('main')).resolve('HEAD~1..HEAD', 'base-ref')).rejects.toThrow('a range; give one commit');
+describe('the working tree', () => {
+  it('rejects a commit range', async () => {
+    await expect(open(clone('main')).resolve('HEAD~1..HEAD', 'base-ref')).rejects.toThrow(
+      'a range. Use a single commit',
+    );
   });
 
-  it('has uncommitted edits and new files, not what is ignored or removed, and nothing behind a link', async () => {
+  it('includes edited and untracked files, but not ignored, deleted or linked ones', async () => {
     const top = clone('mine');
     const write = (path: string, text: string): void => writeFileSync(join(top, path), text);
     write('hosts', 'edited');
@@ -330,7 +332,7 @@ describe('the work tree', () => {
     for (const [path, { oid }] of files.entries) expect(oid).toBe(git('-C', top, 'rev-parse', `:${path}`));
   });
 
-  it('may have a folder where a file was, and a file where a folder was', async () => {
+  it('handles a file replaced by a directory, and the reverse', async () => {
     const top = clone('turned');
     rmSync(join(top, 'group_vars'), { recursive: true });
     writeFileSync(join(top, 'group_vars'), 'a file');
@@ -341,7 +343,7 @@ describe('the work tree', () => {
     expect([...files.entries.keys()].sort()).toEqual(['group_vars', 'hosts/all']);
   });
 
-  it('is where a person is, also in a linked one; without one it is the head of the default branch', async () => {
+  it('supports linked worktrees, and falls back to HEAD for bare and remote repositories', async () => {
     const linked = join(folder, 'linked');
     git('-C', clone('main'), 'worktree', 'add', '-q', '--detach', linked, 'HEAD~1');
     const repository = open('./linked');
@@ -351,7 +353,7 @@ describe('the work tree', () => {
   });
 });
 
-it('knows nothing of what lies behind the end of a shallow clone', async () => {
+it('treats the history of a shallow clone as unknown', async () => {
   clone('shallow', '--depth=2');
   const repository = open('./shallow');
   expect(await repository.isAncestor(sha.one, sha.two)).toBe('unknown');
@@ -374,15 +376,15 @@ describe('the input repository', () => {
   });
 
   it.each(['https://me:hunter2@example.com/a', 'https://hunter2@example.com/a', 'ssh://git:hunter2@example.com/a'])(
-    'has no credentials, and they are not repeated: %s',
+    'rejects credentials without printing them: %s',
     (given) => {
       expect(() => locate(given, {})).toThrow(/^(?!.*hunter2).*has credentials/);
     },
   );
 
-  it('starts no program as a transport', async () => {
-    const witness = join(folder, 'witness');
-    await expect(open(`ext::touch ${witness}`).files(sha.two)).rejects.toThrow(/not allowed/);
-    expect(existsSync(witness)).toBe(false);
+  it('rejects the ext transport', async () => {
+    const marker = join(folder, 'marker');
+    await expect(open(`ext::touch ${marker}`).files(sha.two)).rejects.toThrow(/not allowed/);
+    expect(existsSync(marker)).toBe(false);
   });
 });

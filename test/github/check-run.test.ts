@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import {
   CheckRun,
   type CheckRunOutput,
-  closeLeftOver,
+  cancelAbandonedCheckRun,
   type FinalReport,
   type OpenCheckRun,
 } from '../../src/github/check-run.js';
@@ -49,7 +49,7 @@ function finalOf(annotations = 0, conclusion: FinalReport['conclusion'] = 'succe
 
 const methods = (): string[] => server.requests.map(({ method }) => method);
 
-test('a check run that was never opened is made when it is closed, with its annotations on their lines', async () => {
+test('closing an unopened check run creates it with its annotations', async () => {
   const run = checkRun();
   await run.close(finalOf(1));
   expect(server.requests.map(({ method, body }) => [method, body])).toEqual([
@@ -85,7 +85,7 @@ test.each([
   [50, 1],
   [51, 2],
   [130, 3],
-])('%i annotations go in %i requests, each at most 50', async (count, requests) => {
+])('%i annotations are sent in %i requests of at most 50', async (count, requests) => {
   await checkRun().close(finalOf(count));
   expect(server.requests).toHaveLength(requests);
   expect(server.checkRuns).toMatchObject([{ status: 'completed', conclusion: 'success', title: OUTPUT.title }]);
@@ -95,7 +95,7 @@ test.each([
 });
 
 describe('an open check run', () => {
-  test('is remembered for the post step until it is closed', async () => {
+  test('is saved for the post step until it is closed', async () => {
     const run = checkRun();
     await run.open(OUTPUT);
     expect(server.checkRuns).toMatchObject([{ status: 'in_progress', conclusion: null, title: OUTPUT.title }]);
@@ -105,7 +105,7 @@ describe('an open check run', () => {
     expect(open).toBeNull();
   });
 
-  test('shows the newest progress every five seconds, and nothing after its end', async () => {
+  test('shows the latest progress every five seconds until it is closed', async () => {
     const run = checkRun();
     await run.open(OUTPUT);
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
@@ -126,16 +126,16 @@ describe('an open check run', () => {
     expect(server.checkRuns).toMatchObject([{ status: 'completed', title: OUTPUT.title }]);
   });
 
-  test('that main left is closed by the post step', async () => {
+  test('is cancelled by the post step', async () => {
     await checkRun().open(OUTPUT);
-    await closeLeftOver(connectGitHub('full-token', server.url), open as OpenCheckRun, logger);
+    await cancelAbandonedCheckRun(connectGitHub('full-token', server.url), open as OpenCheckRun, logger);
     expect(server.checkRuns).toMatchObject([{ status: 'completed', conclusion: 'cancelled' }]);
     expect(logger.lines).toEqual([]);
   });
 });
 
-describe('what GitHub answers', () => {
-  test('for a moment is asked again', async () => {
+describe('API errors', () => {
+  test('a transient error is retried', async () => {
     server.fail('POST', 502, 'Bad Gateway');
     await checkRun().close(finalOf());
     expect(methods()).toEqual(['POST', 'POST']);
@@ -143,7 +143,7 @@ describe('what GitHub answers', () => {
     expect(logger.lines).toEqual([]);
   });
 
-  test('to a token without the right is told once, with the way out', async () => {
+  test('a missing permission is reported once, with the fix', async () => {
     const run = checkRun('read-token');
     await run.open(OUTPUT);
     run.progress(() => OUTPUT);
@@ -151,21 +151,21 @@ describe('what GitHub answers', () => {
     expect([run.url, open, methods()]).toEqual([null, null, ['POST']]);
     expect(logger.lines).toEqual([
       expect.stringMatching(
-        /^notice: There is no check run, the job summary .*permissions: checks: write.*from a fork/,
+        /^notice: Cannot create the check run\. See the job summary .*permissions: checks: write.*from a fork/,
       ),
     ]);
   });
 
-  test('to the last report is told, and the post step tries to close it', async () => {
+  test('a failed final update is reported, and the post step tries again', async () => {
     const run = checkRun();
     await run.open(OUTPUT);
     server.fail('PATCH', 403, 'Invalid app_id', 2);
     await run.close(finalOf());
     expect(open).not.toBeNull();
-    await closeLeftOver(connectGitHub('full-token', server.url), open as OpenCheckRun, logger);
+    await cancelAbandonedCheckRun(connectGitHub('full-token', server.url), open as OpenCheckRun, logger);
     expect(logger.lines).toEqual([
-      expect.stringMatching(/does not have the last report.*Invalid app_id/),
-      expect.stringMatching(/stays in progress.*Invalid app_id/),
+      expect.stringMatching(/Cannot update the check run.*Invalid app_id/),
+      expect.stringMatching(/Cannot close check run.*Invalid app_id/),
     ]);
   });
 });

@@ -39,7 +39,7 @@ const push = { before: BEFORE, after: AFTER };
 const events = {
   opened: pullRequestEvent(pull),
   fromFork: pullRequestEvent({ ...pull, headRepository: 'stranger/fleet' }),
-  fromGoneFork: pullRequestEvent({ ...pull, headRepository: null }),
+  fromDeletedFork: pullRequestEvent({ ...pull, headRepository: null }),
   closed: pullRequestEvent({ ...pull, action: 'closed' }),
   target: pullRequestEvent({ ...pull, headRepository: 'stranger/fleet', name: 'pull_request_target' }),
   review: pullRequestEvent({ ...pull, action: 'submitted', name: 'pull_request_review' }),
@@ -86,23 +86,23 @@ describe('without a mode', () => {
     ['mergeGroup', 'plan', { kind: 'ref', ref: BASE }, AFTER, false],
     ['schedule', 'drift', record, AFTER, true],
     ['dispatch', 'plan', record, AFTER, false],
-  ])('%s is for %s, with its base, head and check run', (name, mode, base, sha, contactsHosts) => {
+  ])('%s selects %s, with the expected base, head and check run commit', (name, mode, base, sha, contactsHosts) => {
     const context = { mode, base, head: sha, checkCommit: sha, contactsHosts, isOwnRepository: true };
     expect(run(name)).toMatchObject(context);
   });
 
-  test.each<Name>(['deleted', 'closed'])('%s asks for nothing', (name) => {
+  test.each<Name>(['deleted', 'closed'])('%s is skipped', (name) => {
     expect(read(name).kind).toBe('nothing');
     expect(read(name, { mode: 'plan' }).kind).toBe('nothing');
   });
 
-  test.each<Name>(['target', 'review', 'comment', 'release'])('%s asks for the mode', (name) => {
+  test.each<Name>(['target', 'review', 'comment', 'release'])('%s requires an explicit mode', (name) => {
     expect(() => read(name)).toThrow(UserError);
-    expect(() => read(name)).toThrow('set the input mode');
+    expect(() => read(name)).toThrow('Set the input mode');
     expect(run(name, { mode: 'plan' }).mode).toBe('plan');
   });
 
-  test('the branch that the input names is applied, and the default branch is planned then', () => {
+  test('the branch input replaces the default branch as the fleet branch', () => {
     expect(run('otherBranch', { branch: 'move' }).mode).toBe('apply');
     expect(run('otherBranch', { branch: 'refs/heads/move' }).mode).toBe('apply');
     for (const branch of ['move', 'mai', 'v1.0.0']) expect(run('push', { branch }).mode).toBe('plan');
@@ -136,13 +136,13 @@ describe('apply and rejoin', () => {
     ['dispatchElsewhere', {}],
   ])('are refused on %s with %j', (name, inputs) => {
     for (const mode of ['apply', 'rejoin'] as const) {
-      expect(() => read(name, { ...inputs, mode })).toThrow(/use mode plan here|run the workflow there/);
+      expect(() => read(name, { ...inputs, mode })).toThrow(/Use mode: plan here|Run the workflow on that branch/);
     }
   });
 
-  test('need a branch that the event or the input names', () => {
+  test('require a fleet branch from the event or the input', () => {
     const env = environmentOf(events.dispatch);
-    expect(() => readEvent(env, {}, { ...NO_INPUTS, mode: 'apply' })).toThrow('set the input branch');
+    expect(() => readEvent(env, {}, { ...NO_INPUTS, mode: 'apply' })).toThrow('Set the input branch');
     expect(readEvent(env, {}, { ...NO_INPUTS, mode: 'apply', branch: 'main' })).toMatchObject({ mode: 'apply' });
   });
 });
@@ -152,13 +152,13 @@ describe('a pull request', () => {
     ['opened', false, false],
     ['opened', true, true],
     ['fromFork', true, false],
-    ['fromGoneFork', true, false],
+    ['fromDeletedFork', true, false],
     ['target', true, false],
   ])('%s with observe %s contacts hosts: %s', (name, observe, contactsHosts) => {
     expect(run(name, { mode: 'plan', observe })).toMatchObject({ contactsHosts, trustsInventory: false });
   });
 
-  test('has drift only where hosts may be contacted', () => {
+  test('allows drift only if hosts may be contacted', () => {
     expect(() => run('opened', { mode: 'drift' })).toThrow('observe: true');
     expect(() => run('fromFork', { mode: 'drift', observe: true })).toThrow('fork');
     expect(run('opened', { mode: 'drift', observe: true }).contactsHosts).toBe(true);
@@ -175,7 +175,7 @@ test.each<Name>(['opened', 'push', 'schedule'])(
   },
 );
 
-describe('another repository', () => {
+describe('the repository input', () => {
   test.each([
     ['octo/fleet', true],
     ['OCTO/Fleet', true],
@@ -184,14 +184,14 @@ describe('another repository', () => {
     ['https://github.com/octo/fleet2', false],
     ['https://evil.example/octo/fleet', false],
     ['/srv/fleet', false],
-  ])('named %s is the own one: %s', (repository, isOwn) => {
+  ])('%s is the repository of the workflow: %s', (repository, isOwn) => {
     expect(run('push', { repository }).isOwnRepository).toBe(isOwn);
   });
 
-  test('is read at its own head, and the check run stays on the event', () => {
-    const there = { repository: 'octo/other' };
-    expect(run('push', there)).toMatchObject({ head: 'HEAD', base: record, checkCommit: AFTER });
-    expect(run('opened', there)).toMatchObject({ head: 'HEAD', base: record, checkCommit: HEAD });
+  test('selects the HEAD of another repository without moving the check run', () => {
+    const inputs = { repository: 'octo/other' };
+    expect(run('push', inputs)).toMatchObject({ head: 'HEAD', base: record, checkCommit: AFTER });
+    expect(run('opened', inputs)).toMatchObject({ head: 'HEAD', base: record, checkCommit: HEAD });
   });
 });
 
@@ -200,11 +200,11 @@ test.each<[Name, Partial<EventInputs>, BaseSpec]>([
   ['dispatch', { observe: true }, record],
   ['dispatch', { mode: 'explain' }, record],
   ['push', { mode: 'plan' }, before],
-])('%s with %j has its base', (name, inputs, base) => {
+])('%s with %j selects the expected base', (name, inputs, base) => {
   expect(run(name, inputs).base).toEqual(base);
 });
 
-test('without an event whoever runs it is the operator, whose own edits are planned', () => {
+test('a local run plans the working tree by default', () => {
   expect(readEvent({}, {}, NO_INPUTS)).toMatchObject({
     mode: 'plan',
     contactsHosts: false,
@@ -222,7 +222,7 @@ test('without an event whoever runs it is the operator, whose own edits are plan
   });
 });
 
-test('the payloads that GitHub publishes are read as they are', () => {
+test('the example payloads published by GitHub are accepted', () => {
   type Published = readonly { readonly name: string; readonly examples: readonly Payload[] }[];
   const published = createRequire(import.meta.url)('@octokit/webhooks-examples') as Published;
   const commits = (name: string): readonly (string | null)[] =>
@@ -238,7 +238,7 @@ test('the payloads that GitHub publishes are read as they are', () => {
   for (const name of ['merge_group', 'workflow_dispatch']) expect(commits(name)).toContain(AFTER);
 });
 
-test('a run has a page on GitHub, and none elsewhere', () => {
+test('runUrl is null outside GitHub', () => {
   expect(runUrl(environmentOf(events.push))).toBe('https://github.com/octo/fleet/actions/runs/4711/attempts/1');
   expect(runUrl({})).toBeNull();
 });

@@ -56,7 +56,7 @@ describe('the outputs', () => {
     else expect(validPlan(plan)).toMatchObject({ mode: 'plan' });
   });
 
-  test('go nowhere in a terminal', () => {
+  test('are not printed in a terminal', () => {
     vi.stubEnv('GITHUB_OUTPUT', '');
     writeOutputs(OUTPUTS);
     expect(out).toEqual([]);
@@ -64,13 +64,13 @@ describe('the outputs', () => {
 });
 
 describe('the job summary', () => {
-  test('is the Markdown as it is, or a notice where it cannot be written', async () => {
+  test('is written verbatim, and a write error becomes a notice', async () => {
     const logger = new RecordingLogger();
     await writeJobSummary('## fleet-role\n', logger);
     expect(files.summary).toBe('## fleet-role\n');
     rmSync(dirname(process.env.GITHUB_STEP_SUMMARY ?? ''), { recursive: true });
     await writeJobSummary('lost', logger);
-    expect(logger.lines).toEqual([expect.stringMatching(/^notice: The job summary is not written: /)]);
+    expect(logger.lines).toEqual([expect.stringMatching(/^notice: Cannot write the job summary: /)]);
   });
 });
 
@@ -83,7 +83,7 @@ describe('annotations without a check run', () => {
     message: 'two\nservers',
   };
 
-  test('stand on their lines', () => {
+  test('include the file and line', () => {
     annotateLines(runnerLogger, [annotation, { ...annotation, level: 'warning' }, { ...annotation, level: 'notice' }]);
     const place = 'title=even-servers,file=hosts/a%2Cb.yml,line=7';
     expect(out.join('').trimEnd().split('\n')).toEqual(
@@ -91,20 +91,20 @@ describe('annotations without a check run', () => {
     );
   });
 
-  test('are at most ten of each level, and the log says how many are not given', () => {
+  test('are limited to ten per level, with a count of those omitted', () => {
     const logger = new RecordingLogger();
     const many = Array.from({ length: 14 }, () => annotation);
     annotateLines(logger, [...many, { ...annotation, level: 'notice' }]);
     expect(logger.lines.filter((line) => line.startsWith('error:'))).toHaveLength(10);
     expect(logger.lines.slice(10)).toEqual([
       'notice: two\nservers',
-      'info: 4 more annotations had no room: the job summary has everything.',
+      'info: Omitted 4 annotations. See the job summary for the full report.',
     ]);
   });
 });
 
 describe('a logger', () => {
-  test('for a terminal writes plain lines with their place', async () => {
+  test('writes plain lines with a location in a terminal', async () => {
     terminalLogger.debug('unseen');
     terminalLogger.fold('node1');
     terminalLogger.info('one');
@@ -123,40 +123,43 @@ describe('a logger', () => {
     ]);
   });
 
-  test('on GitHub closes a fold before the next one', () => {
+  test('ends a log group before starting the next on GitHub', () => {
     for (const name of ['a\n::error::b', 'c', null, null]) runnerLogger.fold(name);
     const lines = out.join('').trimEnd().split(/\r?\n/);
     expect(lines).toEqual(['::group::a ::error::b', '::endgroup::', '::group::c', '::endgroup::']);
   });
 
-  test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('lets no text become a command: %j', (_short, text) => {
-    const at = { file: 'inventory.yml', line: 1, title: text };
-    runnerLogger.info(text);
-    terminalLogger.info(text);
-    for (const say of ['notice', 'warning', 'error'] as const) terminalLogger[say](text, { ...at, file: text });
-    terminalLogger.fold(text);
-    for (const written of [out, err]) {
-      expect(commandsIn(written.join(''))).toEqual([]);
-      expect(hiddenIn(written.join(''))).toEqual([]);
-    }
+  test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))(
+    'prevents workflow command injection: %j',
+    (_short, text) => {
+      const at = { file: 'inventory.yml', line: 1, title: text };
+      runnerLogger.info(text);
+      terminalLogger.info(text);
+      for (const level of ['notice', 'warning', 'error'] as const) terminalLogger[level](text, { ...at, file: text });
+      terminalLogger.fold(text);
+      for (const written of [out, err]) {
+        expect(commandsIn(written.join(''))).toEqual([]);
+        expect(hiddenIn(written.join(''))).toEqual([]);
+      }
 
-    out.length = 0;
-    runnerLogger.debug(text);
-    for (const say of ['notice', 'warning', 'error'] as const) runnerLogger[say](text, at);
-    runnerLogger.fold(text);
-    runnerLogger.fold(null);
-    const commands = out
-      .join('')
-      .trimEnd()
-      .split(/\r\n|[\n\r\u0085\u2028\u2029]/);
-    expect(commands.map((line) => /^::(\w+)/.exec(line)?.[1])).toEqual([
-      'debug',
-      'notice',
-      'warning',
-      'error',
-      'group',
-      'endgroup',
-    ]);
-    expect(hiddenIn(out.join(''))).toEqual([]);
-  });
+      out.length = 0;
+      runnerLogger.debug(text);
+      for (const level of ['notice', 'warning', 'error'] as const) runnerLogger[level](text, at);
+      runnerLogger.fold(text);
+      runnerLogger.fold(null);
+      const commands = out
+        .join('')
+        .trimEnd()
+        .split(/\r\n|[\n\r\u0085\u2028\u2029]/);
+      expect(commands.map((line) => /^::(\w+)/.exec(line)?.[1])).toEqual([
+        'debug',
+        'notice',
+        'warning',
+        'error',
+        'group',
+        'endgroup',
+      ]);
+      expect(hiddenIn(out.join(''))).toEqual([]);
+    },
+  );
 });

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { type Destinations, publishFailure, publishReport, publishSkipped } from '../../src/github/publish.js';
 import { CheckRun } from '../../src/github/check-run.js';
 import { connectGitHub } from '../../src/github/client.js';
+import { type Destinations, publishFailure, publishReport, publishSkipped } from '../../src/github/publish.js';
 import type { RunReport } from '../../src/report/run.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { validPlan } from '../helpers/plan-schema.js';
@@ -22,8 +22,8 @@ beforeEach(() => {
   vi.stubEnv('GITHUB_ACTIONS', 'true');
 });
 
-/** Who is told; `token` null: there is no check run. */
-function readers(token: string | null = 'full-token'): Destinations {
+/** A null token disables the check run. */
+function destinations(token: string | null = 'full-token'): Destinations {
   const place = { owner: 'acme', repo: 'fleet', name: 'fleet-role apply', headSha: '3'.repeat(40), detailsUrl: null };
   const checkRun = token === null ? null : new CheckRun(connectGitHub(token, server.url), place, logger);
   return { checkRun, logger, terminal: { columns: 100, colours: false }, docs: null };
@@ -31,44 +31,44 @@ function readers(token: string | null = 'full-token'): Destinations {
 
 const cluster = clusterOf({
   valid: false,
-  problems: [{ code: 'unknown-role', message: 'boss is no role', file: 'inventory.yml', line: 7, hosts: ['node1'] }],
+  problems: [{ code: 'unknown-role', message: 'boss is not a role', file: 'inventory.yml', line: 7, hosts: ['node1'] }],
 });
 const invalid = (more: Partial<RunReport> = {}): RunReport =>
   reportOf(planOf({ clusters: [clusterPlanOf({ cluster })] }), more);
 
-describe('what a run came to', () => {
-  test('is told alike in the check run, the outputs, the job summary and the exit status', async () => {
-    const verdict = await publishReport(invalid(), true, readers());
+describe('publishReport', () => {
+  test('reports the same result in the check run, outputs, job summary and exit code', async () => {
+    const verdict = await publishReport(invalid(), true, destinations());
     expect(verdict).toMatchObject({ result: 'refused', exitCode: 1, conclusion: 'failure' });
     expect(server.checkRuns).toMatchObject([
       { conclusion: 'failure', annotations: [{ path: 'inventory.yml', start_line: 7, title: 'unknown-role' }] },
     ]);
     expect(files.outputs).toMatchObject({ result: 'refused', 'check-run-url': expect.stringContaining('/runs/') });
     expect(validPlan(files.outputs.plan).clusters[0]?.problems).toHaveLength(1);
-    expect(files.summary).toContain('boss is no role');
+    expect(files.summary).toContain('boss is not a role');
     expect(server.violations).toEqual([]);
   });
 
-  test('stands on the lines of the inventory where there is no check run', async () => {
-    await publishReport(invalid(), true, readers('read-token'));
+  test('writes annotations to the log if there is no check run', async () => {
+    await publishReport(invalid(), true, destinations('read-token'));
     expect(files.outputs['check-run-url']).toBe('');
-    expect(logger.lines).toContain('error: boss is no role');
+    expect(logger.lines).toContain('error: boss is not a role');
   });
 
-  test('has no lines where the inventory is of another repository', async () => {
-    await publishReport(invalid(), false, readers());
+  test('omits annotations for an inventory in another repository', async () => {
+    await publishReport(invalid(), false, destinations());
     expect(server.checkRuns).toMatchObject([{ annotations: [] }]);
   });
 
-  test('is cancelled where the run was', async () => {
-    const verdict = await publishReport(reportOf(planOf(), { cancelled: true }), true, readers());
+  test('cancels the check run of a cancelled run', async () => {
+    const verdict = await publishReport(reportOf(planOf(), { cancelled: true }), true, destinations());
     expect(verdict).toMatchObject({ result: 'failed', exitCode: 1 });
     expect(server.checkRuns).toMatchObject([{ conclusion: 'cancelled' }]);
   });
 });
 
-test('a run that cannot tell its result fails in the check run that it has made', async () => {
-  const all = readers();
+test('a failure to write outputs fails the existing check run', async () => {
+  const all = destinations();
   vi.stubEnv('GITHUB_OUTPUT', '/nowhere/output');
   await expect(publishReport(reportOf(planOf()), true, all)).rejects.toThrow('Missing file');
   vi.stubEnv('GITHUB_OUTPUT', '');
@@ -77,13 +77,13 @@ test('a run that cannot tell its result fails in the check run that it has made'
 });
 
 test('a failure before there is a plan sets every output', async () => {
-  await publishFailure({ step: null, reason: 'Bad input.', advice: null }, readers(null));
+  await publishFailure({ step: null, reason: 'Bad input.', advice: null }, destinations(null));
   expect(files.outputs).toMatchObject({ result: 'failed', changed: 'false', plan: '', 'failure-reason': 'Bad input.' });
   expect(logger.lines).toEqual(['error: Bad input.']);
 });
 
-test('an event that asks for nothing is no failure', async () => {
-  await publishSkipped('pull request 7 is closed', readers(null));
+test('a skipped event is reported as unchanged', async () => {
+  await publishSkipped('pull request 7 is closed', destinations(null));
   expect(files.outputs).toMatchObject({ result: 'unchanged', changed: 'false', plan: '' });
   expect(files.summary).toContain('Nothing to do: pull request 7 is closed.');
 });

@@ -8,7 +8,7 @@ import { tryCommand } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { actionProblems, workflowProblems } from '../helpers/workflow-schema.js';
 
-// Programs of their own, on a machine that may be busy.
+// These tests start external programs, which can be slow under load.
 vi.setConfig({ testTimeout: 60_000 });
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -18,7 +18,7 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 interface Job {
   readonly needs?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** A workflow of this repository that is called in place of steps. */
+  /** The reusable workflow that the job calls. */
   readonly uses?: string;
   readonly permissions?: Readonly<Record<string, string>>;
   readonly 'timeout-minutes'?: number;
@@ -43,11 +43,11 @@ const scripts = ['.ci', '.github', 'src', 'examples'].flatMap((folder) =>
 );
 
 describe('action.yml', () => {
-  test('is an action as GitHub reads it', () => {
+  test('matches the action schema', () => {
     expect(actionProblems(read('action.yml'))).toEqual([]);
   });
 
-  test('would be found wrong', () => {
+  test('fails validation when malformed', () => {
     expect(actionProblems(read('action.yml').replace('using: node24', 'using: node23'))).not.toEqual([]);
     expect(actionProblems(read('action.yml').replace('main: ', 'mian: '))).not.toEqual([]);
   });
@@ -60,18 +60,18 @@ describe('the workflows of this repository', () => {
     const jobs = Object.values(workflow.jobs);
     const steps = jobs.flatMap((job) => job.steps ?? []);
 
-    test('is a workflow as GitHub reads it', () => {
+    test('matches the workflow schema', () => {
       expect(workflowProblems(text)).toEqual([]);
       expect(workflowProblems(text.replace('runs-on:', 'run-on:'))).not.toEqual([]);
       expect(workflowProblems(text.replace('contents:', 'content:'))).not.toEqual([]);
     });
 
-    test('grants nothing but what each job asks for, and ends in time', () => {
+    test('sets permissions and a timeout per job', () => {
       expect(workflow.permissions).toEqual({});
       expect(workflow.concurrency?.group).toMatch(/\S/);
       for (const [name, job] of Object.entries(workflow.jobs)) {
         expect(job.permissions).toEqual({ contents: name === 'release' ? 'write' : 'read' });
-        // A called workflow has limits of its own.
+        // A reusable workflow sets its own timeouts.
         if (job.uses === undefined) expect(job['timeout-minutes']).toBeLessThanOrEqual(180);
       }
     });
@@ -88,7 +88,7 @@ describe('the workflows of this repository', () => {
       for (const step of checkouts) expect(step.with).toMatchObject({ 'persist-credentials': false });
     });
 
-    test('runs scripts that are there, and puts nothing of an event into a shell', () => {
+    test('runs existing scripts and interpolates no event data into a shell', () => {
       for (const { run = '' } of steps) {
         expect(run).not.toContain('${{');
         for (const [path] of run.matchAll(/\.github\/[\w-]+\/[\w.-]+\.(?:sh|mjs)|\.ci\/run/g)) {
@@ -114,7 +114,7 @@ describe('the workflows of this repository', () => {
     expect(env.FLEET_ROLE_K3S_BINARY).toMatch(/^\/.*\/k3s$/);
   });
 
-  test('have all their shell scripts in order', async () => {
+  test('use shell scripts that pass linting', async () => {
     expect(scripts.length).toBeGreaterThan(4);
     const result = await tryCommand('shellcheck', ['-x', ...scripts], { cwd: root }).catch(() => null);
     if (result === null && process.env.FLEET_ROLE_ALL_SHELLS !== '1') return;
@@ -123,7 +123,7 @@ describe('the workflows of this repository', () => {
 });
 
 describe('a release', () => {
-  test('is what the lock file of its own says, with every plugin that its configuration names', async () => {
+  test('has a lock file that includes every configured plugin', async () => {
     const { devDependencies } = JSON.parse(read('.github/release/package.json')) as {
       devDependencies: Record<string, string>;
     };
@@ -140,7 +140,7 @@ describe('a release', () => {
     }
   });
 
-  test('is made only of what passed every check, on a push to main', () => {
+  test('requires a push to main that passes every check', () => {
     const { on, jobs } = parse(read('.github/workflows/release.yml')) as Workflow;
     expect(on).toEqual({ push: { branches: ['main'] } });
     expect(jobs.check?.uses).toBe('./.github/workflows/ci.yml');
@@ -150,20 +150,20 @@ describe('a release', () => {
     expect(Object.keys(called.on)).toEqual(['pull_request', 'merge_group', 'workflow_call']);
   });
 
-  test('has notes that its writer can write: a preset needs the writer of its time', () => {
+  test('uses compatible versions of the changelog preset and writer', () => {
     const lock = JSON.parse(read('.github/release/package-lock.json')) as {
       packages: Record<string, { version: string }>;
     };
     const major = (name: string): number =>
       Number.parseInt(lock.packages[`node_modules/conventional-changelog-${name}`]?.version ?? '', 10);
-    // 9 goes with 8; 10 wants 9, and ends a release with the other one.
+    // Preset version N requires writer version N - 1. A mismatch fails the release.
     expect(major('conventionalcommits')).toBe(major('writer') + 1);
   });
 
   test.each([
     ['v1.4.2', 'v1'],
     ['v12.0.0', 'v12'],
-  ])('moves the major tag of %s, as a tag of its commit', async (tag, major) => {
+  ])('moves the major tag to the commit of %s', async (tag, major) => {
     const { folder: work, origin } = await repositoryWith(tag);
     const script = join(root, '.github/release/move-major-tag.sh');
     const env = { GITHUB_TOKEN: 'a-token', GITHUB_SERVER_URL: `file://${origin}`, GITHUB_REPOSITORY: 'o/r' };
@@ -179,7 +179,7 @@ describe('a release', () => {
     expect(tags.stdout.trim()).toBe(`refs/tags/${major} commit`);
   });
 
-  test('moves no tag for what is no release', async () => {
+  test('moves no major tag for a non-release tag', async () => {
     const script = join(root, '.github/release/move-major-tag.sh');
     const result = await tryCommand('bash', [script, 'v2.0.0-beta.1'], { cwd: root });
     expect(result).toMatchObject({ code: 0, stdout: '' });

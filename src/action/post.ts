@@ -1,0 +1,24 @@
+import { rmSync } from 'node:fs';
+import * as core from '@actions/core';
+import { messageOf } from '../errors.js';
+import { cancelAbandonedCheckRun } from '../github/check-run.js';
+import { connectGitHub } from '../github/client.js';
+import { maskSecret, processLogger } from '../github/logger.js';
+import { secretsOf } from '../settings/settings.js';
+import { STATE } from './state.js';
+
+/** Removes key files and closes the check run in case the main step was killed. Never fails the job. */
+export async function cleanUp(): Promise<void> {
+  for (const secret of secretsOf(core.getInput)) maskSecret(secret);
+  const logger = processLogger();
+  for (const path of JSON.parse(core.getState(STATE.secretFiles) || '[]') as string[]) {
+    try {
+      rmSync(path, { recursive: true, force: true });
+    } catch (error) {
+      logger.warning(`Cannot remove ${path}: ${messageOf(error)}. Delete it from the runner manually.`);
+    }
+  }
+  const checkRun = core.getState(STATE.checkRun);
+  if (checkRun !== '')
+    await cancelAbandonedCheckRun(connectGitHub(core.getInput('token')), JSON.parse(checkRun), logger);
+}

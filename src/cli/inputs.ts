@@ -1,0 +1,12 @@
+import { parse } from 'yaml';
+import { asset } from '../assets.js';
+
+export interface Input {
+  readonly description: string;
+  readonly default: string;
+}
+
+/** The inputs in action.yml. Each one is also a command-line option. */
+export function declaredInputs(): Readonly<Record<string, Input>> {
+  return (parse(asset('../action.yml')) as { readonly inputs: Record<string, Input> }).inputs;
+}

@@ -1,0 +1,52 @@
+import { unreviewed } from '../github/reviewed-plan.js';
+import { makePlan } from '../plan/make-plan.js';
+import type { Review } from '../plan/state.js';
+import { applyCluster, type StepFailure } from '../reconcile/execute.js';
+import type { Failure, RunReport } from '../report/run.js';
+import { withClients } from './clients.js';
+import { type CommandContext, createReport } from './context.js';
+
+/** Changes the hosts to match the inventory. */
+export async function apply(context: CommandContext): Promise<RunReport> {
+  if (!context.settings.requireReviewedPlan) return reconcileFleet(context);
+  return reconcileFleet({ ...context, intent: { ...context.intent, review: await loadReview(context) } });
+}
+
+/** Observes and plans every cluster, then executes the plans unless this is a dry run. */
+export function reconcileFleet(context: CommandContext): Promise<RunReport> {
+  const { settings, io } = context;
+  return withClients(context, async (access) => {
+    const assessments = await access.assessAll();
+    const plans = assessments.map(({ input, intent, observed }) => makePlan(input, intent, observed));
+    const failures: StepFailure[] = [];
+    const report = (): RunReport => ({ ...createReport(context, plans), failures: failures.map(toFailure) });
+    // Clusters are changed in sequence, so a bad edit becomes visible before it reaches all of them.
+    for (const [index, assessment] of settings.dryRun ? [] : assessments.entries()) {
+      const clients = access.clients((waitsFor) => io.progress({ ...report(), waitsFor }));
+      const applied = await applyCluster(assessment, {
+        ...clients,
+        signal: io.signal,
+        retryTimeoutSeconds: settings.stepTimeout,
+        assess: (input) => access.assess(input, clients),
+        progress(plan) {
+          plans[index] = plan;
+          io.progress(report());
+        },
+      });
+      plans[index] = applied.plan;
+      failures.push(...applied.failures);
+    }
+    return { ...report(), isOver: true, cancelled: io.signal.aborted };
+  });
+}
+
+async function loadReview({ fleets: { head }, io }: CommandContext): Promise<Review> {
+  if (io.findReview !== undefined) return io.findReview(head.commit, head.inventory);
+  return unreviewed('Only a workflow of the fleet repository can look up the reviewed plan.');
+}
+
+function toFailure({ step, reason }: StepFailure): Failure {
+  const advice =
+    'Fix the cause and run the same commit again. The next run observes the hosts and performs only the remaining steps.';
+  return { step: step === null ? null : `${step.action} ${step.host}`, reason, advice };
+}

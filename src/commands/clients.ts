@@ -1,0 +1,88 @@
+import { setTimeout } from 'node:timers/promises';
+import { type ClusterApi, createClusterApi } from '../cluster/cluster.js';
+import { kubectlOn } from '../cluster/kubectl.js';
+import { UserError } from '../errors.js';
+import { runUrl } from '../github/events.js';
+import { createHosts } from '../hosts/hosts.js';
+import { createConnector } from '../hosts/ssh/connection.js';
+import { readPrivateKeys } from '../hosts/ssh/private-key.js';
+import type { PlanInput } from '../plan/plan-inputs.js';
+import { hostsToContact } from '../plan/state.js';
+import { type Assessment, assess } from '../reconcile/assess.js';
+import type { Clients } from '../reconcile/observe.js';
+import type { CommandContext } from './context.js';
+
+/** Access to the fleet's hosts and clusters. All clients share one set of connections. */
+export interface FleetAccess {
+  /** `onWait` receives a description whenever the cluster client is waiting. It defaults to the debug log. */
+  clients(onWait?: (text: string) => void): Clients;
+  assess(input: PlanInput, clients: Clients): Promise<Assessment>;
+  assessAll(): Promise<readonly Assessment[]>;
+}
+
+/** Runs `work` with access to the fleet, then closes every connection. */
+export async function withClients<T>(context: CommandContext, work: (access: FleetAccess) => Promise<T>): Promise<T> {
+  const { settings, event, io, inputs, intent, repository, fleets } = context;
+  checkConnections(context);
+  const connector = createConnector({
+    temp: io.temp,
+    privateKeys: readPrivateKeys(settings.sshPrivateKey ?? ''),
+    knownHosts: settings.sshKnownHosts,
+    sshUser: settings.sshUser,
+    useInventoryKeyFiles: event.trustsInventory,
+    logger: io.logger,
+    onSecretFiles: io.onSecretFiles,
+  });
+  const hosts = createHosts(connector, { replaceEntrypoint: settings.installGuards === 'always' });
+  const { parallelism } = settings;
+  const clock = Date.now;
+  const sleep = (milliseconds: number): Promise<void> =>
+    setTimeout(milliseconds, undefined, { signal: io.signal }).catch(() => {});
+  const clusterApi = (progress: (text: string) => void): ClusterApi =>
+    createClusterApi((host) => kubectlOn(host.name, hosts.connection(host), hosts.commands(host)), {
+      clock,
+      sleep,
+      signal: io.signal,
+      progress,
+      lockSeconds: settings.lockTimeout,
+      run: runUrl(io.env) ?? 'a run outside GitHub',
+      record: { commit: intent.head, repository: intent.repository },
+      runner: [io.env.RUNNER_NAME, io.env.HOSTNAME].flatMap((each) => each?.toLowerCase() ?? []),
+      runnerSelector: settings.runnerSelector,
+      drainSeconds: settings.drainTimeout,
+      stepSeconds: settings.stepTimeout,
+    });
+  const followsRecord = event.base.kind === 'record';
+  const access: FleetAccess = {
+    clients: (onWait = io.logger.debug) => ({ hosts, cluster: clusterApi(onWait), clock, sleep, parallelism }),
+    assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, followsRecord }),
+    async assessAll() {
+      const clients = access.clients();
+      const assessments: Assessment[] = [];
+      // Clusters are observed in sequence so that `parallelism` limits the whole run.
+      for (const input of inputs) assessments.push(await access.assess(input, clients));
+      return assessments;
+    },
+  };
+  try {
+    return await work(access);
+  } finally {
+    await hosts.close();
+  }
+}
+
+function checkConnections({ inputs, settings, event }: CommandContext): void {
+  const hosts = inputs.flatMap(({ desired }) => hostsToContact(desired).map(({ host }) => host));
+  const ssh = hosts.find(({ connection }) => connection.type === 'ssh');
+  if (ssh !== undefined && settings.sshKnownHosts === null) {
+    throw new UserError(
+      `The input ssh-known-hosts is empty, but ${ssh.name} uses SSH. Set it to the hosts' public keys: run ssh-keyscan and verify the fingerprints on the hosts.`,
+    );
+  }
+  const local = hosts.find(({ connection }) => connection.type === 'local');
+  if (local !== undefined && !event.trustsInventory) {
+    throw new UserError(
+      `${local.name} has ansible_connection: local, which is not allowed in a pull request. Run the plan without observe.`,
+    );
+  }
+}

@@ -1,0 +1,87 @@
+import { UserError } from '../errors.js';
+import type { Repository } from '../git/repository.js';
+import type { RunContext } from '../github/events.js';
+import type { ClusterPlan, Plan } from '../plan/plan.js';
+import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
+import type { Intent } from '../plan/state.js';
+import { type Fleets, readFleets } from '../reconcile/read-fleets.js';
+import type { RunReport } from '../report/run.js';
+import { withLocation } from '../report/text.js';
+import type { Settings } from '../settings/settings.js';
+import type { Io } from './io.js';
+
+/** The input of every command: the request, and the fleet as declared at the base and head commits. */
+export interface CommandContext {
+  readonly settings: Settings;
+  readonly event: RunContext;
+  readonly io: Io;
+  readonly repository: Repository;
+  readonly fleets: Fleets;
+  readonly inputs: readonly PlanInput[];
+  readonly intent: Intent;
+}
+
+export async function createContext(
+  settings: Settings,
+  event: RunContext,
+  io: Io,
+  repository: Repository,
+): Promise<CommandContext> {
+  const fleets = await readFleets(repository, event.head, event.base, settings, io.mask);
+  const inputs = planInputs(fleets.head, fleets.base, { preview: !event.contactsHosts });
+  const skipGuards = settings.installGuards === 'never';
+  const intent: Intent = {
+    skipGuards,
+    rollout: settings.rollout !== 'none' && !skipGuards,
+    rolloutAgents: settings.rollout === 'all' && !skipGuards,
+    mode: event.mode,
+    host: settings.host,
+    drain: settings.drain,
+    forceUnreachable: settings.forceUnreachable,
+    allowRollback: settings.allowRollback,
+    head: fleets.head.commit,
+    repository: repository.name,
+    relation: 'none',
+    runsOn: null,
+  };
+  return { settings, event, io, repository, fleets, inputs, intent };
+}
+
+/** Builds the report of a run in progress. Commands add their results to it. */
+export function createReport({ event, fleets, settings }: CommandContext, clusters: readonly ClusterPlan[]): RunReport {
+  const { commit: head, inventory, clusters: declared } = fleets.head;
+  const nodes = new Set(declared.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
+  const bases = new Set(clusters.map(({ base }) => base));
+  const [base = null] = bases.size === 1 ? bases : [];
+  const plan: Plan = { mode: event.mode, base, head, inventory, observed: event.contactsHosts, clusters };
+  return {
+    plan,
+    dryRun: settings.dryRun,
+    isOver: false,
+    waitsFor: null,
+    failures: [],
+    cancelled: false,
+    isWorkTree: event.head === null,
+    outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !nodes.has(name)),
+    sameInventory: fleets.sameInventory,
+    movedBase: fleets.movedBase,
+    explanation: null,
+    fitness: new Map(),
+  };
+}
+
+/** Throws a UserError if the `host` input is not a host of any cluster. */
+export function requireHost({ fleets: { head, inventory }, settings: { host } }: CommandContext): void {
+  const names = head.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
+  if (host === null || names.includes(host)) return;
+  // The host may belong to an unreadable cluster.
+  const problem = head.clusters.find(({ readable }) => !readable)?.problems[0];
+  if (problem !== undefined) {
+    throw new UserError(`Cannot look up ${host} because the inventory is unreadable. ${withLocation(problem)}`);
+  }
+  const cause = inventory?.groups.hosts.has(host)
+    ? 'is in the inventory but not in a cluster group'
+    : 'is not in the inventory';
+  const choices = names.length === 0 || names.length > 20 ? '' : `: ${names.join(', ')}`;
+  throw new UserError(`The host ${JSON.stringify(host)} ${cause}. Use the inventory name of a cluster node${choices}.`);
+}

@@ -1,0 +1,98 @@
+import { tmpdir } from 'node:os';
+import { context } from '@actions/github';
+import { messageOf, UserError } from '../errors.js';
+import type { CheckRun, OpenCheckRun } from '../github/check-run.js';
+import { type Payload, readEvent } from '../github/events.js';
+import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../github/logger.js';
+import { checkRunOutput, type Destinations, publishFailure, publishReport, publishSkipped } from '../github/publish.js';
+import { connectWorkflow, docsUrl } from '../github/workflow.js';
+import type { Logger } from '../log.js';
+import type { Failure } from '../report/run.js';
+import { deprecationNotices } from '../settings/deprecated-inputs.js';
+import { readSettings, secretsOf } from '../settings/settings.js';
+import { createProgressLog } from './progress.js';
+import { run } from './run.js';
+
+/** The interface that the Action and the CLI implement. */
+export interface FrontEnd {
+  /** Returns an empty string for an unset input. */
+  readonly readInput: (name: string) => string;
+  /** Receives paths that need removal if the process is killed. */
+  readonly onSecretFiles?: (paths: readonly string[]) => void;
+  /** Receives the check run when it opens, and null when it closes. */
+  readonly onCheckRun?: (open: OpenCheckRun | null) => void;
+}
+
+/** Validates the inputs, runs the command and publishes its report. Returns the exit code. */
+export async function invoke({ readInput, onSecretFiles = () => {}, onCheckRun }: FrontEnd): Promise<number> {
+  for (const secret of secretsOf(readInput)) maskSecret(secret);
+  const logger = processLogger();
+  const signal = handleInterrupts(logger);
+  let checkRun: CheckRun | null = null;
+  const pullRequest = context.payload.pull_request?.number;
+  const destinations = (): Destinations => ({
+    checkRun,
+    pullRequest,
+    logger,
+    terminal: terminalOptions(),
+    docs: docsUrl(),
+  });
+  try {
+    const settings = readSettings(readInput);
+    for (const notice of deprecationNotices(readInput, isOnRunner())) logger.warning(notice);
+    const event = readEvent(process.env, context.payload as object as Payload, settings);
+    if (event.kind === 'nothing') {
+      await publishSkipped(event.reason, destinations());
+      return 0;
+    }
+    const workflow = connectWorkflow(settings, event, logger, onCheckRun);
+    checkRun = workflow?.checkRun ?? null;
+    // Only commands that change hosts run long enough to need a check run in progress.
+    if ((event.mode === 'apply' || event.mode === 'rejoin') && !settings.dryRun) {
+      await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
+    }
+    const logProgress = createProgressLog(logger);
+    const report = await run(settings, event, {
+      env: process.env,
+      logger,
+      signal,
+      temp: process.env.RUNNER_TEMP || tmpdir(),
+      mask: maskSecret,
+      ...(workflow !== null && event.isOwnRepository && { findReview: workflow.findReview }),
+      onSecretFiles,
+      progress(current) {
+        logProgress(current);
+        checkRun?.progress(() => checkRunOutput(current, docsUrl()));
+      },
+    });
+    logger.fold(null);
+    const verdict = await publishReport(report, event.isOwnRepository, destinations());
+    if (settings.driftIssue && event.mode === 'drift') await workflow?.updateDriftIssue(report, verdict);
+    return verdict.exitCode;
+  } catch (error) {
+    logger.fold(null);
+    await publishFailure(toFailure(error, logger), destinations());
+    return 1;
+  }
+}
+
+function handleInterrupts(logger: Logger): AbortSignal {
+  const cancel = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+    process.on(signal, () => {
+      logger.warning(`Received ${signal}. No further steps will start.`);
+      cancel.abort();
+    });
+  }
+  return cancel.signal;
+}
+
+function toFailure(error: unknown, logger: Logger): Failure {
+  if (error instanceof UserError) return { step: null, reason: error.message, advice: null };
+  if (error instanceof Error && error.stack !== undefined) logger.debug(error.stack);
+  return {
+    step: null,
+    reason: `Internal error: ${messageOf(error)}`,
+    advice: 'This is a bug in fleet-role. Run again with debug logging (RUNNER_DEBUG=1) and report the output.',
+  };
+}

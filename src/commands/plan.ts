@@ -1,0 +1,34 @@
+import type { Fitness } from '../fitness/fitness.js';
+import { makePlan } from '../plan/make-plan.js';
+import type { ClusterPlan } from '../plan/plan.js';
+import { measure } from '../reconcile/measure.js';
+import { withFitness } from '../report/fitness.js';
+import type { RunReport } from '../report/run.js';
+import { withClients } from './clients.js';
+import { type CommandContext, createReport } from './context.js';
+
+/** Shows what an apply would change. Hosts are contacted only with `observe`, and only if the event permits it. */
+export async function plan(context: CommandContext): Promise<RunReport> {
+  return context.event.contactsHosts ? planObserved(context) : planOffline(context);
+}
+
+/** Plans from the inventory alone. */
+export function planOffline(context: CommandContext): RunReport {
+  const plans = context.inputs.map((input) => makePlan(input, context.intent, null));
+  return { ...createReport(context, plans), isOver: true };
+}
+
+/** Plans from the observed state, and rates each host's fitness for the server role. */
+export function planObserved(context: CommandContext): Promise<RunReport> {
+  return withClients(context, async (access) => {
+    const plans: ClusterPlan[] = [];
+    const fitness = new Map<string, readonly Fitness[]>();
+    for (const assessment of await access.assessAll()) {
+      const { input, intent, observed } = assessment;
+      const ratings = await measure(assessment, access.clients(), context.settings.measure);
+      plans.push(withFitness(makePlan(input, intent, observed), ratings));
+      fitness.set(input.desired.cluster.name, ratings);
+    }
+    return { ...createReport(context, plans), fitness, isOver: true, cancelled: context.io.signal.aborted };
+  });
+}

@@ -1,0 +1,57 @@
+import { context } from '@actions/github';
+import type { Logger } from '../log.js';
+import type { Review } from '../plan/state.js';
+import type { Verdict } from '../report/result.js';
+import type { RunReport } from '../report/run.js';
+import type { Settings } from '../settings/settings.js';
+import { CheckRun, type OpenCheckRun } from './check-run.js';
+import { connectGitHub } from './client.js';
+import { syncDriftIssue } from './drift-issue.js';
+import { type RunContext, runUrl } from './events.js';
+import { renderIssue } from './publish.js';
+import { findReview } from './reviewed-plan.js';
+
+/** The GitHub API features that are available to a workflow run with a token. */
+export interface Workflow {
+  readonly checkRun: CheckRun | null;
+  readonly findReview: (commit: string, inventory: string | null) => Promise<Review>;
+  updateDriftIssue(report: RunReport, verdict: Verdict): Promise<void>;
+}
+
+/** Returns null outside a workflow or without a token. */
+export function connectWorkflow(
+  settings: Settings,
+  event: RunContext,
+  logger: Logger,
+  onCheckRun?: (open: OpenCheckRun | null) => void,
+): Workflow | null {
+  const { token, checkName, repository } = settings;
+  if (token === null || event.checkCommit === null) return null;
+  const github = connectGitHub(token);
+  // A repository with several inventories has one job for each, and their check runs need distinct names.
+  const name = checkName ?? ['fleet-role', event.mode, settings.inventory ?? ''].join(' ').trim();
+  const target = { name, headSha: event.checkCommit, detailsUrl: runUrl(process.env) };
+  const checkRun = settings.checkRun ? new CheckRun(github, { ...context.repo, ...target }, logger, onCheckRun) : null;
+  return {
+    checkRun,
+    findReview(commit: string, inventory: string | null) {
+      const branch = context.ref.replace(/^refs\/heads\//, '');
+      return findReview(github, { ...context.repo, commit, branch, inventory, appId: checkRun?.appId ?? null });
+    },
+    async updateDriftIssue(report, { result, changed }) {
+      // Leave the issue unchanged if the run could not determine whether the fleet has drifted.
+      if (report.failures.length > 0 || (result === 'refused' && !changed)) return;
+      const inventory = report.plan.inventory ?? '';
+      const fleet = `${repository ?? ''} ${inventory}${checkName === null ? '' : ` ${checkName}`}`;
+      const legacyKey = `${checkName ?? 'fleet-role drift'} ${repository ?? process.env.GITHUB_REPOSITORY} ${inventory}`;
+      const drift = result === 'unchanged' ? null : renderIssue(report, docsUrl());
+      await syncDriftIssue({ github, logger, ...context.repo, fleet, legacyKey, runUrl: runUrl(process.env), drift });
+    },
+  };
+}
+
+/** The URL of the message reference for the version of the Action in use. */
+export function docsUrl(): string | null {
+  const { GITHUB_SERVER_URL: server, GITHUB_ACTION_REPOSITORY: repository, GITHUB_ACTION_REF: ref } = process.env;
+  return server && repository ? `${server}/${repository}/blob/${ref || 'HEAD'}/docs/messages.md` : null;
+}

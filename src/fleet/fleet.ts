@@ -22,13 +22,13 @@ export interface Fleet {
 export interface Cluster {
   /** The inventory group's name. */
   readonly name: string;
-  /** False when the inventory or the group could not be read: then nothing but `problems` is filled. */
+  /** False if the inventory or the group could not be read. Only `problems` is then populated. */
   readonly readable: boolean;
   /** True when there is no problem. An invalid cluster is never applied. */
   readonly valid: boolean;
-  /** What was taken for servers and agents, in one line; "" when it is not readable. */
+  /** A one-line summary of how servers and agents were detected; empty if the cluster is unreadable. */
   readonly how: string;
-  /** The values that hold for the whole cluster; null when it is not readable. */
+  /** Cluster-wide settings; null if the cluster is unreadable. */
   readonly settings: ClusterSettings | null;
   readonly controller: boolean | null;
   readonly datastore: Datastore | null;
@@ -51,19 +51,19 @@ export interface ClusterSettings {
 export interface Host {
   readonly name: string;
   /**
-   * Its Kubernetes node name. Null while only the host knows it (roles by groups, no `node_name`, not yet asked): an
-   * unknown name is never equal to another, not even to another unknown one.
+   * The Kubernetes node name. In the groups layout without `node_name`, it is null until the host is observed. Two
+   * unknown names must never be treated as equal.
    */
   readonly nodeName: string | null;
   readonly address: string;
   readonly role: Role;
-  /** It is the host that bootstraps the cluster. */
+  /** Whether this host bootstraps the cluster. */
   readonly bootstrap: boolean;
-  /** The forced role of its own variables, or that of its group. */
+  /** The explicit role from the host's variables or group. */
   readonly nodeRole: Role | null;
   /** `bootstrap: true`, `false`, or not set. */
   readonly declaredBootstrap: boolean | null;
-  /** By the topology rule; null for the bootstrap host, and where there is nothing to join. */
+  /** Null for the bootstrap host, or if there is no server to join. */
   readonly joinUrl: string | null;
   /** The host's own `server_url`. */
   readonly serverUrl: string | null;
@@ -76,31 +76,31 @@ export interface Host {
   readonly hostsHeadscale: boolean;
   readonly runtime: Runtime;
   readonly connection: HostConnection;
-  /** Why nothing can connect to the host as the inventory describes it; null where nothing speaks against it. */
+  /** An inventory problem that prevents connecting to the host, if any. */
   readonly obstacle: Problem | null;
   /** The Compose project directory; a leading `~` is the home of the connecting user, before become. */
   readonly directory: string;
   readonly composeProject: string;
-  /** Further Compose files, relative to the directory or absolute. */
+  /** Additional Compose files, absolute or relative to `directory`. */
   readonly composeFiles: readonly string[];
   readonly containers: { readonly [S in Service]: string };
   readonly dockerContext: string | null;
-  /** Native: k3s's data directory. */
+  /** The k3s data directory of a native host. */
   readonly dataDir: string;
-  /** What the join-url file should hold; null while the controller is off, and where there is nothing to join. */
+  /** The desired content of the join-url file; null if fleet-role is disabled or there is no server to join. */
   readonly joinUrlFile: string | null;
   /** Where the host is first listed in its cluster's group. */
   readonly place: SourceLocation;
-  /** Where each variable that was read for this host got its value. */
+  /** The origin of each variable that fleet-role reads for this host. */
   readonly sources: ReadonlyMap<string, Source>;
 }
 
 export interface Source extends SourceLocation {
-  /** The value as it is written, a text without quotes, anything else as JSON: `server`, `true` … */
+  /** The value as written. Strings are unquoted and other types are JSON. */
   readonly value: string;
-  /** The same for people; null when it may be a secret. */
+  /** The value for display; null if it may be a secret. */
   readonly shown: string | null;
-  /** `host NAME`, `group NAME`, or the variables file: where the value came from, for people. */
+  /** The origin for display: `host NAME`, `group NAME` or the path of a variables file. */
   readonly source: string;
 }
 
@@ -112,9 +112,9 @@ export interface HostConnection {
   /** Null: the ssh client's own default. */
   readonly user: string | null;
   readonly become: boolean;
-  /** A private key file of the runner named by the inventory; never used on a pull request. */
+  /** The path of a private key on the runner. Never used for a pull request. */
   readonly keyFile: string | null;
-  /** Options of the inventory's ssh arguments that fleet-role writes to its own ssh config. */
+  /** The inventory's SSH options that fleet-role copies to its own SSH configuration. */
   readonly options: readonly SshOption[];
 }
 

@@ -21,16 +21,16 @@ import type { Cluster, Fleet } from './fleet.js';
 import { declareClusters, unreadableFleet } from './topology/clusters.js';
 import { isOneTypo } from './variables.js';
 
-/** One commit's files, as data. */
+/** Read-only access to one commit's files. */
 export interface CommitFiles {
   readonly commit: string;
   readonly entries: Entries;
   read(paths: readonly string[]): Promise<ReadonlyMap<string, Uint8Array>>;
 }
 
-/** The inputs that say where the inventory is and how to read it. */
+/** The inputs that locate and decode the inventory. */
 export interface FindInputs extends GroupInputs {
-  /** Null: it is looked for. */
+  /** Null: detected automatically. */
   readonly inventory: string | null;
   /** Null or absent: detected above the inventory. */
   readonly playbookDir?: string | null;
@@ -39,13 +39,13 @@ export interface FindInputs extends GroupInputs {
 
 export interface ReadFleet {
   readonly fleet: Fleet;
-  /** Null where none was found. */
+  /** Null if no inventory was found. */
   readonly inventory: Inventory | null;
-  /** The files that it was read from. */
+  /** The files that were read. */
   readonly paths: readonly string[];
 }
 
-/** An inventory that was read, and what it declares. */
+/** A parsed inventory and its clusters. */
 interface Candidate {
   readonly place: InventoryPlace;
   readonly inventory: Inventory;
@@ -54,18 +54,22 @@ interface Candidate {
   readonly paths: readonly string[];
 }
 
-/** Why there is no inventory to take. */
+/** Why no inventory could be selected. */
 type NotFound = Pick<Problem, 'code' | 'message' | 'file'>;
 
 /**
- * Finds and reads the inventory of one commit. `usual` is where it was at another one, which is looked at before the
- * rest. What cannot be read or found is a problem of the fleet's only cluster.
+ * Finds and reads one commit's inventory. `previousPath` is its location in another commit, and is tried before
+ * searching by file name. Failures are returned as problems of a placeholder cluster.
  */
-export async function readFleet(files: CommitFiles, inputs: FindInputs, usual: string | null): Promise<ReadFleet> {
+export async function readFleet(
+  files: CommitFiles,
+  inputs: FindInputs,
+  previousPath: string | null,
+): Promise<ReadFleet> {
   const { commit } = files;
   const found =
     checkPlaybookDir(files, inputs) ??
-    (inputs.inventory === null ? await find(files, inputs, usual) : await readNamed(files, inputs));
+    (inputs.inventory === null ? await find(files, inputs, previousPath) : await readNamed(files, inputs));
   if ('code' in found) {
     const problems = [{ ...found, line: null, hosts: [] }];
     return { fleet: unreadableFleet(commit, found.file, inputs.clusterGroups, problems), inventory: null, paths: [] };
@@ -83,82 +87,87 @@ function checkPlaybookDir({ entries }: CommitFiles, { playbookDir }: FindInputs)
   const folder = normalPath(playbookDir ?? '');
   if (folder === '' || (folder !== null && [...entries.keys()].some((path) => path.startsWith(`${folder}/`))))
     return null;
-  const message = `The input playbook-dir is ${playbookDir}, which is not a directory in this commit; give a path from the repository root.`;
+  const message = `The playbook-dir input is ${playbookDir}, which is not a directory in this commit. Use a path relative to the repository root.`;
   return { code: 'unreadable-file', message, file: null };
 }
 
-/** The inventory that the input names. */
+/** Reads the inventory at the path in the `inventory` input. */
 async function readNamed(files: CommitFiles, inputs: FindInputs): Promise<Candidate | NotFound> {
   const place = placeAt(files.entries, inputs.inventory ?? '');
   if (place === null) {
-    const message = `The inventory ${inputs.inventory} is not in this commit; correct the input inventory, or add the file.`;
+    const message = `The inventory ${inputs.inventory} is not in this commit. Correct the inventory input, or add the file.`;
     return { code: 'no-inventory', message, file: null };
   }
-  const { found, broken, unclear } = await look(files, inputs, [place]);
-  return found[0] ?? broken ?? withoutCluster(place.path, unclear);
+  const { found, broken, unclear } = await scan(files, inputs, [place]);
+  return found[0] ?? broken ?? noClusterProblem(place.path, unclear);
 }
 
-/** Looks in one round of places after the other, and ends where there is a cluster. */
-async function find(files: CommitFiles, inputs: FindInputs, usual: string | null): Promise<Candidate | NotFound> {
+/** Searches locations in priority order and stops at the first round that finds a cluster. */
+async function find(
+  files: CommitFiles,
+  inputs: FindInputs,
+  previousPath: string | null,
+): Promise<Candidate | NotFound> {
   const { entries } = files;
   const { configured, missing, called, others } = searchRounds(entries, await files.read(configPaths(entries)));
-  const before = usual === null ? null : placeAt(entries, usual);
-  const looks: Look[] = [];
+  const before = previousPath === null ? null : placeAt(entries, previousPath);
+  const scans: ScanResult[] = [];
   for (const round of [configured, before === null ? [] : [before], called, others]) {
-    const seen = await look(files, inputs, round, round === others);
-    const legacy = seen.found.some(({ inventory }) => usesDeprecatedController(inventory));
+    const result = await scan(files, inputs, round, round === others);
+    const legacy = result.found.some(({ inventory }) => usesDeprecatedController(inventory));
     const fixed = legacy ? FIXED_INVENTORY_PATHS.find((path) => placeAt(entries, path) !== null) : undefined;
     if (fixed !== undefined) return readNamed(files, { ...inputs, inventory: fixed });
-    const [one, ...more] = best(seen.found);
-    // An example is no answer where the owner has an inventory that is only not understood.
-    const own = [...looks, seen].flatMap(({ unclear }) => unclear ?? []).find(({ place }) => !isExample(place.path));
-    if (one !== undefined && isExample(one.place.path) && own !== undefined) return withoutCluster(own.place.path, own);
-    const [hidden] = missing;
-    if (one !== undefined && isExample(one.place.path) && hidden !== undefined) {
-      const message = `ansible.cfg names the inventory ${hidden}, which is not in this commit. Add the file, also where .gitignore has it (git add --force); or name another one with the input inventory.`;
+    const [one, ...more] = bestCandidates(result.found);
+    // Do not fall back to an example when a real inventory exists but has no recognized cluster.
+    const own = [...scans, result].flatMap(({ unclear }) => unclear ?? []).find(({ place }) => !isExample(place.path));
+    if (one !== undefined && isExample(one.place.path) && own !== undefined)
+      return noClusterProblem(own.place.path, own);
+    const [missingPath] = missing;
+    if (one !== undefined && isExample(one.place.path) && missingPath !== undefined) {
+      const message = `ansible.cfg refers to the inventory ${missingPath}, which is not in this commit. Add the file (with git add --force if it is ignored), or set the inventory input.`;
       return { code: 'no-inventory', message, file: null };
     }
-    if (one !== undefined) return more.length > 0 ? severalOf([one, ...more]) : asExample(one);
-    // Whoever named an inventory meant it, whatever is wrong with it now.
-    if (seen.broken !== null && round !== called && round !== others) return seen.broken;
-    if (round !== others) looks.push(seen);
+    if (one !== undefined) return more.length > 0 ? ambiguousInventories([one, ...more]) : warnIfExample(one);
+    // Report errors in a configured or previously used inventory instead of selecting another file.
+    if (result.broken !== null && round !== called && round !== others) return result.broken;
+    if (round !== others) scans.push(result);
   }
-  // A file of another structure is something else, such as a playbook.
+  // A file with only structure errors is probably not an inventory. It could be a playbook, for example.
   const isInventory = (candidate: Candidate): boolean =>
     candidate.inventory.problems.some(({ code }) => code !== 'bad-structure') ||
     candidate.inventory.groups.named.some(({ name }) => namesK3s(name) || roleName(name) !== null);
-  for (const { broken, unclear } of looks) {
+  for (const { broken, unclear } of scans) {
     if (broken !== null && isInventory(broken)) return broken;
-    if (unclear !== null) return withoutCluster(unclear.place.path, unclear);
+    if (unclear !== null) return noClusterProblem(unclear.place.path, unclear);
   }
   const message =
-    'No file of this commit is an inventory with a k3s cluster: groups of servers and agents (such as master and node), hosts with k3s_control_node, or the group github_runner_cluster. Name the file with the input inventory, and its groups with server-groups and agent-groups.';
+    'No inventory with a k3s cluster was found in this commit. Expected server and agent groups (such as master and node), hosts with k3s_control_node, or the group github_runner_cluster. Set the inventory, server-groups and agent-groups inputs.';
   return { code: 'no-inventory', message, file: null };
 }
 
-/** Several tools come with an example, and have git ignore the inventory that one makes of it. */
-function asExample(found: Candidate): Candidate {
+/** Several provisioning tools ship an example inventory and list the real one in .gitignore. */
+function warnIfExample(found: Candidate): Candidate {
   const file = found.place.path;
   if (!isExample(file)) return found;
-  const message = `By its name ${file} is an example, and this commit has no other inventory. Where git ignores yours, add it with git add --force.`;
+  const message = `${file} looks like an example, but it is the only inventory in this commit. If git ignores your inventory, add it with git add --force.`;
   const warning: Warning = { code: 'example-inventory', message, file, line: null, hosts: [] };
   return { ...found, clusters: found.clusters.map((each) => ({ ...each, warnings: [warning, ...each.warnings] })) };
 }
 
-/** What some places hold: all inventories with a cluster, and of the others only the first, which a message may need. */
-interface Look {
+/** All inventories with a cluster, plus one invalid and one unrecognized inventory for error messages. */
+interface ScanResult {
   readonly found: readonly Candidate[];
   readonly broken: Candidate | null;
   readonly unclear: Candidate | null;
 }
 
-/** Reads inventories with the variables beside them; of mere guesses only files that look like one. */
-async function look(
+/** Reads inventories and their variables files. With `areGuesses`, skips files that do not look like inventories. */
+async function scan(
   files: CommitFiles,
   inputs: FindInputs,
   places: readonly InventoryPlace[],
   areGuesses = false,
-): Promise<Look> {
+): Promise<ScanResult> {
   const playbookDir = inputs.playbookDir == null ? null : normalPath(inputs.playbookDir);
   const paths = filesToRead(files.entries, places, playbookDir);
   const contents = await files.read(paths);
@@ -179,30 +188,33 @@ async function look(
     }
     const declared = declareClusters(inventory, inputs);
     const links = linkedVariables(files.entries, place.files, playbookDir).map((file): Warning => {
-      const message = `${file} is a link or a submodule, which is not followed: what it sets is not known. Put the folder itself there.`;
+      const message = `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`;
       return { code: 'not-followed', message, file, line: null, hosts: [] };
     });
     const clusters = declared.clusters.map((each) => ({ ...each, warnings: [...each.warnings, ...links] }));
     const candidate: Candidate = { place, inventory, paths, ...declared, clusters };
     if (candidate.clusters.length > 0) found.push(candidate);
     else if (inventory.problems.length > 0) broken ??= candidate;
-    else if (inventory.groups.hosts.size > 0 && (unclear === null || (isOfK3s(candidate) && !isOfK3s(unclear)))) {
+    else if (
+      inventory.groups.hosts.size > 0 &&
+      (unclear === null || (hasK3sGroup(candidate) && !hasK3sGroup(unclear)))
+    ) {
       unclear = candidate;
     }
   }
   return { found, broken, unclear };
 }
 
-function isOfK3s({ inventory }: Candidate): boolean {
+function hasK3sGroup({ inventory }: Candidate): boolean {
   return inventory.groups.named.some(({ name }) => namesK3s(name));
 }
 
 /**
- * An owner's inventory before an example, one of which there is no doubt before one that is only named alike. A folder
- * counts where it has agents, and no file in it has some beside its servers: then these files only do so together.
+ * Prefers real inventories to examples, and certain matches to guesses. A directory replaces its files as a candidate
+ * only if no single file contains both servers and agents.
  */
-function best(candidates: readonly Candidate[]): readonly Candidate[] {
-  // Who names groups means an inventory that has them.
+function bestCandidates(candidates: readonly Candidate[]): readonly Candidate[] {
+  // Prefer inventories that contain the groups from the inputs.
   const lacks = ({ problems }: Cluster): boolean => problems.some(({ code }) => code === 'no-such-group');
   const whole = candidates.filter(({ clusters }) => !clusters.some(lacks));
   const all = whole.length > 0 ? whole : candidates;
@@ -219,33 +231,33 @@ function best(candidates: readonly Candidate[]): readonly Candidate[] {
   return sure.length > 0 ? sure : left;
 }
 
-function severalOf(candidates: readonly Candidate[]): NotFound {
+function ambiguousInventories(candidates: readonly Candidate[]): NotFound {
   const lines = candidates.map(({ place, clusters }) => {
     const servers = clusters.flatMap((cluster) => cluster.servers).join(', ');
     return `"inventory: ${place.path}" (servers: ${servers === '' ? 'not readable' : servers})`;
   });
-  const message = `${candidates.length} inventories of this commit have a k3s cluster. Choose one with the input ${lines.join(', or ')}.`;
-  // None of them is where the inventory was: the head of a run is not to take one for that reason.
+  const message = `${candidates.length} inventories in this commit contain a k3s cluster. Choose one with the input ${lines.join(', or ')}.`;
+  // No file is reported, because it would become `previousPath` and bias the search in the head commit.
   return { code: 'several-inventories', message, file: null };
 }
 
-/** More of them nobody reads. */
-const MOST_GROUPS = 20;
+const MAX_LISTED_GROUPS = 20;
+const SERVER_GROUP_NAMES = ['server', 'master', 'servers', 'masters'];
 
-function withoutCluster(path: string, candidate: Candidate | null): NotFound {
+function noClusterProblem(path: string, candidate: Candidate | null): NotFound {
   const named = candidate?.inventory.groups.named ?? [];
   const names = ['all', ...named.map(({ name }) => name)];
-  const shown = names.slice(0, MOST_GROUPS).map((name) => {
+  const shown = names.slice(0, MAX_LISTED_GROUPS).map((name) => {
     return `${name} (${candidate?.inventory.groups.namesOf(name).length})`;
   });
-  if (names.length > MOST_GROUPS) shown.push(`${names.length - MOST_GROUPS} more`);
-  const isSlip = (name: string): boolean =>
-    roleName(name) === null && ['server', 'master', 'servers', 'masters'].some((word) => isOneTypo(name, word));
-  const slip = named.find(({ name }) => isSlip(name));
-  if (slip !== undefined) {
-    const message = `No group of ${path} is called like the servers of a k3s cluster, and ${slip.name} is nearly: correct its name.`;
+  if (names.length > MAX_LISTED_GROUPS) shown.push(`${names.length - MAX_LISTED_GROUPS} more`);
+  const isTypo = (name: string): boolean =>
+    roleName(name) === null && SERVER_GROUP_NAMES.some((word) => isOneTypo(name, word));
+  const typo = named.find(({ name }) => isTypo(name));
+  if (typo !== undefined) {
+    const message = `No server group was found in ${path}. Did you mean ${SERVER_GROUP_NAMES.find((word) => isOneTypo(typo.name, word))} instead of ${typo.name}?`;
     return { code: 'no-cluster', message, file: path };
   }
-  const message = `No group of ${path} that is called like the servers of a k3s cluster has a host; its groups and their hosts: ${shown.join(', ')}. Name the right ones with the inputs server-groups and agent-groups, or give every server k3s_control_node: true.`;
+  const message = `No server group with hosts was found in ${path}. Groups and host counts: ${shown.join(', ')}. Set the server-groups and agent-groups inputs, or set k3s_control_node: true on each server.`;
   return { code: 'no-cluster', message, file: path };
 }

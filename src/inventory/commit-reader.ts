@@ -5,21 +5,21 @@ import { addVariables } from './inventory-files.js';
 import { Budget, ReadingError, type Value, type Variables } from './value.js';
 import { Yaml } from './yaml.js';
 
-/** Variables of one place, what that place is called, and why it could not be read. */
+/** The variables from one source, with any problem found while reading it. */
 export interface Layer {
   readonly source: string;
   readonly variables: Variables;
   readonly problem: Problem | null;
 }
 
-/** Of all files that are read together. Any fleet has less, and reading as much takes some seconds. */
-const MOST_BYTES = 4 * 1024 * 1024;
+/** The limit for all files together. Parsing this much takes several seconds. */
+const MAX_TOTAL_BYTES = 4 * 1024 * 1024;
 
-/** Reads the files of one commit: variables once for all inventories that are tried, and with them what Vault encrypted. */
+/** Reads and decrypts one commit's files. Variables files are cached across candidate inventories. */
 export class CommitReader {
-  /** Encrypted variables files that were passed over, since there is no password for them. */
+  /** Encrypted variables files that were skipped because no password was given. */
   readonly locked = new Set<string>();
-  /** Texts that were decrypted: whoever shows anything masks them first. */
+  /** Decrypted strings, which callers must mask in all output. */
   readonly secrets = new Set<string>();
   readonly paths: readonly string[];
   readonly #files: ReadonlyMap<string, Uint8Array>;
@@ -29,8 +29,8 @@ export class CommitReader {
   #bytes = 0;
 
   /**
-   * `files` by path; `password` decrypts what Ansible Vault keeps, and without one such values have none. `paths` are those
-   * that were asked for, of which links have no content.
+   * `password` is the Ansible Vault password. `paths` lists all requested files, including symbolic links, which have
+   * no entry in `files`.
    */
   constructor(files: ReadonlyMap<string, Uint8Array>, password: string | null, paths = [...files.keys()]) {
     this.#files = files;
@@ -38,22 +38,29 @@ export class CommitReader {
     this.paths = paths;
   }
 
-  /** Hands over the text of a file; null where nothing is wrong with it, else what `read` or we have found. */
+  /** Passes a file's text to `read`. Returns the decoding or parsing problem, or null on success. */
   read(path: string, read: (text: string, budget: Budget) => void): Problem | null {
     try {
       const bytes = this.#files.get(path);
       if (bytes === undefined)
-        throw new ReadingError('unreadable-file', 'links are not followed; put the file itself there', null);
+        throw new ReadingError(
+          'unreadable-file',
+          'symbolic links are not followed. Replace the link with a regular file',
+          null,
+        );
       this.#bytes += bytes.length;
-      if (this.#bytes > MOST_BYTES) {
+      if (this.#bytes > MAX_TOTAL_BYTES) {
         const message =
-          'inventories and variables have more than 4 MB up to here; name a smaller one with the input inventory';
+          'the inventory and variables files exceed 4 MB in total. Select a smaller inventory with the inventory input';
         throw new ReadingError('too-big', message, null);
       }
-      read(textOf(bytes), this.#budget);
+      read(decodeText(bytes), this.#budget);
       return null;
     } catch (error) {
-      const known = error instanceof RangeError ? new ReadingError('too-big', 'the file nests too deep', null) : error;
+      const known =
+        error instanceof RangeError
+          ? new ReadingError('too-big', 'the file is nested too deeply. Reduce the nesting', null)
+          : error;
       if (!(known instanceof ReadingError)) throw error;
       const { code, line } = known;
       const message = `${path}${line === null ? '' : `, line ${line}`}: ${known.message}.`;
@@ -74,7 +81,8 @@ export class CommitReader {
       }
       const yaml = new Yaml(isLocked ? this.open(written) : written, budget);
       if (yaml.root === null) return;
-      if (!isMap(yaml.root)) throw new ReadingError('bad-structure', 'variables are `name: value` lines', 1);
+      if (!isMap(yaml.root))
+        throw new ReadingError('bad-structure', 'variables must be a mapping. Use `name: value` lines', 1);
       addVariables(variables, yaml, yaml.root, path);
       if (isLocked) this.keepSecrets(variables);
     });
@@ -83,23 +91,23 @@ export class CommitReader {
     return layer;
   }
 
-  /** A value that Ansible Vault encrypted. Throws a ReadingError (`vault-locked`) without the right password. */
+  /** Decrypts a value and records it as a secret. Throws a ReadingError (`vault-locked`) without the right password. */
   decrypted(envelope: string): string {
     const text = this.open(envelope);
     this.secrets.add(text);
     return text;
   }
 
-  /** The same of a whole file, whose variables are the secrets, and not each of its lines. */
+  /** Decrypts without recording a secret. For a whole file, the caller records the parsed values instead. */
   open(envelope: string): string {
     if (this.#password === null) {
-      const message = 'is encrypted with Ansible Vault; give the input vault-password, or write the value in the open';
+      const message = 'is encrypted with Ansible Vault. Set the vault-password input, or store the value unencrypted';
       throw new ReadingError('vault-locked', message, null);
     }
     try {
       return new Vault({ password: this.#password }).decryptSync(envelope, undefined) ?? '';
     } catch {
-      throw new ReadingError('vault-locked', 'cannot be decrypted with the input vault-password; correct it', null);
+      throw new ReadingError('vault-locked', 'cannot be decrypted. Check the vault-password input', null);
     }
   }
 
@@ -119,23 +127,26 @@ export function isEncrypted(text: string): boolean {
   return text.startsWith('$ANSIBLE_VAULT');
 }
 
-/** What nobody means to write, whatever the format. */
-const NOT_MEANT: readonly (readonly [RegExp, string])[] = [
-  // Some programs end a line there, Ansible among them, and others do not: what a comment seems to hide is there.
-  [/[\v\f\u0085\u2028\u2029]/, 'a character that cannot be seen ends a line there for Ansible; remove it'],
-  [/^<{7} /m, 'a merge conflict begins there; resolve it'],
+/** Content that is rejected in every format. */
+const FORBIDDEN_PATTERNS: readonly (readonly [RegExp, string])[] = [
+  // Ansible treats these characters as line breaks but many editors do not, so a comment could hide active content.
+  [
+    /[\v\f\u0085\u2028\u2029]/,
+    'the line contains an invisible character that Ansible treats as a line break. Remove it',
+  ],
+  [/^<{7} /m, 'the line contains a merge conflict marker. Resolve the conflict'],
 ];
 
-/** UTF-8, as Ansible wants it; editors on Windows save UTF-16. */
-function textOf(bytes: Uint8Array): string {
+/** Ansible requires UTF-8, but some Windows editors save UTF-16. */
+function decodeText(bytes: Uint8Array): string {
   let text: string;
   try {
     text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    throw new ReadingError('bad-syntax', 'the file is no text in UTF-8; save it as UTF-8', null);
+    throw new ReadingError('bad-syntax', 'the file is not valid UTF-8. Save it as UTF-8', null);
   }
-  for (const [form, message] of NOT_MEANT) {
-    const found = form.exec(text);
+  for (const [pattern, message] of FORBIDDEN_PATTERNS) {
+    const found = pattern.exec(text);
     if (found === null) continue;
     throw new ReadingError('bad-syntax', message, text.slice(0, found.index).split('\n').length);
   }

@@ -1,34 +1,33 @@
 import type { Problem, SourceLocation } from '../problem.js';
 import { ReadingError, type Variables } from './value.js';
 
-/** A group as the inventory's files list it. */
 export interface Group {
   readonly name: string;
-  /** Where it is first named. */
+  /** Where the group first appears. */
   readonly place: SourceLocation;
-  /** Hosts listed in it directly, in order, with where. */
+  /** Direct hosts and their locations, in inventory order. */
   readonly hosts: Map<string, SourceLocation>;
-  /** Groups listed in it directly. */
+  /** Direct child groups. */
   readonly children: Map<string, SourceLocation>;
   readonly variables: Variables;
 }
 
-// Far more than any fleet has; each costs some time for every other.
-const MOST_GROUPS = 2000;
-const MOST_LINKS = 10_000;
-const MOST_HOSTS = 10_000;
-const MOST_LEVELS = 50;
+// These limits are far above real fleet sizes. They bound operations that take quadratic time.
+const MAX_GROUPS = 2000;
+const MAX_LINKS = 10_000;
+const MAX_HOSTS = 10_000;
+const MAX_DEPTH = 50;
 
-/** The groups and hosts that inventory files name, put together as Ansible does. */
+/** The groups and hosts of all inventory files, merged as Ansible merges them. */
 export class Groups {
   readonly #groups = new Map<string, Group>();
   readonly #parents = new Map<string, Set<string>>();
   readonly #listed = new Map<string, Set<string>>();
   readonly #names = new Map<string, readonly string[]>();
   #links = 0;
-  /** How many groups lie above each; without those that lie within themselves. Known once all files are read. */
+  /** Each group's depth, set by `finish`. Groups in a cycle have no entry. */
   #depths: ReadonlyMap<string, number> = new Map();
-  /** By name of a host: the variables that are set for it directly. Every host has an entry. */
+  /** Inline host variables by host name. Every host has an entry. */
   readonly hosts = new Map<string, Variables>();
 
   constructor() {
@@ -36,31 +35,32 @@ export class Groups {
     for (const name of ['all', 'ungrouped']) this.add(name, { file: null, line: null });
   }
 
-  /** Like the other two that add something, it throws a ReadingError (`too-big`) for far more than any fleet has. */
+  /** Throws a ReadingError (`too-big`) above the size limit, as do `addChild` and `addHost`. */
   add(name: string, place: SourceLocation): Group {
     const known = this.#groups.get(name);
     if (known !== undefined) return known;
-    atMost(MOST_GROUPS, this.#groups.size, 'groups', place);
+    checkLimit(MAX_GROUPS, this.#groups.size, 'groups', place);
     const group: Group = { name, place, hosts: new Map(), children: new Map(), variables: new Map() };
     this.#groups.set(name, group);
     return group;
   }
 
   addChild(group: Group, child: string, place: SourceLocation): void {
-    if (child === 'all') throw new ReadingError('group-loop', 'all holds every group and lies in none', place.line);
-    atMost(MOST_LINKS, this.#links++, 'groups within groups', place);
+    if (child === 'all')
+      throw new ReadingError('group-loop', 'the group "all" cannot be a child group. Remove this entry', place.line);
+    checkLimit(MAX_LINKS, this.#links++, 'child group entries', place);
     if (!group.children.has(child)) group.children.set(child, place);
     // Every group is below `all` anyway.
     if (group.name !== 'all') addTo(this.#parents, child, group.name);
   }
 
-  /** Lists a host in a group, and gives the variables that are set for it directly. */
+  /** Adds a host to a group and returns its inline variables. */
   addHost(group: Group, name: string, place: SourceLocation): Variables {
     if (!group.hosts.has(name)) group.hosts.set(name, place);
     addTo(this.#listed, name, group.name);
     const known = this.hosts.get(name);
     if (known !== undefined) return known;
-    atMost(MOST_HOSTS, this.hosts.size, 'hosts', place);
+    checkLimit(MAX_HOSTS, this.hosts.size, 'hosts', place);
     const variables: Variables = new Map();
     this.hosts.set(name, variables);
     return variables;
@@ -70,41 +70,38 @@ export class Groups {
     return this.#groups.get(name);
   }
 
-  /** The groups of the inventory's files, in the order in which they are first named, without `all` and `ungrouped`. */
+  /** All groups except `all` and `ungrouped`, in order of first appearance. */
   get named(): readonly Group[] {
     return [...this.#groups.values()].slice(2);
   }
 
-  /** The names of the groups that list a host themselves. */
+  /** The names of the groups that contain the host directly. */
   listing(host: string): readonly string[] {
     return [...(this.#listed.get(host) ?? [])];
   }
 
-  /** The hosts of a group and of all groups below it in Ansible's order: its own first, then level by level. */
+  /** The hosts of a group and its descendants, in Ansible's breadth-first order. */
   hostsOf(name: string): ReadonlyMap<string, SourceLocation> {
     const hosts = new Map<string, SourceLocation>();
-    for (const member of this.#within(name, (each) => this.#childrenOf(each))) {
+    for (const member of this.#traverse(name, (each) => this.#childrenOf(each))) {
       for (const [host, place] of this.#groups.get(member)?.hosts ?? []) if (!hosts.has(host)) hosts.set(host, place);
     }
     return hosts;
   }
 
-  /** The names of these hosts, for templates, which ask again and again. */
+  /** The names from `hostsOf`, cached because templates request them repeatedly. */
   namesOf(name: string): readonly string[] {
     const names = this.#names.get(name) ?? [...this.hostsOf(name).keys()];
     this.#names.set(name, names);
     return names;
   }
 
-  /** The groups above a group, the nearest first; `all` is not among them. */
+  /** A group's ancestors, nearest first, excluding `all`. */
   above(name: string): ReadonlySet<string> {
-    return new Set(this.#within(name, (each) => this.#parents.get(each) ?? []).slice(1));
+    return new Set(this.#traverse(name, (each) => this.#parents.get(each) ?? []).slice(1));
   }
 
-  /**
-   * The groups whose variables a host gets beside those of `all`, the weakest first: a deeper group beats those above
-   * it, and of two at one depth the later name wins, unless `ansible_group_priority` says otherwise.
-   */
+  /** A host's groups except `all`, lowest precedence first: sorted by depth, `ansible_group_priority`, then name. */
   chainOf(host: string): readonly Group[] {
     const names = new Set(this.listing(host).flatMap((direct) => [direct, ...this.above(direct)]));
     names.delete('all');
@@ -117,31 +114,31 @@ export class Groups {
     return ranked.map(({ group }) => group);
   }
 
-  /** Works out how deep each group lies, once all files are read, and finds those that lie within each other. */
+  /** Computes group depths and detects cycles. Call it after all files are read. */
   finish(): readonly Problem[] {
     const depths = new Map<string, number>();
-    const open = new Map([...this.#parents].map(([name, parents]) => [name, parents.size]));
-    const isFree = (name: string): boolean => {
-      open.set(name, (open.get(name) ?? 0) - 1);
-      return open.get(name) === 0;
+    const pendingParents = new Map([...this.#parents].map(([name, parents]) => [name, parents.size]));
+    const releaseChild = (name: string): boolean => {
+      pendingParents.set(name, (pendingParents.get(name) ?? 0) - 1);
+      return pendingParents.get(name) === 0;
     };
-    // From the top down: a group comes when all those above it have come.
-    let level = [...this.#groups.keys()].filter((name) => !open.has(name));
-    for (let depth = 0; level.length > 0 && depth <= MOST_LEVELS; depth++) {
+    // Topological order: a group is visited after all of its parents.
+    let level = [...this.#groups.keys()].filter((name) => !pendingParents.has(name));
+    for (let depth = 0; level.length > 0 && depth <= MAX_DEPTH; depth++) {
       for (const name of level) depths.set(name, depth);
-      level = level.flatMap((name) => [...(this.#groups.get(name)?.children.keys() ?? [])].filter(isFree));
+      level = level.flatMap((name) => [...(this.#groups.get(name)?.children.keys() ?? [])].filter(releaseChild));
     }
     this.#depths = depths;
     const [deep] = level;
     if (deep !== undefined) {
-      const message = `The group ${deep} lies below more than ${MOST_LEVELS} others; leave some of them out.`;
+      const message = `The group ${deep} is nested more than ${MAX_DEPTH} levels deep. Reduce the nesting.`;
       return [{ code: 'too-big', message, ...(this.#groups.get(deep) as Group).place, hosts: [] }];
     }
-    return depths.size === this.#groups.size ? [] : [this.#loop(depths)];
+    return depths.size === this.#groups.size ? [] : [this.#cycleProblem(depths)];
   }
 
-  /** Of groups that have no depth every one lies below another: who goes up for long enough comes round. */
-  #loop(depths: ReadonlyMap<string, number>): Problem {
+  /** Every group without a depth has a parent without a depth, so following those parents ends in a cycle. */
+  #cycleProblem(depths: ReadonlyMap<string, number>): Problem {
     const above = (name: string): string =>
       [...(this.#parents.get(name) ?? [])].find((parent) => !depths.has(parent)) as string;
     let child = [...this.#groups.keys()].find((name) => !depths.has(name)) as string;
@@ -150,30 +147,34 @@ export class Groups {
     const place = this.#groups.get(parent)?.children.get(child) as SourceLocation;
     const message =
       child === parent
-        ? `The group ${child} is its own child; remove it from its children.`
-        : `The groups ${parent} and ${child} lie within each other; remove one of the two links.`;
+        ? `The group ${child} is its own child. Remove it from its children.`
+        : `The groups ${parent} and ${child} contain each other. Remove one of the two links.`;
     return { code: 'group-loop', message, ...place, hosts: [] };
   }
 
   #childrenOf(name: string): Iterable<string> {
     const own = this.#groups.get(name)?.children.keys() ?? [];
     if (name !== 'all') return own;
-    // Every group without another one above it is a child of `all`.
+    // Every group without a parent is a child of `all`.
     return ['ungrouped', ...own, ...[...this.#groups.keys()].filter((each) => !this.#parents.has(each))];
   }
 
-  /** The group itself, then level by level what `next` gives, each group where it is met first. */
-  #within(name: string, next: (group: string) => Iterable<string>): readonly string[] {
+  /** Breadth-first traversal from `name`, visiting each group once. */
+  #traverse(name: string, next: (group: string) => Iterable<string>): readonly string[] {
     const found = new Set([name]);
-    // A set is walked through to its end, with what is added on the way.
+    // Set iteration includes items that are added during the loop.
     for (const group of found) for (const each of next(group)) found.add(each);
     return [...found];
   }
 }
 
-function atMost(most: number, count: number, what: string, { line }: SourceLocation): void {
-  if (count < most) return;
-  throw new ReadingError('too-big', `the inventory has more than ${most.toLocaleString('en')} ${what}`, line);
+function checkLimit(limit: number, count: number, what: string, { line }: SourceLocation): void {
+  if (count < limit) return;
+  throw new ReadingError(
+    'too-big',
+    `the inventory has more than ${limit.toLocaleString('en')} ${what}. Split it into smaller inventories`,
+    line,
+  );
 }
 
 function addTo(map: Map<string, Set<string>>, key: string, value: string): void {

@@ -6,7 +6,7 @@ import { namedHosts } from './host-names.js';
 import { type Budget, ReadingError, show, type Value, type Variables } from './value.js';
 import { type Pair, Yaml, type YamlNode } from './yaml.js';
 
-/** One file of an inventory, as its readers need it. */
+/** An inventory file and the state that its parser updates. */
 export interface InventoryFile {
   readonly path: string;
   readonly text: string;
@@ -15,15 +15,15 @@ export interface InventoryFile {
 }
 
 /**
- * Adds the groups and hosts of one file: JSON and YAML by its ending, or where it looks like them, else INI. Throws a
- * ReadingError for what Ansible would not take, and for what it would have to run.
+ * Adds one file's groups and hosts. YAML and JSON are detected by extension or content, and anything else is parsed as
+ * INI. Throws a ReadingError for an invalid or dynamic inventory.
  */
 export function addInventoryFile(file: InventoryFile): void {
   const { path, text } = file;
   if (text.startsWith('#!')) {
     throw new ReadingError(
       'not-read',
-      'this is a program, and nothing of a repository is run; give what it prints (ansible-inventory --list) as the inventory',
+      'inventory scripts are not supported, because repository code is never run. Use the output of ansible-inventory --list as the inventory',
       1,
     );
   }
@@ -31,7 +31,7 @@ export function addInventoryFile(file: InventoryFile): void {
   else new IniInventory(file).read();
 }
 
-/** The first line that says something is `---`, a brace, or a key alone: nothing of INI looks so. */
+/** Whether the first significant line is `---`, a brace or a bare key. None of these occurs in INI. */
 function looksLikeYaml(text: string): boolean {
   const first = text.split(/\r?\n/).find((line) => /^\s*[^\s#;]/.test(line)) ?? '';
   return /^(?:---|\s*\{|[^[\s][^=\s]*:\s*(?:#.*)?$)/.test(first);
@@ -49,12 +49,12 @@ class YamlInventory {
   read(): void {
     const root = this.#yaml.root;
     if (root === null) return;
-    if (!isMap(root)) throw new ReadingError('bad-structure', 'an inventory holds its groups as keys', 1);
+    if (!isMap(root)) throw new ReadingError('bad-structure', 'an inventory must be a mapping with groups as keys', 1);
     const pairs = this.#yaml.pairs(root);
     const plugin = pairs.find(({ key }) => key === 'plugin');
     if (plugin !== undefined) {
       const message =
-        'this configures an inventory plugin, which is never run; give what it finds (ansible-inventory --list) as the inventory';
+        'inventory plugins are not supported. Use the output of ansible-inventory --list as the inventory';
       throw new ReadingError('not-read', message, plugin.line);
     }
     const meta = pairs.find(({ key }) => key === '_meta');
@@ -75,7 +75,7 @@ class YamlInventory {
     } else if (this.#yaml.value(node) !== null) {
       throw new ReadingError(
         'bad-structure',
-        `the group ${key} holds a text; it takes hosts:, children: or vars:`,
+        `the group ${key} has a scalar value. Use a mapping with the key hosts, children or vars`,
         line,
       );
     }
@@ -91,7 +91,7 @@ class YamlInventory {
         this.#group(child);
       }
     } else {
-      const message = `the group ${group.name} has the key ${key}, which Ansible passes over; correct its indentation, or write hosts:, children: or vars:`;
+      const message = `the group ${group.name} has the key ${key}, which Ansible ignores. Correct its indentation, or use hosts, children or vars`;
       throw new ReadingError('bad-structure', message, line);
     }
   }
@@ -99,7 +99,7 @@ class YamlInventory {
   #hosts(group: Group, node: YamlNode, line: number): void {
     for (const host of this.#entries(node, line)) {
       if (host.node !== null && !isMap(host.node) && this.#yaml.value(host.node) !== null) {
-        const message = `${host.key} has a value and stands among the hosts; if it is a variable of one, indent it below that host`;
+        const message = `${host.key} is listed as a host but has a value. If it is a variable, indent it below its host`;
         throw new ReadingError('bad-structure', message, host.line);
       }
       const { names, port } = namedHosts(host.key, host.line);
@@ -113,7 +113,7 @@ class YamlInventory {
     }
   }
 
-  /** What a section names: the keys of a mapping, the items of a list, or one text alone. */
+  /** A section's entries: the keys of a mapping, the items of a list or a single string. */
   #entries(node: YamlNode, line: number): readonly Pair[] {
     if (isMap(node)) return this.#yaml.pairs(node);
     const value = this.#yaml.value(node);
@@ -128,11 +128,11 @@ class YamlInventory {
   #variables(into: Variables, node: YamlNode, line: number): void {
     if (isMap(node)) addVariables(into, this.#yaml, node, this.#file.path);
     else if (this.#yaml.value(node) !== null) {
-      throw new ReadingError('bad-structure', 'variables are `name: value` lines', line);
+      throw new ReadingError('bad-structure', 'variables must be a mapping. Use `name: value` lines', line);
     }
   }
 
-  /** Of `ansible-inventory --list`: all variables of every host, groups' included. */
+  /** Reads `_meta.hostvars` from `ansible-inventory --list`, which includes inherited group variables. */
   #hostVariables({ node }: Pair): void {
     const hosts = isMap(node) ? this.#yaml.pairs(node).find(({ key }) => key === 'hostvars') : undefined;
     for (const host of isMap(hosts?.node) ? this.#yaml.pairs(hosts.node) : []) {
@@ -142,13 +142,13 @@ class YamlInventory {
   }
 }
 
-/** Adds the variables that a mapping gives, each with its line. */
+/** Adds a mapping's variables with their line numbers. */
 export function addVariables(into: Variables, yaml: Yaml, node: YAMLMap, file: string): void {
   for (const { key, line, node: value } of yaml.pairs(node)) into.set(key, { value: yaml.value(value), file, line });
 }
 
-/** What is longer takes long to cut into words. */
-const LONGEST_LINE = 65_536;
+/** Longer lines are too slow to tokenize. */
+const MAX_LINE_LENGTH = 65_536;
 
 /** An INI inventory, line by line: `[group]`, `[group:children]`, `[group:vars]`, and hosts with their variables. */
 class IniInventory {
@@ -169,8 +169,8 @@ class IniInventory {
       const content = written.trim();
       if (content === '' || /^[#;]/.test(content)) continue;
       budget.spend(1, line);
-      if (content.length > LONGEST_LINE) {
-        throw new ReadingError('too-big', 'the line has more than 65,536 characters; use a variables file', line);
+      if (content.length > MAX_LINE_LENGTH) {
+        throw new ReadingError('too-big', 'the line has more than 65,536 characters. Use a variables file', line);
       }
       const place: SourceLocation = { file: path, line };
       const header = /^\[([^:\]\s]+)(?::(hosts|children|vars))?\]\s*(?:#.*)?$/.exec(content);
@@ -181,11 +181,11 @@ class IniInventory {
         else if (groups.get(name) === undefined) named.set(name, line);
         group = groups.add(name, place);
       } else if (content.startsWith('[') && content.endsWith(']')) {
-        const message = `${show(content)} is no section; write [group], [group:children] or [group:vars]`;
+        const message = `${show(content)} is not a valid section header. Use [group], [group:children] or [group:vars]`;
         throw new ReadingError('bad-syntax', message, line);
       } else if (section === 'children' && group !== null) {
         const child = content.replace(/\s*#.*$/, '');
-        // One that another file of the inventory has is declared.
+        // A group from an earlier inventory file counts as declared.
         if (groups.get(child) === undefined) named.set(child, line);
         groups.addChild(group, child, place);
         groups.add(child, place);
@@ -197,7 +197,7 @@ class IniInventory {
     const undeclared = [...named].find(([name]) => !declared.has(name) && name !== 'all' && name !== 'ungrouped');
     if (undeclared !== undefined) {
       const [name, line] = undeclared;
-      const message = `the group ${name} is named here and declared nowhere; add [${name}], or correct the name`;
+      const message = `the group ${name} is referenced but never declared. Add [${name}] or correct the name`;
       throw new ReadingError('undefined-group', message, line);
     }
   }
@@ -215,25 +215,29 @@ class IniInventory {
     }
   }
 
-  /** The words of a host's line by the rules of a shell; a `#` begins a comment where no quote is open. */
+  /** Splits a host line by shell rules. An unquoted `#` starts a comment. */
   #words(content: string, line: number): readonly string[] {
     const code = /^(?:[^#'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*/s.exec(content)?.[0] ?? '';
     try {
       return split(content[code.length] === '#' ? code : content);
     } catch {
-      throw new ReadingError('bad-syntax', 'a quote is not closed here, or the line ends with a backslash', line);
+      throw new ReadingError(
+        'bad-syntax',
+        'the line has an unclosed quote or a trailing backslash. Close the quote or remove the backslash',
+        line,
+      );
     }
   }
 
   #assignment(word: string, line: number): readonly [string, string] {
     const equals = word.indexOf('=');
     if (equals > 0) return [word.slice(0, equals).trim(), word.slice(equals + 1).trim()];
-    const message = `${show(word)} is no variable; write name=value, with quotes around a value that has spaces`;
+    const message = `${show(word)} is not a variable assignment. Use name=value, and quote values that contain spaces`;
     throw new ReadingError('bad-syntax', message, line);
   }
 }
 
-/** A value in INI: numbers, True, False and None are themselves, lists are lists, quotes go, all else is text. */
+/** Parses an INI value as an integer, True, False, None, a quoted string or a list. Anything else stays a string. */
 function literal(text: string): Value {
   if (/^[+-]?(?:0|[1-9][0-9]{0,14})$/.test(text)) return Number(text);
   if (text === 'True' || text === 'False') return text === 'True';

@@ -6,38 +6,36 @@ import { joinPath, variablesFiles, variablesFolders } from './paths.js';
 import { isTemplate, Missing, resolveTemplate, type TemplateScope, Unresolved } from './templates.js';
 import { ReadingError, type Value, Vaulted } from './value.js';
 
-/** A variable of one host: the value that wins, and where it stands. */
+/** One assignment of a host's variable, with its location. */
 export interface Variable extends SourceLocation {
   readonly name: string;
-  /** As written: templates and encrypted texts are left as they are. */
+  /** The raw value, before templating and decryption. */
   readonly written: Value;
-  /** Where it comes from, for people: `host mini-1`, `group all`, or the path of a variables file. */
+  /** The origin for display: `host mini-1`, `group all` or the path of a variables file. */
   readonly source: string;
 }
 
-/** What a variable is worth: its value with templates and encrypted texts resolved, or why that cannot be had. */
+/** A variable after templating and decryption, or the reason why that failed. */
 export type Resolved =
   | (Variable & { readonly kind: 'known'; readonly value: Value })
-  /** Its message follows the variable's name. */
+  /** `why` is a predicate that completes a sentence about the variable. */
   | (Variable & { readonly kind: 'unresolved'; readonly why: string; readonly code: Problem['code'] });
 
 /**
- * An inventory as Ansible reads it: groups, the order of their hosts, and each host's variables by Ansible's
- * precedence.
- *
- * It never throws for what a repository holds: what cannot be read is a problem with file and line.
+ * An inventory with Ansible's groups, host order and variable precedence. Invalid repository content never throws. It
+ * is reported as a problem with a file and line.
  */
 export class Inventory {
   readonly groups = new Groups();
-  /** What is wrong with the inventory's own files. */
+  /** Problems in the inventory files, excluding variables files. */
   readonly problems: readonly Problem[];
   readonly #reader: CommitReader;
   readonly #folders: readonly string[];
   readonly #variablesFiles: ReadonlyMap<string, readonly string[]>;
-  /** By the groups that a host is listed in: hosts of the same groups have the same variables from them. */
-  readonly #ofGroups = new Map<string, { readonly inline: readonly Layer[]; readonly files: readonly Layer[] }>();
+  /** Cached by a host's direct groups, because hosts in the same groups inherit the same variables. */
+  readonly #groupLayers = new Map<string, { readonly inline: readonly Layer[]; readonly files: readonly Layer[] }>();
   readonly #layers = new Map<string, readonly Layer[]>();
-  /** Values for templates, by host and name; `undefined` while one is worked out. */
+  /** Resolved values by host and name. `undefined` marks a resolution in progress. */
   readonly #values = new Map<string, Value | undefined>();
   readonly #scope: TemplateScope = {
     variable: (host, name) => this.#valueOf(host, name),
@@ -66,21 +64,21 @@ export class Inventory {
   }
 
   #keepSecrets(): void {
-    const ofGroups = [this.groups.get('all'), ...this.groups.named].map((group) => group?.variables ?? new Map());
-    for (const variables of [...ofGroups, ...this.groups.hosts.values()]) this.#reader.keepSecrets(variables);
+    const groupVariables = [this.groups.get('all'), ...this.groups.named].map((group) => group?.variables ?? new Map());
+    for (const variables of [...groupVariables, ...this.groups.hosts.values()]) this.#reader.keepSecrets(variables);
   }
 
-  /** What is wrong with the variables files of a host; those of other machines stand in nobody's way. */
+  /** Problems in this host's variables files. Errors in the files of unrelated hosts do not affect it. */
   problemsOf(host: string): readonly Problem[] {
     return this.#layersOf(host).flatMap(({ problem }) => problem ?? []);
   }
 
-  /** Texts that were decrypted: whoever shows anything masks them first. */
+  /** Decrypted strings, which callers must mask in all output. */
   get secrets(): ReadonlySet<string> {
     return this.#reader.secrets;
   }
 
-  /** Files that were passed over, since there is no password for them. */
+  /** Encrypted files that were skipped because no password was given. */
   get locked(): ReadonlySet<string> {
     return this.#reader.locked;
   }
@@ -90,7 +88,7 @@ export class Inventory {
     return [...new Set(this.#layersOf(host).flatMap(({ variables }) => [...variables.keys()]))];
   }
 
-  /** Every value that a variable of a host is given, the one that wins first; none where it is not set. */
+  /** All assignments of a host's variable, highest precedence first. */
   valuesOf(host: string, name: string): readonly Variable[] {
     return this.#layersOf(host).flatMap(({ source, variables }) => {
       const assignment = variables.get(name);
@@ -100,7 +98,7 @@ export class Inventory {
     });
   }
 
-  /** A variable of a host with its value; null where it is not set. */
+  /** Resolves a host's variable; null if it is not set. */
   resolve(host: string, name: string): Resolved | null {
     const variable = this.valuesOf(host, name)[0];
     if (variable === undefined) return null;
@@ -111,14 +109,14 @@ export class Inventory {
         return { ...variable, kind: 'unresolved', why: error.message, code: error.code };
       }
       if (!(error instanceof Unresolved || error instanceof RangeError)) throw error;
-      const why = error instanceof Unresolved ? error.message : 'nests too deep';
+      const why = error instanceof Unresolved ? error.message : 'is nested too deeply';
       const [locked] = error instanceof Missing ? this.#reader.locked : [];
-      const hint = locked === undefined ? '' : ` (unless in ${locked}, which needs the input vault-password)`;
+      const hint = locked === undefined ? '' : ` (it may be in ${locked}, which requires the vault-password input)`;
       return { ...variable, kind: 'unresolved', why: why + hint, code: 'unresolved-template' };
     }
   }
 
-  /** For templates. Throws `Unresolved` for one that refers to itself. */
+  /** Resolves a variable for a template. Throws `Unresolved` on a circular reference. */
   #valueOf(host: string, name: string): Value | undefined {
     const variable = this.valuesOf(host, name)[0];
     if (variable === undefined) return undefined;
@@ -143,7 +141,7 @@ export class Inventory {
     return typeof value === 'string' && isTemplate(value) ? resolveTemplate(value, host, this.#scope) : value;
   }
 
-  /** The strongest first. */
+  /** Highest precedence first. */
   #layersOf(host: string): readonly Layer[] {
     const known = this.#layers.get(host);
     if (known !== undefined) return known;
@@ -156,7 +154,7 @@ export class Inventory {
 
   #layersOfGroups(host: string): { readonly inline: readonly Layer[]; readonly files: readonly Layer[] } {
     const key = JSON.stringify(this.groups.listing(host));
-    const known = this.#ofGroups.get(key);
+    const known = this.#groupLayers.get(key);
     if (known !== undefined) return known;
     const chain = this.groups.chainOf(host);
     const names = chain.map(({ name }) => name);
@@ -167,11 +165,11 @@ export class Inventory {
       }),
       files: [...this.#filesOf('group_vars', names), ...this.#filesOf('group_vars', ['all'])],
     };
-    this.#ofGroups.set(key, layers);
+    this.#groupLayers.set(key, layers);
     return layers;
   }
 
-  /** The variables files of groups or a host, the strongest first: those of one folder after those of another. */
+  /** The variables files for these groups or hosts, highest precedence first, ordered by directory and then by name. */
   #filesOf(kind: 'group_vars' | 'host_vars', names: readonly string[]): readonly Layer[] {
     const paths = this.#folders.flatMap((folder) => {
       const within = joinPath(folder, kind);

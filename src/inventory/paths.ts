@@ -1,4 +1,4 @@
-/** What the search needs to know of a file of a commit. */
+/** The metadata of a file in a commit. */
 export interface FileEntry {
   readonly type: 'file' | 'link' | 'module';
   /** Bytes. */
@@ -7,26 +7,26 @@ export interface FileEntry {
 
 export type Entries = ReadonlyMap<string, FileEntry>;
 
-/** Where an inventory may be: a file, or a folder whose files Ansible reads as one. */
+/** A candidate inventory: a file, or a directory whose files Ansible merges. */
 export interface InventoryPlace {
-  /** From the repository root, as people name it. */
+  /** Relative to the repository root. */
   readonly path: string;
   readonly files: readonly string[];
 }
 
-/** Inventories are small; what is larger is something else. */
-const MOST_BYTES = 1024 * 1024;
-/** Places that one round of the search looks at, the shallowest first. */
-const MOST_PLACES = 300;
+/** The search assumes that larger files are not inventories. */
+const MAX_FILE_BYTES = 1024 * 1024;
+/** The limit per search round. The shallowest paths are kept. */
+const MAX_CANDIDATES = 300;
 
 const NOT_SEARCHED = /(?:^|\/)(?:\.[^/]*|node_modules|roles|collections|group_vars|host_vars|vendor|charts?)\//;
 const EXAMPLE = /(?:^|[/._-])(?:samples?|examples?|templates?|tests|molecule|vagrant|old|backup|bak|copy)(?:[/._-]|$)/i;
 const HAS_INVENTORY_NAME = /(?:^|\/)inventor(?:y|ies)\/|(?<!known_)(?:hosts|inventory)[^/]*$/i;
-/** What Ansible passes over in a folder that is an inventory. */
-const PASSED_OVER =
+/** Files that Ansible ignores in an inventory directory. */
+const IGNORED_BY_ANSIBLE =
   /(?:^|\/)(?:\.[^/]*|(?:group|host)_vars\/.*|[^/]*(?:\.(?:pyc|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry)|~))$/;
 
-/** Whether a path says that what lies there is an example: it counts only where there is nothing else. */
+/** Whether a path looks like an example, which is used only if there is no other inventory. */
 export function isExample(path: string): boolean {
   return EXAMPLE.test(path);
 }
@@ -38,15 +38,15 @@ export function configPaths(entries: Entries): readonly string[] {
   );
 }
 
-/** Where to look for the inventory; the next of these counts only where the one before has none. */
+/** Candidate inventories in priority order. A round is used only if the earlier ones find nothing. */
 export interface SearchRounds {
-  /** What `ansible.cfg` names. */
+  /** Inventories configured in `ansible.cfg`. */
   readonly configured: readonly InventoryPlace[];
-  /** What it names and the commit does not have, such as a file that git ignores. */
+  /** Configured paths that are missing from the commit, such as files that git ignores. */
   readonly missing: readonly string[];
-  /** Files that are called like an inventory, and behind them the folders that have several of these. */
+  /** Files with a typical inventory name, followed by directories that contain several of them. */
   readonly called: readonly InventoryPlace[];
-  /** Any other file that could be one. */
+  /** All other files that could be inventories. */
   readonly others: readonly InventoryPlace[];
 }
 
@@ -65,7 +65,7 @@ export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint
     .filter((path) => isSmallFile(entries, path))
     .sort((a, b) => a.split('/').length - b.split('/').length || (a < b ? -1 : 1));
   const places = (paths: readonly string[]): readonly InventoryPlace[] =>
-    paths.slice(0, MOST_PLACES).map((path) => ({ path, files: [path] }));
+    paths.slice(0, MAX_CANDIDATES).map((path) => ({ path, files: [path] }));
   const called = places(possible.filter((path) => HAS_INVENTORY_NAME.test(path)));
   const folders = [...Map.groupBy(called, ({ path }) => folderOf(path))].flatMap(([folder, { length }]) =>
     folder === '' || length < 2 ? [] : (placeAt(entries, folder) ?? []),
@@ -78,24 +78,26 @@ export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint
   };
 }
 
-/** Whether a text has hosts and a word for servers in it, as an inventory with a cluster does; most files have not. */
+/** A cheap filter that rejects most files: an inventory with a cluster must mention hosts and a server role. */
 export function mayBeInventory(content: Uint8Array | undefined): boolean {
   const text = new TextDecoder('latin1').decode(content);
   return /(?:^|[\s{,"'])hosts["']?\s*:|^\[[^\]\n]+\]\s*$/m.test(text) && /server|master|control|runner/i.test(text);
 }
 
-/** A file or folder that somebody named; null where the commit has neither, and for a path that leads out of it. */
+/** The inventory at an explicit path; null if the path is missing or outside the repository. */
 export function placeAt(entries: Entries, path: string): InventoryPlace | null {
   const normal = normalPath(path);
   if (normal === null) return null;
   if (entries.has(normal)) return { path: normal, files: [normal] };
   const within = normal === '' ? '' : `${normal}/`;
   const files = [...entries.keys()].filter((each) => each.startsWith(within)).sort();
-  const read = files.filter((file) => !PASSED_OVER.test(file.slice(within.length)) && isSmallFile(entries, file));
+  const read = files.filter(
+    (file) => !IGNORED_BY_ANSIBLE.test(file.slice(within.length)) && isSmallFile(entries, file),
+  );
   return read.length === 0 ? null : { path: normal, files: read };
 }
 
-/** What is to be read for these places: their files, and the variables that Ansible reads beside them. */
+/** The files of these inventories, including their `group_vars` and `host_vars`. */
 export function filesToRead(
   entries: Entries,
   places: readonly InventoryPlace[],
@@ -111,7 +113,7 @@ export function filesToRead(
   return [...new Set([...paths, ...all.filter(isVariables)])];
 }
 
-/** Links and submodules in the place of `group_vars` or `host_vars` beside an inventory, which git has no files below. */
+/** The `group_vars` and `host_vars` entries that are symbolic links or submodules, and so cannot be read. */
 export function linkedVariables(
   entries: Entries,
   inventory: readonly string[],
@@ -122,43 +124,44 @@ export function linkedVariables(
 }
 
 /**
- * The folders whose `group_vars/` and `host_vars/` count, the weaker first: those of the inventory's files, and that of the
- * playbooks: `playbookDir`, else the nearest one above that has any, or a folder `playbooks` there.
+ * The directories whose `group_vars/` and `host_vars/` apply, lowest precedence first: the inventory directories, then
+ * the playbook directory. The latter defaults to the nearest ancestor, or its `playbooks` subdirectory, that has
+ * variables.
  */
 export function variablesFolders(
   inventory: readonly string[],
   all: readonly string[],
   playbookDir: string | null,
 ): readonly string[] {
-  const holders = new Set(all.flatMap((path) => /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? []));
+  const withVariables = new Set(all.flatMap((path) => /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? []));
   const own = [...new Set(inventory.map(folderOf))];
   if (playbookDir !== null) return [...own.filter((folder) => folder !== playbookDir), playbookDir];
-  // Beside a folder `playbooks` Ansible reads no variables, unless there is a playbook too.
+  // Ansible reads variables in the parent of `playbooks/` only if the parent also contains a playbook.
   const isPlaybook = (path: string): boolean => /\.ya?ml$/.test(path) && !inventory.includes(path);
-  const isOfPlaybooks = (folder: string): boolean =>
-    holders.has(folder) &&
+  const isPlaybookDir = (folder: string): boolean =>
+    withVariables.has(folder) &&
     (!all.some((path) => path.startsWith(`${joinPath(folder, 'playbooks')}/`)) ||
       all.some((path) => folderOf(path) === folder && isPlaybook(path)));
   const above = own.flatMap((folder) => {
     const names = folder === '' ? [] : folder.split('/');
     const parents = names.map((_, depth) => names.slice(0, depth).join('/')).reverse();
-    return parents.flatMap((parent) => [joinPath(parent, 'playbooks'), parent]).find(isOfPlaybooks) ?? [];
+    return parents.flatMap((parent) => [joinPath(parent, 'playbooks'), parent]).find(isPlaybookDir) ?? [];
   });
   return [...new Set([...own, ...above])];
 }
 
 /**
- * The variables files by what they are for, such as `prod/group_vars/all`; of one group or host the weaker first. Of a
- * folder NAME, NAME.yml, NAME.yaml and NAME.json Ansible reads the first that is there.
+ * Groups variables files by target, such as `prod/group_vars/all`, lowest precedence first. Ansible reads only the
+ * first that exists of NAME, NAME.yml, NAME.yaml and NAME.json.
  */
 export function variablesFiles(paths: Iterable<string>): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, { readonly rank: number; readonly files: string[] }>();
   for (const path of [...paths].sort()) {
     const parts = /^((?:.*?\/)?(?:group|host)_vars\/[^/]+?)(\.ya?ml|\.json)?(\/.*)?$/i.exec(path);
     if (parts === null || /(?:^|\/)\.|~$/.test(path)) continue;
-    const [, base = '', ending = '', within = ''] = parts;
+    const [, base = '', extension = '', within = ''] = parts;
     if (within !== '' && !/\/[^/.]+$|\.(?:ya?ml|json)$/i.test(within)) continue;
-    const rank = ['', '.yml', '.yaml', '.json'].indexOf(ending.toLowerCase());
+    const rank = ['', '.yml', '.yaml', '.json'].indexOf(extension.toLowerCase());
     const known = found.get(base);
     if (known?.rank === rank) known.files.push(path);
     else if (known === undefined || rank < known.rank) found.set(base, { rank, files: [path] });
@@ -166,10 +169,10 @@ export function variablesFiles(paths: Iterable<string>): ReadonlyMap<string, rea
   return new Map([...found].map(([base, { files }]) => [base, files]));
 }
 
-/** The inventories that an `ansible.cfg` names in its section `defaults`. */
+/** The inventory paths in the `[defaults]` section of an `ansible.cfg`. */
 function inventoriesIn(config: string): readonly string[] {
   const defaults = /^\[defaults\]\s*$([\s\S]*?)(?=^\[|$(?![\s\S]))/m.exec(config)?.[1] ?? '';
-  // A value goes on in lines that are indented further than its name.
+  // A value continues on lines that are indented further than its key.
   const value = /^([ \t]*)inventory\s*[=:](.*(?:\n\1[ \t]+\S.*)*)/m.exec(defaults)?.[2] ?? '';
   const paths = value.replace(/[ \t][;#].*$/gm, '').split(/[,\n]/);
   return paths.flatMap((path) => path.trim() || []);
@@ -177,7 +180,7 @@ function inventoriesIn(config: string): readonly string[] {
 
 function isSmallFile(entries: Entries, path: string): boolean {
   const entry = entries.get(path);
-  return entry?.type === 'file' && entry.size <= MOST_BYTES;
+  return entry?.type === 'file' && entry.size <= MAX_FILE_BYTES;
 }
 
 export function joinPath(folder: string, name: string): string {
@@ -188,7 +191,7 @@ export function folderOf(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')));
 }
 
-/** Without `.` and `..`; null when it leads out of the repository. */
+/** Resolves `.` and `..`; null if the path is outside the repository. */
 export function normalPath(path: string): string | null {
   if (/^[/~$]/.test(path)) return null;
   const names: string[] = [];

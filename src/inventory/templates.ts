@@ -1,7 +1,7 @@
 import { CONVERSIONS } from './filters.js';
 import { isValueMap, show, type Value, Vaulted } from './value.js';
 
-/** What a template may see: nothing but the inventory. */
+/** The data available to a template, which is limited to the inventory. */
 export interface TemplateScope {
   /** A variable of a host with its own templates resolved; undefined when it is not set. May throw `Unresolved`. */
   variable(host: string, name: string): Value | undefined;
@@ -12,7 +12,7 @@ export interface TemplateScope {
   converted?(from: Value, to: Value): void;
 }
 
-/** Why a template has no value here. Its message follows "because it". */
+/** A template cannot be resolved. The message completes "a template that ...". */
 export class Unresolved extends Error {}
 
 export function isTemplate(text: string): boolean {
@@ -20,45 +20,43 @@ export function isTemplate(text: string): boolean {
 }
 
 /**
- * The value of a text for a host, its `{{ … }}` replaced: names of variables, `groups[…]`, `hostvars[…]`, items by
- * `[…]` and `.name`, texts and numbers, the filter `default` and those of `CONVERSIONS`. A template that is one
- * expression keeps its type.
- *
- * Everything else that Jinja knows throws `Unresolved`: a template of a pull request is data and runs nothing.
+ * Renders a template for a host. Supports variables, `groups`, `hostvars`, indexing, attributes, literals, `default`
+ * and the filters in `CONVERSIONS`. A single expression keeps its type. Other Jinja syntax throws `Unresolved`, because
+ * templates from a pull request must never run code.
  */
 export function resolveTemplate(text: string, host: string, scope: TemplateScope): Value {
-  if (text.length > MOST_CHARACTERS) throw new Unresolved(TOO_LONG);
-  if (/\{[%#]/.test(text)) throw new Unresolved('has a statement or a comment of Jinja in it');
+  if (text.length > MAX_LENGTH) throw new Unresolved(TOO_LONG);
+  if (/\{[%#]/.test(text)) throw new Unresolved('contains a Jinja statement or comment');
   const parts = text.split(/\{\{(.*?)\}\}/s);
   const results = parts.map((part, index) =>
     index % 2 === 0 ? part : defined(new Expression(part, host, scope).evaluate()),
   );
   const [before, only, after] = results;
   if (parts.length === 3 && before === '' && /^\n?$/.test(String(after))) return only as Value;
-  const made = results.map(inText).join('');
-  if (made.length > MOST_CHARACTERS) throw new Unresolved(TOO_LONG);
-  return made;
+  const rendered = results.map(stringify).join('');
+  if (rendered.length > MAX_LENGTH) throw new Unresolved(TOO_LONG);
+  return rendered;
 }
 
-/** Templates that stand in each other's texts grow by powers. */
-const MOST_CHARACTERS = 10_000;
+/** Nested templates can grow exponentially. */
+const MAX_LENGTH = 10_000;
 const TOO_LONG = 'is longer than 10,000 characters';
 
-/** A value within a text, as Python writes it. */
-function inText(value: Value): string {
+/** Formats a value for interpolation, with Python's spelling of booleans. */
+function stringify(value: Value): string {
   if (value === null) return '';
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
-/** Something that is not there: `default` gives it a value, everything else throws it. */
+/** An undefined value. The `default` filter replaces it, and any other use throws it. */
 export class Missing extends Unresolved {
   constructor(what: string) {
     super(`uses ${what}, which is not set`);
   }
 }
 
-/** `groups`, `hostvars` and `hostvars['name']`: only their items are of use. */
+/** Represents `groups`, `hostvars` or `hostvars['name']`, which support only item access. */
 class Lookup {
   readonly item: (key: string) => Result;
 
@@ -71,18 +69,18 @@ type Result = Value | Missing | Lookup;
 
 function defined(result: Result): Value {
   if (result instanceof Missing) throw result;
-  if (result instanceof Lookup) throw new Unresolved('uses all of groups or hostvars, of which only items are read');
+  if (result instanceof Lookup) throw new Unresolved('uses groups or hostvars without selecting an item');
   return result;
 }
 
 const TOKEN = /\s*(?:([A-Za-z_]\w*)|(-?\d+)|'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|([[\]().|,{}]))/y;
 
-/** One expression between `{{` and `}}`: read and worked out in one go. */
+/** Parses and evaluates one `{{ … }}` expression in a single pass. */
 class Expression {
   readonly #text: string;
   readonly #host: string;
   readonly #scope: TemplateScope;
-  #at = 0;
+  #position = 0;
 
   constructor(text: string, host: string, scope: TemplateScope) {
     this.#text = text.trim();
@@ -92,43 +90,43 @@ class Expression {
 
   evaluate(): Result {
     const result = this.#filtered();
-    if (this.#at < this.#text.length) throw this.#unknown();
+    if (this.#position < this.#text.length) throw this.#unsupported();
     return result;
   }
 
-  #unknown(): Unresolved {
-    return new Unresolved(`uses ${show(this.#text.slice(this.#at).trim())}, which only Ansible can work out`);
+  #unsupported(): Unresolved {
+    return new Unresolved(`uses ${show(this.#text.slice(this.#position).trim())}, which only Ansible can evaluate`);
   }
 
-  /** The next token, if it is this sign. */
-  #takes(sign: string): boolean {
+  /** Consumes the next token if it is this symbol. */
+  #accept(symbol: string): boolean {
     const match = this.#peek();
-    if (match?.[5] !== sign) return false;
-    this.#at += match[0].length;
+    if (match?.[5] !== symbol) return false;
+    this.#position += match[0].length;
     return true;
   }
 
   #peek(): RegExpExecArray | null {
-    TOKEN.lastIndex = this.#at;
+    TOKEN.lastIndex = this.#position;
     return TOKEN.exec(this.#text);
   }
 
-  #expects(sign: string): void {
-    if (!this.#takes(sign)) throw this.#unknown();
+  #expect(symbol: string): void {
+    if (!this.#accept(symbol)) throw this.#unsupported();
   }
 
   #filtered(): Result {
     let result = this.#item();
     for (;;) {
-      const before = this.#at;
-      if (!this.#takes('|')) return result;
+      const before = this.#position;
+      if (!this.#accept('|')) return result;
       const name = this.#peek()?.[1];
       const convert = CONVERSIONS.get(name ?? '');
       if (name !== 'default' && name !== 'd' && convert === undefined) {
-        this.#at = before;
-        throw this.#unknown();
+        this.#position = before;
+        throw this.#unsupported();
       }
-      this.#at += this.#peek()?.[0].length ?? 0;
+      this.#position += this.#peek()?.[0].length ?? 0;
       if (convert !== undefined) {
         const [fallback] = this.#arguments(name === 'int' ? ['default'] : []);
         const value = defined(result);
@@ -138,7 +136,7 @@ class Expression {
         continue;
       }
       const [fallback, alsoEmpty] = this.#arguments(['default_value', 'boolean']);
-      const isEmpty = result instanceof Missing || (alsoEmpty === true && !isTrue(result));
+      const isEmpty = result instanceof Missing || (alsoEmpty === true && !isTruthy(result));
       if (isEmpty) result = fallback ?? '';
     }
   }
@@ -146,58 +144,58 @@ class Expression {
   /** A filter's positional and keyword arguments, in the order of `names`. */
   #arguments(names: readonly string[]): readonly (Result | undefined)[] {
     const results: Result[] = [];
-    if (!this.#takes('(')) return results;
-    while (!this.#takes(')')) {
-      if (results.length > 0) this.#expects(',');
-      const [prefix = '', keyword] = /^\s*(\w+)\s*=/.exec(this.#text.slice(this.#at)) ?? [];
+    if (!this.#accept('(')) return results;
+    while (!this.#accept(')')) {
+      if (results.length > 0) this.#expect(',');
+      const [prefix = '', keyword] = /^\s*(\w+)\s*=/.exec(this.#text.slice(this.#position)) ?? [];
       const index = keyword === undefined ? results.length : names.indexOf(keyword);
-      if (names[index] === undefined) throw this.#unknown();
-      this.#at += prefix.length;
+      if (names[index] === undefined) throw this.#unsupported();
+      this.#position += prefix.length;
       results[index] = this.#filtered();
     }
     return results;
   }
 
-  /** What stands between commas, up to the closing sign. */
+  /** Evaluates a comma-separated list up to the closing symbol. */
   #results(end: string): readonly Result[] {
     const results: Result[] = [];
-    while (!this.#takes(end)) {
-      if (results.length > 0) this.#expects(',');
+    while (!this.#accept(end)) {
+      if (results.length > 0) this.#expect(',');
       results.push(this.#filtered());
     }
     return results;
   }
 
   #item(): Result {
-    let result = this.#start();
+    let result = this.#primary();
     for (;;) {
-      if (this.#takes('[')) {
+      if (this.#accept('[')) {
         const key = defined(this.#filtered());
-        this.#expects(']');
+        this.#expect(']');
         result = this.#itemOf(result, key);
-      } else if (this.#takes('.')) {
+      } else if (this.#accept('.')) {
         const name = this.#peek();
-        if (name === null || (name[1] ?? name[2]) === undefined) throw this.#unknown();
-        this.#at += name[0].length;
+        if (name === null || (name[1] ?? name[2]) === undefined) throw this.#unsupported();
+        this.#position += name[0].length;
         result = this.#itemOf(result, name[1] ?? Number(name[2]));
       } else return result;
     }
   }
 
-  #start(): Result {
-    if (this.#takes('(')) {
+  #primary(): Result {
+    if (this.#accept('(')) {
       const result = this.#filtered();
-      this.#expects(')');
+      this.#expect(')');
       return result;
     }
-    if (this.#takes('[')) return this.#results(']').map(defined);
-    if (this.#takes('{')) {
-      this.#expects('}');
+    if (this.#accept('[')) return this.#results(']').map(defined);
+    if (this.#accept('{')) {
+      this.#expect('}');
       return {};
     }
     const token = this.#peek();
-    if (token === null || token[5] !== undefined) throw this.#unknown();
-    this.#at += token[0].length;
+    if (token === null || token[5] !== undefined) throw this.#unsupported();
+    this.#position += token[0].length;
     const [, name, number, single, double] = token;
     if (number !== undefined) return Number(number);
     if (name === undefined) return (single ?? double ?? '').replace(/\\(.)/g, '$1');
@@ -222,7 +220,7 @@ class Expression {
     return result;
   }
 
-  /** A variable whose own template lacks something is as good as not set. */
+  /** A variable whose template uses an undefined value is itself undefined. */
   #variable(host: string, name: string): Result {
     try {
       const value = this.#scope.variable(host, name);
@@ -236,17 +234,17 @@ class Expression {
   #itemOf(of: Result, key: Value): Result {
     if (of instanceof Missing) return of;
     if (of instanceof Lookup) return of.item(String(key));
-    if (Array.isArray(of) && typeof key === 'number') return of.at(key) ?? new Missing(`item ${key} of a shorter list`);
+    if (Array.isArray(of) && typeof key === 'number') return of.at(key) ?? new Missing(`list item ${key}`);
     if (isValueMap(of) && Object.hasOwn(of, String(key))) return of[String(key)] as Value;
-    return new Missing(`the item ${show(key)}, of something without it`);
+    return new Missing(`the item ${show(key)}`);
   }
 }
 
-/** Facts of a host and of the playbook; the variables of a connection are unset until somebody sets them. */
+/** Facts and magic variables that exist only during a play. Connection variables are ordinary inventory variables. */
 const RUNTIME =
   /^(?:ansible_(?!(?:host|port|user|connection|become|password|private_key_file|ssh_\w+)$)\w+|playbook_dir|inventory_(?:dir|file)|lookup|query|role_path)$/;
 
-function isTrue(result: Result): boolean {
+function isTruthy(result: Result): boolean {
   if (result instanceof Vaulted || result instanceof Lookup) return true;
   if (typeof result === 'object' && result !== null) return Object.keys(result).length > 0;
   return Boolean(result);

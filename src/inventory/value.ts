@@ -1,13 +1,13 @@
 import type { ProblemCode, SourceLocation } from '../problem.js';
 
-/** A value as the inventory's files write it: what JSON can say, and texts that Ansible Vault keeps secret. */
+/** An inventory value: any JSON value, or a string encrypted with Ansible Vault. */
 export type Value = null | boolean | number | string | Vaulted | readonly Value[] | ValueMap;
 
 export interface ValueMap {
   readonly [key: string]: Value;
 }
 
-/** A text encrypted with Ansible Vault: the envelope, header line and all. */
+/** An Ansible Vault envelope, including its header line. */
 export class Vaulted {
   readonly envelope: string;
 
@@ -15,7 +15,7 @@ export class Vaulted {
     this.envelope = envelope;
   }
 
-  /** What is shown in its place. */
+  /** Keeps the ciphertext out of messages. */
   toJSON(): string {
     return '<encrypted>';
   }
@@ -25,24 +25,24 @@ export function isValueMap(value: Value): value is ValueMap {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Vaulted);
 }
 
-/** A value for a message. Only what is longer than any name or address is cut. */
+/** Formats a value for a message. The length limit is above that of any valid name or address. */
 export function show(value: Value): string {
   const text = JSON.stringify(value);
   return text.length > 300 ? `${text.slice(0, 300)}…` : text;
 }
 
-/** A value that a file gives to a variable, and the line that does. */
+/** A variable's value and the line that sets it. */
 export interface Assignment extends SourceLocation {
   readonly value: Value;
 }
 
-/** The variables of one place of the inventory by name. */
+/** The variables from one source, by name. */
 export type Variables = Map<string, Assignment>;
 
-/** Why a file cannot be read on. The reader that has the file's name makes a problem of it. */
+/** A fatal error in one file. `CommitReader` adds the path and converts it to a problem. */
 export class ReadingError extends Error {
   readonly code: ProblemCode;
-  /** From 1; null where no single line is to blame. */
+  /** 1-based; null if no single line applies. */
   readonly line: number | null;
 
   constructor(code: ProblemCode, message: string, line: number | null) {
@@ -53,19 +53,19 @@ export class ReadingError extends Error {
 }
 
 /**
- * How many words and values may be read together: a hostile file of a few bytes can stand for millions. Using all of it
- * takes up to 300 MB and three seconds; six hundred hosts do, as `ansible-inventory --list` prints them.
+ * Limits the total number of tokens and values, because a small malicious file can expand to millions. The full budget
+ * takes up to 300 MB and three seconds, and fits about 600 hosts in `ansible-inventory --list` format.
  */
 export class Budget {
-  #left = 600_000;
+  #remaining = 600_000;
 
-  /** Throws a ReadingError (`too-big`) once there is no room for so many more. */
-  spend(words: number, line: number | null): void {
-    this.#left -= words;
-    if (this.#left >= 0) return;
+  /** Throws a ReadingError (`too-big`) when the budget is exhausted. */
+  spend(tokens: number, line: number | null): void {
+    this.#remaining -= tokens;
+    if (this.#remaining >= 0) return;
     throw new ReadingError(
       'too-big',
-      'inventories and variables have more than 600,000 words up to here, or stand for as many with aliases and ranges; name a smaller one with the input inventory',
+      'the inventory and variables files exceed 600,000 tokens after expanding aliases and ranges. Select a smaller inventory with the inventory input',
       line,
     );
   }

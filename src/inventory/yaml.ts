@@ -13,7 +13,7 @@ import {
 } from 'yaml';
 import { type Budget, ReadingError, show, type Value, Vaulted } from './value.js';
 
-/** A node of a YAML text with aliases followed; null where nothing is written. */
+/** A YAML node with aliases resolved; null if it is empty. */
 export type YamlNode = Exclude<Node, Alias> | null;
 
 /** One pair of a mapping, and the line of its key. */
@@ -23,7 +23,7 @@ export interface Pair {
   readonly node: YamlNode;
 }
 
-/** Ansible's users rely on these words being true and false; all else follows YAML 1.2, where text stays text. */
+/** Ansible users rely on these YAML 1.1 booleans. All other scalars follow YAML 1.2. */
 const YES_AND_NO: ScalarTag = {
   tag: 'tag:yaml.org,2002:bool',
   default: true,
@@ -33,19 +33,19 @@ const YES_AND_NO: ScalarTag = {
 const VAULT: ScalarTag = { tag: '!vault', resolve: (text) => new Vaulted(text) };
 const UNSAFE: ScalarTag = { tag: '!unsafe', resolve: (text) => text };
 
-/** Ways out where the package's own words name none. */
+/** Replacements for parser messages that do not suggest a fix. */
 const ADVICE: Readonly<Record<string, string>> = {
-  BLOCK_AS_IMPLICIT_KEY: "a second ':' is not allowed here; put a value that holds ': ' in quotes",
+  BLOCK_AS_IMPLICIT_KEY: "a second ':' is not allowed here. Put a value that contains ': ' in quotes",
   MISSING_CHAR: "a ':', a comma, a closing bracket or a closing quote is missing",
-  MULTILINE_IMPLICIT_KEY: "this line has no ':' where a key is expected; write `key: value` or `name:`",
-  NON_STRING_KEY: 'a key must be a text; a template needs quotes, as in "{{ name }}"',
-  MULTIPLE_DOCS: "a second document begins; a file holds one, so remove this '---'",
-  TAB_AS_INDENT: 'a tab stands where YAML allows only spaces; indent with spaces',
+  MULTILINE_IMPLICIT_KEY: "this line has no ':' where a key is expected. Use `key: value` or `name:`",
+  NON_STRING_KEY: 'a key must be a string. A template needs quotes, as in "{{ name }}"',
+  MULTIPLE_DOCS: "the file contains more than one YAML document. Remove this '---'",
+  TAB_AS_INDENT: 'YAML does not allow tabs for indentation. Indent with spaces',
 };
 
-/** A YAML or JSON text of an inventory. Its methods throw a ReadingError for what Ansible would not take either. */
+/** A parsed YAML or JSON document. Methods throw a ReadingError for invalid content. */
 export class Yaml {
-  /** Null for a text that says nothing, such as `---` alone. */
+  /** Null for an empty document, such as `---` alone. */
   readonly root: YamlNode;
   readonly #lines = new LineCounter();
   readonly #targets = new Map<Alias, Node>();
@@ -53,24 +53,24 @@ export class Yaml {
 
   constructor(text: string, budget: Budget) {
     this.#budget = budget;
-    // Cut into words first, which keeps nothing: the parser itself takes a kilobyte of memory for each.
+    // Count tokens first with the streaming lexer, because the parser needs about 1 KB of memory per token.
     for (const _ of new Lexer().lex(text)) budget.spend(1, null);
     const document = parseDocument(text, {
       schema: 'core',
       customTags: (tags) => [YES_AND_NO, VAULT, UNSAFE, ...tags],
       stringKeys: true,
-      // Its own check compares each key with all before it.
+      // The library's duplicate check takes quadratic time, so `pairs` checks instead.
       uniqueKeys: false,
       prettyErrors: false,
       lineCounter: this.#lines,
     });
-    const wrong = [...document.errors, ...document.warnings][0];
-    if (wrong !== undefined) {
-      if (/call stack/.test(wrong.message)) throw new RangeError(wrong.message);
-      // Of an indentation the package gives the end of the line before.
-      const [begin, end] = wrong.pos;
-      const { line } = this.#lines.linePos(wrong.code === 'BAD_INDENT' ? end : begin);
-      throw new ReadingError('bad-syntax', ADVICE[wrong.code] ?? wrong.message, line);
+    const error = [...document.errors, ...document.warnings][0];
+    if (error !== undefined) {
+      if (/call stack/.test(error.message)) throw new RangeError(error.message);
+      // The range of an indentation error starts at the end of the previous line.
+      const [begin, end] = error.pos;
+      const { line } = this.#lines.linePos(error.code === 'BAD_INDENT' ? end : begin);
+      throw new ReadingError('bad-syntax', ADVICE[error.code] ?? error.message, line);
     }
     const anchors = new Map<string, Node>();
     visit(document, {
@@ -86,7 +86,7 @@ export class Yaml {
     this.root = isScalar(root) && root.value === null ? null : root;
   }
 
-  /** The pairs of a mapping in the order of the file; those that it merges from others (`<<`) come first. */
+  /** A mapping's pairs in file order, with merged (`<<`) pairs first. */
   pairs(mapping: YAMLMap): readonly Pair[] {
     const merged = new Map<string, Pair>();
     const own = new Map<string, Pair>();
@@ -94,12 +94,12 @@ export class Yaml {
     for (const item of mapping.items) {
       const written = this.#follow(item.key as Node);
       const line = this.lineOf(item.key as Node);
-      if (!isScalar(written)) throw new ReadingError('bad-syntax', 'a key must be a text; put it in quotes', line);
+      if (!isScalar(written)) throw new ReadingError('bad-syntax', 'a key must be a string. Put it in quotes', line);
       const key = String(written.value);
       const node = this.#follow(item.value as Node | null);
       const first = own.get(key);
       if (first !== undefined) {
-        const message = `the key ${show(key)} stands here and on line ${first.line}, and only one of them would count; remove one or join them`;
+        const message = `the key ${show(key)} is already defined on line ${first.line}. Remove one definition or merge the two`;
         throw new ReadingError('duplicate-key', message, line);
       }
       if (key !== '<<') own.set(key, { key, line, node });
@@ -108,7 +108,7 @@ export class Yaml {
     return [...new Map([...merged, ...own]).values()];
   }
 
-  /** Of several mappings the first wins. */
+  /** When several mappings are merged, the first takes precedence. */
   #mergedFrom(node: YamlNode): readonly Pair[] {
     const from = isSeq(node) ? node.items.map((item) => this.#follow(item as Node | null)) : [node];
     return from.flatMap((each) => (isMap(each) ? this.pairs(each) : []));
@@ -123,7 +123,7 @@ export class Yaml {
     return isScalar(node) ? ((node.value as Value | undefined) ?? null) : null;
   }
 
-  /** From 1. */
+  /** 1-based. */
   lineOf(node: Node | null): number {
     return this.#lines.linePos(node?.range?.[0] ?? 0).line;
   }

@@ -1,5 +1,5 @@
-// `npm run conformance [INVENTORIES [SEED]]`: random inventories of what the issue promises, read by us and by ansible-core.
-// What differs is printed with the inventory that shows it, and the exit status is 1.
+// `npm run conformance [INVENTORIES [SEED]]` compares how fleet-role and ansible-core read random inventories. It
+// prints each difference with its inventory and exits with status 1 if there are any.
 import '../tools/typescript.mjs';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ const { CommitReader } = await import('../../src/inventory/commit-reader.ts');
 const { Inventory } = await import('../../src/inventory/inventory.ts');
 const [count = 200, seed = 1] = process.argv.slice(2).map(Number);
 
-/** Groups with their hosts in order, and each host's variables, as read_with_ansible.py gives them. */
+/** Groups with their ordered hosts, and each host's variables, in the format of read_with_ansible.py. */
 function read({ files, inventory }) {
   const contents = new Map(Object.entries(files).map(([path, text]) => [path, Buffer.from(text)]));
   const ours = new Inventory([inventory], new CommitReader(contents, PASSWORD));
@@ -35,13 +35,13 @@ function read({ files, inventory }) {
   };
 }
 
-/** A template of Ansible gives a text for a number, and nothing for null; who reads a value takes both alike. */
+/** Ansible renders numbers as strings and null as an empty string. fleet-role treats these forms as equal. */
 function plain(value) {
   if (Array.isArray(value)) return value.map(plain);
   return typeof value === 'number' ? String(value) : (value ?? '');
 }
 
-/** Where two answers differ, a line each. */
+/** One line per difference between two results. */
 function differences(ours, theirs, path = '') {
   const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
   if (!isObject(ours) || !isObject(theirs)) {
@@ -49,7 +49,7 @@ function differences(ours, theirs, path = '') {
       ? []
       : [`${path}: ours ${JSON.stringify(ours)}, theirs ${JSON.stringify(theirs)}`];
   }
-  // With several branches below it, Ansible walks through sets here: any order may come out.
+  // Ansible iterates over sets when a group has several branches, so the order is undefined.
   if (path === '/groups') for (const { all } of [ours, theirs]) all.sort();
   const keys = new Set([...Object.keys(ours), ...Object.keys(theirs)]);
   return [...keys].flatMap((key) => differences(ours[key], theirs[key], `${path}/${key}`));
@@ -82,7 +82,7 @@ try {
     console.log(`${differing.join('\n')}\n`);
     return true;
   });
-  console.log(`${count} inventories (seed ${seed}): ${wrong.length} are read in another way than by ansible-core.`);
+  console.log(`${count} inventories (seed ${seed}): ${wrong.length} differ from ansible-core.`);
   process.exitCode = wrong.length > 0 ? 1 : 0;
 } finally {
   rmSync(folder, { recursive: true, force: true });

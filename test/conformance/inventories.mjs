@@ -8,7 +8,7 @@ const HOSTS = ['a', 'b', 'n1', 'n2', 'n3', 'x.example'];
 const GROUPS = ['servers', 'agents', 'k3s', 'lab'];
 const VARIABLES = ['v_a', 'v_b', 'v_c', 'v_d'];
 
-/** Texts that a reader could take for something else, and values of other types. */
+/** Strings that a parser could misinterpret, and values of other types. */
 const plain = fc.constantFrom(
   'text',
   'two words',
@@ -26,8 +26,8 @@ const plain = fc.constantFrom(
   null,
 );
 /**
- * Templates of a variable, which name only those before it, so that none refers to itself. Through `hostvars` only the
- * first is named, which has none: what of others is not set Ansible leaves there as it is written.
+ * Templates refer only to earlier variables, which avoids cycles. `hostvars` lookups use only the first variable, which
+ * is never a template, because Ansible leaves unresolvable templates in `hostvars` unrendered.
  */
 const templates = (index) => [
   ...VARIABLES.slice(0, index).flatMap((name) => [
@@ -41,7 +41,7 @@ const templates = (index) => [
   "{{ groups['servers'][0] }}",
   '{{ missing | default(inventory_hostname) }}',
   'at {{ inventory_hostname }}',
-  // Neither nothing nor a list has a place in a text, so no other variable names these.
+  // Null and lists cannot be interpolated, so no other variable refers to these.
   ...(index === VARIABLES.length - 1 ? ['{{ missing }}', "{{ groups['agents'] | default([]) }}"] : []),
 ];
 const ofVariable = (index) => (index === 0 ? plain : fc.oneof(plain, fc.constantFrom(...templates(index))));
@@ -52,7 +52,7 @@ const variables = fc
   );
 const some = (arbitrary) => fc.option(arbitrary, { nil: {}, freq: 1 });
 
-/** A group of hosts and of groups behind it in the list, so that none lies within itself. */
+/** A group's children come from later in the list, which avoids cycles. */
 const groups = fc.tuple(
   ...GROUPS.map((name, index) =>
     fc.record({
@@ -65,7 +65,7 @@ const groups = fc.tuple(
   ),
 );
 
-/** `n[1:3]` for the three hosts that it stands for, where they have no variables of their own. */
+/** Collapses three hosts to `n[1:3]` if they have no inline variables. */
 function entries({ hosts, ofHosts }) {
   const all = hosts.map((host) => [host, ofHosts[HOSTS.indexOf(host)]]);
   const range = all.filter(([host]) => /^n\d/.test(host));
@@ -87,7 +87,7 @@ function yaml(list) {
 
 const python = (value) =>
   value === null ? 'None' : value === true ? 'True' : value === false ? 'False' : String(value);
-/** Quotes that the shell rules of a host's line leave in place are what keeps a text a text there. */
+/** On a host line, a value stays a string only if its quotes survive shell splitting. */
 const onLine = (value) => (typeof value === 'string' ? `"${value.replaceAll('"', '\\"')}"` : python(value));
 
 function ini(list) {
@@ -110,7 +110,7 @@ const FORMS = {
   'inventory/hosts.ini': ini,
 };
 
-/** Variables beside the inventory: for whom, in which of the forms that Ansible reads, and what. */
+/** Variables files, each with a target, a file layout and content. */
 const beside = fc.record({
   of: fc.constantFrom(
     'group_vars/all',
@@ -122,7 +122,7 @@ const beside = fc.record({
   variables,
 });
 
-/** Commits with one inventory: its path, and the text of every file. */
+/** Generates commits with one inventory: its path and the content of every file. */
 export const inventories = fc
   .tuple(fc.constantFrom(...Object.keys(FORMS)), groups, fc.array(beside, { maxLength: 4 }))
   .map(([inventory, list, extras]) => {
@@ -130,7 +130,7 @@ export const inventories = fc
     const files = { [inventory]: FORMS[inventory](list) };
     const shown = { ...files };
     for (const { of, form, isVaulted, variables: vars } of extras) {
-      // A file beside a folder of its name is another matter.
+      // A file and a directory with the same name are out of scope.
       if (Object.keys(files).some((path) => path.startsWith(`${folder}${of}`))) continue;
       const text = form === '.json' ? JSON.stringify(vars) : stringify(vars, { version: '1.1' });
       shown[`${folder}${of}${form}`] = text;

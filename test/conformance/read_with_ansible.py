@@ -1,4 +1,4 @@
-"""Reads inventories as ansible-core does: one JSON object a line in ({"root", "inventory", "password"}), one out."""
+"""Reads inventories with ansible-core. Input ({"root", "inventory", "password"}) and output are JSON Lines."""
 import json
 import sys
 

@@ -4,7 +4,7 @@ import { runAction } from '../helpers/action.js';
 import { GitServer } from '../helpers/git-server.js';
 import { validPlan } from '../helpers/plan-schema.js';
 
-// A few of the fleets that moves.test.ts plans, from a real repository and by the bundle, as a runner runs it.
+// Plans a sample of the fleets from role-moves.test.ts with the bundled Action and a real git repository.
 
 interface Move {
   readonly id: string;

@@ -15,7 +15,7 @@ async function explain(files: Readonly<Record<string, string>>, host: string): P
   return explanation;
 }
 
-/** Servers are n1 to n3 by their order; n5 says itself that it is an agent. */
+/** n1 to n3 are servers by host order, and n5 is an explicit agent. */
 const ORDERED = {
   'inventory.yml': `github_runner_cluster:
   vars: { github_runner_cluster_max_servers: 3, github_runner_cluster_dir: /srv/one }
@@ -31,7 +31,7 @@ const ORDERED = {
 };
 const GROUPS = { 'hosts.ini': '[master]\nm1\n[node]\nw1\n[node:vars]\napi_endpoint=10.0.0.9\n' };
 
-test('shows what a variable overrides, the strongest first, and nothing that no plan depends on', async () => {
+test('lists overridden values by precedence and omits irrelevant variables', async () => {
   const [directory] = (await explain(ORDERED, 'n1')).variables;
   expect(directory).toMatchObject({ shown: '/srv/four', file: 'host_vars/n1.yml', line: 2 });
   expect(directory?.overrides.map(({ shown, source, line }) => [shown, source, line])).toEqual([
@@ -47,22 +47,22 @@ test.each([
   [
     ORDERED,
     'n1',
-    'n1 is a server by the order of hosts: the first 3 of 4 hosts without a role of their own are servers',
+    'n1 is a server because of the order of hosts: the first 3 of 4 hosts without an explicit role are servers',
   ],
-  [ORDERED, 'n4', 'it is number 4 of them'],
+  [ORDERED, 'n4', 'n4 is number 4.'],
   [ORDERED, 'n4', 'It joins the cluster through https://n1:6443, the address of n1'],
-  [ORDERED, 'n5', 'n5 is an agent by its github_runner_cluster_node_role (inventory.yml:8)'],
-  [ORDERED, 'n3', 'It joins the cluster through https://n2:6443, its own (inventory.yml:6)'],
-  [ORDERED, 'n3', 'The certificate of a server here names n1, n2, n3'],
-  [GROUPS, 'm1', 'm1 is a server by the group master (hosts.ini:2)'],
-  [GROUPS, 'w1', 'It joins the cluster through https://10.0.0.9:6443, the address that the inventory gives'],
-])('says how a role came about: %#', async (files, host, sentence) => {
+  [ORDERED, 'n5', 'n5 is an agent because of its github_runner_cluster_node_role (inventory.yml:8)'],
+  [ORDERED, 'n3', 'It joins the cluster through https://n2:6443, set by its server_url (inventory.yml:6)'],
+  [ORDERED, 'n3', 'TLS SANs when it runs as a server: n1, n2, n3'],
+  [GROUPS, 'm1', 'm1 is a server because of the group master (hosts.ini:2)'],
+  [GROUPS, 'w1', 'It joins the cluster through https://10.0.0.9:6443, the endpoint that all nodes share'],
+])('explains the role, join URL and TLS SANs: %#', async (files, host, sentence) => {
   expect((await explain(files, host)).role.join('\n')).toContain(sentence);
 });
 
 const SECRET = 'hunter2-of-the-test';
-const sealed = (text: string): string => new Vault({ password: PASSWORD }).encryptSync(text, '');
-const vaulted = (text: string): string => `!vault |\n${sealed(text).replaceAll(/^/gm, '          ')}`;
+const encrypt = (text: string): string => new Vault({ password: PASSWORD }).encryptSync(text, '');
+const vaulted = (text: string): string => `!vault |\n${encrypt(text).replaceAll(/^/gm, '          ')}`;
 
 test.each([
   `k3s_server: { registry: { password: ${SECRET} } }`,
@@ -74,7 +74,7 @@ test.each([
   `ansible_ssh_extra_args: sshpass -p ${SECRET}`,
   `ansible_user: ${vaulted(SECRET)}`,
   `ansible_user: "{{ who }}"\n      who: ${vaulted(SECRET)}`,
-])('says of a secret only that it is set: %s', async (line) => {
+])('hides the value of a secret: %s', async (line) => {
   const files = {
     'inventory.yml': `github_runner_cluster:\n  hosts:\n    a:\n      ${line}\n      ansible_port: 2222\n`,
   };
@@ -84,10 +84,10 @@ test.each([
   expect(JSON.stringify(variables)).not.toContain(SECRET);
 });
 
-test('shows nothing of a file that was encrypted as a whole', async () => {
+test('hides all values from an encrypted file', async () => {
   const files = {
     'inventory.yml': 'github_runner_cluster: { hosts: { a: { ansible_port: 2222 } } }\n',
-    'group_vars/all.yml': sealed(`ansible_user: ${SECRET}\n`),
+    'group_vars/all.yml': encrypt(`ansible_user: ${SECRET}\n`),
   };
   const { variables } = await explain(files, 'a');
   expect(variables.map(({ name, shown }) => [name, shown])).toEqual([
@@ -96,16 +96,16 @@ test('shows nothing of a file that was encrypted as a whole', async () => {
   ]);
 });
 
-test('a plan says that a value changed which may be a secret, and not what it is', async () => {
+test('a plan reports that a possible secret changed without showing it', async () => {
   const [before, after] = await Promise.all(
     ['hunter1', SECRET].map(async (user) => {
       const inventory = `github_runner_cluster: { hosts: { a: , b: { ansible_ssh_common_args: "-l ${user}" } } }\n`;
-      const files = { 'inventory.yml': inventory, 'group_vars/all.yml': sealed(`ansible_user: ${user}\n`) };
+      const files = { 'inventory.yml': inventory, 'group_vars/all.yml': encrypt(`ansible_user: ${user}\n`) };
       const { fleet } = await readFleet(commitOf(files), { ...NO_INPUTS, vaultPassword: PASSWORD }, null);
       return fleet.clusters[0] as Cluster;
     }),
   );
   const reasons = compareClusters(before as Cluster, after as Cluster).changes.map(({ cause }) => cause.reason);
-  expect(reasons[0]).toBe('ansible_user of a is now another one');
+  expect(reasons[0]).toBe('ansible_user of a changed');
   expect(reasons.join()).not.toContain(SECRET);
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readFleet } from '../../src/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 
-/** An inventory, and what ansible-core 2.14 says of its hosts. */
+/** An inventory and the host variables that ansible-core 2.14 reads from it. */
 interface InventoryCase {
   readonly id: string;
   readonly files: Readonly<Record<string, string>>;
@@ -32,7 +32,7 @@ test.each(cases)('reads variables as Ansible does ($id)', async ({ files, expect
       expect(inventory?.resolve(host, name), `${name} of ${host}`).toMatchObject({ kind: 'known', value });
     }
   }
-  // Names such as Box1 are no names of Kubernetes nodes, which that rule does not know.
+  // The collection accepts names such as Box1, which are not valid Kubernetes node names.
   if (!expected.topology.valid) return;
   expect(cluster?.servers).toEqual(expected.topology.servers);
   for (const host of cluster?.hosts ?? []) expect(host).toMatchObject(expected.topology.hosts[host.name] ?? {});

@@ -11,75 +11,79 @@ const readerOf = (files: Readonly<Record<string, string | Buffer>>): CommitReade
 const read = (files: Readonly<Record<string, string | Buffer>>): Inventory =>
   new Inventory(Object.keys(files).slice(0, 1), readerOf(files));
 
-/** What Ansible would not take, or would have to run, is told with the line and the way out. */
-const WRONG: readonly (readonly [path: string, text: string, ProblemCode, line: number | null, wayOut: string])[] = [
+/** Invalid and dynamic inventories are reported with a line and a fix. */
+const INVALID: readonly (readonly [path: string, text: string, ProblemCode, line: number | null, fix: string])[] = [
   ['i.yml', 'all:\n  hosts: [\n', 'bad-syntax', 3, 'end with a ]'],
   ['i.yml', 'all:\n  hosts:\n    a:\n   b:\n', 'bad-syntax', 4, 'start at the same column'],
-  ['i.yml', 'all:\n\thosts:\n', 'bad-syntax', 2, 'indent with spaces'],
+  ['i.yml', 'all:\n\thosts:\n', 'bad-syntax', 2, 'Indent with spaces'],
   ['i.yml', 'all:\n  vars:\n    x: a: b\n', 'bad-syntax', 3, 'in quotes'],
   ['i.yml', 'all:\n  vars: { x: {{ y }} }\n', 'bad-syntax', 2, 'needs quotes'],
-  ['i.yml', 'a:\n  hosts:\n    x:\na:\n', 'duplicate-key', 4, 'stands here and on line 1'],
+  ['i.yml', 'a:\n  hosts:\n    x:\na:\n', 'duplicate-key', 4, 'already defined on line 1'],
   ['i.yml', '- hosts: all\n', 'bad-structure', 1, 'groups as keys'],
-  ['i.yml', 'a:\n  host:\n    x:\n', 'bad-structure', 2, 'write hosts:'],
-  ['i.yml', 'a: x\n', 'bad-structure', 1, 'it takes hosts:'],
-  ['i.yml', 'a:\n  hosts:\n    n[3:1]:\n', 'bad-range', 3, 'write [1:9]'],
+  ['i.yml', 'a:\n  host:\n    x:\n', 'bad-structure', 2, 'use hosts, children or vars'],
+  ['i.yml', 'a: x\n', 'bad-structure', 1, 'with the key hosts'],
+  ['i.yml', 'a:\n  hosts:\n    n[3:1]:\n', 'bad-range', 3, 'such as [1:9]'],
   ['i.yml', 'a:\n  hosts:\n    "a b":\n', 'bad-host-name', 3, 'without spaces'],
-  ['i.yml', 'a: { children: { b: { children: { a: } } } }\n', 'group-loop', 1, 'remove one of the two links'],
+  ['i.yml', 'a: { children: { b: { children: { a: } } } }\n', 'group-loop', 1, 'Remove one of the two links'],
   ['i.yml', 'plugin: amazon.aws.aws_ec2\n', 'not-read', 1, 'ansible-inventory --list'],
   ['i', '#!/bin/sh\n', 'not-read', 1, 'ansible-inventory --list'],
-  ['i', "[a]\nx y='open\n", 'bad-syntax', 2, 'a quote is not closed'],
-  ['i', '[a]\nx word\n', 'bad-syntax', 2, 'write name=value'],
-  ['i', '[a b]\n', 'bad-syntax', 1, 'write [group]'],
-  ['i', '[a:children]\nb\n', 'undefined-group', 2, 'add [b]'],
-  ['i', '[a:vars]\nx=1\n', 'undefined-group', 1, 'add [a]'],
+  ['i', "[a]\nx y='open\n", 'bad-syntax', 2, 'an unclosed quote'],
+  ['i', '[a]\nx word\n', 'bad-syntax', 2, 'Use name=value'],
+  ['i', '[a b]\n', 'bad-syntax', 1, 'Use [group]'],
+  ['i', '[a:children]\nb\n', 'undefined-group', 2, 'Add [b]'],
+  ['i', '[a:vars]\nx=1\n', 'undefined-group', 1, 'Add [a]'],
 ];
 
-test.each(WRONG)('%s %j is %s on line %s: %s', (path, text, code, line, wayOut) => {
+test.each(INVALID)('%s %j is %s on line %s: %s', (path, text, code, line, fix) => {
   expect(read({ [path]: text }).problems).toMatchObject([
-    { code, file: path, line, message: expect.stringContaining(wayOut) },
+    { code, file: path, line, message: expect.stringContaining(fix) },
   ]);
 });
 
 describe('variables files', () => {
   const inventory = '[k3s]\na\n[nas]\nb\n';
 
-  test('of other machines stand in nobody’s way', () => {
-    const read_ = read({ hosts: inventory, 'group_vars/nas.yml': 'x: [\n' });
-    expect([read_.problemsOf('a'), read_.problemsOf('b')]).toMatchObject([[], [{ file: 'group_vars/nas.yml' }]]);
+  test('an invalid file affects only its own hosts', () => {
+    const parsed = read({ hosts: inventory, 'group_vars/nas.yml': 'x: [\n' });
+    expect([parsed.problemsOf('a'), parsed.problemsOf('b')]).toMatchObject([[], [{ file: 'group_vars/nas.yml' }]]);
   });
 
-  test('that are links are told, since what they say may matter', () => {
+  test('a symbolic link is reported as unreadable', () => {
     const files = new Map([['hosts', Buffer.from(inventory)]]);
     const linked = new Inventory(['hosts'], new CommitReader(files, null, ['hosts', 'group_vars/k3s.yml']));
     expect([linked.problemsOf('a'), linked.problemsOf('b')]).toMatchObject([[{ code: 'unreadable-file' }], []]);
   });
 
-  test('that say nothing are none', () => {
+  test('empty files are valid', () => {
     const files = { hosts: inventory, 'group_vars/k3s.yml': '---\n', 'host_vars/a.yml': '---\n# later\n...\n' };
     expect(read(files).problemsOf('a')).toEqual([]);
   });
 
-  test('that are encrypted are passed over where there is no password', () => {
+  test('encrypted files are skipped without a password', () => {
     const secrets = '$ANSIBLE_VAULT;1.1;AES256\n6162\n';
     const locked = read({ hosts: '[k3s]\na x="{{ y }}"\n', 'group_vars/all/secrets.yml': secrets });
     expect(locked.problemsOf('a')).toEqual([]);
-    // Where something is missing, it may be there.
-    const why = 'uses y, which is not set (unless in group_vars/all/secrets.yml, which needs the input vault-password)';
+    // The missing variable may be in the encrypted file.
+    const why =
+      'uses y, which is not set (it may be in group_vars/all/secrets.yml, which requires the vault-password input)';
     expect(locked.resolve('a', 'x')).toMatchObject({ kind: 'unresolved', why });
   });
 });
 
-test('an inventory that is encrypted is read with the password, and what it says is masked', () => {
-  const sealed = new Vault({ password: 'open sesame' }).encryptSync('[all:vars]\npassword=swordfish\n[k3s]\na\n', '');
-  const files = new Map([['hosts', Buffer.from(sealed)]]);
+test('decrypts an inventory with the password and masks its values', () => {
+  const encrypted = new Vault({ password: 'open sesame' }).encryptSync(
+    '[all:vars]\npassword=swordfish\n[k3s]\na\n',
+    '',
+  );
+  const files = new Map([['hosts', Buffer.from(encrypted)]]);
   const open = new Inventory(['hosts'], new CommitReader(files, 'open sesame'));
   expect(open.groups.namesOf('k3s')).toEqual(['a']);
   expect([...open.secrets]).toEqual(['swordfish']);
   const [problem] = new Inventory(['hosts'], new CommitReader(files, null)).problems;
-  expect(problem).toMatchObject({ code: 'vault-locked', message: expect.stringContaining('input vault-password') });
+  expect(problem).toMatchObject({ code: 'vault-locked', message: expect.stringContaining('vault-password input') });
 });
 
-/** What a reader of YAML or INI could take for something else, and what Ansible's users mean. */
+/** Values that a YAML or INI parser could misinterpret. */
 const VALUES: readonly (readonly [path: string, text: string, value: unknown])[] = [
   ['i.yml', 'a: { hosts: { h: { x: yes } } }', true],
   ['i.yml', 'a: { hosts: { h: { x: "yes" } } }', 'yes'],
@@ -102,19 +106,19 @@ test.each(VALUES)('%s %j has the value %j', (path, text, value) => {
 });
 
 test.each([
-  ['a text of Windows', Buffer.from('\ufeff[a]\nh x=1\n', 'utf16le'), /save it as UTF-8/],
-  ['a line that ends within a comment for Ansible', Buffer.from('[a]\n#\f[b]\nh\n'), /^i, line 2: .*remove it\.$/],
-])('%s is not read as something else', (_, text, why) => {
+  ['a UTF-16 file', Buffer.from('\ufeff[a]\nh x=1\n', 'utf16le'), /Save it as UTF-8/],
+  ['a hidden line break in a comment', Buffer.from('[a]\n#\f[b]\nh\n'), /^i, line 2: .*Remove it\.$/],
+])('rejects %s', (_, text, why) => {
   expect(read({ i: text }).problems).toMatchObject([{ code: 'bad-syntax', message: expect.stringMatching(why) }]);
 });
 
 test.each([
   ['inv/group_vars', ['inv/group_vars']],
   ['other/group_vars', []],
-])('variables behind the link %s beside an inventory are told to be missing', async (path, told) => {
+])('warns about the symbolic link %s only if it is next to the inventory', async (path, expected) => {
   const files = commitOf({ 'inv/hosts': '[master]\na\n[node]\nb\n' });
   const entries = new Map([...files.entries, [path, { type: 'link', size: 9 } as const]]);
   const { fleet } = await readFleet({ ...files, entries }, NO_INPUTS, null);
   const warnings = fleet.clusters.flatMap((cluster) => cluster.warnings);
-  expect(warnings.filter(({ code }) => code === 'not-followed').map(({ file }) => file)).toEqual(told);
+  expect(warnings.filter(({ code }) => code === 'not-followed').map(({ file }) => file)).toEqual(expected);
 });

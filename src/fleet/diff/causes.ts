@@ -6,17 +6,17 @@ import { ROLE_SOURCE } from '../topology/declared-host.js';
 import { ENDPOINT_VARIABLES, HOST_ROLE_VARIABLES, PREFIX } from '../variables.js';
 import type { Cause } from './change.js';
 
-/** Hosts of two commits that are one host: by head name, the host as the base has it. */
+/** Maps a host's name in the head commit to the same host in the base commit. */
 export type Pairs = ReadonlyMap<string, Host>;
 
-/** One edit between base and head: who made it, and what the topology rule would say without it. */
+/** One edit between base and head, with the roles that would be assigned without it. */
 interface Edit {
   readonly cause: Cause;
   readonly without: Roles<Host>;
 }
 
-// Each edit costs one run of the topology rule over the whole cluster; a commit with more edits names none of them.
-const MOST_EDITS = 200;
+// Each edit costs one role assignment for the whole cluster. Above this limit, no single edit is named as the cause.
+const MAX_EDITS = 200;
 
 const ROLE_VARIABLES = [
   ...HOST_ROLE_VARIABLES,
@@ -29,12 +29,12 @@ const ROLE_VARIABLES = [
 const BOOTSTRAP_VARIABLES = ['bootstrap', 'node_role', 'server_url', 'node_mode', 'server_pinned', 'server_eligible'];
 const ADDRESS_VARIABLES = ['node_address', 'node_name', 'tailnet_domain'];
 
-/** Settings that the topology rule goes by. */
+/** Settings that affect role assignment. */
 const RULE_SETTINGS = { max_servers: 'maxServers', datastore: 'datastore' } as const;
 
 /**
- * Finds which line of which commit made a host's outcome differ: its own variables first, then the single edit without
- * which the topology rule would still say what it said before.
+ * Finds the line that caused a host's change. Checks the host's own variables first, then searches for a single edit
+ * that restores the previous result when reverted.
  */
 export class CauseFinder {
   readonly #base: Cluster;
@@ -49,7 +49,7 @@ export class CauseFinder {
     this.#pairs = pairs;
   }
 
-  /** What the rule would say if new hosts were listed behind the others. */
+  /** The roles that would be assigned if new hosts were listed last. */
   get appended(): Roles<Host> {
     const isNew = (host: Host): boolean => !this.#pairs.has(host.name);
     const { hosts } = this.#head;
@@ -57,7 +57,7 @@ export class CauseFinder {
     return this.#appended;
   }
 
-  /** Whether the host's own role-deciding lines changed. */
+  /** The edit to the host's own role variables, if any. */
   ownRoleEdit(before: Host, after: Host): Cause | null {
     return ownEdit(before, after, ROLE_VARIABLES);
   }
@@ -66,35 +66,36 @@ export class CauseFinder {
     return (
       this.ownRoleEdit(before, after) ??
       this.#find(({ roles }) => roles.get(after.name) === before.role) ??
-      causeAtHost(after, `${after.name} becomes ${after.role} by the order of hosts`)
+      causeAtHost(after, `host order assigns the ${after.role} role to ${after.name}`)
     );
   }
 
   ofJoinUrl(before: Host, after: Host): Cause {
     const own = ownEdit(before, after, ['server_url']);
     if (own !== null) return own;
-    // An endpoint that names the bootstrap host often follows it by a template: then the host is the cause.
-    const isOf = (cluster: Cluster, url: string | null): boolean => url === null || url === bootstrapUrl(cluster);
-    const follows = isOf(this.#base, before.joinUrl) && isOf(this.#head, after.joinUrl);
+    // The endpoint is often a template for the bootstrap host's address. In that case the bootstrap host is the cause.
+    const usesBootstrapUrl = (cluster: Cluster, url: string | null): boolean =>
+      url === null || url === bootstrapUrl(cluster);
+    const follows = usesBootstrapUrl(this.#base, before.joinUrl) && usesBootstrapUrl(this.#head, after.joinUrl);
     return (follows ? null : ownEdit(before, after, ENDPOINT_VARIABLES)) ?? this.ofBootstrap(after);
   }
 
-  /** Why the join URL of the bootstrap host differs: another host bootstraps, or its address or port changed. */
+  /** Why the default join URL changed: a new bootstrap host, or a new address or port. */
   ofBootstrap(affected: Host): Cause {
     const now = this.#head.hosts.find((host) => host.name === this.#head.bootstrap);
-    const then = this.#base.hosts.find((host) => host.name === this.#base.bootstrap);
+    const previous = this.#base.hosts.find((host) => host.name === this.#base.bootstrap);
     const before = now && this.#pairs.get(now.name);
-    if (now !== undefined && before !== undefined && before === then) {
+    if (now !== undefined && before !== undefined && before === previous) {
       return (
-        ownEdit(then, now, [...ADDRESS_VARIABLES, 'api_port']) ??
+        ownEdit(previous, now, [...ADDRESS_VARIABLES, 'api_port']) ??
         causeAtHost(affected, `the address of ${now.name} changed`)
       );
     }
-    const after = this.#head.hosts.find((host) => this.#pairs.get(host.name) === then);
+    const after = this.#head.hosts.find((host) => this.#pairs.get(host.name) === previous);
     return (
       (now && before && ownEdit(before, now, BOOTSTRAP_VARIABLES)) ??
-      this.#find(({ bootstrap }) => bootstrap?.name === (after ?? then)?.name) ??
-      causeAtHost(now ?? affected, `${now?.name ?? 'no host'} bootstraps the cluster now`)
+      this.#find(({ bootstrap }) => bootstrap?.name === (after ?? previous)?.name) ??
+      causeAtHost(now ?? affected, `${now?.name ?? 'no host'} now bootstraps the cluster`)
     );
   }
 
@@ -121,9 +122,7 @@ export class CauseFinder {
     for (const [index, host] of hosts.entries()) {
       const before = this.#pairs.get(host.name);
       const cause =
-        before === undefined
-          ? causeAtHost(host, `${host.name} was added here`)
-          : ownEdit(before, host, BOOTSTRAP_VARIABLES);
+        before === undefined ? causeAtHost(host, `${host.name} was added`) : ownEdit(before, host, BOOTSTRAP_VARIABLES);
       const others = before === undefined ? [] : [{ ...before, name: host.name }];
       if (cause !== null) edits.push({ cause, without: () => this.#rolesOf(hosts.toSpliced(index, 1, ...others)) });
     }
@@ -132,34 +131,37 @@ export class CauseFinder {
       const cause: Cause = { commit: 'base', ...removed.place, reason: `${removed.name} was removed` };
       edits.push({ cause, without: () => this.#rolesOf(this.#reinsert(removed)) });
     }
-    // As the base has them, and new ones behind.
+    // Restore the base order, with new hosts last.
     const ranks = new Map(this.#base.hosts.map((host, index) => [host, index]));
     const rank = ({ name }: Host): number => ranks.get(this.#pairs.get(name) as Host) ?? ranks.size;
     const ordered = hosts.toSorted((a, b) => rank(a) - rank(b));
     const moved = hosts.filter(({ name }) => this.#pairs.has(name)).find((host, index) => ordered[index] !== host);
     if (moved !== undefined) {
-      edits.push({ cause: causeAtHost(moved, `${moved.name} was moved here`), without: () => this.#rolesOf(ordered) });
+      edits.push({
+        cause: causeAtHost(moved, `${moved.name} changed position in the host list`),
+        without: () => this.#rolesOf(ordered),
+      });
     }
-    return edits.length > MOST_EDITS ? [] : edits.map(({ cause, without }) => ({ cause, without: without() }));
+    return edits.length > MAX_EDITS ? [] : edits.map(({ cause, without }) => ({ cause, without: without() }));
   }
 
-  /** The head's hosts with a removed one back behind the host it stood behind. */
+  /** The head's hosts, with a removed host restored to its previous position. */
   #reinsert(removed: Host): readonly Host[] {
-    const behind = new Set(this.#base.hosts.slice(0, this.#base.hosts.indexOf(removed)));
-    const at = this.#head.hosts.findLastIndex((host) => behind.has(this.#pairs.get(host.name) as Host));
+    const preceding = new Set(this.#base.hosts.slice(0, this.#base.hosts.indexOf(removed)));
+    const at = this.#head.hosts.findLastIndex((host) => preceding.has(this.#pairs.get(host.name) as Host));
     return this.#head.hosts.toSpliced(at + 1, 0, removed);
   }
 }
 
-/** The line of the first of these variables whose value differs between base and head for this host, or null. */
-export function ownEdit(before: Host, after: Host, shorts: readonly string[]): Cause | null {
-  for (const name of shorts.flatMap((short) => namesOf(short, before, after))) {
+/** The edit to the first of these variables that differs between base and head for this host, or null. */
+export function ownEdit(before: Host, after: Host, shortNames: readonly string[]): Cause | null {
+  for (const name of shortNames.flatMap((short) => namesOf(short, before, after))) {
     const from = before.sources.get(name);
     const to = after.sources.get(name);
     if (from?.value === to?.value) continue;
     if (to !== undefined) {
-      // Its own line needs no further word.
-      const by = to.source === `host ${after.name}` || to.source === to.file ? '' : ` (${to.source})`;
+      // Name the source only when the file and line do not make it obvious.
+      const by = to.source === `host ${after.name}` || to.source === to.file ? '' : ` in ${to.source}`;
       return {
         commit: 'head',
         file: to.file,
@@ -167,7 +169,7 @@ export function ownEdit(before: Host, after: Host, shorts: readonly string[]): C
         reason:
           name === ROLE_SOURCE
             ? `${after.name} is now in ${to.value}`
-            : `${name} of ${after.name} is now ${to.shown ?? 'another one'}${by}`,
+            : `${name} of ${after.name} changed${to.shown === null ? '' : ` to ${to.shown}`}${by}`,
       };
     }
     if (from !== undefined) {
@@ -175,15 +177,15 @@ export function ownEdit(before: Host, after: Host, shorts: readonly string[]): C
         commit: 'base',
         file: from.file,
         line: from.line,
-        reason: `${name} of ${after.name} was ${from.shown ?? 'set'} and is gone`,
+        reason: `${name} of ${after.name} is no longer set${from.shown === null ? '' : ` to ${from.shown}`}`,
       };
     }
   }
   return null;
 }
 
-/** What else sets the same thing in the layout of groups, while fleet-role's own variable is not set. */
-const THEIRS: Readonly<Record<string, string>> = {
+/** In the groups layout, the source that applies when the prefixed variable is not set. */
+const FALLBACK_VARIABLES: Readonly<Record<string, string>> = {
   node_role: ROLE_SOURCE,
   api_port: 'api_port',
   node_address: 'ansible_host',
@@ -194,20 +196,20 @@ function namesOf(short: string, before: Host, after: Host): readonly string[] {
   const own = PREFIX + short;
   const deprecated = DEPRECATED_NAMES.get(own);
   if (deprecated !== undefined) return [own, deprecated];
-  const theirs = THEIRS[short];
-  if (theirs === undefined || !after.sources.has(ROLE_SOURCE)) return [own];
-  return before.sources.has(own) && after.sources.has(own) ? [own] : [own, theirs];
+  const fallback = FALLBACK_VARIABLES[short];
+  if (fallback === undefined || !after.sources.has(ROLE_SOURCE)) return [own];
+  return before.sources.has(own) && after.sources.has(own) ? [own] : [own, fallback];
 }
 
-/** A cause on the host's own line of the head. */
+/** A cause located at the host's entry in the head commit. */
 export function causeAtHost(host: Host, reason: string): Cause {
   return { commit: 'head', file: host.place.file, line: host.place.line, reason };
 }
 
-/** Why a host without a role of its own is a server or an agent: the collection's rule. */
+/** The role reason of a host that has no explicit role. */
 export const BY_ORDER = 'the order of hosts';
 
-/** What gives a host its role, in words that follow "by". */
+/** What determines a host's role, as a noun phrase. */
 export function roleReason({ sources, declaredBootstrap, runtime }: Host): string {
   const variable = (short: string): string => `its ${PREFIX}${short}`;
   if (sources.has(`${PREFIX}node_role`)) return variable('node_role');
@@ -217,7 +219,7 @@ export function roleReason({ sources, declaredBootstrap, runtime }: Host): strin
   return runtime === 'native' && !sources.has(`${PREFIX}runtime`) ? variable('node_mode') : BY_ORDER;
 }
 
-/** The join URL that the bootstrap host's address gives; null without one. */
+/** The join URL of the bootstrap host; null if there is no such host. */
 export function bootstrapUrl(cluster: Cluster): string | null {
   const host = cluster.hosts.find((candidate) => candidate.name === cluster.bootstrap);
   return host === undefined || cluster.settings === null ? null : joinUrlOf(host.address, cluster.settings.apiPort);

@@ -17,7 +17,7 @@ export const CHANGE_KINDS = [
 
 export type ChangeKind = (typeof CHANGE_KINDS)[number];
 
-/** One difference of one host between base and head. */
+/** One change to a host between base and head. */
 export interface Change {
   readonly host: string;
   readonly kind: ChangeKind;
@@ -27,9 +27,9 @@ export interface Change {
   readonly joinUrl: { readonly from: string | null; readonly to: string | null };
 }
 
-/** The line that made the change: a person asks why a host changed whose own lines did not. */
+/** The line that caused a change. It may belong to a group or to another host. */
 export interface Cause extends SourceLocation {
-  /** Which of the two commits the file and line are in. */
+  /** The commit that the file and line refer to. */
   readonly commit: 'base' | 'head';
   readonly reason: string;
 }

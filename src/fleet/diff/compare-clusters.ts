@@ -6,34 +6,33 @@ import { CONNECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX } from '../va
 import { bootstrapUrl, CauseFinder, causeAtHost, ownEdit, type Pairs, roleReason } from './causes.js';
 import type { Cause, Change, ChangeKind } from './change.js';
 
-/** What differs between two commits for one cluster. */
+/** The differences in one cluster between two commits. */
 export interface Comparison {
-  /** In the head's inventory order, then removed hosts in the base's. */
+  /** In the head's inventory order, followed by removed hosts in the base's order. */
   readonly changes: readonly Change[];
   readonly warnings: readonly Warning[];
-  /** Hosts of the base that the head's cluster no longer has; where another machine has the name now, told by address. */
+  /** Removed hosts. If another machine now has a removed host's name, the address is appended to that name. */
   readonly leaving: readonly Host[];
-  /** By head name, the same host at the base. A host that is not in it is added. */
+  /** Added hosts have no entry. */
   readonly pairs: Pairs;
 }
 
 /**
- * Compares a valid head with its base. A removed and an added host with the same node name, or with the same
- * connection and directory, are one host. Without a base every host is added, for the reason `whyNone`, and nothing
- * counts as removed.
+ * Compares a valid head with its base. Hosts with the same node name, or the same connection and directory, count as
+ * one host. Without a base, every host is reported as added with `noBaseReason`.
  */
 export function compareClusters(
   base: Cluster | null,
   head: Cluster,
-  whyNone = 'there is no base to compare with',
+  noBaseReason = 'there is no base to compare with',
 ): Comparison {
   if (base === null) {
-    const changes = head.hosts.map((host) => added(host, whyNone));
+    const changes = head.hosts.map((host) => added(host, noBaseReason));
     return { changes, warnings: [], leaving: [], pairs: new Map() };
   }
   const pairs = pairHosts(base, head);
   const names = new Set(head.hosts.map(({ name }) => name));
-  const leaving = withoutPair(base, pairs).map((host) =>
+  const leaving = removedHosts(base, pairs).map((host) =>
     names.has(host.name) ? { ...host, name: `${host.name} at ${host.connection.host}` } : host,
   );
   const finder = new CauseFinder(base, head, pairs);
@@ -42,14 +41,14 @@ export function compareClusters(
   for (const host of head.hosts) {
     const before = pairs.get(host.name);
     if (turnedOff && before !== undefined) changes.push(controllerOff(before, host));
-    else if (before === undefined) changes.push(added(host, whyNew(host, head)));
+    else if (before === undefined) changes.push(added(host, additionReason(host, head)));
     else changes.push(...hostChanges(base, head, before, host, finder));
   }
   for (const host of leaving) {
     const cause: Cause = {
       commit: 'base',
       ...host.place,
-      reason: `${host.name} is no longer among the servers and agents of ${head.name}`,
+      reason: `${host.name} was removed from ${head.name}`,
     };
     changes.push({
       host: host.name,
@@ -62,8 +61,8 @@ export function compareClusters(
   return { changes, warnings: editWarnings(base, head, pairs, finder), leaving, pairs };
 }
 
-/** What one host is known by at two commits, the surest first: a name can be given to another machine. */
-const SAME: readonly ((host: Host) => string | null)[] = [
+/** Keys that identify a host across commits, most reliable first. A name can be reused for another machine. */
+const IDENTITY_KEYS: readonly ((host: Host) => string | null)[] = [
   (host) => `${host.name} ${projectOf(host)}`,
   projectOf,
   ({ name }) => name,
@@ -73,7 +72,7 @@ const SAME: readonly ((host: Host) => string | null)[] = [
 function pairHosts(base: Cluster, head: Cluster): Pairs {
   const pairs = new Map<string, Host>();
   const kept = new Set<Host>();
-  for (const keyOf of SAME) {
+  for (const keyOf of IDENTITY_KEYS) {
     const left = new Map(base.hosts.filter((host) => !kept.has(host)).map((host) => [keyOf(host), host]));
     for (const host of head.hosts) {
       const key = keyOf(host);
@@ -86,22 +85,21 @@ function pairHosts(base: Cluster, head: Cluster): Pairs {
   return pairs;
 }
 
-/** The hosts of the base that no host of the head is. */
-function withoutPair(base: Cluster, pairs: Pairs): readonly Host[] {
+function removedHosts(base: Cluster, pairs: Pairs): readonly Host[] {
   if (pairs.size === base.hosts.length) return [];
   const kept = new Set(pairs.values());
   return base.hosts.filter((host) => !kept.has(host));
 }
 
 /**
- * Whether one host has the same node name at both commits. Where one of the two names is not known, it is the same host
- * by its inventory name or by its machine, and whoever looks at it is told its node name.
+ * Whether a host keeps its node name. An unknown name counts as unchanged: the host was matched by inventory name or
+ * machine, and its node name is read when the host is observed.
  */
 export function keepsNodeName(before: Host, after: Host): boolean {
   return before.nodeName === null || after.nodeName === null || before.nodeName === after.nodeName;
 }
 
-/** Hosts with one of these are the same machine's same project, whatever they are called. */
+/** Identifies a project directory on a machine, independently of the inventory name. */
 export function projectOf({ connection, directory }: Host): string {
   return JSON.stringify([machineOf(connection), directory]);
 }
@@ -116,9 +114,9 @@ function added(host: Host, reason: string): Change {
   };
 }
 
-function whyNew(host: Host, { name }: Cluster): string {
-  const isNew = `${host.name} is new in ${name}`;
-  return host.role === 'server' ? `${isNew}, and a server by ${roleReason(host)}` : isNew;
+function additionReason(host: Host, { name }: Cluster): string {
+  const isNew = `${host.name} was added to ${name}`;
+  return host.role === 'server' ? `${isNew} as a server because of ${roleReason(host)}` : isNew;
 }
 
 function controllerOff(before: Host, host: Host): Change {
@@ -141,34 +139,34 @@ function hostChanges(base: Cluster, head: Cluster, before: Host, host: Host, fin
   const keeps = keepsNodeName(before, host);
   if (before.name !== host.name || !keeps) {
     const what = keeps
-      ? `${before.name} is called ${host.name} in the inventory now`
-      : `the node ${before.nodeName} is called ${host.nodeName} now`;
+      ? `${before.name} is renamed to ${host.name} in the inventory`
+      : `node ${before.nodeName} is renamed to ${host.nodeName}`;
     const cause = ownEdit(before, host, ['node_name']);
     changes.push(
       change(before, host, 'renamed', cause === null ? causeAtHost(host, what) : { ...cause, reason: what }),
     );
   }
-  const asEnabled = base.controller === false && head.controller === true;
-  if (asEnabled) {
+  const turnedOn = base.controller === false && head.controller === true;
+  if (turnedOn) {
     const cause = ownEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is enabled');
     changes.push(change(before, host, 'controller-on', cause));
   }
   if (before.role !== host.role) {
     const kind = host.role === 'server' ? 'promotion' : 'demotion';
     changes.push(change(before, host, kind, finder.ofRole(before, host)));
-  } else if (!joinsAlike(before, host)) {
+  } else if (!hasSameJoinUrl(before, host)) {
     changes.push(change(before, host, 'join-url', finder.ofJoinUrl(before, host)));
   }
-  const reach = connectionEdit(before, host);
-  if (reach !== null) changes.push(change(before, host, 'connection', reach));
+  const connectionCause = connectionEdit(before, host);
+  if (connectionCause !== null) changes.push(change(before, host, 'connection', connectionCause));
   return changes;
 }
 
-function joinsAlike({ joinUrl: one }: Host, { joinUrl: other }: Host): boolean {
+function hasSameJoinUrl({ joinUrl: one }: Host, { joinUrl: other }: Host): boolean {
   return one === other || (one !== null && other !== null && sameJoinUrl(one, other));
 }
 
-const REACH_VARIABLES = [
+const ACCESS_VARIABLES = [
   ...CONNECTION_VARIABLES,
   'node_mode',
   'dir',
@@ -179,8 +177,8 @@ const REACH_VARIABLES = [
   'docker_context',
 ];
 
-/** Field by field: two texts of JSON for each host would be most of the cost of comparing. */
-function isReachedAlike(a: Host, b: Host): boolean {
+/** Compares field by field, because serializing every host would dominate the cost of the diff. */
+function hasSameAccess(a: Host, b: Host): boolean {
   const from = a.connection;
   const to = b.connection;
   return (
@@ -205,10 +203,12 @@ function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
   return (a.length === 0 && b.length === 0) || JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** How the host is reached and where its project lies differs: the line that did it, or null when nothing does. */
+/** The edit that changed the host's connection or project location; null if neither changed. */
 function connectionEdit(before: Host, host: Host): Cause | null {
-  if (isReachedAlike(before, host)) return null;
-  return ownEdit(before, host, REACH_VARIABLES) ?? causeAtHost(host, `${host.name} is reached in another way`);
+  if (hasSameAccess(before, host)) return null;
+  return (
+    ownEdit(before, host, ACCESS_VARIABLES) ?? causeAtHost(host, `the connection settings of ${host.name} changed`)
+  );
 }
 
 /** How many servers may fail before quorum is lost. */
@@ -216,7 +216,7 @@ export function declaredTolerance(cluster: Cluster): number {
   return Math.floor((cluster.servers.length - 1) / 2);
 }
 
-/** What a reviewer should know although it is allowed: the rule has no memory, so order moves roles. */
+/** Warnings about valid edits with side effects. For example, reordering hosts can change their roles. */
 function editWarnings(base: Cluster, head: Cluster, pairs: Pairs, finder: CauseFinder): readonly Warning[] {
   return [
     ...bootstrapWarning(base, head, pairs, finder),
@@ -228,103 +228,104 @@ function editWarnings(base: Cluster, head: Cluster, pairs: Pairs, finder: CauseF
   ];
 }
 
-/** A line of the base is no line of the head: then the reader is sent to the host that it is about. */
+/** Warnings must point into the head commit, so a cause in the base falls back to the host's entry. */
 function locationOf(cause: Cause, about: Host): SourceLocation {
   return cause.commit === 'head' ? { file: cause.file, line: cause.line } : about.place;
 }
 
-/** Another host bootstraps the cluster, and others join through it. */
+/** Warns when the bootstrap host changes and other nodes join through it. */
 function bootstrapWarning(base: Cluster, head: Cluster, pairs: Pairs, finder: CauseFinder): readonly Warning[] {
   const now = head.hosts.find((host) => host.name === head.bootstrap);
-  const then = base.hosts.find((host) => host.name === base.bootstrap);
-  if (now === undefined || then === undefined || pairs.get(now.name) === then) return [];
-  // Where all join through one address, it matters to nobody who is the first.
+  const previous = base.hosts.find((host) => host.name === base.bootstrap);
+  if (now === undefined || previous === undefined || pairs.get(now.name) === previous) return [];
+  // The bootstrap host is irrelevant when all nodes join through a shared endpoint.
   const isJoined = head.hosts.some((host) => host !== now && host.joinUrl === bootstrapUrl(head));
   if (!isJoined) return [];
   const cause = finder.ofBootstrap(now);
-  const kept = head.hosts.find((host) => pairs.get(host.name) === then && host.role === 'server');
-  const setIt = `set ${PREFIX}bootstrap: true for`;
-  const wayOut =
+  const kept = head.hosts.find((host) => pairs.get(host.name) === previous && host.role === 'server');
+  const setBootstrap = `set ${PREFIX}bootstrap: true for`;
+  const fix =
     kept === undefined
       ? now.declaredBootstrap === true
         ? ''
-        : ` To choose another server for that, ${setIt} it.`
-      : ` To keep ${then.name}, ${finder.appended.bootstrap?.name === kept.name ? 'list new hosts behind the others, or ' : ''}${setIt} it.`;
-  const former = then.name === now.name ? `${then.name} at ${then.connection.host}` : then.name;
-  const message = `When k3s starts, machines look for the cluster at ${now.name} instead of ${former} (${cause.reason}); they are told so.${wayOut}`;
-  return [{ code: 'bootstrap-moved', message, ...locationOf(cause, now), hosts: [now.name, then.name] }];
+        : ` To choose a different server, ${setBootstrap} it.`
+      : ` To keep ${previous.name}, ${finder.appended.bootstrap?.name === kept.name ? 'list new hosts last, or ' : ''}${setBootstrap} it.`;
+  const former = previous.name === now.name ? `${previous.name} at ${previous.connection.host}` : previous.name;
+  const message = `Nodes will be configured to join through ${now.name} instead of ${former}, because ${cause.reason}.${fix}`;
+  return [{ code: 'bootstrap-moved', message, ...locationOf(cause, now), hosts: [now.name, previous.name] }];
 }
 
-/** A host gets another role although its own lines did not change. */
+/** Warns when a host's role changes as a side effect of another edit. */
 function roleWarning(head: Cluster, before: Host | undefined, host: Host, finder: CauseFinder): readonly Warning[] {
   if (before === undefined || before.role === host.role || finder.ownRoleEdit(before, host) !== null) return [];
   const cause = finder.ofRole(before, host);
-  const append = finder.appended.roles.get(host.name) === before.role ? 'list new hosts behind the others, or ' : '';
-  // The rule keeps the number odd: who insists on this one loses another.
+  const append = finder.appended.roles.get(host.name) === before.role ? 'list new hosts last, or ' : '';
+  // Role assignment keeps the server count odd, so forcing this host to stay a server would demote another.
   const isEven = before.role === 'server' && head.servers.length % 2 === 1 && append === '';
-  const way = isEven ? 'add another machine that may be one' : `${append}set ${PREFIX}node_role: ${before.role} for it`;
-  const message = `${host.name} becomes ${withArticle(host.role)} although its own lines did not change (${cause.reason}). To keep it ${withArticle(before.role)}, ${way}.`;
+  const fix = isEven
+    ? 'add another host that can be a server'
+    : `${append}set ${PREFIX}node_role: ${before.role} for it`;
+  const message = `${host.name} becomes ${withArticle(host.role)} as a side effect: ${cause.reason}. To keep it ${withArticle(before.role)}, ${fix}.`;
   return [{ code: 'role-moved', message, ...locationOf(cause, host), hosts: [host.name] }];
 }
 
 function toleranceWarning(base: Cluster, head: Cluster, pairs: Pairs, finder: CauseFinder): readonly Warning[] {
-  const [then, now] = [declaredTolerance(base), declaredTolerance(head)];
-  if (base.datastore !== 'etcd' || now >= then || head.servers.length === 0) return [];
+  const [previous, now] = [declaredTolerance(base), declaredTolerance(head)];
+  if (base.datastore !== 'etcd' || now >= previous || head.servers.length === 0) return [];
   const demoted = head.hosts.find((host) => pairs.get(host.name)?.role === 'server' && host.role === 'agent');
   const before = demoted === undefined ? undefined : pairs.get(demoted.name);
   const place =
     demoted === undefined || before === undefined
       ? { file: head.hosts[0]?.place.file ?? null, line: null }
       : locationOf(finder.ofRole(before, demoted), demoted);
-  const message = `The cluster goes from ${base.servers.length} to ${head.servers.length} servers and then survives the loss of ${now} instead of ${then}. To survive as much as before, keep ${2 * then + 1} servers.`;
+  const message = `Going from ${base.servers.length} to ${head.servers.length} servers lowers etcd's failure tolerance from ${previous} to ${now}. Keep ${2 * previous + 1} servers to preserve it.`;
   return [{ code: 'tolerance-lowered', message, ...place, hosts: head.servers }];
 }
 
-/** The other servers know a server by its address, and k3s does not start with another one. */
+/** etcd records each member's peer address, and k3s does not start if that address changes. */
 function addressWarning(head: Cluster, pairs: Pairs, host: Host): readonly Warning[] {
   const before = pairs.get(host.name);
-  if (before === undefined || !isElsewhere(before, host) || head.servers.length < 2) return [];
+  if (before === undefined || !hasNewServerAddress(before, host) || head.servers.length < 2) return [];
   const { file, line } = ownEdit(before, host, CONNECTION_VARIABLES) ?? host.place;
   const keeps = (other: Host): boolean => {
-    const then = pairs.get(other.name);
-    return other.role === 'server' && then?.role === 'server' && !isElsewhere(then, other);
+    const previous = pairs.get(other.name);
+    return other.role === 'server' && previous?.role === 'server' && !hasNewServerAddress(previous, other);
   };
-  const way = head.hosts.some(keeps)
-    ? 'install k3s there, and give it a fresh start (mode: rejoin)'
-    : 'no server keeps its address, so the whole cluster would stay down; change them one after the other';
-  const message = `${host.name} has another address. If it is a new machine, or the other servers know it by the old address, ${way}.`;
+  const fix = head.hosts.some(keeps)
+    ? 'install k3s there and rejoin the server (mode: rejoin)'
+    : 'the cluster will stay down, because no server keeps its address. Change one address at a time';
+  const message = `The address of server ${host.name} changed. If this is a new machine, or etcd uses the old address, ${fix}.`;
   return [{ code: 'server-address', message, file, line, hosts: [host.name] }];
 }
 
-/** A server that stays one, under its name, at another address. */
-function isElsewhere(before: Host, host: Host): boolean {
+function hasNewServerAddress(before: Host, host: Host): boolean {
   const stays = before.role === 'server' && host.role === 'server' && before.name === host.name;
   return stays && before.address !== host.address;
 }
 
-/** Machines are told where to join; on which port servers listen is up to their provisioning. */
+/** fleet-role updates join URLs, but does not configure the port that servers listen on. */
 function portWarning(base: Cluster, head: Cluster): readonly Warning[] {
-  const [then, now] = [base.settings?.apiPort, head.settings?.apiPort];
-  if (then === now) return [];
+  const [previous, now] = [base.settings?.apiPort, head.settings?.apiPort];
+  if (previous === now) return [];
   const [first] = head.hosts;
   const { file, line } = first?.sources.get(`${PREFIX}api_port`) ??
     first?.sources.get('api_port') ?? { file: null, line: null };
-  const message = `Machines will look for the cluster on port ${now} instead of ${then}, and no server listens there because of this edit. Change that with your provisioning tool first.`;
+  const message = `Nodes will join on port ${now} instead of ${previous}, but fleet-role does not change the port that servers listen on. Change it with your provisioning tool first.`;
   return [{ code: 'api-port', message, file, line, hosts: [] }];
 }
 
-/** The address that the inventory gives for all is that of one machine, and that one is no server any more. */
+/** Warns when the shared endpoint is the address of an agent or a removed host. */
 function endpointWarning(base: Cluster, head: Cluster, pairs: Pairs): readonly Warning[] {
   const urls = new Set(head.hosts.flatMap(({ joinUrl, serverUrl }) => (serverUrl === null ? (joinUrl ?? []) : [])));
   return [...urls].flatMap((url): readonly Warning[] => {
     const address = parseJoinUrl(url)?.host;
-    const isThere = (host: Host): boolean => host.address.toLowerCase() === address;
-    const now = head.hosts.find(isThere);
-    const gone = withoutPair(base, pairs).find(isThere);
+    const hasAddress = (host: Host): boolean => host.address.toLowerCase() === address;
+    const now = head.hosts.find(hasAddress);
+    const gone = removedHosts(base, pairs).find(hasAddress);
     if (now?.role === 'server' || (now === undefined && gone === undefined)) return [];
-    const who = now === undefined ? `${gone?.name}, which leaves` : `${now.name}, which is an agent`;
+    const owner = now === undefined ? `${gone?.name}, which is being removed` : `${now.name}, which is an agent`;
     const by = head.hosts.flatMap(({ sources }) => ENDPOINT_VARIABLES.flatMap((name) => sources.get(name) ?? []))[0];
-    const message = `${address} is where machines look for the cluster, and it is the address of ${who}. Name a server there, or an address that all servers share.`;
+    const message = `The join endpoint ${address} is the address of ${owner}. Set it to a server's address or to an address that all servers share.`;
     return [{ code: 'endpoint', message, file: by?.file ?? null, line: by?.line ?? null, hosts: [] }];
   });
 }

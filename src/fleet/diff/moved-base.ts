@@ -1,4 +1,4 @@
-/** The base branch of a pull request has gone on, and changed files that the inventory is read from. */
+/** A pull request's base branch has new commits that change inventory files. */
 export interface MovedBase {
   readonly branch: string;
   /** The commit that the plan compares with. */

@@ -1,87 +1,87 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Role } from '../fleet.js';
 
-/** What the name of a group says of its hosts' role in a k3s cluster. */
+/** The k3s role that a group name implies. */
 export interface RoleName {
   readonly role: Role;
-  /** False for `servers` alone, as many call all their machines, and `control`, where Ansible itself may run. */
+  /** False for plain `servers`, which may mean all machines, and `control`, which may be Ansible's control node. */
   readonly isClear: boolean;
-  /** `k3s_init` and `k3s_primary`: a server where others are called servers, and else nobody knows. */
+  /** True for names such as `k3s_init` and `k3s_primary`, which count only if another server group exists. */
   readonly isFirst: boolean;
-  /** What tells it from other groups of its role: `prod` of `k3s_prod_master`; "" where nothing does. */
-  readonly which: string;
+  /** Distinguishes groups of the same role, such as `prod` in `k3s_prod_master`. May be empty. */
+  readonly qualifier: string;
 }
 
-/** They have servers and agents too. */
+/** Other systems that also have servers and agents. */
 const OTHER_SYSTEMS = /(?:^|[_-])(?:rke2?|k0s|microk8s|nomad|consul|swarm)/i;
 const CLUSTER = /^(?:k3s|k8s|kubernetes|kube)/;
 const WORDS: { readonly [R in Role]: RegExp } = {
   server: /^(?:servers?|masters?|controlplanes?|controll?ers?|control|cp)$/,
   agent: /^(?:agents?|nodes?|workers?|minions?)$/,
 };
-/** Words that say nothing of a role and tell no cluster from another. */
+/** Words that identify neither a role nor a cluster. */
 const NEUTRAL = /^(?:ha|clusters?|group|hosts?|others?|additional|extra|main)$/;
-/** In `first_master` the other word counts; its hosts are among those of another group. */
+/** Words that mark the bootstrap server, as in `first_master`. That host may also be in another server group. */
 const FIRST = /^(?:first|init|initial|bootstrap|primary)$/;
 
-/** Reads `kube_masters`, `control_plane`, `k3sWorkers` and the like; null for `dns_servers` and all other names. */
+/** Parses names such as `kube_masters` and `k3sWorkers`; null for unrelated names such as `dns_servers`. */
 export function roleName(group: string): RoleName | null {
   const words = group
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .toLowerCase()
     .replace(/control[^a-z0-9]?plane/, 'controlplane')
     .split(/[^a-z0-9]+/);
-  const isOfK3s = words.some((word) => CLUSTER.test(word));
-  // `k3smasters` and `master1` are the same words.
+  const mentionsK3s = words.some((word) => CLUSTER.test(word));
+  // Reduce `k3smasters` and `master1` to their role word.
   const rest = words.map((word) => word.replace(CLUSTER, '').replace(/\d+$/, '')).filter((word) => word !== '');
   const named = (['server', 'agent'] as const).find((one) => rest.some((word) => WORDS[one].test(word)));
-  const isSaid = rest.some((word) => WORDS.server.test(word) || (WORDS.agent.test(word) && !/^nodes?$/.test(word)));
-  const isFirst = isOfK3s && !isSaid && rest.some((word) => FIRST.test(word));
+  const hasExplicitRole = rest.some(
+    (word) => WORDS.server.test(word) || (WORDS.agent.test(word) && !/^nodes?$/.test(word)),
+  );
+  const isFirst = mentionsK3s && !hasExplicitRole && rest.some((word) => FIRST.test(word));
   const known = [WORDS.server, WORDS.agent, NEUTRAL, FIRST];
   const others = rest.filter((word) => !known.some((words) => words.test(word)));
   const role = isFirst ? 'server' : named;
-  if (role === undefined || (!isOfK3s && others.length > 0)) return null;
-  const isClear = isOfK3s || !rest.some((word) => /^(?:servers?|control)$/.test(word));
-  return { role, isClear, isFirst, which: others.join(' ') };
+  if (role === undefined || (!mentionsK3s && others.length > 0)) return null;
+  const isClear = mentionsK3s || !rest.some((word) => /^(?:servers?|control)$/.test(word));
+  return { role, isClear, isFirst, qualifier: others.join(' ') };
 }
 
-/** Whether a group's name speaks of k3s at all. */
 export function namesK3s(group: string): boolean {
   return /k3s|k8s|kube/i.test(group);
 }
 
-/** Whether a group is called like a whole cluster. */
+/** Whether a group name mentions k3s or Kubernetes but no role. */
 export function isClusterName(group: string): boolean {
   return namesK3s(group) && roleName(group) === null;
 }
 
-/** Whether a group's name says that it is the cluster, all of it: `k3s_cluster` or `prod_k3s`, and not `k3s_storage`. */
+/** Whether a group name denotes an entire cluster: `k3s_cluster` or `prod_k3s`, but not `k3s_storage`. */
 export function isWholeCluster(group: string): boolean {
   return /(?:^|[_-])(?:k3s|k8s|kubernetes|kube)(?:[_-]?cluster)?$/i.test(group);
 }
 
-/** Machines beside a cluster that are often in its group: nobody runs k3s on them. */
-const BESIDE =
+/** Supporting machines that are often listed in a cluster's group but do not run k3s. */
+const AUXILIARY =
   /(?:^|[_-])(?:lb|load_?balancers?|ha_?proxy|proxy|nginx|nfs|nas|storage|databases?|db|postgres(?:ql)?|mysql|bastion|jump|dns)(?:[_-]|$)/i;
 
-/** Whether a group is called like machines that a cluster needs and that are no nodes of it. */
 export function isBeside(group: string): boolean {
-  return BESIDE.test(group) && roleName(group) === null;
+  return AUXILIARY.test(group) && roleName(group) === null;
 }
 
-/** The groups of a role below `scope`; null: anywhere. */
+/** The groups for a role under `scope`, or in the whole inventory if it is null. */
 export function roleGroups(inventory: Inventory, role: Role, scope: string | null): readonly string[] {
   const { groups } = inventory;
   const found = groups.named
     .map(({ name }) => name)
-    .filter((name) => roleName(name)?.role === role && name !== scope && !isAnsibleItself(inventory, name))
+    .filter((name) => roleName(name)?.role === role && name !== scope && !isAnsibleControlNode(inventory, name))
     .filter((name) => ![name, ...groups.above(name)].some((each) => OTHER_SYSTEMS.test(each)))
     .filter((name) => scope === null || groups.above(name).has(scope));
   return found.every((name) => roleName(name)?.isFirst) ? [] : found;
 }
 
-/** A `controller` of other machines that is not even connected to is where Ansible runs, and no server of k3s. */
-function isAnsibleItself(inventory: Inventory, name: string): boolean {
+/** A `controller` group with only local connections is Ansible's control node, unless there are no other hosts. */
+function isAnsibleControlNode(inventory: Inventory, name: string): boolean {
   const hosts = inventory.groups.namesOf(name);
   if (!/control/i.test(name)) return false;
   const isLocal = (host: string): boolean => inventory.valuesOf(host, 'ansible_connection')[0]?.written === 'local';
@@ -89,8 +89,8 @@ function isAnsibleItself(inventory: Inventory, name: string): boolean {
 }
 
 /**
- * The groups of agents that go with these of servers: those beside them, and only where there are none any others. A group
- * of all nodes gives way to one within it.
+ * The agent groups that belong to these server groups. Groups under `scope` are preferred. A parent group with no hosts
+ * of its own is dropped in favour of its children.
  */
 export function agentGroupsOf(
   inventory: Inventory,
@@ -99,23 +99,23 @@ export function agentGroupsOf(
 ): readonly string[] {
   const { groups } = inventory;
   const others = roleGroups(inventory, 'server', null).filter((name) => !servers.includes(name));
-  const holders = new Set(others.flatMap((name) => [...groups.above(name)]));
-  const isOfOthers = (name: string): boolean => [...groups.above(name)].some((above) => holders.has(above));
+  const parents = new Set(others.flatMap((name) => [...groups.above(name)]));
+  const isInOtherCluster = (name: string): boolean => [...groups.above(name)].some((above) => parents.has(above));
   const within = roleGroups(inventory, 'agent', scope);
   const found =
     within.length > 0
       ? within
-      : roleGroups(inventory, 'agent', null).filter((name) => name !== scope && !isOfOthers(name));
-  const kinds = servers.map((name) => roleName(name)?.which);
-  const alike = found.filter((name) => kinds.includes(roleName(name)?.which));
-  const left = (alike.length > 0 ? alike : found).filter((name) => groups.namesOf(name).length > 0);
+      : roleGroups(inventory, 'agent', null).filter((name) => name !== scope && !isInOtherCluster(name));
+  const kinds = servers.map((name) => roleName(name)?.qualifier);
+  const matching = found.filter((name) => kinds.includes(roleName(name)?.qualifier));
+  const left = (matching.length > 0 ? matching : found).filter((name) => groups.namesOf(name).length > 0);
   const hasOwn = (name: string): boolean => (groups.get(name)?.hosts.size ?? 0) > 0;
   return left.filter((name) => hasOwn(name) || !left.some((other) => groups.above(other).has(name)));
 }
 
 /**
- * Which of the groups that are called like servers are the servers of one cluster. Null where agents could become
- * servers: a group may be the whole fleet (`servers` for all machines) or another cluster, and nothing tells.
+ * Selects one cluster's server groups from the candidates. Returns null if a candidate could also be the whole fleet or
+ * another cluster, because a wrong choice would promote agents.
  */
 export function serverGroupsOf(
   inventory: Inventory,
@@ -126,32 +126,32 @@ export function serverGroupsOf(
   const { groups } = inventory;
   const hostsOf = (name: string): readonly string[] => groups.namesOf(name);
   const agents = new Set(agentGroups.flatMap(hostsOf));
-  // A server that was listed among the agents, and left where it was, is in both: only its owner knows what it is to be.
-  const isBoth = (name: string): boolean => {
+  // A host that was added to an agent group but left in its server group has an ambiguous role.
+  const overlapsAgents = (name: string): boolean => {
     const alone = hostsOf(name).filter((host) => !agents.has(host));
     const others = candidates.filter((other) => other !== name).flatMap(hostsOf);
     const isMixed = alone.length > 0 && alone.length < hostsOf(name).length;
     return isMixed && roleName(name)?.isClear === true && !alone.every((host) => others.includes(host));
   };
-  if (candidates.some((name) => !agentGroups.some((agent) => groups.above(agent).has(name)) && isBoth(name)))
+  if (candidates.some((name) => !agentGroups.some((agent) => groups.above(agent).has(name)) && overlapsAgents(name)))
     return null;
   const isWholeFleet = (name: string): boolean => {
     const hosts = hostsOf(name);
     const shared = hosts.filter((host) => agents.has(host)).length;
     if (agentGroups.some((agent) => groups.above(agent).has(name))) return true;
-    // Servers may all be in a group of all nodes as well; where both are the same hosts, `servers` tells nothing.
+    // Servers may also be in a group of all nodes. If both groups have the same hosts, `servers` is ambiguous.
     return shared > 0 && (shared < hosts.length || (agents.size === shared && !roleName(name)?.isClear));
   };
   const found = candidates.filter((name) => hostsOf(name).length > 0 && !isWholeFleet(name));
   const clear = found.filter((name) => roleName(name)?.isClear);
   const chosen = clear.length > 0 ? clear : found;
   if (chosen.length === 0) return null;
-  const kinds = new Set(chosen.map((name) => roleName(name)?.which));
+  const kinds = new Set(chosen.map((name) => roleName(name)?.qualifier));
   if (scope === null && kinds.size > 1) return null;
-  // Where one group has hosts of another and hosts of its own, these may be servers, or the rest of the fleet.
+  // When server groups partly overlap, the extra hosts could be either servers or the rest of the fleet.
   const counted = chosen.filter((name) => !name.split(/[^A-Za-z]+/).some((word) => FIRST.test(word.toLowerCase())));
   const claims = new Map<string, number>();
   for (const host of counted.flatMap(hostsOf)) claims.set(host, (claims.get(host) ?? 0) + 1);
-  const isDoubtful = (name: string): boolean => new Set(hostsOf(name).map((host) => claims.get(host) === 1)).size > 1;
-  return counted.some(isDoubtful) ? null : chosen;
+  const isAmbiguous = (name: string): boolean => new Set(hostsOf(name).map((host) => claims.get(host) === 1)).size > 1;
+  return counted.some(isAmbiguous) ? null : chosen;
 }

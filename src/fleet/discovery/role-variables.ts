@@ -7,29 +7,29 @@ import { VariableReader } from '../variables.js';
 import { type DiscoveredCluster, locationOf, type Member, NAMELESS, NOWHERE, notFound } from './discovered-cluster.js';
 import { isClusterName, roleName } from './role-groups.js';
 
-// Clusters whose hosts say by a variable what they are.
+// Discovers clusters whose roles are set by host variables.
 
-/** Groups that are called like clusters and each have hosts with `k3s_control_node: true`; null alone: there is one cluster. */
+/** Disjoint cluster groups that each have a `k3s_control_node` server. `[null]` means a single cluster. */
 export function separateClusters(inventory: Inventory): readonly (string | null)[] {
   const { groups } = inventory;
   const control = groups.namesOf('all').filter((name) => isControlNode(inventory, name));
-  const holders = groups.named.filter(
+  const parents = groups.named.filter(
     ({ name }) => isClusterName(name) && control.some((host) => groups.hostsOf(name).has(host)),
   );
-  const outer = holders.filter(({ name }) => !holders.some((other) => groups.above(name).has(other.name)));
+  const outer = parents.filter(({ name }) => !parents.some((other) => groups.above(name).has(other.name)));
   const held = outer.flatMap(({ name }) => groups.namesOf(name)).filter((host) => control.includes(host));
-  const isApart = held.length === control.length && new Set(held).size === held.length;
-  return outer.length > 1 && isApart ? outer.map(({ name }) => name) : [null];
+  const isDisjoint = held.length === control.length && new Set(held).size === held.length;
+  return outer.length > 1 && isDisjoint ? outer.map(({ name }) => name) : [null];
 }
 
-/** Groups without a host in common, each with servers and others: they may be clusters of their own. */
+/** Disjoint groups that each contain servers and other hosts, and so may be separate clusters. */
 function groupsWithBoth({ groups }: Inventory, control: readonly string[]): readonly string[] {
   const found: string[] = [];
   for (const { name } of groups.named) {
     const hosts = groups.namesOf(name);
     const servers = hosts.filter((host) => control.includes(host)).length;
-    const isApart = !found.some((other) => groups.namesOf(other).some((host) => hosts.includes(host)));
-    if (servers > 0 && servers < hosts.length && isApart && roleName(name) === null) found.push(name);
+    const isDisjoint = !found.some((other) => groups.namesOf(other).some((host) => hosts.includes(host)));
+    if (servers > 0 && servers < hosts.length && isDisjoint && roleName(name) === null) found.push(name);
   }
   return found;
 }
@@ -39,8 +39,8 @@ function isControlNode(inventory: Inventory, host: string): boolean {
 }
 
 /**
- * The cluster of PyratLabs' role: `k3s_control_node: true` makes a server, and its others are agents. `scope` is the group
- * that is the cluster, where that is known, and `agentGroups` what an input names. Null where no host is a server that way.
+ * Discovers a cluster in the PyratLabs layout: hosts with `k3s_control_node: true` are servers and the rest are agents.
+ * `scope` is the cluster's group, if known. Returns null if the variable selects no server.
  */
 export function byControlNodes(
   inventory: Inventory,
@@ -54,31 +54,36 @@ export function byControlNodes(
   const control = readers.filter((reader) => reader.boolean('k3s_control_node', false)).map(({ host }) => host);
   const problems = readers.flatMap((reader) => reader.problems);
   if (control.length === 0 && problems.length === 0) return null;
-  const asked = readers.map(({ host }) => host);
-  const holder = scope ?? holderOf(inventory, asked);
-  const apart = holder === 'all' ? groupsWithBoth(inventory, control) : [];
-  if (apart.length > 1) {
-    const message = `Hosts of ${apart.join(' and of ')} have k3s_control_node: true, and nothing says whether that is one cluster. Name each that is one with the input "cluster-groups: ${apart.join(',')}", or put a group above those that are one.`;
-    return { ...notFound(NAMELESS, 'unclear-roles', message, locationOf(inventory, apart[0] ?? 'all')), isSure: false };
+  const withVariable = readers.map(({ host }) => host);
+  const parent = scope ?? enclosingGroup(inventory, withVariable);
+  const disjoint = parent === 'all' ? groupsWithBoth(inventory, control) : [];
+  if (disjoint.length > 1) {
+    const message = `Groups ${disjoint.join(' and ')} each have hosts with k3s_control_node: true. If they are separate clusters, set the input "cluster-groups: ${disjoint.join(',')}". Otherwise give them a common parent group.`;
+    return {
+      ...notFound(NAMELESS, 'unclear-roles', message, locationOf(inventory, disjoint[0] ?? 'all')),
+      isSure: false,
+    };
   }
-  // Where no group holds them all, other machines are beside them: a storage, a load balancer.
-  const isNear = ({ name }: Group): boolean =>
-    roleName(name)?.role === 'agent' || groups.namesOf(name).some((host) => asked.includes(host));
-  const beside = holder === 'all' ? groups.named.filter(isNear).map(({ name }) => name) : [];
-  const near = (agentGroups.length > 0 ? agentGroups : beside).flatMap((name) => groups.namesOf(name));
-  const hasAgents = near.some((host) => !control.includes(host));
-  const roles = new Map<string, Role>((hasAgents ? near : groups.namesOf(holder)).map((host) => [host, 'agent']));
+  // Without a common parent group, exclude unrelated machines such as storage and load balancers.
+  const isRelated = ({ name }: Group): boolean =>
+    roleName(name)?.role === 'agent' || groups.namesOf(name).some((host) => withVariable.includes(host));
+  const relatedGroups = parent === 'all' ? groups.named.filter(isRelated).map(({ name }) => name) : [];
+  const relatedHosts = (agentGroups.length > 0 ? agentGroups : relatedGroups).flatMap((name) => groups.namesOf(name));
+  const hasAgents = relatedHosts.some((host) => !control.includes(host));
+  const roles = new Map<string, Role>(
+    (hasAgents ? relatedHosts : groups.namesOf(parent)).map((host) => [host, 'agent']),
+  );
   for (const host of control) roles.set(host, 'server');
-  const others = hasAgents ? 'the others of their groups' : 'its others';
+  const others = hasAgents ? 'the other hosts in their groups' : 'the other hosts';
   return {
-    ...bySaidRoles(inventory, agentGroups.length > 0 ? 'all' : holder, roles, 'k3s_control_node', others),
+    ...clusterFromRoles(inventory, agentGroups.length > 0 ? 'all' : parent, roles, 'k3s_control_node', others),
     problems,
   };
 }
 
 /**
- * Hosts with `k3s_role` or the like, of which some say that they are servers and some that they are agents. `named` is
- * what the names of groups say: where they leave no doubt the variables only may not contradict them. Null: groups count.
+ * Discovers a cluster from `k3s_role` or `k3s_node_type`. `named` is the result of discovery by group name. If it has
+ * both roles, the variables are only checked for conflicts. Returns null if `named` should be used.
  */
 export function byRoleVariables(
   inventory: Inventory,
@@ -95,48 +100,51 @@ export function byRoleVariables(
   const hasBoth = ({ members }: DiscoveredCluster): boolean => new Set(members.map(({ role }) => role)).size === 2;
   if (named.length === 0 || !named.every(hasBoth)) {
     if (new Set(roles.values()).size < 2) return null;
-    return [bySaidRoles(inventory, holderOf(inventory, [...roles.keys()]), roles, 'k3s_role')];
+    return [clusterFromRoles(inventory, enclosingGroup(inventory, [...roles.keys()]), roles, 'k3s_role')];
   }
-  const odd = named.flatMap(({ members }) => members).find(({ name, role }) => (roles.get(name) ?? role) !== role);
-  if (odd === undefined) return null;
-  const variable = inventory.valuesOf(odd.name, 'k3s_role')[0] ?? inventory.valuesOf(odd.name, 'k3s_node_type')[0];
-  const message = `${odd.name} is in ${odd.by}, and its ${variable?.name} is ${show(variable?.written ?? null)}. Make the two agree.`;
-  const { file, line } = variable ?? odd.place;
-  const problem: Problem = { code: 'unclear-roles', message, file, line, hosts: [odd.name] };
-  return named.map((cluster) => ({ ...cluster, problems: cluster.members.includes(odd) ? [problem] : [] }));
+  const conflicting = named
+    .flatMap(({ members }) => members)
+    .find(({ name, role }) => (roles.get(name) ?? role) !== role);
+  if (conflicting === undefined) return null;
+  const variable =
+    inventory.valuesOf(conflicting.name, 'k3s_role')[0] ?? inventory.valuesOf(conflicting.name, 'k3s_node_type')[0];
+  const message = `${conflicting.name} is in ${conflicting.by}, but its ${variable?.name} is ${show(variable?.written ?? null)}. Change the group or the variable so that they agree.`;
+  const { file, line } = variable ?? conflicting.place;
+  const problem: Problem = { code: 'unclear-roles', message, file, line, hosts: [conflicting.name] };
+  return named.map((cluster) => ({ ...cluster, problems: cluster.members.includes(conflicting) ? [problem] : [] }));
 }
 
-function bySaidRoles(
+function clusterFromRoles(
   inventory: Inventory,
-  holder: string,
+  parent: string,
   roles: ReadonlyMap<string, Role>,
   variable: string,
-  others = 'its others',
+  others = 'the other hosts',
 ): DiscoveredCluster {
-  const members = [...inventory.groups.hostsOf(holder)].flatMap(([name, place]): readonly Member[] => {
+  const members = [...inventory.groups.hostsOf(parent)].flatMap(([name, place]): readonly Member[] => {
     const role = roles.get(name);
     return role === undefined ? [] : [{ name, place, role, by: variable }];
   });
   const servers = members.filter(({ role }) => role === 'server');
   const agents = members.filter(({ role }) => role === 'agent');
-  const those = holder === 'all' ? 'those' : `those of ${holder}`;
+  const hosts = parent === 'all' ? 'hosts' : `hosts in ${parent}`;
   return {
-    name: holder === 'all' ? NAMELESS : holder,
-    place: locationOf(inventory, holder),
+    name: parent === 'all' ? NAMELESS : parent,
+    place: locationOf(inventory, parent),
     members: [...servers, ...agents],
-    how: `Servers: ${those} with ${variable} (${servers.length}). Agents: ${others} (${agents.length}).`,
+    how: `Servers: ${hosts} with ${variable} (${servers.length}). Agents: ${others} (${agents.length}).`,
     isSure: true,
     problems: [],
   };
 }
 
-/** The group with all of these hosts that is called like a cluster, else the smallest that has others too; or `all`. */
-function holderOf({ groups }: Inventory, hosts: readonly string[]): string {
-  const holders = groups.named
+/** The smallest group that contains these hosts and has a cluster name, or else additional hosts. Defaults to `all`. */
+function enclosingGroup({ groups }: Inventory, hosts: readonly string[]): string {
+  const parents = groups.named
     .map(({ name }) => ({ name, hosts: groups.hostsOf(name) }))
-    .filter((holder) => roleName(holder.name) === null && hosts.every((host) => holder.hosts.has(host)))
+    .filter((parent) => roleName(parent.name) === null && hosts.every((host) => parent.hosts.has(host)))
     .sort((a, b) => a.hosts.size - b.hosts.size);
-  const holder =
-    holders.find(({ name }) => isClusterName(name)) ?? holders.find((each) => each.hosts.size > hosts.length);
-  return holder?.name ?? 'all';
+  const parent =
+    parents.find(({ name }) => isClusterName(name)) ?? parents.find((each) => each.hosts.size > hosts.length);
+  return parent?.name ?? 'all';
 }

@@ -8,20 +8,20 @@ import { collectionWarnings } from './collection-warnings.js';
 import type { DeclaredHost, RoleInput } from './declared-host.js';
 import { clusterProblems, mergeByLocation } from './validate.js';
 
-/** What the topology rule makes of a cluster's hosts, and how it came to it. */
+/** The result of role assignment. */
 export interface Roles<H extends RoleInput> {
   readonly roles: ReadonlyMap<string, Role>;
   readonly bootstrap: H | null;
-  /** The hosts whose role is forced, by their own variables, their group, or because they run k3s natively. */
+  /** Roles that are fixed by a variable, a group or the native runtime. */
   readonly forced: ReadonlyMap<string, Role>;
-  /** How many servers there should be; forced ones may be more. */
+  /** The target server count. Forced servers may exceed it. */
   readonly target: number;
 }
 
 /**
- * The topology rule of the collection exadev.github_runner: forced roles first, then hosts in inventory order until
- * there are as many servers as the largest odd number that `max_servers` and the hosts allow. A native host is an agent
- * unless it is forced to be a server. The rule has no memory: the same inventory always gives the same roles.
+ * Assigns roles as the exadev.github_runner collection does. Forced roles come first. Other hosts become servers in
+ * inventory order, up to the largest odd count that `max_servers` and the host count allow. Native hosts default to
+ * agents. The result depends only on the inventory, never on previous roles.
  */
 export function assignRoles<H extends RoleInput>(hosts: readonly H[], settings: ClusterSettings): Roles<H> {
   const forced = new Map<string, Role>();
@@ -32,8 +32,8 @@ export function assignRoles<H extends RoleInput>(hosts: readonly H[], settings: 
   }
   const free = hosts.filter((host) => !forced.has(host.name));
   const forcedServers = [...forced.values()].filter((role) => role === 'server').length;
-  const most = Math.min(forcedServers + free.length, settings.datastore === 'sqlite' ? 1 : settings.maxServers);
-  const target = Math.max(0, most % 2 === 0 ? most - 1 : most);
+  const limit = Math.min(forcedServers + free.length, settings.datastore === 'sqlite' ? 1 : settings.maxServers);
+  const target = Math.max(0, limit % 2 === 0 ? limit - 1 : limit);
   const chosen = new Set(free.slice(0, Math.max(0, target - forcedServers)).map((host) => host.name));
   const roles = new Map<string, Role>();
   for (const { name } of hosts) roles.set(name, forced.get(name) ?? (chosen.has(name) ? 'server' : 'agent'));
@@ -43,10 +43,7 @@ export function assignRoles<H extends RoleInput>(hosts: readonly H[], settings: 
   return { roles, bootstrap, forced, target };
 }
 
-/**
- * The cluster that a group declares: the topology rule over its hosts, and every problem that it has. `problems` are
- * those found while reading the inventory; any of them makes the cluster invalid.
- */
+/** Assigns roles and validates the cluster. `problems` come from reading the inventory and also make it invalid. */
 export function declareCluster(
   found: DiscoveredCluster,
   declared: readonly DeclaredHost[],
@@ -56,14 +53,14 @@ export function declareCluster(
   if (first === undefined) throw new Error(`the group ${found.name} has no hosts`);
   const roles = assignRoles(declared, first.read.settings);
   const servers = declared.filter((host) => roles.roles.get(host.name) === 'server');
-  // k3s starts a single server on SQLite unless something says otherwise.
+  // A single k3s server uses SQLite by default.
   const isSqlite = servers.length === 1 && !declared.some((host) => host.read.declaresDatastore);
   const settings: ClusterSettings = isSqlite ? { ...first.read.settings, datastore: 'sqlite' } : first.read.settings;
   const { bootstrap } = roles;
   const isStandby = (host: DeclaredHost): boolean =>
     host.eligible === true && host.sources.has(`${PREFIX}voter_eligible`);
-  const certified = declared.filter((host) => servers.includes(host) || isStandby(host));
-  const tlsSans = certified.map((host) => host.address);
+  const sanHosts = declared.filter((host) => servers.includes(host) || isStandby(host));
+  const tlsSans = sanHosts.map((host) => host.address);
   const urlOf = (address: string): string => joinUrlOf(address, settings.apiPort);
   const joinUrl = (host: DeclaredHost): string | null => {
     if (host.serverUrl !== null || host === bootstrap) return host.serverUrl;
@@ -112,12 +109,12 @@ export function declareCluster(
   return settings.controller ? asEnabled(cluster) : cluster;
 }
 
-/** The cluster as it is with its controller on: every host has the override and its role files. */
+/** The cluster as it would be with fleet-role enabled, including each host's join-url file. */
 export function asEnabled(cluster: Cluster): Cluster {
   const { settings } = cluster;
   if (settings === null) return cluster;
   const servers = cluster.hosts.filter((host) => host.role === 'server');
-  // The bootstrap host's file names the first other server, so that it rejoins should its datastore be lost.
+  // The bootstrap host points to another server so that it can rejoin if its datastore is lost.
   const otherServer = (host: Host): string | null => {
     const other = servers.find((server) => server.name !== host.name);
     return other === undefined ? null : joinUrlOf(other.address, settings.apiPort);
@@ -129,15 +126,15 @@ export function asEnabled(cluster: Cluster): Cluster {
   return { ...cluster, controller: true, settings: { ...settings, controller: true }, hosts };
 }
 
-/** An even number survives the loss of no more servers than one fewer does. It is no reason to refuse a fleet that runs. */
+/** An even server count adds no failure tolerance. This is only a warning, because such a cluster still works. */
 function evenServers(found: DiscoveredCluster, servers: readonly DeclaredHost[]): readonly Warning[] {
   const last = servers.at(-1);
   if (last === undefined || servers.length % 2 !== 0) return [];
-  const message = `${servers.length} servers survive the loss of ${servers.length / 2 - 1}, just as ${servers.length - 1} would; an odd number is better for ${found.name}.`;
+  const message = `${found.name} has ${servers.length} servers, which gives the same failure tolerance (${servers.length / 2 - 1}) as ${servers.length - 1}. Use an odd number of servers.`;
   return [{ code: 'even-servers', message, ...last.place, hosts: servers.map(({ name }) => name) }];
 }
 
-/** Hosts that no apply can reach as the inventory describes them; a plan that contacts nobody can do without. */
+/** Invalid connection settings are only warnings here, because an offline plan does not need them. */
 function unreachable(declared: readonly DeclaredHost[]): readonly Warning[] {
   return mergeByLocation(declared.flatMap(({ obstacle }) => obstacle ?? [])).map((problem) => {
     const message = `An apply cannot reach ${problem.hosts.join(', ')}: ${problem.message}`;

@@ -8,19 +8,16 @@ import { declareCluster } from './assign-roles.js';
 import { machineOf } from './connection.js';
 import { type DeclaredHost, declareHost } from './declared-host.js';
 
-/** What an inventory declares, and whether its groups leave no doubt that it is one of a k3s cluster. */
+/** An inventory's clusters, and whether it is certain that they are k3s clusters. */
 export interface Declared {
   readonly clusters: readonly Cluster[];
   readonly isSure: boolean;
 }
 
-/** k3s clusters have fewer, and a plan of so many takes some seconds. */
-const MOST_HOSTS = 1000;
+/** Limits planning time, which reaches several seconds at this size. */
+const MAX_HOSTS = 1000;
 
-/**
- * The clusters that an inventory declares; none where it has none. A group that is missing or empty is a problem of that
- * cluster, never "all hosts were removed".
- */
+/** Builds an inventory's clusters. A missing or empty group is a problem, never a request to remove all hosts. */
 export function declareClusters(inventory: Inventory, inputs: GroupInputs): Declared {
   const found = findClusters(inventory, inputs);
   const declared = found.map((cluster) => ({
@@ -29,17 +26,17 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
   }));
   const shared = sharedHostProblems(declared);
   const clusters = declared.map(({ cluster, hosts }): Cluster => {
-    const ofVariables = new Set(hosts.flatMap(({ name }) => inventory.problemsOf(name)));
-    const problems = [...inventory.problems, ...ofVariables, ...cluster.problems];
+    const variableProblems = new Set(hosts.flatMap(({ name }) => inventory.problemsOf(name)));
+    const problems = [...inventory.problems, ...variableProblems, ...cluster.problems];
     if (hosts.length === 0) return unreadableCluster(cluster.name, problems);
-    if (hosts.length > MOST_HOSTS) {
-      const message = `${cluster.name} has ${hosts.length} hosts; a cluster of more than ${MOST_HOSTS} is not planned.`;
+    if (hosts.length > MAX_HOSTS) {
+      const message = `${cluster.name} has ${hosts.length} hosts, but at most ${MAX_HOSTS} are supported. Check its groups and host ranges.`;
       return unreadableCluster(cluster.name, [{ code: 'too-big', message, ...cluster.place, hosts: [] }]);
     }
     const database = hosts.find((host) => host.nodeRole !== 'agent' && host.read.database !== null)?.read.database;
     if (database) {
       const { name, file, line } = database;
-      const message = `${cluster.name} keeps its data in a database elsewhere (${name}), where no server has a vote and any may come and go: change roles with your provisioning tool.`;
+      const message = `${cluster.name} uses an external datastore (${name}), so it has no embedded etcd members for fleet-role to manage. Change roles with your provisioning tool.`;
       return unreadableCluster(cluster.name, [{ code: 'external-database', message, file, line, hosts: [] }]);
     }
     return declareCluster(cluster, hosts, [
@@ -51,7 +48,7 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
   return { clusters, isSure: found.some(({ isSure }) => isSure) };
 }
 
-/** The fleet of a commit whose inventory was not found or cannot be read: one cluster that says why. */
+/** A fleet of placeholder clusters that carry the problems of a missing or unreadable inventory. */
 export function unreadableFleet(
   commit: string,
   inventory: string | null,
@@ -62,7 +59,6 @@ export function unreadableFleet(
   return { commit, inventory, clusters };
 }
 
-/** A cluster of which only is known why it cannot be read. */
 export function unreadableCluster(name: string, problems: readonly Problem[]): Cluster {
   return {
     name,
@@ -80,17 +76,17 @@ export function unreadableCluster(name: string, problems: readonly Problem[]): C
   };
 }
 
-/** One letter off, a variable that decides roles decides nothing: the plan would be another one, and look right. */
+/** A misspelt role variable would be ignored, producing a plan that looks plausible but is wrong. */
 function misspeltVariables(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Problem[] {
   const problems = new Map<string, Problem>();
   for (const { name } of hosts) {
     for (const written of inventory.namesOf(name)) {
-      const meant = misspelt(written);
-      const [variable] = meant === null ? [] : inventory.valuesOf(name, written);
+      const intended = misspelt(written);
+      const [variable] = intended === null ? [] : inventory.valuesOf(name, written);
       if (variable === undefined) continue;
       const { file, line } = variable;
       const known = problems.get(`${file} ${line}`);
-      const message = `${written} has no effect; ${meant} is meant, it seems. Correct the name, or remove the line.`;
+      const message = `${written} has no effect. Did you mean ${intended}? Correct the name or remove the line.`;
       problems.set(`${file} ${line}`, {
         code: 'misspelt-variable',
         message,
@@ -108,20 +104,22 @@ interface Entry {
   readonly hosts: readonly DeclaredHost[];
 }
 
-/** By cluster: hosts that are in two of them, and two hosts on one machine that would undo each other's files. */
+/**
+ * Problems by cluster name: hosts in two clusters, and hosts that would overwrite each other's files on one machine.
+ */
 function sharedHostProblems(entries: readonly Entry[]): ReadonlyMap<string, readonly Problem[]> {
   const problems = new Map<string, Problem[]>();
   const claimed = new Map<string, { readonly host: DeclaredHost; readonly cluster: string }>();
   for (const { cluster, hosts } of entries) {
     for (const host of hosts) {
-      for (const { key, code, what } of claimsOf(host)) {
+      for (const { key, code, resource } of claimsOf(host)) {
         const other = claimed.get(key);
         if (other === undefined) claimed.set(key, { host, cluster: cluster.name });
         else if (other.host !== host && (other.host.name !== host.name || code === 'host-in-two-clusters')) {
           const message =
             code === 'host-in-two-clusters'
-              ? `${host.name} is in ${other.cluster} and in ${cluster.name}; a machine is a node of one cluster: remove it from one of them.`
-              : `${other.host.name} and ${host.name} are one machine (${host.connection.host}) with one ${what}: what is done to one undoes the other. Correct the address, or remove one.`;
+              ? `${host.name} is in both ${other.cluster} and ${cluster.name}, but a node can belong to only one cluster. Remove it from one of them.`
+              : `${other.host.name} and ${host.name} share a machine (${host.connection.host}) and a ${resource}, so their changes would overwrite each other. Correct the address or remove one host.`;
           const place = code === 'same-machine' ? host.read.reader.place('ansible_host') : host.place;
           const problem: Problem = { code, message, ...place, hosts: [...new Set([other.host.name, host.name])] };
           for (const name of new Set([other.cluster, cluster.name])) {
@@ -140,17 +138,17 @@ function sharedHostProblems(entries: readonly Entry[]): ReadonlyMap<string, read
 interface Claim {
   readonly key: string;
   readonly code: 'host-in-two-clusters' | 'same-machine';
-  readonly what: string;
+  readonly resource: string;
 }
 
-/** What a host takes for itself: its name, and on its machine the place where k3s runs. */
+/** The resources that a host needs exclusively: its name and its k3s installation on the machine. */
 function claimsOf(host: DeclaredHost): readonly Claim[] {
   const machine = machineOf(host.connection);
-  const name: Claim = { key: `name ${host.name}`, code: 'host-in-two-clusters', what: '' };
-  const claim = (what: string, value: string): Claim => ({
-    key: JSON.stringify([machine, host.runtime === 'native' ? '' : host.dockerContext, what, value]),
+  const name: Claim = { key: `name ${host.name}`, code: 'host-in-two-clusters', resource: '' };
+  const claim = (resource: string, value: string): Claim => ({
+    key: JSON.stringify([machine, host.runtime === 'native' ? '' : host.dockerContext, resource, value]),
     code: 'same-machine',
-    what,
+    resource,
   });
   if (host.runtime === 'native') return [name, claim('k3s service', '')];
   return [

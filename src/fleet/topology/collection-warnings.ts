@@ -6,7 +6,7 @@ import { type DeclaredHost, ROLE_SOURCE } from './declared-host.js';
 const SWITCH = `${PREFIX}role_controller`;
 const DRY_RUN = 'github_runner_arc_role_controller_dry_run';
 
-/** Warnings about the role controller of the collection exadev.github_runner, for inventories in the collection's layout. */
+/** Warnings about the exadev.github_runner role controller, for inventories in that collection's layout. */
 export function collectionWarnings(hosts: readonly DeclaredHost[], settings: ClusterSettings): readonly Warning[] {
   const first = hosts.find((host) => host.collectionController && !host.sources.has(ROLE_SOURCE));
   if (first === undefined || !settings.controller) return [];

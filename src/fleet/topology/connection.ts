@@ -3,13 +3,13 @@ import type { HostConnection, SshOption } from '../fleet.js';
 import { isImpossible } from '../join-url.js';
 import type { VariableReader } from '../variables.js';
 
-// Names and values of the inventory are hostile: what ssh, a shell or ssh's own %-tokens could take for something else
-// has no place in them. A `%` is the zone of an IPv6 address.
+// Inventory values are untrusted. Reject characters that ssh or a shell could interpret. `%` is allowed after the first
+// character for IPv6 zone IDs.
 const HOST = /^[A-Za-z0-9_:][A-Za-z0-9._:%-]*$/;
 const USER = /^[A-Za-z0-9._][A-Za-z0-9._@+-]*\$?$/;
 const SECONDS = /^[1-9][0-9]{0,3}$/;
 
-/** ssh options of an inventory that are handed on, with the values that they may have. */
+/** The SSH options that are passed through, each with a validator. */
 const OPTIONS: { readonly [K in SshOption['keyword']]: (value: string) => boolean } = {
   ProxyJump: (value) => value.split(',').every(isJumpHost),
   ConnectTimeout: (value) => SECONDS.test(value),
@@ -20,49 +20,46 @@ const OPTIONS: { readonly [K in SshOption['keyword']]: (value: string) => boolea
   IPQoS: (value) => /^[A-Za-z0-9]{1,12}(?: [A-Za-z0-9]{1,12})?$/.test(value),
 };
 
-/** Options that run something on the runner, or let another host be taken for this one: never passed over in silence. */
+/** Options that could run code on the runner or allow host impersonation. These are reported, never ignored. */
 const REFUSED = /^(?:ProxyCommand|LocalCommand|PermitLocalCommand|KnownHostsCommand|PKCS11Provider|Include|Match)$/i;
 
-/** Whether this is one hop of a ProxyJump list: `[user@]host[:port]`, an IPv6 address with a port in brackets. */
+/** Validates one ProxyJump hop: `[user@]host[:port]`. An IPv6 address needs brackets if it has a port. */
 function isJumpHost(text: string): boolean {
   const form = /^(?:ssh:\/\/)?(?:([^@]+)@)?(\[[^\]]+\]|[^:[\]]+|[^[\]]*:[^[\]]*:[^[\]]*)(?::[0-9]{1,5})?\/?$/;
   const [, user, host = ''] = form.exec(text.trim()) ?? [];
   return HOST.test(withoutBrackets(host)) && (user === undefined || USER.test(user));
 }
 
-/** Whether ssh can be given this as a user's name. */
+/** Whether the text is safe to pass to ssh as a user name. */
 export function isUserName(text: string): boolean {
   return USER.test(text);
 }
 
-/**
- * How a host is reached, by Ansible's connection variables. What cannot be used is a problem of `reader`, which only a
- * run that contacts the host has to mind.
- */
+/** Reads Ansible's connection variables. Problems are recorded in `reader` and block only runs that connect. */
 export function readConnection(reader: VariableReader): HostConnection {
   const name = (...names: readonly string[]): string => reader.nameOf(...names);
   const address = reader.matching(
     name('ansible_ssh_host', 'ansible_host'),
     (text) => HOST.test(withoutBrackets(text)) && !isImpossible(withoutBrackets(text)),
-    'a name or an IP address',
+    'a hostname or an IP address',
   );
   const user = reader.matching(name('ansible_ssh_user', 'ansible_user'), isUserName, 'a plain user name');
-  const given = readArguments(reader);
+  const parsed = readArguments(reader);
   const portVariable = name('ansible_ssh_port', 'ansible_port');
-  const port = reader.integer(portVariable, given.port ?? 22, 1, 65_535);
+  const port = reader.integer(portVariable, parsed.port ?? 22, 1, 65_535);
   return {
     type: reader.text('ansible_connection') === 'local' ? 'local' : 'ssh',
     host: withoutBrackets(address ?? reader.host),
     port,
-    user: user ?? given.user,
+    user: user ?? parsed.user,
     become: reader.boolean('ansible_become', false),
-    // One that cannot be had matters to nobody who gives a key as an input.
+    // An unresolvable key path is not an error, because an input may supply the key.
     keyFile: reader.textIfKnown(name('ansible_ssh_private_key_file', 'ansible_private_key_file')),
-    options: given.options,
+    options: parsed.options,
   };
 }
 
-/** Hosts with one of these are on one machine; a private address is another machine behind another jump host. */
+/** Identifies a machine. Jump hosts are included because private addresses can repeat across networks. */
 export function machineOf({ type, host, port, options }: HostConnection): string {
   if (type === 'local') return 'local';
   const jumps = options.filter(({ keyword }) => keyword === 'ProxyJump').map(({ value }) => value);
@@ -80,32 +77,32 @@ interface SshArguments {
 }
 
 /**
- * What the inventory's ssh arguments say of the way to the host. Options that fleet-role sets itself, and those that
- * change nothing here, are passed over; one that would run a command on the runner is a problem.
+ * Parses the inventory's SSH arguments. Options that are irrelevant or that fleet-role sets itself are ignored. An
+ * option that would run a command on the runner is a problem.
  */
 function readArguments(reader: VariableReader): SshArguments {
-  const given: SshArguments = { port: null, user: null, options: [] };
+  const parsed: SshArguments = { port: null, user: null, options: [] };
   for (const name of ['ansible_ssh_common_args', 'ansible_ssh_extra_args']) {
     const text = reader.text(name);
     if (text === undefined) continue;
     try {
-      for (const [keyword, value] of pairsOf(split(text)))
-        take(given, keyword, value, (why) => refuse(reader, name, why));
+      for (const [keyword, value] of parseOptions(split(text)))
+        applyOption(parsed, keyword, value, (reason) => refuse(reader, name, reason));
     } catch {
-      refuse(reader, name, 'has a quote that is not closed');
+      refuse(reader, name, 'has an unclosed quote. Add the closing quote');
     }
   }
-  return given;
+  return parsed;
 }
 
-function refuse(reader: VariableReader, name: string, why: string): void {
-  reader.problem('bad-value', name, `${name} of ${reader.host} ${why}.`);
+function refuse(reader: VariableReader, name: string, reason: string): void {
+  reader.problem('bad-value', name, `${name} of ${reader.host} ${reason}.`);
 }
 
 const FLAGS: Readonly<Record<string, string>> = { J: 'ProxyJump', p: 'Port', l: 'User' };
 
 /** Options as keyword and value, from `-o Keyword=value`, `-J`, `-p`, `-l`, `-C`, `-4` and `-6`. */
-function pairsOf(words: readonly string[]): readonly (readonly [string, string])[] {
+function parseOptions(words: readonly string[]): readonly (readonly [string, string])[] {
   const pairs: [string, string][] = [];
   for (let at = 0; at < words.length; at++) {
     const [, flag = '', attached = ''] = /^-([A-Za-z0-9])(.*)$/s.exec(words[at] ?? '') ?? [];
@@ -120,25 +117,25 @@ function pairsOf(words: readonly string[]): readonly (readonly [string, string])
   return pairs;
 }
 
-function take(given: SshArguments, keyword: string, value: string, refused: (why: string) => void): void {
+function applyOption(parsed: SshArguments, keyword: string, value: string, reject: (reason: string) => void): void {
   if (value.toLowerCase() === 'none') return;
   const jump = /^ProxyCommand$/i.test(keyword) ? proxyCommandAsJump(value) : null;
   const known = Object.entries(OPTIONS).find(([name]) => name.toLowerCase() === keyword.toLowerCase());
-  if (jump !== null) given.options.push({ keyword: 'ProxyJump', value: jump });
+  if (jump !== null) parsed.options.push({ keyword: 'ProxyJump', value: jump });
   else if (REFUSED.test(keyword)) {
-    refused(
-      `has ${keyword}, which would run a command on the machine that runs this; use ProxyJump for a way through another host`,
+    reject(
+      `contains ${keyword}, which is not allowed because it could run a local command. Remove it, or use ProxyJump to connect through another host`,
     );
-  } else if (/^Port$/i.test(keyword) && /^\d{1,5}$/.test(value)) given.port = Number(value);
-  else if (/^User$/i.test(keyword) && isUserName(value)) given.user = value;
+  } else if (/^Port$/i.test(keyword) && /^\d{1,5}$/.test(value)) parsed.port = Number(value);
+  else if (/^User$/i.test(keyword) && isUserName(value)) parsed.user = value;
   else if (known !== undefined) {
     const [name, accepts] = known;
-    if (accepts(value)) given.options.push({ keyword: name as SshOption['keyword'], value });
-    else refused(`has ${keyword} with the value ${JSON.stringify(value)}, which ssh does not take`);
+    if (accepts(value)) parsed.options.push({ keyword: name as SshOption['keyword'], value });
+    else reject(`sets ${keyword} to the invalid value ${JSON.stringify(value)}. Correct or remove the option`);
   }
 }
 
-/** The hop of the plain form `ssh [-q] [-p PORT] [-l USER] -W %h:%p HOST`, in any order; null for any other command. */
+/** Converts `ssh [-q] [-p PORT] [-l USER] -W %h:%p HOST`, in any order, to a ProxyJump hop; otherwise null. */
 function proxyCommandAsJump(command: string): string | null {
   const words = split(command.replace(/^(["'])(.*)\1$/s, '$2'));
   if (words.shift() !== 'ssh') return null;

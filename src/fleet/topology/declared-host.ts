@@ -16,24 +16,24 @@ import {
 } from '../variables.js';
 import { readConnection, withoutBrackets } from './connection.js';
 
-/** What the topology rule looks at of one host; a `Host` is one too, so that a plan can ask "what if". */
+/** The fields that role assignment uses. `Host` also has them, so assignment can be rerun on hypothetical edits. */
 export type RoleInput = Pick<
   Host,
   'name' | 'nodeRole' | 'declaredBootstrap' | 'serverUrl' | 'runtime' | 'eligible' | 'pinned' | 'sources'
 >;
 
-/** One host as its own variables describe it, before the topology rule gives it a role. */
-export interface DeclaredHost extends RoleInput, Described {
-  /** What only the whole cluster gives a meaning. */
+/** A host as its variables describe it, before role assignment. */
+export interface DeclaredHost extends RoleInput, HostProperties {
+  /** Values that are interpreted at cluster level. */
   readonly read: {
-    /** What every node but the bootstrap host joins through; null where each joins a server. */
+    /** The shared join endpoint; null if nodes join a server directly. */
     readonly endpoint: string | null;
-    /** Null: made of the addresses of all servers. */
+    /** Null: derived from the server addresses. */
     readonly tlsSans: readonly string[] | null;
     readonly settings: ClusterSettings;
-    /** Whether the datastore is declared; else it follows from the number of servers. */
+    /** Whether the datastore is explicit. Otherwise it is inferred from the server count. */
     readonly declaresDatastore: boolean;
-    /** The variable that gives its cluster a database elsewhere; null: its servers keep the data themselves. */
+    /** The variable that configures an external datastore, if any. */
     readonly database: Variable | null;
     readonly reader: VariableReader;
     /** Reads variables that only inform warnings. Its problems are not reported. */
@@ -41,8 +41,8 @@ export interface DeclaredHost extends RoleInput, Described {
   };
 }
 
-/** What of a host does not depend on the other hosts. */
-type Described = Pick<
+/** The host properties that do not depend on other hosts. */
+type HostProperties = Pick<
   Host,
   | 'nodeName'
   | 'address'
@@ -64,43 +64,43 @@ type Described = Pick<
 
 const DEFAULT_MAX_SERVERS = 5;
 const DEFAULT_API_PORT = 6443;
-const own = (short: string): string => PREFIX + short;
+const prefixed = (short: string): string => PREFIX + short;
 
-/** Reads one host of a cluster. Problems of what decides a plan are in its reader, those of the way there in `obstacle`. */
+/** Reads one host. Problems that affect planning go to `read.reader`, and connection problems go to `obstacle`. */
 export function declareHost(inventory: Inventory, member: Member): DeclaredHost {
   const { name, place } = member;
   const reader = new VariableReader(inventory, name, place);
-  // What only a run needs that contacts the host.
-  const reach = new VariableReader(inventory, name, place);
+  // Reads the variables that are needed only to connect to the host.
+  const connectionReader = new VariableReader(inventory, name, place);
   const byGroup = member.role !== null;
-  const text = (short: string): string | undefined => reader.text(own(short));
+  const text = (short: string): string | undefined => reader.text(prefixed(short));
   const flag = (short: string): boolean | null =>
-    readRenamed(reader, own(short), (variable) => reader.boolean(variable, null));
-  const connection = readConnection(reach);
+    readRenamed(reader, prefixed(short), (variable) => reader.boolean(variable, null));
+  const connection = readConnection(connectionReader);
   const nodeName = text('node_name') ?? (byGroup ? null : name);
   const runtime =
-    readRenamed(reader, own('node_mode'), (variable) => reader.choice(variable, ['compose', 'native'] as const)) ??
+    readRenamed(reader, prefixed('node_mode'), (variable) => reader.choice(variable, ['compose', 'native'] as const)) ??
     (byGroup ? 'native' : 'compose');
-  // Where groups give the roles, addresses only say what an apply writes.
-  const addresses = byGroup ? reach : reader;
+  // In the groups layout, addresses affect only what an apply writes, so their problems do not block a plan.
+  const addresses = byGroup ? connectionReader : reader;
   const address = readAddress(addresses, nodeName, member.role, connection.host);
   const endpoint = byGroup ? readEndpoint(addresses) : null;
-  const datastore = reader.choice(own('datastore'), ['etcd', 'sqlite']);
-  // As written: what else stands in k3s's flags is of no concern here.
+  const datastore = reader.choice(prefixed('datastore'), ['etcd', 'sqlite']);
+  // Use the raw values, because unrelated k3s flags may contain templates that cannot be resolved.
   const written = FLAG_VARIABLES.map((variable) => inventory.valuesOf(name, variable)[0]?.written);
   const hasEtcd =
     written.some((value) => mentions(value, 'cluster-init')) || reader.boolean('k3s_etcd_datastore', false);
-  const collectionController = reader.boolean(own('role_controller'), false);
+  const collectionController = reader.boolean(prefixed('role_controller'), false);
   return {
     name,
     place,
     collectionController,
-    nodeRole: reader.choice(own('node_role'), ['server', 'agent'], 'unknown-role') ?? member.role,
-    declaredBootstrap: reader.boolean(own('bootstrap'), null),
+    nodeRole: reader.choice(prefixed('node_role'), ['server', 'agent'], 'unknown-role') ?? member.role,
+    declaredBootstrap: reader.boolean(prefixed('bootstrap'), null),
     serverUrl: reader.matching(
-      own('server_url'),
+      prefixed('server_url'),
       (url) => parseJoinUrl(url) !== null,
-      'https://HOST:PORT with nothing behind it',
+      'https://HOST:PORT without a path or query',
       'bad-join-url',
     ),
     nodeName,
@@ -108,28 +108,30 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
     eligible: flag('voter_eligible'),
     pinned: flag('voter_pinned') ?? false,
     runtime,
-    // Units are root's: playbooks say so themselves, and inventories need not.
+    // Managing systemd units requires root. Playbooks set `become` themselves, so inventories often omit it.
     connection: runtime === 'native' ? { ...connection, become: true } : connection,
-    directory: readDirectory(reach),
-    composeProject: reach.text(own('compose_project')) ?? 'github-runner',
-    composeFiles: reach.texts(own('compose_files')) ?? [],
+    directory: readDirectory(connectionReader),
+    composeProject: connectionReader.text(prefixed('compose_project')) ?? 'github-runner',
+    composeFiles: connectionReader.texts(prefixed('compose_files')) ?? [],
     containers: {
-      k3s: reach.text(own('container_name')) ?? 'github-runner-k3s',
-      'k3s-agent': reach.text(own('agent_container_name')) ?? 'github-runner-k3s-agent',
+      k3s: connectionReader.text(prefixed('container_name')) ?? 'github-runner-k3s',
+      'k3s-agent': connectionReader.text(prefixed('agent_container_name')) ?? 'github-runner-k3s-agent',
     },
-    dockerContext: reach.text(own('docker_context')) ?? null,
-    dataDir: readRenamed(reader, 'k3s_server_location', (variable) => reach.text(variable)) ?? '/var/lib/rancher/k3s',
-    obstacle: reach.problems[0] ?? null,
+    dockerContext: connectionReader.text(prefixed('docker_context')) ?? null,
+    dataDir:
+      readRenamed(reader, 'k3s_server_location', (variable) => connectionReader.text(variable)) ??
+      '/var/lib/rancher/k3s',
+    obstacle: connectionReader.problems[0] ?? null,
     sources: sourcesOf(inventory, member),
     read: {
       endpoint,
-      tlsSans: reader.texts(own('tls_sans')),
+      tlsSans: reader.texts(prefixed('tls_sans')),
       settings: {
         controller: readRenamed(reader, ENABLED, (variable) =>
           reader.boolean(variable, flag('role_controller') ?? false),
         ),
-        maxServers: reader.integer(own('max_servers'), DEFAULT_MAX_SERVERS, 1, 99),
-        apiPort: reader.integer(reader.nameOf(own('api_port'), 'api_port'), DEFAULT_API_PORT, 1, 65_535),
+        maxServers: reader.integer(prefixed('max_servers'), DEFAULT_MAX_SERVERS, 1, 99),
+        apiPort: reader.integer(reader.nameOf(prefixed('api_port'), 'api_port'), DEFAULT_API_PORT, 1, 65_535),
         datastore: datastore ?? 'etcd',
       },
       declaresDatastore: datastore !== null || hasEtcd || !byGroup,
@@ -140,28 +142,35 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
   };
 }
 
-/** k3s's flag `datastore-endpoint`, as collections pass it on or name it themselves. */
+/** Finds the variable that sets k3s's `datastore-endpoint`, as a flag or through a collection's own setting. */
 function databaseOf(inventory: Inventory, reader: VariableReader): Variable | null {
   const flags = FLAG_VARIABLES.find((name) =>
     mentions(inventory.valuesOf(reader.host, name)[0]?.written, 'datastore-endpoint'),
   );
   const named = inventory.namesOf(reader.host).find((name) => /datastore_endpoint$/i.test(name) && reader.isSet(name));
-  const said = reader.boolean('use_external_database', false) ? 'use_external_database' : undefined;
-  return inventory.valuesOf(reader.host, flags ?? named ?? said ?? '')[0] ?? null;
+  const toggle = reader.boolean('use_external_database', false) ? 'use_external_database' : undefined;
+  return inventory.valuesOf(reader.host, flags ?? named ?? toggle ?? '')[0] ?? null;
 }
 
-/** The address by which other nodes find a host. */
+/** The address that other nodes use to reach a host. */
 function readAddress(reader: VariableReader, nodeName: string | null, role: Role | null, connected: string): string {
-  const given = reader.text(own('node_address'));
-  const domain = reader.text(own('tailnet_domain'))?.replace(/^\.+/, '') ?? '';
-  // Who is reached from outside by `ansible_ssh_host` is joined by `ansible_host`.
+  const given = reader.text(prefixed('node_address'));
+  const domain = reader.text(prefixed('tailnet_domain'))?.replace(/^\.+/, '') ?? '';
+  // If both are set, `ansible_ssh_host` is the external address and nodes join through `ansible_host`.
   const named = role === 'server' ? reader.text(reader.nameOf('ansible_host', 'ansible_ssh_host')) : undefined;
-  const made = domain !== '' && nodeName !== null ? `${nodeName}.${domain}` : null;
-  const address = withoutBrackets(given ?? made ?? (role === null ? (nodeName ?? reader.host) : (named ?? connected)));
+  const tailnetName = domain !== '' && nodeName !== null ? `${nodeName}.${domain}` : null;
+  const address = withoutBrackets(
+    given ?? tailnetName ?? (role === null ? (nodeName ?? reader.host) : (named ?? connected)),
+  );
   if (!isJoinable(address)) {
-    const variable = given !== undefined ? own('node_address') : made !== null ? own('tailnet_domain') : 'ansible_host';
-    const message = `The address of ${reader.host}, by which other nodes join it, is ${show(address)}; give a name or an IP address (${own('node_address')}).`;
-    // A bad node name is a problem of its own.
+    const variable =
+      given !== undefined
+        ? prefixed('node_address')
+        : tailnetName !== null
+          ? prefixed('tailnet_domain')
+          : 'ansible_host';
+    const message = `The node address of ${reader.host} is ${show(address)}, which is not valid in a join URL. Set ${prefixed('node_address')} to a hostname or an IP address.`;
+    // An invalid node name is reported separately.
     if (reader.isSet(variable)) reader.problem('bad-value', variable, message);
   }
   return address;
@@ -169,11 +178,11 @@ function readAddress(reader: VariableReader, nodeName: string | null, role: Role
 
 function readEndpoint(reader: VariableReader): string | null {
   // Inventories with the deprecated controller variable predate the other names, and keep their join URLs.
-  const name = reader.isSet(own('controller')) ? 'api_endpoint' : reader.nameOf(...ENDPOINT_VARIABLES);
+  const name = reader.isSet(prefixed('controller')) ? 'api_endpoint' : reader.nameOf(...ENDPOINT_VARIABLES);
   const endpoint = reader.matching(
     name,
     (text) => isJoinable(withoutBrackets(text)),
-    'a name or an IP address, without scheme and port',
+    'a hostname or an IP address, without a scheme or port',
   );
   return endpoint === null ? null : withoutBrackets(endpoint);
 }
@@ -181,12 +190,12 @@ function readEndpoint(reader: VariableReader): string | null {
 function readDirectory(reader: VariableReader): string {
   const isUsable = (text: string): boolean =>
     /^(?:\/|~\/|~$)/.test(text) && !/(?:^|\/)\.\.(?:\/|$)/.test(text) && !text.includes(':');
-  const accepted = 'an absolute path, or one that begins with "~/", without ".." and ":"';
-  const given = reader.matching(own('dir'), isUsable, accepted);
+  const accepted = 'a path that starts with "/" or "~/" and contains neither ".." nor ":"';
+  const given = reader.matching(prefixed('dir'), isUsable, accepted);
   return given?.replace(/(?<=[^/])\/+$/, '') ?? '~/.github-runner';
 }
 
-/** What stands among a host's sources for the group that gives it its role, which is no variable. */
+/** The key in `Host.sources` for the group that sets the role. It is not a variable name. */
 export const ROLE_SOURCE = 'the group';
 
 function sourcesOf(inventory: Inventory, { name, place, role, by }: Member): ReadonlyMap<string, Source> {

@@ -3,14 +3,13 @@ import type { Cluster, Host, Role } from '../fleet.js';
 import { PREFIX } from '../variables.js';
 import { ROLE_SOURCE } from './declared-host.js';
 
-/** What to write in the inventory, and where, so that a host has another role. */
+/** An inventory edit that changes a host's role. */
 export interface RoleEdit extends SourceLocation {
   readonly host: string;
-  /** In the layout of this inventory: a variable, or the group that the host belongs to. */
+  /** A variable assignment or a target group, depending on the inventory's layout. */
   readonly text: string;
 }
 
-/** The edit that gives a host of this cluster a role. */
 export function roleEdit({ hosts }: Cluster, host: Host, role: Role): RoleEdit {
   const variable = (name: string, value: string | boolean): RoleEdit => {
     const own = host.sources.get(name);

@@ -7,7 +7,7 @@ import { isLoopback, parseJoinUrl } from '../join-url.js';
 import { ENABLED, PREFIX } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 
-/** What the topology rule made of a cluster, for the problems that only the whole shows. */
+/** The result of role assignment, as input for cluster-wide validation. */
 export interface Outcome {
   readonly found: DiscoveredCluster;
   readonly declared: readonly DeclaredHost[];
@@ -18,7 +18,7 @@ export interface Outcome {
   readonly joinUrl: (host: DeclaredHost) => string | null;
 }
 
-/** Every problem of a cluster's hosts, of their values first, then of roles, join URLs and names. */
+/** All problems of a cluster, in this order: values, roles, join URLs, node names. */
 export function clusterProblems(outcome: Outcome): readonly Problem[] {
   return [
     ...settingProblems(outcome),
@@ -30,7 +30,7 @@ export function clusterProblems(outcome: Outcome): readonly Problem[] {
   ];
 }
 
-/** One line that is wrong for many hosts is one problem. */
+/** Merges problems with the same code and line, so that a line affecting many hosts is reported once. */
 export function mergeByLocation(problems: readonly Problem[]): readonly Problem[] {
   const lines = new Map<string, Problem>();
   for (const problem of problems) {
@@ -48,21 +48,21 @@ const SETTINGS: { readonly [K in keyof ClusterSettings]: readonly string[] } = {
   datastore: [`${PREFIX}datastore`],
 };
 
-/** A setting of the whole cluster with two values in one cluster, on the line of the odd one. */
+/** Reports cluster-wide settings that differ between hosts. */
 function settingProblems({ declared }: Outcome): readonly Problem[] {
   return Object.entries(SETTINGS).flatMap(([key, names]): readonly Problem[] => {
     const settingOf = (host: DeclaredHost): unknown => host.read.settings[key as keyof ClusterSettings];
     const first = declared[0];
-    const odd = declared.filter((host) => first !== undefined && settingOf(host) !== settingOf(first));
+    const differing = declared.filter((host) => first !== undefined && settingOf(host) !== settingOf(first));
     const isSet = (host: DeclaredHost): boolean => names.some((name) => host.read.reader.isSet(name));
-    const culprit = odd.find(isSet) ?? odd[0];
+    const culprit = differing.find(isSet) ?? differing[0];
     if (culprit === undefined || first === undefined) return [];
-    // Where the odd hosts only have the default, the line that sets it for the first host is the one to look at.
+    // If the differing hosts use the default, point to the line that sets the first host's value.
     const { reader } = (isSet(culprit) ? culprit : first).read;
     const variable = reader.nameOf(...names);
     const place = reader.place(variable);
-    const message = `${variable} is ${settingOf(first)} for ${first.name} and ${settingOf(culprit)} for ${culprit.name}; it belongs to the whole cluster: set it for all of its hosts, such as in a group that holds them all.`;
-    return [{ code: 'setting-differs', message, ...place, hosts: odd.map((host) => host.name) }];
+    const message = `${variable} is ${settingOf(first)} for ${first.name} and ${settingOf(culprit)} for ${culprit.name}. This setting must be the same on all hosts. Set it in a group that contains the whole cluster.`;
+    return [{ code: 'setting-differs', message, ...place, hosts: differing.map((host) => host.name) }];
   });
 }
 
@@ -71,16 +71,16 @@ function bootstrapProblems({ declared }: Outcome): readonly Problem[] {
   const marked = declared.filter((host) => host.declaredBootstrap === true);
   const names = marked.map((host) => host.name);
   if (marked[1] !== undefined) {
-    const message = `${names.join(', ')} all have ${PREFIX}bootstrap: true; leave it to one host, since a cluster is begun once.`;
+    const message = `${PREFIX}bootstrap is true for ${names.join(', ')}, but only one host can bootstrap a cluster. Set it on one host only.`;
     problems.push(problemOf(marked[1], 'many-bootstraps', 'bootstrap', message, names));
   }
   for (const host of marked) {
     if (host.nodeRole === 'agent') {
-      const message = `${host.name} is an agent and has ${PREFIX}bootstrap: true; only a server begins a cluster: set it for a server, or leave it out.`;
+      const message = `${PREFIX}bootstrap is true for the agent ${host.name}, but only a server can bootstrap a cluster. Move the variable to a server or remove it.`;
       problems.push(problemOf(host, 'agent-bootstraps', 'bootstrap', message));
     }
     if (host.serverUrl !== null) {
-      const message = `${host.name} begins the cluster and joins ${show(host.serverUrl)}; it can do only one of the two: remove ${PREFIX}bootstrap or ${PREFIX}server_url.`;
+      const message = `${host.name} cannot both bootstrap the cluster and join ${show(host.serverUrl)}. Remove ${PREFIX}bootstrap or ${PREFIX}server_url.`;
       problems.push(problemOf(host, 'bootstrap-joins-elsewhere', 'server_url', message));
     }
   }
@@ -92,16 +92,16 @@ function serverProblems({ found, declared, settings, roles, servers }: Outcome):
     .filter((host) => isPinActive(host, settings.controller) && roles.get(host.name) === 'agent')
     .map((host) => {
       const variable = host.sources.has(`${PREFIX}voter_pinned`) ? 'voter_pinned' : 'server_pinned';
-      const message = `${host.name} is pinned as a server (${PREFIX}${variable}) and would be an agent; make it a server again, or remove the pin.`;
+      const message = `${host.name} is pinned as a server (${PREFIX}${variable}) but would become an agent. Make it a server again, or remove the pin.`;
       return problemOf(host, 'pinned-agent', variable, message);
     });
   const last = servers.at(-1);
   if (last === undefined && !declared.every((host) => host.serverUrl !== null)) {
-    const message = `No host of ${found.name} is a server; make one a server, or give every host ${PREFIX}server_url.`;
+    const message = `${found.name} has no servers. Make one host a server, or set ${PREFIX}server_url on every host.`;
     problems.push({ code: 'no-servers', message, ...found.place, hosts: [] });
   } else if (last !== undefined && settings.datastore === 'sqlite' && servers.length !== 1) {
     const names = servers.map((host) => host.name);
-    const message = `A cluster on SQLite has one server, and ${names.join(', ')} are ${servers.length}; leave one, or set ${PREFIX}datastore: etcd.`;
+    const message = `SQLite supports only one server, but the inventory declares ${servers.length} (${names.join(', ')}). Keep one server, or set ${PREFIX}datastore: etcd.`;
     problems.push(problemOf(last, 'sqlite-servers', 'node_role', message, names));
   }
   return problems;
@@ -112,20 +112,27 @@ function joinProblems({ declared, settings, bootstrap, servers, joinUrl }: Outco
   const stranded = servers.length === 0 ? [] : declared.filter((host) => host !== bootstrap && joinUrl(host) === null);
   if (stranded[0] !== undefined) {
     const hosts = stranded.map((host) => host.name);
-    const message = `${hosts.join(', ')} have nothing to join, since no server begins the cluster; remove ${PREFIX}bootstrap: false or ${PREFIX}server_url from a server, or give these hosts ${PREFIX}server_url.`;
+    const message = `There is no join URL for ${hosts.join(', ')}, because no server bootstraps the cluster. Remove ${PREFIX}bootstrap: false or ${PREFIX}server_url from one server, or set ${PREFIX}server_url on these hosts.`;
     problems.push({ code: 'nothing-to-join', message, ...stranded[0].place, hosts });
   }
-  const hidden = servers.find(({ address }) => isLoopback(address));
-  const lost = declared.filter((host) => host !== hidden && isLoopback(parseJoinUrl(joinUrl(host) ?? '')?.host ?? ''));
-  if (hidden !== undefined && lost.length > 0) {
-    const message = `${lost.map(({ name }) => name).join(', ')} would look for the cluster at ${hidden.address}, where each finds itself; give ${hidden.name} a ${PREFIX}node_address that the others can reach.`;
-    problems.push({ code: 'joins-itself', message, ...hidden.read.reader.place('ansible_host'), hosts: [hidden.name] });
+  const loopbackServer = servers.find(({ address }) => isLoopback(address));
+  const affected = declared.filter(
+    (host) => host !== loopbackServer && isLoopback(parseJoinUrl(joinUrl(host) ?? '')?.host ?? ''),
+  );
+  if (loopbackServer !== undefined && affected.length > 0) {
+    const message = `${affected.map(({ name }) => name).join(', ')} would join through the loopback address ${loopbackServer.address}. Set ${PREFIX}node_address of ${loopbackServer.name} to an address that other nodes can reach.`;
+    problems.push({
+      code: 'joins-itself',
+      message,
+      ...loopbackServer.read.reader.place('ansible_host'),
+      hosts: [loopbackServer.name],
+    });
   }
   for (const host of declared) {
     const target = host.serverUrl === null ? null : parseJoinUrl(host.serverUrl);
     const names = [host.address, host.connection.host, host.nodeName].map((name) => name?.toLowerCase());
     if (target === null || target.port !== settings.apiPort || !names.includes(target.host)) continue;
-    const message = `${host.name} would join ${show(host.serverUrl)}, which is itself; name another server, or remove ${PREFIX}server_url.`;
+    const message = `The join URL ${show(host.serverUrl)} of ${host.name} points to the host itself. Set ${PREFIX}server_url to another server or remove it.`;
     problems.push(problemOf(host, 'joins-itself', 'server_url', message));
   }
   return problems;
@@ -135,26 +142,26 @@ function nodeNameProblems(declared: readonly DeclaredHost[]): readonly Problem[]
   const problems: Problem[] = [];
   const byName = new Map<string, DeclaredHost>();
   for (const host of declared) {
-    // What only the host knows is neither good, bad, nor the same as another's.
+    // An unknown node name cannot be validated or compared.
     if (host.nodeName === null) continue;
     if (!isDnsName(host.nodeName)) {
       const lower = host.nodeName.toLowerCase();
       const message = isDnsName(lower)
-        ? `k3s registers ${show(host.nodeName)} as ${lower}; give ${host.name} ${PREFIX}node_name: ${lower}, so that it is found.`
-        : `${show(host.nodeName)} is no name of a Kubernetes node (lower-case letters, digits, "-" and "."): k3s would run and never register it; give ${host.name} a ${PREFIX}node_name.`;
+        ? `k3s registers ${show(host.nodeName)} in lower case, so fleet-role would not find the node. Set ${PREFIX}node_name: ${lower} on ${host.name}.`
+        : `${show(host.nodeName)} is not a valid Kubernetes node name, so k3s could not register it. Set ${PREFIX}node_name on ${host.name}, using lower-case letters, digits, "-" and ".".`;
       problems.push(problemOf(host, 'bad-node-name', 'node_name', message));
     }
     const other = byName.get(host.nodeName.toLowerCase());
     if (other === undefined) byName.set(host.nodeName.toLowerCase(), host);
     else {
-      const message = `${other.name} and ${host.name} have the node name ${show(host.nodeName)}; k3s knows a node by its name: change ${PREFIX}node_name of one of them.`;
+      const message = `${other.name} and ${host.name} have the same node name, ${show(host.nodeName)}. Set a unique ${PREFIX}node_name on one of them.`;
       problems.push(problemOf(host, 'duplicate-node-name', 'node_name', message, [other.name, host.name]));
     }
   }
   return problems;
 }
 
-/** A lower-case DNS name (RFC 1123 subdomain): what Kubernetes takes as the name of a Node. */
+/** Whether the text is a lower-case RFC 1123 subdomain, as Kubernetes requires for node names. */
 export function isDnsName(text: string): boolean {
   const isLabel = (part: string): boolean => part.length <= 63 && /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/.test(part);
   return text.length <= 253 && text.split('.').every(isLabel);

@@ -5,28 +5,23 @@ import { unreadableCluster } from '../../../src/fleet/topology/clusters.js';
 import { planInputs } from '../../../src/plan/plan-inputs.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
-// Edits of an INI inventory that touch no role, and could lead to other hosts. [before, added lines, what comes of it].
+// Edits that could make discovery select different hosts: [title, inventory, edit, expected problems or changes].
 
 const ON = '[all:vars]\ngithub_runner_cluster_role_controller=true\n';
 const K3S = '[server]\nm1\nm2\nm3\n[agent]\nn1\n';
 
 const CASES: readonly (readonly [string, string, (text: string) => string, string])[] = [
-  ['another server of something else', K3S, (text) => `${text}[k3s_nfs_server]\nn1\n`, 'other-groups'],
+  ['an unrelated server group', K3S, (text) => `${text}[k3s_nfs_server]\nn1\n`, 'other-groups'],
   ['the group of another tool', K3S, (text) => `${text}[github_runner_cluster]\nn1\nm1\nm2\n`, 'other-groups'],
   [
-    'a group of hosts that have something in common',
+    'an unrelated group that overlaps the cluster',
     '[homelab]\np1 k3s_control_node=true\np2\np3\n',
     (text) => `${text}[with_ssd]\np1\np2\n`,
     'other-groups',
   ],
-  ['a slip in the name of a group', K3S, (text) => text.replace('[agent]', '[agnet]'), 'other-groups'],
-  [
-    'other names for all machines',
-    '[master]\nm1\nm2\nm3\n',
-    (text) => text.replace(/m(\d)/g, 'm$1.lan'),
-    'no-such-group',
-  ],
-  ['more agents below their group', K3S, (text) => `${text}[agent:children]\nextra\n[extra]\nn3\n`, 'added n3'],
+  ['a typo in a group name', K3S, (text) => text.replace('[agent]', '[agnet]'), 'other-groups'],
+  ['all hosts renamed', '[master]\nm1\nm2\nm3\n', (text) => text.replace(/m(\d)/g, 'm$1.lan'), 'no-such-group'],
+  ['a new child group of agents', K3S, (text) => `${text}[agent:children]\nextra\n[extra]\nn3\n`, 'added n3'],
   [
     'the first agent',
     '[k3s_master]\nm1\nm2\nm3\n[k3s_node]\n',
@@ -34,7 +29,7 @@ const CASES: readonly (readonly [string, string, (text: string) => string, strin
     'even-servers',
   ],
   [
-    'a new machine on which the collection would begin a cluster',
+    'a new host on which the collection would bootstrap a cluster',
     '[github_runner_cluster]\nm1\nm2\nm3\nn1\n',
     (text) => text.replace('m1\n', 'n2\nm1\n'),
     'new-first-server',
@@ -57,9 +52,9 @@ const CASES: readonly (readonly [string, string, (text: string) => string, strin
     (text) => `${text}[all:vars]\ngithub_runner_cluster_datastore=sqlite\n`,
     'sqlite-servers',
   ],
-  ['another group for the same servers', K3S, (text) => text.replace('[server]', '[k3s_master]'), ''],
+  ['a renamed server group', K3S, (text) => text.replace('[server]', '[k3s_master]'), ''],
   [
-    'a server and an agent change places',
+    'a server and an agent swap roles',
     K3S,
     (text) => text.replace('m3', 'x').replace('n1', 'm3').replace('x', 'n1'),
     'promotion n1 demotion m3',
@@ -78,7 +73,7 @@ test.each(CASES)('%s', async (_, before, edit, expected) => {
   expect((problems.length > 0 ? problems : changes).join(' ')).toBe(expected);
 });
 
-test('variables of a group that is called otherwise now are told', () => {
+test('warns about the leftover group_vars of a renamed group', () => {
   const fleet = { commit: '', inventory: 'hosts', clusters: [unreadableCluster('homelab', [])] };
   const paths = ['hosts', 'group_vars/homelab.yml', 'group_vars/pis/main.yml', 'group_vars/old.yml', 'group_vars/all'];
   const had = (name: string) => ['homelab', 'pis', 'all'].includes(name);
@@ -89,7 +84,7 @@ test('variables of a group that is called otherwise now are told', () => {
   ]);
 });
 
-test('each of two clusters is known by its hosts when its group has another name, and missed when it is gone', async () => {
+test('with two clusters, matches a renamed cluster by its hosts and reports a missing one', async () => {
   const read = (text: string) => readFleet(commitOf({ 'hosts.yml': text }), NO_INPUTS, null);
   const cluster = (name: string, server: string, agent: string): string =>
     `    ${name}:\n      children:\n        ${name}_server: { hosts: { ${server}: } }\n        ${name}_agent: { hosts: { ${agent}: } }\n`;

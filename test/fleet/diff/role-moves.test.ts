@@ -10,17 +10,17 @@ import { INTENT } from '../../model/explore.js';
 interface Move {
   readonly id: string;
   readonly files: Readonly<Record<string, string>>;
-  /** The same fleet after one server and one agent changed places; null where the fleet has no move. */
+  /** The fleet after a server and an agent swap roles; null if the case has no swap. */
   readonly moved: Readonly<Record<string, string>> | null;
 }
 
-const said = (b: string, c: string): Readonly<Record<string, string>> => ({
+const inventoryWith = (b: string, c: string): Readonly<Record<string, string>> => ({
   hosts: `[k3s]\na k3s_control_node=true\nb ${b}\nc ${c}\nd k3s_control_node=true\n`,
 });
 const BY_VARIABLE: Move = {
   id: 'by k3s_control_node',
-  files: said('k3s_control_node=true', ''),
-  moved: said('', 'k3s_control_node=true'),
+  files: inventoryWith('k3s_control_node=true', ''),
+  moved: inventoryWith('', 'k3s_control_node=true'),
 };
 
 const moves = readFileSync(new URL('../cases/fleets.jsonl', import.meta.url), 'utf8')
@@ -38,19 +38,16 @@ async function planOf({ files, moved }: Move): Promise<readonly ClusterPlan[]> {
   );
 }
 
-test.each([...moves, BY_VARIABLE])(
-  'plans a server that moves in the fleet $id, without any input and without a host',
-  async (move) => {
-    const [plan, ...others] = await planOf(move);
-    expect(others).toEqual([]);
-    expect(plan?.cluster.problems).toEqual([]);
-    expect(plan?.refusals).toEqual([]);
-    const kinds = plan?.changes.map(({ kind }) => kind).filter((kind) => kind !== 'join-url');
-    expect(kinds?.toSorted()).toEqual(['demotion', 'promotion']);
-    // Whoever moves a host has said so himself, and that is the cause.
-    expect(plan?.cluster.warnings.map(({ code }) => code)).not.toContain('role-moved');
-    expect(plan?.steps.length).toBeGreaterThan(5);
-    // Nobody has turned the controller on in these fleets.
-    expect(plan).toMatchObject({ preview: true, cluster: { controller: false } });
-  },
-);
+test.each([...moves, BY_VARIABLE])('plans a role swap in fleet $id offline and without inputs', async (move) => {
+  const [plan, ...others] = await planOf(move);
+  expect(others).toEqual([]);
+  expect(plan?.cluster.problems).toEqual([]);
+  expect(plan?.refusals).toEqual([]);
+  const kinds = plan?.changes.map(({ kind }) => kind).filter((kind) => kind !== 'join-url');
+  expect(kinds?.toSorted()).toEqual(['demotion', 'promotion']);
+  // An explicit role change is not a side effect.
+  expect(plan?.cluster.warnings.map(({ code }) => code)).not.toContain('role-moved');
+  expect(plan?.steps.length).toBeGreaterThan(5);
+  // fleet-role is not enabled in these fleets.
+  expect(plan).toMatchObject({ preview: true, cluster: { controller: false } });
+});

@@ -3,23 +3,23 @@ import type { Cluster } from '../../../src/fleet/fleet.js';
 import { type FindInputs, readFleet } from '../../../src/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
-/** An INI inventory from one line: `[master] a b=1 [node] c` has three hosts, and `b` is a variable of `a`. */
+/** Expands one line to an INI inventory. In `[master] a b=1 [node] c`, `b` is a variable of host `a`. */
 function ini(line: string): string {
   return line.replace(/(?<=\]) | (?![^ ]+=)/g, '\n');
 }
 
-/** `SERVERS | AGENTS`, or the code of what is wrong. */
-function briefly({ problems, hosts }: Cluster): string {
+/** `SERVERS | AGENTS`, or the first problem code. */
+function summarize({ problems, hosts }: Cluster): string {
   const names = (role: string) => hosts.filter((host) => host.role === role).map(({ name }) => name);
   return problems.length > 0 ? (problems[0]?.code ?? '') : [...names('server'), '|', ...names('agent')].join(' ');
 }
 
-async function found(files: Readonly<Record<string, string>>, inputs: Partial<FindInputs> = {}): Promise<string> {
+async function discover(files: Readonly<Record<string, string>>, inputs: Partial<FindInputs> = {}): Promise<string> {
   const { fleet } = await readFleet(commitOf(files), { ...NO_INPUTS, ...inputs }, null);
-  return fleet.clusters.map(briefly).join(' / ');
+  return fleet.clusters.map(summarize).join(' / ');
 }
 
-describe('roles by the names of groups', () => {
+describe('roles from group names', () => {
   const SHAPES: readonly (readonly [inventory: string, roles: string])[] = [
     ['[server] a b c [agent] d e', 'a b c | d e'],
     ['[k3s-master] a [k3s-worker] b', 'a | b'],
@@ -29,12 +29,12 @@ describe('roles by the names of groups', () => {
     ['[kube_control_plane] a [kube_node] b', 'a | b'],
     ['[controllers] a b c [agents] d', 'a b c | d'],
     ['[ha_servers] a b c [extra_nodes] d', 'a b c | d'],
-    // Other machines are none of its hosts, whatever they serve.
+    // Unrelated servers are not part of the cluster.
     ['[k3s_server] a [dns_servers] x [nas] y [k3s_agent] b', 'a | b'],
-    // Ansible runs there, and k3s somewhere else.
+    // Ansible's control node does not run k3s.
     ['[controller] me ansible_connection=local [nodes] a b', 'no-cluster'],
     ['[controller] me ansible_connection=local [master] a [nodes] a b', 'a | b'],
-    // A group of all machines beside those that say more.
+    // A group of all machines alongside more specific groups.
     ['[nodes] a b c [master] a', 'a | b c'],
     ['[servers] a b c d [masters] a [workers] b c', 'a | b c'],
     ['[servers:children] masters workers [masters] a [workers] b', 'a | b'],
@@ -44,15 +44,15 @@ describe('roles by the names of groups', () => {
     ['[master] a b c [kube_masters] a b c [node] d', 'a b c | d'],
     ['[first_master] a [master] a b c [node] d', 'a b c | d'],
     ['[control_plane] a b c [workers] a b c d', 'a b c | d'],
-    // The server that begins the cluster has a group of its own.
+    // The bootstrap server has its own group.
     ['[k3s_primary] a [k3s_servers] b c [k3s_nodes:children] k3s_primary k3s_servers', 'a b c |'],
     ['[k3s_init] a [k3s_masters] b c [k3s_workers] d', 'a b c | d'],
     ['[control] a [workers] b', 'a | b'],
-    // Who is in the cluster is one of its machines, whatever its own group is called.
+    // Hosts in the cluster group are nodes even if their own group has no role name.
     ['[k3s_cluster:children] master gpus [master] a b [gpus] c d', 'a b | c d'],
     ['[k3s_cluster] a b c [k3s_server] a', 'a | b c'],
     ['[k3s_cluster:children] masters workers loadbalancer [masters] a [workers] b [loadbalancer] x', 'a | b'],
-    // A server that becomes an agent, and was left where it was.
+    // A demoted host was left in its server group.
     ['[first_master] a [other_masters] b c [agents] b d', 'unclear-roles'],
     ['[k3s_cluster] a b [master] a [node] b [server] a [agent] b x', 'a | b'],
     // k3s-ansible has variables for the names of its groups.
@@ -70,7 +70,7 @@ describe('roles by the names of groups', () => {
     ],
   ];
   test.each(SHAPES)('%s', async (inventory, roles) => {
-    expect(await found({ 'hosts.ini': ini(inventory) })).toBe(roles);
+    expect(await discover({ 'hosts.ini': ini(inventory) })).toBe(roles);
   });
 
   const UNCLEAR: readonly (readonly [inventory: string, inputs: Partial<FindInputs>, roles: string])[] = [
@@ -88,20 +88,20 @@ describe('roles by the names of groups', () => {
     ],
     ['[k3s_arm_server] a [k3s_x86_server] b c', { serverGroups: ['k3s_arm_server', 'k3s_x86_server'] }, 'a b c |'],
   ];
-  test.each(UNCLEAR)('%s: nobody can tell, until an input says it', async (inventory, inputs, roles) => {
+  test.each(UNCLEAR)('%s is ambiguous without group inputs', async (inventory, inputs, roles) => {
     const files = { 'hosts.ini': ini(inventory) };
-    expect(await found(files)).toBe('unclear-roles');
-    expect(await found(files, inputs)).toBe(roles);
+    expect(await discover(files)).toBe('unclear-roles');
+    expect(await discover(files, inputs)).toBe(roles);
   });
 });
 
-describe('roles by variables of hosts', () => {
+describe('roles from host variables', () => {
   test.each([
     ['[k3s] a k3s_control_node=true b c', 'a | b c'],
     ['[control] a k3s_control_node=true [work] b c', 'a | b c'],
     ['[k3s_cluster] a k3s_control_node=true [managed] a nas', 'a |'],
     ['[k3s] a b c [k3s:vars] k3s_control_node=true', 'a b c |'],
-    // Who says nothing is another machine, where no group holds the cluster.
+    // Without a cluster group, hosts in unrelated groups are excluded.
     ['[master] a k3s_control_node=true [worker] b k3s_control_node=no [storage] nas', 'a | b'],
     ['[master] a k3s_control_node=true [worker] b [storage] nas', 'a | b'],
     ['[first] a k3s_control_node=true [rest] b k3s_control_node=no c [storage] nas', 'a | b c'],
@@ -113,33 +113,35 @@ describe('roles by variables of hosts', () => {
     ['[master] a k3s_role=server [worker] b k3s_role=agent c', 'a | b c'],
     ['[k3s] a k3s_control_node={{lookup(1)}} b', 'unresolved-template'],
     ['[k3s] a k3s_role=server b k3s_role=agent [nas] x', 'a | b'],
-    // No server keeps its data there.
+    // External datastores.
     ['[master] a b extra_server_args="--datastore-endpoint=postgres://db/k3s" [node] c', 'external-database'],
     ['[master] a b k3s_datastore_endpoint=postgres://db/k3s [node] c', 'external-database'],
-    // All machines are called servers, and say themselves what they are to k3s.
+    // All machines are in `servers`, and a variable sets the k3s role.
     ['[servers] a k3s_node_type=master b k3s_node_type=worker', 'a | b'],
   ])('%s', async (inventory, roles) => {
-    expect(await found({ hosts: ini(inventory) })).toBe(roles);
+    expect(await discover({ hosts: ini(inventory) })).toBe(roles);
   });
 });
 
-test('a group that the input names is a cluster whose hosts may say their roles', async () => {
+test('group inputs select clusters, including those with role variables', async () => {
   const files = { hosts: ini('[lab] a k3s_control_node=true b [home] c k3s_control_node=true') };
-  expect(await found(files, { clusterGroups: ['lab'] })).toBe('a | b');
+  expect(await discover(files, { clusterGroups: ['lab'] })).toBe('a | b');
   expect(
-    await found({ hosts: ini('[pis] a k3s_control_node=true b [clouds] c') }, { agentGroups: ['pis', 'clouds'] }),
+    await discover({ hosts: ini('[pis] a k3s_control_node=true b [clouds] c') }, { agentGroups: ['pis', 'clouds'] }),
   ).toBe('a | b c');
-  // Each below a group of its own that has agents too, or that is named: two clusters.
+  // Separate parent groups are separate clusters if they contain agents or are listed in cluster-groups.
   const two =
     '[x:children] x_server x_agent [y:children] y_server y_agent [x_server] a [x_agent] b [y_server] c [y_agent] d';
   const serverGroups = ['x_server', 'y_server'];
-  expect(await found({ hosts: ini(two) }, { serverGroups, agentGroups: ['x_agent', 'y_agent'] })).toBe('a | b / c | d');
-  expect(await found({ hosts: ini(two) }, { serverGroups, clusterGroups: ['x', 'y'] })).toBe('a | b / c | d');
-  // The collection's rule of order is for its own clusters.
-  expect(await found({ hosts: ini('[lab] a b c d') }, { clusterGroups: ['lab'] })).toBe('unclear-roles');
+  expect(await discover({ hosts: ini(two) }, { serverGroups, agentGroups: ['x_agent', 'y_agent'] })).toBe(
+    'a | b / c | d',
+  );
+  expect(await discover({ hosts: ini(two) }, { serverGroups, clusterGroups: ['x', 'y'] })).toBe('a | b / c | d');
+  // Host order assigns roles only in the collection's inventories.
+  expect(await discover({ hosts: ini('[lab] a b c d') }, { clusterGroups: ['lab'] })).toBe('unclear-roles');
 });
 
-describe('the inventory', () => {
+describe('inventory search', () => {
   const ONE = ini('[master] a [node] b');
   const OTHER = ini('[master] x [node] y');
   const PLAYBOOK = '- hosts: master\n  roles: [k3s]\n';
@@ -152,24 +154,24 @@ describe('the inventory', () => {
   const MANIFEST = 'apiVersion: v1\nkind: Ingress\nspec:\n  tls: [{ hosts: [server.example] }]\n';
 
   const PLACES: readonly (readonly [string, Readonly<Record<string, string>>, roles: string])[] = [
-    ['a file without an ending', { hosts: ONE }, 'a | b'],
+    ['a file without an extension', { hosts: ONE }, 'a | b'],
     [
-      'any name at all, among manifests',
+      'an arbitrary file name among manifests',
       { 'infra/k3s.ini': ONE, 'apps/a.yaml': MANIFEST, 'site.yml': PLAYBOOK },
       'a | b',
     ],
     [
-      'what ansible.cfg names',
+      'a path in ansible.cfg',
       { 'ansible.cfg': '[defaults]\ninventory = lab/hosts ; mine', 'lab/hosts': ONE, hosts: OTHER },
       'a | b',
     ],
     [
-      'the same, indented',
+      'an indented path in ansible.cfg',
       { 'ansible.cfg': '[defaults]\n  inventory = lab/hosts\n  forks = 5', 'lab/hosts': ONE, hosts: OTHER },
       'a | b',
     ],
     [
-      'the same from a folder',
+      'a path relative to a nested ansible.cfg',
       { 'ansible/ansible.cfg': '[defaults]\ninventory=../lab', 'lab/hosts': ONE, hosts: OTHER },
       'a | b',
     ],
@@ -179,12 +181,12 @@ describe('the inventory', () => {
       'a | b',
     ],
     [
-      'several files by comma',
+      'comma-separated files',
       { 'ansible.cfg': '[defaults]\ninventory=one,two', one: ini('[master] a'), two: ini('[node] b') },
       'a | b',
     ],
     [
-      'several files by comma, in lines of their own',
+      'comma-separated files on continuation lines',
       {
         'ansible.cfg': '[defaults]\ninventory = one, ; mine\n  two\nforks=5',
         one: ini('[master] a'),
@@ -193,32 +195,36 @@ describe('the inventory', () => {
       'a | b',
     ],
     [
-      'what lies outside is not there',
+      'ignores a path outside the repository',
       { 'ansible.cfg': '[defaults]\ninventory=/etc/ansible/hosts', hosts: ONE },
       'a | b',
     ],
-    ['an example loses', { 'inventory/sample/hosts.ini': OTHER, 'inventory/home/hosts.ini': ONE }, 'a | b'],
     [
-      'an example beside one without a cluster',
+      'prefers a real inventory to an example',
+      { 'inventory/sample/hosts.ini': OTHER, 'inventory/home/hosts.ini': ONE },
+      'a | b',
+    ],
+    [
+      'an example and a real inventory without a cluster',
       { hosts: ini('[web] w'), 'inventory/sample/hosts.ini': ONE },
       'no-cluster',
     ],
     [
-      'an example, where git ignores the one that is meant',
+      'an example and a missing configured inventory',
       { 'ansible.cfg': '[defaults]\ninventory=inventory/home.ini', 'inventory/sample.ini': ONE },
       'no-inventory',
     ],
-    ['a copy of it', { 'hosts.ini': ONE, 'hosts-old.ini': OTHER }, 'a | b'],
+    ['ignores a backup copy', { 'hosts.ini': ONE, 'hosts-old.ini': OTHER }, 'a | b'],
     ['an example alone', { 'inventory/sample/hosts.ini': ONE }, 'a | b'],
-    ['of other machines beside it', { 'inventory/web.ini': ini('[web] w'), 'inventory/k3s.ini': ONE }, 'a | b'],
-    ['two that are as good', { 'inventory/prod.ini': ONE, 'inventory/lab.ini': OTHER }, 'several-inventories'],
+    ['ignores an unrelated inventory', { 'inventory/web.ini': ini('[web] w'), 'inventory/k3s.ini': ONE }, 'a | b'],
+    ['two equally good candidates', { 'inventory/prod.ini': ONE, 'inventory/lab.ini': OTHER }, 'several-inventories'],
     [
-      'files that only together are one',
+      'an inventory split across files',
       { 'inventory/1-servers': ini('[master] a'), 'inventory/2-agents': ini('[node] b'), hosts: ini('[web] w') },
       'a | b',
     ],
     [
-      'the same, of a fleet that is steered',
+      'a split inventory with fleet-role enabled',
       {
         'inventory/s.yml': 'master: { hosts: { a: } }',
         'inventory/w.yml': 'node: { hosts: { b: } }',
@@ -227,25 +233,25 @@ describe('the inventory', () => {
       'a | b',
     ],
     [
-      'two of servers alone',
+      'two inventories without agents',
       { 'inventory/prod': ini('[master] a'), 'inventory/lab': ini('[master] x') },
       'several-inventories',
     ],
-    ['what ansible-inventory --list prints', { 'inventory.json': JSON.stringify(LIST) }, 'a | b'],
+    ['the output of ansible-inventory --list', { 'inventory.json': JSON.stringify(LIST) }, 'a | b'],
     [
       'a script',
       { 'ansible.cfg': '[defaults]\ninventory=hosts.py', 'hosts.py': '#!/usr/bin/env python3\n' },
       'not-read',
     ],
     ['a plugin', { 'inventory.yml': 'plugin: community.general.proxmox\nurl: https://pve\n' }, 'not-read'],
-    ['no cluster in it', { 'hosts.ini': ini('[web] w [db] d') }, 'no-cluster'],
-    ['nothing at all', { 'README.md': '# home\n', 'site.yml': PLAYBOOK }, 'no-inventory'],
+    ['an inventory without a cluster', { 'hosts.ini': ini('[web] w [db] d') }, 'no-cluster'],
+    ['no inventory', { 'README.md': '# home\n', 'site.yml': PLAYBOOK }, 'no-inventory'],
   ];
   test.each(PLACES)('%s', async (_what, files, roles) => {
-    expect(await found(files)).toBe(roles);
+    expect(await discover(files)).toBe(roles);
   });
 
-  test('that is an example is told, unless it is named', async () => {
+  test('warns about an example unless the input selects it', async () => {
     const files = commitOf({ 'inventory/sample/hosts.ini': ONE });
     const warnings = async (inventory: string | null) =>
       (await readFleet(files, { ...NO_INPUTS, inventory }, null)).fleet.clusters[0]?.warnings.map(({ code }) => code);
@@ -253,22 +259,22 @@ describe('the inventory', () => {
     expect(await warnings('inventory/sample/hosts.ini')).toEqual([]);
   });
 
-  test('that another commit has is looked at first', async () => {
+  test('prefers the path used in another commit', async () => {
     const files = commitOf({ 'inventory/prod.ini': ONE, 'inventory/lab.ini': OTHER });
     const { fleet } = await readFleet(files, NO_INPUTS, 'inventory/lab.ini');
     expect(fleet.inventory).toBe('inventory/lab.ini');
   });
 
-  test('that has the groups which inputs name is meant', async () => {
+  test('prefers the inventory that contains the groups from the inputs', async () => {
     const files = { 'inventory/db.ini': ini('[galera] a'), 'inventory/k3s.ini': ini('[k3s_cluster] x y z') };
-    expect(await found(files)).toBe('no-cluster');
-    expect(await found(files, { serverGroups: ['k3s_cluster'] })).toBe('x y z |');
+    expect(await discover(files)).toBe('no-cluster');
+    expect(await discover(files, { serverGroups: ['k3s_cluster'] })).toBe('x y z |');
   });
 
-  test('that the input names is taken, whatever else is there', async () => {
+  test('always uses the inventory input when it is set', async () => {
     const files = { 'inventory/prod.ini': ONE, 'inventory/lab.ini': OTHER };
-    expect(await found(files, { inventory: './inventory/lab.ini' })).toBe('x | y');
-    expect(await found(files, { inventory: 'nowhere' })).toBe('no-inventory');
-    expect(await found(files, { inventory: '../hosts' })).toBe('no-inventory');
+    expect(await discover(files, { inventory: './inventory/lab.ini' })).toBe('x | y');
+    expect(await discover(files, { inventory: 'nowhere' })).toBe('no-inventory');
+    expect(await discover(files, { inventory: '../hosts' })).toBe('no-inventory');
   });
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
-/** Fleets in the shapes in which real ones are found, with what their owners would say. */
+/** A fleet in a real-world layout, with the expected discovery result. */
 interface FleetCase {
   readonly id: string;
   readonly files: Readonly<Record<string, string>>;

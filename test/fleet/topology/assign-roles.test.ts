@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 
-/** One cluster of the collection exadev.github_runner, and what its topology rule makes of it. */
+/** An exadev.github_runner cluster and the roles that the collection assigns. */
 interface TopologyCase {
   readonly id: string;
   readonly groupVars: Readonly<Record<string, unknown>>;
@@ -23,7 +23,7 @@ const casesOf = (file: string): readonly TopologyCase[] =>
     .map((line) => JSON.parse(line) as TopologyCase);
 
 test.each([...casesOf('topology'), ...casesOf('topology-controller-on')])(
-  'gives the roles of the collection ($id)',
+  'assigns the same roles as the collection ($id)',
   async ({ groupVars, hosts, expected }) => {
     const inventory = { all: { children: { github_runner_cluster: { vars: groupVars, hosts } } } };
     const { fleet } = await readFleet(commitOf({ 'inventory.json': JSON.stringify(inventory) }), NO_INPUTS, null);
@@ -32,7 +32,7 @@ test.each([...casesOf('topology'), ...casesOf('topology-controller-on')])(
     if (!expected.valid) return;
     expect(cluster?.bootstrap).toBe(expected.bootstrap);
     expect(cluster?.servers).toEqual(expected.servers);
-    // Every field that the case knows of each host.
+    // Compare every host field that the case records.
     for (const host of cluster?.hosts ?? []) expect(host).toMatchObject(expected.hosts[host.name] ?? {});
   },
 );

@@ -4,12 +4,12 @@ import { fleetOf, type Variables } from '../../helpers/inventory.js';
 
 function hostWith(variables: Variables): Host {
   const [cluster] = fleetOf('c', { hosts: { n1: variables } }).clusters;
-  // Whatever is wrong with the way to a host, its role is known.
+  // Connection problems do not prevent role assignment.
   expect(cluster).toMatchObject({ valid: true, servers: ['n1'] });
   return cluster?.hosts[0] as Host;
 }
 
-/** ssh arguments of an inventory, and the options that are handed on. */
+/** Inventory SSH arguments and the options that are passed through. */
 const ARGUMENTS: readonly (readonly [string, Readonly<Record<string, string>>])[] = [
   ['-o ProxyJump=bastion', { ProxyJump: 'bastion' }],
   ['-J ops@bastion:2222 -C', { ProxyJump: 'ops@bastion:2222', Compression: 'yes' }],
@@ -21,14 +21,14 @@ const ARGUMENTS: readonly (readonly [string, Readonly<Record<string, string>>])[
   ['-o ProxyCommand=none', {}],
 ];
 
-test.each(ARGUMENTS)('hands on what is needed of %s', (args, options) => {
+test.each(ARGUMENTS)('passes through the supported options of %s', (args, options) => {
   const { connection, obstacle } = hostWith({ ansible_ssh_common_args: args });
   expect(obstacle).toBeNull();
   expect(Object.fromEntries(connection.options.map(({ keyword, value }) => [keyword, value]))).toEqual(options);
 });
 
-/** What no run may connect with; a plan, which connects to nobody, is not stopped by it. */
-const OBSTACLES: readonly Variables[] = [
+/** Settings that prevent a connection but do not block an offline plan. */
+const INVALID_SETTINGS: readonly Variables[] = [
   { ansible_ssh_common_args: '-o ProxyCommand="nc %h %p"' },
   { ansible_ssh_common_args: '-o ProxyCommand="ssh -W %h:%p bastion; id"' },
   { ansible_ssh_common_args: '-o ProxyCommand="ssh -oProxyCommand=id -W %h:%p bastion"' },
@@ -45,13 +45,13 @@ const OBSTACLES: readonly Variables[] = [
   { dir: 'relative/path' },
 ];
 
-test.each(OBSTACLES)('says why nothing connects with %j', (variables) => {
+test.each(INVALID_SETTINGS)('reports a connection problem for %j', (variables) => {
   const [name = ''] = Object.keys(variables);
   expect(hostWith(variables).obstacle).toMatchObject({ line: 11, message: expect.stringContaining(name) });
 });
 
-/** Ansible takes the name with `ssh` in it before the one without, and a variable before an argument. */
-const WAYS: readonly (readonly [Variables, Partial<Host['connection']>])[] = [
+/** In Ansible, `ansible_ssh_*` overrides `ansible_*`, and a variable overrides an SSH argument. */
+const CONNECTIONS: readonly (readonly [Variables, Partial<Host['connection']>])[] = [
   [{ ansible_host: '[fd7a::1]' }, { host: 'fd7a::1' }],
   [{ ansible_ssh_common_args: '-p 2200 -l ops' }, { port: 2200, user: 'ops' }],
   [
@@ -67,6 +67,6 @@ const WAYS: readonly (readonly [Variables, Partial<Host['connection']>])[] = [
   ],
 ];
 
-test.each(WAYS)('connects with %j as %j', (variables, connection) => {
+test.each(CONNECTIONS)('connects with %j as %j', (variables, connection) => {
   expect(hostWith(variables)).toMatchObject({ connection, obstacle: null });
 });

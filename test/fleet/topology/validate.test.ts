@@ -5,13 +5,13 @@ import { fleetOf, type Variables } from '../../helpers/inventory.js';
 
 type Hosts = Readonly<Record<string, Variables>>;
 
-/** A cluster of another name is the collection's by its variables. */
-const OURS = { groupVars: { api_port: 6443 } };
+/** A collection variable marks a group with a custom name as a collection cluster. */
+const COLLECTION_VARS = { groupVars: { api_port: 6443 } };
 const THREE: Hosts = { n1: {}, n2: {}, n3: {} };
 const problemsOf = (groupVars: Variables, hosts: Hosts) =>
   fleetOf('c', { groupVars, hosts: { ...THREE, ...hosts } }).clusters[0]?.problems ?? [];
 
-/** The variables of a cluster of three hosts, what differs for some of them, and the problem: its line and its hosts. */
+/** Each case has a problem code, group variables, host variables, and the expected line and hosts. */
 const CASES: readonly (readonly [ProblemCode, Variables, Hosts, line: number, hosts: string])[] = [
   ['unknown-role', {}, { n2: { node_role: 'controller' } }, 21, 'n2'],
   ['many-bootstraps', {}, { n1: { bootstrap: true }, n2: { bootstrap: 'yes' } }, 21, 'n1 n2'],
@@ -48,7 +48,7 @@ test.each(CASES)('%s: %j %j', (code, groupVars, hosts, line, names) => {
   expect(others).toEqual([]);
 });
 
-test('all problems of a cluster are told, not only the first', () => {
+test('reports all problems of a cluster', () => {
   const codes = problemsOf({}, { n1: { node_role: 'boss' }, n2: { server_url: 'n1' }, Box_1: {} }).map(
     (one) => one.code,
   );
@@ -56,7 +56,7 @@ test('all problems of a cluster are told, not only the first', () => {
 });
 
 test.each<[string, Variables, boolean]>([
-  ['nothing of its own', {}, false],
+  ['identical settings', {}, false],
   ['an ssh option of its own', { ansible_ssh_extra_args: '-o ConnectTimeout=5' }, false],
   ['only a directory of its own', { dir: '/srv/b' }, false],
   [
@@ -66,35 +66,35 @@ test.each<[string, Variables, boolean]>([
   ],
   ['another port', { ansible_port: 2222 }, true],
   ['another jump host', { ansible_ssh_common_args: '-J bastion' }, true],
-])('a second host at one address with %s', (_what, own, isAnother) => {
+])('a second host at one address with %s', (_what, own, isDistinct) => {
   const hosts = { n1: { ansible_host: '10.0.0.1' }, n2: { ansible_host: '10.0.0.1', ...own } };
-  expect(problemsOf({}, hosts).map(({ code }) => code)).toEqual(isAnother ? [] : ['same-machine']);
+  expect(problemsOf({}, hosts).map(({ code }) => code)).toEqual(isDistinct ? [] : ['same-machine']);
 });
 
-test('a host in two clusters is a problem of both, and of no third', () => {
+test('a host in two clusters invalidates only those two', () => {
   const { clusters } = fleetOf(
     'c',
-    { group: 'a', ...OURS, hosts: { n1: {} } },
-    { group: 'b', ...OURS, hosts: { n1: {} } },
-    { group: 'c', ...OURS, hosts: { n3: {} } },
+    { group: 'a', ...COLLECTION_VARS, hosts: { n1: {} } },
+    { group: 'b', ...COLLECTION_VARS, hosts: { n1: {} } },
+    { group: 'c', ...COLLECTION_VARS, hosts: { n3: {} } },
   );
   const codes = clusters.map(({ name, problems }) => [name, ...problems.map(({ code }) => code)]);
   expect(codes).toEqual([['a', 'host-in-two-clusters'], ['b', 'host-in-two-clusters'], ['c']]);
 });
 
-test('an empty group is a problem on its line, and never a cluster without hosts', () => {
+test('reports an empty group as a problem at its line', () => {
   const [cluster] = fleetOf('c', { hosts: {} }).clusters;
   expect(cluster).toMatchObject({ readable: false, valid: false, problems: [{ code: 'no-hosts', line: 1 }] });
 });
 
-test('a cluster that is gone while its controller is on is a problem, and no wish to remove its hosts', () => {
+test('reports a missing managed cluster instead of removing its hosts', () => {
   const base = fleetOf('b', { groupVars: { role_controller: true }, hosts: THREE });
-  const other = fleetOf('h', { group: 'other', ...OURS, hosts: { x: {} } });
+  const other = fleetOf('h', { group: 'other', ...COLLECTION_VARS, hosts: { x: {} } });
   expect(withLost(other, base, () => true).clusters).toMatchObject([
     { name: 'other', valid: true },
     { name: 'github_runner_cluster', valid: false, problems: [{ code: 'no-such-group' }] },
   ]);
-  const renamed = fleetOf('h', { group: 'other', ...OURS, hosts: { n2: {} } });
+  const renamed = fleetOf('h', { group: 'other', ...COLLECTION_VARS, hosts: { n2: {} } });
   const off = fleetOf('b', { hosts: THREE });
   expect([withLost(renamed, base, () => false), withLost(other, off, () => true)]).toEqual([renamed, other]);
 });

@@ -1,7 +1,7 @@
 import type { Inventory } from '../inventory/inventory.js';
 import type { Warning } from '../problem.js';
 import type { Host, Role } from './fleet.js';
-import type { VariableReader } from './variables.js';
+import type { VariableReader } from './variable-reader.js';
 
 const CONTROLLER = 'github_runner_cluster_controller';
 const ELIGIBLE = 'github_runner_cluster_server_eligible';

@@ -1,6 +1,5 @@
-import type { Inventory, Resolved, Variable } from '../inventory/inventory.js';
+import type { Inventory, Variable } from '../inventory/inventory.js';
 import { isValueMap, show, type Value, Vaulted } from '../inventory/value.js';
-import type { Problem, ProblemCode, SourceLocation } from '../problem.js';
 import { DEPRECATED_NAMES } from './deprecated.js';
 import type { Source } from './fleet.js';
 
@@ -134,140 +133,10 @@ export function isOneTypo(written: string, intended: string): boolean {
   return (left.length <= 1 && right.length <= 1) || (left.length === 2 && left === [...right].reverse().join(''));
 }
 
-// The boolean spellings that Ansible accepts.
-const TRUE_WORDS = new Set(['y', 'yes', 'on', '1', 'true', 't', '1.0']);
-const FALSE_WORDS = new Set(['n', 'no', 'off', '0', 'false', 'f', '0.0']);
-
-/**
- * Reads one host's variables with type checks. An invalid or unresolvable value is recorded as a problem and treated as
- * unset, so that one pass finds all problems.
- */
-export class VariableReader {
-  readonly host: string;
-  readonly problems: Problem[] = [];
-  readonly #inventory: Inventory;
-  readonly #fallback: SourceLocation;
-
-  /** `fallback` is the host's inventory entry, used for problems that have no location of their own. */
-  constructor(inventory: Inventory, host: string, fallback: SourceLocation) {
-    this.#inventory = inventory;
-    this.host = host;
-    this.#fallback = fallback;
-  }
-
-  /** The first of these variables that is set. Defaults to the first name. */
-  nameOf(...names: readonly string[]): string {
-    return names.find((name) => this.isSet(name)) ?? names[0] ?? '';
-  }
-
-  /** An empty string or null counts as unset. */
-  isSet(name: string): boolean {
-    const written = this.#inventory.valuesOf(this.host, name)[0]?.written;
-    return written !== undefined && written !== null && written !== '';
-  }
-
-  place(name: string): SourceLocation {
-    const variable = this.#inventory.valuesOf(this.host, name)[0];
-    return variable === undefined ? this.#fallback : { file: variable.file, line: variable.line };
-  }
-
-  /** Returns undefined if the variable is unset or unresolvable. The latter also records a problem. */
-  value(name: string): Value | undefined {
-    const resolved = this.#inventory.resolve(this.host, name);
-    if (resolved?.kind === 'unresolved') this.#unresolved(resolved);
-    if (resolved?.kind !== 'known' || resolved.value === null || resolved.value === '') return undefined;
-    return resolved.value;
-  }
-
-  text(name: string): string | undefined {
-    const value = this.value(name);
-    if (value === undefined) return undefined;
-    const text = typeof value === 'object' ? '' : String(value).trim();
-    if (text !== '' && !hasControlCharacter(text)) return text;
-    this.#reportInvalid(name, value, 'one line of text');
-    return undefined;
-  }
-
-  /** Returns null if the variable is unset or unresolvable, without recording a problem. */
-  textIfKnown(name: string): string | null {
-    const resolved = this.#inventory.resolve(this.host, name);
-    return resolved?.kind === 'known' && typeof resolved.value === 'string' ? resolved.value : null;
-  }
-
-  boolean<F extends boolean | null>(name: string, fallback: F): boolean | F {
-    const value = this.value(name);
-    if (value === undefined) return fallback;
-    const word = typeof value === 'object' ? '' : String(value).trim().toLowerCase();
-    if (TRUE_WORDS.has(word)) return true;
-    if (FALSE_WORDS.has(word)) return false;
-    this.#reportInvalid(name, value, 'true or false (yes, no, on, off, 1 and 0 are also accepted)');
-    return fallback;
-  }
-
-  /** Also accepts numeric strings. */
-  integer(name: string, fallback: number, min: number, max: number): number {
-    const value = this.value(name);
-    if (value === undefined) return fallback;
-    const number = /^\s*\+?\d+\s*$/.test(String(value)) ? Number(value) : Number.NaN;
-    if (number >= min && number <= max) return number;
-    this.#reportInvalid(name, value, `an integer from ${min} to ${max}`);
-    return fallback;
-  }
-
-  choice<T extends string>(name: string, choices: readonly T[], code: ProblemCode = 'bad-value'): T | null {
-    const text = this.text(name);
-    if (text === undefined) return null;
-    const found = choices.find((choice) => choice === text.toLowerCase());
-    if (found === undefined) this.#reportInvalid(name, text, choices.join(' or '), code);
-    return found ?? null;
-  }
-
-  /** Reads a string that `accepts` validates. `accepted` describes the valid form in the error message. */
-  matching(name: string, accepts: (text: string) => boolean, accepted: string, code?: ProblemCode): string | null {
-    const text = this.text(name);
-    if (text === undefined) return null;
-    if (accepts(text)) return text;
-    this.#reportInvalid(name, text, accepted, code);
-    return null;
-  }
-
-  /** Reads a list of strings. A single string counts as a one-item list. */
-  texts(name: string): readonly string[] | null {
-    const value = this.value(name);
-    if (value === undefined) return null;
-    const items: readonly Value[] = Array.isArray(value) ? value : [value];
-    const texts = items.map((item) => (typeof item === 'object' ? '' : String(item).trim()));
-    if (texts.every((text) => text !== '' && !hasControlCharacter(text))) return texts;
-    this.#reportInvalid(name, value, 'a list of strings');
-    return null;
-  }
-
-  problem(code: ProblemCode, name: string, message: string): void {
-    this.problems.push({ code, message, ...this.place(name), hosts: [this.host] });
-  }
-
-  #reportInvalid(name: string, value: Value, accepted: string, code: ProblemCode = 'bad-value'): void {
-    this.problem(code, name, `${name} of ${this.host} is ${show(value)}. Set it to ${accepted}.`);
-  }
-
-  #unresolved({ name, why, code }: Resolved & { kind: 'unresolved' }): void {
-    const message =
-      code === 'unresolved-template'
-        ? `${name} of ${this.host} is a template that ${why}. Replace it with a literal value.`
-        : `${name} of ${this.host} ${why}.`;
-    if (!this.problems.some((known) => known.message === message)) this.problem(code, name, message);
-  }
-}
-
 /** Whether any string or enabled key inside the value contains `text`. */
 export function mentions(value: Value | undefined, text: string): boolean {
   if (typeof value === 'string') return value.includes(text);
   if (Array.isArray(value)) return value.some((item) => mentions(item, text));
   if (value === undefined || value instanceof Vaulted || !isValueMap(value)) return false;
   return Object.entries(value).some(([key, item]) => (key.includes(text) && item !== false) || mentions(item, text));
-}
-
-export function hasControlCharacter(text: string): boolean {
-  // Includes the Unicode separators, which some parsers treat as line breaks.
-  return /[\p{Cc}\u2028\u2029]/u.test(text);
 }

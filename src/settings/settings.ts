@@ -1,6 +1,6 @@
 import { UserError } from '../errors.js';
 import { isUserName } from '../fleet/topology/connection.js';
-import { hasControlCharacter } from '../fleet/variables.js';
+import { hasControlCharacter } from '../fleet/variable-reader.js';
 import type { Mode } from '../plan/state.js';
 import { translateInputs } from './deprecated-inputs.js';
 

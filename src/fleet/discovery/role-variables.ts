@@ -3,7 +3,7 @@ import type { Inventory } from '../../inventory/inventory.js';
 import { show } from '../../inventory/value.js';
 import type { Problem } from '../../problem.js';
 import type { Role } from '../fleet.js';
-import { VariableReader } from '../variables.js';
+import { VariableReader } from '../variable-reader.js';
 import { type DiscoveredCluster, locationOf, type Member, NAMELESS, NOWHERE, notFound } from './discovered-cluster.js';
 import { isClusterName, roleName } from './role-groups.js';
 

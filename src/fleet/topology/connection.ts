@@ -1,7 +1,7 @@
 import { split } from 'shlex';
 import type { HostConnection, SshOption } from '../fleet.js';
 import { isImpossible } from '../join-url.js';
-import type { VariableReader } from '../variables.js';
+import type { VariableReader } from '../variable-reader.js';
 
 // Inventory values are untrusted. Reject characters that ssh or a shell could interpret. `%` is allowed after the first
 // character for IPv6 zone IDs.

@@ -4,16 +4,8 @@ import { readRenamed } from '../deprecated.js';
 import type { Member } from '../discovery/discovered-cluster.js';
 import type { ClusterSettings, Host, Role, Source } from '../fleet.js';
 import { isJoinable, parseJoinUrl } from '../join-url.js';
-import {
-  ENABLED,
-  ENDPOINT_VARIABLES,
-  FLAG_VARIABLES,
-  isRead,
-  mentions,
-  PREFIX,
-  sourceOf,
-  VariableReader,
-} from '../variables.js';
+import { VariableReader } from '../variable-reader.js';
+import { ENABLED, ENDPOINT_VARIABLES, FLAG_VARIABLES, isRead, mentions, PREFIX, sourceOf } from '../variables.js';
 import { readConnection, withoutBrackets } from './connection.js';
 
 /** The fields that role assignment uses. `Host` also has them, so assignment can be rerun on hypothetical edits. */

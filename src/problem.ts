@@ -1,4 +1,4 @@
-/** What makes a cluster invalid: it is never applied as long as one of these stands. */
+/** Problems that make a cluster invalid. An invalid cluster is never applied. */
 export const PROBLEM_CODES = [
   // Finding the inventory and its cluster
   'no-inventory',
@@ -50,7 +50,7 @@ export const PROBLEM_CODES = [
 
 export type ProblemCode = (typeof PROBLEM_CODES)[number];
 
-/** A place in the fleet repository. `line` counts from 1; null when the cause has no line. */
+/** A location in the fleet repository. `line` is 1-based, or null if no single line applies. */
 export interface SourceLocation {
   readonly file: string | null;
   readonly line: number | null;
@@ -58,7 +58,7 @@ export interface SourceLocation {
 
 export interface Problem extends SourceLocation {
   readonly code: ProblemCode;
-  /** A sentence that says what is wrong and the way out. */
+  /** The cause and the fix, in whole sentences. */
   readonly message: string;
   /** Inventory names, in inventory order. */
   readonly hosts: readonly string[];

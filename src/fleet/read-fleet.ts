@@ -248,7 +248,7 @@ function noClusterProblem(path: string, candidate: Candidate | null): NotFound {
   const named = candidate?.inventory.groups.named ?? [];
   const names = ['all', ...named.map(({ name }) => name)];
   const shown = names.slice(0, MAX_LISTED_GROUPS).map((name) => {
-    return `${name} (${candidate?.inventory.groups.namesOf(name).length})`;
+    return `${name} (${candidate?.inventory.groups.namesOf(name).length ?? 0})`;
   });
   if (names.length > MAX_LISTED_GROUPS) shown.push(`${names.length - MAX_LISTED_GROUPS} more`);
   const isTypo = (name: string): boolean =>

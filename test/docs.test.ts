@@ -8,10 +8,12 @@ import { NOTE_CODES, REFUSAL_CODES } from '../src/plan/refusal.js';
 import { PROBLEM_CODES } from '../src/problem.js';
 import { readSettings } from '../src/settings/settings.js';
 import { command, tryCommand } from './helpers/command.js';
+import { GitRepository } from './helpers/git-server.js';
+import { runHere } from './helpers/run-here.js';
 import { temporaryFolder } from './helpers/temporary.js';
 import { workflowProblems } from './helpers/workflow-schema.js';
 
-// What the pages say of other files is so.
+// Checks the documentation against the code.
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -24,8 +26,8 @@ const pages = [
 const blocks = (language: string): readonly string[] =>
   [...readme.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, 'gm'))].map(([, text = '']) => text);
 
-test('README.md has the inputs and outputs of action.yml', async () => {
-  const script = join(root, 'test/tools/readme.mjs');
+test('docs/inputs.md has the inputs and outputs of action.yml', async () => {
+  const script = join(root, 'test/tools/input-reference.mjs');
   expect(await tryCommand(process.execPath, [script, '--check'])).toMatchObject({ code: 0, stderr: '' });
 });
 
@@ -35,7 +37,7 @@ interface Step {
 }
 
 test.each(blocks('yaml').filter((text) => /^jobs:/m.test(text)))(
-  'a workflow to paste is one that GitHub and fleet-role take: %#',
+  'README workflow %# is valid for GitHub and fleet-role',
   (text) => {
     expect(workflowProblems(text)).toEqual([]);
     for (const [, uses] of text.matchAll(/uses: *(.*)$/gm)) expect(uses).toMatch(/^[\w.-]+\/[\w.-]+@SHA # vX\.Y\.Z$/);
@@ -44,7 +46,7 @@ test.each(blocks('yaml').filter((text) => /^jobs:/m.test(text)))(
     const { inputs } = parse(read('action.yml')) as { inputs: Readonly<Record<string, { readonly default: string }>> };
     for (const { with: given = {} } of steps.filter(({ uses }) => uses.includes('/fleet-role@'))) {
       for (const name of Object.keys(given)) expect(Object.keys(inputs)).toContain(name);
-      // What GitHub fills in is a host, or a secret.
+      // Replace the expressions that GitHub would evaluate.
       const values: Readonly<Record<string, string>> = {
         ...given,
         ...(given.host === undefined ? {} : { host: 'node1', mode: 'rejoin' }),
@@ -66,7 +68,7 @@ test('docs/messages.md explains every code, and no other', () => {
   expect(explained.toSorted()).toEqual([...codes].sort());
 });
 
-test.each(pages)('what %s links to is there', (page) => {
+test.each(pages)('the links and npm scripts in %s exist', (page) => {
   const text = read(page);
   for (const [, target = ''] of text.matchAll(/\]\((?!https?:)([^)]+)\)/g)) {
     const [path = '', anchor] = target.split('#');
@@ -85,7 +87,7 @@ test.each(pages)('what %s links to is there', (page) => {
   for (const [, name = ''] of text.matchAll(/npm run ([a-z0-9-]+)/g)) expect(Object.keys(scripts)).toContain(name);
 });
 
-test('the commands that README.md has for an inventory of one’s own work as they stand', async () => {
+test('the plan and explain commands in README.md run as written', async () => {
   const folder = await temporaryFolder('readme');
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
   const git = (...args: string[]) =>
@@ -102,4 +104,28 @@ test('the commands that README.md has for an inventory of one’s own work as th
   const result = await tryCommand('env', [...clean, 'sh', '-ec', filled], { cwd: folder });
   expect(result.code, result.stdout + result.stderr).toBe(0);
   expect(result.stdout).toContain('github_runner_cluster');
+});
+
+const procedures = read('docs/operations.md')
+  .split(/^## /m)
+  .filter((section) => section.includes('| Before |'))
+  .map((section) => [section.split('\n')[0], section] as const);
+
+test.each(procedures)('the edits in "%s" are planned without a refusal', async (_, section) => {
+  const folder = await temporaryFolder('operations');
+  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  const repository = await GitRepository.create(folder);
+  const rows = [...section.matchAll(/^\| (?:Before|After)[^|]*\|([^|]*)\|([^|]*)\|$/gm)];
+  expect(rows.length).toBeGreaterThan(1);
+  let base: string | undefined;
+  for (const [, servers = '', agents = ''] of rows) {
+    const groups = `[server]\n${servers.trim()}\n[agent]\n${agents.trim()}\n`.replaceAll(', ', '\n');
+    const ref = await repository.commit({ 'hosts.ini': `${groups}[all:vars]\nfleet_role_enabled=true\n` });
+    if (base !== undefined) {
+      const { json } = await runHere({ mode: 'plan', repository: folder, ref, 'base-ref': base });
+      expect(json.clusters).toMatchObject([{ valid: true, refusals: [], servers: servers.trim().split(', ') }]);
+      expect(json.clusters[0]?.steps.length).toBeGreaterThan(0);
+    }
+    base = ref;
+  }
 });

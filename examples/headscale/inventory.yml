@@ -1,11 +1,11 @@
-# A fleet that runs its own Headscale in its own cluster. head-1 is where it starts: off the mesh, until Headscale answers.
+# Headscale runs inside this cluster. head-1 starts without the mesh until Headscale responds.
 github_runner_cluster:
   vars:
     fleet_role_enabled: true
     github_runner_cluster_tailnet_domain: mesh.example.net
     ansible_user: fleet
   hosts:
-    # Not by the mesh: that is not there before head-1 is.
+    # Public addresses, because the mesh is down until head-1 is up.
     head-1:
       ansible_host: 203.0.113.11
       github_runner_cluster_bootstrap: true

@@ -1,5 +1,4 @@
-# An inventory as k3s-ansible reads it: roles are the groups server and agent, and nothing in it is fleet-role's own but
-# the last line. Three servers survive the loss of one.
+# A k3s-ansible inventory. Only the last variable is specific to fleet-role.
 k3s_cluster:
   children:
     server:
@@ -15,10 +14,10 @@ k3s_cluster:
     ansible_port: 22
     ansible_user: fleet
     k3s_version: v1.33.4+k3s1
-    # fleet-role never reads the token; explain shows that it is set, and not what it is.
+    # explain shows that the token is set, but never its value.
     token: "{{ lookup('env', 'K3S_TOKEN') }}"
-    # k3s-ansible's default: the first server. Name a load balancer here, and every other node joins through it.
+    # k3s-ansible defaults to the first server. Set a load balancer's address to make nodes join through it.
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
     api_port: 6443
-    # Off: fleet-role plans and writes nothing.
+    # While this is false, fleet-role only previews changes.
     fleet_role_enabled: false

@@ -1,5 +1,4 @@
-# k3s from its install script, as systemd units; no containers. The user of the connection is not root. Where the
-# collection exadev.github_runner runs k3s natively, a host is an agent unless its own line says that it is a server.
+# k3s under systemd, with a non-root SSH user. As in exadev.github_runner, a native host is an agent by default.
 github_runner_cluster:
   vars:
     fleet_role_enabled: true

@@ -1,4 +1,4 @@
-# One server with SQLite and two agents: nothing to elect, and nothing to move. A lost server is restored from a backup.
+# One server on SQLite and two agents. A lost server must be restored from a backup.
 github_runner_cluster:
   vars:
     fleet_role_enabled: true

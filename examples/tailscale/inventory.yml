@@ -1,4 +1,4 @@
-# Six machines on one tailnet, all of them runners; the first three that may be are k3s servers. Append new ones at the end.
+# Six runner hosts on one tailnet. The first three are k3s servers, so append new hosts at the end.
 github_runner_cluster:
   hosts:
     mini-1: { github_runner_cluster_bootstrap: true }
@@ -6,5 +6,5 @@ github_runner_cluster:
     mini-3:
     mini-4:
     mini-5:
-    # Sleeps at night: never a server.
+    # This host sleeps at night and must never be a server.
     laptop-1: { github_runner_cluster_node_role: agent }

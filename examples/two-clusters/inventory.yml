@@ -1,4 +1,4 @@
-# Two clusters that know nothing of each other, in one inventory. group_vars says that each group is one.
+# Two independent clusters. group_vars marks each group as a cluster.
 all:
   children:
     berlin:

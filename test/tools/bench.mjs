@@ -1,12 +1,11 @@
-// npm run bench: how long the bundle takes to plan a fleet of thirty hosts, from its start to its answer. A person waits
-// for that, so it fails above a second and a half.
+// npm run bench: times an offline plan of 30 hosts, including process start-up. See docs/performance.md.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const MOST_SECONDS = 1.5;
+const MAX_SECONDS = 1.5;
 const RUNS = 5;
 
 const bundle = fileURLToPath(new URL('../../dist/index.js', import.meta.url));
@@ -32,14 +31,16 @@ try {
   git('init', '--quiet');
   const env = { PATH: process.env.PATH, HOME: folder, 'INPUT_BASE-REF': commit(3), INPUT_REF: commit(5) };
   const seconds = Array.from({ length: RUNS }, () => {
-    const begun = performance.now();
+    const started = performance.now();
     execFileSync(process.execPath, [bundle], { cwd: folder, env });
-    return (performance.now() - begun) / 1000;
+    return (performance.now() - started) / 1000;
   }).toSorted((a, b) => a - b);
   const median = seconds[Math.floor(RUNS / 2)];
-  console.log(`a plan of 30 hosts takes ${median.toFixed(2)} s (${seconds.map((each) => each.toFixed(2)).join(', ')})`);
-  if (median > MOST_SECONDS) {
-    console.error(`That is more than ${MOST_SECONDS} s.`);
+  console.log(
+    `Median time to plan 30 hosts: ${median.toFixed(2)} s (${seconds.map((each) => each.toFixed(2)).join(', ')})`,
+  );
+  if (median > MAX_SECONDS) {
+    console.error(`The median exceeds the limit of ${MAX_SECONDS} s.`);
     process.exitCode = 1;
   }
 } finally {

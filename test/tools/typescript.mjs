@@ -1,5 +1,5 @@
-// Imported first, it lets Node run the TypeScript of this repository: Node strips the types itself, and only the `.js` of
-// our own imports has to be mapped to the `.ts` that is there.
+// Preload with `node --import` to run this repository's TypeScript. Node.js strips the types, and this hook maps
+// relative `.js` imports to their `.ts` files.
 import { registerHooks } from 'node:module';
 
 registerHooks({

@@ -1,4 +1,4 @@
 github_runner_cluster_group: lisbon
-# Not taken over yet: fleet-role shows what its roles would be and writes nothing there.
+# Not adopted yet: fleet-role only previews changes.
 fleet_role_enabled: false
 github_runner_cluster_api_port: 16443

@@ -1,5 +1,4 @@
-// Writes the tables of inputs and outputs into README.md, from action.yml. With `--check` it only says whether they are
-// as they should be.
+// Generates the tables in docs/inputs.md from action.yml. With `--check`, fails if they are out of date instead.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'yaml';
 
@@ -10,28 +9,28 @@ const code = (text) => (text === '' ? '' : `\`${text}\``);
 
 const tables = {
   inputs: table(
-    ['input', 'default', 'what it says'],
+    ['Input', 'Default', 'Description'],
     ['---', '---', '---'],
     ...Object.entries(inputs).map(([name, input]) => [code(name), code(input.default), input.description]),
   ),
   outputs: table(
-    ['output', 'what it holds'],
+    ['Output', 'Description'],
     ['---', '---'],
     ...Object.entries(outputs).map(([name, output]) => [code(name), output.description]),
   ),
 };
 
-const now = read('README.md');
-let made = now;
+const current = read('docs/inputs.md');
+let generated = current;
 for (const [name, text] of Object.entries(tables)) {
-  made = made.replace(
+  generated = generated.replace(
     new RegExp(`(<!-- ${name} -->\n)[^]*?(\n<!-- /${name} -->)`),
     (_, begin, end) => begin + text + end,
   );
 }
-if (made !== now && process.argv[2] === '--check') {
-  console.error('README.md does not have the inputs and outputs of action.yml: run "npm run readme".');
+if (generated !== current && process.argv[2] === '--check') {
+  console.error('docs/inputs.md does not match action.yml. Run "npm run docs".');
   process.exitCode = 1;
-} else if (made !== now) {
-  writeFileSync(new URL('../../README.md', import.meta.url), made);
+} else if (generated !== current) {
+  writeFileSync(new URL('../../docs/inputs.md', import.meta.url), generated);
 }

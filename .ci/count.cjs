@@ -1,5 +1,5 @@
-// node count.cjs REPORT FAILURES: prints how many tests of vitest's JSON report passed and failed, and adds the names of
-// the failed ones to a file.
+// node count.cjs REPORT FAILURES: prints the passed and failed counts of a Vitest JSON report, and appends the names of
+// the failed tests to FAILURES.
 const { appendFileSync, readFileSync } = require('node:fs');
 
 const [report, failures] = process.argv.slice(2);

@@ -8,7 +8,7 @@ import type { ClusterJson } from './helpers/plan-schema.js';
 import { type RunHere, runHere } from './helpers/run-here.js';
 import { temporaryFolder } from './helpers/temporary.js';
 
-// Each fleet of examples/ is planned as it is, and after an edit that a reader would make.
+// Plans each example, both unchanged and after a typical edit.
 
 const EXAMPLES = fileURLToPath(new URL('../examples', import.meta.url));
 type Files = Readonly<Record<string, string>>;
@@ -29,7 +29,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-/** The plan of an edit of an example: `from` replaced by `to` in a file. */
+/** Plans an example after replacing `from` with `to` in each edited file. */
 async function planOf(
   example: string,
   edits: readonly (readonly [file: string, from: string, to: string])[],
@@ -54,11 +54,11 @@ const inputsOf = (example: string): Record<string, string> => (example === 'two-
 const fleets = readdirSync(EXAMPLES).filter((name) => name !== 'node');
 
 describe('every example', () => {
-  test('is there', () => {
+  test('is covered by this file', () => {
     expect(fleets.sort()).toEqual(['headscale', 'k3s-ansible', 'native', 'sqlite', 'tailscale', 'two-clusters']);
   });
 
-  test.each(fleets)('is a valid fleet that asks for nothing as it is, without a warning: %s', async (example) => {
+  test.each(fleets)('is valid and plans no changes or warnings: %s', async (example) => {
     const { verdict, json } = await planOf(example, [], inputsOf(example));
     expect(verdict).toMatchObject({ exitCode: 0, result: 'unchanged' });
     expect(json.clusters.length).toBeGreaterThan(0);
@@ -67,7 +67,7 @@ describe('every example', () => {
     }
   });
 
-  test.each(fleets)('says in a README what is special about it: %s', (example) => {
+  test.each(fleets)('has a README: %s', (example) => {
     expect(filesOf(example)['README.md']).toMatch(/^# \S/);
   });
 });
@@ -84,7 +84,7 @@ describe('tailscale', () => {
     });
   });
 
-  test('moves a server as its README says: three votes become four before they become three', async () => {
+  test('moves a server as its README describes, with 3, then 4, then 3 voters', async () => {
     const readme = filesOf('tailscale')['README.md'] ?? '';
     const lines = [...readme.matchAll(/^ {4}(mini-\d): (\{.*\})$/gm)].map(([, host, vars]) => [host, vars] as const);
     expect(lines).toHaveLength(2);
@@ -112,7 +112,7 @@ describe('headscale', () => {
     ]);
   });
 
-  test('takes in one more agent', async () => {
+  test('adds an agent', async () => {
     const last = '    work-2: {';
     const { cluster } = await planOf('headscale', [
       [
@@ -128,7 +128,7 @@ describe('headscale', () => {
 });
 
 describe('native', () => {
-  test('has native hosts that are reached by sudo, joined by their addresses', async () => {
+  test('uses sudo on every host, and IP addresses in join URLs', async () => {
     const { cluster } = await planOf('native', []);
     for (const host of cluster.hosts) {
       expect(host).toMatchObject({ runtime: 'native', connection: { user: 'fleet', become: true } });
@@ -139,7 +139,7 @@ describe('native', () => {
 });
 
 describe('two-clusters', () => {
-  test('plans each by itself: an edit of one leaves the other alone', async () => {
+  test('plans each cluster independently', async () => {
     const edit = ['inventory.yml', '        berlin-4:\n', '        berlin-4:\n        berlin-5:\n'] as const;
     const { verdict, json } = await planOf('two-clusters', [edit], GROUPS);
     expect(verdict).toMatchObject({ exitCode: 0, result: 'planned' });
@@ -153,7 +153,7 @@ describe('two-clusters', () => {
 });
 
 describe('sqlite', () => {
-  test('has one server, and agents that come and go', async () => {
+  test('adds and removes agents while keeping its single server', async () => {
     const { verdict, cluster } = await planOf('sqlite', [['inventory.yml', '    nuc-3:\n', '    nuc-4:\n']]);
     expect(verdict).toMatchObject({ exitCode: 0, result: 'planned' });
     expect(cluster).toMatchObject({ datastore: 'sqlite', servers: ['nuc-1'] });

@@ -1,18 +1,18 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 
-/** What one runs while working: under a minute on two cores. */
+/** The fast suite, which must stay under a minute on two cores. */
 export default defineConfig({
   test: {
     root: fileURLToPath(new URL('..', import.meta.url)),
     include: ['test/**/*.test.ts'],
-    // The default leaves one of two cores alone, and much of it waits for processes.
+    // The default would use only one of two cores, although many tests just wait for subprocesses.
     maxWorkers: 2,
-    // Files share what they load. A test that changes the environment or the clock changes it back.
+    // Test files share loaded modules. A test that changes the environment or the clock must restore it.
     isolate: false,
-    // The default of five seconds is not enough for three git processes on a machine that does something else as well.
+    // Tests that run git can exceed the default five seconds on a busy machine.
     testTimeout: 30_000,
-    // It imports JSON in a way that only bundlers take.
+    // This package imports JSON in a way that only bundlers support.
     server: { deps: { inline: ['@actions/workflow-parser'] } },
   },
 });

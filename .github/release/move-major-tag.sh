@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Moves the major tag to a release: v1 to the commit of v1.4.2. It is a tag without a release, so that it may move.
-# Usage: move-major-tag.sh vX.Y.Z, with GITHUB_TOKEN, GITHUB_SERVER_URL and GITHUB_REPOSITORY.
+# move-major-tag.sh vX.Y.Z: points the tag vX at that release. vX has no GitHub release, so it can be moved. Needs
+# GITHUB_TOKEN, GITHUB_SERVER_URL and GITHUB_REPOSITORY.
 set -euo pipefail
 
 tag=${1:?the tag of the release}
@@ -8,7 +8,7 @@ tag=${1:?the tag of the release}
 major=v${BASH_REMATCH[1]}
 
 git tag --force "$major" "$tag^{commit}"
-# By a header of this one command: a token in a URL would be in error messages, and one in the config would stay there.
+# Send the token in a header. In the URL it would appear in errors, and in the git config it would persist.
 authorization=$(printf 'x-access-token:%s' "$GITHUB_TOKEN" | base64 --wrap=0)
 export GIT_CONFIG_COUNT=1
 export GIT_CONFIG_KEY_0="http.$GITHUB_SERVER_URL/.extraheader"

@@ -1,5 +1,5 @@
-// What a release is: Conventional Commits decide its number; it has a changelog, the tag vX.Y.Z, and the major tag.
-// An absolute path, because semantic-release looks for plugins beside the file that names them.
+// Conventional Commits determine the version. A release updates the changelog, tags vX.Y.Z and moves the major tag.
+// Pass this file by absolute path, so that semantic-release resolves the plugins next to it.
 export default {
   branches: ['main'],
   // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in

@@ -1,5 +1,5 @@
 name: CI
-# A push to main is checked by release.yml, which calls this and releases only what passed.
+# For pushes to main, release.yml calls this workflow before it releases.
 on:
   pull_request:
   merge_group:

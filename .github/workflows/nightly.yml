@@ -37,5 +37,5 @@ jobs:
         run: bash .github/delegate-cgroups.sh /sys/fs/cgroup
       - name: Install
         run: bash .ci/install.sh && npm ci --no-audit --no-fund
-      - name: Run it
+      - name: Run the check
         run: npm run "$COMMAND"

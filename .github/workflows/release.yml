@@ -3,7 +3,7 @@ on:
   push:
     branches: [main]
 permissions: {}
-# Releases follow each other; one that has begun is not cut off.
+# Releases run one at a time and are never cancelled once started.
 concurrency:
   group: release
   cancel-in-progress: false
@@ -30,13 +30,13 @@ jobs:
       - uses: actions/setup-node@2028fbc5c25fe9cf00d9f06a71cc4710d4507903 # v6.0.0
         with:
           node-version: 24
-      - name: dist/ is what the source builds
+      - name: Check that dist/ is up to date
         run: |
           npm ci --no-audit --no-fund
           npm run check-dist
-      - name: semantic-release, as its own lock file has it
+      - name: Install semantic-release
         run: npm ci --no-audit --no-fund --ignore-scripts --prefix .github/release
-      - name: Release what the commits say
+      - name: Publish the release
         env:
           GITHUB_TOKEN: ${{ github.token }}
         run: .github/release/node_modules/.bin/semantic-release --extends "$PWD/.github/release/release.config.mjs"

@@ -10,15 +10,15 @@ import { temporaryFolder } from './temporary.js';
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 export interface RunActionOptions {
-  /** By the names of action.yml. */
+  /** Keyed by the input names in action.yml. */
   readonly inputs?: Readonly<Record<string, string>>;
-  /** Without an event the bundle runs as outside GitHub: given inputs and the files for outputs and summary. */
+  /** Without an event, the bundle runs as it does outside GitHub, with only the inputs and the output files. */
   readonly event?: ActionEvent;
-  /** What `${{ github.token }}` in action.yml stands for. Default: full-token. */
+  /** The value of `${{ github.token }}`. Default: full-token. */
   readonly token?: string;
   readonly serverUrl?: string;
   readonly apiUrl?: string;
-  /** Kills main once this gives true of its log so far, as a runner that died; the post step then runs. */
+  /** Kills the main step once its log satisfies this predicate. The post step still runs. */
   readonly killWhen?: (log: string) => boolean;
 }
 
@@ -32,12 +32,12 @@ export interface WorkflowAnnotation {
 export interface ActionResult {
   /** Null when main was killed. */
   readonly exitCode: number | null;
-  /** Standard output and standard error as they came, workflow commands included. */
+  /** Interleaved standard output and standard error, including workflow commands. */
   readonly log: string;
   readonly annotations: readonly WorkflowAnnotation[];
   readonly summary: string;
   readonly outputs: Readonly<Record<string, string>>;
-  /** Paths of what lies in RUNNER_TEMP in the end. */
+  /** The paths left in RUNNER_TEMP after the run. */
   readonly leftInTemp: readonly string[];
 }
 
@@ -51,7 +51,7 @@ export async function runAction(options: RunActionOptions): Promise<ActionResult
     const names = ['GITHUB_OUTPUT', 'GITHUB_STEP_SUMMARY', ...(options.event === undefined ? [] : ['GITHUB_STATE'])];
     for (const name of names) await writeFile(file(name), '');
     const environment = {
-      // Without the folders that npm adds: a runner has none of this repository's tools on its PATH.
+      // Omit the directories that npm adds: a runner does not have this repository's tools on its PATH.
       PATH: (process.env.PATH ?? '').replaceAll(/[^:]*node_modules[^:]*:/g, ''),
       HOME: base,
       RUNNER_TEMP: temp,

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 
-/** What a finished command left behind. `code` is null when a signal ended it. */
+/** `code` is null if a signal terminated the command. */
 export interface CommandResult {
   readonly code: number | null;
   readonly stdout: string;
@@ -12,11 +12,11 @@ export interface CommandOptions {
   /** Added to the environment of the test. */
   readonly env?: Readonly<Record<string, string>>;
   readonly input?: string | Uint8Array;
-  /** Milliseconds until the command is killed; 60,000 unless told. */
+  /** Milliseconds until the command is killed. Default: 60,000. */
   readonly timeout?: number;
 }
 
-/** Runs a program without a shell and gives its result whatever its exit status. Throws when it cannot be started. */
+/** Runs a program without a shell and returns its result for any exit code. Throws if it cannot be started. */
 export function tryCommand(
   program: string,
   args: readonly string[],
@@ -54,7 +54,7 @@ export async function command(program: string, args: readonly string[], options:
   return result.stdout;
 }
 
-/** Waits until `condition` holds, asking every 20 ms; throws with `what` after `timeout` milliseconds. */
+/** Polls `condition` every 20 ms. Throws an error that names `what` after `timeout` milliseconds. */
 export async function until(
   what: string,
   condition: () => boolean | Promise<boolean>,
@@ -62,7 +62,7 @@ export async function until(
 ): Promise<void> {
   const end = Date.now() + timeout;
   while (!(await condition())) {
-    if (Date.now() > end) throw new Error(`waited ${timeout} ms in vain: ${what}`);
+    if (Date.now() > end) throw new Error(`Timed out after ${timeout} ms: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }

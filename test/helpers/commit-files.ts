@@ -1,6 +1,6 @@
 import type { CommitFiles, FindInputs } from '../../src/fleet/read-fleet.js';
 
-/** What a run without inputs says of where the inventory is. */
+/** The discovery settings of a run without inputs. */
 export const NO_INPUTS: FindInputs = {
   inventory: null,
   vaultPassword: null,

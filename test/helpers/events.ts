@@ -1,10 +1,10 @@
 import type { Payload } from '../../src/github/events.js';
 
-/** What the runner knows of the event that started a workflow of `octo/fleet`. */
+/** An event that triggers a workflow in `octo/fleet`. */
 export interface ActionEvent {
   /** GITHUB_EVENT_NAME */
   readonly name: string;
-  /** What is read of the file at GITHUB_EVENT_PATH. */
+  /** The content of the file at GITHUB_EVENT_PATH. */
   readonly payload: Payload;
   /** GITHUB_SHA */
   readonly sha: string;
@@ -14,7 +14,7 @@ export interface ActionEvent {
 
 const repository = { default_branch: 'main' };
 
-/** A push to a branch or tag; `before: null` is a new one. GitHub runs the workflow of a deleted branch as well. */
+/** A push to a branch or tag. `before: null` creates the ref. GitHub also runs workflows for a deleted branch. */
 export function pushEvent(given: {
   readonly before: string | null;
   readonly after: string;
@@ -26,7 +26,7 @@ export function pushEvent(given: {
   return { name: 'push', payload, sha: id, ref };
 }
 
-/** A pull request from a branch, or from a fork where `headRepository` is another one; null: it is gone. */
+/** A pull request. Set `headRepository` to another repository for a fork, or to null for a deleted fork. */
 export function pullRequestEvent(given: {
   readonly headSha: string;
   readonly baseSha: string;
@@ -40,7 +40,7 @@ export function pullRequestEvent(given: {
     head: { sha: headSha, repo: headRepository === null ? null : { full_name: headRepository } },
     base: { sha: baseSha, ref: 'main', repo: { full_name: 'octo/fleet' } },
   };
-  // The commit is a merge that GitHub made for the run.
+  // GITHUB_SHA is the merge commit that GitHub creates for the run.
   return { name, payload: { action, pull_request: pull, repository }, sha: 'e'.repeat(40), ref: 'refs/pull/7/merge' };
 }
 
@@ -49,7 +49,7 @@ export function mergeGroupEvent(headSha: string, baseSha: string): ActionEvent {
   return { name: 'merge_group', payload: { merge_group: { base_sha: baseSha }, repository }, sha: headSha, ref };
 }
 
-/** An event that says nothing but where it happened, such as one by hand. */
+/** An event without a specific payload, such as a manual dispatch. */
 export function plainEvent(name: string, sha: string, ref = 'refs/heads/main'): ActionEvent {
   return { name, payload: { repository }, sha, ref };
 }
@@ -59,7 +59,7 @@ export function scheduleEvent(sha: string): ActionEvent {
   return { name: 'schedule', payload: {}, sha, ref: 'refs/heads/main' };
 }
 
-/** The environment that GitHub gives a run of this event, but for where GitHub itself is. */
+/** The environment variables that GitHub sets for this event, except the server URLs. */
 export function environmentOf({ name, sha, ref }: ActionEvent): Record<string, string> {
   return {
     GITHUB_ACTIONS: 'true',

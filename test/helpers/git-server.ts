@@ -6,22 +6,22 @@ import { join } from 'node:path';
 import { command, tryCommand } from './command.js';
 import { temporaryFolder } from './temporary.js';
 
-/** A file's text or bytes; a link (read from git, never followed); a program; or null: the file is removed. */
+/** Text, bytes, a symbolic link or an executable. Null deletes the file. */
 export type FileContent = string | Uint8Array | { readonly link: string } | { readonly executable: string } | null;
 
 export interface CommitOptions {
   /** Branch that moves to the new commit. Default: main. */
   readonly branch?: string;
-  /** First parent. Default: the branch's tip, or none when the branch does not exist. `null`: a commit without parent. */
+  /** The first parent. Default: the branch's tip, if any. Null creates a root commit. */
   readonly from?: string | null;
-  /** Further parents: a merge commit. */
+  /** Additional parents, for a merge commit. */
   readonly merge?: readonly string[];
   readonly message?: string;
 }
 
 /** A real bare git repository in a directory of its own. */
 export class GitRepository {
-  /** The bare repository: what `INPUT_REPOSITORY` and `GitHubServer.addRepository` take. */
+  /** The path of the bare repository, usable as `INPUT_REPOSITORY`. */
   readonly dir: string;
   #commits = 0;
 
@@ -29,7 +29,7 @@ export class GitRepository {
     this.dir = dir;
   }
 
-  /** Makes an empty repository; it may be fetched by any SHA and with filters, as GitHub allows. */
+  /** Creates an empty repository. As on GitHub, clients may fetch any SHA and use filters. */
   static async create(dir: string): Promise<GitRepository> {
     await mkdir(dir, { recursive: true });
     await command('git', ['init', '-q', '--bare', '-b', 'main', dir]);
@@ -49,10 +49,7 @@ export class GitRepository {
     return (await command('git', ['-C', this.dir, ...args])).replace(/\n$/, '');
   }
 
-  /**
-   * Commits `files` over the parent's tree and gives the new SHA. Times count up from a fixed start, so that the same
-   * commits have the same SHAs every time.
-   */
+  /** Commits `files` on top of the parent's tree and returns the SHA. Fixed timestamps make SHAs reproducible. */
   async commit(files: Readonly<Record<string, FileContent>>, options: CommitOptions = {}): Promise<string> {
     const branch = options.branch ?? 'main';
     const tip = await tryCommand('git', ['-C', this.dir, 'rev-parse', '--verify', '-q', `refs/heads/${branch}`]);
@@ -63,14 +60,14 @@ export class GitRepository {
       const bytes = typeof content === 'string' ? Buffer.from(content) : content;
       parts.push(`data ${bytes.length}\n`, bytes, '\n');
     };
-    // Without a parent the branch starts anew, also when it exists.
+    // A root commit resets an existing branch.
     if (from === null) parts.push(`reset refs/heads/${branch}\n`);
     parts.push(`commit refs/heads/${branch}\ncommitter Fleet <fleet@example.com> ${time} +0000\n`);
     data(options.message ?? `Commit ${this.#commits}`);
     if (from !== null) parts.push(`from ${from}\n`);
     for (const parent of options.merge ?? []) parts.push(`merge ${parent}\n`);
     for (const [path, content] of Object.entries(files)) {
-      // git's own quoting: a JSON string is a C string for what file names hold here.
+      // git expects C-style quoting, which matches JSON for the file names in these tests.
       const name = JSON.stringify(path);
       if (content === null) {
         parts.push(`D ${name}\n`);
@@ -91,7 +88,7 @@ export class GitRepository {
     return this.git('rev-parse', `refs/heads/${branch}`);
   }
 
-  /** Moves a branch (a force push) or makes it. */
+  /** Creates or force-updates a branch. */
   async setBranch(branch: string, sha: string): Promise<void> {
     await this.git('update-ref', `refs/heads/${branch}`, sha);
   }
@@ -107,7 +104,7 @@ export interface GitRequest {
   readonly headers: Readonly<Record<string, string>>;
   /** User and password of basic authentication, or null. */
   readonly credentials: { readonly user: string; readonly password: string } | null;
-  /** Body of a POST: protocol lines such as `want SHA`; gunzipped by nobody. */
+  /** The raw POST body, with protocol lines such as `want SHA`. It is not decompressed. */
   readonly body: Buffer;
   status: number;
 }
@@ -115,9 +112,8 @@ export interface GitRequest {
 export type GitBehaviour = { readonly status: number } | 'reset' | 'hang';
 
 /**
- * Serves real repositories over HTTP by `git http-backend`, at `/OWNER/NAME` with or without `.git`, as GitHub does:
- * protocol v2, fetch by SHA, no push. Without the token (basic authentication with user `x-access-token`) it answers
- * 401, with another one too.
+ * Serves repositories at `/OWNER/NAME[.git]` with `git http-backend`: protocol v2, fetch by SHA, no push. Responds with
+ * 401 unless the request has basic authentication as `x-access-token` with a valid token.
  */
 export class GitServer {
   readonly requests: GitRequest[] = [];
@@ -146,17 +142,17 @@ export class GitServer {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** Makes an empty repository `owner/name` that this server serves. */
+  /** Creates and serves the empty repository `owner/name`. */
   createRepository(fullName: string): Promise<GitRepository> {
     return GitRepository.create(join(this.#root, `${fullName.toLowerCase()}.git`));
   }
 
-  /** The next request whose URL matches meets `behaviour`. */
+  /** Applies `behaviour` to the next request with a matching URL. */
   onNext(url: RegExp, behaviour: GitBehaviour): void {
     this.#scripts.push({ path: url, behaviour });
   }
 
-  /** Ends the server and removes its repositories. */
+  /** Stops the server and removes its repositories. */
   async close(): Promise<void> {
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
     this.#server.closeAllConnections();
@@ -202,7 +198,7 @@ export class GitServer {
     }
     const target = new URL(record.url, 'http://localhost');
     const path = /^\/([\w.-]+)\/([\w.-]+?)(?:\.git)?\/(info\/refs|git-upload-pack)$/.exec(target.pathname);
-    // Smart protocol and reading only, as GitHub: no loose files, no push.
+    // Allow only fetches over the smart protocol.
     if (path === null || (path[3] === 'info/refs' && target.searchParams.get('service') !== 'git-upload-pack')) {
       end(403, 'Please upgrade your git client.\n');
       return;
@@ -212,7 +208,7 @@ export class GitServer {
     response.writeHead(answer.status, answer.headers).end(answer.body);
   }
 
-  /** Runs git's own CGI program and takes its answer apart. */
+  /** Runs git's CGI program and parses its response. */
   #backend(
     record: GitRequest,
     path: string,
@@ -252,7 +248,7 @@ export class GitServer {
           if (name === 'status') status = Number.parseInt(line.slice(colon + 1), 10);
           else if (colon > 0) headers[name] = line.slice(colon + 1).trim();
         }
-        if (gap < 0) reject(new Error('git http-backend gave no answer'));
+        if (gap < 0) reject(new Error('git http-backend returned no response'));
         else resolve({ status, headers, body: output.subarray(gap + 4) });
       });
     });

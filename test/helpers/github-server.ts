@@ -1,10 +1,10 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-// What fleet-role uses of GitHub's REST API, with the limits that GitHub holds a client to. That requests have the right
-// form is what Octokit's types say.
+// A stand-in for the GitHub REST endpoints that fleet-role uses. It enforces GitHub's limits, and leaves the shape of
+// requests to Octokit's types.
 
-/** What a job's token may do, and that of a fork's or of Dependabot's pull request. */
+/** The permissions of a normal job token, and of the token for a fork or Dependabot pull request. */
 const TOKENS: ReadonlyMap<string, { readonly writes: boolean }> = new Map([
   ['full-token', { writes: true }],
   ['read-token', { writes: false }],
@@ -28,7 +28,7 @@ interface Annotation {
   readonly message: string;
 }
 
-/** What a client sends for a check run, and for an issue. */
+/** The request bodies for check runs and issues. */
 interface CheckRunBody {
   readonly name?: string;
   readonly head_sha?: string;
@@ -60,7 +60,7 @@ export interface CheckRun {
   title: string;
   summary: string;
   app: typeof ACTIONS_APP;
-  /** Of all requests together: GitHub appends them. */
+  /** Accumulated over all requests, because GitHub appends annotations. */
   readonly annotations: Annotation[];
   /** The body of each request, in order. */
   readonly history: CheckRunBody[];
@@ -85,7 +85,7 @@ export class GitHubServer {
   readonly checkRuns: CheckRun[] = [];
   readonly pulls: PullRequest[] = [];
   readonly issues: Issue[] = [];
-  /** What GitHub would not have taken. */
+  /** Requests that GitHub would have rejected. */
   readonly violations: string[] = [];
   #faults: { readonly method: string; readonly answer: Answer; left: number }[] = [];
   readonly #server = createServer(async (request, response) => {
@@ -116,12 +116,12 @@ export class GitHubServer {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** The next `times` requests of this method get this answer, and nothing is done. */
+  /** The next `times` requests with this method get this response and have no effect. */
   fail(method: string, status: number, message: string, times = 1): void {
     this.#faults.push({ method, answer: { status, body: { message } }, left: times });
   }
 
-  /** Forgets what was asked and made. */
+  /** Clears the recorded requests and the created objects. */
   reset(): void {
     for (const list of [this.requests, this.checkRuns, this.pulls, this.issues, this.violations]) list.length = 0;
     this.#faults = [];
@@ -132,7 +132,7 @@ export class GitHubServer {
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
-  // biome-ignore lint/suspicious/noExplicitAny: Octokit's types say what a body is
+  // biome-ignore lint/suspicious/noExplicitAny: Octokit's types check the request body
   #answer(method: string, path: string, body: any, writes: boolean): Answer {
     const [, commit, list] = /^\/repos\/[^/]+\/[^/]+\/commits\/(\w+)\/(pulls|check-runs)$/.exec(path) ?? [];
     if (list === 'pulls') {

@@ -5,7 +5,7 @@ import { Inventory } from '../../src/inventory/inventory.js';
 import type { Value } from '../../src/inventory/value.js';
 import { NO_INPUTS } from './commit-files.js';
 
-/** Variables as a test writes them; the collection's stand without their prefix. */
+/** Inventory variables. The collection's variables are written without their prefix. */
 export type Variables = Readonly<Record<string, Value>>;
 
 export interface InventorySketch {
@@ -15,8 +15,8 @@ export interface InventorySketch {
 }
 
 /**
- * The text of an inventory, with every line where a test can count it: the variables of the first group from line 2 on,
- * its hosts on the lines 10, 20, 30 …, the variables of a host right below it, one a line.
+ * Builds an inventory with predictable line numbers. The first group's variables start on line 2, and its hosts are on
+ * lines 10, 20, 30 and so on. Each host's variables follow it, one per line.
  */
 export function inventoryText(...sketches: readonly InventorySketch[]): string {
   const lines: string[] = [];
@@ -46,13 +46,13 @@ export function inventoryText(...sketches: readonly InventorySketch[]): string {
     .join('\n')}}`;
 }
 
-/** An inventory of these groups, read as any other. */
+/** Parses an inventory of these groups with the production reader. */
 export function sketchInventory(...sketches: readonly InventorySketch[]): Inventory {
   const files = new Map([['inventory.yml', Buffer.from(inventoryText(...sketches))]]);
   return new Inventory(['inventory.yml'], new CommitReader(files, null));
 }
 
-/** What a commit with these groups declares: each of them is a cluster. */
+/** Reads a fleet in which each of these groups is a cluster. */
 export function fleetOf(commit: string, ...sketches: readonly InventorySketch[]): Fleet {
   const clusterGroups = sketches.map(({ group = 'github_runner_cluster' }) => group);
   const { clusters } = declareClusters(sketchInventory(...sketches), { ...NO_INPUTS, clusterGroups });

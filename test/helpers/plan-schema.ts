@@ -13,7 +13,7 @@ const schema = JSON.parse(
 const ajv = new Ajv2020({ allErrors: true, strict: true, strictTypes: false });
 const validate = ajv.compile<PlanJson>(schema);
 
-/** The output `plan`, as far as tests read it. */
+/** The fields of the `plan` output that tests use. */
 export interface PlanJson {
   readonly mode: string;
   readonly base: string | null;
@@ -35,9 +35,9 @@ export interface ClusterJson
   readonly notes: readonly Note[];
 }
 
-/** The plan in the output `plan`, or in what becomes it. Throws unless it is one by `docs/plan.schema.json`. */
+/** Returns the `plan` output after validating it against docs/plan.schema.json. */
 export function validPlan(output: unknown): PlanJson {
   const json: unknown = JSON.parse(typeof output === 'string' ? output : JSON.stringify(output));
   if (validate(json)) return json;
-  throw new Error(`not a plan by docs/plan.schema.json: ${ajv.errorsText(validate.errors)}`);
+  throw new Error(`The plan does not match docs/plan.schema.json: ${ajv.errorsText(validate.errors)}`);
 }

@@ -1,6 +1,6 @@
 import type { Logger } from '../../src/log.js';
 
-/** Keeps what a person would see; debug lines apart. */
+/** Records log output, with debug lines kept separately. */
 export class RecordingLogger implements Logger {
   readonly lines: string[] = [];
   readonly debugLines: string[] = [];

@@ -13,14 +13,11 @@ export interface RunHere {
   readonly report: RunReport;
   readonly verdict: Verdict;
   readonly json: PlanJson;
-  /** What was to be kept out of the log. */
+  /** The secrets that the run registered for masking. */
   readonly masked: readonly string[];
 }
 
-/**
- * One run as outside GitHub, in this process: inputs by the names of action.yml, real git, nobody told. Throws the error
- * that a run would report.
- */
+/** Runs fleet-role in this process, with real git and without GitHub. Errors are thrown instead of reported. */
 export async function runHere(inputs: Readonly<Record<string, string>>): Promise<RunHere> {
   const settings = readSettings((name) => inputs[name] ?? '');
   const event = readEvent({}, {}, settings);

@@ -9,9 +9,9 @@ export interface RunnerFiles {
   readonly summary: string;
 }
 
-/** The files of the runner that a step writes to, named by the environment and empty at the begin of each test. */
+/** Provides the runner's command files through the environment, and empties them before each test. */
 export function useRunnerFiles(): RunnerFiles {
-  // The same folder for all tests of a process: `@actions/core` asks for the path of the summary only once.
+  // All tests in a process share one directory, because `@actions/core` caches the summary path.
   const folder = join(tmpdir(), `fleet-role-runner-${process.pid}`);
   const path = (name: string): string => join(folder, name);
   beforeEach(() => {

@@ -7,21 +7,21 @@ import { temporaryFolder } from './temporary.js';
 import type { TestUser } from './test-user.js';
 
 export interface SshdOptions {
-  /** Loopback addresses, each a host of its own to the client. Default: 127.0.0.1. */
+  /** Loopback addresses, which the client treats as separate hosts. Default: 127.0.0.1. */
   readonly addresses?: readonly string[];
-  /** Who may log in. */
+  /** The users that may log in. */
   readonly users: readonly TestUser[];
-  /** What the login shell prints before every command, as badly kept hosts do. */
+  /** Text that the login shell prints before every command, to simulate a noisy profile. */
   readonly banner?: string;
   /** Further lines for sshd_config. */
   readonly config?: readonly string[];
 }
 
 export interface SshCommand {
-  /** The address that was asked, and the client's port: one connection. */
+  /** The server address and the client port together identify a connection. */
   readonly address: string;
   readonly clientPort: number;
-  /** As the client sent it. */
+  /** The command exactly as the client sent it. */
   readonly command: string;
 }
 
@@ -55,7 +55,7 @@ export class Sshd {
 
   static async start(options: SshdOptions): Promise<Sshd> {
     const dir = await temporaryFolder('sshd');
-    // sshd reads the key list, and the shell writes the log, as the user who logs in.
+    // The login user must be able to read the authorized keys and write the command log.
     await chmod(dir, 0o755);
     await writeFile(join(dir, 'commands'), '');
     await chmod(join(dir, 'commands'), 0o666);
@@ -67,17 +67,17 @@ export class Sshd {
     return sshd;
   }
 
-  /** Lines for `ssh-known-hosts`, one an address, with the present host key. */
+  /** The value for `ssh-known-hosts`: one line per address, with the current host key. */
   get knownHosts(): string {
     return this.addresses.map((address) => `[${address}]:${this.port} ${this.#hostKey}\n`).join('');
   }
 
-  /** `SHA256:…` of the present host key. */
+  /** The `SHA256:…` fingerprint of the current host key. */
   get fingerprint(): string {
     return this.#fingerprint;
   }
 
-  /** Makes a new host key and restarts: whoever kept the old `knownHosts` sees a changed key. */
+  /** Restarts with a new host key, which invalidates earlier `knownHosts` values. */
   async changeHostKey(): Promise<void> {
     await this.pause();
     await this.#makeHostKey();
@@ -98,8 +98,8 @@ export class Sshd {
       ended = true;
     });
     await until('sshd listens', async () => {
-      if (ended) throw new Error(`sshd does not start:\n${await this.log()}`);
-      // Of this start: the log is appended to.
+      if (ended) throw new Error(`sshd failed to start:\n${await this.log()}`);
+      // The log also contains earlier starts, which must not count.
       const starts = (await this.log()).split('Server listening on').length - 1;
       return starts >= this.#starts + this.addresses.length;
     });
@@ -116,19 +116,19 @@ export class Sshd {
     const children = await command('ps', ['-o', 'pid=', '--ppid', String(child.pid)]).catch(() => '');
     child.kill('SIGTERM');
     await exited;
-    // The sessions are processes of their own and outlive the listener.
+    // Sessions are separate processes and outlive the listener.
     for (const pid of children.split('\n').map(Number)) {
       if (pid > 0) {
         try {
           process.kill(pid, 'SIGKILL');
         } catch {
-          // It ended by itself.
+          // The session has already exited.
         }
       }
     }
   }
 
-  /** Ends it for good and removes its keys and logs. */
+  /** Stops sshd and removes its keys and logs. */
   async close(): Promise<void> {
     await this.pause();
     await rm(this.#dir, { recursive: true, force: true });
@@ -139,7 +139,7 @@ export class Sshd {
     return readFile(join(this.#dir, 'log'), 'utf8').catch(() => '');
   }
 
-  /** Every command that a login shell got, in order. */
+  /** Every command that a login shell received, in order. */
   async commands(address?: string): Promise<SshCommand[]> {
     const text = await readFile(join(this.#dir, 'commands'), 'utf8').catch(() => '');
     return text
@@ -176,9 +176,9 @@ export class Sshd {
     return found;
   }
 
-  /** Forgets the connections and commands seen so far. */
+  /** Clears the recorded connections and commands. */
   async forget(): Promise<void> {
-    // Emptied and not removed: sshd keeps its log open for appending.
+    // Truncate instead of deleting, because sshd keeps its log open.
     await writeFile(join(this.#dir, 'log'), '');
     await writeFile(join(this.#dir, 'commands'), '');
     this.#starts = 0;
@@ -212,7 +212,7 @@ export class Sshd {
       'KbdInteractiveAuthentication no',
       'PrintMotd no',
       'UseDNS no',
-      // Many hosts are one sshd here; its own limits must not look like a host's failure.
+      // One sshd serves many hosts, so its connection limits must not cause failures.
       'MaxStartups 500:30:1000',
       'MaxSessions 100',
       ...(this.#options.config ?? []),
@@ -221,7 +221,7 @@ export class Sshd {
   }
 }
 
-/** A port of an address that takes connections and never says a word: a host that hangs. */
+/** Simulates a hung host: accepts connections and never responds. */
 export async function silentHost(address = '127.0.0.1'): Promise<{ port: number; close(): Promise<void> }> {
   const open = new Set<Socket>();
   const server = createServer((socket) => {
@@ -253,7 +253,7 @@ export async function freePort(addresses: readonly string[] = ['127.0.0.1']): Pr
       }
       return port;
     } catch {
-      // Taken on one of the addresses: another port.
+      // The port is in use on one of the addresses. Try another.
     } finally {
       await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
     }

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 let swept: Promise<void> | undefined;
 
 /**
- * A new folder below the system's temporary one, whose name says which process made it. Whoever asks removes it; what
- * test runs that were killed left behind is removed by the next one.
+ * Creates a temporary directory whose name contains the process ID. The caller removes it. Directories left by killed
+ * test runs are removed by the next run.
  */
 export async function temporaryFolder(kind: string): Promise<string> {
   swept ??= sweep();
@@ -14,7 +14,7 @@ export async function temporaryFolder(kind: string): Promise<string> {
   return mkdtemp(join(tmpdir(), `fleet-${kind}-${process.pid}-`));
 }
 
-/** Whether a process of this id runs. */
+/** Whether a process with this ID is running. */
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
@@ -28,7 +28,7 @@ async function sweep(): Promise<void> {
   for (const name of await readdir(tmpdir())) {
     const pid = /^fleet-[a-z]+-(\d+)-\w{6}$/.exec(name)?.[1];
     if (pid === undefined || isAlive(Number(pid))) continue;
-    // What cannot be removed, such as the folder of an engine that still runs, is not what this run tests.
+    // Cleanup is best effort: a running Docker Engine may still use the directory.
     await rm(join(tmpdir(), name), { recursive: true, force: true }).catch(() => {});
   }
 }

@@ -5,8 +5,8 @@ import { command, tryCommand } from './command.js';
 import { isAlive, temporaryFolder } from './temporary.js';
 
 /**
- * The login shell of a test user: notes each command in the log that sshd's SetEnv names, prints the banner of a noisy
- * host when there is one, then is /bin/sh. A shell and not a ForceCommand, so that sshd hands over the command unchanged.
+ * A test user's login shell. It logs each command to the file named by sshd's SetEnv, prints the optional banner and
+ * runs /bin/sh. Unlike a ForceCommand, a login shell receives the command unchanged.
  */
 const SHELL = `#!/bin/sh
 if [ -n "\${FLEET_TEST_LOG:-}" ]; then
@@ -21,16 +21,13 @@ exec /bin/sh "$@"
 `;
 
 export interface TestUserOptions {
-  /**
-   * true (default): a second name of root, so that it may use docker and reach what the test made. false: an ordinary
-   * user in the docker group.
-   */
+  /** True (default): an alias of root, with access to the test's files. False: a normal user in the docker group. */
   readonly root?: boolean;
-  /** What sudo does for an ordinary user. Default: `nopasswd`. */
+  /** The sudo policy of a non-root user. Default: `nopasswd`. */
   readonly sudo?: 'nopasswd' | 'password' | 'none';
 }
 
-/** A throw-away account of this machine with a home directory of its own. Needs root. */
+/** A temporary local account with its own home directory. Needs root. */
 export class TestUser {
   readonly name: string;
   readonly home: string;
@@ -55,7 +52,7 @@ export class TestUser {
     await chmod(user.#base, 0o755);
     await writeFile(shell, SHELL, { mode: 0o755 });
     await mkdir(user.home, { mode: 0o755 });
-    // The password '*' matches nothing and, unlike useradd's '!', is no locked account, which sshd would refuse.
+    // The hash '*' matches no password. useradd's default '!' would lock the account, and sshd would reject it.
     const args = ['-M', '-d', user.home, '-s', shell, '-p', '*'];
     if (root) args.push('-o', '-u', '0', '-g', '0');
     else args.push('-U', '-G', 'docker');
@@ -70,7 +67,7 @@ export class TestUser {
     return user;
   }
 
-  /** What the login shell does first, its arguments in "$@": a piece of sh that may `exec` elsewhere. */
+  /** Sets shell code that the login shell runs first. It gets the arguments in "$@" and may call `exec`. */
   async enter(script: string): Promise<void> {
     await writeFile(join(this.#base, 'enter'), script);
   }
@@ -80,10 +77,10 @@ export class TestUser {
     await command('chown', ['-R', '-h', this.root ? '0:0' : `${this.name}:${this.name}`, path]);
   }
 
-  /** Removes the account and its home. A process that still runs as an ordinary user is ended. */
+  /** Removes the account and its home directory, and kills a non-root user's remaining processes. */
   async remove(): Promise<void> {
     await rm(this.#sudoers, { force: true });
-    // Never for a root account: it is every root process's user.
+    // For an alias of root, this would kill every root process.
     if (!this.root) await tryCommand('pkill', ['-KILL', '-u', this.name]);
     const result = await tryCommand('userdel', ['-f', this.name]);
     await rm(this.#base, { recursive: true, force: true });
@@ -91,7 +88,7 @@ export class TestUser {
   }
 }
 
-/** Removes the accounts of test runs that were killed: the process in their names is no more. */
+/** Removes accounts left by killed test runs, identified by the process ID in their names. */
 async function sweep(): Promise<void> {
   for (const line of (await readFile('/etc/passwd', 'utf8')).split('\n')) {
     const match = /^(frt([0-9a-z]+)x[0-9a-f]{6}):/.exec(line);

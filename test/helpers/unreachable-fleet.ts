@@ -5,7 +5,7 @@ import { type GitRepository, GitServer } from './git-server.js';
 import { GitHubServer } from './github-server.js';
 import { type PlanJson, validPlan } from './plan-schema.js';
 
-/** An inventory of hosts that nobody answers for: every connection is refused at once. */
+/** An inventory whose hosts refuse every connection immediately. */
 export function inventory(hosts: readonly string[], controller = false, group = 'github_runner_cluster'): string {
   return [
     `${group}:`,
@@ -16,10 +16,10 @@ export function inventory(hosts: readonly string[], controller = false, group = 
   ].join('\n');
 }
 
-/** What an apply needs before it contacts a host. */
+/** An apply requires known hosts before it connects. */
 export const KNOWN_HOSTS = { 'ssh-known-hosts': 'node1 ssh-ed25519 AAAA' };
 
-/** A fleet repository and GitHub's API, and no host behind it: what a run tells GitHub, and what it asks. */
+/** A fleet repository and a GitHub API without reachable hosts, for testing a run's requests to GitHub. */
 export class UnreachableFleet {
   readonly git: GitServer;
   readonly repository: GitRepository;
@@ -36,7 +36,7 @@ export class UnreachableFleet {
     return new UnreachableFleet(git, await git.createRepository('octo/fleet'), await GitHubServer.start());
   }
 
-  /** Runs the bundle; checks what every run must keep. */
+  /** Runs the bundle and checks the invariants of every run. */
   async run(event: ActionEvent, options: Omit<RunActionOptions, 'event'> = {}): Promise<ActionResult> {
     const result = await runAction({ serverUrl: this.git.url, apiUrl: this.github.url, ...options, event });
     expect(this.github.violations).toEqual([]);
@@ -49,12 +49,12 @@ export class UnreachableFleet {
   }
 }
 
-/** The `plan` output, valid by its schema. */
+/** The `plan` output, validated against its schema. */
 export function planOf({ outputs }: ActionResult): PlanJson {
   return validPlan(outputs.plan);
 }
 
-/** What GitHub counts as failed is what the job counts as failed: every check run is closed and says the same. */
+/** Expects every check run to be completed, with a conclusion that matches the job's result. */
 export function expectAgreement(github: GitHubServer, result: ActionResult, conclusion: 'success' | 'failure'): void {
   expect(result.exitCode, result.log).toBe(conclusion === 'success' ? 0 : 1);
   for (const { conclusion: said, status } of github.checkRuns) {

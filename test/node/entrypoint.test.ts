@@ -6,7 +6,7 @@ const URL_1 = 'https://node1.example.ts.net:6443';
 const URL_2 = 'https://node2.example.ts.net:6443';
 const TOKEN = { K3S_TOKEN: 'secret' };
 
-// Many small processes each: a loaded machine needs more than the usual five seconds now and then.
+// Each test starts many processes, which is slow on a busy machine.
 vi.setConfig({ testTimeout: 60_000 });
 
 describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
@@ -32,13 +32,13 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
     return outcome.k3s[0] ?? '';
   };
 
-  describe('the role', () => {
+  describe('the role file', () => {
     test.each([
       ['server', null],
       ['agent', null],
       ['server', 'server\n'],
       ['agent', '\r\n agent \r\n'],
-    ])('%s starts when role holds %j', async (service, text) => {
+    ])('%s starts when the role file holds %j', async (service, text) => {
       if (text !== null) node.role(text);
       expect(started(await node.entrypoint(service, { env: { K3S_URL: URL_1 } }))).toMatch(new RegExp(`^${service} `));
     });
@@ -50,7 +50,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       ['server', 'servers', 'servers'],
       ['server', 'server agent', 'server agent'],
       ['server', '*', '*'],
-    ])('%s idles when role holds %j, and starts nothing at all', async (service, text, words) => {
+    ])('%s idles when the role file holds %j, and starts no program', async (service, text, words) => {
       node.role(text);
       node.datastore('etcd');
       const outcome = await node.entrypoint(service, { env: { K3S_URL: URL_1, ...TOKEN } });
@@ -58,17 +58,17 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       expect(outcome.calls).toEqual([]);
     });
 
-    test('one that cannot be read names nobody', async () => {
+    test('an unreadable role file allows neither role', async () => {
       node.folder('etc/github-runner/role');
       expectIdle(await node.entrypoint('server'), "the role file contains ''");
     });
 
-    test('a service that is neither is refused with the usage', async () => {
+    test('an unknown service is rejected with the usage text', async () => {
       expectRefused(await node.entrypoint('master'), 'usage: node-entrypoint.sh server|agent');
     });
   });
 
-  test('a tombstone holds a server whatever its role says, and no agent', async () => {
+  test('a tombstone blocks a server regardless of the role file, but not an agent', async () => {
     node.datastore('etcd');
     node.tombstone();
     node.role('server');
@@ -82,9 +82,9 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
 
   describe('the join URL', () => {
     test.each([
-      ['the file before the environment', URL_1, URL_2, URL_1],
-      ['the environment beside a blank file', ' \r\n', URL_2, URL_2],
-      ['the environment without a file', null, URL_2, URL_2],
+      ['the file takes precedence over the environment', URL_1, URL_2, URL_1],
+      ['a blank file falls back to the environment', ' \r\n', URL_2, URL_2],
+      ['a missing file falls back to the environment', null, URL_2, URL_2],
       ['an IPv6 address', 'https://[fd7a::1]:6443', undefined, 'https://[fd7a::1]:6443'],
     ])('%s', async (_, file, environment, wanted) => {
       if (file !== null) node.joinUrl(file);
@@ -104,7 +104,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       'https://user@node1',
       `${URL_1} ${URL_2}`,
       'https://$(reboot)',
-    ])('%s is a bad one and not none', async (url) => {
+    ])('%s is rejected instead of ignored', async (url) => {
       node.joinUrl(url);
       expectIdle(
         await node.entrypoint('server', { env: { ...TOKEN, K3S_JOIN_SERVER_URL: URL_2 } }),
@@ -112,47 +112,47 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       );
     });
 
-    test('a file that cannot be read is not none either', async () => {
+    test('an unreadable file is rejected instead of ignored', async () => {
       node.folder('etc/github-runner/join-url');
       expectIdle(await node.entrypoint('server', { env: TOKEN }), 'join-url cannot be read');
     });
   });
 
-  describe('a former member with nothing to join', () => {
+  describe('a former member without a join URL', () => {
     test.each<[string, (n: PrivateNode) => void]>([
-      ['a datastore set aside', (n) => n.setAside()],
-      ['an older one set aside', (n) => n.setAside('db.demoted.1')],
-      ['its cluster written down, the disk being new', (n) => n.cluster('5c0ffee0-0000\n')],
-    ])('is refused by %s', async (_, make) => {
+      ['an archived datastore', (n) => n.setAside()],
+      ['an older archived datastore', (n) => n.setAside('db.demoted.1')],
+      ['a recorded cluster ID and a new disk', (n) => n.cluster('5c0ffee0-0000\n')],
+    ])('is refused when it has %s', async (_, make) => {
       make(node);
-      // What k3s makes for SQLite as well, and what is left where a datastore was moved.
+      // k3s creates this directory for SQLite too, and it can remain after a datastore is moved.
       node.write('var/lib/rancher/k3s/server/db/etcd/name', 'node1-1234');
       expectRefused(await node.entrypoint('server', { env: TOKEN }), 'no server to join');
       node.joinUrl(URL_1);
       expect(started(await node.entrypoint('server', { env: TOKEN }))).toContain(`--server ${URL_1}`);
     });
 
-    test.each(['etcd', 'sqlite'] as const)('starts from the %s datastore that it has', async (kind) => {
+    test.each(['etcd', 'sqlite'] as const)('starts from its existing %s datastore', async (kind) => {
       node.setAside();
       node.datastore(kind);
       expect(started(await node.entrypoint('server'))).toContain('--cluster-init');
     });
   });
 
-  describe('the token of a server that is to join', () => {
+  describe('the token of a joining server', () => {
     const config = 'etc/rancher/k3s/config.yaml';
     test.each<[string, Record<string, string>, string]>([
-      ['nothing', {}, ''],
+      ['an empty configuration', {}, ''],
       ['an empty K3S_TOKEN', { K3S_TOKEN: '' }, ''],
       ['an empty token file', { K3S_TOKEN_FILE: 'empty' }, ''],
       ['an empty token in config.yaml', {}, 'token: ""\n'],
-      ['a token of something else', {}, 'registry:\n  token: secret\nagent-token: secret\n'],
-    ])('%s is none', async (_, env, text) => {
+      ['an unrelated token key', {}, 'registry:\n  token: secret\nagent-token: secret\n'],
+    ])('%s provides no token', async (_, env, text) => {
       node.write('empty', '');
       node.write(config, text);
       node.joinUrl(URL_1);
       expectRefused(await node.entrypoint('server', { env }), 'has no token');
-      // Who has a datastore is a member already.
+      // A server with a datastore is already a member and needs no token.
       node.datastore('etcd');
       started(await node.entrypoint('server', { env }));
     });
@@ -161,7 +161,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       ['K3S_TOKEN_FILE', { K3S_TOKEN_FILE: 'token' }, config],
       ['config.yaml', {}, config],
       ['config.yaml.d', {}, `${config}.d/10-token.yaml`],
-    ])('%s has one', async (_, env, file) => {
+    ])('%s provides a token', async (_, env, file) => {
       node.write('token', 'secret\n');
       node.write(file, env.K3S_TOKEN_FILE === undefined ? '"token": secret # ours\n' : '');
       node.joinUrl(URL_1);
@@ -174,13 +174,13 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
     const asked = ({ calls }: Outcome) =>
       calls.flatMap((call) => /^kubectl --server=(\S+) .* \/ping$/.exec(call)?.[1] ?? []);
 
-    test('asks every other server, and starts when nobody answers', async () => {
+    test('probes every other server, and starts if none responds', async () => {
       const outcome = await node.entrypoint('server', { env: sans });
       expect(asked(outcome)).toEqual(['https://node1:16443', 'https://[fd7a::2]:16443']);
       expect(started(outcome)).toContain('--cluster-init');
     });
 
-    test('asks those that fleet-role has written down where the environment names none', async () => {
+    test('probes the recorded servers if the environment lists none', async () => {
       node.write('etc/github-runner/servers', 'node7 node8\n');
       expect(asked(await node.entrypoint('server'))).toEqual(['https://node7:6443', 'https://node8:6443']);
     });
@@ -188,16 +188,16 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
     test.each([
       ['pong', 'echo pong'],
       ['401', "echo 'error: You must be logged in to the server (Unauthorized)' >&2; exit 1"],
-      ['words that nobody knows', 'exit 1'],
-    ])('is refused when %s is the answer', async (_, body) => {
+      ['an unrecognised error', 'exit 1'],
+    ])('is refused when a probe returns %s', async (_, body) => {
       node.stub('kubectl', body);
       expectRefused(await node.entrypoint('server', { env: sans }), 'a cluster responds at node1');
     });
 
     test.each<[string, (n: PrivateNode) => void]>([
-      ['something to join', (n) => n.joinUrl(URL_1)],
+      ['a join URL', (n) => n.joinUrl(URL_1)],
       ['a datastore', (n) => n.datastore('etcd')],
-    ])('is none with %s: nobody is asked', async (_, make) => {
+    ])('is ruled out by %s, so no server is probed', async (_, make) => {
       make(node);
       const outcome = await node.entrypoint('server', { env: { ...sans, ...TOKEN } });
       started(outcome);
@@ -205,7 +205,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
     });
   });
 
-  test('the guards come again right before the start', async () => {
+  test('the guards run again immediately before k3s starts', async () => {
     node.folder('etc/github-runner');
     node.stub(
       'kubectl',
@@ -217,11 +217,11 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
     );
   });
 
-  describe('a name that has no address yet', () => {
+  describe('a join host that does not resolve yet', () => {
     const noName = `echo "** server can't find $1"; exit 1`;
     const lookups = ({ calls }: Outcome) => calls.filter((call) => call.startsWith('nslookup'));
 
-    test('is waited for by a server that is to join, as long as its guards let it', async () => {
+    test('delays a joining server while its guards still pass', async () => {
       node.stub('nslookup', `[ "$(grep -c ^nslookup "$root/calls")" -ge 3 ] || { ${noName}; }; echo "Name: $1"`);
       node.joinUrl(URL_1);
       const outcome = await node.entrypoint('server', { env: TOKEN });
@@ -232,7 +232,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       expectIdle(await node.entrypoint('server', { env: TOKEN }), "the role file contains ''");
     });
 
-    test('does not hold an agent, which k3s itself lets ask again, nor a member', async () => {
+    test('delays neither an existing member nor an agent, which retries by itself', async () => {
       node.stub('nslookup', noName);
       node.joinUrl(URL_1);
       const agent = await node.entrypoint('agent');
@@ -246,7 +246,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
   });
 
   describe('Tailscale', () => {
-    test('gives k3s its address, and the arguments that are ours come last', async () => {
+    test('provides the node address, and extra arguments come last', async () => {
       const env = {
         K3S_VPN_AUTH_JOIN_KEY: 'key',
         K3S_VPN_AUTH_CONTROL_SERVER_URL: 'https://hs',
@@ -259,7 +259,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       expect(outcome.calls.some((call) => call.startsWith('tailscale up'))).toBe(false);
     });
 
-    test('is logged in to only where its state does not do it', async () => {
+    test('logs in only if the saved state has no login', async () => {
       const login = `case $1 in
   status) if [ -e "$root/in" ]; then echo '"BackendState": "Running"'; else echo '"BackendState": "NeedsLogin"'; fi ;;
   up) : >"$root/in" ;;
@@ -272,7 +272,7 @@ esac`;
       expect(outcome.calls).toContain('tailscale up --reset --authkey=key --timeout=30s');
     });
 
-    test('ends with a server that idles after it came up', async () => {
+    test('is stopped if the server idles after Tailscale has started', async () => {
       node.stub('tailscaled', 'trap "echo ended >>\\"$root/calls\\"; exit" TERM; sleep 300 & wait');
       node.folder('etc/github-runner');
       node.stub('tailscale', 'echo agent >"$root/etc/github-runner/role"');
@@ -287,7 +287,7 @@ esac`;
       K3S_MESH_SELF_HOSTED_HEALTH_URL: 'https://headscale.example/health',
       K3S_VPN_AUTH_JOIN_KEY: 'key',
     };
-    /** k3s runs until it is told to stop; the first one, off the mesh, brings Headscale up. */
+    /** k3s runs until it is signalled. Its first start, without the mesh, brings Headscale up. */
     const play = (more = '') => {
       node.stub(
         'kubectl',
@@ -307,11 +307,11 @@ esac`;
       expect(calls.filter((call) => call === 'k3s-ended')).toHaveLength(2);
     });
 
-    test('has its guards before each start', async () => {
+    test('runs the guards before each start', async () => {
       play('mkdir -p "$root/etc/github-runner"; echo agent >"$root/etc/github-runner/role"');
       const offMesh = await node.entrypoint('server', { env });
       expect(offMesh).toMatchObject({ kind: 'idle', code: 0, k3s: ['server'] });
-      // k3s ends because its member was removed.
+      // k3s exits because its member was removed.
       node.role('server');
       node.datastore('etcd');
       node.stub('k3s', ': >"$root/var/lib/rancher/k3s/server/db/etcd/tombstone"; exit 1');
@@ -320,7 +320,7 @@ esac`;
       expect(ended.stderr).toContain('tombstone');
     });
 
-    test('starts nothing off the mesh for a server that is to join', async () => {
+    test('never starts a joining server without the mesh', async () => {
       play();
       node.joinUrl(URL_1);
       const asked = (calls: readonly string[]) => calls.filter((call) => call.includes('/health')).length > 3;

@@ -19,7 +19,7 @@ import { onPath, type Shell } from './shells.js';
 /** The directory of the production scripts. */
 export const SOURCE = fileURLToPath(new URL('../../src/node/', import.meta.url));
 
-/** Where the entrypoint looks on a node. The production file has no switch for tests: they replace these lines. */
+/** The entrypoint's path assignments. Tests replace these lines, so the script needs no test mode. */
 const ENTRYPOINT_PATHS = {
   role_dir: '/etc/github-runner',
   server_dir: '/var/lib/rancher/k3s/server',
@@ -28,13 +28,13 @@ const ENTRYPOINT_PATHS = {
   resolv_conf: '/etc/k3s-resolv.conf',
 };
 
-/** What the scripts may use of the rancher/k3s image (fact 6.9), beside cat, rm and mkdir. Nothing else is on PATH. */
+/** The rancher/k3s image's tools that the scripts may use, besides cat, rm and mkdir. Nothing else is on PATH. */
 const IMAGE_TOOLS = ['awk', 'sed', 'sleep', 'cat', 'rm', 'mkdir', 'grep', 'find'];
 
 /**
- * What the stand-ins on PATH do; each is a piece of sh that sees its arguments and `$root`. All write `NAME ARGUMENTS`
- * to the list of calls first. Unless told: the daemon runs, this node is logged in, every name resolves, k3s ends at
- * once with 0, and neither a cluster nor Headscale answers.
+ * Shell bodies of the stubs on PATH. Each can use its arguments and `$root`, and first logs `NAME ARGUMENTS`. By
+ * default tailscaled is running and logged in, every name resolves, k3s exits 0 at once, and neither a cluster nor
+ * Headscale responds.
  */
 const STUBS: Readonly<Record<string, string>> = {
   tailscaled: 'exec sleep 300',
@@ -48,26 +48,26 @@ esac`,
   nslookup: 'echo "Name: $1"; echo "Address: 100.64.0.1"',
 };
 
-/** Milliseconds after which a run is given up; a run takes some tens of them. */
-const TOO_LONG = 15_000;
+/** The timeout of one run, in milliseconds. */
+const TIMEOUT_MS = 15_000;
 
 /** How a run of the entrypoint ended, and what it did until then. */
 export interface Outcome {
-  /** `started`: this process became k3s. `idle`: it stayed, and ended only when it was told. `refused`: exit 1. */
+  /** `started`: the entrypoint executed k3s. `idle`: it waited until it was signalled. `refused`: it exited 1. */
   readonly kind: 'started' | 'idle' | 'refused';
-  /** The exit status; of an idle one after TERM. Null when a signal ended it. */
+  /** The exit code (for an idle run, after SIGTERM). Null if the signal was not handled. */
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
-  /** The calls of the stand-ins in their order, one a line: `k3s server --cluster-init`. */
+  /** The stub calls in order, such as `k3s server --cluster-init`. */
   readonly calls: readonly string[];
-  /** The calls of k3s alone. */
+  /** Only the k3s calls. */
   readonly k3s: readonly string[];
 }
 
 export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
-  /** Ends the run with TERM once this holds, for one that neither idles nor ends by itself. */
+  /** Sends SIGTERM once this is true. Use it for runs that neither idle nor exit. */
   readonly stopWhen?: (calls: readonly string[], stderr: string) => boolean;
   readonly args?: readonly string[];
   /** The signal that ends the run. Default: SIGTERM. */
@@ -76,7 +76,7 @@ export interface RunOptions {
   readonly keepIdlingUntil?: (calls: readonly string[]) => boolean;
 }
 
-/** A machine to run the node scripts on: a root folder of its own and stand-ins for all programs that have effects. */
+/** A sandbox for the node scripts, with its own root directory and stubs for all programs with side effects. */
 export class PrivateNode {
   readonly root = mkdtempSync(join(tmpdir(), 'fleet-role-node-'));
   readonly #shell: Shell;
@@ -88,7 +88,7 @@ export class PrivateNode {
     this.write('calls', '');
     for (const [name, body] of Object.entries(STUBS)) this.stub(name, body);
     for (const tool of IMAGE_TOOLS) {
-      // Under busybox's shell the tools are busybox's too, as they are in the image.
+      // Use BusyBox's tools with its shell, as the image does.
       const file = onPath(this.#shell.command[0] === 'busybox' ? 'busybox' : tool);
       if (file !== null) symlinkSync(file, join(this.root, 'tools', tool));
     }
@@ -125,12 +125,12 @@ export class PrivateNode {
     this.write('etc/github-runner/join-url', text);
   }
 
-  /** What fleet-role writes on a host that it has seen as a member. */
+  /** Writes the cluster ID file, which marks the host as a current or former member. */
   cluster(text: string): void {
     this.write('etc/github-runner/cluster', text);
   }
 
-  /** Makes a datastore as k3s does: for etcd a folder. */
+  /** Creates a datastore with the same paths as k3s. */
   datastore(kind: 'etcd' | 'sqlite'): void {
     if (kind === 'etcd') this.folder('var/lib/rancher/k3s/server/db/etcd/member/wal');
     else this.write('var/lib/rancher/k3s/server/db/state.db', 'SQLite format 3');
@@ -144,10 +144,10 @@ export class PrivateNode {
     this.folder(`var/lib/rancher/k3s/server/${name}/etcd/member/wal`);
   }
 
-  /** Replaces what the stand-in `name` does. */
+  /** Replaces the body of the stub `name`. */
   stub(name: string, body: string): void {
     const file = this.path(`bin/${name}`);
-    // One write a line, so that calls of two processes do not mix.
+    // Write each line in one call, so that concurrent processes do not interleave.
     writeFileSync(file, `#!/bin/sh\nroot='${this.root}'\necho "${name} $*" >>"$root/calls"\n${body}\n`);
     chmodSync(file, 0o755);
   }
@@ -160,16 +160,16 @@ export class PrivateNode {
   async entrypoint(service: string, options: RunOptions = {}): Promise<Outcome> {
     const run = this.#spawn(this.#privateEntrypoint(), [service, ...(options.args ?? [])], options.env ?? {});
     let idle = false;
-    const end = Date.now() + TOO_LONG;
+    const end = Date.now() + TIMEOUT_MS;
     while (run.ended() === undefined) {
       idle = /; idle until/.test(run.stderr()) && onlySleeps(run.child.pid ?? 0);
       idle &&= options.keepIdlingUntil?.(this.calls()) ?? true;
       if (idle || options.stopWhen?.(this.calls(), run.stderr())) break;
-      if (Date.now() > end) throw new Error(`the entrypoint goes on; it said: ${run.stderr()}`);
+      if (Date.now() > end) throw new Error(`The entrypoint timed out. Its standard error was: ${run.stderr()}`);
       await Promise.race([run.end, new Promise((resolve) => setTimeout(resolve, 20))]);
     }
     if (run.ended() === undefined) run.child.kill(options.signal ?? 'SIGTERM');
-    const kill = setTimeout(() => run.child.kill('SIGKILL'), TOO_LONG);
+    const kill = setTimeout(() => run.child.kill('SIGKILL'), TIMEOUT_MS);
     const code = await run.end;
     clearTimeout(kill);
     const calls = this.calls();
@@ -184,7 +184,7 @@ export class PrivateNode {
     };
   }
 
-  /** Runs fleet-role-is.sh, with `/…` in the arguments taken below this machine's root. */
+  /** Runs fleet-role-is.sh. Absolute paths in the arguments are resolved under the sandbox root. */
   async guard(
     args: readonly string[],
     env: Readonly<Record<string, string>> = {},
@@ -198,21 +198,21 @@ export class PrivateNode {
     return { code: await run.end, stderr: run.stderr() };
   }
 
-  /** Ends what is left of every run and removes the folder. */
+  /** Kills any remaining processes and removes the directory. */
   dispose(): void {
     for (const child of this.#running) {
       try {
         if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
       } catch {
-        // Nothing of it is left.
+        // The process group has already exited.
       }
     }
     rmSync(this.root, { recursive: true, force: true });
   }
 
   /**
-   * The production file with its paths moved below the root and waits of seconds made short. Debian's busybox would run
-   * tools of its own instead of the stand-ins, so these are called by their paths.
+   * Copies a production script, with its paths under the sandbox root and shorter delays. Stubs are called by path,
+   * because Debian's BusyBox would otherwise prefer its own applets.
    */
   #privateEntrypoint(): string {
     const sleep = existsSync(this.path('bin/sleep')) ? `'${this.path('bin/sleep')}'` : 'sleep';
@@ -243,14 +243,14 @@ export class PrivateNode {
 
   #spawn(script: string, args: readonly string[], env: Readonly<Record<string, string>>) {
     const [program, ...options] = this.#shell.command;
-    // Files and not pipes: a stand-in that outlives the shell would hold a pipe open.
+    // Use files, because a stub that outlives the shell would hold a pipe open.
     const run = this.#running.length;
     const files = ['stdout', 'stderr'].map((name) => this.path(`${name}-${run}`)) as [string, string];
     const [out, err] = [openSync(files[0], 'w'), openSync(files[1], 'w')];
     const child = spawn(onPath(program) ?? program, [...options, script, ...args], {
       env: { PATH: `${this.path('bin')}:${this.path('tools')}`, ...env },
       cwd: this.root,
-      // A group of its own: dispose ends the stand-ins too.
+      // A separate process group lets dispose kill the stubs too.
       detached: true,
       stdio: ['ignore', out, err],
     });
@@ -270,7 +270,7 @@ export class PrivateNode {
     });
     return {
       child,
-      /** Resolves with the exit status, with null when a signal ended it. */
+      /** Resolves with the exit code, or null if a signal terminated the process. */
       end,
       ended: () => ended,
       stdout: () => readFileSync(files[0], 'utf8'),
@@ -279,10 +279,7 @@ export class PrivateNode {
   }
 }
 
-/**
- * Whether the process has exactly one child and that is a sleep (busybox's shell runs its own as a copy of itself), or
- * is a sleep itself, which is seen by how it ends.
- */
+/** Whether the process, or its only child, is `sleep`. BusyBox runs `sleep` as a copy of itself. */
 function onlySleeps(pid: number): boolean {
   if (process.platform !== 'linux') return true;
   const isSleep = (id: string | number) => /^(sleep|busybox)\n/.test(readFileSync(`/proc/${id}/comm`, 'utf8'));

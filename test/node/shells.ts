@@ -1,7 +1,7 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** A shell that the node scripts must work under: its name in test titles and its command line up to the script. */
+/** A supported shell: its name in test titles, and the command that precedes the script path. */
 export interface Shell {
   readonly name: string;
   readonly command: readonly [string, ...string[]];
@@ -13,7 +13,7 @@ const WANTED: readonly Shell[] = [
   { name: 'bash', command: ['bash'] },
 ];
 
-/** The file of a program on PATH, or null. */
+/** The path of a program on PATH, or null. */
 export function onPath(program: string): string | null {
   for (const folder of (process.env.PATH ?? '').split(delimiter)) {
     const file = join(folder, program);
@@ -21,15 +21,15 @@ export function onPath(program: string): string | null {
       accessSync(file, constants.X_OK);
       return file;
     } catch {
-      // The next folder may have it.
+      // Try the next directory.
     }
   }
   return null;
 }
 
 /**
- * The shells to test under: the first of dash, busybox ash and bash that is installed, else `sh`. With
- * FLEET_ROLE_ALL_SHELLS=1, as .ci/run has it, all three; throws when one is missing.
+ * Returns the first installed shell of dash, BusyBox ash and bash, or else `sh`. With FLEET_ROLE_ALL_SHELLS=1, returns
+ * all three and throws if one is missing.
  */
 export function shells(env: NodeJS.ProcessEnv = process.env): readonly Shell[] {
   const installed = WANTED.filter((shell) => onPath(shell.command[0]) !== null);

@@ -5,10 +5,10 @@ import { shells } from './shells.js';
 const DATA = '/var/lib/rancher/k3s';
 const JOIN_FILE = 'etc/github-runner/join.env';
 
-// Many small processes each: a loaded machine needs more than the usual five seconds now and then.
+// Each test starts many processes, which is slow on a busy machine.
 vi.setConfig({ testTimeout: 30_000 });
 
-// Exit 0 lets systemd start the unit, exit 1 skips the start without calling it failed, exit 255 is tried again.
+// Exit 0 starts the unit, exit 1 skips it without marking it failed, and exit 255 causes a retry.
 describe.each(shells())('fleet-role-is.sh under $name', (shell) => {
   let node: PrivateNode;
   beforeEach(() => {
@@ -17,7 +17,7 @@ describe.each(shells())('fleet-role-is.sh under $name', (shell) => {
   });
   afterEach(() => node.dispose());
 
-  /** What systemd says that the unit starts. */
+  /** Sets the ExecStart that systemctl reports. */
   const starts = (command: string, program = '/usr/local/bin/k3s') =>
     node.stub(
       'systemctl',
@@ -47,12 +47,12 @@ describe.each(shells())('fleet-role-is.sh under $name', (shell) => {
     else await expectSkip(`the role of this host is '${(text ?? '').trim()}'`);
   });
 
-  test('a role file that cannot be read names nobody', async () => {
+  test('an unreadable role file allows neither role', async () => {
     node.folder('etc/github-runner/role');
     await expectSkip("is ''");
   });
 
-  test('a flag before the role does not hide it, and another program is let through', async () => {
+  test('a flag before the role does not hide it, and other programs may start', async () => {
     node.role('agent');
     starts('--debug server');
     await expectSkip('starts k3s server');
@@ -62,7 +62,7 @@ describe.each(shells())('fleet-role-is.sh under $name', (shell) => {
     await expectStart();
   });
 
-  test('what systemd does not say is tried again', async () => {
+  test('a missing ExecStart causes a retry', async () => {
     node.stub('systemctl', 'exit 1');
     expect((await node.guard(['k3s.service', DATA])).code).toBe(255);
   });
@@ -76,12 +76,12 @@ describe.each(shells())('fleet-role-is.sh under $name', (shell) => {
   });
 
   describe('a server without a datastore', () => {
-    test('that never was a member starts: the fleet begins', expectStart);
+    test('bootstraps a cluster if it was never a member', expectStart);
 
     test.each<[string, () => void]>([
-      ['with one set aside', () => node.setAside()],
-      ['with only the folders of one', () => [node.setAside(), node.folder(`${DATA}/server/db/etcd`)]],
-      ['seen as a member', () => node.cluster('5c0ffee0-0000\n')],
+      ['with an archived datastore', () => node.setAside()],
+      ['with empty datastore directories', () => [node.setAside(), node.folder(`${DATA}/server/db/etcd`)]],
+      ['with a recorded cluster ID', () => node.cluster('5c0ffee0-0000\n')],
       ['with a URL and no token', () => node.write(JOIN_FILE, 'K3S_URL=https://node1:6443\n')],
       ['with an empty token', () => node.write(JOIN_FILE, 'K3S_URL=https://node1:6443\nK3S_TOKEN=\n')],
     ])('%s does not start', async (_, make) => {

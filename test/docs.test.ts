@@ -129,3 +129,9 @@ test.each(procedures)('the edits in "%s" are planned without a refusal', async (
     base = ref;
   }
 });
+
+test.each(['docs/contributing.md', 'docs/rules.md', 'docs/k3s-facts.md'])('the source paths in %s exist', (page) => {
+  const paths = [...read(page).matchAll(/`((?:src|test|\.github)\/[\w./-]+)`/g)].map(([, path = '']) => path);
+  expect(paths.length).toBeGreaterThan(0);
+  expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+});

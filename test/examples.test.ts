@@ -160,6 +160,11 @@ describe('sqlite', () => {
     expect(kindsOf(cluster)).toEqual(expect.arrayContaining(['added nuc-4', 'removed nuc-3']));
   });
 
+  test('grows to three servers when the datastore changes to etcd', async () => {
+    const { cluster } = await planOf('sqlite', [['inventory.yml', 'datastore: sqlite', 'datastore: etcd']]);
+    expect(cluster).toMatchObject({ valid: true, refusals: [], servers: ['nuc-1', 'nuc-2', 'nuc-3'] });
+  });
+
   test('refuses to move its server', async () => {
     const { verdict, cluster } = await planOf('sqlite', [
       ['inventory.yml', 'nuc-1: { github_runner_cluster_node_role: server }', 'nuc-1:'],

@@ -246,7 +246,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
   });
 
   describe('Tailscale', () => {
-    test('provides the node address, and extra arguments come last', async () => {
+    test('provides the node address, and generated arguments follow the given ones', async () => {
       const env = {
         K3S_VPN_AUTH_JOIN_KEY: 'key',
         K3S_VPN_AUTH_CONTROL_SERVER_URL: 'https://hs',

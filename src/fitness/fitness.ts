@@ -1,66 +1,66 @@
 import type { Cluster } from '../fleet/fleet.js';
-import { figure, type Metrics, tails, writeTail } from './metrics.js';
+import { metricValue, type Metrics, histogramP99s, writeLatencyP90 } from './metrics.js';
 
-/** Whether a machine is fit to hold the cluster's data, and why. */
+/** Whether a host is fit to run etcd, and why. */
 export interface Fitness {
-  /** Its inventory name. */
+  /** The inventory name. */
   readonly host: string;
-  /** It runs a server now. */
+  /** Whether the host currently runs a server. */
   readonly isServer: boolean;
-  /** Unknown is never fit. */
   readonly verdict: 'fit' | 'unfit' | 'unknown';
-  /** Why it is not fit, or why nobody knows, with the number behind it. */
+  /** Why the verdict is unfit or unknown. */
   readonly reasons: readonly string[];
-  /** What was measured, for people. */
+  /** The measurements, formatted for the report. */
   readonly metrics: readonly string[];
-  /** Milliseconds in which nearly all small writes are on its disk; null: not known. */
+  /** The tail latency of small synchronous writes in milliseconds; null if unknown. */
   readonly disk: number | null;
 }
 
-/** Milliseconds that etcd's FAQ wants 99 of 100 writes, and changes of its database, to stay below. */
+/** The p99 limits in milliseconds that etcd's FAQ gives for WAL fsync and backend commit. */
 const DISK_LIMIT = 10;
 const COMMIT_LIMIT = 25;
-/** etcd's tuning guide: its election timeout is at least ten round trips. */
+/** etcd's tuning guide requires an election timeout of at least ten round trips. */
 const ROUND_TRIPS = 10;
-/** k3s's, in milliseconds, unless it is told another one. */
+/** The k3s default, in milliseconds. */
 const ELECTION_TIMEOUT = 5000;
-/** KiB; what k3s measured for a server with etcd and a workload (docs.k3s.io, resource profiling). */
+/** The memory use in KiB of a server with etcd and a workload (docs.k3s.io, resource profiling). */
 const SERVER_MEMORY = 1_600_000;
-/** Seconds after which a server has done with its start, in which it reads and writes more than ever after. */
-const SETTLED = 120;
+/** Disk I/O is unusually high during start-up, so earlier metrics are not representative. */
+const WARM_UP_SECONDS = 120;
 
-/** Judges a host by its figures. An agent's disk is known only where it was measured. */
+/** Assesses a host from its metrics. An agent's disk latency is known only if it was measured. */
 export function assessFitness(host: string, isServer: boolean, text: Metrics): Fitness {
-  const [now, started] = [figure(text, 'now '), figure(text, 'process_start_time_seconds ')];
+  const [now, started] = [metricValue(text, 'now '), metricValue(text, 'process_start_time_seconds ')];
   const age = now === null || started === null ? null : now - started;
-  const isSettled = age !== null && age >= SETTLED;
-  const tail = (name: string): readonly number[] => (isServer && isSettled ? tails(text, name) : []);
-  const disk = isServer ? (tail('etcd_disk_wal_fsync_duration_seconds')[0] ?? null) : writeTail(text);
-  const [commit = null] = tail('etcd_disk_backend_commit_duration_seconds');
-  // A slow link is seen from both of its ends; the one at fault is far from every other server.
-  const trips = tail('etcd_network_peer_round_trip_time_seconds');
+  const isWarmedUp = age !== null && age >= WARM_UP_SECONDS;
+  const p99s = (name: string): readonly number[] => (isServer && isWarmedUp ? histogramP99s(text, name) : []);
+  const disk = isServer ? (p99s('etcd_disk_wal_fsync_duration_seconds')[0] ?? null) : writeLatencyP90(text);
+  const [commit = null] = p99s('etcd_disk_backend_commit_duration_seconds');
+  // A slow link shows at both ends. A server is at fault only if all of its links are slow.
+  const trips = p99s('etcd_network_peer_round_trip_time_seconds');
   const nearest = trips.length === 0 ? null : Math.min(...trips);
-  const farthest = (figure(text, 'election-timeout:') ?? ELECTION_TIMEOUT) / ROUND_TRIPS;
-  const [memory, available] = [figure(text, 'MemTotal:'), figure(text, 'MemAvailable:')];
+  const roundTripLimit = (metricValue(text, 'election-timeout:') ?? ELECTION_TIMEOUT) / ROUND_TRIPS;
+  const [memory, available] = [metricValue(text, 'MemTotal:'), metricValue(text, 'MemAvailable:')];
 
-  const slow = (what: string, value: number | null, limit: number): readonly string[] =>
-    value === null || value < limit ? [] : [`${what} ${time(value)}, and less than ${time(limit)} is wanted`];
+  const checkLatency = (what: string, value: number | null, limit: number): readonly string[] =>
+    value === null || value < limit ? [] : [`${what} is ${time(value)} (must be below ${time(limit)})`];
   const faults = [
-    ...slow('its disk takes', disk, DISK_LIMIT),
-    ...slow('a change of the database takes', commit, COMMIT_LIMIT),
-    ...slow('even the nearest other server is away', nearest, farthest),
+    ...checkLatency('disk write latency', disk, DISK_LIMIT),
+    ...checkLatency('etcd commit latency', commit, COMMIT_LIMIT),
+    ...checkLatency('the round-trip time to the nearest server', nearest, roundTripLimit),
     ...(memory === null || memory >= SERVER_MEMORY
       ? []
-      : [`it has ${size(memory)} of memory, and a server needs ${size(SERVER_MEMORY)}`]),
+      : [`total memory is ${size(memory)} (a server needs ${size(SERVER_MEMORY)})`]),
   ];
-  const gaps = disk !== null ? [] : [isServer ? whyNoFigure(age, isSettled) : 'its disk was not measured'];
-  const changes = figure(text, 'etcd_server_leader_changes_seen_total ');
+  const gaps =
+    disk !== null ? [] : [isServer ? missingMetricsReason(age, isWarmedUp) : 'disk latency was not measured'];
+  const changes = metricValue(text, 'etcd_server_leader_changes_seen_total ');
   const [used, quota] = [
-    figure(text, 'etcd_mvcc_db_total_size_in_bytes '),
-    figure(text, 'etcd_server_quota_backend_bytes '),
+    metricValue(text, 'etcd_mvcc_db_total_size_in_bytes '),
+    metricValue(text, 'etcd_server_quota_backend_bytes '),
   ];
-  const said = (words: string, value: number | null, show = time): readonly string[] =>
-    value === null ? [] : [`${words} ${show(value)}`];
+  const format = (label: string, value: number | null, show = time): readonly string[] =>
+    value === null ? [] : [`${label} ${show(value)}`];
   return {
     host,
     isServer,
@@ -68,53 +68,54 @@ export function assessFitness(host: string, isServer: boolean, text: Metrics): F
     verdict: faults.length > 0 ? 'unfit' : gaps.length > 0 ? 'unknown' : 'fit',
     reasons: faults.length > 0 ? faults : gaps,
     metrics: [
-      ...said('disk', disk),
-      ...said('database', commit),
-      ...said('nearest server', nearest),
-      ...said('memory available', available, size),
-      ...(used === null ? [] : [`data ${size(used / 1024)}${quota ? ` of at most ${size(quota / 1024)}` : ''}`]),
-      ...(changes === null ? [] : [`changes of leader ${changes}`]),
+      ...format('disk write', disk),
+      ...format('etcd commit', commit),
+      ...format('round trip', nearest),
+      ...format('memory available', available, size),
+      ...(used === null ? [] : [`database ${size(used / 1024)}${quota ? ` of at most ${size(quota / 1024)}` : ''}`]),
+      ...(changes === null ? [] : [`leader changes ${changes}`]),
     ],
   };
 }
 
-/** A host that did not answer, or whose answer says nothing. */
+/** The result for a host that returned no usable metrics. */
 export function unknownFitness(host: string, isServer: boolean, why: string): Fitness {
   return { host, isServer, verdict: 'unknown', reasons: [why], metrics: [], disk: null };
 }
 
-function whyNoFigure(age: number | null, isSettled: boolean): string {
-  if (age === null) return 'its etcd tells nothing of itself (http://127.0.0.1:2381/metrics)';
-  return isSettled
-    ? 'it has written too little so far'
-    : `k3s started ${Math.max(0, Math.round(age))} seconds ago there`;
+function missingMetricsReason(age: number | null, isWarmedUp: boolean): string {
+  if (age === null) return 'etcd returned no metrics (http://127.0.0.1:2381/metrics)';
+  return isWarmedUp ? 'etcd has too few write samples' : `k3s started only ${Math.max(0, Math.round(age))} seconds ago`;
 }
 
-/** `0.4 ms`, `64 ms`. */
+/** Formats a duration, such as `0.4 ms`. */
 function time(milliseconds: number): string {
   return `${Number(milliseconds.toPrecision(milliseconds < 1000 ? 2 : 3))} ms`;
 }
 
-/** `1.6 GiB`, of KiB. */
+/** Formats a size, such as `1.6 GiB`. */
 function size(kibibytes: number): string {
   const mebibytes = kibibytes / 1024;
   return mebibytes < 1000 ? `${Math.ceil(mebibytes)} MiB` : `${(mebibytes / 1024).toFixed(1)} GiB`;
 }
 
-/** A server that had better be an agent, and the agent that would be a better server, where one is known. */
+/** An unfit server to demote, and a fit agent to promote if there is one. */
 export interface Exchange {
   readonly leaves: Fitness;
   readonly joins: Fitness | null;
 }
 
-/** The exchange that helps most; null where no server is unfit. Pinned servers stay, and eligible hosts go first. */
+/**
+ * Pairs the slowest unfit, unpinned server with the fastest fit agent; null if there is no such server. If any hosts
+ * are marked eligible, only those are candidates.
+ */
 export function exchangeOf({ hosts }: Cluster, all: readonly Fitness[]): Exchange | null {
   const marked = (mark: 'pinned' | 'eligible') => new Set(hosts.filter((host) => host[mark]).map(({ name }) => name));
   const [pinned, eligible] = [marked('pinned'), marked('eligible')];
   const sorted = all.toSorted((a, b) => (a.disk ?? 0) - (b.disk ?? 0));
   const leaves = sorted.findLast((each) => each.isServer && each.verdict === 'unfit' && !pinned.has(each.host));
-  const checkMemberJoin = ({ host, isServer }: Fitness): boolean =>
+  const isCandidate = ({ host, isServer }: Fitness): boolean =>
     !isServer && (eligible.size === 0 || eligible.has(host));
-  const joins = sorted.find((each) => each.verdict === 'fit' && checkMemberJoin(each)) ?? null;
+  const joins = sorted.find((each) => each.verdict === 'fit' && isCandidate(each)) ?? null;
   return leaves === undefined ? null : { leaves, joins };
 }

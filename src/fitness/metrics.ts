@@ -1,22 +1,21 @@
-/** What a host said of itself, as `hosts/figures.ts` asks for it: one `NAME VALUE` a line, metrics of etcd among them. */
+/** The output of a host's measurement script, including etcd's metrics: one `NAME VALUE` pair per line. */
 export type Metrics = string;
 
-/** The last word of the first line that begins so; null where none does. */
-export function figure(text: Metrics, start: string): number | null {
-  const line = text.split('\n').find((each) => each.startsWith(start));
+/** The number at the end of the first line with this prefix; null if there is none. */
+export function metricValue(text: Metrics, prefix: string): number | null {
+  const line = text.split('\n').find((each) => each.startsWith(prefix));
   const value = Number(/([\d.eE+-]+)(?: kB)?\s*$/.exec(line ?? '')?.[1] ?? Number.NaN);
   return Number.isFinite(value) ? value : null;
 }
 
-/** Fewer samples than this have no hundredth of their own: a single slow one would decide. */
-const ENOUGH = 100;
+/** With fewer samples, a single slow one would determine the 99th percentile. */
+const MIN_SAMPLES = 100;
 
 /**
- * The duration that 99 of 100 stayed below, in milliseconds, from a histogram in Prometheus's text format, for each set of
- * its other labels; values within a bucket are taken to be spread evenly. Histograms with fewer than 100 samples are left
- * out. etcd 3.4 to 3.6 give the same ones.
+ * The 99th percentile in milliseconds of each series of a Prometheus histogram, interpolated linearly within a bucket.
+ * Series with too few samples are omitted. etcd 3.4 to 3.6 expose the same histograms.
  */
-export function tails(text: Metrics, histogram: string): readonly number[] {
+export function histogramP99s(text: Metrics, histogram: string): readonly number[] {
   const series = new Map<string, [upTo: number, count: number][]>();
   for (const [, labels = '', value = ''] of text.matchAll(new RegExp(`^${histogram}_bucket\\{(.*)\\} (\\S+)$`, 'gm'))) {
     const upTo = /(?:^|,)le="([^"]*)"/.exec(labels)?.[1] ?? '';
@@ -27,22 +26,22 @@ export function tails(text: Metrics, histogram: string): readonly number[] {
   }
   return [...series.values()].flatMap((buckets) => {
     const sorted = buckets.toSorted(([a], [b]) => a - b);
-    const wanted = (sorted.at(-1)?.[1] ?? 0) * 0.99;
-    const index = sorted.findIndex(([, count]) => count >= wanted);
+    const rank = (sorted.at(-1)?.[1] ?? 0) * 0.99;
+    const index = sorted.findIndex(([, count]) => count >= rank);
     const [[upTo, count], [from, before]] = [sorted[index] ?? [0, 0], sorted[index - 1] ?? [0, 0]];
-    if (wanted < ENOUGH * 0.99) return [];
-    // Above the last bound nobody knows how far.
-    const within = upTo === Number.POSITIVE_INFINITY ? 0 : ((upTo - from) * (wanted - before)) / (count - before);
+    if (rank < MIN_SAMPLES * 0.99) return [];
+    // The last bucket has no upper bound, so its lower bound is used.
+    const within = upTo === Number.POSITIVE_INFINITY ? 0 : ((upTo - from) * (rank - before)) / (count - before);
     return [(from + within) * 1000];
   });
 }
 
 /**
- * What 9 of 10 writes stayed below, in milliseconds, from what `dd` says of each; null without any. The jobs of a busy agent
- * hold up some of them, whatever the disk is.
+ * The 90th percentile in milliseconds of the write times that `dd` printed; null if there are none. A higher percentile
+ * would reflect a busy agent's workload rather than its disk.
  */
-export function writeTail(text: Metrics): number | null {
-  // The first one makes the file.
+export function writeLatencyP90(text: Metrics): number | null {
+  // Skip the first write, which also creates the file.
   const times = [...text.matchAll(/copied, ([\d.e-]+) s/g)].map(([, seconds]) => Number(seconds) * 1000).slice(1);
   return times.toSorted((a, b) => a - b)[Math.ceil(times.length * 0.9) - 1] ?? null;
 }

@@ -1,6 +1,6 @@
 import type { Fitness } from './fitness.js';
 
-/** What the role controller of the collection exadev.github_runner publishes of one node. */
+/** The status that the role controller of the exadev.github_runner collection publishes for one node. */
 interface Published {
   readonly role?: unknown;
   readonly verdict?: unknown;
@@ -8,12 +8,12 @@ interface Published {
   readonly metrics?: Readonly<Record<string, unknown>>;
 }
 
-/** Milliseconds; it publishes every quarter of a minute. */
-const STALE = 600_000;
+/** The controller publishes every 15 seconds. */
+const MAX_AGE_MS = 600_000;
 
 /**
- * The verdicts in the `status.json` of its ConfigMap `fleet-role-status`, by node name; null where that is old or no
- * status. It measures in the cluster all the time, by the same limits, so nothing is measured again.
+ * Reads the verdicts by node name from `status.json` in the ConfigMap `fleet-role-status`; null if it is stale or
+ * invalid. The controller measures continuously with the same limits, so fleet-role need not measure again.
  */
 export function readPublished(text: string, now: number): ReadonlyMap<string, Omit<Fitness, 'host'>> | null {
   let status: { readonly last_run?: unknown; readonly hosts?: Readonly<Record<string, Published>> } | null;
@@ -22,7 +22,7 @@ export function readPublished(text: string, now: number): ReadonlyMap<string, Om
   } catch {
     return null;
   }
-  if (!status?.hosts || !(now - Date.parse(String(status.last_run)) < STALE)) return null;
+  if (!status?.hosts || !(now - Date.parse(String(status.last_run)) < MAX_AGE_MS)) return null;
   return new Map(
     Object.entries(status.hosts).map(([node, { role, verdict, reasons, metrics = {} }]) => {
       const disk = metrics.wal_fsync_p99_ms ?? metrics.fdatasync_p99_ms;

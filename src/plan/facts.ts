@@ -9,31 +9,31 @@ import {
   valueOr,
 } from './observation.js';
 import { assumedNodeName } from './offline.js';
-import type { SafetyRules } from './rules/membership.js';
+
 import type { ClusterState, DesiredHost } from './state.js';
 import type { ClusterAction } from './step.js';
 
-/** Questions about one host, each asked in one place and under one name. */
+/** The desired and observed state of one host, with the predicates that the planner derives from them. */
 export class HostFacts {
   readonly entry: DesiredHost;
   readonly host: Host;
-  /** What it should be: a server, an agent, or nothing of this cluster any more. */
+  /** `nobody` means that the host is leaving the cluster. */
   readonly desiredRole: Role | 'nobody';
   readonly observation: ReachedHost | Unreachable | null;
   /** Null for a host that was not reached. */
   readonly current: ReachedHost | null;
   readonly member: MemberState;
   readonly node: NodeObservation | null;
-  readonly #world: ClusterState;
+  readonly #state: ClusterState;
   readonly #members: Members;
 
-  constructor(world: ClusterState, members: Members, entry: DesiredHost) {
-    this.#world = world;
+  constructor(state: ClusterState, members: Members, entry: DesiredHost) {
+    this.#state = state;
     this.#members = members;
     this.entry = entry;
     this.host = entry.host;
     this.desiredRole = entry.leaving ? 'nobody' : entry.host.role;
-    this.observation = world.observed.hosts.get(entry.host.name) ?? null;
+    this.observation = state.observed.hosts.get(entry.host.name) ?? null;
     this.current = this.observation?.kind === 'reached' ? this.observation : null;
     this.member = members.stateOf(entry.host);
     this.node = members.nodes?.get(entry.host.nodeName ?? '') ?? null;
@@ -47,7 +47,7 @@ export class HostFacts {
     return this.current === null ? null : (valueOr(this.current.services, null)?.[role] ?? null);
   }
 
-  /** k3s runs in this role, or is on its way. */
+  /** Whether k3s is running or starting in this role. */
   isUp(role: Role): boolean {
     const state = this.service(role)?.state;
     return state === 'running' || state === 'starting';
@@ -64,7 +64,7 @@ export class HostFacts {
     return facts.find((fact) => fact?.kind === 'unknown')?.why ?? null;
   }
 
-  /** There is anything of k3s on it. */
+  /** Whether a k3s service is installed. Unknown services count as installed. */
   get isProvisioned(): boolean {
     if (this.current?.services.kind === 'unknown') return true;
     return (['server', 'agent'] as const).some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
@@ -79,28 +79,28 @@ export class HostFacts {
     return this.member === 'voter' && member !== null && this.#members.isHealthy(member);
   }
 
-  /** It is a member that must not be one: it is declared something else, or is rejoined with a fresh datastore. */
+  /** The host has an etcd member, but is no longer declared a server or must rejoin with an empty datastore. */
   get needsMemberRemoval(): boolean {
     return this.isMember && (this.desiredRole !== 'server' || this.needsRejoin);
   }
 
-  /** This run is to give it a fresh datastore, and has not done so yet. */
+  /** The host is the target of a rejoin, and this run has not restarted it yet. */
   get needsRejoin(): boolean {
-    const { mode, host } = this.#world.intent;
+    const { mode, host } = this.#state.intent;
     if (mode !== 'rejoin' || host !== this.name || this.did('start-service')) return false;
-    // Who votes in the right cluster has nothing to mend, and who is joining it is on its way already.
-    const joins = this.isUp('server') && (this.member === 'learner' || this.member === 'unstarted');
-    return !this.isHealthyVoter && !joins;
+    // A healthy voter needs no repair, and a joining server only needs time.
+    const isJoining = this.isUp('server') && (this.member === 'learner' || this.member === 'unstarted');
+    return !this.isHealthyVoter && !isJoining;
   }
 
-  /** Nothing that could start k3s as a server there would do so: the role file says so, and guards read it. */
+  /** The k3s server cannot start: the role file forbids it, and the guards enforce the role file. */
   get isFenced(): boolean {
     const server = this.service('server');
-    const names = this.current?.roleFile ?? 'server';
-    return names !== 'server' && (server === null || server.guarded || server.state === 'absent');
+    const allowedRole = this.current?.roleFile ?? 'server';
+    return allowedRole !== 'server' && (server === null || server.guarded || server.state === 'absent');
   }
 
-  /** What a server would start from and be a member with. */
+  /** The host has an etcd datastore without a tombstone. */
   get hasDatastore(): boolean {
     return (
       this.current !== null &&
@@ -109,7 +109,7 @@ export class HostFacts {
     );
   }
 
-  /** Something of a former server lies there, which would beat every join URL. */
+  /** The host has a datastore or a tombstone. k3s ignores the join URL while a datastore exists. */
   get hasServerData(): boolean {
     return (
       this.current !== null &&
@@ -117,128 +117,151 @@ export class HostFacts {
     );
   }
 
-  /** Its cluster has no other server: all data is in one file there. */
   get isOnSqlite(): boolean {
     return this.current !== null && valueOr(this.current.datastore, 'none') === 'sqlite';
   }
 
-  /** A run of fleet-role has its node take no new jobs. */
+  /** The node was cordoned by this or an earlier run of fleet-role. */
   get isCordonedByUs(): boolean {
     return this.node?.unschedulable === true && this.node.cordonedBy !== null;
   }
 
-  /** What it is to be, as the end of a sentence: why its steps are done. */
+  /** The default `why` of this host's steps. */
   get reason(): string {
-    if (this.needsRejoin) return 'it gets a fresh start';
-    if (this.desiredRole === 'nobody') return 'it left the inventory';
-    const verb = this.isUp(this.desiredRole) ? 'is' : 'becomes';
-    return `it ${verb} ${withArticle(this.desiredRole)}`;
+    if (this.needsRejoin) return 'The server rejoins with an empty datastore.';
+    if (this.desiredRole === 'nobody') return 'The host was removed from the inventory.';
+    return `The inventory declares the host as ${withArticle(this.desiredRole)}.`;
   }
 
-  /** The step that frees it of its pods. */
   get drain(): ClusterAction & { readonly action: 'drain' } {
-    return { action: 'drain', waits: this.#world.intent.drain === 'wait' };
+    return { action: 'drain', waits: this.#state.intent.drain === 'wait' };
   }
 
-  /** It was drained by this run, and takes no new jobs since. */
+  /** The node needs no drain, or this run drained it and it is still cordoned. */
   get isDrained(): boolean {
-    const { drain } = this.#world.intent;
+    const { drain } = this.#state.intent;
     if (drain === 'none' || this.node === null || !this.node.ready) return true;
     return this.node.unschedulable && this.did('drain', 'uncordon');
   }
 
-  /** This run did the step there, and nothing that undoes it since. */
+  /** Whether this run executed `action` on the host, and has not executed `undoneBy` since. */
   did(action: string, undoneBy?: string): boolean {
-    const done = this.#world.observed.done.filter(({ host }) => host === this.name).map((step) => step.action);
+    const done = this.#state.observed.done.filter(({ host }) => host === this.name).map((step) => step.action);
     return done.lastIndexOf(action) > done.lastIndexOf(undoneBy ?? '-');
   }
 }
 
-/** One cluster as a run sees it. */
+/** Returns the reason why a membership change is unsafe now, or null if the rule allows it. */
+export type SafetyRule = (facts: Facts, host: HostFacts) => Refusal | null;
+
+/** The rules are a parameter so that the model tests can omit one and show the failure that it prevents. */
+export interface SafetyRules {
+  /** Checked immediately before a host joins etcd. */
+  readonly join: readonly SafetyRule[];
+  /** Checked immediately before an etcd member is removed. */
+  readonly leave: readonly SafetyRule[];
+}
+
+/** The planner's view of one cluster. */
 export class Facts {
   readonly state: ClusterState;
   readonly members: Members;
   readonly hosts: readonly HostFacts[];
-
-  /** The rules for changes of members. */
+  readonly joinUrls: JoinUrls;
   readonly rules: SafetyRules;
 
-  constructor(world: ClusterState, rules: SafetyRules) {
+  constructor(state: ClusterState, rules: SafetyRules) {
     this.rules = rules;
-    this.state = withNodeNames(world);
+    this.state = withNodeNames(state);
     this.members = new Members(this.state);
     this.hosts = this.state.desired.hosts.map((entry) => new HostFacts(this.state, this.members, entry));
+    this.joinUrls = new JoinUrls(this.hosts, this.members, state.desired.cluster.settings?.apiPort ?? 6443);
   }
 
-  /** The last complete apply is written down: membership may be changed. */
+  /** Whether a complete apply is on record. Membership changes require one. */
   get isAdopted(): boolean {
     return this.members.record !== null;
   }
+}
 
-  /** The join URL of a host, in the way in which the others are told theirs. */
+/** Resolves the hosts' current join URLs and chooses new ones. */
+export class JoinUrls {
+  readonly #hosts: readonly HostFacts[];
+  readonly #members: Members;
+  readonly #apiPort: number;
+
+  constructor(hosts: readonly HostFacts[], members: Members, apiPort: number) {
+    this.#hosts = hosts;
+    this.#members = members;
+    this.#apiPort = apiPort;
+  }
+
+  /** The URL of a server, by name or by address to match the cluster's existing join URLs. */
   urlOf({ address, nodeName }: Host): string {
     const domain = nodeName === null ? null : this.#domain;
     if (domain === null) return this.#urlAt(address);
     return this.#urlAt(nodeName?.includes('.') ? nodeName : `${nodeName}${domain}`);
   }
 
-  /** What stands behind a node's name where the hosts join each other by name; null: they do by address. */
+  /** The domain suffix after the node name in the existing join URLs; null if they use addresses. */
   get #domain(): string | null {
     const urls = this.hosts.map(({ current }) => current?.joinUrl ?? '');
-    // One host that was told a name is no custom of the fleet.
+    // Names are used only if no host joins by address.
     if (urls.some((url) => this.#hostAt(url) !== undefined)) return null;
-    const domains = urls.flatMap((url) => this.hosts.map((host) => this.#domainBehind(host, url)));
+    const domains = urls.flatMap((url) => this.hosts.map((host) => this.#domainSuffix(host, url)));
     return domains.find((domain) => domain !== null) ?? null;
   }
 
   #urlAt(address: string): string {
-    return joinUrlOf(address, this.state.desired.cluster.settings?.apiPort ?? 6443);
+    return joinUrlOf(address, this.#apiPort);
   }
 
-  /** The host with the address that a join URL has; undefined where no single host has it. */
+  /** The host whose address is in the URL; undefined for any other endpoint, such as a load balancer. */
   #hostAt(url: string): HostFacts | undefined {
     return this.hosts.find(({ host }) => sameJoinUrl(this.#urlAt(host.address), url));
   }
 
-  /** The host through which another one would join at its next start: by its address, or by its name, as some tools have it. */
-  #joined({ host, current }: HostFacts): HostFacts | undefined {
+  /** The server that a host would join at its next start. Provisioning tools refer to it by address or by name. */
+  #joinTarget({ host, current }: HostFacts): HostFacts | undefined {
     const url = current?.joinUrl ?? '';
-    // What is declared for it may be the name of no single host, and begin like one.
+    // A declared URL may be a shared endpoint whose name only happens to start with a node name.
     const isDeclared = sameJoinUrl(url, host.joinUrlFile ?? '');
-    return this.#hostAt(url) ?? this.hosts.find((other) => !isDeclared && this.#domainBehind(other, url) !== null);
+    return this.#hostAt(url) ?? this.hosts.find((other) => !isDeclared && this.#domainSuffix(other, url) !== null);
   }
 
-  /** What a join URL has behind the node name of a host; null where it does not name it so. */
-  #domainBehind({ host, entry }: HostFacts, url: string): string | null {
+  /** The suffix after the host's node name in the URL; null if the URL does not refer to the host by name. */
+  #domainSuffix({ host, entry }: HostFacts, url: string): string | null {
     const name = parseJoinUrl(url)?.host ?? '';
-    const isLong = name.startsWith(`${host.nodeName}.`) && !host.address.startsWith(`${host.nodeName}.`);
-    // An address that it had is no name of it.
+    const isQualified = name.startsWith(`${host.nodeName}.`) && !host.address.startsWith(`${host.nodeName}.`);
+    // The host's current or previous address does not count as a name.
     const isAddress = [host.address, entry.before?.address].includes(name);
-    const isNamed = (name === host.nodeName || isLong) && !isAddress && sameJoinUrl(this.#urlAt(name), url);
+    const isNamed = (name === host.nodeName || isQualified) && !isAddress && sameJoinUrl(this.#urlAt(name), url);
     return isNamed ? name.slice(host.nodeName?.length) : null;
   }
 
-  /** The hosts that were reached and would join through this one at their next start. */
+  /** The reachable hosts whose join URL points to this host. */
   joiningThrough(host: HostFacts): readonly HostFacts[] {
-    return this.hosts.filter((other) => other !== host && this.#joined(other) === host);
+    return this.hosts.filter((other) => other !== host && this.#joinTarget(other) === host);
   }
 
   /**
-   * What a host should join through now: what its provisioning tool would write, once that server votes; until then what
-   * it has, as long as that one stays; else another server that stays. "" for the only etcd member.
+   * The join URL that a host should have now. In order of preference, it points to the declared server if that is a
+   * voter, to the current target if that remains a server, or to another remaining server. It is empty for the only
+   * etcd member.
    */
-  joinUrl(host: HostFacts): string {
+  desiredFor(host: HostFacts): string {
     const declared = host.host.joinUrlFile ?? '';
     const written = host.current?.joinUrl ?? '';
-    const [wanted, there] = [this.#hostAt(declared), this.#joined(host)];
-    // Its own choice, or an address that no single host has.
-    if (host.host.serverUrl !== null || (declared !== '' && wanted === undefined)) return declared;
-    // Whoever is named rightly stays named as its tool has done it.
-    const to = (server: HostFacts): string => (server === there ? written : this.urlOf(server.host));
-    // Its one server stays where it is, whatever is declared.
-    if (this.members.isSqlite) return wanted === undefined ? '' : wanted.isUp('server') ? to(wanted) : written;
+    const [declaredTarget, currentTarget] = [this.#hostAt(declared), this.#joinTarget(host)];
+    // An explicit server URL or a shared endpoint is used as declared.
+    if (host.host.serverUrl !== null || (declared !== '' && declaredTarget === undefined)) return declared;
+    // Keep the provisioning tool's spelling of a URL that already points to the right server.
+    const urlFor = (server: HostFacts): string => (server === currentTarget ? written : this.urlOf(server.host));
+    // A SQLite server cannot move, regardless of the inventory.
+    if (this.members.isSqlite)
+      return declaredTarget === undefined ? '' : declaredTarget.isUp('server') ? urlFor(declaredTarget) : written;
     // A join URL is only replaced or cleared on positive evidence from the member list.
-    if (there?.member === 'unknown' || wanted?.member === 'unknown') return written;
+    if (currentTarget?.member === 'unknown' || declaredTarget?.member === 'unknown') return written;
     if (declared === '' && host.member === 'voter' && host.desiredRole === 'server' && this.members.all.length === 1)
       return '';
     const stays = (other: HostFacts | undefined): boolean =>
@@ -247,50 +270,51 @@ export class Facts {
       other.member === 'voter' &&
       other.desiredRole === 'server' &&
       !other.needsRejoin;
-    if (wanted !== undefined && stays(wanted)) return to(wanted);
-    // A server that has its data joins nobody meanwhile.
-    if (stays(there) || (host.member === 'voter' && host.hasDatastore && !host.needsMemberRemoval)) return written;
+    if (declaredTarget !== undefined && stays(declaredTarget)) return urlFor(declaredTarget);
+    // A voter with a datastore does not use its join URL, so the update can wait.
+    if (stays(currentTarget) || (host.member === 'voter' && host.hasDatastore && !host.needsMemberRemoval))
+      return written;
     const others = this.hosts.filter((other) => other !== host);
     const next =
       others.find(stays) ??
-      others.find((other) => other === there && other.member === 'voter') ??
+      others.find((other) => other === currentTarget && other.member === 'voter') ??
       others.find((other) => other.isHealthyVoter);
-    return next === undefined ? written : to(next);
+    return next === undefined ? written : urlFor(next);
   }
 }
 
 /**
- * Where the inventory gives no node name, it is what the host itself says, or, where nobody asked, the host's name. A host
- * that is not reached is the node that its servers know by its address, or by its name if nobody else is that node.
+ * Fills in the node names that the inventory omits. A reachable host reports its own, and an offline plan uses the
+ * inventory name. An unreachable host is matched to an etcd member by address, or else to an unclaimed Node by name.
  */
-function withNodeNames(world: ClusterState): ClusterState {
-  const { desired, observed } = world;
+function withNodeNames(state: ClusterState): ClusterState {
+  const { desired, observed } = state;
   const taken = new Set(desired.hosts.flatMap(({ before }) => (before === null ? [] : assumedNodeName(before))));
   const assumed = ({ host, before }: DesiredHost): string =>
     before !== null ? assumedNodeName(before) : taken.has(host.name) ? `${host.name} (new)` : host.name;
-  const saidBy = ({ host }: DesiredHost): string | null => {
-    const seen = observed.hosts.get(host.name);
-    return host.nodeName ?? (seen?.kind === 'reached' ? seen.nodeName : null);
+  const explicitName = ({ host }: DesiredHost): string | null => {
+    const observation = observed.hosts.get(host.name);
+    return host.nodeName ?? (observation?.kind === 'reached' ? observation.nodeName : null);
   };
-  const said = new Set(desired.hosts.map(saidBy));
-  const told = [...observed.servers.values()];
-  const members = told.flatMap((server) => valueOr(server.members, []));
-  const nodes = new Set(told.flatMap((server) => [...valueOr(server.nodes, new Map()).keys()]));
-  const lost = (entry: DesiredHost): string | null => {
+  const explicitNames = new Set(desired.hosts.map(explicitName));
+  const servers = [...observed.servers.values()];
+  const members = servers.flatMap((server) => valueOr(server.members, []));
+  const nodes = new Set(servers.flatMap((server) => [...valueOr(server.nodes, new Map()).keys()]));
+  const inferName = (entry: DesiredHost): string | null => {
     const member = members.find(({ addresses }) => addresses.includes(entry.host.address));
-    const called = assumed(entry);
-    // k3s takes the host name in lower case, and an inventory often has its domain as well.
-    const short = called.toLowerCase().split('.')[0] ?? '';
-    const name = member?.nodeName ?? (nodes.has(called) || !nodes.has(short) ? called : short);
-    // Where the cluster has a member that is nobody's, it may be this one.
-    const isKnown = nodes.has(name) || members.every(({ nodeName }) => said.has(nodeName));
-    return isKnown && !said.has(name) ? name : null;
+    const assumedName = assumed(entry);
+    // k3s lowercases the hostname, and inventory names often include a domain.
+    const short = assumedName.toLowerCase().split('.')[0] ?? '';
+    const name = member?.nodeName ?? (nodes.has(assumedName) || !nodes.has(short) ? assumedName : short);
+    // An etcd member that matches no host may belong to this one, so the name is then uncertain.
+    const isKnown = nodes.has(name) || members.every(({ nodeName }) => explicitNames.has(nodeName));
+    return isKnown && !explicitNames.has(name) ? name : null;
   };
   const named = (entry: DesiredHost): Host => {
-    const isLost = observed.hosts.get(entry.host.name)?.kind === 'unreachable';
-    const other = !observed.observed ? assumed(entry) : isLost ? lost(entry) : null;
-    return { ...entry.host, nodeName: saidBy(entry) ?? other };
+    const isUnreachable = observed.hosts.get(entry.host.name)?.kind === 'unreachable';
+    const other = !observed.observed ? assumed(entry) : isUnreachable ? inferName(entry) : null;
+    return { ...entry.host, nodeName: explicitName(entry) ?? other };
   };
   const hosts = desired.hosts.map((entry) => ({ ...entry, host: named(entry) }));
-  return { ...world, desired: { ...desired, hosts } };
+  return { ...state, desired: { ...desired, hosts } };
 }

@@ -6,42 +6,41 @@ import { checkMemberJoin, checkMemberRemoval, checkServerRestart } from './rules
 import type { ClusterAction, HostAction, Step } from './step.js';
 
 /**
- * What a host needs next, or why it may not have it. The steps are done in one go, in order, and then the host is looked
- * at afresh; nothing to do and no reason: it is as declared.
+ * The next steps for a host, or the reason why they are refused. The steps run in order, and the host is then observed
+ * again. If there are no steps and no refusal, the host matches the inventory.
  */
 export interface HostPlan {
   readonly steps: readonly Step[];
   readonly refused: Refusal | null;
 }
 
-const NOTHING: HostPlan = { steps: [], refused: null };
+const NO_STEPS: HostPlan = { steps: [], refused: null };
 const ROLES: readonly Role[] = ['server', 'agent'];
 
 /**
- * Every change of a host is the same way, walked as far as it needs: its member is taken out of the cluster where it must
- * go; what runs there and should not is stopped, and what a former server left is set aside; then the host is made ready
- * for its role, and started. A promotion begins in the middle of it, a removal ends there, a rejoin is all of it. Where
- * an earlier run died is seen from the host alone.
+ * Every change is a part of one sequence: remove the etcd member, stop the old service, set the old datastore aside,
+ * configure the new role and start it. A promotion uses the second half, a removal the first half, and a rejoin all of
+ * it. The observed state alone determines where an interrupted run resumes.
  */
 export function planHost(facts: Facts, host: HostFacts): HostPlan {
   if (host.needsMemberRemoval) return planMemberRemoval(facts, host);
   if (needsEtcdMigration(facts, host)) return planEtcdMigration(host);
-  if (isAsDeclared(host)) return finish(facts, host);
+  if (isAsDeclared(host)) return planCompletion(facts, host);
   return planRoleChange(facts, host);
 }
 
-/** It runs what it is declared to run, and nothing else. */
+/** Whether the host runs its declared role and no other. */
 function isAsDeclared(host: HostFacts): boolean {
   if (host.desiredRole === 'nobody') return !ROLES.some((role) => host.isUp(role)) && host.node === null;
   const other = host.desiredRole === 'server' ? 'agent' : 'server';
   if (!host.isUp(host.desiredRole) || host.isUp(other)) return false;
-  // A server that runs and is no member is on its way, or has a past that keeps it out.
+  // A running server that is not a voter is either still joining or blocked by a stale datastore.
   return host.desiredRole === 'server'
     ? host.member === 'voter' || host.member === 'unknown'
     : !host.node?.hasServerMetadata;
 }
 
-/** The only server of a cluster keeps its data in a file, and is to have others beside it. */
+/** A SQLite server must migrate to etcd before other servers can join. */
 export function needsEtcdMigration({ hosts }: Facts, host: HostFacts): boolean {
   return (
     host.isOnSqlite &&
@@ -50,17 +49,18 @@ export function needsEtcdMigration({ hosts }: Facts, host: HostFacts): boolean {
   );
 }
 
-/** k3s itself takes the data over into etcd at a start with `--cluster-init`. */
+/** k3s migrates the data itself when it starts with `--cluster-init`. */
 function planEtcdMigration(host: HostFacts): HostPlan {
-  const why = 'k3s moves its data from SQLite to etcd, so that other servers can join; the API is away meanwhile';
+  const why =
+    'The datastore must migrate from SQLite to etcd before other servers can join. The API is unavailable meanwhile.';
   if (host.did('prepare-service') && host.did('start-service')) {
-    if (host.isCordonedByUs) return go([step(host, { action: 'uncordon' })]);
-    const message = `${host.name} was started to move its data to etcd, and is still on SQLite. Take out what keeps it there, such as cluster-init: false or K3S_DATASTORE, then run this again.`;
+    if (host.isCordonedByUs) return proceed([step(host, { action: 'uncordon' })]);
+    const message = `${host.name} is still on SQLite after a restart to migrate it to etcd. Remove the setting that prevents the migration, such as cluster-init: false or K3S_DATASTORE, then run this again.`;
     return { steps: [], refused: { code: 'obstacle', message, hosts: [host.name] } };
   }
-  if (!host.isDrained) return go([step(host, host.drain, why)]);
+  if (!host.isDrained) return proceed([step(host, host.drain, why)]);
   const { tlsSans } = host.host;
-  return go([
+  return proceed([
     step(host, { action: 'prepare-service', role: 'server', like: null, joinUrl: '', tlsSans, toEtcd: true }, why),
     step(host, { action: 'stop-service', role: 'server' }, why),
     step(host, { action: 'start-service', role: 'server' }, why),
@@ -68,76 +68,75 @@ function planEtcdMigration(host: HostFacts): HostPlan {
   ]);
 }
 
-/** Its member is asked away through another server, and proved gone, once nothing speaks against it. */
+/** Removes the etcd member through another server and verifies the removal, if the safety rules allow it. */
 function planMemberRemoval(facts: Facts, host: HostFacts): HostPlan {
   const refused = checkMemberRemoval(facts, host);
-  // The only reason that fleet-role can mend, which is asked last: any other is told before something is begun.
+  // Fencing is the only rule that fleet-role can satisfy itself. It is checked last, so all other rules have passed.
   if (refused?.code === 'guards' && host.current !== null) return planFencing(facts, host);
   if (refused !== null) return { steps: [], refused };
   const member = facts.members.memberOf(host.host)?.name ?? '';
-  const isAsked = host.node?.removalRequested === true && !host.node.previouslyRemoved;
-  return go([
+  const isRequested = host.node?.removalRequested === true && !host.node.previouslyRemoved;
+  return proceed([
     ...snapshotFirst(facts),
-    ...(member === '' || isAsked ? [] : [step(host, { action: 'remove-member', member })]),
+    ...(member === '' || isRequested ? [] : [step(host, { action: 'remove-member', member })]),
     step(host, { action: 'confirm-removed', member }),
     step(host, { action: 'settle' }),
   ]);
 }
 
-/** Whatever restarts this server from now on leaves it down, while it still serves until it is asked away. */
+/** Prevents the server from starting again. A healthy server keeps running until its member is removed. */
 function planFencing(facts: Facts, host: HostFacts): HostPlan {
-  if (host.isUp('server') && !host.isDrained) return go([step(host, host.drain)]);
+  if (host.isUp('server') && !host.isDrained) return proceed([step(host, host.drain)]);
   const server = host.service('server');
   if (server !== null && !server.guarded && server.state !== 'absent') {
     const refused = checkServerRestart(facts, host);
     if (refused !== null) return { steps: [], refused };
-    const restart = step(host, { action: 'restart-service', role: 'server' }, 'its guards come into force');
-    // One that answers votes on while it gets its guards; one that does not is kept down by them.
-    if (!host.isHealthyVoter) return go([...snapshotFirst(facts), fence(host), restart]);
-    return go([restart, step(host, { action: 'await-ready', role: 'server' })]);
+    const restart = step(host, { action: 'restart-service', role: 'server' }, 'A restart activates the guards.');
+    // A healthy voter must come back after the restart. An unhealthy one is fenced first, so that it stays down.
+    if (!host.isHealthyVoter) return proceed([...snapshotFirst(facts), fence(host), restart]);
+    return proceed([restart, step(host, { action: 'await-ready', role: 'server' })]);
   }
-  if (host.current?.roleFile !== 'nobody') return go([...snapshotFirst(facts), fence(host)]);
-  // k3s that has lost its data would join anew as soon as its old member is gone.
-  return go([step(host, { action: 'stop-service', role: 'server' })]);
+  if (host.current?.roleFile !== 'nobody') return proceed([...snapshotFirst(facts), fence(host)]);
+  // A running server without a datastore would join again as soon as its old member is removed.
+  return proceed([step(host, { action: 'stop-service', role: 'server' })]);
 }
 
-/** From whatever runs there to the role that it is declared to have. */
 function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
   const { desiredRole, current, node } = host;
   if (current === null) {
-    // Whatever still runs on a machine that nobody reaches, only its Node is left of it here.
-    return desiredRole === 'nobody' && node !== null ? go([step(host, { action: 'delete-node' })]) : NOTHING;
+    // For an unreachable host, the only possible step is to delete its Node.
+    return desiredRole === 'nobody' && node !== null ? proceed([step(host, { action: 'delete-node' })]) : NO_STEPS;
   }
   const joins = desiredRole === 'server' && !host.isMember;
-  // k3s that runs as a server and is no member yet may only need a moment.
-  if (joins && host.isUp('server') && !host.hasServerData) return go(awaitMember(facts, host));
-  const clears = host.hasServerData && (joins || desiredRole !== 'server');
-  const stops = ROLES.filter((role) => {
+  // A running server that is not yet a member may still be joining.
+  if (joins && host.isUp('server') && !host.hasServerData) return proceed(awaitMember(facts, host));
+  const hasStaleData = host.hasServerData && (joins || desiredRole !== 'server');
+  const rolesToStop = ROLES.filter((role) => {
     const state = host.service(role)?.state ?? 'absent';
-    return state !== 'absent' && state !== 'stopped' && (role !== desiredRole || clears);
+    return state !== 'absent' && state !== 'stopped' && (role !== desiredRole || hasStaleData);
   });
   const refused = joins ? (checkMemberJoin(facts, host) ?? checkServerPeer(facts, host)) : null;
   if (refused !== null) return { steps: [], refused };
-  if (stops.some((role) => host.isUp(role)) && !host.isDrained) return go([step(host, host.drain)]);
-  const stopped = stops.map((role) => step(host, { action: 'stop-service', role }));
-  // Somebody started the other role beside it.
-  if (desiredRole !== 'nobody' && host.isUp(desiredRole) && !stops.includes(desiredRole))
-    return go([...nameRole(host), ...stopped]);
+  if (rolesToStop.some((role) => host.isUp(role)) && !host.isDrained) return proceed([step(host, host.drain)]);
+  const stopped = rolesToStop.map((role) => step(host, { action: 'stop-service', role }));
+  // Both roles are running, so only the undeclared one has to stop.
+  if (desiredRole !== 'nobody' && host.isUp(desiredRole) && !rolesToStop.includes(desiredRole))
+    return proceed([...ensureRoleFile(host), ...stopped]);
   const steps: Step[] = joins ? [...snapshotFirst(facts)] : [];
   if (current.roleFile !== 'nobody') steps.push(fence(host));
   steps.push(...stopped);
-  if (clears) {
+  if (hasStaleData) {
     steps.push(step(host, { action: 'set-datastore-aside' }));
   }
   if (desiredRole === 'nobody') {
-    return go([...steps, ...(node === null ? [] : [step(host, { action: 'delete-node' })])]);
+    return proceed([...steps, ...(node === null ? [] : [step(host, { action: 'delete-node' })])]);
   }
   if (desiredRole === 'agent' && node?.hasServerMetadata) {
     steps.push(step(host, { action: 'clean-node', of: 'server' }));
   } else if (node?.removalRequested || node?.previouslyRemoved) {
     steps.push(step(host, { action: 'clean-node', of: 'removal' }));
   }
-  return go([...steps, ...start(facts, host), ...(desiredRole === 'server' ? awaitMember(facts, host) : [])]);
+  return proceed([...steps, ...startSteps(facts, host), ...(desiredRole === 'server' ? awaitMember(facts, host) : [])]);
 }
 
 /** A systemd host derives its server configuration from a peer. That is checked before its agent is drained. */
@@ -147,18 +146,18 @@ function checkServerPeer(facts: Facts, host: HostFacts): Refusal | null {
   return { code: 'no-peer', message, hosts: [host.name] };
 }
 
-/** The host gets what its role needs, as its own provisioning tool would leave it, and k3s starts. */
-function start(facts: Facts, host: HostFacts): readonly Step[] {
+/** Configures the role as the host's provisioning tool would, and starts k3s. */
+function startSteps(facts: Facts, host: HostFacts): readonly Step[] {
   const role = host.desiredRole as Role;
   const { roleFile } = host.current as ReachedHost;
-  // Who only stands still has all that it needs; who was fenced may have been left half ready.
-  const isReady = host.service(role)?.state !== 'absent' && (roleFile === role || roleFile === null);
+  // A stopped service is still configured; a fenced one may be half configured.
+  const isConfigured = host.service(role)?.state !== 'absent' && (roleFile === role || roleFile === null);
   const [like] = peersOf(facts, host);
-  const joinUrl = facts.joinUrl(host);
+  const joinUrl = facts.joinUrls.desiredFor(host);
   const { tlsSans } = host.host;
   const prepared = { action: 'prepare-service', role, like: like?.name ?? null, joinUrl, tlsSans } as const;
   return [
-    ...(isReady ? [] : [step(host, prepared)]),
+    ...(isConfigured ? [] : [step(host, prepared)]),
     step(host, { action: 'write-role', role }),
     step(host, { action: 'start-service', role }),
     ...(role === 'agent' ? [step(host, { action: 'await-ready', role })] : []),
@@ -166,27 +165,26 @@ function start(facts: Facts, host: HostFacts): readonly Step[] {
 }
 
 /**
- * The hosts that it may take after, the best first: they run what it is to run, or did so until this run changed them.
- * The server that a tool takes for the first has settings that no other has.
+ * The peers to derive a configuration from, best first. A peer runs the desired role, or did until this run changed it.
+ * Provisioning tools configure the bootstrap server differently from the other servers.
  */
 function peersOf(facts: Facts, host: HostFacts): readonly HostFacts[] {
   const role = host.desiredRole as Role;
   const runs = (other: HostFacts): boolean => other.service(role)?.state === 'running';
   const ran = (other: HostFacts): boolean => other.entry.before?.role === role && other.did('prepare-service');
-  // One that stays what it is has not changed meanwhile.
-  const likeness = (other: HostFacts): number =>
-    [wasFirst(other), other.host.bootstrap].filter((isFirst) => isFirst === host.host.bootstrap).length;
+  // Prefer a peer whose bootstrap status matches this host's both before and after the edit.
+  const similarity = (other: HostFacts): number =>
+    [wasBootstrap(other), other.host.bootstrap].filter((isBootstrap) => isBootstrap === host.host.bootstrap).length;
   const others = facts.hosts.filter((other) => other !== host && other.host.runtime === host.host.runtime);
-  return [...others.filter(runs).toSorted((a, b) => likeness(b) - likeness(a)), ...others.filter(ran)];
+  return [...others.filter(runs).toSorted((a, b) => similarity(b) - similarity(a)), ...others.filter(ran)];
 }
 
-/** Its tool has set it up as the server that all others join through. */
-function wasFirst({ host, entry }: HostFacts): boolean {
+/** Whether the provisioning tool configured the host as the bootstrap server. */
+function wasBootstrap({ host, entry }: HostFacts): boolean {
   return (entry.before ?? host).bootstrap;
 }
 
-/** The role file names the role that the host is declared to have. */
-function nameRole(host: HostFacts): readonly Step[] {
+function ensureRoleFile(host: HostFacts): readonly Step[] {
   const role = host.desiredRole as Role;
   return host.current?.roleFile === role ? [] : [step(host, { action: 'write-role', role })];
 }
@@ -196,25 +194,25 @@ function awaitMember(facts: Facts, host: HostFacts): readonly Step[] {
   return [step(host, { action: 'await-voter', identity }), step(host, { action: 'settle' })];
 }
 
-/** It is what it should be: what is written there says so, and its node takes work. */
-function finish(facts: Facts, host: HostFacts): HostPlan {
+/** For a host that already runs its declared role: updates its files, rolls out pending restarts and uncordons it. */
+function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   const { current, desiredRole, node } = host;
-  if (current === null || desiredRole === 'nobody') return NOTHING;
+  if (current === null || desiredRole === 'nobody') return NO_STEPS;
   const steps: Step[] = [];
   const { identity } = facts.members;
   if (host.member === 'voter' && identity !== null && current.cluster !== identity) {
-    steps.push(step(host, { action: 'write-identity', identity }, 'it was seen to be a server of this cluster'));
+    steps.push(step(host, { action: 'write-identity', identity }, 'The host is a confirmed member of this cluster.'));
   }
-  if (node?.removalRequested) steps.push(step(host, { action: 'cancel-removal' }, 'it stays a server'));
+  if (node?.removalRequested) steps.push(step(host, { action: 'cancel-removal' }, 'The host remains a server.'));
   // After a swap is accepted, the applied role must follow, or a swap back would look like fleet-role's own change.
   const isSwapAccepted = host.host.eligible === true && (current.appliedRole ?? desiredRole) !== desiredRole;
   if (current.roleFile !== desiredRole || isSwapAccepted)
     steps.push(step(host, { action: 'write-role', role: desiredRole }));
-  if (steps.length > 0) return go(steps);
+  if (steps.length > 0) return proceed(steps);
   const { rollout } = facts.state.intent;
-  if (rollout && desiredRole === 'server' && !host.service('server')?.guarded) return guard(facts, host);
+  if (rollout && desiredRole === 'server' && !host.service('server')?.guarded) return planGuardActivation(facts, host);
   if (needsAgentRollout(facts, host)) return restartAgent(host);
-  return host.isCordonedByUs ? go([step(host, { action: 'uncordon' }, 'its change is done')]) : NOTHING;
+  return host.isCordonedByUs ? proceed([step(host, { action: 'uncordon' }, 'The change is complete.')]) : NO_STEPS;
 }
 
 /** A running agent that must restart to activate its guards or its new join URL. */
@@ -227,40 +225,42 @@ export function needsAgentRollout({ state }: Facts, host: HostFacts): boolean {
 }
 
 function restartAgent(host: HostFacts): HostPlan {
-  const why = `a restart activates its ${host.current?.hasStaleJoinUrl ? 'new join URL' : 'guards'}`;
-  if (!host.isDrained) return go([step(host, host.drain, why)]);
-  return go([
+  const why = `A restart activates the ${host.current?.hasStaleJoinUrl ? 'new join URL' : 'guards'}.`;
+  if (!host.isDrained) return proceed([step(host, host.drain, why)]);
+  return proceed([
     step(host, { action: 'restart-service', role: 'agent' }, why),
     step(host, { action: 'await-ready', role: 'agent' }, why),
     ...(host.isCordonedByUs ? [step(host, { action: 'uncordon' }, why)] : []),
   ]);
 }
 
-/** A server restarts for its guards alone. */
-function guard(facts: Facts, host: HostFacts): HostPlan {
-  const why = 'its guards come into force';
+function planGuardActivation(facts: Facts, host: HostFacts): HostPlan {
+  const why = 'A restart activates the guards.';
   const refused = checkServerRestart(facts, host);
   if (refused !== null) return { steps: [], refused };
-  if (!host.isDrained) return go([step(host, host.drain, why)]);
-  return go([
+  if (!host.isDrained) return proceed([step(host, host.drain, why)]);
+  return proceed([
     step(host, { action: 'restart-service', role: 'server' }, why),
     step(host, { action: 'await-ready', role: 'server' }, why),
     step(host, { action: 'settle' }, why),
   ]);
 }
 
-/** The files of a host that any change needs, and none waits for: its guards, and whom it joins. */
+/** Installs the guards and updates the join URL. These steps restart nothing, and precede every other change. */
 export function planFiles(facts: Facts, host: HostFacts): readonly Step[] {
   const { current, desiredRole } = host;
   if (current === null || !host.isProvisioned) return [];
-  const url = facts.joinUrl(host);
+  const url = facts.joinUrls.desiredFor(host);
   const steps: Step[] = [];
   if (!current.hasGuards && !facts.state.intent.skipGuards)
-    steps.push(step(host, { action: 'install-guards' }, 'a former server is not to start by itself'));
+    steps.push(step(host, { action: 'install-guards' }, 'The guards prevent a removed server from starting again.'));
   if (desiredRole !== 'nobody' && current.joinUrl !== url) {
-    const isOther = desiredRole === 'server' && host.isUp('server') && wasFirst(host) !== host.host.bootstrap;
-    const peer = isOther ? peersOf(facts, host).find((other) => wasFirst(other) === host.host.bootstrap) : undefined;
-    const why = url === '' ? 'it is the only server' : 'that server stays';
+    const changesBootstrap =
+      desiredRole === 'server' && host.isUp('server') && wasBootstrap(host) !== host.host.bootstrap;
+    const peer = changesBootstrap
+      ? peersOf(facts, host).find((other) => wasBootstrap(other) === host.host.bootstrap)
+      : undefined;
+    const why = url === '' ? 'The host is the only server.' : 'The join URL must lead to a current server.';
     steps.push(step(host, { action: 'write-join-url', url, like: peer?.name ?? null }, why));
   }
   return steps;
@@ -276,14 +276,14 @@ function snapshotFirst({ hosts }: Facts): readonly Step[] {
   const isSaved = hosts.some((host) => host.did('snapshot') && (host === server || host.desiredRole === 'server'));
   return server === undefined || isSaved
     ? []
-    : [step(server, { action: 'snapshot' }, 'etcd membership is about to change')];
+    : [step(server, { action: 'snapshot' }, 'The etcd membership is about to change.')];
 }
 
 function fence(host: HostFacts): Step {
   return step(host, { action: 'write-role', role: 'nobody' });
 }
 
-function go(steps: readonly Step[]): HostPlan {
+function proceed(steps: readonly Step[]): HostPlan {
   return { steps, refused: null };
 }
 

@@ -7,17 +7,17 @@ import { type ClusterPlan, type PlannedStep, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
 import type { Intent } from './state.js';
 
-/** The plan of one cluster. `observed` is null for a plan that contacts nobody: the fleet is taken to be as the base declares. */
+/** Plans one cluster. If `observed` is null, the plan is offline and assumes that the hosts match the base commit. */
 export function makePlan(input: PlanInput, intent: Intent, observed: Observation | null): ClusterPlan {
   const { desired, baseCommit: base } = input;
-  // What is shown of the cluster is what it declares.
+  // A preview is planned as enabled, but reports the declared setting.
   const cluster = input.preview ? { ...desired.cluster, controller: false } : desired.cluster;
   if (!cluster.valid)
     return { cluster, preview: false, base, changes: [], steps: [], refusals: [], notes: input.notes };
-  const world = { desired, intent, observed: observed ?? assumeBase(desired) };
-  // Without a base nobody knows what runs, unless somebody looks.
-  const isBlind = observed === null && desired.base === null;
-  const { steps, refused } = isBlind ? { steps: [], refused: [] } : planSteps(world);
+  const state = { desired, intent, observed: observed ?? assumeBase(desired) };
+  // Without a base commit or an observation, the current state is unknown.
+  const isStateUnknown = observed === null && desired.base === null;
+  const { steps, refused } = isStateUnknown ? { steps: [], refused: [] } : planSteps(state);
   return {
     cluster,
     preview: input.preview && steps.length > 0,
@@ -25,11 +25,11 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     changes: [...input.changes, ...rejoinOf(input, intent), ...(observed === null ? [] : repairsOf(input, steps))],
     steps,
     refusals: refused,
-    notes: [...input.notes, ...notesOf(world)],
+    notes: [...input.notes, ...notesOf(state)],
   };
 }
 
-function unchanged(input: PlanInput, name: string, kind: Change['kind'], reason: string): readonly Change[] {
+function changeWithoutEdit(input: PlanInput, name: string, kind: Change['kind'], reason: string): readonly Change[] {
   const host = input.desired.hosts.find((entry) => entry.host.name === name)?.host;
   if (host === undefined) return [];
   const same = { role: { from: host.role, to: host.role }, joinUrl: { from: host.joinUrl, to: host.joinUrl } };
@@ -37,14 +37,14 @@ function unchanged(input: PlanInput, name: string, kind: Change['kind'], reason:
 }
 
 function rejoinOf(input: PlanInput, { mode, host }: Intent): readonly Change[] {
-  return mode === 'rejoin' && host !== null ? unchanged(input, host, 'rejoin', 'a fresh start was asked for') : [];
+  return mode === 'rejoin' && host !== null ? changeWithoutEdit(input, host, 'rejoin', 'a rejoin was requested') : [];
 }
 
-/** Hosts that need something although the inventory changed nothing for them. */
+/** Changes for hosts that have steps although their inventory entries did not change. */
 function repairsOf(input: PlanInput, steps: readonly PlannedStep[]): readonly Change[] {
   const changed = new Set(input.changes.map(({ host }) => host));
-  const needing = new Set(steps.filter(({ action }) => action !== 'snapshot').map(({ host }) => host));
-  return [...needing]
+  const affected = new Set(steps.filter(({ action }) => action !== 'snapshot').map(({ host }) => host));
+  return [...affected]
     .filter((name) => !changed.has(name))
-    .flatMap((name) => unchanged(input, name, 'repaired', 'the host is not as declared'));
+    .flatMap((name) => changeWithoutEdit(input, name, 'repaired', 'the host has drifted from the inventory'));
 }

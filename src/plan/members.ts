@@ -8,10 +8,10 @@ import {
 } from './observation.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
-/** How one host stands in the cluster's list of members; `unknown` where no list is believed. */
+/** A host's etcd membership; `unknown` if there is no trusted member list. */
 export type MemberState = 'voter' | 'learner' | 'unstarted' | 'none' | 'unknown';
 
-/** A cluster that answers, told from others by its identity and its list of members. */
+/** A group of servers that report the same cluster identity and member list. */
 interface Partition {
   readonly identity: string;
   /** Inventory names of the hosts that serve it. */
@@ -19,23 +19,23 @@ interface Partition {
 }
 
 /**
- * What the servers of the right cluster say of its members, Nodes and record. Servers of another cluster, one that was
- * made by accident or restored from an old snapshot, are `strays`: they are heard in nothing.
+ * The members, Nodes and apply record of the managed cluster. Responses from a foreign cluster, such as one that was
+ * bootstrapped by accident or restored from an old snapshot, are ignored.
  */
 export class Members {
-  /** The identity of the right cluster; null where none answers, and where it is not clear which one is right. */
+  /** Null if no server responds, or if it is unclear which cluster is the managed one. */
   readonly identity: string | null;
-  /** Why nobody can say who is a member; null where the list is believed. */
+  /** Why the member list cannot be trusted; null if it can. */
   readonly untrustedReason: string | null;
-  /** Other clusters that answer; more than none stops everything but a rejoin. */
+  /** A foreign cluster blocks everything except a rejoin. */
   readonly foreignClusters: readonly Partition[];
-  /** The hosts through which the cluster can be told something: declared servers first. */
+  /** The hosts that serve the cluster's API, with declared servers first. */
   readonly apiServers: readonly Host[];
   readonly all: readonly Member[];
-  /** By node name; null where no server tells them. */
+  /** By node name; null if no server returned the list. */
   readonly nodes: ReadonlyMap<string, NodeObservation> | null;
   readonly record: RecordObservation | null;
-  /** One server on SQLite has nobody beside it, and is no member of anything. */
+  /** A SQLite cluster has one server and no etcd members. */
   readonly isSqlite: boolean;
   readonly #hosts: readonly DesiredHost[];
   readonly #servers: ReadonlyMap<string, ServerObservation>;
@@ -43,32 +43,32 @@ export class Members {
   constructor({ desired, observed, intent }: ClusterState) {
     this.#hosts = desired.hosts;
     this.isSqlite = [...observed.servers.keys()].some((name) => {
-      const now = observed.hosts.get(name);
-      return now?.kind === 'reached' && valueOr(now.datastore, 'none') === 'sqlite';
+      const current = observed.hosts.get(name);
+      return current?.kind === 'reached' && valueOr(current.datastore, 'none') === 'sqlite';
     });
     const rejoined = intent.mode === 'rejoin' ? intent.host : null;
-    const sides = sidesOf(desired.hosts, observed.servers);
-    const right = rightSide(sides, writtenBy(desired.hosts, observed, rejoined), rejoined);
-    this.identity = right?.identity ?? null;
-    this.foreignClusters = sides.filter((side) => side !== right);
-    this.#servers = new Map([...observed.servers].filter(([name]) => right?.hosts.includes(name)));
+    const partitions = partitionsOf(desired.hosts, observed.servers);
+    const primary = primaryPartition(partitions, countRecordedIdentities(desired.hosts, observed, rejoined), rejoined);
+    this.identity = primary?.identity ?? null;
+    this.foreignClusters = partitions.filter((partition) => partition !== primary);
+    this.#servers = new Map([...observed.servers].filter(([name]) => primary?.hosts.includes(name)));
     const stays = ({ host, leaving }: DesiredHost): boolean => host.role === 'server' && !leaving;
     const serving = desired.hosts.filter(({ host }) => this.#servers.has(host.name));
     this.apiServers = [...serving.filter(stays), ...serving.filter((entry) => !stays(entry))].map(({ host }) => host);
-    const told = this.apiServers.map(({ name }) => this.#servers.get(name) as ServerObservation);
-    this.all = valueOr(told.find(({ members }) => members.kind === 'known')?.members ?? NOT_TOLD, []);
-    this.nodes = valueOr(told.find(({ nodes }) => nodes.kind === 'known')?.nodes ?? NOT_TOLD, null);
-    this.record = valueOr(told.find(({ record }) => record.kind === 'known')?.record ?? NOT_TOLD, null);
-    this.untrustedReason = this.isSqlite || right === null ? null : this.#doubt(told);
+    const responses = this.apiServers.map(({ name }) => this.#servers.get(name) as ServerObservation);
+    this.all = valueOr(responses.find(({ members }) => members.kind === 'known')?.members ?? NOT_QUERIED, []);
+    this.nodes = valueOr(responses.find(({ nodes }) => nodes.kind === 'known')?.nodes ?? NOT_QUERIED, null);
+    this.record = valueOr(responses.find(({ record }) => record.kind === 'known')?.record ?? NOT_QUERIED, null);
+    this.untrustedReason = this.isSqlite || primary === null ? null : this.#checkMemberList(responses);
   }
 
-  /** Why the list cannot be believed: nobody tells it, or it leaves out somebody who serves the cluster. */
-  #doubt(told: readonly ServerObservation[]): string | null {
-    const silent = told.find(({ members }) => members.kind === 'unknown')?.members;
-    if (this.all.length === 0) return silent?.kind === 'unknown' ? silent.why : 'no server returned the member list';
+  /** Returns a reason if the list is missing, has a duplicate, or omits a server that serves the API. */
+  #checkMemberList(responses: readonly ServerObservation[]): string | null {
+    const failed = responses.find(({ members }) => members.kind === 'unknown')?.members;
+    if (this.all.length === 0) return failed?.kind === 'unknown' ? failed.why : 'no server returned the member list';
     const names = this.all.flatMap(({ nodeName }) => nodeName ?? []);
-    const twice = names.find((name, index) => names.indexOf(name) !== index);
-    if (twice !== undefined) return `two members belong to node ${twice}`;
+    const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+    if (duplicate !== undefined) return `two members belong to node ${duplicate}`;
     const missing = this.apiServers.find((host) => host.nodeName !== null && !names.includes(host.nodeName));
     return missing === undefined
       ? null
@@ -99,20 +99,20 @@ export class Members {
     return member.name === '' ? 'unstarted' : member.learner ? 'learner' : 'voter';
   }
 
-  /** Inventory name of a member's host; null for one that no host of the inventory is. */
+  /** The inventory name of a member's host; null if the host is not in the inventory. */
   hostOf(member: Member): string | null {
     const entry = this.#hosts.find(({ host }) => isMemberOf(member, host));
     return entry?.host.name ?? null;
   }
 
-  /** Its own API says that it is ready: unknown is never healthy. */
+  /** Whether the member's own API server reports ready. Unknown state is never healthy. */
   isHealthy(member: Member): boolean {
     const server = this.#servers.get(this.hostOf(member) ?? '');
     return server !== undefined && valueOr(server.ready, false);
   }
 }
 
-/** By node name; by address where one of the two has none yet. */
+/** Matches by node name, or by address if either node name is unknown. */
 function isMemberOf({ nodeName, addresses }: Member, host: Host): boolean {
   return nodeName === null || host.nodeName === null ? addresses.includes(host.address) : nodeName === host.nodeName;
 }
@@ -121,11 +121,14 @@ export function quorumOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-const NOT_TOLD = { kind: 'unknown', why: 'nobody was asked' } as const;
+const NOT_QUERIED = { kind: 'unknown', why: 'no server was queried' } as const;
 
-/** The clusters that answer. A restored one keeps its identity, so the names of its members count as well. */
-function sidesOf(hosts: readonly DesiredHost[], servers: ReadonlyMap<string, ServerObservation>): readonly Partition[] {
-  const sides = new Map<string, { readonly identity: string; readonly hosts: string[] }>();
+/** Groups servers by cluster. A restored cluster keeps its identity, so member names are compared too. */
+function partitionsOf(
+  hosts: readonly DesiredHost[],
+  servers: ReadonlyMap<string, ServerObservation>,
+): readonly Partition[] {
+  const partitions = new Map<string, { readonly identity: string; readonly hosts: string[] }>();
   for (const { host } of hosts) {
     const server = servers.get(host.name);
     if (server?.identity.kind !== 'known') continue;
@@ -134,42 +137,43 @@ function sidesOf(hosts: readonly DesiredHost[], servers: ReadonlyMap<string, Ser
     const listed = [server, ...servers.values()].find(
       (other) => other.members.kind === 'known' && valueOr(other.identity, null) === identity,
     );
-    const names = valueOr(listed?.members ?? NOT_TOLD, []).map(({ name, addresses }) => name || addresses.join());
+    const names = valueOr(listed?.members ?? NOT_QUERIED, []).map(({ name, addresses }) => name || addresses.join());
     const key = `${identity} ${names.sort().join()}`;
-    const side = sides.get(key) ?? { identity, hosts: [] };
-    side.hosts.push(host.name);
-    sides.set(key, side);
+    const partition = partitions.get(key) ?? { identity, hosts: [] };
+    partition.hosts.push(host.name);
+    partitions.set(key, partition);
   }
-  return [...sides.values()];
+  return [...partitions.values()];
 }
 
-/** By identity: how many declared servers have it written down as their cluster, but for the one that is rejoined. */
-function writtenBy(
+/** Counts the declared servers that have recorded each cluster identity, excluding the target of a rejoin. */
+function countRecordedIdentities(
   hosts: readonly DesiredHost[],
-  { hosts: seen }: ClusterState['observed'],
+  { hosts: observations }: ClusterState['observed'],
   rejoined: string | null,
 ): ReadonlyMap<string, number> {
-  const written = new Map<string, number>();
+  const recorded = new Map<string, number>();
   for (const { host, leaving } of hosts) {
-    const now = seen.get(host.name);
+    const current = observations.get(host.name);
     if (leaving || host.role !== 'server' || host.name === rejoined) continue;
-    if (now?.kind === 'reached' && now.cluster !== null) written.set(now.cluster, (written.get(now.cluster) ?? 0) + 1);
+    if (current?.kind === 'reached' && current.cluster !== null)
+      recorded.set(current.cluster, (recorded.get(current.cluster) ?? 0) + 1);
   }
-  return written;
+  return recorded;
 }
 
-/** The side that most declared servers have written down; of several with that identity the one with most servers. */
-function rightSide(
-  sides: readonly Partition[],
-  written: ReadonlyMap<string, number>,
+/** The partition whose identity most declared servers have recorded. The number of servers breaks a tie. */
+function primaryPartition(
+  partitions: readonly Partition[],
+  recorded: ReadonlyMap<string, number>,
   rejoined: string | null,
 ): Partition | null {
-  const votes = (side: Partition): number => written.get(side.identity) ?? 0;
-  const servers = (side: Partition): number => side.hosts.filter((name) => name !== rejoined).length;
-  const [first, second] = sides.toSorted((a, b) => votes(b) - votes(a) || servers(b) - servers(a));
+  const votes = (partition: Partition): number => recorded.get(partition.identity) ?? 0;
+  const servers = (partition: Partition): number => partition.hosts.filter((name) => name !== rejoined).length;
+  const [first, second] = partitions.toSorted((a, b) => votes(b) - votes(a) || servers(b) - servers(a));
   if (first === undefined || servers(first) === 0) return null;
-  // What most have written down is right even while only one server of it answers.
-  const most = [...written.values()].every((count) => count <= votes(first));
-  const isAlone = second === undefined || votes(first) > votes(second) || servers(first) > servers(second);
-  return most && isAlone ? first : null;
+  // The most recorded identity wins even if only one of its servers responds.
+  const hasMostVotes = [...recorded.values()].every((count) => count <= votes(first));
+  const isUnambiguous = second === undefined || votes(first) > votes(second) || servers(first) > servers(second);
+  return hasMostVotes && isUnambiguous ? first : null;
 }

@@ -4,52 +4,55 @@ import type { Note } from './refusal.js';
 import { SAFETY_RULES } from './rules/membership.js';
 import { type ClusterState, hostsToContact } from './state.js';
 
-/** What readers should know beside steps and refusals. Notes never change what is done. */
-export function notesOf(world: ClusterState): readonly Note[] {
-  const { cluster } = world.desired;
-  if (!cluster.valid || !world.observed.observed) return [];
+export function notesOf(state: ClusterState): readonly Note[] {
+  const { cluster } = state.desired;
+  if (!cluster.valid || !state.observed.observed) return [];
   const notes: Note[] = [];
-  const facts = new Facts(world, SAFETY_RULES);
-  const contacted = new Set(hostsToContact(world.desired).map(({ host }) => host.name));
+  const facts = new Facts(state, SAFETY_RULES);
+  const contacted = new Set(hostsToContact(state.desired).map(({ host }) => host.name));
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
-  const about = (code: Note['code'], which: (host: HostFacts) => boolean, message: (names: string) => string): void => {
-    const names = hosts.filter(which).map(({ name }) => name);
+  const addNote = (
+    code: Note['code'],
+    applies: (host: HostFacts) => boolean,
+    message: (names: string) => string,
+  ): void => {
+    const names = hosts.filter(applies).map(({ name }) => name);
     if (names.length > 0) notes.push({ code, message: message(names.join(', ')), hosts: names });
   };
-  about(
+  addNote(
     'unreachable',
     (host) => host.desiredRole === 'nobody' && host.current === null,
     (names) =>
-      `${names} left the inventory and cannot be reached. What runs there must not be started again before fleet-role has reached it.`,
+      `fleet-role cannot reach ${names}, which the inventory no longer lists. Do not start k3s there until fleet-role has connected and fenced it.`,
   );
-  const isEmpty = (host: HostFacts): boolean =>
+  const needsProvisioning = (host: HostFacts): boolean =>
     host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;
-  if (hosts.length > 0 && hosts.every(isEmpty)) {
-    const message = `There is no cluster ${cluster.name} yet. The fleet's own provisioning begins it; fleet-role takes over from there.`;
+  if (hosts.length > 0 && hosts.every(needsProvisioning)) {
+    const message = `Cluster ${cluster.name} does not exist yet. Bootstrap it with your provisioning tool, then run fleet-role to adopt it.`;
     notes.push({ code: 'no-cluster', message, hosts: cluster.servers });
   } else {
-    about(
+    addNote(
       'not-provisioned',
-      isEmpty,
-      (names) => `k3s is not installed on ${names} yet; the fleet's own provisioning does that.`,
+      needsProvisioning,
+      (names) => `k3s is not installed on ${names}. Install it with your provisioning tool.`,
     );
   }
-  about(
+  addNote(
     'guards-not-in-force',
     (host) => cluster.controller === true && host.desiredRole === 'server' && host.service('server')?.guarded === false,
     (names) =>
-      `${names} would start again as ${names.includes(',') ? 'servers' : 'a server'} whatever the inventory says, until k3s has restarted there with the guards. Run this once with rollout: true; it restarts one server after the other.`,
+      `The guards are not active on ${names}, so the k3s server can start there regardless of the inventory. Run fleet-role once with rollout: true to restart these servers one at a time.`,
   );
-  about(
+  addNote(
     'restart-pending',
     (host) => cluster.controller === true && host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true,
     (names) =>
       `The new join URL is in .env on ${names}, but a running agent container keeps the old one until it is recreated. Run fleet-role with rollout: true to drain and recreate these agents one at a time, or run your playbook.`,
   );
-  const ghosts = facts.members.all.filter((member) => member.name !== '' && facts.members.hostOf(member) === null);
-  if (ghosts.length > 0) {
-    const names = ghosts.map(({ nodeName, name }) => nodeName ?? name).join(', ');
-    const message = `The cluster counts ${names} as a server, and no host of the inventory is it. To have it taken out, list its machine as an agent (and set force-unreachable where it is gone).`;
+  const unmatched = facts.members.all.filter((member) => member.name !== '' && facts.members.hostOf(member) === null);
+  if (unmatched.length > 0) {
+    const names = unmatched.map(({ nodeName, name }) => nodeName ?? name).join(', ');
+    const message = `The etcd member list includes ${names}, but the inventory does not. To remove a member, declare its host as an agent. If the machine no longer exists, also set force-unreachable: true.`;
     notes.push({ code: 'ghost-member', message, hosts: [] });
   }
   return notes;

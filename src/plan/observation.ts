@@ -1,6 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
 
-/** Something that could not be found out, and why. It never counts as healthy, absent or equal. */
+/** A value that could not be observed. It never counts as healthy, absent or equal. */
 export interface Unknown {
   readonly kind: 'unknown';
   readonly why: string;
@@ -23,21 +23,20 @@ export function valueOr<T, F>(fact: Known<T>, fallback: F): T | F {
 
 // --- One host
 
-/** A host that could not be worked on. */
 export interface Unreachable {
   readonly kind: 'unreachable';
-  /** A sentence for people: what happened, and the way out. */
+  /** The cause and the fix, in whole sentences. */
   readonly message: string;
 }
 
 /**
- * What k3s does in one role on a host, whatever its unit or container is called.
+ * The state of the unit or container that runs k3s in one role.
  *
  * - `running`: k3s runs.
- * - `starting`: it is on its way, or ends again and again.
- * - `held`: its unit or container is up or was skipped, and the guards keep k3s from starting.
- * - `stopped`: it could be started, and is not.
- * - `absent`: the host has nothing that would start k3s in this role.
+ * - `starting`: k3s is starting or in a crash loop.
+ * - `held`: the guards prevent k3s from starting. The container idles, or the unit was skipped.
+ * - `stopped`: the service is installed but not running.
+ * - `absent`: no service is installed for this role.
  */
 export type ServiceState = 'running' | 'starting' | 'held' | 'stopped' | 'absent';
 
@@ -46,16 +45,16 @@ export type SplitFlag = (typeof SPLIT_FLAGS)[number];
 
 export interface ServiceObservation {
   readonly state: ServiceState;
-  /** Its unit or container: `k3s-node.service`, `github-runner-k3s`; "" for none. */
+  /** The unit or container name, such as `k3s-node.service`; empty if there is none. */
   readonly name: string;
   /**
-   * The guards are in force: whatever starts it next, k3s starts only where the role file names this role. True for an
-   * absent one when whatever would make it meets them too.
+   * The guards are active: k3s starts only if the role file allows this role. For an absent service, true if the guards
+   * would apply once it is created.
    */
   readonly guarded: boolean;
-  /** How often it was restarted by itself since somebody started it. */
+  /** The number of automatic restarts since the last explicit start. */
   readonly restarts: number;
-  /** Another one after each start: a step is not done to a service that somebody started since the plan saw it. */
+  /** Changes with every start, so that a step can detect a service that was started after it was observed. */
   readonly instance: string;
   /** The k3s binary that a systemd unit starts. It need not be on the PATH. */
   readonly program?: string | undefined;
@@ -63,53 +62,52 @@ export interface ServiceObservation {
   readonly splitFlag?: SplitFlag | undefined;
 }
 
-/** What k3s would start from: etcd's log, else a SQLite file. The directories around them prove nothing. */
+/** Determined by etcd's write-ahead log, or else the SQLite file. Their directories alone prove nothing. */
 export type DatastoreObservation = 'none' | 'sqlite' | 'etcd';
 
-/** What the guards let start on a host; `nobody`: neither role. Null: nothing was written, and both may start. */
+/** The role that the guards allow to start. `nobody` allows neither; null (no role file) allows both. */
 export type RoleFile = Role | 'nobody' | null;
 
-/** A host that answered. */
 export interface ReachedHost {
   readonly kind: 'reached';
-  /** By role. Unknown when the program that runs them did not answer. */
+  /** Unknown if systemd or Docker did not respond. */
   readonly services: Known<{ readonly [R in Role]: ServiceObservation }>;
   readonly roleFile: RoleFile;
   /** The role that fleet-role last wrote on an eligible host. The collection's controller changes only the role file. */
   readonly appliedRole?: string | undefined;
   /**
-   * What `remove-guards` would remove. `own`: files that only fleet-role writes. `shared`: only files that the collection
-   * writes as well.
+   * What `remove-guards` would remove. `own`: files that only fleet-role writes. `shared`: only files that the
+   * collection writes as well.
    */
   readonly managedFiles: 'own' | 'shared' | 'none';
   /** The collection needs the role file, so `remove-guards` leaves it in place. */
   readonly keepsRoleFile?: boolean;
-  /** The running agent container was created with another join URL than `joinUrl`, and uses it until it is recreated. */
+  /** The running agent container has an older URL than `joinUrl`, and uses it until it is recreated. */
   readonly hasStaleJoinUrl?: boolean;
   /** The server container runs the Headscale control server of the cluster's own mesh. */
   readonly hostsHeadscale?: boolean;
   /** The host has no usable server configuration, so a promotion must derive one from another systemd server. */
   readonly needsServerPeer?: boolean;
   /**
-   * The guards of this version lie there: whatever is started from now on meets them. Those of a service that runs may
-   * need a restart to come into force (`ServiceObservation.guarded`).
+   * The current version of the guards is installed. A running service may need a restart to activate them; see
+   * `ServiceObservation.guarded`.
    */
   readonly hasGuards: boolean;
-  /** What k3s would join at its next start; "" for nothing. */
+  /** The URL that k3s would join at its next start; empty if there is none. */
   readonly joinUrl: string;
-  /** The cluster (UID of its kube-system namespace) that this host was seen to be a member of; null: none was written. */
+  /** The cluster identity (the UID of kube-system) recorded on this host; null if there is none. */
   readonly cluster: string | null;
-  /** The node name that k3s takes there; null when the host does not say. */
+  /** The node name that k3s uses; null if it cannot be determined. */
   readonly nodeName: string | null;
-  /** Where k3s has its data there, as it is told. */
+  /** The configured k3s data directory. */
   readonly dataDir: string;
-  /** What a server would start from. `none` only where everything that could hold one was looked into. */
+  /** `none` only if every possible location was inspected. */
   readonly datastore: Known<DatastoreObservation>;
-  /** k3s has noted that its member was removed: what lies there must not be started again. */
+  /** k3s has recorded that its member was removed. The datastore must not be used again. */
   readonly tombstone: Known<boolean>;
-  /** There is a token to join with. Never the token itself. */
+  /** Whether a join token is configured. */
   readonly token: Known<boolean>;
-  /** Why the services of this host cannot be changed, with the way out; null when they can. */
+  /** Why this host's services cannot be changed, and the fix; null if they can. */
   readonly obstacle: string | null;
 }
 
@@ -117,27 +115,27 @@ export type HostObservation = ReachedHost | Unreachable;
 
 // --- The cluster
 
-/** One etcd member as a server lists it. Its id is left out: JavaScript would round it. */
+/** An etcd member. Its 64-bit ID is omitted because JavaScript would round it. */
 export interface Member {
   /** `NODENAME-8HEX`; "" while it has not started. */
   readonly name: string;
-  /** The node name in `name`; null where `name` has not k3s's form. */
+  /** The node name in `name`; null if `name` is not in k3s's format. */
   readonly nodeName: string | null;
   /** Hosts (no scheme, no port) of its peer URLs. */
   readonly addresses: readonly string[];
   readonly learner: boolean;
 }
 
-/** What the API of one server answered. */
+/** The responses of one API server. */
 export interface ServerObservation {
-  /** UID of the namespace kube-system: which cluster it serves. */
+  /** The UID of the kube-system namespace, which identifies the cluster. */
   readonly identity: Known<string>;
   readonly members: Known<readonly Member[]>;
-  /** Its /readyz, etcd checks included, said ok. */
+  /** Whether /readyz, including its etcd checks, returned ok. */
   readonly ready: Known<boolean>;
   /** The cluster's Nodes by node name. */
   readonly nodes: Known<ReadonlyMap<string, NodeObservation>>;
-  /** The ConfigMap kube-system/fleet-role; known(null): there is none. */
+  /** The ConfigMap kube-system/fleet-role; `known(null)` if it does not exist. */
   readonly record: Known<RecordObservation | null>;
   /** Why kubectl cannot be used on this server. Nothing is known about its API or etcd in that case. */
   readonly kubectlError?: string;
@@ -146,15 +144,14 @@ export interface ServerObservation {
 /** A Kubernetes Node. */
 export interface NodeObservation {
   readonly ready: boolean;
-  /** Cordoned, by whomever. */
   readonly unschedulable: boolean;
-  /** The run whose cordon it is, by our annotation; null when it is not ours. */
+  /** The run that cordoned the node, from fleet-role's annotation; null if fleet-role did not cordon it. */
   readonly cordonedBy: string | null;
-  /** Condition EtcdIsVoter; null where this k3s writes none. */
+  /** The EtcdIsVoter condition; null if k3s does not set it. */
   readonly isVoter: boolean | null;
-  /** Annotation etcd.k3s.cattle.io/remove is "true": k3s was asked to take its member out. */
+  /** The annotation etcd.k3s.cattle.io/remove is "true", which requests the removal of the member. */
   readonly removalRequested: boolean;
-  /** Annotation etcd.k3s.cattle.io/removed-node-name is there: left from a former removal, it swallows the next one. */
+  /** The annotation etcd.k3s.cattle.io/removed-node-name is set, so k3s would ignore the next removal request. */
   readonly previouslyRemoved: boolean;
   /** Any server label, etcd annotation or encryption hash that an agent must not have. */
   readonly hasServerMetadata: boolean;
@@ -162,7 +159,7 @@ export interface NodeObservation {
   readonly version: string | null;
 }
 
-/** A Node that is ready and has nothing of a server. */
+/** A Ready Node without server metadata. */
 export const PLAIN_NODE: NodeObservation = {
   ready: true,
   unschedulable: false,
@@ -180,15 +177,15 @@ export interface RecordObservation {
   readonly repository: string;
 }
 
-/** What hosts and cluster report at one moment, or what an unobserved plan assumes. */
+/** The state of the hosts and the cluster at one moment. */
 export interface Observation {
-  /** False: assumed from the base commit, nothing was contacted. */
+  /** False for an offline plan, whose state is assumed from the base commit. */
   readonly observed: boolean;
-  /** By inventory name: hosts of the head and leaving hosts of the base. */
+  /** By inventory name, including hosts that are leaving. */
   readonly hosts: ReadonlyMap<string, HostObservation>;
-  /** By inventory name: what the API of every host whose k3s server runs said. */
+  /** By inventory name, for every host that runs a k3s server. */
   readonly servers: ReadonlyMap<string, ServerObservation>;
-  /** The steps that this run has done, in order: rules about "in this run" need no memory of their own. */
+  /** The steps that this run has completed, in order. This list keeps the planner stateless. */
   readonly done: readonly DoneStep[];
 }
 

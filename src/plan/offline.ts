@@ -12,44 +12,44 @@ import {
 } from './observation.js';
 import type { Desired, DesiredHost } from './state.js';
 
-/** Which cluster it is, only its servers know: an unobserved plan shows it nowhere. */
+/** A placeholder for values that only the servers can provide. Reports never show it. */
 const ASSUMED = 'the cluster';
 
 /**
- * What a plan assumes that contacts nobody: the fleet is as the base declares it and well. Every host is reached, the
- * service of its role runs with the guards in force, every declared server is a member, and the base was applied.
+ * The state that an offline plan assumes: the base commit was applied, every host is reachable and runs its role with
+ * active guards, and every server is a healthy member.
  */
 export function assumeBase({ base, hosts }: Desired): Observation {
-  // In the order of the base, under the names that the plan has for them.
+  // Keep the base commit's order, but use the plan's host names.
   const all = hosts.flatMap(({ before }) => before ?? []);
-  const then = (base?.hosts ?? []).flatMap(
+  const baseHosts = (base?.hosts ?? []).flatMap(
     (host) => all.find(({ connection }) => connection === host.connection) ?? [],
   );
-  const servers = then.filter(({ role }) => role === 'server');
+  const servers = baseHosts.filter(({ role }) => role === 'server');
   const isEtcd = base?.datastore !== 'sqlite';
   const members = servers.map((host): Member => {
     return { name: `${assumedNodeName(host)}-assumed`, nodeName: assumedNodeName(host), addresses: [], learner: false };
   });
-  const nodes = new Map(then.map((host) => [assumedNodeName(host), nodeOf(host.role)]));
-  const said: ServerObservation = {
+  const nodes = new Map(baseHosts.map((host) => [assumedNodeName(host), nodeOf(host.role)]));
+  const response: ServerObservation = {
     identity: known(ASSUMED),
-    members: isEtcd ? known(members) : unknown('one server on SQLite has no members'),
+    members: isEtcd ? known(members) : unknown('a SQLite cluster has no etcd members'),
     ready: known(true),
     nodes: known(nodes),
-    // Without the controller nothing was applied yet.
+    // A cluster has no apply record until fleet-role is enabled.
     record: known(base?.controller === true ? { commit: ASSUMED, repository: '' } : null),
   };
   return {
     observed: false,
     hosts: new Map(hosts.map((entry) => [entry.host.name, assumeHost(entry, isEtcd, base?.controller === true)])),
     servers: new Map(
-      hosts.flatMap(({ host, before }) => (before?.role === 'server' ? [[host.name, said] as const] : [])),
+      hosts.flatMap(({ host, before }) => (before?.role === 'server' ? [[host.name, response] as const] : [])),
     ),
     done: [],
   };
 }
 
-/** The node name of a host that nobody asked for it. */
+/** The node name to use for a host that was not observed. */
 export function assumedNodeName(host: Host): string {
   return host.nodeName ?? host.name;
 }
@@ -59,10 +59,10 @@ function nodeOf(role: Role): NodeObservation {
 }
 
 function assumeHost({ host, before }: DesiredHost, isEtcd: boolean, isManaged: boolean): ReachedHost {
-  const runs = before?.role ?? null;
+  const runningRole = before?.role ?? null;
   const service = (role: Role): ServiceObservation => ({
-    // An added host has what its provisioning gave it, and stands still.
-    state: runs === role ? 'running' : runs === null && role === host.role ? 'stopped' : 'absent',
+    // An added host is assumed to be provisioned but stopped.
+    state: runningRole === role ? 'running' : runningRole === null && role === host.role ? 'stopped' : 'absent',
     name: role === 'server' ? 'k3s' : 'k3s-agent',
     guarded: true,
     restarts: 0,
@@ -71,15 +71,15 @@ function assumeHost({ host, before }: DesiredHost, isEtcd: boolean, isManaged: b
   return {
     kind: 'reached',
     services: known({ server: service('server'), agent: service('agent') }),
-    roleFile: runs,
+    roleFile: runningRole,
     hasGuards: isManaged,
     managedFiles: isManaged ? 'own' : 'none',
     // The collection installs the server configuration on eligible hosts in advance.
-    needsServerPeer: host.runtime === 'native' && runs === 'agent' && host.eligible !== true,
+    needsServerPeer: host.runtime === 'native' && runningRole === 'agent' && host.eligible !== true,
     joinUrl: before?.joinUrlFile ?? before?.joinUrl ?? '',
-    cluster: runs === 'server' ? ASSUMED : null,
+    cluster: runningRole === 'server' ? ASSUMED : null,
     nodeName: null,
-    datastore: known(runs !== 'server' ? 'none' : isEtcd ? 'etcd' : 'sqlite'),
+    datastore: known(runningRole !== 'server' ? 'none' : isEtcd ? 'etcd' : 'sqlite'),
     tombstone: known(false),
     token: known(true),
     dataDir: host.dataDir,

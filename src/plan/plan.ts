@@ -12,82 +12,86 @@ import { type ClusterState, hostsToContact, type Mode } from './state.js';
 import type { Step } from './step.js';
 import { planFileRemoval } from './stop-managing.js';
 
-/** What may be done now, and why other things are not. Both are empty when the cluster is as declared. */
+/** The steps that can run now, and the refused changes. Both are empty if the cluster matches the inventory. */
 export interface NextSteps {
-  /** Steps of one host are done in this order and in one go; those of different hosts are independent of each other. */
+  /** Steps for one host run in this order. Steps for different hosts are independent. */
   readonly steps: readonly Step[];
   readonly refused: readonly Refusal[];
 }
 
 /**
- * The next steps of one cluster: what stops the cluster, then what stops a host, then whose turn it is to change, then
- * its steps. Pure, and without a memory: a run that died is continued by the next one.
+ * Checks the cluster's blockers, then each host's, and returns the steps of the hosts that may change now. The function
+ * is pure and stateless, so any run can resume an interrupted one.
  */
-export function nextSteps(world: ClusterState, rules: SafetyRules = SAFETY_RULES): NextSteps {
-  const { cluster } = world.desired;
-  const contacted = new Set(hostsToContact(world.desired).map(({ host }) => host.name));
+export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES): NextSteps {
+  const { cluster } = state.desired;
+  const contacted = new Set(hostsToContact(state.desired).map(({ host }) => host.name));
   if (contacted.size === 0) return { steps: [], refused: [] };
-  const facts = new Facts(world, rules);
+  const facts = new Facts(state, rules);
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
   if (cluster.controller !== true) {
     const removals = hosts.map((host) => planFileRemoval(facts, host));
     return { steps: removals.flatMap(({ steps }) => steps), refused: removals.flatMap(({ refused }) => refused ?? []) };
   }
-  const stops = clusterBlockers(facts);
-  const mayRestore = stops.every(({ code }) => code === 'no-majority' || code === 'unreachable' || code === 'obstacle');
-  if (stops.length > 0) return { steps: mayRestore ? restoreQuorum(facts) : [], refused: stops };
-  // Nothing answers, and nothing ever ran: the fleet's own provisioning begins the cluster.
+  const blockers = clusterBlockers(facts);
+  const mayRestore = blockers.every(
+    ({ code }) => code === 'no-majority' || code === 'unreachable' || code === 'obstacle',
+  );
+  if (blockers.length > 0) return { steps: mayRestore ? restoreQuorum(facts) : [], refused: blockers };
+  // The cluster does not exist yet. The provisioning tool bootstraps it.
   if (facts.members.identity === null) return { steps: [], refused: [] };
 
-  const isAsked = ({ name }: HostFacts): boolean => world.intent.mode !== 'rejoin' || world.intent.host === name;
-  const stopped = new Map(hosts.filter(isAsked).flatMap((host) => entryOf(host, hostBlocker(facts, host))));
-  // Where nothing of k3s is, the fleet's own provisioning comes first.
-  const free = hosts.filter((host) => !stopped.has(host.name) && (host.isProvisioned || host.desiredRole === 'nobody'));
-  const files = free.flatMap((host) => planFiles(facts, host));
-  if (files.length > 0) return { steps: files, refused: [...stopped.values()] };
+  const isTargeted = ({ name }: HostFacts): boolean => state.intent.mode !== 'rejoin' || state.intent.host === name;
+  const blocked = new Map(hosts.filter(isTargeted).flatMap((host) => entryOf(host, hostBlocker(facts, host))));
+  // Skip hosts on which the provisioning tool has not installed k3s yet.
+  const unblocked = hosts.filter(
+    (host) => !blocked.has(host.name) && (host.isProvisioned || host.desiredRole === 'nobody'),
+  );
+  const files = unblocked.flatMap((host) => planFiles(facts, host));
+  if (files.length > 0) return { steps: files, refused: [...blocked.values()] };
 
-  const now: Step[] = [];
-  const refused = [...stopped.values()];
-  const pending = free
-    .filter(isAsked)
+  const runnable: Step[] = [];
+  const refused = [...blocked.values()];
+  const pending = unblocked
+    .filter(isTargeted)
     .map((host) => ({ host, next: planHost(facts, host) }))
     .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
-  const turns = pending.map(({ host }) => host).filter((host) => movesMembers(facts, host));
-  const turn = turns.toSorted((a, b) => rank(facts, a) - rank(facts, b))[0];
+  const queue = pending.map(({ host }) => host).filter((host) => mustRunSerially(facts, host));
+  const active = queue.toSorted((a, b) => rank(facts, a) - rank(facts, b))[0];
   for (const { host, next } of pending) {
-    if (turns.includes(host) && host !== turn) continue;
-    const reason = next.refused ?? stopOf(facts, host, next.steps);
+    if (queue.includes(host) && host !== active) continue;
+    const reason = next.refused ?? checkDisruption(facts, host, next.steps);
     if (reason !== null) refused.push(reason);
-    else now.push(...next.steps);
+    else runnable.push(...next.steps);
   }
   // Steps on different hosts run concurrently, so the snapshot gets a round of its own.
-  const snapshot = now.find(({ action }) => action === 'snapshot');
-  return { steps: snapshot === undefined ? now : [snapshot], refused };
+  const snapshot = runnable.find(({ action }) => action === 'snapshot');
+  return { steps: snapshot === undefined ? runnable : [snapshot], refused };
 }
 
-/** Whether the whole cluster is as declared. A rejoin that has finished with its own host may leave other changes pending. */
-export function isConverged(world: ClusterState): boolean {
-  const { steps, refused } = nextSteps({ ...world, intent: { ...world.intent, mode: 'apply', host: null } });
+/** Whether the whole cluster matches the inventory. A completed rejoin may leave changes to other hosts pending. */
+export function isConverged(state: ClusterState): boolean {
+  const { steps, refused } = nextSteps({ ...state, intent: { ...state.intent, mode: 'apply', host: null } });
   return steps.length === 0 && refused.length === 0;
 }
 
-function entryOf(host: HostFacts, stop: Refusal | null): readonly (readonly [string, Refusal])[] {
-  return stop === null ? [] : [[host.name, stop]];
+function entryOf(host: HostFacts, blocker: Refusal | null): readonly (readonly [string, Refusal])[] {
+  return blocker === null ? [] : [[host.name, blocker]];
 }
 
-/** Whoever only gets a file or takes work again is not stopped, wherever this run sits. */
-function stopOf(facts: Facts, host: HostFacts, steps: readonly Step[]): Refusal | null {
-  const disturbs = steps.some(({ action }) =>
+/** Disruption blockers do not apply to steps such as writing a file or uncordoning. */
+function checkDisruption(facts: Facts, host: HostFacts, steps: readonly Step[]): Refusal | null {
+  const isDisruptive = steps.some(({ action }) =>
     ['drain', 'stop-service', 'restart-service', 'remove-member'].includes(action),
   );
-  return disturbs ? disruptionBlocker(facts, host) : null;
+  return isDisruptive ? disruptionBlocker(facts, host) : null;
 }
 
-/** Its change is one of the servers: one at a time. Agents start and stop beside it. */
-function movesMembers(facts: Facts, host: HostFacts): boolean {
+/** Changes to servers run one at a time. Agents may start and stop concurrently. */
+function mustRunSerially(facts: Facts, host: HostFacts): boolean {
   const { rollout } = facts.state.intent;
   const server = host.service('server');
-  // Agents take turns too, so that a rollout never drains all of them at once.
+  // Agent restarts are serial too, so that a rollout never drains all agents at once.
   if (needsAgentRollout(facts, host)) return true;
   if (
     host.needsMemberRemoval ||
@@ -101,8 +105,8 @@ function movesMembers(facts: Facts, host: HostFacts): boolean {
 }
 
 /**
- * What is open is ended first; then a lost server that must go, since nothing can join beside it; then what was begun;
- * then who joins, so that a server is added before another leaves.
+ * Lower ranks run first. A migration or pending join comes first. The removal of an unhealthy member is next, because
+ * that member blocks joins. Interrupted changes follow, and then promotions before demotions.
  */
 function rank(facts: Facts, host: HostFacts): number {
   if (needsEtcdMigration(facts, host)) return 0;
@@ -115,19 +119,19 @@ function rank(facts: Facts, host: HostFacts): number {
 }
 
 /**
- * Without a majority nothing can be changed, but what an earlier run held back may be what is missing: a fenced server
- * that still has its data starts again from it. It can make no cluster of its own, since a removed one has no majority.
- * So does the only server, which a run may have stopped to move its data to etcd.
+ * Starts stopped servers that still have their datastore, because an interrupted run may have fenced a server that
+ * quorum now depends on. A removed member cannot reach quorum alone, so it cannot form a second cluster. This also
+ * starts a SQLite server that was stopped for its migration to etcd.
  */
 function restoreQuorum(facts: Facts): readonly Step[] {
   if (facts.members.foreignClusters.length > 0 || facts.members.identity !== null) return [];
   return facts.hosts
     .filter((host) => {
-      const isHeldBack = host.hasDatastore && host.current?.cluster != null && host.current.roleFile !== null;
-      return (isHeldBack || hasTheOnlyData(facts, host)) && host.unknownState === null && !host.isUp('server');
+      const isRestartable = host.hasDatastore && host.current?.cluster != null && host.current.roleFile !== null;
+      return (isRestartable || isOnlySqliteServer(facts, host)) && host.unknownState === null && !host.isUp('server');
     })
     .flatMap((host) => {
-      const why = 'the cluster has no majority without it';
+      const why = 'The cluster needs this server to regain quorum.';
       return [
         step(host, { action: 'write-role', role: 'server' }, why),
         step(host, { action: 'start-service', role: 'server' }, why),
@@ -135,48 +139,46 @@ function restoreQuorum(facts: Facts): readonly Step[] {
     });
 }
 
-/** It has the cluster in a file, and nobody else has ever served it. */
-function hasTheOnlyData({ hosts }: Facts, host: HostFacts): boolean {
-  const isOther = (other: HostFacts): boolean =>
+/** The host has a SQLite datastore, and no other host shows any sign of being a server. */
+function isOnlySqliteServer({ hosts }: Facts, host: HostFacts): boolean {
+  const mayBeServer = (other: HostFacts): boolean =>
     other !== host && (other.hasServerData || other.isUp('server') || other.unknownState !== null);
   return (
-    host.isOnSqlite && host.desiredRole === 'server' && host.current?.roleFile === 'server' && !hosts.some(isOther)
+    host.isOnSqlite && host.desiredRole === 'server' && host.current?.roleFile === 'server' && !hosts.some(mayBeServer)
   );
 }
 
 // --- The whole plan
 
-/** Who counts as a server of the cluster before and after a step: inventory names, or the node name of another machine. */
+/** The etcd voters before and after a step, by inventory name. A member outside the inventory has its node name. */
 export interface Voters {
   readonly before: readonly string[];
   readonly after: readonly string[];
-  /** How many of them answer after the step. */
+  /** The number of healthy voters after the step. */
   readonly healthy: number;
 }
 
-/** How many more servers may fail before the cluster stops; below 0 it has stopped. */
+/** The number of further server failures that etcd tolerates; negative if quorum is lost. */
 export function toleranceOf({ after, healthy }: Voters): number {
   return healthy - quorumOf(after.length);
 }
 
 export type PlannedStep = Step & {
-  /** From 1 in each cluster. */
+  /** Starts at 1 in each cluster. */
   readonly number: number;
-  /** Null for SQLite, for a cluster that joins a server outside the inventory, and where nothing is known. */
+  /** Null if the voters are unknown, or if the cluster joins a server outside the inventory. */
   readonly voters: Voters | null;
   readonly state: StepState;
 };
 
-/** How far a step of a run is. */
 export type StepState = 'done' | 'running' | 'to-come' | 'failed';
 
-/** What is to be done in one cluster, and why not. */
 export interface ClusterPlan {
-  /** As the head declares it. */
+  /** The cluster as declared at the head commit. */
   readonly cluster: Cluster;
-  /** The controller is off, and nothing of this is done: the steps are those that turning it on would bring. */
+  /** fleet-role is disabled, and the steps show what it would do if enabled. */
   readonly preview: boolean;
-  /** The commit it is compared with; null when there is none. */
+  /** The base commit; null if there is none. */
   readonly base: string | null;
   readonly changes: readonly Change[];
   readonly steps: readonly PlannedStep[];
@@ -190,17 +192,17 @@ export interface Plan {
   readonly base: string | null;
   readonly head: string;
   readonly inventory: string | null;
-  /** True when hosts were contacted for it. */
+  /** False for an offline plan. */
   readonly observed: boolean;
   readonly clusters: readonly ClusterPlan[];
 }
 
-/** No change of one host has so many steps: more means that steps and predictions disagree. */
-const MOST_STEPS_A_HOST = 60;
+/** No real change needs this many steps. Exceeding the limit means that the planner and `predict` disagree. */
+const MAX_STEPS_PER_HOST = 60;
 
 /**
- * All steps to come: next steps and their prediction in turns until nothing is left but reasons. What is shown is worked
- * out by the code that acts. Throws when the turns do not end, which is our own error.
+ * Builds the whole plan by alternating `nextSteps` and `predict`, so a plan comes from the same code as an apply.
+ * Throws if the plan does not converge, which is a bug in fleet-role.
  */
 export function planSteps(start: ClusterState): {
   readonly steps: readonly PlannedStep[];
@@ -208,49 +210,56 @@ export function planSteps(start: ClusterState): {
   readonly end: ClusterState;
 } {
   const steps: PlannedStep[] = [];
-  let world = start;
-  let next = nextSteps(world);
+  let state = start;
+  let next = nextSteps(state);
   while (next.steps.length > 0) {
     for (const each of next.steps) {
-      const { after, voters } = simulateStep(each, world);
-      world = after;
+      const { after, voters } = simulateStep(each, state);
+      state = after;
       steps.push({ ...each, number: steps.length + 1, voters, state: 'to-come' });
     }
-    if (steps.length > MOST_STEPS_A_HOST * Math.max(1, world.desired.hosts.length)) {
+    if (steps.length > MAX_STEPS_PER_HOST * Math.max(1, state.desired.hosts.length)) {
       const last = steps.slice(-6).map(({ action, host }) => `${action} ${host}`);
-      throw new Error(`the plan of ${world.desired.cluster.name} does not end: ${last.join(', ')}`);
+      throw new Error(
+        `The plan for ${state.desired.cluster.name} does not converge. Its last steps are: ${last.join(', ')}.`,
+      );
     }
-    next = nextSteps(world);
+    next = nextSteps(state);
   }
-  return { steps, refused: next.refused, end: world };
+  return { steps, refused: next.refused, end: state };
 }
 
-/** What a step comes to, and who votes before and after it. */
+/** The predicted state after a step, and the voters before and after it. */
 export function simulateStep(
   step: Step,
-  world: ClusterState,
+  state: ClusterState,
 ): { readonly after: ClusterState; readonly voters: PlannedStep['voters'] } {
-  const after = predict(step, world);
-  const [then, now] = [votersIn(world), votersIn(after)];
-  return { after, voters: then && now && { before: then.names, after: now.names, healthy: now.healthy } };
+  const after = predict(step, state);
+  const [from, to] = [votersIn(state), votersIn(after)];
+  return { after, voters: from && to && { before: from.names, after: to.names, healthy: to.healthy } };
 }
 
 const byName = new Intl.Collator('en', { numeric: true });
 
-/** Who votes, by name (etcd's order changes), and how many of them answer; null where nobody can tell. */
-function votersIn(world: ClusterState): { readonly names: readonly string[]; readonly healthy: number } | null {
-  const { members } = new Facts(world, SAFETY_RULES);
+/** The voters, sorted by name because etcd's order varies; null if they are unknown. */
+function votersIn(state: ClusterState): { readonly names: readonly string[]; readonly healthy: number } | null {
+  const { members } = new Facts(state, SAFETY_RULES);
   if (members.isSqlite) return { names: members.apiServers.map(({ name }) => name), healthy: 1 };
-  const isElsewhere = world.desired.cluster.bootstrap === null;
-  if (members.identity === null || members.untrustedReason !== null || isElsewhere || members.voters.length === 0)
+  const joinsExternalServer = state.desired.cluster.bootstrap === null;
+  if (
+    members.identity === null ||
+    members.untrustedReason !== null ||
+    joinsExternalServer ||
+    members.voters.length === 0
+  )
     return null;
   const voters = members.voters.map((member) => members.hostOf(member) ?? member.nodeName ?? member.name);
   return { names: voters.toSorted(byName.compare), healthy: members.healthyVoters.length };
 }
 
-/** The servers without guards in force: only where there is none is the fleet taken over completely. */
-export function unguardedServers(world: ClusterState): readonly string[] {
-  const { hosts } = new Facts(world, SAFETY_RULES);
+/** The servers whose guards are not active. Adoption is complete only when there are none. */
+export function unguardedServers(state: ClusterState): readonly string[] {
+  const { hosts } = new Facts(state, SAFETY_RULES);
   return hosts
     .filter(
       (host) =>

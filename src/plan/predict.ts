@@ -17,20 +17,20 @@ import { SAFETY_RULES } from './rules/membership.js';
 import type { ClusterState } from './state.js';
 import type { Step } from './step.js';
 
-/** The world as it will be observed after a step, when all goes well. */
-export function predict(step: Step, world: ClusterState): ClusterState {
-  const { observed } = world;
-  const facts = new Facts(world, SAFETY_RULES);
+/** The state that will be observed after a step succeeds. */
+export function predict(step: Step, state: ClusterState): ClusterState {
+  const { observed } = state;
+  const facts = new Facts(state, SAFETY_RULES);
   const host = facts.hosts.find(({ name }) => name === step.host);
   const done = [...observed.done, { action: step.action, host: step.host }];
-  if (host === undefined) return { ...world, observed: { ...observed, done } };
+  if (host === undefined) return { ...state, observed: { ...observed, done } };
   const { onHost, servers = observed.servers } = effectOf(step, host, facts);
   const hosts = new Map(observed.hosts);
   if (host.current !== null) hosts.set(step.host, { ...host.current, ...onHost });
-  return { ...world, observed: { ...observed, hosts, servers, done } };
+  return { ...state, observed: { ...observed, hosts, servers, done } };
 }
 
-/** What will be different after a step: what the host shows, and what the servers of the cluster say. */
+/** The changes that a step makes to the host's and the API servers' observations. */
 interface Effect {
   readonly onHost?: Partial<ReachedHost>;
   readonly servers?: Observation['servers'];
@@ -41,30 +41,30 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
   const { current } = host;
   const nodeName = host.host.nodeName ?? host.name;
   const own = members.memberOf(host.host);
-  // A start from SQLite that was prepared for others moves the data to etcd.
+  // A SQLite server migrates to etcd if it starts after `prepare-service`.
   const isPrepared = host.did('prepare-service', 'start-service');
 
-  const service = (role: Role, more: Partial<ServiceObservation>): Partial<ReachedHost> => {
+  const service = (role: Role, patch: Partial<ServiceObservation>): Partial<ReachedHost> => {
     const services = current === null ? null : valueOr(current.services, null);
-    return services === null ? {} : { services: known({ ...services, [role]: { ...services[role], ...more } }) };
+    return services === null ? {} : { services: known({ ...services, [role]: { ...services[role], ...patch } }) };
   };
-  const tell = (more: Partial<ServerObservation>): Observation['servers'] => {
-    const right = new Set(members.apiServers.map(({ name }) => name));
-    const told = [...state.observed.servers];
-    return new Map(told.map(([name, server]) => [name, right.has(name) ? { ...server, ...more } : server]));
+  const updateServers = (patch: Partial<ServerObservation>): Observation['servers'] => {
+    const apiServers = new Set(members.apiServers.map(({ name }) => name));
+    const entries = [...state.observed.servers];
+    return new Map(entries.map(([name, server]) => [name, apiServers.has(name) ? { ...server, ...patch } : server]));
   };
   const node = (change: Partial<NodeObservation>): Pick<ServerObservation, 'nodes'> => {
     return { nodes: known(new Map(members.nodes).set(nodeName, { ...(host.node ?? PLAIN_NODE), ...change })) };
   };
-  // The only server is the whole cluster: it comes back with what it knew.
-  const silent = (from: Observation['servers']): Observation['servers'] =>
+  // Keep the only server's observation, because that server restarts with the same cluster state.
+  const withoutHost = (from: Observation['servers']): Observation['servers'] =>
     from.size === 1 ? from : new Map([...from].filter(([name]) => name !== host.name));
-  /** The host serves the cluster, with this list of members. */
+  /** The observations once this host serves the API with the given members. */
   const serving = (all: readonly Member[]): Observation['servers'] => {
-    const said = { members: known(all), ...node({ ready: true, isVoter: true, hasServerMetadata: true }) };
-    const [like] = state.observed.servers.values();
-    const same = { identity: known(members.identity ?? ''), ready: known(true), record: like?.record ?? known(null) };
-    return new Map(tell(said)).set(host.name, { ...same, ...said });
+    const response = { members: known(all), ...node({ ready: true, isVoter: true, hasServerMetadata: true }) };
+    const [peer] = state.observed.servers.values();
+    const same = { identity: known(members.identity ?? ''), ready: known(true), record: peer?.record ?? known(null) };
+    return new Map(updateServers(response)).set(host.name, { ...same, ...response });
   };
   const joined = (learner: boolean): Member => ({ name: `${nodeName}-new`, nodeName, addresses: [], learner });
 
@@ -72,11 +72,11 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'install-guards': {
       const services = current === null ? null : valueOr(current.services, null);
       if (services === null) return { onHost: { hasGuards: true } };
-      // What does not run meets them at its next start, as everything does under systemd.
-      const isInForce = (role: Role): boolean => !host.isUp(role) || host.host.runtime === 'native';
+      // Guards are active at once under systemd. A running container must be recreated first.
+      const isActive = (role: Role): boolean => !host.isUp(role) || host.host.runtime === 'native';
       const guarded = (role: Role): ServiceObservation => ({
         ...services[role],
-        guarded: services[role].guarded || isInForce(role),
+        guarded: services[role].guarded || isActive(role),
       });
       return { onHost: { hasGuards: true, services: known({ server: guarded('server'), agent: guarded('agent') }) } };
     }
@@ -101,16 +101,16 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'set-datastore-aside':
       return { onHost: { datastore: known('none'), tombstone: known(false) } };
     case 'stop-service': {
-      const servers = tell(node({ ready: false }));
+      const servers = updateServers(node({ ready: false }));
       return {
         onHost: service(step.role, { state: 'stopped' }),
-        servers: step.role === 'server' ? silent(servers) : servers,
+        servers: step.role === 'server' ? withoutHost(servers) : servers,
       };
     }
     case 'start-service': {
       const started = service(step.role, { state: 'running', guarded: true });
       if (step.role === 'agent')
-        return { onHost: { ...started, hasStaleJoinUrl: false }, servers: tell(node({ ready: true })) };
+        return { onHost: { ...started, hasStaleJoinUrl: false }, servers: updateServers(node({ ready: true })) };
       const datastore = known<DatastoreObservation>(host.isOnSqlite && !isPrepared ? 'sqlite' : 'etcd');
       const joins = { members: known([...members.all, joined(true)]), ...node({ hasServerMetadata: true }) };
       return {
@@ -120,7 +120,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
             ? serving(members.all)
             : host.isOnSqlite
               ? serving(isPrepared ? [joined(false)] : [])
-              : tell(joins),
+              : updateServers(joins),
       };
     }
     case 'await-voter':
@@ -128,31 +128,38 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
         servers: serving(members.all.map((member) => (member === own ? { ...member, learner: false } : member))),
       };
     case 'remove-member':
-      return { servers: tell(node({ removalRequested: true, previouslyRemoved: false })) };
+      return { servers: updateServers(node({ removalRequested: true, previouslyRemoved: false })) };
     case 'cancel-removal':
-      return { servers: tell(node({ removalRequested: false })) };
+      return { servers: updateServers(node({ removalRequested: false })) };
     case 'confirm-removed': {
-      const left = known(members.all.filter((member) => member !== own));
+      const remaining = known(members.all.filter((member) => member !== own));
       return {
-        // k3s learns that it was removed, notes it down and ends; whatever starts it again meets the guards.
+        // A removed server writes a tombstone and exits. The guards then prevent a restart.
         onHost:
           current?.roleFile === 'server' ? {} : { ...service('server', { state: 'held' }), tombstone: known(true) },
-        servers: silent(
-          tell({ members: left, ...node({ ready: false, removalRequested: false, previouslyRemoved: true }) }),
+        servers: withoutHost(
+          updateServers({
+            members: remaining,
+            ...node({ ready: false, removalRequested: false, previouslyRemoved: true }),
+          }),
         ),
       };
     }
     case 'drain':
-      return { servers: tell(node(host.node?.unschedulable ? {} : { unschedulable: true, cordonedBy: 'this run' })) };
+      return {
+        servers: updateServers(node(host.node?.unschedulable ? {} : { unschedulable: true, cordonedBy: 'this run' })),
+      };
     case 'uncordon':
-      return { servers: tell(node({ unschedulable: false, cordonedBy: null })) };
+      return { servers: updateServers(node({ unschedulable: false, cordonedBy: null })) };
     case 'clean-node': {
-      const traces = step.of === 'server' && { hasServerMetadata: false, isVoter: null };
-      return { servers: tell(node({ removalRequested: false, previouslyRemoved: false, ...traces })) };
+      const metadata = step.of === 'server' && { hasServerMetadata: false, isVoter: null };
+      return { servers: updateServers(node({ removalRequested: false, previouslyRemoved: false, ...metadata })) };
     }
     case 'delete-node':
       return {
-        servers: tell({ nodes: known(new Map([...(members.nodes ?? [])].filter(([name]) => name !== nodeName))) }),
+        servers: updateServers({
+          nodes: known(new Map([...(members.nodes ?? [])].filter(([name]) => name !== nodeName))),
+        }),
       };
     case 'snapshot':
     case 'settle':

@@ -1,15 +1,15 @@
-/** Why fleet-role will not do something, with the fact and the way out in the message. */
+/** A change that fleet-role refuses to make. The message gives the cause and the fix. */
 export interface Refusal {
   readonly code: RefusalCode;
   readonly message: string;
   /** Inventory names. */
   readonly hosts: readonly string[];
-  /** It may pass by itself within minutes: an apply waits before it gives up. */
+  /** The condition may clear within minutes, so an apply waits before it gives up. */
   readonly retryable?: true;
 }
 
 export const REFUSAL_CODES = [
-  // What stops a whole cluster
+  // Cluster blockers
   'two-identities',
   'no-majority',
   'no-quorum',
@@ -21,7 +21,7 @@ export const REFUSAL_CODES = [
   'unsupported-server',
   'swapped',
   'hosts-headscale',
-  // What stops one host
+  // Host blockers
   'unreachable',
   'obstacle',
   'renamed',
@@ -34,7 +34,7 @@ export const REFUSAL_CODES = [
   'no-token',
   'old-k3s',
   'no-peer',
-  // What stops a change of members
+  // Membership rules
   'unhealthy-voter',
   'pending-change',
   'guards',
@@ -56,7 +56,7 @@ export const NOTE_CODES = [
 
 export type NoteCode = (typeof NOTE_CODES)[number];
 
-/** What readers should know beside steps and refusals. Notes never change what is done. */
+/** Additional information for the report. Notes never affect the steps. */
 export interface Note {
   readonly code: NoteCode;
   readonly message: string;

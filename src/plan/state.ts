@@ -4,18 +4,18 @@ import type { Observation } from './observation.js';
 
 export type Mode = 'plan' | 'apply' | 'rejoin' | 'drift' | 'explain';
 
-/** A host as the plan wants it: declared at the head, or leaving (declared at the base only). */
+/** A host that is declared at the head commit, or one that is leaving (declared only at the base). */
 export interface DesiredHost {
   readonly host: Host;
-  /** The host left the inventory; `host` is as the base declares it, its connection included. */
+  /** The host was removed from the inventory. `host`, including its connection, then comes from the base. */
   readonly leaving: boolean;
   /** The same host at the base; null for an added host, and without a base. */
   readonly before: Host | null;
-  /** The same machine is in another cluster of the other commit: the name of that cluster. */
+  /** The other cluster's name, if the edit moves this machine between clusters. */
   readonly movedAcross: string | null;
 }
 
-/** What one cluster should become. */
+/** The desired state of one cluster. */
 export interface Desired {
   readonly cluster: Cluster;
   /** The cluster at the base; null without a usable base. */
@@ -24,12 +24,12 @@ export interface Desired {
   readonly hosts: readonly DesiredHost[];
 }
 
-/** What the run was asked to do, beside what the inventory says. */
+/** The options and context of a run that do not come from the inventory. */
 export interface Intent {
   readonly mode: Mode;
-  /** Inventory name: the host of a rejoin. */
+  /** The inventory name of the host to rejoin. */
   readonly host: string | null;
-  /** Bring the guards into force on every server now, one restart after the other. */
+  /** Restart servers one at a time to activate their guards. */
   readonly rollout: boolean;
   /** Also restart agents whose guards are not active. */
   readonly rolloutAgents?: boolean;
@@ -38,16 +38,16 @@ export interface Intent {
   /** When set, only the role and membership changes that it includes are allowed. */
   readonly review?: Review;
   readonly drain: 'wait' | 'evict' | 'none';
-  /** A server that cannot be reached may be taken out of the cluster. */
+  /** Allow the removal of an unreachable server. */
   readonly forceUnreachable: boolean;
-  /** A head behind the record may be applied. */
+  /** Allow a commit that does not descend from the last applied commit. */
   readonly allowRollback: boolean;
   /** The commit that this run applies, and its repository. */
   readonly head: string;
   readonly repository: string;
-  /** How the head stands to the last complete apply. */
+  /** The head's ancestry relative to the last applied commit. */
   readonly relation: Relation;
-  /** The node that this run itself sits on; null: on none of the cluster, or not known. */
+  /** The node that hosts this run; null if it is unknown or outside the cluster. */
   readonly runsOn: string | null;
 }
 
@@ -58,17 +58,17 @@ export interface Review {
   readonly reason: string;
 }
 
-/** `none`: there is no record. `unknown`: the ancestry could not be found out. */
+/** `none`: there is no apply record. `unknown`: the ancestry could not be determined. */
 export type Relation = 'none' | 'forward' | 'same' | 'behind' | 'diverged' | 'unknown';
 
-/** Everything that a plan is made of. */
+/** The complete input of the planner. */
 export interface ClusterState {
   readonly desired: Desired;
   readonly observed: Observation;
   readonly intent: Intent;
 }
 
-/** Puts head and base of one cluster together. `elsewhere` maps a machine to the other cluster that claims it. */
+/** Combines a cluster's head and base. `elsewhere` returns the other cluster that lists a machine, if any. */
 export function desiredState(
   head: Cluster,
   base: Cluster | null,
@@ -76,19 +76,19 @@ export function desiredState(
   leaving: readonly Host[],
   elsewhere: (host: Host) => string | null,
 ): Desired {
-  const stays = head.hosts.map((host): DesiredHost => {
+  const declared = head.hosts.map((host): DesiredHost => {
     const before = pairs.get(host.name) ?? null;
     return { host, leaving: false, before, movedAcross: before === null ? elsewhere(host) : null };
   });
-  const goes = leaving.map(
+  const removed = leaving.map(
     (host): DesiredHost => ({ host, leaving: true, before: host, movedAcross: elsewhere(host) }),
   );
-  return { cluster: head, base, hosts: [...stays, ...goes] };
+  return { cluster: head, base, hosts: [...declared, ...removed] };
 }
 
 /**
- * The hosts that a run has business with: none of an invalid cluster, none while the controller is off at both ends, and
- * hosts that left only where it stays on.
+ * No host is contacted if the cluster is invalid or fleet-role is disabled in both commits. Removed hosts are contacted
+ * only if fleet-role is enabled in both.
  */
 export function hostsToContact({ cluster, base, hosts }: Desired): readonly DesiredHost[] {
   const [wasOn, isOn] = [base?.controller === true, cluster.controller === true];

@@ -1,54 +1,54 @@
 import type { Role } from '../fleet/fleet.js';
 import type { RoleFile } from './observation.js';
 
-/** One thing done on one host, or through the cluster's API about it. */
+/** One action for one host, executed on the host or through the Kubernetes API. */
 export type Step = StepBase & (HostAction | ClusterAction);
 
 interface StepBase {
   /** Inventory name. */
   readonly host: string;
-  /** Why, for people: the end of a sentence. */
+  /** The reason for the step, as a whole sentence. */
   readonly why: string;
 }
 
-/** What is done on the host itself. Each only makes true what it says: one that is true already changes nothing. */
+/** Actions that run on the host. All are idempotent. */
 export type HostAction =
-  /** The guards lie there and meet whatever starts next. k3s is not restarted: see `restart-service`. */
+  /** Installs the guards without restarting k3s; see `restart-service`. */
   | { readonly action: 'install-guards' }
   | { readonly action: 'write-role'; readonly role: RoleFile }
-  /** `like`: a server of the kind that it is now, where it becomes the first one for its tool, or is it no more; else null. */
+  /** `like` is the peer to derive settings from if the host becomes, or stops being, the bootstrap server. */
   | { readonly action: 'write-join-url'; readonly url: string; readonly like: string | null }
   | { readonly action: 'write-identity'; readonly identity: string }
-  /** The host has what it needs to start k3s in this role, as its own provisioning tool would have left it. */
+  /** Configures the service for this role as the host's provisioning tool would. */
   | {
       readonly action: 'prepare-service';
       readonly role: Role;
-      /** The host in that role that it takes after; null where there is none. */
+      /** The peer to derive the configuration from; null if there is none. */
       readonly like: string | null;
       readonly joinUrl: string;
       readonly tlsSans: readonly string[];
-      /** A server alone: k3s moves its data from SQLite to etcd at the next start. */
+      /** Makes k3s migrate from SQLite to etcd at its next start. */
       readonly toEtcd?: true;
     }
   | { readonly action: 'start-service'; readonly role: Role }
   | { readonly action: 'stop-service'; readonly role: Role }
-  /** Made anew with the guards and started again, from its own datastore. */
+  /** Recreates the service with the guards and starts it from its existing datastore. */
   | { readonly action: 'restart-service'; readonly role: Role }
-  /** server/db becomes server/db.demoted, its certificates beside it; an older one there gets a number first. */
+  /** Moves server/db to server/db.demoted and sets the certificates aside. An older copy gets a numeric suffix. */
   | { readonly action: 'set-datastore-aside' }
-  /** fleet-role leaves: its files and guards go, nothing is restarted. */
+  /** Removes fleet-role's files, including the guards, without a restart. */
   | { readonly action: 'remove-guards' };
 
-/** What is done through the API of the cluster. */
+/** Actions that use the Kubernetes API. */
 export type ClusterAction =
-  /** `waits`: for the jobs that run there; else they go with all other pods. */
+  /** With `waits`, running GitHub Actions jobs finish first. Otherwise they are evicted with the other pods. */
   | { readonly action: 'drain'; readonly waits: boolean }
   | { readonly action: 'uncordon' | 'settle' | 'cancel-removal' | 'delete-node' }
   | { readonly action: 'snapshot' }
   | { readonly action: 'remove-member' | 'confirm-removed'; readonly member: string }
   | { readonly action: 'await-voter'; readonly identity: string }
   | { readonly action: 'await-ready'; readonly role: Role }
-  /** `server`: all that a server left on its Node; `removal`: only what an earlier removal left. */
+  /** `server` removes all server metadata from the Node; `removal` only the annotations of an earlier removal. */
   | { readonly action: 'clean-node'; readonly of: 'server' | 'removal' };
 
 export type Action = Step['action'];

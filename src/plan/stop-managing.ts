@@ -3,7 +3,7 @@ import type { Facts, HostFacts } from './facts.js';
 import { type HostPlan, step } from './host-steps.js';
 import { accessBlocker } from './rules/blockers.js';
 
-const WHY = 'the controller is off';
+const WHY = 'fleet-role is disabled for this cluster.';
 
 /** Plans the removal of fleet-role's files from one host. Nothing restarts. */
 export function planFileRemoval(facts: Facts, host: HostFacts): HostPlan {

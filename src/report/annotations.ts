@@ -4,11 +4,11 @@ import { plain, visible } from './escape.js';
 import { cut } from './markdown.js';
 import { whatChanges } from './summary.js';
 
-/** A remark on a line of a file at the head. All texts are plain. */
+/** A check annotation on a line at the head commit. The title and message are plain text. */
 export interface Annotation {
-  /** From the repository root. */
+  /** Relative to the repository root. */
   readonly path: string;
-  /** From 1. */
+  /** Starts at 1. */
   readonly line: number;
   readonly level: AnnotationLevel;
   readonly title: string;
@@ -18,49 +18,54 @@ export interface Annotation {
 export type AnnotationLevel = 'failure' | 'warning' | 'notice';
 
 const LEVELS: readonly AnnotationLevel[] = ['failure', 'warning', 'notice'];
-/** More would bury a diff, and everything is in the report as well. */
-const MOST = 50;
-/** Characters of a title that GitHub takes, and of a message that the runner shows. */
+/** More annotations would obscure the diff, and the report lists everything anyway. */
+const MAX_ANNOTATIONS = 50;
+/** GitHub's limit for a title, and the runner's limit for a message. */
 const TITLE_BYTES = 255;
 const MESSAGE_BYTES = 4_000;
 
 /**
- * What a reviewer should see on the lines of the fleet repository, worst first: problems, refusals (on the line of their
- * first host), warnings, and changes on the line that caused them.
+ * The annotations of a plan, most severe first. A refusal is placed on the line of its first host, and a change on the
+ * line that caused it.
  */
 export function annotationsOf(plan: Plan): readonly Annotation[] {
   const all = plan.clusters.flatMap((cluster) => [...findings(cluster), ...changes(plan, cluster)]);
-  // A file that cannot be read is one problem of several clusters.
-  const once = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
-  return once.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level)).slice(0, MOST);
+  // Several clusters may report the same unreadable file.
+  const unique = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
+  return unique.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level)).slice(0, MAX_ANNOTATIONS);
 }
 
 function findings({ cluster, refusals }: ClusterPlan): readonly Annotation[] {
   return [
-    ...cluster.problems.flatMap((problem) => on(problem, 'failure', problem.code, problem.message)),
+    ...cluster.problems.flatMap((problem) => annotate(problem, 'failure', problem.code, problem.message)),
     ...refusals.flatMap(({ code, message, hosts }) => {
       const host = cluster.hosts.find(({ name }) => hosts.includes(name));
-      return host === undefined ? [] : on(host.place, 'failure', code, message);
+      return host === undefined ? [] : annotate(host.place, 'failure', code, message);
     }),
-    ...cluster.warnings.flatMap((warning) => on(warning, 'warning', warning.code, warning.message)),
+    ...cluster.warnings.flatMap((warning) => annotate(warning, 'warning', warning.code, warning.message)),
   ];
 }
 
 function changes(plan: Plan, { cluster, changes: all, base }: ClusterPlan): readonly Annotation[] {
-  // Without a base every line would say that its host is new, and drift is not about edits.
+  // Without a base, every host would be annotated as new. Drift and rejoin are not caused by edits.
   if (base === null || plan.mode === 'drift' || plan.mode === 'rejoin') return [];
-  // A line of the base may be another line, or none, in the files that the check run shows.
-  const here = all.filter(({ cause }) => cause.commit === 'head');
-  const lines = Map.groupBy(here, ({ cause }) => `${cause.file}:${cause.line}`);
+  // Line numbers from the base commit do not apply to the files that the check run shows.
+  const atHead = all.filter(({ cause }) => cause.commit === 'head');
+  const lines = Map.groupBy(atHead, ({ cause }) => `${cause.file}:${cause.line}`);
   return [...lines.values()].flatMap((group) => {
     const [first] = group;
     if (first === undefined) return [];
     const reasons = [...new Set(group.map(({ cause }) => cause.reason))];
-    return on(first.cause, 'notice', whatChanges({ cluster, base, changes: group, steps: [] }), reasons.join('\n'));
+    return annotate(
+      first.cause,
+      'notice',
+      whatChanges({ cluster, base, changes: group, steps: [] }),
+      reasons.join('\n'),
+    );
   });
 }
 
-function on(
+function annotate(
   { file, line }: SourceLocation,
   level: AnnotationLevel,
   title: string,

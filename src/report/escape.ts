@@ -1,22 +1,19 @@
 /**
- * The one place that makes text from outside (host names, group names, values, messages that quote them) safe to show.
- * A text is data wherever it stands: it cannot forge tables, HTML, links, mentions, references to issues and commits,
- * terminal codes, reordered text, or workflow commands.
+ * Escapes untrusted text, such as host names, values and the messages that quote them. Escaped text cannot inject
+ * tables, HTML, links, mentions, issue or commit references, terminal codes, bidirectional text or workflow commands.
  *
- * GitHub looks for mentions, references and bare URLs in the text that Markdown leaves behind, so neither a backslash
- * nor an entity stops them. It never looks into code. Therefore every name and value is shown as code, and so is every
- * word of a sentence that is more than a plain word.
+ * GitHub detects mentions, references and bare URLs after rendering Markdown, so backslashes and entities do not stop
+ * them. It skips code spans, so everything except plain words is rendered as code.
  */
 
-/** Characters of a name or value that are shown; a longer one is cut with `…`. */
+/** Longer names and values are truncated with `…`. */
 const NAME_LIMIT = 200;
-/** Characters of a sentence that are shown. */
 const SENTENCE_LIMIT = 2_000;
 
-/** What a terminal, a bidirectional layout or an eye would not see as it is written. */
+/** Characters that are invisible, control a terminal or reorder text. */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]|(?! )\p{Zs}/gu;
 
-/** `text` as one line in which every character can be seen: control and format characters become `\x1b`, `\u202e` … */
+/** Returns one line in which control and format characters are escaped, such as `\x1b` or `\u202e`. */
 export function visible(text: string, limit = SENTENCE_LIMIT): string {
   return clip(text, limit)
     .replace(/[\t\n\r]+/g, ' ')
@@ -28,10 +25,10 @@ export function visible(text: string, limit = SENTENCE_LIMIT): string {
     });
 }
 
-/** A name or value as a Markdown code span that also holds inside a table cell. */
+/** Formats a name or value as a Markdown code span that is also safe in a table cell. */
 export function code(text: string): string {
   const shown = visible(text, NAME_LIMIT)
-    // After a backslash GitHub's `\|` would not be read as a pipe by every renderer.
+    // Renderers disagree on an escaped pipe that follows a backslash.
     .replace(/\\\|/g, '\\\\x7c')
     .replace(/\|/g, '\\|');
   if (shown.trim() === '') return '`""`';
@@ -42,8 +39,8 @@ export function code(text: string): string {
 }
 
 /**
- * A sentence as Markdown on one line, also inside a table cell. Plain words stay as they are; any other word, and what
- * the sentence itself puts between backticks, becomes code.
+ * Formats a sentence as one line of Markdown that is also safe in a table cell. Plain words are unchanged. Other words,
+ * and text between backticks, become code spans.
  */
 export function prose(text: string): string {
   const parts = visible(text).split('`');
@@ -51,13 +48,13 @@ export function prose(text: string): string {
   for (const [index, part] of parts.entries()) {
     const closed = index < parts.length - 1;
     const piece = index % 2 === 0 ? words(part, markdown === '') : closed ? quoted(part) : words(`\`${part}`, false);
-    // Two code spans that touch would be read as one with another fence.
+    // Adjacent code spans would be parsed as one span with a longer delimiter.
     markdown += markdown.endsWith('`') && piece.startsWith('`') ? ` ${piece}` : piece;
   }
   return markdown.trim();
 }
 
-/** `text` for a field that GitHub shows as it is (annotations, titles): line breaks stay, what is invisible shows. */
+/** Escapes invisible characters but keeps line breaks, for plain-text fields such as annotations. */
 export function plain(text: string, limit = SENTENCE_LIMIT): string {
   return clip(text, limit)
     .split(/\r?\n/)
@@ -66,8 +63,8 @@ export function plain(text: string, limit = SENTENCE_LIMIT): string {
 }
 
 /**
- * `text` for a log or a terminal. The runner takes a line that starts with `::` (white space before it does not
- * count), and one with `##[` anywhere, as a command: neither is left.
+ * Escapes text for a log or terminal. The runner treats a line as a command if it contains `##[`, or starts with `::`
+ * after optional whitespace, so both are escaped.
  */
 export function logText(text: string): string {
   return text
@@ -84,7 +81,7 @@ function quoted(part: string): string {
   return part.trim() === '' ? '' : code(part);
 }
 
-/** A variable with a value that we ask for is one piece of code: `github_runner_cluster_node_role: server`. */
+/** Splits text into words, but keeps a setting such as `github_runner_cluster_node_role: server` together. */
 const PIECES = /[a-z]+(?:_[a-z]+)+: (?:server|agent|true|false)\b|\S+/g;
 
 function words(part: string, first: boolean): string {
@@ -92,14 +89,14 @@ function words(part: string, first: boolean): string {
   return part.replace(PIECES, (token) => word(token, first && at++ === 0));
 }
 
-/** Punctuation that means nothing to Markdown at the start, and at the end, of a word. */
+/** Punctuation that has no Markdown meaning before or after a word. */
 const BEFORE = new Set('("\'“‘„«');
 const AFTER = new Set('.,;:!?)"\'”’»…');
 const SIGNS = new Set(['', '–', '—', '→', '←', '≥', '≤', '×', '·']);
-/** Words, words with hyphens: no part after a hyphen starts with a digit (`GH-1`, and keys of other trackers). */
+/** A word, optionally hyphenated. A digit after a hyphen is excluded, because `GH-1` would become a link. */
 const PLAIN_WORD = /^\p{L}[\p{L}\p{M}\p{Nd}]*(?:['\u2019-]\p{L}[\p{L}\p{M}\p{Nd}]*)*$/u;
 const PLAIN_NUMBER = /^\d{1,6}(?:[a-z]{1,2}|%)?$/;
-/** What GitHub links as a commit. */
+/** GitHub links such words to commits. */
 const LIKE_A_COMMIT = /^[0-9a-f]{7,}$/i;
 
 function word(token: string, first: boolean): string {
@@ -118,7 +115,7 @@ function word(token: string, first: boolean): string {
   return plainWord && !listMark ? token : `${token.slice(0, start)}${code(core)}${after}`;
 }
 
-/** The first `limit` characters of `text`, no character cut in two, with `…` where something was cut. */
+/** Truncates to `limit` characters and appends `…`, without splitting a surrogate pair. */
 function clip(text: string, limit: number): string {
   if (text.length <= limit) return text;
   const end = /[\ud800-\udbff]/.test(text.charAt(limit - 1)) ? limit - 1 : limit;

@@ -2,10 +2,10 @@ import { exchangeOf, type Fitness } from '../fitness/fitness.js';
 import { roleEdit } from '../fleet/topology/role-edit.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Warning } from '../problem.js';
-import type { Block } from './document.js';
+import type { Block } from './block.js';
 import { locationOf } from './text.js';
 
-/** The plan with a warning for each host that is declared a server and unfit to be one. */
+/** Adds a warning for each declared server that is unfit. */
 export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): ClusterPlan {
   const { cluster } = plan;
   const better = exchangeOf(cluster, all);
@@ -13,22 +13,22 @@ export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): Cluster
     const host = cluster.hosts.find(({ name }) => name === fitness.host);
     if (host?.role !== 'server' || fitness.verdict !== 'unfit') return [];
     const instead =
-      better?.leaves === fitness && better.joins !== null ? ` ${better.joins.host} would be a better one.` : '';
+      better?.leaves === fitness && better.joins !== null ? ` Consider promoting ${better.joins.host} instead.` : '';
     const message = `${host.name} is unfit as a server: ${fitness.reasons.join('; ')}.${instead}`;
     return [{ code: 'unfit-server', message, ...host.place, hosts: [host.name] }];
   });
   return { ...plan, cluster: { ...cluster, warnings: [...cluster.warnings, ...warnings] } };
 }
 
-/** What was measured of each host, and the edit of the inventory that would mend what is wrong. */
+/** Each host's measurements, and the inventory edit that would replace an unfit server. */
 export function fitnessBlocks({ cluster }: ClusterPlan, all: readonly Fitness[]): readonly Block[] {
   if (all.length === 0) return [];
   const items = all.map(({ host, isServer, verdict, reasons, metrics }) => {
-    const why = reasons.length === 0 ? '' : ` because ${reasons.join('; ')}`;
-    const measured = metrics.length === 0 ? '' : ` (${metrics.join(', ')})`;
-    return { code: null, text: `${host}, ${isServer ? 'a server' : 'an agent'}: ${verdict}${why}${measured}` };
+    const why = reasons.length === 0 ? '' : ` Reason: ${reasons.join('; ').replace(/\.$/, '')}.`;
+    const measured = metrics.length === 0 ? '' : ` Measurements: ${metrics.join(', ')}.`;
+    return { code: null, text: `${host} (${isServer ? 'server' : 'agent'}): ${verdict}.${why}${measured}` };
   });
-  return [{ kind: 'list', title: 'Fitness to be a server', items }, ...editBlocks(cluster, all)];
+  return [{ kind: 'list', title: 'Server fitness', items }, ...editBlocks(cluster, all)];
 }
 
 function editBlocks(cluster: ClusterPlan['cluster'], all: readonly Fitness[]): readonly Block[] {
@@ -37,8 +37,8 @@ function editBlocks(cluster: ClusterPlan['cluster'], all: readonly Fitness[]): r
   const { leaves, joins } = exchange;
   if (joins === null) {
     const isUnknown = all.some(({ isServer, verdict }) => !isServer && verdict === 'unknown');
-    const way = isUnknown ? ' Run this with measure: true to find out whether an agent is.' : '';
-    return [{ kind: 'text', lines: [`No agent is known to be a better server than ${leaves.host}.${way}`] }];
+    const hint = isUnknown ? ' Run this with measure: true to measure the agents.' : '';
+    return [{ kind: 'text', lines: [`No agent is known to be a better server than ${leaves.host}.${hint}`] }];
   }
   const edits = (
     [
@@ -51,7 +51,7 @@ function editBlocks(cluster: ClusterPlan['cluster'], all: readonly Fitness[]): r
   });
   const lines = edits.map((edit) => `${locationOf(edit) ?? ''}  ${edit.host}  ${edit.text}`);
   return [
-    { kind: 'text', lines: [`This edit makes ${joins.host} a server instead of ${leaves.host}:`] },
+    { kind: 'text', lines: [`This edit promotes ${joins.host} and demotes ${leaves.host}:`] },
     { kind: 'picture', lines },
   ];
 }

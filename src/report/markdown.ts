@@ -1,35 +1,35 @@
-import type { Block, Item } from './document.js';
+import type { Block, Item } from './block.js';
 import { code, prose } from './escape.js';
 
-/** The limits of GitHub and of its runner count characters, or bytes: everything here is measured in bytes of UTF-8. */
+/** Size limits in UTF-8 bytes, which is also safe for the limits that GitHub counts in characters. */
 export const LIMITS = {
-  /** Each of `output.summary` and `output.text` of a check run takes 65,535 characters. */
+  /** Each of `output.summary` and `output.text` of a check run allows 65,535 characters. */
   checkRun: 60_000,
-  /** An issue's body takes 65,536 characters. */
+  /** An issue's body allows 65,536 characters. */
   issue: 60_000,
-  /** A job summary of more than 1,048,576 bytes is lost as a whole. */
+  /** The runner discards a job summary larger than 1,048,576 bytes. */
   jobSummary: 1_000_000,
 } as const;
 
-/** Rows that are tried one after the other until the text fits. */
-const MOST_ROWS = [10_000, 1_000, 200, 50, 10, 3, 0];
+/** These limits are tried in order until the text fits. */
+const ROW_LIMITS = [10_000, 1_000, 200, 50, 10, 3, 0];
 
 /**
- * The blocks as Markdown of at most `bytes` bytes. Where there is no room for all rows, each list and table says how many
- * are missing. `docs` is the address of the documentation; null: codes are not linked.
+ * Renders at most `bytes` bytes of Markdown. A shortened list or table shows how many rows were omitted. Message codes
+ * link to the URL `docs` unless it is null.
  */
 export function toMarkdown(blocks: readonly Block[], bytes: number, docs: string | null): string {
   let text = '';
-  for (const most of MOST_ROWS) {
-    text = blocks.map((block) => render(block, most, docs)).join('\n\n');
+  for (const maxRows of ROW_LIMITS) {
+    text = blocks.map((block) => render(block, maxRows, docs)).join('\n\n');
     if (Buffer.byteLength(text) <= bytes) return text;
   }
   return cut(text, bytes);
 }
 
 /**
- * A beginning of `text` with at most `bytes` bytes of UTF-8 and `…` at its end. It ends between words, as half a name is
- * another name; a word that is longer than half of the room is cut itself.
+ * Truncates to at most `bytes` bytes of UTF-8, ending in `…`. A partial name could be mistaken for another name, so the
+ * cut is between words unless that would lose half of the text.
  */
 export function cut(text: string, bytes: number): string {
   if (Buffer.byteLength(text) <= bytes) return text;
@@ -40,29 +40,29 @@ export function cut(text: string, bytes: number): string {
   return words.length > whole.length / 2 ? `${words} …` : `${whole}…`;
 }
 
-function render(block: Block, most: number, docs: string | null): string {
+function render(block: Block, maxRows: number, docs: string | null): string {
   switch (block.kind) {
     case 'heading':
       return `### ${code(block.text)}`;
-    case 'text': {
-      const [first = '', ...others] = block.lines.map(prose);
-      return [first, ...others].join('  \n');
-    }
+    case 'text':
+      return block.lines
+        .map((line) => (typeof line === 'string' ? prose(line) : `${link(line, docs)}${prose(line.text)}`))
+        .join('  \n');
     case 'picture':
       return ['```text', ...block.lines.map((line) => line.replaceAll('`', "'")), '```'].join('\n');
     case 'list': {
-      const items = block.items.slice(0, most).map((item) => `- ${link(item, docs)}${prose(item.text)}`);
-      return [`**${block.title}**`, '', ...items, ...missing(block.items.length - most)].join('\n');
+      const items = block.items.slice(0, maxRows).map((item) => `- ${link(item, docs)}${prose(item.text)}`);
+      return [`**${block.title}**`, '', ...items, ...missing(block.items.length - maxRows)].join('\n');
     }
     case 'table': {
       const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-      const rows = block.rows.slice(0, most).map((cells) => row(cells.map(prose)));
+      const rows = block.rows.slice(0, maxRows).map((cells) => row(cells.map(prose)));
       const table = [
         row(block.head),
         row(block.head.map(() => '---')),
         ...rows,
         '',
-        ...missing(block.rows.length - most),
+        ...missing(block.rows.length - maxRows),
       ];
       return ['<details>', `<summary>${block.title}</summary>`, '', ...table, '</details>'].join('\n');
     }

@@ -7,8 +7,8 @@ import type { Problem, Warning } from '../problem.js';
 import { describeStep } from './text.js';
 
 /**
- * The `plan` output: the contract for tools, version 1. `docs/plan.schema.json` is its JSON Schema. A cluster that cannot
- * be read has nothing but `problems`, and an invalid one no changes, steps and refusals.
+ * Version 1 of the `plan` output, as specified by `docs/plan.schema.json`. An unreadable cluster has only `problems`.
+ * An invalid cluster has no changes, steps or refusals.
  */
 export function planToJson({ mode, base, head, inventory, observed, clusters }: Plan): object {
   return {
@@ -64,7 +64,7 @@ function hostToJson(host: Host, controller: boolean): object {
     eligible,
     pinned,
     runtime,
-    // The key file and the ssh options stay out: what they say concerns the runner, not the fleet.
+    // The key file and SSH options are omitted because they describe the runner, not the fleet.
     connection: { type, host: to, port, user, become },
     directory,
     file: host.place.file,
@@ -101,7 +101,7 @@ function stepToJson(step: PlannedStep, observed: boolean): object {
     voters: counted,
     service: serviceOf(step),
     value: stepValue(step, observed),
-    detail: `${describeStep(step)}: ${why}`,
+    detail: `${describeStep(step)}. ${why}`,
   };
 }
 

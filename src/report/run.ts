@@ -3,37 +3,37 @@ import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Explanation } from '../fleet/explain.js';
 import type { Plan } from '../plan/plan.js';
 
-/** One run as its readers see it: check run, job summary, terminal and outputs are made of this alone. */
+/** The only input for the check run, job summary, terminal report and outputs. */
 export interface RunReport {
   readonly plan: Plan;
   readonly dryRun: boolean;
-  /** False while an apply is still going on. */
+  /** False while an apply is in progress. */
   readonly isOver: boolean;
-  /** What an apply waits for just now, in words: `2 jobs on mini-4, 3 min`. */
+  /** A whole sentence that describes what the apply is waiting for. */
   readonly waitsFor: string | null;
-  /** The first one stands for the run. */
+  /** The first failure is reported as the cause. */
   readonly failures: readonly Failure[];
   /** The run was cancelled (SIGINT, SIGTERM). */
   readonly cancelled: boolean;
-  /** The head is what lies in the folder of whoever runs it, edits included that are not committed. */
+  /** The head is the working tree, including uncommitted edits. */
   readonly isWorkTree: boolean;
-  /** No file that the inventory is read from differs between base and head. */
+  /** All inventory files are identical at the base and the head. */
   readonly sameInventory: boolean;
   /** Hosts of the head's inventory that are in no cluster. */
   readonly outside: readonly string[];
-  /** A pull request whose base branch changed the inventory's files since the merge base. */
+  /** Set if the inventory changed on a pull request's base branch after the merge base. */
   readonly movedBase: MovedBase | null;
-  /** By cluster: how fit its hosts are to be servers, where that was looked at. */
+  /** By cluster name, for the clusters that were assessed. */
   readonly fitness: ReadonlyMap<string, readonly Fitness[]>;
-  /** What mode explain was asked for; then it is shown instead of the plan. */
+  /** The result of explain mode, which is shown instead of the plan. */
   readonly explanation: Explanation | null;
 }
 
 export interface Failure {
-  /** `ACTION HOST`, or null when no step failed (bad input, our own error). */
+  /** `ACTION HOST`; null for a failure outside a step, such as bad input or an internal error. */
   readonly step: string | null;
   /** One line. */
   readonly reason: string;
-  /** What to do next; null when the reason says it. */
+  /** The fix; null if the reason includes it. */
   readonly advice: string | null;
 }

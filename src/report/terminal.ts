@@ -1,13 +1,12 @@
-import type { Block } from './document.js';
+import { type Block, lineText } from './block.js';
 import { logText } from './escape.js';
 
 export interface TerminalOptions {
-  /** Characters of a line. */
   readonly columns: number;
   readonly colours: boolean;
 }
 
-/** The blocks as text for a terminal: lines are wrapped between words, and nothing in them moves the cursor. */
+/** Renders the blocks for a terminal, with word wrapping and escaped control characters. */
 export function toTerminal(blocks: readonly Block[], { columns, colours }: TerminalOptions): string {
   const bold = (text: string): string => (colours ? `\x1b[1m${text}\x1b[0m` : text);
   const dim = (text: string): string => (colours ? `\x1b[2m${text}\x1b[0m` : text);
@@ -16,22 +15,20 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
       case 'heading':
         return [bold(logText(block.text))];
       case 'text': {
-        const [first = [], ...others] = block.lines.map((line) => wrap(line, columns, ''));
+        const [first = [], ...others] = block.lines.map((line) => wrap(lineText(line), columns, ''));
         return [...(isFirst ? first.map(bold) : first), ...others.flat()];
       }
       case 'picture':
         return block.lines.map((line) => `  ${logText(line)}`);
       case 'list': {
-        const items = block.items.flatMap(({ code, text }) =>
-          wrap(`- ${text}${code === null ? '' : ` [${code}]`}`, columns, '  '),
-        );
+        const items = block.items.flatMap((item) => wrap(`- ${lineText(item)}`, columns, '  '));
         return [bold(block.title), ...items];
       }
       case 'table': {
         const widths = block.head.map((_, index) =>
           Math.max(...[block.head, ...block.rows].map((row) => (row[index] ?? '').length)),
         );
-        // The widest column gives way, the others are short.
+        // Only the widest column shrinks to fit.
         const widest = widths.indexOf(Math.max(...widths));
         const others = widths.reduce((sum, width) => sum + width + 2, 0) - (widths[widest] ?? 0);
         widths[widest] = Math.max(20, Math.min(widths[widest] ?? 0, columns - others));
@@ -58,7 +55,7 @@ function tableRow(cells: readonly string[], widths: readonly number[]): readonly
   );
 }
 
-/** A text in lines of at most `columns` characters where words allow it; all but the first begin with `indent`. */
+/** Wraps text between words at `columns` characters. Continuation lines start with `indent`. */
 export function wrap(text: string, columns: number, indent: string): string[] {
   const lines: string[] = [];
   let line = '';

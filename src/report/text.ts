@@ -5,15 +5,15 @@ export function count(number: number, one: string, many = `${one}s`): string {
   return `${number} ${number === 1 ? one : many}`;
 }
 
-/** `a`, `a and b`, `a, b and c`; of more than `most` the first ones and `and 4 more`. */
-export function listing(names: readonly string[], most = 5): string {
-  const left = names.length - most;
-  if (left > 1) return `${names.slice(0, most).join(', ')} and ${left} more`;
-  const last = names.at(-1) ?? 'nobody';
+/** Formats `a, b and c`. A list that is well over the limit ends like `and 4 more`. */
+export function listing(names: readonly string[], limit = 5): string {
+  const omitted = names.length - limit;
+  if (omitted > 1) return `${names.slice(0, limit).join(', ')} and ${omitted} more`;
+  const last = names.at(-1) ?? 'none';
   return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
 }
 
-/** `hosts.yml:12`, or null for no place. */
+/** Formats `hosts.yml:12`; null if there is no file. */
 export function locationOf({
   file,
   line,
@@ -24,7 +24,7 @@ export function locationOf({
   return file === null || line === null ? file : `${file}:${line}`;
 }
 
-/** A message behind its place, unless it names the file itself. */
+/** Prefixes a message with its location, unless the message already names the file. */
 export function withLocation({
   message,
   ...place
@@ -32,57 +32,72 @@ export function withLocation({
   return place.file === null || message.includes(place.file) ? message : `${locationOf(place)}: ${message}`;
 }
 
-interface StepWords<A extends Action> {
-  /** What happens to the host, as the end of a sentence that begins with its name. */
-  readonly says: string | ((step: Extract<Step, { readonly action: A }>) => string);
-  /** How long it usually takes. Jobs that are waited for come on top. */
+/** Adds a full stop if the text has no closing punctuation. */
+export function sentence(text: string): string {
+  return /[.?!]$/.test(text) ? text : `${text}.`;
+}
+
+interface StepInfo<A extends Action> {
+  readonly describe: (step: Step & { readonly action: A }) => string;
+  /** The typical duration, excluding any wait for running jobs. */
   readonly seconds: number;
 }
 
-const STEPS: { readonly [A in Action]: StepWords<A> } = {
-  'install-guards': { says: 'gets the guards', seconds: 2 },
+const STEPS: { readonly [A in Action]: StepInfo<A> } = {
+  'install-guards': { describe: ({ host }) => `Install the start-up guards on ${host}`, seconds: 2 },
   'write-role': {
-    says: ({ role }) => (role === 'server' || role === 'agent' ? `may start as ${role} only` : 'may not start k3s'),
+    describe: ({ host, role }) =>
+      role === 'server' || role === 'agent'
+        ? `Set the role file on ${host} to ${role}`
+        : `Fence ${host} so that k3s cannot start`,
     seconds: 1,
   },
   'write-join-url': {
-    says: ({ url }) => (url === '' ? 'has nobody to join' : `has ${url} as its way into the cluster`),
+    describe: ({ host, url }) =>
+      url === '' ? `Clear the join URL on ${host}` : `Set the join URL on ${host} to ${url}`,
     seconds: 1,
   },
-  'write-identity': { says: 'notes down which cluster it belongs to', seconds: 1 },
+  'write-identity': { describe: ({ host }) => `Record the cluster identity on ${host}`, seconds: 1 },
   'prepare-service': {
-    says: ({ role, like }) =>
-      `is made ready to run k3s as ${role}${like === null ? '' : `, after the example of ${like}`}`,
+    describe: ({ host, role, like }) =>
+      `Configure the k3s ${role} on ${host}${like === null ? '' : `, based on ${like}`}`,
     seconds: 5,
   },
-  'start-service': { says: ({ role }) => `starts k3s as ${role}`, seconds: 15 },
-  'stop-service': { says: ({ role }) => `stops k3s (${role})`, seconds: 10 },
-  'restart-service': { says: ({ role }) => `restarts k3s (${role})`, seconds: 30 },
-  'set-datastore-aside': { says: 'keeps its old data in server/db.demoted', seconds: 2 },
-  'remove-guards': { says: 'loses the files of fleet-role', seconds: 2 },
+  'start-service': { describe: ({ host, role }) => `Start the k3s ${role} on ${host}`, seconds: 15 },
+  'stop-service': { describe: ({ host, role }) => `Stop the k3s ${role} on ${host}`, seconds: 10 },
+  'restart-service': { describe: ({ host, role }) => `Restart the k3s ${role} on ${host}`, seconds: 30 },
+  'set-datastore-aside': { describe: ({ host }) => `Move the datastore on ${host} to server/db.demoted`, seconds: 2 },
+  'remove-guards': { describe: ({ host }) => `Remove fleet-role's files from ${host}`, seconds: 2 },
   drain: {
-    says: ({ waits }) => `takes no new jobs, ${waits ? 'finishes those it has, ' : ''}and its pods leave`,
+    describe: ({ host, waits }) =>
+      waits ? `Cordon ${host}, wait for its runner jobs and drain it` : `Cordon and drain ${host}`,
     seconds: 5,
   },
-  uncordon: { says: 'takes jobs again', seconds: 1 },
-  snapshot: { says: 'saves a snapshot of the cluster', seconds: 10 },
-  settle: { says: 'waits until all servers have answered for 30 seconds', seconds: 30 },
-  'remove-member': { says: 'is asked to leave the servers', seconds: 2 },
-  'confirm-removed': { says: 'is seen to be no server any more', seconds: 45 },
-  'cancel-removal': { says: 'stays a server after all', seconds: 2 },
-  'await-voter': { says: 'catches up with the other servers, and counts as one', seconds: 45 },
-  'await-ready': { says: ({ role }) => (role === 'server' ? 'serves again' : 'is ready for jobs'), seconds: 20 },
-  'clean-node': { says: 'loses the marks of a server', seconds: 2 },
-  'delete-node': { says: 'is no node of the cluster any more', seconds: 2 },
+  uncordon: { describe: ({ host }) => `Uncordon ${host}`, seconds: 1 },
+  snapshot: { describe: ({ host }) => `Save an etcd snapshot on ${host}`, seconds: 10 },
+  settle: {
+    describe: ({ host }) => `Verify that all servers stay healthy for 30 seconds after changing ${host}`,
+    seconds: 30,
+  },
+  'remove-member': { describe: ({ host }) => `Remove ${host} from etcd`, seconds: 2 },
+  'confirm-removed': { describe: ({ host }) => `Verify that ${host} is no longer an etcd member`, seconds: 45 },
+  'cancel-removal': { describe: ({ host }) => `Cancel the removal of ${host} from etcd`, seconds: 2 },
+  'await-voter': { describe: ({ host }) => `Wait for ${host} to become a voting etcd member`, seconds: 45 },
+  'await-ready': { describe: ({ host, role }) => `Wait for the k3s ${role} on ${host} to be ready`, seconds: 20 },
+  'clean-node': {
+    describe: ({ host, of }) =>
+      `Remove the ${of === 'server' ? 'control-plane labels and' : 'stale etcd removal'} annotations from ${host}`,
+    seconds: 2,
+  },
+  'delete-node': { describe: ({ host }) => `Delete the Node object of ${host}`, seconds: 2 },
 };
 
-/** What a step does, in words: `mini-4 starts k3s as server`. */
+/** An imperative description without a full stop, such as `Start the k3s server on mini-4`. */
 export function describeStep(step: Step): string {
-  const { says } = STEPS[step.action] as StepWords<Action>;
-  return `${step.host} ${typeof says === 'string' ? says : says(step)}`;
+  return (STEPS[step.action] as StepInfo<Action>).describe(step);
 }
 
-/** Seconds that a step usually takes. */
+/** The typical duration of a step. */
 export function secondsOf({ action }: Step): number {
   return STEPS[action].seconds;
 }

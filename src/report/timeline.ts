@@ -1,44 +1,42 @@
 import type { ClusterPlan } from '../plan/plan.js';
 import { secondsOf } from './text.js';
 
-/** Characters of a bar. */
-const WIDTH = 24;
+const BAR_WIDTH = 24;
+const LEGEND = '█ etcd member   ░ not a member   (time runs left to right)';
 
-/**
- * Who is a server when, a line for each host, for places that show nothing but text; empty where the servers stay the
- * same. Time runs from left to right.
- */
+/** A text chart of etcd membership over time, with one bar per host; empty if the membership does not change. */
 export function timelineOf({ steps }: ClusterPlan): readonly string[] {
-  const times: { readonly servers: readonly string[]; seconds: number }[] = [];
+  const phases: { readonly servers: readonly string[]; seconds: number }[] = [];
   for (const step of steps) {
     const { voters } = step;
     if (voters === null) continue;
     for (const servers of [voters.before, voters.after]) {
-      if (times.at(-1)?.servers.join() !== servers.join()) times.push({ servers, seconds: 0 });
+      if (phases.at(-1)?.servers.join() !== servers.join()) phases.push({ servers, seconds: 0 });
     }
-    const last = times.at(-1);
+    const last = phases.at(-1);
     if (last !== undefined) last.seconds += secondsOf(step);
   }
-  if (times.length < 2) return [];
-  const all = times.reduce((seconds, time) => seconds + time.seconds, 0);
-  const widths = times.map(({ seconds }) => Math.max(2, Math.round((WIDTH * seconds) / all)));
-  const names = [...new Set(times.flatMap(({ servers }) => servers))];
+  if (phases.length < 2) return [];
+  const total = phases.reduce((seconds, phase) => seconds + phase.seconds, 0);
+  const widths = phases.map(({ seconds }) => Math.max(2, Math.round((BAR_WIDTH * seconds) / total)));
+  const names = [...new Set(phases.flatMap(({ servers }) => servers))];
   const longest = Math.max(...names.map((name) => name.length));
-  return names.map((name) => {
-    const bar = times
+  const bars = names.map((name) => {
+    const bar = phases
       .map(({ servers }, index) => (servers.includes(name) ? '█' : '░').repeat(widths[index] ?? 0))
       .join('');
-    return `${name.padEnd(longest)}  ${bar}${noteOf(name, times)}`;
+    return `${name.padEnd(longest)}  ${bar}${noteOf(name, phases)}`;
   });
+  return [...bars, LEGEND];
 }
 
-function noteOf(name: string, times: readonly { readonly servers: readonly string[] }[]): string {
-  const is = times.map(({ servers }) => servers.includes(name));
-  const [first, last] = [is[0] === true, is.at(-1) === true];
-  if (first && last) return is.includes(false) ? '   leaves, and comes back' : '';
-  if (last) return '   joins';
-  const at = is.lastIndexOf(true) + 1;
-  const [earlier = [], before = []] = times.slice(Math.max(0, at - 2), at).map(({ servers }) => servers);
+function noteOf(name: string, phases: readonly { readonly servers: readonly string[] }[]): string {
+  const membership = phases.map(({ servers }) => servers.includes(name));
+  const [first, last] = [membership[0] === true, membership.at(-1) === true];
+  if (first && last) return membership.includes(false) ? '   leaves etcd and rejoins' : '';
+  if (last) return '   joins etcd';
+  const at = membership.lastIndexOf(true) + 1;
+  const [earlier = [], before = []] = phases.slice(Math.max(0, at - 2), at).map(({ servers }) => servers);
   const joined = at < 2 ? undefined : before.find((other) => !earlier.includes(other));
-  return joined === undefined ? '   leaves' : `   leaves once ${joined} is a server`;
+  return joined === undefined ? '   leaves etcd' : `   leaves etcd after ${joined} joins`;
 }

@@ -6,7 +6,7 @@ const DISK = 'etcd_disk_wal_fsync_duration_seconds';
 const COMMIT = 'etcd_disk_backend_commit_duration_seconds';
 const TRIP = 'etcd_network_peer_round_trip_time_seconds';
 
-/** A histogram of etcd's, whose samples all took about this long; etcd counts from a thousandth of a second on, doubling. */
+/** A histogram whose samples all have the given duration. As in etcd, the buckets start at 1 ms and double. */
 function histogram(name: string, milliseconds: number, samples = 1000, labels = ''): string {
   const bounds = Array.from({ length: 14 }, (_, index) => 0.001 * 2 ** index);
   const buckets = bounds.map(
@@ -30,23 +30,17 @@ const writes = (milliseconds: number, count = 150): string =>
 
 test.each([
   ['a good server', true, server(1.5), 'fit', ''],
-  ['a slow disk', true, server(40), 'unfit', 'its disk takes 64 ms, and less than 10 ms is wanted'],
+  ['a slow disk', true, server(40), 'unfit', 'disk write latency is 64 ms (must be below 10 ms)'],
+  ['a slow database', true, server(1.5, 33), 'unfit', 'etcd commit latency is 64 ms (must be below 25 ms)'],
   [
-    'a slow database',
-    true,
-    server(1.5, 33),
-    'unfit',
-    'a change of the database takes 64 ms, and less than 25 ms is wanted',
-  ],
-  [
-    'one slow link, which is the fault of its other end',
+    'a slow link to only one peer',
     true,
     server(1.5, 3, `${histogram(TRIP, 900, 200, 'To="a",')}\n${histogram(TRIP, 1.1, 200, 'To="b",')}`),
     'fit',
     '',
   ],
   [
-    'far from everybody',
+    'slow links to all peers',
     true,
     server(
       1.5,
@@ -54,29 +48,29 @@ test.each([
       `election-timeout: 1000\n${histogram(TRIP, 900, 200, 'To="a",')}\n${histogram(TRIP, 300, 200, 'To="b",')}`,
     ),
     'unfit',
-    'even the nearest other server is away 510 ms, and less than 100 ms is wanted',
+    'the round-trip time to the nearest server is 510 ms (must be below 100 ms)',
   ],
   [
     'a server that has just started',
     true,
     server(40).replace('now 1000600', 'now 1000060'),
     'unknown',
-    'k3s started 60 seconds ago there',
+    'k3s started only 60 seconds ago',
   ],
-  ['few writes', true, `${MACHINE}${STARTED}${histogram(DISK, 40, 20)}`, 'unknown', 'it has written too little so far'],
-  ['no figures', true, MACHINE, 'unknown', 'its etcd tells nothing of itself (http://127.0.0.1:2381/metrics)'],
-  ['a host that says nothing', true, '', 'unknown', 'its etcd tells nothing of itself (http://127.0.0.1:2381/metrics)'],
-  ['an agent', false, MACHINE, 'unknown', 'its disk was not measured'],
+  ['few writes', true, `${MACHINE}${STARTED}${histogram(DISK, 40, 20)}`, 'unknown', 'etcd has too few write samples'],
+  ['no etcd metrics', true, MACHINE, 'unknown', 'etcd returned no metrics (http://127.0.0.1:2381/metrics)'],
+  ['empty output', true, '', 'unknown', 'etcd returned no metrics (http://127.0.0.1:2381/metrics)'],
+  ['an agent', false, MACHINE, 'unknown', 'disk latency was not measured'],
   ['a good agent', false, MACHINE + writes(2), 'fit', ''],
-  ['a good agent that stumbled once', false, MACHINE + writes(2) + writes(90, 1), 'fit', ''],
-  ['a slow agent', false, MACHINE + writes(50, 20), 'unfit', 'its disk takes 50 ms, and less than 10 ms is wanted'],
+  ['a fast agent with one slow write', false, MACHINE + writes(2) + writes(90, 1), 'fit', ''],
+  ['a slow agent', false, MACHINE + writes(50, 20), 'unfit', 'disk write latency is 50 ms (must be below 10 ms)'],
   [
-    'a small agent',
+    'an agent with too little memory',
     false,
     MACHINE.replace('8000000', '948000') +
       writes(2).replaceAll('2.3 kB, 2.2 KiB', '2.2KB').replaceAll(' s,', ' seconds,'),
     'unfit',
-    'it has 926 MiB of memory, and a server needs 1.5 GiB',
+    'total memory is 926 MiB (a server needs 1.5 GiB)',
   ],
 ])('%s', (_, isServer, text, verdict, reason) => {
   expect(assessFitness('n1', isServer, text)).toMatchObject({ verdict, reasons: reason === '' ? [] : [reason] });
@@ -96,17 +90,17 @@ const ALL = [
 ];
 
 test.each([
-  ['the worst server goes, and the best agent comes', {}, 'n2', 'n5'],
+  ['the fastest agent replaces the slowest server', {}, 'n2', 'n5'],
   ['a pinned server stays', { n2: { pinned: true } }, 'n1', 'n5'],
-  ['where hosts are marked only these come', { n4: { eligible: true } }, 'n2', 'n4'],
-  ['who is not known to be fit does not come', { n6: { eligible: true } }, 'n2', undefined],
+  ['only eligible hosts are suggested if any are marked', { n4: { eligible: true } }, 'n2', 'n4'],
+  ['an agent of unknown fitness is not suggested', { n6: { eligible: true } }, 'n2', undefined],
 ])('%s', (_, marks: Readonly<Record<string, object>>, leaves, joins) => {
   const hosts = ALL.map(({ host: name }) => host(name, marks[name]));
   const exchange = exchangeOf({ hosts } as never, ALL);
   expect([exchange?.leaves.host, exchange?.joins?.host]).toEqual([leaves, joins]);
 });
 
-test('what the collection publishes is taken as it is, while it is new', () => {
+test("the collection's published verdicts are used until they are stale", () => {
   const metrics = { rtt_p99_ms: 1.2, rtt_peer: 'n1', wal_fsync_p99_ms: 40, fdatasync_p99_ms: null };
   const reasons = ['WAL fsync p99 is 40 ms, not under 10 ms'];
   const status = {

@@ -1,37 +1,36 @@
 import type { Role } from '../../src/fleet/fleet.js';
 import type { RoleFile } from '../../src/plan/observation.js';
 
-// A small fleet as k3s and etcd make it behave. Each function gives the state after something happened; states are never
-// changed in place.
+// A model of how k3s and etcd behave in a small fleet. States are immutable, and each transition returns a new one.
 
 export interface Box {
-  /** `cut`: it runs on, and nobody reaches it, not even the others. */
+  /** `cut`: the machine is running but partitioned from the network. */
   readonly at: 'up' | 'cut' | 'dead';
-  readonly server: ServiceIs;
-  readonly agent: ServiceIs;
-  /** k3s as a server meets the guards at its next start. */
+  readonly server: ModelService;
+  readonly agent: ModelService;
+  /** The guards apply to the server's next start. */
   readonly guarded: boolean;
   readonly roleFile: RoleFile;
-  /** The host that it joins through; "" for nobody. */
+  /** The host in the join URL; empty if there is none. */
   readonly join: string;
-  /** The cluster that is written down there. */
+  /** The recorded cluster identity. */
   readonly written: number | null;
-  /** What k3s starts from: a member of a cluster. */
+  /** The datastore, which belongs to one member of one cluster. */
   readonly data: { readonly cluster: number; readonly member: number } | null;
   readonly tombstone: boolean;
   readonly token: boolean;
 }
 
 /** `off`: stopped by hand, and not started with the machine. */
-export type ServiceIs = 'runs' | 'held' | 'off' | 'absent';
+export type ModelService = 'runs' | 'held' | 'off' | 'absent';
 
-export interface MemberIs {
+export interface ModelMember {
   readonly host: string;
   readonly id: number;
   readonly votes: boolean;
 }
 
-export interface NodeIs {
+export interface ModelNode {
   readonly cordoned: boolean;
   readonly removalRequested: boolean;
   readonly previouslyRemoved: boolean;
@@ -40,108 +39,115 @@ export interface NodeIs {
 
 export interface State {
   readonly boxes: Readonly<Record<string, Box>>;
-  /** The members of each cluster; the fleet's own is the first. */
-  readonly clusters: readonly (readonly MemberIs[])[];
-  readonly nodes: Readonly<Record<string, NodeIs>>;
+  /** The members of each cluster. The managed cluster has index 0. */
+  readonly clusters: readonly (readonly ModelMember[])[];
+  readonly nodes: Readonly<Record<string, ModelNode>>;
   readonly record: boolean;
   readonly nextId: number;
 }
 
-export const NEW_NODE: NodeIs = { cordoned: false, removalRequested: false, previouslyRemoved: false, traces: false };
+export const NEW_NODE: ModelNode = {
+  cordoned: false,
+  removalRequested: false,
+  previouslyRemoved: false,
+  traces: false,
+};
 
-export function withBox(state: State, name: string, more: Partial<Box>): State {
-  return { ...state, boxes: { ...state.boxes, [name]: { ...boxOf(state, name), ...more } } };
+export function withBox(state: State, name: string, patch: Partial<Box>): State {
+  return { ...state, boxes: { ...state.boxes, [name]: { ...machineOf(state, name), ...patch } } };
 }
 
-export function withNode(state: State, name: string, more: Partial<NodeIs> | null): State {
+export function withNode(state: State, name: string, patch: Partial<ModelNode> | null): State {
   const { [name]: node, ...others } = state.nodes;
-  return { ...state, nodes: more === null ? others : { ...others, [name]: { ...(node ?? NEW_NODE), ...more } } };
+  return { ...state, nodes: patch === null ? others : { ...others, [name]: { ...(node ?? NEW_NODE), ...patch } } };
 }
 
-function withMembers(state: State, cluster: number, members: readonly MemberIs[]): State {
+function withMembers(state: State, cluster: number, members: readonly ModelMember[]): State {
   return { ...state, clusters: state.clusters.with(cluster, members) };
 }
 
-export function boxOf(state: State, name: string): Box {
-  const box = state.boxes[name];
-  if (box === undefined) throw new Error(`no host ${name}`);
-  return box;
+export function machineOf(state: State, name: string): Box {
+  const machine = state.boxes[name];
+  if (machine === undefined) throw new Error(`no host ${name}`);
+  return machine;
 }
 
-/** The member runs and can talk to the others. */
-export function isWell(state: State, cluster: number, { host, id }: MemberIs): boolean {
-  const { at, server, data } = boxOf(state, host);
+/** The member is running and can reach its peers. */
+export function isHealthy(state: State, cluster: number, { host, id }: ModelMember): boolean {
+  const { at, server, data } = machineOf(state, host);
   return at === 'up' && server === 'runs' && data?.cluster === cluster && data.member === id;
 }
 
-export function votersOf(state: State, cluster: number): readonly MemberIs[] {
+export function votersOf(state: State, cluster: number): readonly ModelMember[] {
   return (state.clusters[cluster] ?? []).filter(({ votes }) => votes);
 }
 
-/** More than half of the voters answer each other. */
 export function hasQuorum(state: State, cluster: number): boolean {
   const voters = votersOf(state, cluster);
-  return voters.length > 0 && voters.filter((voter) => isWell(state, cluster, voter)).length > voters.length / 2;
+  return voters.length > 0 && voters.filter((voter) => isHealthy(state, cluster, voter)).length > voters.length / 2;
 }
 
-/** The cluster whose API answers on this host; null where none does. */
+/** The cluster whose API this host serves; null if there is none. */
 export function servedBy(state: State, name: string): number | null {
-  const { at, server, data } = boxOf(state, name);
+  const { at, server, data } = machineOf(state, name);
   if (at !== 'up' || server !== 'runs' || data === null || !hasQuorum(state, data.cluster)) return null;
   const isListed = state.clusters[data.cluster]?.some(({ host, id }) => host === name && id === data.member);
   return isListed ? data.cluster : null;
 }
 
-/** Starts k3s in a role, as whatever starts it would: a person, the machine, its restart policy, or fleet-role. */
+/** Starts k3s in a role. The effect is the same for an operator, a reboot, a restart policy and fleet-role. */
 export function start(state: State, name: string, role: Role): State {
-  const box = boxOf(state, name);
-  if (box[role] === 'absent') return state;
-  const isNamed = box.roleFile === null || box.roleFile === role;
+  const machine = machineOf(state, name);
+  if (machine[role] === 'absent') return state;
+  const isAllowed = machine.roleFile === null || machine.roleFile === role;
   if (role === 'agent') {
-    const runs = isNamed || !box.guarded;
-    // It registers its Node.
+    const runs = isAllowed || !machine.guarded;
+    // A running agent registers its Node.
     return withBox(runs ? withNode(state, name, {}) : state, name, { agent: runs ? 'runs' : 'held' });
   }
-  const isLost = box.data === null && box.join === '' && box.written !== null;
-  if (box.guarded && (!isNamed || box.tombstone || isLost || (box.data === null && box.join !== '' && !box.token))) {
+  const isLost = machine.data === null && machine.join === '' && machine.written !== null;
+  if (
+    machine.guarded &&
+    (!isAllowed || machine.tombstone || isLost || (machine.data === null && machine.join !== '' && !machine.token))
+  ) {
     return withBox(state, name, { server: 'held' });
   }
-  if (box.tombstone) return start(withBox(state, name, { data: null, tombstone: false }), name, role);
+  if (machine.tombstone) return start(withBox(state, name, { data: null, tombstone: false }), name, role);
   const running = withBox(state, name, { server: 'runs' });
-  if (box.data !== null || (box.join !== '' && box.token)) return settle(running);
-  // Nothing to start from and nobody to join: k3s begins a cluster.
+  if (machine.data !== null || (machine.join !== '' && machine.token)) return settle(running);
+  // Without a datastore or a usable join URL, k3s bootstraps a new cluster.
   const cluster = state.clusters.length;
   const id = state.nextId;
-  const begun = withBox(running, name, { data: { cluster, member: id } });
-  return { ...begun, clusters: [...begun.clusters, [{ host: name, id, votes: true }]], nextId: id + 1 };
+  const bootstrapped = withBox(running, name, { data: { cluster, member: id } });
+  return { ...bootstrapped, clusters: [...bootstrapped.clusters, [{ host: name, id, votes: true }]], nextId: id + 1 };
 }
 
-/** What happens by itself at once: removed members notice it. */
+/** Removed members detect their removal immediately. */
 export function settle(state: State): State {
-  let now = state;
-  for (const [name, box] of Object.entries(state.boxes)) {
-    if (box.server !== 'runs' || box.at !== 'up' || box.data === null) continue;
-    const { cluster, member } = box.data;
-    const isListed = now.clusters[cluster]?.some(({ id }) => id === member);
-    // It writes its tombstone and ends, and what restarts it starts it again.
-    if (!isListed && hasQuorum(now, cluster))
-      now = start(withBox(now, name, { tombstone: true, server: 'off' }), name, 'server');
+  let next = state;
+  for (const [name, machine] of Object.entries(state.boxes)) {
+    if (machine.server !== 'runs' || machine.at !== 'up' || machine.data === null) continue;
+    const { cluster, member } = machine.data;
+    const isListed = next.clusters[cluster]?.some(({ id }) => id === member);
+    // k3s writes a tombstone and exits, and the restart policy starts it again.
+    if (!isListed && hasQuorum(next, cluster))
+      next = start(withBox(next, name, { tombstone: true, server: 'off' }), name, 'server');
   }
-  return now;
+  return next;
 }
 
-/** What k3s does in its own time: a server joins, a learner gets its vote, a member that was asked away goes. */
+/** The asynchronous transitions of k3s: a server joins, a learner is promoted or evicted, or a member is removed. */
 export function happenings(state: State): readonly (readonly [string, State])[] {
   const found: [string, State][] = [];
-  for (const [name, box] of Object.entries(state.boxes)) {
-    if (box.at !== 'up' || box.server !== 'runs') continue;
-    const target = box.data === null && box.join !== '' ? servedBy(state, box.join) : null;
+  for (const [name, machine] of Object.entries(state.boxes)) {
+    if (machine.at !== 'up' || machine.server !== 'runs') continue;
+    const target = machine.data === null && machine.join !== '' ? servedBy(state, machine.join) : null;
     const members = target === null ? [] : (state.clusters[target] ?? []);
-    // One learner at a time, one member of a name, and every voter has to be there.
-    const isOpen =
+    // A join requires that there is no learner, no member with the same name and no unhealthy voter.
+    const isBlocked =
       members.some(({ votes, host }) => !votes || host === name) ||
-      !members.every((one) => isWell(state, target ?? 0, one));
-    if (target !== null && !isOpen) {
+      !members.every((one) => isHealthy(state, target ?? 0, one));
+    if (target !== null && !isBlocked) {
       const id = state.nextId;
       const joined = withMembers(state, target, [...members, { host: name, id, votes: false }]);
       const node = target === 0 ? withNode(joined, name, { traces: true }) : joined;
@@ -153,12 +159,12 @@ export function happenings(state: State): readonly (readonly [string, State])[] 
   }
   state.clusters.forEach((members, cluster) => {
     if (!hasQuorum(state, cluster)) return;
-    const learner = members.find((member) => !member.votes && isWell(state, cluster, member));
+    const learner = members.find((member) => !member.votes && isHealthy(state, cluster, member));
     if (learner !== undefined) {
       const voting = members.map((member) => (member === learner ? { ...member, votes: true } : member));
-      found.push([`${learner.host} gets its vote`, withMembers(state, cluster, voting)]);
+      found.push([`${learner.host} becomes a voter`, withMembers(state, cluster, voting)]);
     }
-    const stuck = members.find((member) => !member.votes && !isWell(state, cluster, member));
+    const stuck = members.find((member) => !member.votes && !isHealthy(state, cluster, member));
     if (stuck !== undefined) {
       found.push([
         `${stuck.host} is evicted`,
@@ -172,54 +178,56 @@ export function happenings(state: State): readonly (readonly [string, State])[] 
       ]);
     }
   });
-  const asked = Object.entries(state.nodes).find(([, node]) => node.removalRequested);
-  if (asked !== undefined && hasQuorum(state, 0)) found.push([`${asked[0]} is taken out`, takenOut(state, asked[0])]);
+  const requested = Object.entries(state.nodes).find(([, node]) => node.removalRequested);
+  if (requested !== undefined && hasQuorum(state, 0))
+    found.push([`${requested[0]} is removed`, processRemoval(state, requested[0])]);
   return found;
 }
 
-/** k3s acts on the request of a removal: one that was served before swallows it, and the last voter stays. */
-function takenOut(state: State, name: string): State {
+/** k3s ignores a removal request if an earlier removal left its annotation, or if quorum would be lost. */
+function processRemoval(state: State, name: string): State {
   const members = state.clusters[0] ?? [];
   const left = members.filter(({ host }) => host !== name);
   const done = withNode(state, name, {
     removalRequested: false,
     previouslyRemoved: !state.nodes[name]?.previouslyRemoved,
   });
-  const well = left.filter((member) => member.votes && isWell(state, 0, member)).length;
-  if (state.nodes[name]?.previouslyRemoved || well <= left.filter(({ votes }) => votes).length / 2) return done;
+  const healthy = left.filter((member) => member.votes && isHealthy(state, 0, member)).length;
+  if (state.nodes[name]?.previouslyRemoved || healthy <= left.filter(({ votes }) => votes).length / 2) return done;
   return settle(withMembers(done, 0, left));
 }
 
-// --- Accidents
+// --- Faults
 
-/** What can befall the fleet from outside, each counted as one. */
+/** The external faults that can occur in this state. */
 export function faults(state: State): readonly (readonly [string, State])[] {
   const found: [string, State][] = [];
-  for (const [name, box] of Object.entries(state.boxes)) {
-    if (box.at === 'cut') found.push([`${name} is back on the network`, settle(withBox(state, name, { at: 'up' }))]);
-    if (box.at !== 'up') continue;
+  for (const [name, machine] of Object.entries(state.boxes)) {
+    if (machine.at === 'cut')
+      found.push([`${name} is back on the network`, settle(withBox(state, name, { at: 'up' }))]);
+    if (machine.at !== 'up') continue;
     found.push([`${name} reboots`, reboot(state, name)]);
     found.push([`${name} is cut off`, withBox(state, name, { at: 'cut' })]);
     found.push([`${name} dies`, withBox(state, name, { at: 'dead', server: 'off', agent: 'off' })]);
-    if (box.data !== null) {
+    if (machine.data !== null) {
       const empty = withBox(state, name, { data: null, tombstone: false });
       found.push([`${name} loses its disk and reboots`, reboot(empty, name)]);
     }
     for (const role of ['server', 'agent'] as const) {
-      if (box[role] === 'off' || box[role] === 'held')
+      if (machine[role] === 'off' || machine[role] === 'held')
         found.push([`somebody starts the ${role} of ${name}`, start(state, name, role)]);
     }
   }
   return found;
 }
 
-/** What ran, or was held, starts again with the machine. */
+/** Running and held services start again at boot. */
 function reboot(state: State, name: string): State {
-  const { server, agent } = boxOf(state, name);
-  let now = withBox(state, name, {
+  const { server, agent } = machineOf(state, name);
+  let next = withBox(state, name, {
     server: server === 'runs' ? 'off' : server,
     agent: agent === 'runs' ? 'off' : agent,
   });
-  if (server === 'runs' || server === 'held') now = start(now, name, 'server');
-  return agent === 'runs' || agent === 'held' ? start(now, name, 'agent') : now;
+  if (server === 'runs' || server === 'held') next = start(next, name, 'server');
+  return agent === 'runs' || agent === 'held' ? start(next, name, 'agent') : next;
 }

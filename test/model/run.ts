@@ -12,9 +12,9 @@ import {
 import type { ClusterState, Desired, DesiredHost, Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
 import {
-  boxOf,
-  isWell,
-  type ServiceIs,
+  machineOf,
+  isHealthy,
+  type ModelService,
   type State,
   servedBy,
   settle,
@@ -24,9 +24,9 @@ import {
   withNode,
 } from './fleet.js';
 
-// How fleet-role sees the model's fleet, and what its steps do to it.
+// Translates the model's state into observations, and applies steps to it.
 
-/** What each host is before and after the change: S a server, A an agent, - not there. In inventory order. */
+/** Each host's role before and after the edit, in inventory order: S for server, A for agent, - for absent. */
 export type Change = readonly string[];
 
 const roleOf = (letter: string | undefined): Role | null =>
@@ -101,18 +101,18 @@ export function desiredOf(change: Change): Desired {
   };
 }
 
-/** The fleet as its base declares it, well and applied. */
+/** A healthy fleet to which the base commit has been applied. */
 export function fleetOf(change: Change, { guarded = true } = {}): State {
   const servers = change.flatMap((move, index) => (move[0] === 'S' ? [nameOf(index)] : []));
   const boxes = change.map((move, index) => {
     const [name, role] = [nameOf(index), roleOf(move[0])];
     const data = role === 'server' ? { cluster: 0, member: servers.indexOf(name) } : null;
     const join = servers.find((server) => server !== name) ?? '';
-    const is = (wanted: Role): ServiceIs => (role === wanted ? 'runs' : role === null ? 'off' : 'absent');
-    const box = {
+    const serviceState = (wanted: Role): ModelService => (role === wanted ? 'runs' : role === null ? 'off' : 'absent');
+    const machine = {
       at: 'up',
-      server: is('server'),
-      agent: is('agent'),
+      server: serviceState('server'),
+      agent: serviceState('agent'),
       guarded,
       roleFile: guarded ? role : null,
       join,
@@ -121,7 +121,7 @@ export function fleetOf(change: Change, { guarded = true } = {}): State {
       tombstone: false,
       token: true,
     };
-    return [name, box] as const;
+    return [name, machine] as const;
   });
   const nodes = change.flatMap((move, index) =>
     move[0] === '-'
@@ -150,48 +150,48 @@ export function clusterStateOf(
 ): ClusterState {
   const servers = new Map<string, ServerObservation>();
   const hosts = new Map<string, Observation['hosts'] extends ReadonlyMap<string, infer H> ? H : never>();
-  for (const [name, box] of Object.entries(state.boxes)) {
-    if (box.at !== 'up') {
-      hosts.set(name, { kind: 'unreachable', message: `${name} does not answer.` });
+  for (const [name, machine] of Object.entries(state.boxes)) {
+    if (machine.at !== 'up') {
+      hosts.set(name, { kind: 'unreachable', message: `${name} is unreachable.` });
       continue;
     }
     const service = (role: Role): ServiceObservation => {
-      const is: Readonly<Record<ServiceIs, ServiceState>> = {
+      const serviceState: Readonly<Record<ModelService, ServiceState>> = {
         runs: 'running',
         held: 'held',
         off: 'stopped',
         absent: 'absent',
       };
-      const state_ = is[box[role]];
-      return { state: state_, name: role, guarded: role === 'agent' || box.guarded, restarts: 0, instance: '' };
+      const current = serviceState[machine[role]];
+      return { state: current, name: role, guarded: role === 'agent' || machine.guarded, restarts: 0, instance: '' };
     };
     hosts.set(name, {
       kind: 'reached',
       services: known({ server: service('server'), agent: service('agent') }),
       hasGuards: true,
-      roleFile: box.roleFile,
-      managedFiles: box.roleFile === null ? 'none' : 'own',
-      joinUrl: box.join === '' ? '' : `https://${box.join}:6443`,
+      roleFile: machine.roleFile,
+      managedFiles: machine.roleFile === null ? 'none' : 'own',
+      joinUrl: machine.join === '' ? '' : `https://${machine.join}:6443`,
       nodeName: name,
       dataDir: '',
       obstacle: null,
-      cluster: box.written === null ? null : `cluster ${box.written}`,
-      tombstone: known(box.tombstone),
-      datastore: known(box.data === null ? 'none' : 'etcd'),
-      token: known(box.token),
+      cluster: machine.written === null ? null : `cluster ${machine.written}`,
+      tombstone: known(machine.tombstone),
+      datastore: known(machine.data === null ? 'none' : 'etcd'),
+      token: known(machine.token),
     });
     const cluster = servedBy(state, name);
-    if (box.server === 'runs') servers.set(name, cluster === null ? SILENT : serverOf(state, cluster));
+    if (machine.server === 'runs') servers.set(name, cluster === null ? UNRESPONSIVE : serverOf(state, cluster));
   }
   return { desired, intent, observed: { observed: true, hosts, servers, done } };
 }
 
-const SILENT: ServerObservation = {
-  identity: unknown('its API does not answer'),
-  members: unknown('silent'),
+const UNRESPONSIVE: ServerObservation = {
+  identity: unknown('the API did not respond'),
+  members: unknown('no response'),
   ready: known(false),
-  nodes: unknown('silent'),
-  record: unknown('silent'),
+  nodes: unknown('no response'),
+  record: unknown('no response'),
 };
 
 function serverOf(state: State, cluster: number): ServerObservation {
@@ -202,7 +202,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
     learner: !votes,
   }));
   const nodes = Object.entries(state.nodes).map(([name, node]) => {
-    const { server, agent, at } = boxOf(state, name);
+    const { server, agent, at } = machineOf(state, name);
     const ready = at === 'up' && (agent === 'runs' || server === 'runs');
     return [
       name,
@@ -228,17 +228,18 @@ function serverOf(state: State, cluster: number): ServerObservation {
   };
 }
 
-/** What a step comes to: another state; `waits`: not yet, the fleet has to do something first; else why it failed. */
+/** The result of a step: a new state, `waits` if a k3s transition must happen first, or a failure. */
 export type Outcome = State | 'waits' | { readonly failed: string };
 
 export function act(state: State, step: Step): Outcome {
   const name = step.host;
-  const box = boxOf(state, name);
+  const machine = machineOf(state, name);
   const node = state.nodes[name];
   const api = Object.keys(state.boxes).some((each) => servedBy(state, each) === 0);
   const listed = (state.clusters[0] ?? []).find(({ host }) => host === name);
-  const onHost = (change: () => State): Outcome => (box.at === 'up' ? change() : { failed: `${name} is not reached` });
-  const byApi = (change: () => Outcome): Outcome => (api ? change() : { failed: 'no API answers' });
+  const onHost = (change: () => State): Outcome =>
+    machine.at === 'up' ? change() : { failed: `${name} is unreachable` };
+  const byApi = (change: () => Outcome): Outcome => (api ? change() : { failed: 'no API server responds' });
   switch (step.action) {
     case 'install-guards':
     case 'remove-guards':
@@ -251,17 +252,17 @@ export function act(state: State, step: Step): Outcome {
       return onHost(() => withBox(state, name, { written: Number(step.identity.replace('cluster ', '')) }));
     case 'prepare-service':
       return onHost(() => {
-        const prepared = { [step.role]: box[step.role] === 'absent' ? 'off' : box[step.role], guarded: true };
+        const prepared = { [step.role]: machine[step.role] === 'absent' ? 'off' : machine[step.role], guarded: true };
         return withBox(state, name, { ...prepared, join: parseJoinUrl(step.joinUrl)?.host ?? '' });
       });
     case 'stop-service':
-      return onHost(() => withBox(state, name, { [step.role]: box[step.role] === 'absent' ? 'absent' : 'off' }));
+      return onHost(() => withBox(state, name, { [step.role]: machine[step.role] === 'absent' ? 'absent' : 'off' }));
     case 'start-service':
       return onHost(() => start(state, name, step.role));
     case 'restart-service':
       return onHost(() => start(withBox(state, name, { [step.role]: 'off', guarded: true }), name, step.role));
     case 'set-datastore-aside':
-      if (box.server === 'runs') return { failed: 'k3s runs' };
+      if (machine.server === 'runs') return { failed: 'k3s is still running' };
       return onHost(() => withBox(state, name, { data: null, tombstone: false }));
     case 'drain':
       return byApi(() => (node === undefined ? state : withNode(state, name, { cordoned: true })));
@@ -280,15 +281,17 @@ export function act(state: State, step: Step): Outcome {
         }),
       );
     case 'delete-node':
-      return byApi(() => (listed === undefined ? withNode(state, name, null) : { failed: 'it is a member' }));
+      return byApi(() =>
+        listed === undefined ? withNode(state, name, null) : { failed: 'the host is still an etcd member' },
+      );
     case 'confirm-removed':
       return byApi(() => (listed === undefined ? state : 'waits'));
     case 'await-voter':
-      return byApi(() => (listed?.votes === true && isWell(state, 0, listed) ? state : 'waits'));
+      return byApi(() => (listed?.votes === true && isHealthy(state, 0, listed) ? state : 'waits'));
     case 'await-ready':
-      return byApi(() => (box.at === 'up' && box[step.role] === 'runs' ? withNode(state, name, {}) : 'waits'));
+      return byApi(() => (machine.at === 'up' && machine[step.role] === 'runs' ? withNode(state, name, {}) : 'waits'));
     case 'settle':
-      return byApi(() => (votersOf(state, 0).every((voter) => isWell(state, 0, voter)) ? state : 'waits'));
+      return byApi(() => (votersOf(state, 0).every((voter) => isHealthy(state, 0, voter)) ? state : 'waits'));
     default:
       return settle(state);
   }

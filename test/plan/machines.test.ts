@@ -6,19 +6,19 @@ import { planInputs } from '../../src/plan/plan-inputs.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { INTENT } from '../model/explore.js';
 
-// A name may go to another machine, in one edit with anything else: machines are told apart by their addresses.
+// An edit may reassign a host name to another machine, so machines are identified by address.
 
-/** A machine by the last byte of its address, under a name and in a group. */
+/** An inventory entry. `at` is the last byte of its address. */
 interface Listed {
   readonly name: number;
   readonly at: number;
   readonly isServer: boolean;
 }
 
-const machines = (least: number) =>
+const machines = (minimum: number) =>
   fc
     .tuple(
-      fc.shuffledSubarray([1, 2, 3, 4, 5, 6], { minLength: least }),
+      fc.shuffledSubarray([1, 2, 3, 4, 5, 6], { minLength: minimum }),
       fc.shuffledSubarray([1, 2, 3, 4, 5, 6]),
       fc.constantFrom(1, 3),
     )
@@ -34,7 +34,7 @@ const fleetWith = async (listed: readonly Listed[]) => {
   return (await readFleet(commitOf({ 'hosts.ini': text }), NO_INPUTS, null)).fleet;
 };
 
-test('a plan ends with the servers that are declared, and has never fewer on the way, whatever machines are called', async () => {
+test('under any renaming, a plan ends at the declared server count and never drops below both counts', async () => {
   await fc.assert(
     fc.asyncProperty(machines(3), machines(3), async (before, after) => {
       const base = { commit: 'b', fleet: await fleetWith(before), unreadable: null };
@@ -43,12 +43,12 @@ test('a plan ends with the servers that are declared, and has never fewer on the
       const { steps, refusals } = makePlan(input, INTENT, null);
       if (refusals.length > 0) return;
       const counts = steps.flatMap(({ voters }) => (voters === null ? [] : [voters.after.length]));
-      const [then, now] = [before, after].map((all) => all.filter(({ isServer }) => isServer).length) as [
+      const [oldCount, newCount] = [before, after].map((all) => all.filter(({ isServer }) => isServer).length) as [
         number,
         number,
       ];
-      expect(Math.min(...counts, then)).toBeGreaterThanOrEqual(Math.min(then, now));
-      if (counts.length > 0) expect(counts.at(-1)).toBe(now);
+      expect(Math.min(...counts, oldCount)).toBeGreaterThanOrEqual(Math.min(oldCount, newCount));
+      if (counts.length > 0) expect(counts.at(-1)).toBe(newCount);
     }),
     { numRuns: 300 },
   );

@@ -13,115 +13,120 @@ import { INTENT } from '../model/explore.js';
 import { type Box, type State, withBox } from '../model/fleet.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
-// Each reason why fleet-role does not do something: a fleet in which it is given, and the hosts that it is about.
+// Every refusal code has a scenario that triggers it, with the hosts that it must name.
 
 interface Case {
   readonly code: RefusalCode;
   readonly when: string;
-  /** Each host before and after: S a server, A an agent, - not there. They are called n1, n2 … */
+  /** The roles of n1, n2, … before and after the edit: S for server, A for agent, - for absent. */
   readonly change: string;
   readonly hosts: string;
   readonly fleet?: (state: State) => State;
-  readonly world?: (world: ClusterState) => ClusterState;
+  readonly clusterState?: (clusterState: ClusterState) => ClusterState;
   readonly intent?: Partial<Intent>;
 }
 
-const box =
-  (name: string, more: Partial<Box>) =>
+const machine =
+  (name: string, patch: Partial<Box>) =>
   (state: State): State =>
-    withBox(state, name, more);
-const dead = (name: string) => box(name, { at: 'dead' });
+    withBox(state, name, patch);
+const dead = (name: string) => machine(name, { at: 'dead' });
 
 const host =
-  (name: string, more: Partial<ReachedHost>) =>
-  (world: ClusterState): ClusterState => {
-    const now = world.observed.hosts.get(name) as ReachedHost;
-    const hosts = new Map(world.observed.hosts).set(name, { ...now, ...more });
-    return { ...world, observed: { ...world.observed, hosts } };
+  (name: string, patch: Partial<ReachedHost>) =>
+  (clusterState: ClusterState): ClusterState => {
+    const current = clusterState.observed.hosts.get(name) as ReachedHost;
+    const hosts = new Map(clusterState.observed.hosts).set(name, { ...current, ...patch });
+    return { ...clusterState, observed: { ...clusterState.observed, hosts } };
   };
 
 const node =
-  (name: string, more: Partial<NodeObservation>) =>
-  (world: ClusterState): ClusterState => {
-    const servers = [...world.observed.servers].map(([server, said]) => {
-      if (said.nodes.kind === 'unknown') return [server, said] as const;
-      const nodes = new Map(said.nodes.value);
-      nodes.set(name, { ...(nodes.get(name) as NodeObservation), ...more });
-      return [server, { ...said, nodes: known(nodes) }] as const;
+  (name: string, patch: Partial<NodeObservation>) =>
+  (clusterState: ClusterState): ClusterState => {
+    const servers = [...clusterState.observed.servers].map(([server, response]) => {
+      if (response.nodes.kind === 'unknown') return [server, response] as const;
+      const nodes = new Map(response.nodes.value);
+      nodes.set(name, { ...(nodes.get(name) as NodeObservation), ...patch });
+      return [server, { ...response, nodes: known(nodes) }] as const;
     });
-    return { ...world, observed: { ...world.observed, servers: new Map(servers) } };
+    return { ...clusterState, observed: { ...clusterState.observed, servers: new Map(servers) } };
   };
 
 const server =
-  (name: string, more: Partial<ServerObservation>) =>
-  (world: ClusterState): ClusterState => {
-    const said = world.observed.servers.get(name) as ServerObservation;
-    const servers = new Map(world.observed.servers).set(name, { ...said, ...more });
-    return { ...world, observed: { ...world.observed, servers } };
+  (name: string, patch: Partial<ServerObservation>) =>
+  (clusterState: ClusterState): ClusterState => {
+    const response = clusterState.observed.servers.get(name) as ServerObservation;
+    const servers = new Map(clusterState.observed.servers).set(name, { ...response, ...patch });
+    return { ...clusterState, observed: { ...clusterState.observed, servers } };
   };
 const notReady = (name: string) => server(name, { ready: known(false) });
 const noKubectl = (name: string) => server(name, { identity: unknown('not found'), kubectlError: 'k3s: not found' });
 
-const variables = (name: string, more: object) => (world: ClusterState) => {
-  const entry = world.desired.hosts.find((each) => each.host.name === name);
-  return declared(name, { host: { ...entry?.host, ...more } as never })(world);
+const variables = (name: string, patch: object) => (clusterState: ClusterState) => {
+  const entry = clusterState.desired.hosts.find((each) => each.host.name === name);
+  return declared(name, { host: { ...entry?.host, ...patch } as never })(clusterState);
 };
 
 const declared =
-  (name: string, more: Partial<ClusterState['desired']['hosts'][number]>) =>
-  (world: ClusterState): ClusterState => {
-    const hosts = world.desired.hosts.map((entry) => (entry.host.name === name ? { ...entry, ...more } : entry));
-    return { ...world, desired: { ...world.desired, hosts } };
+  (name: string, patch: Partial<ClusterState['desired']['hosts'][number]>) =>
+  (clusterState: ClusterState): ClusterState => {
+    const hosts = clusterState.desired.hosts.map((entry) =>
+      entry.host.name === name ? { ...entry, ...patch } : entry,
+    );
+    return { ...clusterState, desired: { ...clusterState.desired, hosts } };
   };
 
 const datastore =
   (kind: 'sqlite' | 'etcd') =>
-  (world: ClusterState): ClusterState => {
-    return { ...world, desired: { ...world.desired, cluster: { ...world.desired.cluster, datastore: kind } } };
+  (clusterState: ClusterState): ClusterState => {
+    return {
+      ...clusterState,
+      desired: { ...clusterState.desired, cluster: { ...clusterState.desired.cluster, datastore: kind } },
+    };
   };
 
-const withStray = (state: State): State => {
+const withForeignCluster = (state: State): State => {
   const clusters = [...state.clusters, [{ host: 'n3', id: 9, votes: true }]];
   return withBox({ ...state, clusters }, 'n3', { data: { cluster: 1, member: 9 } });
 };
 
 const CASES: readonly Case[] = [
-  { code: 'kubectl-failed', when: 'kubectl is missing', change: 'SS AA', hosts: 'n1', world: noKubectl('n1') },
+  { code: 'kubectl-failed', when: 'kubectl is missing', change: 'SS AA', hosts: 'n1', clusterState: noKubectl('n1') },
   {
     code: 'untrusted-members',
     when: "a server's hostname changed",
     change: 'SS SS SS',
     hosts: 'n1 n2 n3',
-    world: variables('n3', { nodeName: 'rack-3' }),
+    clusterState: variables('n3', { nodeName: 'rack-3' }),
   },
   {
     code: 'unknown-state',
     when: 'Nodes cannot be listed',
     change: 'SS A-',
     hosts: 'n1 n2',
-    world: server('n1', { nodes: unknown('timeout') }),
+    clusterState: server('n1', { nodes: unknown('timeout') }),
   },
   {
     code: 'unknown-state',
     when: 'a data directory cannot be read',
     change: 'SS AS AS',
     hosts: 'n2',
-    world: host('n2', { datastore: unknown('I/O error') }),
+    clusterState: host('n2', { datastore: unknown('I/O error') }),
   },
   {
     code: 'unknown-node',
     when: 'a stopped server has a generated node name',
     change: 'SS SS SS',
     hosts: 'n3',
-    fleet: box('n3', { server: 'off' }),
-    world: (world) => variables('n3', { nodeName: null })(host('n3', { nodeName: null })(world)),
+    fleet: machine('n3', { server: 'off' }),
+    clusterState: (clusterState) => variables('n3', { nodeName: null })(host('n3', { nodeName: null })(clusterState)),
   },
   {
     code: 'unsupported-server',
     when: 'a server is agentless',
     change: 'SS SS SS',
     hosts: 'n2',
-    world: host('n2', {
+    clusterState: host('n2', {
       services: known({
         server: { state: 'running', splitFlag: 'disable-agent' },
         agent: { state: 'absent' },
@@ -134,32 +139,33 @@ const CASES: readonly Case[] = [
     change: 'SS SS SS',
     hosts: 'n3',
     fleet: () => fleetOf(['SS', 'SS', 'AA']),
-    world: variables('n3', { eligible: true }),
+    clusterState: variables('n3', { eligible: true }),
   },
   {
     code: 'hosts-headscale',
     when: 'the container of a leaving server runs Headscale',
     change: 'SA SS SS AS',
     hosts: 'n1',
-    world: host('n1', { hostsHeadscale: true }),
+    clusterState: host('n1', { hostsHeadscale: true }),
   },
   {
     code: 'no-peer',
     when: 'the only server runs under Compose',
     change: 'SS AS',
     hosts: 'n2',
-    world: (world) => variables('n1', { runtime: 'compose' })(host('n2', { needsServerPeer: true })(world)),
+    clusterState: (clusterState) =>
+      variables('n1', { runtime: 'compose' })(host('n2', { needsServerPeer: true })(clusterState)),
   },
   {
     code: 'two-identities',
-    when: 'n3 has started a cluster of its own',
+    when: 'n3 has bootstrapped a second cluster',
     change: 'SS SS SS AA',
     hosts: 'n3',
-    fleet: withStray,
+    fleet: withForeignCluster,
   },
   {
     code: 'no-majority',
-    when: 'two of three servers are gone',
+    when: 'two of three servers are down',
     change: 'SS SS SS',
     hosts: 'n1 n2 n3',
     fleet: (state) => dead('n3')(dead('n2')(state)),
@@ -171,46 +177,46 @@ const CASES: readonly Case[] = [
     hosts: 'n1 n2',
     intent: { relation: 'behind' },
   },
-  { code: 'unreachable', when: 'a host does not answer', change: 'SS AA', hosts: 'n2', fleet: dead('n2') },
+  { code: 'unreachable', when: 'a host is down', change: 'SS AA', hosts: 'n2', fleet: dead('n2') },
   {
     code: 'obstacle',
-    when: 'nobody can say what runs there',
+    when: 'the services cannot be inspected',
     change: 'SS AA',
     hosts: 'n2',
-    world: host('n2', { services: unknown('Docker does not answer') }),
+    clusterState: host('n2', { services: unknown('Docker does not respond') }),
   },
   {
     code: 'renamed',
-    when: 'a machine goes from one cluster to another',
+    when: 'a machine moves from one cluster to another',
     change: 'SS AA',
     hosts: 'n2',
-    world: declared('n2', { movedAcross: 'other' }),
+    clusterState: declared('n2', { movedAcross: 'other' }),
   },
   {
     code: 'unknown-node',
-    when: 'another machine answers than the inventory says',
+    when: 'the address leads to a different node',
     change: 'SS AA AA',
     hosts: 'n2',
-    world: host('n2', { nodeName: 'n3' }),
+    clusterState: host('n2', { nodeName: 'n3' }),
   },
   {
     code: 'runs-on-node',
-    when: 'this run sits on the host that is to change',
+    when: 'the runner is on the host to be changed',
     change: 'SS SS SS AS SA',
     hosts: 'n4',
     intent: { runsOn: 'n4' },
   },
   {
     code: 'running-role',
-    when: 'the controller goes, and a host runs in another role',
+    when: 'fleet-role is disabled while a host runs an undeclared role',
     change: 'SS AA',
     hosts: 'n2',
-    world: (world) => {
-      const cluster = { ...world.desired.cluster, controller: false };
-      const hosts = world.desired.hosts.map((entry) => {
+    clusterState: (clusterState) => {
+      const cluster = { ...clusterState.desired.cluster, controller: false };
+      const hosts = clusterState.desired.hosts.map((entry) => {
         return entry.host.name === 'n2' ? { ...entry, host: { ...entry.host, role: 'server' as const } } : entry;
       });
-      return { ...world, desired: { ...world.desired, cluster, hosts } };
+      return { ...clusterState, desired: { ...clusterState.desired, cluster, hosts } };
     },
   },
   {
@@ -225,46 +231,46 @@ const CASES: readonly Case[] = [
     when: 'a server has lost its disk',
     change: 'SS SS SS',
     hosts: 'n2',
-    fleet: box('n2', { data: null, server: 'off' }),
+    fleet: machine('n2', { data: null, server: 'off' }),
   },
   {
     code: 'sqlite-moves',
-    when: 'the only copy of the cluster would be left behind',
+    when: 'the only SQLite server is demoted',
     change: 'SA AS',
     hosts: 'n1 n2',
-    world: (world) => datastore('sqlite')(host('n1', { datastore: known('sqlite') })(world)),
+    clusterState: (clusterState) => datastore('sqlite')(host('n1', { datastore: known('sqlite') })(clusterState)),
   },
   {
     code: 'no-token',
-    when: 'k3s would start a cluster of its own',
+    when: 'a new server has no join token',
     change: 'SS AS AS',
     hosts: 'n2',
-    fleet: box('n2', { token: false }),
+    fleet: machine('n2', { token: false }),
   },
   {
     code: 'old-k3s',
-    when: 'k3s loses track of members that go and come',
+    when: 'k3s is older than 1.30',
     change: 'SS AS AS',
     hosts: 'n2',
-    world: node('n2', { version: 'v1.29.4+k3s1' }),
+    clusterState: node('n2', { version: 'v1.29.4+k3s1' }),
   },
   {
     code: 'unhealthy-voter',
-    when: 'another server does not answer',
+    when: 'another server is down',
     change: 'SS SS SS AS AS',
     hosts: 'n4',
     fleet: dead('n3'),
   },
   {
     code: 'no-quorum',
-    when: 'two of three servers do not say that they are well',
+    when: 'two of three servers are not ready',
     change: 'SA SS SS',
     hosts: 'n1',
-    world: (world) => notReady('n2')(notReady('n3')(world)),
+    clusterState: (clusterState) => notReady('n2')(notReady('n3')(clusterState)),
   },
   {
     code: 'pending-change',
-    when: 'somebody else is just joining',
+    when: 'another member is joining',
     change: 'SS SS SS AS',
     hosts: 'n4',
     fleet: ({ clusters: [members = [], ...others], ...state }) => {
@@ -273,17 +279,17 @@ const CASES: readonly Case[] = [
   },
   {
     code: 'pending-change',
-    when: 'the new server cannot come before the old one goes',
+    when: 'the replacement server cannot join',
     change: 'SA SS SS AS',
     hosts: 'n1',
     fleet: dead('n4'),
   },
   {
     code: 'guards',
-    when: 'the API would be away while a server restarts for its guards',
+    when: 'activating the guards would cause an API outage',
     change: 'SA SS',
     hosts: 'n1',
-    fleet: box('n1', { guarded: false }),
+    fleet: machine('n1', { guarded: false }),
     intent: { rollout: false },
   },
   {
@@ -295,13 +301,13 @@ const CASES: readonly Case[] = [
   },
   {
     code: 'joins-leaving',
-    when: 'a host with a fixed server_url joins through who leaves',
+    when: 'a fixed server_url points to the leaving server',
     change: 'SA SS SS AS AA',
     hosts: 'n1',
-    world: (world) => {
-      const { host: own } = world.desired.hosts.find((entry) => entry.host.name === 'n5') as { host: object };
+    clusterState: (clusterState) => {
+      const { host: own } = clusterState.desired.hosts.find((entry) => entry.host.name === 'n5') as { host: object };
       const fixed = { host: { ...own, serverUrl: 'https://n1:6443', joinUrlFile: 'https://n1:6443' } };
-      return declared('n5', fixed as never)(host('n5', { joinUrl: 'https://n1:6443' })(world));
+      return declared('n5', fixed as never)(host('n5', { joinUrl: 'https://n1:6443' })(clusterState));
     },
   },
 ];
@@ -309,12 +315,12 @@ const CASES: readonly Case[] = [
 const planOf = ({
   change,
   fleet = (state) => state,
-  world = (same) => same,
+  clusterState = (same) => same,
   intent,
 }: Omit<Case, 'code' | 'when' | 'hosts'>) => {
   const moves: Change = change.split(' ');
   const start = clusterStateOf(fleet(fleetOf(moves)), desiredOf(moves), { ...INTENT, ...intent }, []);
-  return planSteps(world(start));
+  return planSteps(clusterState(start));
 };
 
 test.each(CASES)('$code: $when', (each) => {
@@ -323,103 +329,106 @@ test.each(CASES)('$code: $when', (each) => {
   for (const { message } of refused) expect(message).toMatch(/^[A-Zn].*\.$/);
 });
 
-test('a server whose machine is gone leaves by force, also where only the machine could tell its node name', () => {
-  const nameless = (world: ClusterState): ClusterState => {
-    const { host: own } = world.desired.hosts.find((entry) => entry.host.name === 'n2') as { host: object };
-    return declared('n2', { host: { ...own, nodeName: null } as never })(world);
+test('force-unreachable removes a dead server whose node name is not in the inventory', () => {
+  const nameless = (clusterState: ClusterState): ClusterState => {
+    const { host: own } = clusterState.desired.hosts.find((entry) => entry.host.name === 'n2') as { host: object };
+    return declared('n2', { host: { ...own, nodeName: null } as never })(clusterState);
   };
   const planned = (forceUnreachable: boolean) =>
-    planOf({ change: 'SS S- SS AS', fleet: dead('n2'), world: nameless, intent: { forceUnreachable } });
+    planOf({ change: 'SS S- SS AS', fleet: dead('n2'), clusterState: nameless, intent: { forceUnreachable } });
   expect(planned(true).refused).toEqual([]);
   expect(planned(true).steps.flatMap((step) => (step.action === 'remove-member' ? step.host : []))).toEqual(['n2']);
   for (const { message } of planned(false).refused) expect(message).toContain('force-unreachable: true');
 });
 
-test('an agent that left and runs on is not taken for gone', () => {
+test('the Node of an unreachable removed agent is deleted only if it is not Ready', () => {
   const plan = { change: 'SS SS SS A-', fleet: dead('n4') };
   const removed = (ready: boolean) =>
-    planOf({ ...plan, world: node('n4', { ready }) }).steps.flatMap((step) =>
+    planOf({ ...plan, clusterState: node('n4', { ready }) }).steps.flatMap((step) =>
       step.action === 'delete-node' ? step.host : [],
     );
   expect([removed(true), removed(false)]).toEqual([[], ['n4']]);
 });
 
-describe('a server alone, on SQLite, that is to get others', () => {
-  const alone = (world: ClusterState): ClusterState =>
-    datastore('sqlite')(host('n1', { datastore: known('sqlite') })(world));
+describe('a SQLite server that migrates to etcd', () => {
+  const alone = (clusterState: ClusterState): ClusterState =>
+    datastore('sqlite')(host('n1', { datastore: known('sqlite') })(clusterState));
 
-  test('is started again where a run died after it had stopped it', () => {
-    const { steps } = planOf({ change: 'SS AS AS', fleet: box('n1', { server: 'off' }), world: alone });
+  test('is started if an interrupted run left it stopped', () => {
+    const { steps } = planOf({ change: 'SS AS AS', fleet: machine('n1', { server: 'off' }), clusterState: alone });
     expect(steps.map(({ action, host: name }) => `${action} ${name}`)).toContain('start-service n1');
   });
 
-  test('is not restarted again and again where it stays on SQLite', () => {
+  test('is not restarted repeatedly if the migration has no effect', () => {
     const done = ['prepare-service', 'start-service'].map((action) => ({ action, host: 'n1' }) as const);
-    const again = (world: ClusterState): ClusterState => ({
-      ...world,
-      observed: { ...world.observed, done: done as never },
+    const again = (clusterState: ClusterState): ClusterState => ({
+      ...clusterState,
+      observed: { ...clusterState.observed, done: done as never },
     });
-    const { steps, refused } = planOf({ change: 'SS AS AS', world: (world) => again(alone(world)) });
+    const { steps, refused } = planOf({
+      change: 'SS AS AS',
+      clusterState: (clusterState) => again(alone(clusterState)),
+    });
     expect(steps.filter(({ action }) => action === 'stop-service')).toEqual([]);
     expect(refused.map(({ message }) => message).join()).toContain('still on SQLite');
   });
 });
 
-test('while the only server stays, nobody is sent to look for the cluster elsewhere', () => {
-  const onSqlite = (world: ClusterState): ClusterState =>
-    datastore('sqlite')(host('n1', { datastore: known('sqlite') })(world));
-  expect(planOf({ change: 'SA AS AA', world: onSqlite }).steps).toEqual([]);
+test('join URLs do not change while the SQLite server cannot move', () => {
+  const onSqlite = (clusterState: ClusterState): ClusterState =>
+    datastore('sqlite')(host('n1', { datastore: known('sqlite') })(clusterState));
+  expect(planOf({ change: 'SA AS AA', clusterState: onSqlite }).steps).toEqual([]);
 });
 
-test('hosts that their tool has join each other by name go on doing so', () => {
-  const byName = (world: ClusterState): ClusterState =>
-    [...world.observed.hosts].reduce((all, [name, now]) => {
-      const url = now.kind === 'reached' ? now.joinUrl.replace(/(n\d)/, '$1.lan') : '';
+test('join URLs keep using node names if the provisioning tool used them', () => {
+  const byName = (clusterState: ClusterState): ClusterState =>
+    [...clusterState.observed.hosts].reduce((all, [name, current]) => {
+      const url = current.kind === 'reached' ? current.joinUrl.replace(/(n\d)/, '$1.lan') : '';
       return host(name, { joinUrl: url })(all);
-    }, world);
+    }, clusterState);
   const urls = (change: string) =>
-    planOf({ change, world: byName }).steps.flatMap((step) =>
+    planOf({ change, clusterState: byName }).steps.flatMap((step) =>
       step.action === 'write-join-url' ? [`${step.host} ${step.url}`] : [],
     );
   expect(urls('SS SS SS AA')).toEqual([]);
   expect(urls('SA SS SS AS')).toEqual(['n2 https://n3.lan:6443', 'n3 https://n2.lan:6443', 'n4 https://n2.lan:6443']);
 });
 
-test('while all servers are exchanged at once, everybody has somebody to join', () => {
+test('no join URL is cleared while all servers are replaced', () => {
   const { steps, refused } = planOf({ change: 'SA SA SA AS AS AS' });
   expect(refused).toEqual([]);
   expect(steps.filter((step) => step.action === 'write-join-url' && step.url === '')).toEqual([]);
 });
 
-test('a server takes the place of the first one after its example, and the only agent leaves its own', () => {
-  const likes = planOf({ change: 'SA SS SS AS' }).steps.flatMap((step) =>
+test('each host derives its configuration from a peer that has or had its new role', () => {
+  const peers = planOf({ change: 'SA SS SS AS' }).steps.flatMap((step) =>
     'like' in step && step.like !== null ? [`${step.host} ${step.action} ${step.like}`] : [],
   );
-  expect(likes).toEqual(['n2 write-join-url n1', 'n4 prepare-service n3', 'n1 prepare-service n4']);
+  expect(peers).toEqual(['n2 write-join-url n1', 'n4 prepare-service n3', 'n1 prepare-service n4']);
 });
 
 test.each([
   [
     'kubectl fails on every server',
-    (world) => noKubectl('n1')(noKubectl('n2')(noKubectl('n3')(world))),
+    (clusterState) => noKubectl('n1')(noKubectl('n2')(noKubectl('n3')(clusterState))),
     'kubectl-failed',
   ],
-  ['kubectl fails on most servers', (world) => noKubectl('n2')(noKubectl('n3')(world)), 'kubectl-failed'],
+  ['kubectl fails on most servers', (clusterState) => noKubectl('n2')(noKubectl('n3')(clusterState)), 'kubectl-failed'],
   [
     'Docker cannot be queried on any server',
-    (world) =>
+    (clusterState) =>
       ['n1', 'n2', 'n3'].reduce((all, name) => host(name, { services: unknown('permission denied') })(all), {
-        ...world,
-        observed: { ...world.observed, servers: new Map() },
+        ...clusterState,
+        observed: { ...clusterState.observed, servers: new Map() },
       }),
     'obstacle',
   ],
-])('quorum is not reported as lost when %s', (_, world, code) => {
-  const { steps, refused } = planOf({ change: 'SA SS SS AS', world });
+])('quorum is not reported as lost when %s', (_, clusterState, code) => {
+  const { steps, refused } = planOf({ change: 'SA SS SS AS', clusterState });
   expect([...new Set(refused.map((each) => each.code))]).toEqual([code]);
   expect(steps).toEqual([]);
 });
 
-test('every reason has a case', () => {
+test('every refusal code has a case', () => {
   expect(REFUSAL_CODES.filter((code) => !CASES.some((each) => each.code === code))).toEqual([]);
 });

@@ -7,7 +7,7 @@ const finding = { file: 'inventory.yml', line: 7, hosts: ['node1'] };
 const problem = { ...finding, code: 'unknown-role' as const, message: 'boss is no role' };
 const warning = { ...finding, code: 'bootstrap-moved' as const, message: 'node1 leads now' };
 
-test('stand on the lines that say it, the worst first, and each once', () => {
+test('annotations point to their source lines, most severe first and without duplicates', () => {
   const cluster = clusterOf({ problems: [problem], warnings: [warning] });
   const refusals = [{ code: 'unreachable' as const, message: 'node4 does not answer', hosts: ['node4'] }];
   const one = clusterPlanOf({ cluster, changes: [changeOf('node4')], refusals });
@@ -22,7 +22,7 @@ test('stand on the lines that say it, the worst first, and each once', () => {
   ]);
 });
 
-test('leave out lines of the base, and changes where nothing is compared', () => {
+test('changes are not annotated on base lines, without a base, or in drift mode', () => {
   const change = changeOf('node4');
   const ofBase = { ...change, cause: { ...change.cause, commit: 'base' as const } };
   expect(annotationsOf(planOf({ clusters: [clusterPlanOf({ changes: [ofBase] })] }))).toEqual([]);
@@ -30,7 +30,7 @@ test('leave out lines of the base, and changes where nothing is compared', () =>
   expect(annotationsOf(planOf({ mode: 'drift', clusters: [clusterPlanOf({ changes: [change] })] }))).toEqual([]);
 });
 
-test('are never so many that they bury a diff', () => {
+test('there are at most 50 annotations', () => {
   const warnings = Array.from({ length: 300 }, (_, at) => ({ ...warning, line: at + 1 }));
   const cluster = clusterOf({ warnings, problems: [problem] });
   const shown = annotationsOf(planOf({ clusters: [clusterPlanOf({ cluster })] }));
@@ -38,7 +38,7 @@ test('are never so many that they bury a diff', () => {
 });
 
 test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))(
-  'show hostile text as data, within limits: %j',
+  'annotations escape and truncate hostile text: %j',
   (_, text) => {
     const cluster = clusterOf({ hosts: [hostOf(text)], problems: [{ ...problem, message: text }] });
     const changes = [changeOf(text, { cause: { ...changeOf('x').cause, reason: text } })];

@@ -70,7 +70,7 @@ export function stepOf(number: number, host: string, overrides: Partial<PlannedS
   return {
     number,
     host,
-    why: 'node1 leaves',
+    why: 'The join URL must lead to a current server.',
     action: 'write-join-url',
     url: 'https://node2.example.ts.net:6443',
     voters: { before: ['node1', 'node2', 'node4'], after: ['node1', 'node2', 'node4'], healthy: 3 },
@@ -122,7 +122,7 @@ export function reportOf(plan: Plan, overrides: Partial<RunReport> = {}): RunRep
   };
 }
 
-/** A cluster whose inventory cannot be read: what the parser knew of it must not reach the JSON. */
+/** A cluster with an unreadable inventory. Its partly parsed data must not appear in the JSON. */
 export function unreadableOf(overrides: Partial<Cluster> = {}): Cluster {
   return clusterOf({
     readable: false,

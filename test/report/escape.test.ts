@@ -16,7 +16,7 @@ describe('visible', () => {
     expect(visible(text)).toBe(shown);
   });
 
-  test('cuts a long text between characters', () => {
+  test('truncates without splitting a character', () => {
     expect(visible('abcdef', 4)).toBe('abcd…');
     expect(visible('abc😀', 4)).toBe('abc…');
   });
@@ -65,21 +65,24 @@ describe('logText', () => {
   });
 });
 
-describe('a hostile text', () => {
-  test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('is data wherever it is shown: %j', (_short, text) => {
-    for (const markdown of [code(text), prose(text)]) {
-      expect(forgedIn(markdown)).toEqual([]);
-      expect(markdown).not.toContain('\n');
-      expect(cellsOf(`| x | ${markdown} | y |`)).toBe(3);
-      expect(markdown.length).toBeLessThan(10_000);
-      // Between our own words it stays what it is.
-      expect(forgedIn(`- ${code('a')}: ${markdown} (${code('b')})`)).toEqual([]);
-    }
-    expect(outsideCode(code(text))).toBe('\ufffc');
-    expect(hiddenIn(visible(text))).toEqual([]);
-    expect(visible(text)).not.toContain('\n');
-    expect(hiddenIn(plain(text))).toEqual([]);
-    expect(hiddenIn(logText(text))).toEqual([]);
-    expect(commandsIn(logText(text))).toEqual([]);
-  });
+describe('hostile text', () => {
+  test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))(
+    'is escaped in every output format: %j',
+    (_short, text) => {
+      for (const markdown of [code(text), prose(text)]) {
+        expect(forgedIn(markdown)).toEqual([]);
+        expect(markdown).not.toContain('\n');
+        expect(cellsOf(`| x | ${markdown} | y |`)).toBe(3);
+        expect(markdown.length).toBeLessThan(10_000);
+        // The escaping must also hold inside a longer line.
+        expect(forgedIn(`- ${code('a')}: ${markdown} (${code('b')})`)).toEqual([]);
+      }
+      expect(outsideCode(code(text))).toBe('\ufffc');
+      expect(hiddenIn(visible(text))).toEqual([]);
+      expect(visible(text)).not.toContain('\n');
+      expect(hiddenIn(plain(text))).toEqual([]);
+      expect(hiddenIn(logText(text))).toEqual([]);
+      expect(commandsIn(logText(text))).toEqual([]);
+    },
+  );
 });

@@ -1,4 +1,4 @@
-/** Texts that an inventory may hold and that want to be more than data. */
+/** Injection attempts that an inventory could contain. */
 export const HOSTILE: readonly string[] = [
   'a|b',
   'a\\|b',
@@ -77,22 +77,22 @@ export const HOSTILE: readonly string[] = [
   ' ',
 ];
 
-/** Characters that hide, reorder or control; the line feed is a matter of each renderer. */
+/** Invisible, bidirectional and control characters. Line feeds are checked separately for each renderer. */
 const HIDDEN = /(?!\n)\p{Cc}|[\u00ad\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ud800-\udfff\u{e0000}-\u{e007f}]/u;
 
-/** What the hostile text could do in a terminal or a plain field; empty when nothing. */
+/** The characters in the text that are unsafe in a terminal or a plain-text field. */
 export function hiddenIn(text: string): string[] {
   return HIDDEN.test(text) ? [`hidden character in ${JSON.stringify(text.slice(0, 200))}`] : [];
 }
 
-/** Lines that the runner would take as commands. */
+/** Lines that the runner would interpret as commands. */
 export function commandsIn(text: string): string[] {
   return text.split(/\r\n|[\n\r\u0085\u2028\u2029]/).filter((line) => /^\s*::/.test(line) || line.includes('##['));
 }
 
 /**
- * What is left of Markdown when its code spans are taken out as CommonMark reads them: a span opens with a run of
- * backticks and closes with the next run of the same length. Throws at a run that closes nowhere.
+ * Replaces the code spans in Markdown. As in CommonMark, a span opens with a run of backticks and closes with the next
+ * run of the same length. Throws if a span is not closed.
  */
 export function outsideCode(line: string): string {
   let left = '';
@@ -115,11 +115,11 @@ export function outsideCode(line: string): string {
 /** Tags that the report itself writes. */
 const OWN_TAGS = /<\/?(?:details|summary|br|code)>/g;
 
-/** Everything that Markdown or GitHub could make of the text other than words, by the line; empty when nothing. */
+/** Everything in the text that Markdown or GitHub would interpret as markup. */
 export function forgedIn(markdown: string): string[] {
   const found = hiddenIn(markdown);
   for (const line of markdown.split('\n')) {
-    // Raw HTML is not read as Markdown: there only the tags count.
+    // Raw HTML is not parsed as Markdown, so only its tags are checked.
     const rest = (line.startsWith('<') ? line.replace(/<code>[^<>]*<\/code>/g, '\ufffc') : outsideCode(line)).replace(
       OWN_TAGS,
       '',

@@ -6,7 +6,7 @@ import { toTerminal } from '../../src/report/terminal.js';
 import { changeOf, clusterOf, clusterPlanOf, hostOf, planOf, reportOf, stepOf } from './builders.js';
 import { forgedIn, HOSTILE, hiddenIn } from './hostile.js';
 
-test('links the code of each message where there is documentation', () => {
+test('message codes are linked if a documentation URL is given', () => {
   const blocks: readonly Block[] = [{ kind: 'list', title: 'Refused', items: [{ code: 'no-quorum', text: 'Wait.' }] }];
   expect(toMarkdown(blocks, 1_000, null)).toBe('**Refused**\n\n- **no-quorum**: Wait.');
   expect(toMarkdown(blocks, 1_000, 'https://x.example/m.md')).toContain(
@@ -15,7 +15,7 @@ test('links the code of each message where there is documentation', () => {
 });
 
 test.each([LIMITS.checkRun, 2_000, 300])(
-  'of a thousand hosts has at most %i bytes, and says what is missing',
+  'a report for 1,000 hosts fits in %i bytes and marks the omissions',
   (bytes) => {
     const names = Array.from({ length: 1_000 }, (_, at) => `runner-${at}.rack.example.net`);
     const cluster = clusterOf({ hosts: names.map((name) => hostOf(name)) });
@@ -29,7 +29,7 @@ test.each([LIMITS.checkRun, 2_000, 300])(
   },
 );
 
-test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('a report forges nothing with %j', (_, text) => {
+test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('a report escapes %j', (_, text) => {
   const finding = { message: text, file: text, line: 3, hosts: [text] };
   const cluster = clusterOf({
     name: text,

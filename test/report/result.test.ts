@@ -11,7 +11,7 @@ const refused: Partial<ClusterPlan> = {
   refusals: [{ code: 'unreachable', message: 'node4 does not answer.', hosts: ['node4'] }],
 };
 const invalid: Partial<ClusterPlan> = { cluster: clusterOf({ valid: false }) };
-const unsteered: Partial<ClusterPlan> = { cluster: clusterOf({ valid: false, controller: false }) };
+const unmanaged: Partial<ClusterPlan> = { cluster: clusterOf({ valid: false, controller: false }) };
 const failures = [{ step: 'drain node4', reason: 'no answer', advice: null }];
 
 type Case = [Plan['mode'], readonly Partial<ClusterPlan>[], Partial<RunReport>, Result, changed: boolean];
@@ -23,7 +23,7 @@ test.each<Case>([
   ['plan', [invalid], {}, 'refused', false],
   ['plan', [invalid], { sameInventory: true }, 'unchanged', false],
   ['apply', [invalid], { sameInventory: true }, 'refused', false],
-  ['apply', [unsteered], { sameInventory: true }, 'unchanged', false],
+  ['apply', [unmanaged], { sameInventory: true }, 'unchanged', false],
   ['explain', [invalid], {}, 'unchanged', false],
   ['drift', [steps('to-come')], {}, 'drifted', true],
   ['apply', [{}], {}, 'unchanged', false],
@@ -33,9 +33,9 @@ test.each<Case>([
   ['apply', [steps('done'), refused], {}, 'refused', true],
   ['apply', [steps('failed')], { failures }, 'failed', false],
   ['apply', [steps('done')], { cancelled: true }, 'failed', true],
-])('%s of %j with %j is %s', (mode, clusters, more, result, changed) => {
-  const verdict = verdictOf(reportOf(planOf({ mode, clusters: clusters.map(clusterPlanOf) }), more));
-  const isGood = ['unchanged', 'planned', 'applied'].includes(result);
-  const conclusion = more.cancelled ? 'cancelled' : isGood ? 'success' : 'failure';
-  expect(verdict).toEqual({ result, changed, exitCode: isGood ? 0 : 1, conclusion });
+])('%s of %j with %j is %s', (mode, clusters, overrides, result, changed) => {
+  const verdict = verdictOf(reportOf(planOf({ mode, clusters: clusters.map(clusterPlanOf) }), overrides));
+  const isSuccess = ['unchanged', 'planned', 'applied'].includes(result);
+  const conclusion = overrides.cancelled ? 'cancelled' : isSuccess ? 'success' : 'failure';
+  expect(verdict).toEqual({ result, changed, exitCode: isSuccess ? 0 : 1, conclusion });
 });

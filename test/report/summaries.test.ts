@@ -5,11 +5,12 @@ import { makePlan } from '../../src/plan/make-plan.js';
 import { planInputs } from '../../src/plan/plan-inputs.js';
 import type { Intent } from '../../src/plan/state.js';
 import type { RunReport } from '../../src/report/run.js';
+import { lineText } from '../../src/report/block.js';
 import { summaryOf } from '../../src/report/summary.js';
 import { timelineOf } from '../../src/report/timeline.js';
 import { INTENT } from '../model/explore.js';
 
-// What a reader is told first of each kind of edit. The answers are in answers.md, to be read from top to bottom.
+// The summary for each kind of edit. The expected text is in summaries.md.
 
 const INVENTORY = `k3s_cluster:
   vars:
@@ -37,14 +38,14 @@ const toAgents = (text: string, ...names: readonly string[]): string =>
   names.reduce((all, name) => `${without(all, name)}        ${name}:\n`, text);
 const off = (text: string): string => text.replace('role_controller: true', 'role_controller: false');
 
-/** An inventory of the collection exadev.github_runner, where order makes servers. */
+/** An inventory for the exadev.github_runner collection, in which host order determines the servers. */
 const ordered = (hosts: number): string =>
   `github_runner_cluster:\n  vars:\n    github_runner_cluster_role_controller: true\n  hosts:\n${Array.from({ length: hosts }, (_, index) => `    mini-${index + 1}:\n`).join('')}`;
 
 type Edit = readonly [name: string, edit: (text: string) => string, start?: (text: string) => string];
 
 const EDITS: readonly Edit[] = [
-  ['the server part moves from mini-2 to mini-4', (text) => swap(text, 'mini-2', 'mini-4')],
+  ['the server role moves from mini-2 to mini-4', (text) => swap(text, 'mini-2', 'mini-4')],
   ['the first server moves to mini-4', (text) => swap(text, 'mini-1', 'mini-4')],
   ['two servers move at once', (text) => swap(swap(text, 'mini-1', 'mini-4'), 'mini-2', 'mini-5')],
   ['all agents become servers', (text) => toServers(text, 'mini-4', 'mini-5')],
@@ -66,7 +67,7 @@ const EDITS: readonly Edit[] = [
   ['two servers are added', (text) => text.replace('    agent:', '        mini-6:\n        mini-7:\n    agent:')],
   ['an agent is removed', (text) => without(text, 'mini-5')],
   ['a server is replaced by a new machine', (text) => text.replace('mini-2:', 'mini-6:')],
-  ['a new machine takes the first place', (text) => text.replace('mini-1:', 'mini-6:')],
+  ['a new machine replaces the first server', (text) => text.replace('mini-1:', 'mini-6:')],
   [
     'the machine of a removed agent is given the name of a server',
     (text) => without(text, 'mini-4').replace('{ ansible_host: 10.0.0.2 }', '{ ansible_host: mini-4 }'),
@@ -75,33 +76,36 @@ const EDITS: readonly Edit[] = [
   ['a server is removed, and an agent takes its place', (text) => toServers(without(text, 'mini-2'), 'mini-4')],
   ['servers change their order', (text) => swap(text, 'mini-2', 'mini-3')],
   ['a machine is renamed', (text) => text.replace('mini-4:', 'mini-04:')],
-  ['a machine has another address', (text) => text.replace('mini-4:', 'mini-4: { ansible_host: 10.0.0.4 }')],
-  ['a server has another address', (text) => text.replace('mini-2:', 'mini-2: { ansible_host: 10.0.0.2 }')],
+  ['the address of an agent changes', (text) => text.replace('mini-4:', 'mini-4: { ansible_host: 10.0.0.4 }')],
+  ['the address of a server changes', (text) => text.replace('mini-2:', 'mini-2: { ansible_host: 10.0.0.2 }')],
   [
-    'the address for all is that of a server that leaves',
+    'api_endpoint points to a demoted server',
     (text) => swap(text, 'mini-1', 'mini-4'),
     (text) => text.replace('    token:', '    api_endpoint: mini-1\n    token:'),
   ],
-  ['another user logs in', (text) => text.replace('    token:', '    ansible_user: k3s\n    token:')],
+  ['the SSH user changes', (text) => text.replace('    token:', '    ansible_user: k3s\n    token:')],
   ['nothing changes', (text) => text],
   ['only a comment changes', (text) => `${text}# end\n`],
   ['another variable changes', (text) => text.replace('v1.33.4', 'v1.33.5')],
-  ['the controller is turned on', (text) => text, off],
-  ['the controller is turned off', off],
-  ['a server leaves while the controller is turned off', (text) => off(without(without(text, 'mini-2'), 'mini-3'))],
-  ['the port of the API changes', (text) => text.replace('    token:', '    api_port: 7443\n    token:')],
-  ['a server moves while the controller is off', (text) => swap(text, 'mini-2', 'mini-4'), off],
+  ['fleet-role is enabled', (text) => text, off],
+  ['fleet-role is disabled', off],
+  [
+    'servers are removed in the edit that disables fleet-role',
+    (text) => off(without(without(text, 'mini-2'), 'mini-3')),
+  ],
+  ['the API port changes', (text) => text.replace('    token:', '    api_port: 7443\n    token:')],
+  ['a server moves while fleet-role is disabled', (text) => swap(text, 'mini-2', 'mini-4'), off],
   ['a value is misspelt', (text) => text.replace('role_controller: true', 'role_controller: yess')],
   ['the name of a variable is misspelt', (text) => text.replace('role_controller:', 'role_controler:')],
   ['a line is indented wrongly', (text) => text.replace('        mini-2:', '      mini-2:')],
   ['a host is in both groups', (text) => `${text}        mini-1:\n`],
   ['the name of a group is misspelt', (text) => text.replace('server:', 'sever:')],
-  ['the name of a variable of Ansible is misspelt', (text) => text.replace('mini-4:', 'mini-4: { ansible_hots: a }')],
-  ['an address is none', (text) => text.replace('mini-4:', 'mini-4: { ansible_host: 192.168.1.1222 }')],
-  ['machines are added to a fleet of the collection', () => ordered(5), () => ordered(3)],
-  ['a merge is not finished', (text) => text.replace('        mini-2:', '<<<<<<< HEAD\n        mini-2:')],
+  ['an Ansible variable is misspelt', (text) => text.replace('mini-4:', 'mini-4: { ansible_hots: a }')],
+  ['an address is invalid', (text) => text.replace('mini-4:', 'mini-4: { ansible_host: 192.168.1.1222 }')],
+  ['hosts are added to an inventory that assigns roles by order', () => ordered(5), () => ordered(3)],
+  ['a merge conflict is unresolved', (text) => text.replace('        mini-2:', '<<<<<<< HEAD\n        mini-2:')],
   [
-    'a broken inventory is mended',
+    'a broken inventory is fixed',
     (text) => text.replace('hostz:', 'hosts:'),
     (text) => text.replace('hosts:', 'hostz:'),
   ],
@@ -116,7 +120,7 @@ const SETTINGS = {
   vaultPassword: null,
 };
 
-async function answer([, edit, start = (text) => text]: Edit, intent: Partial<Intent> = {}): Promise<string> {
+async function summarize([, edit, start = (text) => text]: Edit, intent: Partial<Intent> = {}): Promise<string> {
   const texts = [start(INVENTORY), edit(start(INVENTORY))].map((text, index) =>
     index === 1 && start !== undefined && edit.toString() === '(text) => text'
       ? text.replace('role_controller: false', 'role_controller: true')
@@ -163,11 +167,14 @@ async function answer([, edit, start = (text) => text]: Edit, intent: Partial<In
     fitness: new Map(),
   };
   return clusters
-    .flatMap((cluster) => [...summaryOf(report, cluster), ...timelineOf(cluster).map((line) => `    ${line}`)])
+    .flatMap((cluster) => [
+      ...summaryOf(report, cluster).map(lineText),
+      ...timelineOf(cluster).map((line) => `    ${line}`),
+    ])
     .join('\n');
 }
 
-test('the first lines tell what an edit does', async () => {
-  const answers = await Promise.all(EDITS.map(async (edit) => `## ${edit[0]}\n\n${await answer(edit)}\n`));
-  await expect(answers.join('\n')).toMatchFileSnapshot('summaries.md');
+test('the summary describes each kind of edit', async () => {
+  const summaries = await Promise.all(EDITS.map(async (edit) => `## ${edit[0]}\n\n${await summarize(edit)}\n`));
+  await expect(summaries.join('\n')).toMatchFileSnapshot('summaries.md');
 });

@@ -5,7 +5,7 @@ import { INTENT } from '../model/explore.js';
 import type { State } from '../model/fleet.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
-test('the servers stand in one order, whatever etcd lists first, and from one look to the next', () => {
+test('the timeline has a legend and does not depend on the order of the etcd member list', () => {
   const change: Change = ['SS', 'SA', 'SS', 'AS'];
   const steps = (state: State) => planSteps(clusterStateOf(state, desiredOf(change), INTENT, [])).steps;
   const state = fleetOf(change);
@@ -14,8 +14,9 @@ test('the servers stand in one order, whatever etcd lists first, and from one lo
   const picture = timelineOf({ steps: [...done.slice(0, 3), ...toCome.slice(3)] } as never);
   expect(picture).toEqual([
     'n1  ████████████████████████',
-    'n2  ████████████░░░░░░░░░░░░   leaves once n4 is a server',
+    'n2  ████████████░░░░░░░░░░░░   leaves etcd after n4 joins',
     'n3  ████████████████████████',
-    'n4  ░░░░████████████████████   joins',
+    'n4  ░░░░████████████████████   joins etcd',
+    '█ etcd member   ░ not a member   (time runs left to right)',
   ]);
 });

@@ -8,9 +8,8 @@ import { FORCE_HINT } from './membership.js';
 import { checkPolicies } from './policy.js';
 import { checkClusterLists, checkKubectl, checkSplitServers } from './unknown-state.js';
 
-// What speaks against acting at all: on a whole cluster, or on one host. Rules about members are in `safety.ts`.
+// Conditions that block all changes to a cluster or a host. The etcd membership rules are in membership.ts.
 
-/** Why nothing is done in this cluster; empty where nothing speaks against it. */
 export function clusterBlockers(facts: Facts): readonly Refusal[] {
   for (const check of [
     checkSplitServers,
@@ -31,47 +30,47 @@ function checkIdentityAndRecord(facts: Facts): readonly Refusal[] {
   const { cluster } = state.desired;
   const { intent, observed } = state;
   if (!observed.observed) return [];
-  const refuse = (code: RefusalCode, message: string, who = hosts.map(({ name }) => name)): readonly Refusal[] => [
-    { code, message, hosts: who },
+  const refuse = (code: RefusalCode, message: string, affected = hosts.map(({ name }) => name)): readonly Refusal[] => [
+    { code, message, hosts: affected },
   ];
   const rejoins = intent.mode === 'rejoin' ? intent.host : null;
-  const strays = members.foreignClusters.filter((side) => side.hosts.some((name) => name !== rejoins));
-  if (strays.length > 0 || (members.identity === null && members.foreignClusters.length > 0)) {
-    const by = members.foreignClusters.map((side) => side.hosts.join(' and ')).join('; ');
+  const foreign = members.foreignClusters.filter((partition) => partition.hosts.some((name) => name !== rejoins));
+  if (foreign.length > 0 || (members.identity === null && members.foreignClusters.length > 0)) {
+    const foreignHosts = members.foreignClusters.map((partition) => partition.hosts.join(' and ')).join('; ');
     const message =
       members.identity === null
-        ? `Two clusters answer under the name ${cluster.name} (${by}), and nothing says which one is the fleet. Stop k3s on the servers of the wrong one, then run this again.`
-        : `${by} ${by.includes(' and ') ? 'serve' : 'serves'} another cluster than the rest of ${cluster.name}. Give each of them a fresh start with mode: rejoin and its name.`;
+        ? `fleet-role cannot determine which cluster is ${cluster.name}, because its servers disagree on the cluster identity or members (${foreignHosts}). Stop k3s on the servers of the wrong cluster, then run this again.`
+        : `${foreignHosts} ${foreignHosts.includes(' and ') ? 'belong' : 'belongs'} to a different cluster than the rest of ${cluster.name}. Run mode: rejoin for each affected host.`;
     return refuse(
       'two-identities',
       message,
-      strays.flatMap((side) => side.hosts),
+      foreign.flatMap((partition) => partition.hosts),
     );
   }
-  if (members.identity === null) return nobodyAnswers(facts, refuse);
+  if (members.identity === null) return explainUnavailableApi(facts, refuse);
   const { record } = members;
   const follows = ['none', 'same', 'forward'].includes(intent.relation);
   if (!follows && !intent.allowRollback) {
     const last =
-      record === null ? null : `${record.commit.slice(0, 12)} of ${record.repository}, which was applied last`;
+      record === null ? null : `the last applied commit (${record.commit.slice(0, 12)} of ${record.repository})`;
     const message =
       last === null
-        ? `${cluster.name} does not tell which commit was applied last (ConfigMap kube-system/fleet-role). Run this again; where it stays so, set allow-rollback: true for one run.`
+        ? `The last applied commit of ${cluster.name} could not be read from the ConfigMap kube-system/fleet-role. Run this again. If the error persists, set allow-rollback: true for one run.`
         : intent.relation === 'behind'
-          ? `This commit is older than ${last}: it would bring back what was changed since. Revert in a new commit, or set allow-rollback: true for this run.`
-          : `This commit does not come after ${last}: it would undo what nobody sees here. Apply from there, or set allow-rollback: true for this run to go on from here.`;
+          ? `This commit is older than ${last}, so applying it would undo later changes. Revert them in a new commit, or set allow-rollback: true for this run.`
+          : `This commit is not known to descend from ${last}, so applying it could undo changes that its history lacks. Apply a descendant of that commit, or set allow-rollback: true for this run.`;
     return refuse('rollback', message);
   }
   return checkClusterLists(facts);
 }
 
-function nobodyAnswers(
+function explainUnavailableApi(
   facts: Facts,
   refuse: (code: RefusalCode, message: string) => readonly Refusal[],
 ): readonly Refusal[] {
   const { hosts, state } = facts;
   const { cluster } = state.desired;
-  // Why nobody answers may be a key that no host takes: whoever could not be asked is no lost server.
+  // A server that could not be observed may be healthy. For example, every host may have rejected the SSH key.
   const unobserved = hosts.filter((host) => host.observation !== null && host.service('server') === null);
   const unreached = unobserved.flatMap((host) => hostBlocker(facts, host) ?? []);
   const servers = hosts.filter((host) => (host.entry.before ?? host.host).role === 'server' || host.isUp('server'));
@@ -80,24 +79,24 @@ function nobodyAnswers(
   if (isUnproven && unreached.length > 0) return unreached;
   const withData = hosts.filter((host) => host.hasDatastore).map(({ name }) => name);
   const isNew = hosts.every((host) => host.current !== null && !host.isProvisioned);
-  // The fleet's own provisioning begins a cluster, never fleet-role.
+  // The provisioning tool bootstraps a new cluster; fleet-role never does.
   if (isNew) return [];
-  const [silent] = [...state.observed.servers.values()].flatMap(({ identity }) =>
+  const [apiError] = [...state.observed.servers.values()].flatMap(({ identity }) =>
     identity.kind === 'unknown' ? [identity.why] : [],
   );
-  const says = silent === undefined ? '' : ` (${silent})`;
-  const message = `No server of ${cluster.name} answers with a majority${says}, so that nothing can be changed. Start the servers that still have their data${withData.length === 0 ? '' : ` (${withData.join(', ')})`}: more than half of them bring the cluster back. Only when more than half are gone for good: on one that is left run k3s server --cluster-reset, start it, then rejoin each other one with mode: rejoin.`;
+  const detail = apiError === undefined ? '' : ` (${apiError})`;
+  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, start the servers that still have their datastore${withData.length === 0 ? '' : ` (${withData.join(', ')})`}. Only if a majority is permanently lost, run k3s server --cluster-reset on one remaining server, start it, and run mode: rejoin for each of the others.`;
   const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
   return [...unreached, ...refuse('no-majority', message).map((each) => ({ ...each, ...retryable }))];
 }
 
-/** Why this host is left alone; null where it does not apply. */
-type HostStop = (facts: Facts, host: HostFacts) => readonly [RefusalCode, string] | null;
+/** Returns the code and message of a blocker, or null if the check passes. */
+type HostCheck = (facts: Facts, host: HostFacts) => readonly [RefusalCode, string] | null;
 
-/** It cannot be looked at, so it is never assumed to have what it should. */
-const isOutOfReach: HostStop = ({ state }, { observation, member, desiredRole, name, isMember, node }) => {
+/** An unreachable host is never assumed to match the inventory. */
+const checkReachable: HostCheck = ({ state }, { observation, member, desiredRole, name, isMember, node }) => {
   if (observation?.kind !== 'unreachable') return null;
-  // Who left, is no member and does not run any more is done with, and a lost member may be taken out by force.
+  // A removed host that is down and has no etcd member needs no connection. Neither does a forced removal.
   if (desiredRole === 'nobody' && member === 'none' && (!node?.ready || state.intent.forceUnreachable)) return null;
   if (isMember && state.intent.forceUnreachable && (desiredRole !== 'server' || state.intent.host === name))
     return null;
@@ -109,17 +108,19 @@ const isOutOfReach: HostStop = ({ state }, { observation, member, desiredRole, n
   ];
 };
 
-/** Its services do not answer, or cannot be changed. */
-const cannotBeChanged: HostStop = (_facts, { current, name }) => {
+const checkServices: HostCheck = (_facts, { current, name }) => {
   if (current === null) return null;
   if (current.services.kind === 'unknown') {
-    return ['obstacle', `It is not known what runs on ${name}: ${current.services.why.replace(/\.$/, '')}.`];
+    return [
+      'obstacle',
+      `The k3s services on ${name} could not be inspected: ${current.services.why.replace(/\.$/, '')}.`,
+    ];
   }
   return current.obstacle === null ? null : ['obstacle', `${name} cannot be changed: ${current.obstacle}`];
 };
 
 /** Only an agent that keeps running can be managed without knowing its datastore. */
-const hasUnknownDatastore: HostStop = (_facts, { name, unknownState, desiredRole, runningRole }) => {
+const checkDatastoreKnown: HostCheck = (_facts, { name, unknownState, desiredRole, runningRole }) => {
   if (unknownState === null || (desiredRole === 'agent' && runningRole === 'agent')) return null;
   return [
     'unknown-state',
@@ -128,7 +129,7 @@ const hasUnknownDatastore: HostStop = (_facts, { name, unknownState, desiredRole
 };
 
 /** Without its node name, a host cannot be matched with its Node or its etcd member. */
-const hasUnknownNodeName: HostStop = (_facts, { name, host, isProvisioned }) => {
+const checkNodeNameKnown: HostCheck = (_facts, { name, host, isProvisioned }) => {
   if (host.nodeName !== null || !isProvisioned) return null;
   return [
     'unknown-node',
@@ -136,46 +137,46 @@ const hasUnknownNodeName: HostStop = (_facts, { name, host, isProvisioned }) => 
   ];
 };
 
-/** k3s knows a node by its name: a machine cannot get another one while it is a node. */
-const changesItsName: HostStop = (_facts, { host, entry: { before, leaving, movedAcross } }) => {
+/** Kubernetes identifies a node by name, so a registered node cannot be renamed. */
+const checkRename: HostCheck = (_facts, { host, entry: { before, leaving, movedAcross } }) => {
   if (movedAcross !== null) {
     return [
       'renamed',
       leaving
-        ? `${host.name} goes to ${movedAcross} in the same edit. Remove it here, let that apply, then add it there.`
-        : `${host.name} comes from ${movedAcross} in the same edit. Remove it there, let that apply, then add it here.`,
+        ? `${host.name} cannot move to cluster ${movedAcross} in a single edit. Remove it from this cluster and apply, then add it to ${movedAcross}.`
+        : `${host.name} cannot move from cluster ${movedAcross} in a single edit. Remove it from ${movedAcross} and apply, then add it to this cluster.`,
     ];
   }
   if (before === null || keepsNodeName(before, host)) return null;
   return [
     'renamed',
-    `The node ${before.nodeName ?? before.name} would be called ${host.nodeName ?? host.name}. Remove ${before.name}, let that apply, then add ${host.name}; or keep the name with github_runner_cluster_node_name.`,
+    `Node ${before.nodeName ?? before.name} cannot be renamed to ${host.nodeName ?? host.name}. Remove ${before.name} and apply, then add ${host.name}. To keep the node name instead, set github_runner_cluster_node_name.`,
   ];
 };
 
-/** The machine that answers is another node than the inventory says: a step would hit the wrong one. */
-const isSomebodyElse: HostStop = ({ hosts, members }, { host, current, name, node, isMember, desiredRole }) => {
+/** If the connection leads to a different node than the inventory declares, a step would change the wrong machine. */
+const checkNodeIdentity: HostCheck = ({ hosts, members }, { host, current, name, node, isMember, desiredRole }) => {
   if (current === null) return null;
-  const [said, declared] = [current.nodeName, host.nodeName];
-  if (said !== null && declared !== null && said !== declared && members.nodes?.has(said)) {
+  const [reported, declared] = [current.nodeName, host.nodeName];
+  if (reported !== null && declared !== null && reported !== declared && members.nodes?.has(reported)) {
     return [
       'unknown-node',
-      `${name} is the node ${declared} by the inventory, and the machine that answers is ${said}. Correct its ansible_host, or its github_runner_cluster_node_name.`,
+      `The inventory declares ${name} as node ${declared}, but the machine at its address is node ${reported}. Correct its ansible_host or github_runner_cluster_node_name.`,
     ];
   }
   const instances = Object.values(valueOr(current.services, {})).flatMap(({ instance, state }) =>
     state === 'running' ? instance : [],
   );
-  const twin = hosts.find((other) => {
+  const duplicate = hosts.find((other) => {
     if (other.host === host || other.current === null || other.current.services.kind === 'unknown') return false;
     return Object.values(other.current.services.value).some(
       ({ instance }) => instance !== '' && instances.includes(instance),
     );
   });
-  if (twin !== undefined) {
+  if (duplicate !== undefined) {
     return [
       'unknown-node',
-      `${name} and ${twin.name} are one machine. Correct ansible_host for the wrong one, or remove it.`,
+      `${name} and ${duplicate.name} are the same machine. Correct the wrong ansible_host, or remove the duplicate host.`,
     ];
   }
   const runs = Object.values(valueOr(current.services, {})).some(({ state }) => state === 'running');
@@ -183,93 +184,95 @@ const isSomebodyElse: HostStop = ({ hosts, members }, { host, current, name, nod
   const names = [...members.nodes.keys()].slice(0, 20).join(', ');
   return [
     'unknown-node',
-    `k3s runs on ${name}, and the cluster knows no node ${declared ?? 'of it'}; it has ${names}. Set github_runner_cluster_node_name for it; one that has just started registers within a minute.`,
+    `k3s is running on ${name}, but the cluster has no Node ${declared === null ? 'for it' : `named ${declared}`}. The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise set github_runner_cluster_node_name for the host.`,
   ];
 };
 
-/** A run that sits on a node would cut itself off when it stops that node. */
-const carriesThisRun: HostStop = ({ state }, { host, name }) =>
+/** A run would terminate itself by stopping the node that hosts it. */
+const checkRunnerNode: HostCheck = ({ state }, { host, name }) =>
   state.intent.runsOn !== null && state.intent.runsOn === host.nodeName
     ? [
         'runs-on-node',
-        `The runner of this workflow sits on ${name}, which would be stopped. Run it on a GitHub-hosted runner, or on a machine that stays.`,
+        `This workflow's runner is on ${name}, where k3s would be stopped. Use a GitHub-hosted runner, or a runner on a host that does not change.`,
       ]
     : null;
 
-/** Before the first complete apply nothing moves: it is declared first, and applied once, what is. */
-const isNotAdopted: HostStop = (facts, host) => {
+/** Roles cannot change until an inventory that matches the running cluster has been applied once. */
+const checkAdoption: HostCheck = (facts, host) => {
   if (facts.isAdopted || facts.state.intent.mode === 'rejoin' || !host.isProvisioned) return null;
   const runs = host.runningRole;
   if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;
-  const is = runs === null ? 'does not run' : `is ${withArticle(runs)}`;
-  const way = runs === null ? 'Start it' : `Declare ${host.name} ${withArticle(runs)} until that is done`;
+  const status = runs === null ? 'is not running k3s' : `runs as ${withArticle(runs)}`;
+  const fix =
+    runs === null
+      ? 'Start k3s there, then run this again'
+      : `Declare ${host.name} as ${withArticle(runs)} and apply, then make this change in a separate commit`;
   return [
     'adoption',
-    `${host.name} ${is}, and the first apply changes no roles: it takes the fleet over as it runs. ${way}.`,
+    `${host.name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles. ${fix}.`,
   ];
 };
 
-/** One server on SQLite cannot hand its data to another, unless both are servers for a while. */
-const hasTheOnlyCopy: HostStop = ({ hosts }, host) => {
+/** A SQLite server can pass its data on only by migrating to etcd and replicating to other servers. */
+const checkSqliteMove: HostCheck = ({ hosts }, host) => {
   const owner = hosts.find((each) => each.isOnSqlite && each.isUp('server'));
   if (owner === undefined || owner.desiredRole === 'server' || (host !== owner && host.desiredRole !== 'server'))
     return null;
-  const out = `First let the cluster grow: declare three servers, ${owner.name} among them, and apply; then take ${owner.name} out.`;
+  const fix = `Declare three servers including ${owner.name} and apply, which migrates the cluster to etcd. Then demote or remove ${owner.name}.`;
   return [
     'sqlite-moves',
-    `${owner.name} has the only copy of the cluster, in a file (SQLite) that no other server can take over. ${out}`,
+    `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server. ${fix}`,
   ];
 };
 
-/** It is counted as a server and has lost what it served from. */
-const lostItsData: HostStop = (_facts, host) => {
+const checkDatastoreLost: HostCheck = (_facts, host) => {
   if (host.desiredRole !== 'server' || !host.isMember || host.needsRejoin || host.current === null) return null;
   if (host.hasDatastore || host.isHealthyVoter || host.did('start-service')) return null;
   if (host.isUp('server') && host.member !== 'voter') return null;
   return [
     'needs-rejoin',
-    `${host.name} is counted as a server, and its data is ${host.hasServerData ? 'that of a removed one' : 'gone'}. Give it a fresh start with mode: rejoin and host: ${host.name}.`,
+    `${host.name} is an etcd member, but its datastore is ${host.hasServerData ? 'stale' : 'missing'}. Run fleet-role with mode: rejoin and host: ${host.name}.`,
   ];
 };
 
-/** Older releases lose track of members that go and come. */
-const isTooOld: HostStop = (_facts, { node, name }) => {
+/** Older k3s releases do not reliably track members that leave and rejoin. */
+const checkK3sVersion: HostCheck = (_facts, { node, name }) => {
   const [, major = '0', minor = '0'] = /^v?(\d+)\.(\d+)/.exec(node?.version ?? 'v1.30') ?? [];
   if (Number(major) > 1 || Number(minor) >= 30) return null;
-  return ['old-k3s', `${name} runs k3s ${node?.version}, and servers are moved from 1.30 on. Upgrade it first.`];
+  return ['old-k3s', `${name} runs k3s ${node?.version}, but role changes require 1.30 or later. Upgrade k3s first.`];
 };
 
-const ANY_STOPS: readonly HostStop[] = [
-  isOutOfReach,
-  cannotBeChanged,
-  changesItsName,
-  isSomebodyElse,
-  hasUnknownDatastore,
-  hasUnknownNodeName,
-  isNotAdopted,
-  hasTheOnlyCopy,
-  lostItsData,
+const HOST_CHECKS: readonly HostCheck[] = [
+  checkReachable,
+  checkServices,
+  checkRename,
+  checkNodeIdentity,
+  checkDatastoreKnown,
+  checkNodeNameKnown,
+  checkAdoption,
+  checkSqliteMove,
+  checkDatastoreLost,
 ];
-const CHANGE_STOPS: readonly HostStop[] = [carriesThisRun, isTooOld];
+const DISRUPTION_CHECKS: readonly HostCheck[] = [checkRunnerNode, checkK3sVersion];
 
-/** Why nothing is done on this host; null where nothing speaks against it. */
+/** Why no step may run on this host; null if nothing blocks it. */
 export function hostBlocker(facts: Facts, host: HostFacts): Refusal | null {
-  return firstStop(ANY_STOPS, facts, host);
+  return firstBlocker(HOST_CHECKS, facts, host);
 }
 
 /** Why this host cannot be observed or written to; null if it can. */
 export function accessBlocker(facts: Facts, host: HostFacts): Refusal | null {
-  return firstStop([isOutOfReach, cannotBeChanged], facts, host);
+  return firstBlocker([checkReachable, checkServices], facts, host);
 }
 
-/** Why this host may not change its role, or stop for another reason; null when it may. */
+/** Why this host may not be drained, stopped or restarted; null if it may. */
 export function disruptionBlocker(facts: Facts, host: HostFacts): Refusal | null {
-  return firstStop(CHANGE_STOPS, facts, host);
+  return firstBlocker(DISRUPTION_CHECKS, facts, host);
 }
 
-function firstStop(stops: readonly HostStop[], facts: Facts, host: HostFacts): Refusal | null {
-  for (const stop of stops) {
-    const reason = stop(facts, host);
+function firstBlocker(checks: readonly HostCheck[], facts: Facts, host: HostFacts): Refusal | null {
+  for (const check of checks) {
+    const reason = check(facts, host);
     if (reason !== null) return { code: reason[0], message: reason[1], hosts: [host.name] };
   }
   return null;

@@ -1,0 +1,43 @@
+import type { Cluster } from '../fleet/fleet.js';
+import type { SourceLocation } from '../problem.js';
+import type { Item } from './block.js';
+import { listing, locationOf, sentence, withLocation } from './text.js';
+
+/** An inventory error, warning, refusal or note. */
+interface Finding extends Partial<SourceLocation> {
+  readonly code: string;
+  readonly message: string;
+  readonly hosts: readonly string[];
+}
+
+const NO_LOCATION: SourceLocation = { file: null, line: null };
+/** A whole host name or IPv4 address, so that `n1` does not match a part of `n10`. */
+const NAME = /\w+(?:[.-]\w+)*/g;
+
+/** Returns one item per cause. Messages that differ only in their own host's name or address have the same cause. */
+export function groupFindings(findings: readonly Finding[], cluster: Cluster): readonly Item[] {
+  const addresses = new Map(cluster.hosts.map(({ name, connection }) => [name, connection.host]));
+  const groups = Map.groupBy(findings, ({ code, message, hosts, file, line }) => {
+    const [host] = hosts;
+    if (host === undefined || hosts.length > 1) return JSON.stringify([code, message, file, line]);
+    return JSON.stringify([
+      code,
+      message.replace(NAME, (word) => (word === host || word === addresses.get(host) ? '\0' : word)),
+    ]);
+  });
+  return [...groups.values()].map((group) => {
+    const [first] = group as [Finding, ...Finding[]];
+    const text = withLocation({ ...NO_LOCATION, ...first });
+    const distinct = group.filter((finding) => withLocation({ ...NO_LOCATION, ...finding }) !== text);
+    const others = [...new Set(distinct.map(hostAndLocation))];
+    return {
+      code: first.code,
+      text: others.length === 0 ? text : `${sentence(text)} The same applies to ${listing(others, others.length)}.`,
+    };
+  });
+}
+
+function hostAndLocation(finding: Finding): string {
+  const location = locationOf({ ...NO_LOCATION, ...finding });
+  return `${listing(finding.hosts)}${location === null ? '' : ` (${location})`}`;
+}

@@ -1,5 +1,5 @@
 import type { Cluster } from '../fleet/fleet.js';
-import { metricValue, type Metrics, histogramP99s, writeLatencyP90 } from './metrics.js';
+import { histogramP99s, type Metrics, metricValue, writeLatencyP90 } from './metrics.js';
 
 /** Whether a host is fit to run etcd, and why. */
 export interface Fitness {

@@ -1,6 +1,7 @@
 import type { Logger } from '../log.js';
 import { annotationsOf } from '../report/annotations.js';
-import { type Block, documentOf, titleOf } from '../report/document.js';
+import type { Block } from '../report/block.js';
+import { documentOf, titleOf } from '../report/document.js';
 import { visible } from '../report/escape.js';
 import { cut, LIMITS, toMarkdown } from '../report/markdown.js';
 import { planToJson } from '../report/plan-json.js';

@@ -1,5 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
-import type { Facts, HostFacts } from './facts.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
 import type { ReachedHost } from './observation.js';
 import type { Refusal } from './refusal.js';
 import { checkMemberJoin, checkMemberRemoval, checkServerRestart } from './rules/membership.js';

@@ -1,5 +1,5 @@
-import type { HostFacts } from './facts.js';
 import { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
 import type { Note } from './refusal.js';
 import { SAFETY_RULES } from './rules/membership.js';
 import { type ClusterState, hostsToContact } from './state.js';

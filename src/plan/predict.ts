@@ -1,6 +1,7 @@
 import { assertNever } from '../errors.js';
 import type { Role } from '../fleet/fleet.js';
-import { Facts, type HostFacts } from './facts.js';
+import { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
 import {
   type DatastoreObservation,
   known,

@@ -1,5 +1,6 @@
 import { withArticle } from '../fleet/fleet.js';
-import type { Facts, HostFacts } from './facts.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
 import { type HostPlan, step } from './host-steps.js';
 import { accessBlocker } from './rules/blockers.js';
 

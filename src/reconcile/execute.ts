@@ -4,15 +4,9 @@ import type { Host } from '../fleet/fleet.js';
 import type { HostStep } from '../hosts/hosts.js';
 import { Facts } from '../plan/facts.js';
 import { makePlan } from '../plan/make-plan.js';
+import { isConverged, nextSteps } from '../plan/next-steps.js';
 import type { DoneStep, HostObservation } from '../plan/observation.js';
-import {
-  type ClusterPlan,
-  isConverged,
-  nextSteps,
-  type PlannedStep,
-  simulateStep,
-  unguardedServers,
-} from '../plan/plan.js';
+import { type ClusterPlan, type PlannedStep, simulateStep, unguardedServers } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import type { Note, Refusal } from '../plan/refusal.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';

@@ -10,38 +10,6 @@ import { summaryOf } from './summary.js';
 import { count, describeStep, listing, locationOf } from './text.js';
 import { timelineOf } from './timeline.js';
 
-/**
- * A part of a report. The check run, job summary, issue and terminal all render the same blocks. The text is untrusted,
- * so each renderer must escape it.
- */
-export type Block =
-  | { readonly kind: 'heading'; readonly text: string }
-  | { readonly kind: 'text'; readonly lines: readonly Line[] }
-  /** Preformatted text in a monospace font. */
-  | { readonly kind: 'picture'; readonly lines: readonly string[] }
-  | { readonly kind: 'list'; readonly title: string; readonly items: readonly Item[] }
-  /** Details, which are collapsed in Markdown. */
-  | {
-      readonly kind: 'table';
-      readonly title: string;
-      readonly head: readonly string[];
-      readonly rows: readonly (readonly string[])[];
-    };
-
-export interface Item {
-  /** The message code under which the documentation explains this item; null if there is none. */
-  readonly code: string | null;
-  readonly text: string;
-}
-
-export type Line = string | Item;
-
-/** A line as plain text, followed by its code if it has one. */
-export function lineText(line: Line): string {
-  if (typeof line === 'string') return line;
-  return line.code === null ? line.text : `${line.text} [${line.code}]`;
-}
-
 /** The whole report, with the summary first and the details last. */
 export function documentOf(report: RunReport): readonly Block[] {
   const { plan, movedBase, outside, explanation } = report;

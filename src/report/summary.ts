@@ -2,11 +2,11 @@ import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import type { Action } from '../plan/step.js';
+import type { Line } from './block.js';
+import { groupFindings } from './findings.js';
 import { writes } from './result.js';
 import type { RunReport } from './run.js';
 import { count, describeStep, listing, secondsOf, sentence } from './text.js';
-import type { Line } from './block.js';
-import { groupFindings } from './findings.js';
 
 /**
  * The first lines of a cluster's report: the change, its effect on workloads and availability, the first warning, and

@@ -1,10 +1,11 @@
+import type { SafetyRules } from '../../src/plan/facts.js';
+import { nextSteps } from '../../src/plan/next-steps.js';
 import type { DoneStep } from '../../src/plan/observation.js';
-import { nextSteps } from '../../src/plan/plan.js';
 import type { Refusal } from '../../src/plan/refusal.js';
-import { SAFETY_RULES, type SafetyRules } from '../../src/plan/rules/membership.js';
+import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
 import type { Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
-import { machineOf, faults, happenings, hasQuorum, isHealthy, type State, votersOf } from './fleet.js';
+import { faults, happenings, hasQuorum, isHealthy, machineOf, type State, votersOf } from './fleet.js';
 import { act, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 
 export interface Options {

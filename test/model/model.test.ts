@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { SAFETY_RULES, type SafetyRules } from '../../src/plan/rules/membership.js';
+import type { SafetyRules } from '../../src/plan/facts.js';
+import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
 import { explore } from './explore.js';
 import type { Box, State } from './fleet.js';
 import { type Change, fleetOf } from './run.js';

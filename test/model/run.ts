@@ -12,9 +12,9 @@ import {
 import type { ClusterState, Desired, DesiredHost, Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
 import {
-  machineOf,
   isHealthy,
   type ModelService,
+  machineOf,
   type State,
   servedBy,
   settle,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Block, documentOf, titleOf } from '../../src/report/document.js';
+import type { Block } from '../../src/report/block.js';
+import { documentOf, titleOf } from '../../src/report/document.js';
 import { visible } from '../../src/report/escape.js';
 import { LIMITS, toMarkdown } from '../../src/report/markdown.js';
 import { toTerminal } from '../../src/report/terminal.js';

@@ -1,6 +1,7 @@
 import { keepsNodeName } from '../../fleet/diff/compare-clusters.js';
 import { withArticle } from '../../fleet/fleet.js';
-import type { Facts, HostFacts } from '../facts.js';
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
 import { valueOr } from '../observation.js';
 import type { Refusal, RefusalCode } from '../refusal.js';
 import { checkHeadscale, checkSwaps } from './collection.js';

@@ -1,7 +1,8 @@
 import { type Role, withArticle } from '../../fleet/fleet.js';
 import { roleEdit } from '../../fleet/topology/role-edit.js';
 import { PREFIX } from '../../fleet/variables.js';
-import type { Facts, HostFacts } from '../facts.js';
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
 import type { Refusal } from '../refusal.js';
 
 // Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.

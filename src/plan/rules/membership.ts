@@ -1,4 +1,5 @@
-import type { Facts, HostFacts, SafetyRule, SafetyRules } from '../facts.js';
+import type { Facts, SafetyRule, SafetyRules } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
 import { quorumOf } from '../members.js';
 import { valueOr } from '../observation.js';
 import type { Refusal, RefusalCode } from '../refusal.js';

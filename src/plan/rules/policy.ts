@@ -1,4 +1,5 @@
-import type { Facts, HostFacts } from '../facts.js';
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
 import type { Refusal } from '../refusal.js';
 
 /** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */

@@ -1,4 +1,5 @@
-import type { Facts, HostFacts } from '../facts.js';
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
 import type { SplitFlag } from '../observation.js';
 import type { Refusal } from '../refusal.js';
 

@@ -1,0 +1,149 @@
+import { type Host, type Role, withArticle } from '../fleet/fleet.js';
+import type { MemberState, Members } from './members.js';
+import {
+  type NodeObservation,
+  type ReachedHost,
+  type ServiceObservation,
+  type Unreachable,
+  valueOr,
+} from './observation.js';
+import type { ClusterState, DesiredHost } from './state.js';
+import type { ClusterAction } from './step.js';
+
+/** The desired and observed state of one host, with the predicates that the planner derives from them. */
+export class HostFacts {
+  readonly entry: DesiredHost;
+  readonly host: Host;
+  /** `nobody` means that the host is leaving the cluster. */
+  readonly desiredRole: Role | 'nobody';
+  readonly observation: ReachedHost | Unreachable | null;
+  /** Null for a host that was not reached. */
+  readonly current: ReachedHost | null;
+  readonly member: MemberState;
+  readonly node: NodeObservation | null;
+  readonly #state: ClusterState;
+  readonly #members: Members;
+
+  constructor(state: ClusterState, members: Members, entry: DesiredHost) {
+    this.#state = state;
+    this.#members = members;
+    this.entry = entry;
+    this.host = entry.host;
+    this.desiredRole = entry.leaving ? 'nobody' : entry.host.role;
+    this.observation = state.observed.hosts.get(entry.host.name) ?? null;
+    this.current = this.observation?.kind === 'reached' ? this.observation : null;
+    this.member = members.stateOf(entry.host);
+    this.node = members.nodes?.get(entry.host.nodeName ?? '') ?? null;
+  }
+
+  get name(): string {
+    return this.host.name;
+  }
+
+  service(role: Role): ServiceObservation | null {
+    return this.current === null ? null : (valueOr(this.current.services, null)?.[role] ?? null);
+  }
+
+  /** Whether k3s is running or starting in this role. */
+  isUp(role: Role): boolean {
+    const state = this.service(role)?.state;
+    return state === 'running' || state === 'starting';
+  }
+
+  /** The role in which k3s runs or is starting; null if it does neither. */
+  get runningRole(): Role | null {
+    return this.isUp('server') ? 'server' : this.isUp('agent') ? 'agent' : null;
+  }
+
+  /** Why the host's services or datastore could not be observed; null if they were, or if the host is unreachable. */
+  get unknownState(): string | null {
+    const facts = [this.current?.services, this.current?.datastore, this.current?.tombstone];
+    return facts.find((fact) => fact?.kind === 'unknown')?.why ?? null;
+  }
+
+  /** Whether a k3s service is installed. Unknown services count as installed. */
+  get isProvisioned(): boolean {
+    if (this.current?.services.kind === 'unknown') return true;
+    return (['server', 'agent'] as const).some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
+  }
+
+  get isMember(): boolean {
+    return this.member === 'voter' || this.member === 'learner' || this.member === 'unstarted';
+  }
+
+  get isHealthyVoter(): boolean {
+    const member = this.#members.memberOf(this.host);
+    return this.member === 'voter' && member !== null && this.#members.isHealthy(member);
+  }
+
+  /** The host has an etcd member, but is no longer declared a server or must rejoin with an empty datastore. */
+  get needsMemberRemoval(): boolean {
+    return this.isMember && (this.desiredRole !== 'server' || this.needsRejoin);
+  }
+
+  /** The host is the target of a rejoin, and this run has not restarted it yet. */
+  get needsRejoin(): boolean {
+    const { mode, host } = this.#state.intent;
+    if (mode !== 'rejoin' || host !== this.name || this.did('start-service')) return false;
+    // A healthy voter needs no repair, and a joining server only needs time.
+    const isJoining = this.isUp('server') && (this.member === 'learner' || this.member === 'unstarted');
+    return !this.isHealthyVoter && !isJoining;
+  }
+
+  /** The k3s server cannot start: the role file forbids it, and the guards enforce the role file. */
+  get isFenced(): boolean {
+    const server = this.service('server');
+    const allowedRole = this.current?.roleFile ?? 'server';
+    return allowedRole !== 'server' && (server === null || server.guarded || server.state === 'absent');
+  }
+
+  /** The host has an etcd datastore without a tombstone. */
+  get hasDatastore(): boolean {
+    return (
+      this.current !== null &&
+      valueOr(this.current.datastore, 'none') === 'etcd' &&
+      !valueOr(this.current.tombstone, true)
+    );
+  }
+
+  /** The host has a datastore or a tombstone. k3s ignores the join URL while a datastore exists. */
+  get hasServerData(): boolean {
+    return (
+      this.current !== null &&
+      (valueOr(this.current.datastore, 'none') !== 'none' || valueOr(this.current.tombstone, false))
+    );
+  }
+
+  get isOnSqlite(): boolean {
+    return this.current !== null && valueOr(this.current.datastore, 'none') === 'sqlite';
+  }
+
+  /** The node was cordoned by this or an earlier run of fleet-role. */
+  get isCordonedByUs(): boolean {
+    return this.node?.unschedulable === true && this.node.cordonedBy !== null;
+  }
+
+  /** The default `why` of this host's steps. */
+  get reason(): string {
+    if (this.needsRejoin) return 'The server rejoins with an empty datastore.';
+    if (this.desiredRole === 'nobody') return 'The host was removed from the inventory.';
+    return `The inventory declares the host as ${withArticle(this.desiredRole)}.`;
+  }
+
+  get drain(): ClusterAction & { readonly action: 'drain' } {
+    return { action: 'drain', waits: this.#state.intent.drain === 'wait' };
+  }
+
+  /** The node needs no drain, or this run drained it and it is still cordoned. */
+  get isDrained(): boolean {
+    const { drain } = this.#state.intent;
+    if (drain === 'none' || this.node === null || !this.node.ready) return true;
+    return this.node.unschedulable && this.did('drain', 'uncordon');
+  }
+
+  /** Whether this run executed `action` on the host, and has not executed `undoneBy` since. */
+  did(action: string, undoneBy?: string): boolean {
+    const done = this.#state.observed.done.filter(({ host }) => host === this.name).map((step) => step.action);
+    return done.lastIndexOf(action) > done.lastIndexOf(undoneBy ?? '-');
+  }
+}

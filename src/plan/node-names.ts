@@ -1,0 +1,40 @@
+import type { Host } from '../fleet/fleet.js';
+import { valueOr } from './observation.js';
+import { assumedNodeName } from './offline.js';
+import type { ClusterState, DesiredHost } from './state.js';
+
+/**
+ * Fills in the node names that the inventory omits. A reachable host reports its own, and an offline plan uses the
+ * inventory name. An unreachable host is matched to an etcd member by address, or else to an unclaimed Node by name.
+ */
+export function withNodeNames(state: ClusterState): ClusterState {
+  const { desired, observed } = state;
+  const taken = new Set(desired.hosts.flatMap(({ before }) => (before === null ? [] : assumedNodeName(before))));
+  const assumed = ({ host, before }: DesiredHost): string =>
+    before !== null ? assumedNodeName(before) : taken.has(host.name) ? `${host.name} (new)` : host.name;
+  const explicitName = ({ host }: DesiredHost): string | null => {
+    const observation = observed.hosts.get(host.name);
+    return host.nodeName ?? (observation?.kind === 'reached' ? observation.nodeName : null);
+  };
+  const explicitNames = new Set(desired.hosts.map(explicitName));
+  const servers = [...observed.servers.values()];
+  const members = servers.flatMap((server) => valueOr(server.members, []));
+  const nodes = new Set(servers.flatMap((server) => [...valueOr(server.nodes, new Map()).keys()]));
+  const inferName = (entry: DesiredHost): string | null => {
+    const member = members.find(({ addresses }) => addresses.includes(entry.host.address));
+    const assumedName = assumed(entry);
+    // k3s lowercases the hostname, and inventory names often include a domain.
+    const short = assumedName.toLowerCase().split('.')[0] ?? '';
+    const name = member?.nodeName ?? (nodes.has(assumedName) || !nodes.has(short) ? assumedName : short);
+    // An etcd member that matches no host may belong to this one, so the name is then uncertain.
+    const isKnown = nodes.has(name) || members.every(({ nodeName }) => explicitNames.has(nodeName));
+    return isKnown && !explicitNames.has(name) ? name : null;
+  };
+  const named = (entry: DesiredHost): Host => {
+    const isUnreachable = observed.hosts.get(entry.host.name)?.kind === 'unreachable';
+    const other = !observed.observed ? assumed(entry) : isUnreachable ? inferName(entry) : null;
+    return { ...entry.host, nodeName: explicitName(entry) ?? other };
+  };
+  const hosts = desired.hosts.map((entry) => ({ ...entry, host: named(entry) }));
+  return { ...state, desired: { ...desired, hosts } };
+}

@@ -17,7 +17,8 @@ const NAME = /\w+(?:[.-]\w+)*/g;
 /** Returns one item per cause. Messages that differ only in their own host's name or address have the same cause. */
 export function groupFindings(findings: readonly Finding[], cluster: Cluster): readonly Item[] {
   const addresses = new Map(cluster.hosts.map(({ name, connection }) => [name, connection.host]));
-  const groups = Map.groupBy(findings, ({ code, message, hosts, file, line }) => {
+  const unique = new Map(findings.map((finding) => [`${finding.code} ${textOf(finding)}`, finding]));
+  const groups = Map.groupBy(unique.values(), ({ code, message, hosts, file, line }) => {
     const [host] = hosts;
     if (host === undefined || hosts.length > 1) return JSON.stringify([code, message, file, line]);
     return JSON.stringify([
@@ -26,15 +27,18 @@ export function groupFindings(findings: readonly Finding[], cluster: Cluster): r
     ]);
   });
   return [...groups.values()].map((group) => {
-    const [first] = group as [Finding, ...Finding[]];
-    const text = withLocation({ ...NO_LOCATION, ...first });
-    const distinct = group.filter((finding) => withLocation({ ...NO_LOCATION, ...finding }) !== text);
-    const others = [...new Set(distinct.map(hostAndLocation))];
+    const [first, ...rest] = group as [Finding, ...Finding[]];
+    const text = textOf(first);
+    const others = [...new Set(rest.map(hostAndLocation))];
     return {
       code: first.code,
       text: others.length === 0 ? text : `${sentence(text)} The same applies to ${listing(others, others.length)}.`,
     };
   });
+}
+
+function textOf(finding: Finding): string {
+  return withLocation({ ...NO_LOCATION, ...finding });
 }
 
 function hostAndLocation(finding: Finding): string {

@@ -110,7 +110,7 @@ export function fleetOf(change: Change, { guarded = true } = {}): State {
     const join = servers.find((server) => server !== name) ?? '';
     const serviceState = (wanted: Role): ModelService => (role === wanted ? 'runs' : role === null ? 'off' : 'absent');
     const machine = {
-      at: 'up',
+      at: 'up' as const,
       server: serviceState('server'),
       agent: serviceState('agent'),
       guarded,

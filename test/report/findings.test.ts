@@ -64,3 +64,8 @@ test('the first inventory error shows its code and every location', () => {
   );
   expect(markdown).toContain('(messages.md#unknown-role)');
 });
+
+test('an identical message for several hosts is printed once, even if it names one of them', () => {
+  const refusals = ['n1', 'n2'].map((host) => refusal(host, 'n1 is down.'));
+  expect(groupFindings(refusals, clusterOf({}))).toEqual([{ code: 'unreachable', text: 'n1 is down.' }]);
+});

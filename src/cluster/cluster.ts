@@ -1,16 +1,16 @@
 import type { Host } from '../fleet/fleet.js';
-import type { RecordObservation, ServerObservation } from '../plan/observation.js';
-import type { ClusterAction, Step } from '../plan/step.js';
-import { type Kubectl, list, Servers } from './kubectl.js';
-import { type Acquired, acquireLock, type LockOptions } from './lock.js';
+import type { ServerObservation } from '../plan/observation.js';
+import type { Kubectl } from './kubectl.js';
+import { type Acquired, acquireLock } from './lock.js';
 import { observeServer } from './observe.js';
+import type { ClusterOptions, ClusterStep } from './options.js';
+import { record } from './record.js';
+import { Servers } from './servers.js';
 import { type SnapshotResult, saveSnapshot } from './snapshot.js';
-import { executeStep, record } from './steps.js';
+import { executeStep } from './steps.js';
+import { list } from './table.js';
 
 export type { Acquired, ClusterLock } from './lock.js';
-
-/** A step that goes through the API. */
-export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction['action'], 'snapshot'> }>;
 
 /** What a run can do through the API of one cluster, by kubectl on its server hosts. Never throws for their faults. */
 export interface ClusterApi {
@@ -36,18 +36,6 @@ export interface ClusterApi {
   ownNode(through: readonly Host[]): Promise<string | null>;
   /** What the collection exadev.github_runner publishes of its nodes' fitness, as text; null where nothing does. */
   publishedFitness(through: readonly Host[]): Promise<string | null>;
-}
-
-export interface ClusterOptions extends LockOptions {
-  /** What is written down when an apply is complete. */
-  readonly record: RecordObservation;
-  /** Names by which the pod of this runner may be known. */
-  readonly runner: readonly string[];
-  /** Label selector of the pods that may run jobs. */
-  readonly runnerSelector: string;
-  /** The longest wait for jobs, and for any other step. */
-  readonly drainSeconds: number;
-  readonly stepSeconds: number;
 }
 
 /** The API of one cluster. `kubectlOf` gives kubectl on a server host; nothing is contacted before the first call. */

@@ -1,8 +1,10 @@
 import { type Known, known, type NodeObservation } from '../plan/observation.js';
-import type { ClusterOptions } from './cluster.js';
-import { type KubectlCall, list, type Row, type Servers } from './kubectl.js';
+import type { KubectlCall } from './kubectl.js';
 import { minutes } from './lock.js';
 import { CORDON, queryServer } from './observe.js';
+import type { ClusterOptions } from './options.js';
+import type { Servers } from './servers.js';
+import { list, type Row } from './table.js';
 
 const POLL_SECONDS = 5;
 /** An hour's wait for jobs is not given up for the seconds that an election takes. */

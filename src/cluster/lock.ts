@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { type Known, known, unknown, valueOr } from '../plan/observation.js';
-import { create, type KubectlCall, list, type Row, type Servers } from './kubectl.js';
+import { create, type KubectlCall } from './kubectl.js';
+import type { Servers } from './servers.js';
+import { list, type Row } from './table.js';
 
 /** A lock on a cluster that this run holds. */
 export interface ClusterLock {

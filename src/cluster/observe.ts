@@ -7,7 +7,8 @@ import {
   type ServerObservation,
   unknown,
 } from '../plan/observation.js';
-import { type Kubectl, type KubectlResult, type Row, readApiUrl, rowsIn, table } from './kubectl.js';
+import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
+import { type Row, rowsIn, table } from './table.js';
 
 /** Our cordon carries the run that made it, so that nobody else's is ever lifted. */
 export const CORDON = 'fleet-role/cordoned-by';

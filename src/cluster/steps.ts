@@ -1,7 +1,6 @@
 import { type NodeObservation, type ServerObservation, valueOr } from '../plan/observation.js';
-import type { ClusterOptions, ClusterStep } from './cluster.js';
 import { drain, patchNode, uncordon } from './drain.js';
-import { create, type Kubectl, list, Servers } from './kubectl.js';
+import type { Kubectl } from './kubectl.js';
 import {
   ETCD_LABEL,
   MEMBER_ADDRESS,
@@ -12,7 +11,9 @@ import {
   SERVER_ANNOTATIONS,
   SERVER_LABELS,
 } from './observe.js';
-import { WITHOUT_FORMAT_1_KEYS } from './upgrade.js';
+import type { ClusterOptions, ClusterStep } from './options.js';
+import { Servers } from './servers.js';
+import { list } from './table.js';
 
 const POLL_SECONDS = 3;
 /**
@@ -64,22 +65,6 @@ export async function executeStep(context: StepContext, options: ClusterOptions)
     case 'delete-node':
       return servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
   }
-}
-
-const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
-
-/** Writes down that this apply is complete, or forgets the last one. Null when it is done, else why not. */
-export async function record(
-  servers: Servers,
-  isManaged: boolean,
-  { record: applied, run }: ClusterOptions,
-): Promise<string | null> {
-  if (!isManaged) return servers.execute(['delete', ...RECORD, '--ignore-not-found']);
-  const data = { ...WITHOUT_FORMAT_1_KEYS, ...applied, run };
-  const metadata = { name: 'fleet-role', namespace: 'kube-system' };
-  // It may be there; the patch tells.
-  await servers.run([create({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
-  return servers.execute(['patch', ...RECORD, '--type=merge', `--patch=${JSON.stringify({ data })}`]);
 }
 
 /** A merge patch that takes these from a Node. */

@@ -6,14 +6,12 @@ import {
   type ServiceObservation,
   valueOr,
 } from '../plan/observation.js';
-import type { HostAction, Step } from '../plan/step.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
 import { readMetrics } from './metrics.js';
+import type { HostStep, Runtime } from './runtime.js';
 import type { Connection, Connector } from './ssh/connection.js';
 import { systemd } from './systemd/runtime.js';
-
-export type HostStep = Step & HostAction;
 
 /** What a run can do on hosts. Nothing is contacted before the first call. Never throws for a host's fault. */
 export interface Hosts {
@@ -38,26 +36,6 @@ export interface K3sCommands {
   readonly kubectl: readonly string[];
   readonly k3s: readonly string[];
   readonly dataDir: string;
-}
-
-/** A host together with the way to it. */
-export interface Peer {
-  readonly host: Host;
-  readonly connection: Connection;
-}
-
-/** One way in which k3s runs on a host. */
-export interface Runtime {
-  observe(connection: Connection, host: Host): Promise<HostObservation>;
-  executeStep(
-    connection: Connection,
-    host: Host,
-    step: HostStep,
-    seen: ReachedHost,
-    like: Peer | null,
-  ): Promise<string | null>;
-  /** The words that run a command where this service runs, by its name; none: the host itself. */
-  execPrefix(host: Host, service: string): readonly string[];
 }
 
 /** The hosts of a run, each with one connection. `connector` is closed with them. */

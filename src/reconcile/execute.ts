@@ -1,7 +1,7 @@
-import type { ClusterStep } from '../cluster/cluster.js';
 import type { ClusterLock } from '../cluster/lock.js';
+import type { ClusterStep } from '../cluster/options.js';
 import type { Host } from '../fleet/fleet.js';
-import type { HostStep } from '../hosts/hosts.js';
+import type { HostStep } from '../hosts/runtime.js';
 import { Facts } from '../plan/facts.js';
 import { makePlan } from '../plan/make-plan.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';

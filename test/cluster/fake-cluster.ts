@@ -1,6 +1,7 @@
 import { vi } from 'vitest';
-import { type ClusterApi, type ClusterOptions, createClusterApi } from '../../src/cluster/cluster.js';
+import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
 import type { Kubectl, KubectlResult } from '../../src/cluster/kubectl.js';
+import type { ClusterOptions } from '../../src/cluster/options.js';
 import type { Host } from '../../src/fleet/fleet.js';
 import { MemoryCluster } from '../helpers/kubectl.js';
 

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { type Kubectl, kubectlOn, Servers } from '../../src/cluster/kubectl.js';
+import { type Kubectl, kubectlOn } from '../../src/cluster/kubectl.js';
 import { observeServer } from '../../src/cluster/observe.js';
+import { Servers } from '../../src/cluster/servers.js';
 import type { Connection, Result } from '../../src/hosts/ssh/connection.js';
 import { FakeCluster, N1, N2 } from './fake-cluster.js';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { ClusterOptions } from '../../src/cluster/cluster.js';
 import type { Acquired, ClusterLock } from '../../src/cluster/lock.js';
+import type { ClusterOptions } from '../../src/cluster/options.js';
 import { FakeCluster, N1, N2, until } from './fake-cluster.js';
 
 let world: FakeCluster;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { ClusterStep } from '../../src/cluster/cluster.js';
+import type { ClusterStep } from '../../src/cluster/options.js';
 import { FakeCluster, IDENTITY, memberOf, N1, N2, until } from './fake-cluster.js';
 
 let world: FakeCluster;

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type ClusterApi, type ClusterStep, createClusterApi } from '../../src/cluster/cluster.js';
+import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
 import { kubectlOn } from '../../src/cluster/kubectl.js';
+import type { ClusterStep } from '../../src/cluster/options.js';
 import type { Host } from '../../src/fleet/fleet.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { valueOr } from '../../src/plan/observation.js';

@@ -4,12 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { HostConnection, SshOption } from '../../src/fleet/fleet.js';
-import {
-  type Connection,
-  type Connector,
-  type ConnectorOptions,
-  createConnector,
-} from '../../src/hosts/ssh/connection.js';
+import { type Connection, type Connector, createConnector } from '../../src/hosts/ssh/connection.js';
+import type { ConnectorOptions } from '../../src/hosts/ssh/options.js';
 import { readPrivateKeys } from '../../src/hosts/ssh/private-key.js';
 import { frame } from '../../src/hosts/ssh/shell.js';
 import { command, tryCommand, until } from '../helpers/command.js';

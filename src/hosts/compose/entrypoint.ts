@@ -1,5 +1,5 @@
 import { asset } from '../../assets.js';
-import type { Runtime } from '../hosts.js';
+import type { Runtime } from '../runtime.js';
 import { failureOf, quote } from '../scripts.js';
 import { inspectProject, observe } from './observe.js';
 import { OVERRIDE, type Project, projectPreamble, ROLE_MOUNT } from './project.js';

@@ -1,7 +1,7 @@
 import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import { type ReachedHost, type ServiceObservation, valueOr } from '../../plan/observation.js';
-import type { HostStep, Runtime } from '../hosts.js';
+import type { HostStep, Runtime } from '../runtime.js';
 import { failureOf, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
 import { upgradeScript } from '../upgrade/compose.js';
 import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './env.js';

@@ -3,9 +3,10 @@ import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../errors.js';
 import type { HostConnection } from '../../fleet/fleet.js';
-import type { Logger } from '../../log.js';
 import type { Unreachable } from '../../plan/observation.js';
-import { loginFailure, oneLine, type SshLogin, sshArguments, sshLogin, unreachable, writeSshFiles } from './client.js';
+import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.js';
+import { loginFailure, oneLine, unreachable } from './failures.js';
+import type { ConnectorOptions } from './options.js';
 import { type Ended, execute, frame } from './shell.js';
 
 /** What became of one script on one host: always a value, never an exception. */
@@ -24,22 +25,6 @@ export interface Connection {
    * line or is expanded. `stdin` is text without NUL; a missing final newline is added.
    */
   run(script: string, stdin: string, seconds: number): Promise<Result>;
-}
-
-export interface ConnectorOptions {
-  /** The runner's temporary directory; it must exist. */
-  readonly temp: string;
-  /** As `readPrivateKeys` gives them. Empty: the agent, the inventory's key files where allowed, ssh's own defaults. */
-  readonly privateKeys: readonly string[];
-  /** The text of ssh-known-hosts; null means that no host key is known, so that no ssh host is reached. */
-  readonly knownHosts: string | null;
-  /** The user where the inventory names none. */
-  readonly sshUser: string | null;
-  /** Whether `ansible_ssh_private_key_file` counts. Never for an inventory that is not trusted. */
-  readonly useInventoryKeyFiles: boolean;
-  readonly logger: Logger;
-  /** Told the directory of the secret files before it is made, so that it can be removed whatever happens. */
-  readonly onSecretFiles?: (paths: readonly string[]) => void;
 }
 
 export interface Connector {

@@ -1,5 +1,6 @@
 import type { Role } from '../../fleet/fleet.js';
 import type { HostAction } from '../../plan/step.js';
+import { HostError } from './commands.js';
 import {
   deriveConfig,
   filesOf,
@@ -10,7 +11,8 @@ import {
   withJoinUrl,
   withoutServerFlags,
 } from './derive-config.js';
-import { ensureFiles, HostError, JOIN_FILE, type Machine, readFiles, systemctl } from './machine.js';
+import { ensureFiles, readFiles } from './files.js';
+import { JOIN_FILE, type Machine, systemctl } from './machine.js';
 import { parseEnvironment, quoted, type TextFile } from './settings.js';
 
 /** Units that last: a tool may begin with a transient one. */

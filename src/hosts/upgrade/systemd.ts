@@ -1,7 +1,9 @@
 // Upgrades a systemd host from stored format 1. See docs/stored-formats.md.
 
+import { run } from '../systemd/commands.js';
 import { filesOf, valueOfFlag, withJoinUrl } from '../systemd/derive-config.js';
-import { ensureFiles, type Machine, ROLE_DIRECTORY, run, systemctl } from '../systemd/machine.js';
+import { ensureFiles } from '../systemd/files.js';
+import { type Machine, ROLE_DIRECTORY, systemctl } from '../systemd/machine.js';
 import { joinFile, joinFileOf, persistentUnits } from '../systemd/prepare.js';
 import type { TextFile } from '../systemd/settings.js';
 

@@ -11,7 +11,7 @@ import {
   withJoinUrl,
   withoutServerFlags,
 } from '../../../src/hosts/systemd/derive-config.js';
-import { serviceIn } from '../../../src/hosts/systemd/machine.js';
+import { serviceIn } from '../../../src/hosts/systemd/inspect.js';
 import type { TextFile } from '../../../src/hosts/systemd/settings.js';
 import { installScript } from '../../ground/tools/install-script.js';
 import { k3sAnsible, k3sAnsibleOld } from '../../ground/tools/k3s-ansible.js';

@@ -1,0 +1,78 @@
+import { asset } from '../../assets.js';
+import { needsUpgrade, upgrade } from '../upgrade/systemd.js';
+import { HostError, run } from './commands.js';
+import { ensureFiles } from './files.js';
+import { inspectMachine } from './inspect.js';
+import { JOIN_FILE, type Machine, ROLE_DIRECTORY, systemctl, type Unit } from './machine.js';
+import { persistentUnits } from './prepare.js';
+import type { TextFile } from './settings.js';
+
+export const IDENTITY_FILE = `${ROLE_DIRECTORY}/cluster`;
+export const APPLIED_ROLE_FILE = `${ROLE_DIRECTORY}/applied-role`;
+
+export function isGuarded({ properties }: Unit): boolean {
+  return properties.get('ExecCondition')?.includes('fleet-role-is') === true;
+}
+
+export function hasGuards(machine: Machine): boolean {
+  if (needsUpgrade(machine)) return false;
+  return machine.hasOwnGuards || guardsOf(machine).every(({ path, text }) => machine.files.get(path)?.text === text);
+}
+
+/** The guard, and a drop-in for every unit that may start k3s, there already or not: `k3s-` is for all of that beginning. */
+function guardsOf({ units, dataDir }: Machine): readonly TextFile[] {
+  // In a quoted word systemd reads `\` and `"` behind a `\`, and `%` and `$` doubled.
+  const word = dataDir.replace(/[\\"]/g, '\\$&').replace(/[%$]/g, '$&$&');
+  const text = asset('node/systemd/fleet-role.conf').replace('@DATA_DIR@', () => word);
+  const names = [
+    'k3s.service',
+    'k3s-.service',
+    ...units.map(({ unit }) => unit).filter((name) => !/^k3s[-.]/.test(name)),
+  ];
+  return [
+    { path: `${ROLE_DIRECTORY}/fleet-role-is.sh`, mode: '755', text: asset('node/fleet-role-is.sh') },
+    ...names.map((name) => ({ path: `/etc/systemd/system/${name}.d/fleet-role.conf`, mode: '644', text })),
+  ];
+}
+
+/** Upgrades a host that is in an earlier stored format, and returns its state afterwards. */
+export async function upgraded(machine: Machine): Promise<Machine> {
+  if (!needsUpgrade(machine)) return machine;
+  await upgrade(machine, guardsOf(machine));
+  return inspectMachine(machine.connection, machine.host);
+}
+
+export async function installGuards(found: Machine): Promise<void> {
+  const machine = await upgraded(found);
+  if (machine.hasOwnGuards) return;
+  await ensureFiles(machine, guardsOf(machine));
+  // Also where an earlier run died between the two.
+  await run(machine.connection, 'systemctl daemon-reload');
+  const { units } = await inspectMachine(machine.connection, machine.host);
+  const unit = units.find((each) => !isGuarded(each))?.unit;
+  if (unit !== undefined)
+    throw new HostError(
+      `systemd does not heed the guards of ${unit}: look at systemctl cat ${unit} for a drop-in that takes ExecCondition away.`,
+    );
+}
+
+/** The files that fleet-role removes when it stops managing a host. The collection's guards and role file are not among them. */
+export function managedPaths(machine: Machine): readonly string[] {
+  const guards = machine.hasOwnGuards ? [] : [...guardsOf(machine).map(({ path }) => path), machine.roleFile];
+  return [...guards, JOIN_FILE, APPLIED_ROLE_FILE, IDENTITY_FILE];
+}
+
+export async function removeGuards(machine: Machine): Promise<void> {
+  const files = managedPaths(machine).map((path) => ({ path, mode: '600', text: null }));
+  // k3s cannot start while a loaded drop-in calls a missing script, so the drop-ins go first. The reload is
+  // unconditional because an earlier run may have been interrupted just before it.
+  const isDropIn = ({ path }: TextFile): boolean => path.includes('.service.d/');
+  await ensureFiles(machine, files.filter(isDropIn));
+  await run(machine.connection, 'systemctl daemon-reload');
+  await ensureFiles(
+    machine,
+    files.filter((file) => !isDropIn(file)),
+  );
+  const running = persistentUnits(machine).find(({ runs }) => runs !== null);
+  if (running !== undefined) await systemctl(machine, 'enable', running.unit);
+}

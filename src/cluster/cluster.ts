@@ -1,5 +1,6 @@
 import type { Host } from '../fleet/fleet.js';
 import type { ServerObservation } from '../plan/observation.js';
+import type { StepResult } from '../plan/step-result.js';
 import type { Kubectl } from './kubectl.js';
 import { type Acquired, acquireLock } from './lock.js';
 import { observeServer } from './observe.js';
@@ -12,33 +13,33 @@ import { list } from './table.js';
 
 export type { Acquired, ClusterLock } from './lock.js';
 
-/** What a run can do through the API of one cluster, by kubectl on its server hosts. Never throws for their faults. */
+/** One cluster's API, accessed with kubectl on its servers. Remote failures are returned, never thrown. */
 export interface ClusterApi {
-  /** What one server says: identity, members, readiness, Nodes and record, by one remote command. */
+  /** Reads the cluster identity, etcd members, readiness, Nodes and last-applied record in one remote command. */
   observe(server: Host): Promise<ServerObservation>;
   /**
-   * Does one step through the first of `through` that can be connected to. `node` is the node name of its host, null while
-   * nobody knows it; `voters` are the hosts whose members vote. Null when it is done, else why not and the way out.
+   * Executes a step on the first reachable server in `through`. `node` is the node name of the step's host, or null if
+   * it is unknown. `voters` are the hosts with a voting etcd member.
    */
   executeStep(
     through: readonly Host[],
     step: ClusterStep,
     node: string | null,
     voters: readonly Host[],
-  ): Promise<string | null>;
+  ): Promise<StepResult>;
   /** Saves an etcd snapshot on this server, and on no other. */
   snapshot(server: Host, node: string): Promise<SnapshotResult>;
-  /** Writes down that this apply is complete, or, without `isSteered`, forgets the last one. Null when it is done, else why not. */
-  record(through: readonly Host[], isManaged: boolean): Promise<string | null>;
-  /** Takes the lock of the cluster; waits while another run holds it. `through` is asked again each time. */
+  /** Writes the last-applied record, or deletes it if the cluster is no longer managed. */
+  record(through: readonly Host[], isManaged: boolean): Promise<StepResult>;
+  /** Acquires the cluster lock, waiting while another run holds it. `through` is called for every request. */
   acquire(through: () => readonly Host[]): Promise<Acquired>;
-  /** The node that this run's own pod sits on; null when it is on none. */
+  /** The node that runs this runner's pod, or null if no such pod is found. */
   ownNode(through: readonly Host[]): Promise<string | null>;
-  /** What the collection exadev.github_runner publishes of its nodes' fitness, as text; null where nothing does. */
+  /** The fitness JSON that the exadev.github_runner collection publishes, or null if there is none. */
   publishedFitness(through: readonly Host[]): Promise<string | null>;
 }
 
-/** The API of one cluster. `kubectlOf` gives kubectl on a server host; nothing is contacted before the first call. */
+/** No server is contacted until a method is called. */
 export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: ClusterOptions): ClusterApi {
   return {
     observe: (server) => observeServer(kubectlOf(server)),
@@ -59,9 +60,9 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
     },
     async publishedFitness(through) {
       const status = ['configmap', 'fleet-role-status', '--namespace=github-runner-platform', '--ignore-not-found'];
-      const question = { args: ['get', ...status, '--output=jsonpath={.data.status\\.json}'] };
-      const [answer] = await new Servers(() => through.map(kubectlOf)).run([question]);
-      return answer?.kind === 'answered' && answer.text.trim() !== '' ? answer.text : null;
+      const call = { args: ['get', ...status, '--output=jsonpath={.data.status\\.json}'] };
+      const [result] = await new Servers(() => through.map(kubectlOf)).run([call]);
+      return result?.kind === 'answered' && result.text.trim() !== '' ? result.text : null;
     },
   };
 }

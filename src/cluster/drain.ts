@@ -1,4 +1,5 @@
 import { type Known, known, type NodeObservation } from '../plan/observation.js';
+import { failed, OK, type StepResult } from '../plan/step-result.js';
 import type { KubectlCall } from './kubectl.js';
 import { minutes } from './lock.js';
 import { CORDON, queryServer } from './observe.js';
@@ -7,137 +8,141 @@ import type { Servers } from './servers.js';
 import { list, type Row } from './table.js';
 
 const POLL_SECONDS = 5;
-/** An hour's wait for jobs is not given up for the seconds that an election takes. */
-const SILENT_SECONDS = 60;
-/** Time for runners without a job to sign off at GitHub, before they are evicted with everything else. */
-const SIGN_OFF_SECONDS = 60;
+/** A short API outage, such as a leader election, must not abort a long wait for jobs. */
+const API_OUTAGE_SECONDS = 60;
+/** The time that idle runners get to deregister from GitHub before they are evicted. */
+const DEREGISTER_SECONDS = 60;
 
 /**
- * Cordons the node, waits for the jobs on it where that is wanted, and evicts what else runs there. Null when it is done, else why not; our
- * cordon is lifted then. A node that somebody else cordoned stays so.
+ * Cordons the node, optionally waits for its runner jobs, and evicts its pods. After a failure the node is uncordoned,
+ * unless the cordon was not set by fleet-role.
  */
 export async function drain(
   servers: Servers,
   node: string,
   waits: boolean,
   options: ClusterOptions,
-): Promise<string | null> {
-  const seen = await readNode(servers, node);
-  if (seen.kind === 'unknown') return seen.why;
-  if (seen.value === null) return null;
-  const { ready, unschedulable, cordonedBy } = seen.value;
-  const isTheirs = unschedulable && cordonedBy === null;
-  const refused = isTheirs ? null : await cordon(servers, node, options.run);
-  if (refused !== null) return refused;
-  const waited = waits ? await awaitJobs(servers, node, options) : null;
-  const why = waited ?? (await evict(servers, node, ready, options.stepSeconds));
-  if (why === null || isTheirs) return why;
-  const lifted = await cordon(servers, node, null);
-  return lifted === null ? `${why} The node takes jobs again.` : `${why} The node is still cordoned: ${lifted}.`;
+): Promise<StepResult> {
+  const observed = await readNode(servers, node);
+  if (observed.kind === 'unknown') return failed(observed.why);
+  if (observed.value === null) return OK;
+  const { ready, unschedulable, cordonedBy } = observed.value;
+  const hasForeignCordon = unschedulable && cordonedBy === null;
+  const cordoned = hasForeignCordon ? OK : await cordon(servers, node, options.run);
+  if (!cordoned.ok) return cordoned;
+  const waited = waits ? await awaitJobs(servers, node, options) : OK;
+  const drained = waited.ok ? await evict(servers, node, ready, options.stepSeconds) : waited;
+  if (drained.ok || hasForeignCordon) return drained;
+  const uncordoned = await cordon(servers, node, null);
+  const status = uncordoned.ok ? 'The node was uncordoned.' : `The node is still cordoned: ${uncordoned.reason}.`;
+  return failed(`${drained.reason} ${status}`);
 }
 
-/** Lifts our cordon. Null when there is none of ours any more, else why not. */
-export async function uncordon(servers: Servers, node: string): Promise<string | null> {
-  const seen = await readNode(servers, node);
-  if (seen.kind === 'unknown') return seen.why;
-  return seen.value === null || seen.value.cordonedBy === null ? null : cordon(servers, node, null);
+/** Uncordons the node only if fleet-role cordoned it. */
+export async function uncordon(servers: Servers, node: string): Promise<StepResult> {
+  const observed = await readNode(servers, node);
+  if (observed.kind === 'unknown') return failed(observed.why);
+  return observed.value === null || observed.value.cordonedBy === null ? OK : cordon(servers, node, null);
 }
 
-/** The Node; null when the cluster has none of that name. */
+/** The value is null if the Node does not exist. */
 async function readNode(servers: Servers, node: string): Promise<Known<NodeObservation | null>> {
   const { nodes } = await queryServer(servers, ['nodes'], node);
   return nodes.kind === 'unknown' ? nodes : known(nodes.value.get(node) ?? null);
 }
 
-/** Both in one patch: a cordon without the name of its run would look like somebody else's for ever. */
-function cordon(servers: Servers, node: string, run: string | null): Promise<string | null> {
+/** Sets the cordon and its annotation atomically, because fleet-role never removes a cordon without the annotation. */
+function cordon(servers: Servers, node: string, run: string | null): Promise<StepResult> {
   return patchNode(servers, node, {
     metadata: { annotations: { [CORDON]: run } },
     spec: { unschedulable: run === null ? null : true },
   });
 }
 
-/** Changes a Node by a merge patch, in which null takes a field away. Null when it is done, else why not. */
-export function patchNode(servers: Servers, node: string, patch: object): Promise<string | null> {
+/** Applies a JSON merge patch, in which null deletes a field. */
+export function patchNode(servers: Servers, node: string, patch: object): Promise<StepResult> {
   return servers.execute(['patch', 'node', node, '--type=merge', `--patch=${JSON.stringify(patch)}`]);
 }
 
-async function evict(servers: Servers, node: string, ready: boolean, seconds: number): Promise<string | null> {
-  const how = ['--ignore-daemonsets', '--delete-emptydir-data', '--force', `--timeout=${seconds}s`];
-  // kubectl's own limit comes first.
-  const why = await servers.execute(['drain', node, ...how], seconds + 30);
-  if (why === null) return null;
-  const wayOut = ready
+async function evict(servers: Servers, node: string, ready: boolean, seconds: number): Promise<StepResult> {
+  const flags = ['--ignore-daemonsets', '--delete-emptydir-data', '--force', `--timeout=${seconds}s`];
+  // The extra time lets kubectl's own timeout expire first.
+  const result = await servers.execute(['drain', node, ...flags], seconds + 30);
+  if (result.ok) return OK;
+  const advice = ready
     ? ''
-    : ' The Node is not Ready, so it ends none of its pods: bring it up, or set drain: none for this run, which cuts what still runs there.';
-  return `Not everything left ${node}: ${why}.${wayOut}`;
+    : ' The Node is not Ready, so its pods cannot terminate. Bring the node back, or set drain: none for this run, which interrupts anything still running on it.';
+  return failed(`Could not evict all pods from ${node}: ${result.reason}.${advice}`);
 }
 
 /**
- * Waits until no job runs on the node. A runner that waits for one is not evicted but deleted, as its scale set itself does
- * it: it signs off at GitHub first, which is refused while it has a job, so that none is cut that came in between.
+ * Waits until the node has no runner jobs. Idle runners are deleted instead of evicted, as their scale set would do. A
+ * deleted runner first deregisters, which GitHub refuses while it has a job, so a newly assigned job is not
+ * interrupted.
  */
-async function awaitJobs(servers: Servers, node: string, options: ClusterOptions): Promise<string | null> {
+async function awaitJobs(servers: Servers, node: string, options: ClusterOptions): Promise<StepResult> {
   const { clock, drainSeconds } = options;
-  const began = clock();
+  const startedAt = clock();
   const since = (time: number): number => (clock() - time) / 1000;
-  let answered = began;
-  let lastJob = began;
+  let lastResponse = startedAt;
+  let lastJob = startedAt;
   for (;;) {
-    const runners = await lookAtRunners(servers, node, options.runnerSelector);
+    const runners = await observeRunners(servers, node, options.runnerSelector);
     if (runners.kind === 'known') {
       const { pods, jobs, idle } = runners.value;
-      answered = clock();
-      if (jobs > 0) lastJob = answered;
-      if (pods === 0 || since(lastJob) >= SIGN_OFF_SECONDS) return null;
-      const what = `${jobs} ${jobs === 1 ? 'job' : 'jobs'}`;
-      if (jobs > 0 && since(began) >= drainSeconds) {
-        return `${what} still ran on ${node} after ${minutes(drainSeconds)} (input drain-timeout). Run this again when they have ended.`;
+      lastResponse = clock();
+      if (jobs > 0) lastJob = lastResponse;
+      if (pods === 0 || since(lastJob) >= DEREGISTER_SECONDS) return OK;
+      const jobCount = `${jobs} runner ${jobs === 1 ? 'job' : 'jobs'}`;
+      if (jobs > 0 && since(startedAt) >= drainSeconds) {
+        return failed(
+          `${node} still had ${jobCount} after ${minutes(drainSeconds)}. Retry when the node is idle, or increase drain-timeout.`,
+        );
       }
-      if (jobs > 0) options.progress(`waits for ${what} on ${node}, ${minutes(since(began))}`);
+      if (jobs > 0) options.progress(`Waiting for ${jobCount} on ${node} (${minutes(since(startedAt))}).`);
       if (idle.length > 0) await servers.run(idle);
-    } else if (since(answered) >= SILENT_SECONDS) {
-      return `Nobody can tell whether jobs run on ${node}: ${runners.why}.`;
+    } else if (since(lastResponse) >= API_OUTAGE_SECONDS) {
+      return failed(`Could not check for runner jobs on ${node}: ${runners.why}.`);
     }
-    if (options.signal.aborted) return 'The run was cancelled while it waited for jobs.';
+    if (options.signal.aborted) return failed('The run was cancelled while waiting for runner jobs.');
     await options.sleep(POLL_SECONDS * 1000);
   }
 }
 
 interface Runners {
-  /** Runner pods that have not ended. */
+  /** Runner pods that have not terminated. */
   readonly pods: number;
-  /** Those that run a job, or of which the cluster cannot tell. */
+  /** Runners that have a job or whose status is unknown. */
   readonly jobs: number;
-  /** What lets those go that are signed on and have no job. */
+  /** The calls that delete registered runners without a job. */
   readonly idle: readonly KubectlCall[];
 }
 
 const POD_FIELDS = ['.metadata.namespace', '.metadata.name'];
-/** The EphemeralRunner of a scale set has the name of its pod. Older releases write no jobId. */
+/** An EphemeralRunner has the same name as its pod. Older Actions Runner Controller releases do not set jobId. */
 const RUNNERS = 'ephemeralrunners.actions.github.com';
 const JOB_FIELDS = ['.status.jobId', '.status.jobRequestId'];
 const RUNNER_FIELDS = [...POD_FIELDS, '.status.runnerId', ...JOB_FIELDS];
 
-async function lookAtRunners(servers: Servers, node: string, selector: string): Promise<Known<Runners>> {
-  const here = `--field-selector=spec.nodeName=${node},status.phase!=Succeeded,status.phase!=Failed`;
-  const pods = await list(servers, ['pods', '--all-namespaces', here, `--selector=${selector}`], POD_FIELDS);
+async function observeRunners(servers: Servers, node: string, selector: string): Promise<Known<Runners>> {
+  const activeOnNode = `--field-selector=spec.nodeName=${node},status.phase!=Succeeded,status.phase!=Failed`;
+  const pods = await list(servers, ['pods', '--all-namespaces', activeOnNode, `--selector=${selector}`], POD_FIELDS);
   if (pods.kind === 'unknown') return pods;
   const runners = pods.value.length === 0 ? null : await list(servers, [RUNNERS, '--all-namespaces'], RUNNER_FIELDS);
   const keyOf = (row: Row): string => POD_FIELDS.map((field) => row.get(field)).join('/');
-  // Where there are no scale sets nobody can tell, and every runner counts as busy.
+  // Without an EphemeralRunner the status is unknown, so the pod counts as busy.
   const rows = new Map(runners?.kind === 'known' ? runners.value.map((row) => [keyOf(row), row]) : []);
   const jobless = pods.value.flatMap((pod) => rows.get(keyOf(pod)) ?? []).filter((row) => !hasJob(row));
   const idle = jobless.filter((row) => row.get('.status.runnerId'));
-  return known({ pods: pods.value.length, jobs: pods.value.length - jobless.length, idle: idle.map(signOff) });
+  return known({ pods: pods.value.length, jobs: pods.value.length - jobless.length, idle: idle.map(deleteRunner) });
 }
 
 function hasJob(runner: Row): boolean {
   return JOB_FIELDS.some((field) => runner.get(field));
 }
 
-function signOff(runner: Row): KubectlCall {
+function deleteRunner(runner: Row): KubectlCall {
   const [namespace, name = ''] = POD_FIELDS.map((field) => runner.get(field));
-  const how = [`--namespace=${namespace}`, '--ignore-not-found', '--wait=false'];
-  return { args: ['delete', RUNNERS, name, ...how] };
+  const flags = [`--namespace=${namespace}`, '--ignore-not-found', '--wait=false'];
+  return { args: ['delete', RUNNERS, name, ...flags] };
 }

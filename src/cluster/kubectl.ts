@@ -4,40 +4,40 @@ import type { K3sCommands } from '../hosts/hosts.js';
 import type { Connection, Result } from '../hosts/ssh/connection.js';
 import { type Known, known, unknown, valueOr } from '../plan/observation.js';
 
-/** One call of kubectl. No word may hold a line break. */
+/** One kubectl invocation. No argument may contain a line break. */
 export interface KubectlCall {
-  /** Its arguments. `etcd-snapshot …` is a command of k3s itself and goes there. */
+  /** Arguments that start with `etcd-snapshot` are passed to k3s instead of kubectl. */
   readonly args: readonly string[];
-  /** One line for its standard input (`create -f -`); "" for nothing. */
+  /** One line of standard input, as for `create -f -`. */
   readonly input?: string;
   /** k3s serves this path to the administrator only on a loopback address. */
   readonly needsLoopback?: boolean;
 }
 
 /**
- * `refused`: kubectl said no, by itself or because its API does not answer; `unreachable`: nobody could be asked;
- * `timed-out`: it may be done all the same.
+ * - `refused`: kubectl failed, possibly because the API server is down.
+ * - `unreachable`: no server could be reached.
+ * - `timed-out`: the call may still have taken effect.
  */
 export type KubectlResult =
   | { readonly kind: 'answered'; readonly text: string }
   | { readonly kind: 'refused' | 'unreachable' | 'timed-out'; readonly why: string };
 
-/** kubectl on one server host: it asks the API of that server. */
+/** kubectl on one server, connected to that server's own API. */
 export interface Kubectl {
   /** The host's inventory name. */
   readonly host: string;
-  /** Asks one question after the other, by one remote command that takes at most `seconds`. */
-  run(questions: readonly KubectlCall[], seconds?: number): Promise<readonly KubectlResult[]>;
+  /** Runs the calls in order, in one remote command that takes at most `seconds`. */
+  run(calls: readonly KubectlCall[], seconds?: number): Promise<readonly KubectlResult[]>;
 }
 
-/** Bounds a remote command of a few short questions. */
-const ASK_SECONDS = 45;
-/** Bounds each request by itself too, so that one that hangs leaves time for another server. */
+const DEFAULT_TIMEOUT_SECONDS = 45;
+/** Limits each request as well, so that a hung request leaves time to try another server. */
 const REQUEST_TIMEOUT = '--request-timeout=10s';
 
 /**
- * Input: the line that ends each answer, and for each question the number of its words, the words, and what it reads.
- * Words are data here: no shell ever reads them as a command. Of what kubectl complains its log lines are left out.
+ * Reads a delimiter line and then, for each call, the argument count, the arguments and one line of input. The shell
+ * never evaluates the arguments. kubectl's log lines are filtered out of its error output.
  */
 const SCRIPT = `
 IFS= read -r mark
@@ -60,9 +60,9 @@ rm -f "$errors"
 export function kubectlOn(host: string, connection: Connection, { kubectl, k3s, dataDir }: K3sCommands): Kubectl {
   return withLoopbackRetry({
     host,
-    async run(questions, seconds = ASK_SECONDS) {
+    async run(calls, seconds = DEFAULT_TIMEOUT_SECONDS) {
       const mark = randomUUID();
-      const lines = questions.flatMap(({ args, input = '' }) => {
+      const lines = calls.flatMap(({ args, input = '' }) => {
         // k3s stops parsing flags at the first positional argument.
         const command =
           args[0] === 'etcd-snapshot'
@@ -70,10 +70,10 @@ export function kubectlOn(host: string, connection: Connection, { kubectl, k3s, 
             : [...kubectl, ...args, REQUEST_TIMEOUT];
         return [String(command.length), ...command, input];
       });
-      if (lines.some((line) => /[\n\0]/.test(line))) throw new Error(`a line break in a call of kubectl: ${lines}`);
+      if (lines.some((line) => /[\n\0]/.test(line))) throw new Error(`A kubectl call contains a line break: ${lines}`);
       const result = await connection.run(SCRIPT, `${[mark, ...lines].join('\n')}\n`, seconds);
-      const answers = result.kind === 'done' ? answersIn(result.stdout, mark, host) : [];
-      return questions.map((_, index) => answers[index] ?? withoutAnswer(host, result));
+      const results = result.kind === 'done' ? parseResults(result.stdout, mark, host) : [];
+      return calls.map((_, index) => results[index] ?? scriptFailure(host, result));
     },
   });
 }
@@ -90,12 +90,12 @@ function withLoopbackRetry(server: Kubectl): Kubectl {
   };
   return {
     host: server.host,
-    async run(questions, seconds) {
-      const answers = await server.run(questions, seconds);
+    async run(calls, seconds) {
+      const results = await server.run(calls, seconds);
       return Promise.all(
-        answers.map(async (answer, index) => {
-          const question = questions[index];
-          return answer.kind === 'refused' && question?.needsLoopback ? ((await retry(question)) ?? answer) : answer;
+        results.map(async (result, index) => {
+          const call = calls[index];
+          return result.kind === 'refused' && call?.needsLoopback ? ((await retry(call)) ?? result) : result;
         }),
       );
     },
@@ -105,38 +105,41 @@ function withLoopbackRetry(server: Kubectl): Kubectl {
 /** The API URL in the server's admin kubeconfig. No request is sent, so an unknown result means that kubectl is unusable. */
 export async function readApiUrl(server: Kubectl): Promise<Known<string>> {
   const args = ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}'];
-  const [answer] = await server.run([{ args }]);
-  if (answer?.kind !== 'answered') return unknown(answer?.why ?? `${server.host}: kubectl did not run`);
-  const url = answer.text.trim();
+  const [result] = await server.run([{ args }]);
+  if (result?.kind !== 'answered') return unknown(result?.why ?? `${server.host}: kubectl did not run`);
+  const url = result.text.trim();
   return parseJoinUrl(url) === null ? unknown(`${server.host}: the kubeconfig names no https server`) : known(url);
 }
 
-/** The answers in what the script printed, as far as they are there. */
-function answersIn(stdout: string, mark: string, host: string): readonly KubectlResult[] {
+/** Returns fewer results than calls if the output is incomplete. */
+function parseResults(stdout: string, mark: string, host: string): readonly KubectlResult[] {
   const each = new RegExp(`([^]*?)\\n${mark} (\\d+) (.*)\\n`, 'g');
-  return [...stdout.matchAll(each)].map(([, text = '', status, said = '']) =>
+  return [...stdout.matchAll(each)].map(([, text = '', status, stderr = '']) =>
     status === '0'
       ? { kind: 'answered', text }
-      : failed('refused', `${host}: ${said.trim() || `exit status ${status}`}`),
+      : callFailure('refused', `${host}: ${stderr.trim() || `exit status ${status}`}`),
   );
 }
 
-/** What the end of the whole script says about a question that has no answer. */
-function withoutAnswer(host: string, result: Result): KubectlResult {
-  if (result.kind === 'unreachable') return failed('unreachable', result.message);
+/** The result of a call for which the script printed nothing. */
+function scriptFailure(host: string, result: Result): KubectlResult {
+  if (result.kind === 'unreachable') return callFailure('unreachable', result.message);
   if (result.kind === 'timed-out') {
-    return failed('timed-out', `${host}: kubectl gave no answer within ${result.seconds} seconds`);
+    return callFailure('timed-out', `${host}: kubectl timed out after ${result.seconds} seconds`);
   }
-  return failed('refused', `${host}: ${(result.kind === 'exited' && result.stderr.trim()) || 'kubectl did not run'}`);
+  return callFailure(
+    'refused',
+    `${host}: ${(result.kind === 'exited' && result.stderr.trim()) || 'kubectl did not run'}`,
+  );
 }
 
-function failed(kind: 'refused' | 'unreachable' | 'timed-out', why: string): KubectlResult {
-  // What a program says is data: one line, bounded, without control characters.
+function callFailure(kind: 'refused' | 'unreachable' | 'timed-out', why: string): KubectlResult {
+  // Remote output is untrusted, so it is reduced to one short line without control characters.
   return { kind, why: why.replace(/\p{Cc}+/gu, ' ').slice(0, 400) };
 }
 
-/** Makes an object; `apiVersion` and `kind` are in it. */
+/** `object` must include `apiVersion` and `kind`. */
 export function create(object: object): KubectlCall {
-  // Unless told not to, kubectl fetches the API's whole schema first.
+  // With validation, kubectl would download the whole API schema first.
   return { args: ['create', '--filename=-', '--validate=false'], input: JSON.stringify(object) };
 }

@@ -1,59 +1,60 @@
 import { randomUUID } from 'node:crypto';
 import { type Known, known, unknown, valueOr } from '../plan/observation.js';
+import { failed, OK, type StepResult } from '../plan/step-result.js';
 import { create, type KubectlCall } from './kubectl.js';
 import type { Servers } from './servers.js';
 import { list, type Row } from './table.js';
 
 /** A lock on a cluster that this run holds. */
 export interface ClusterLock {
-  /** Why this run may do nothing further; null while the lock is held, which the API has just confirmed. */
-  lost(): Promise<string | null>;
-  /** Null when it is released, or was not ours any more; else why not. It then ends by itself within a minute. */
-  release(): Promise<string | null>;
+  /** Confirms with the API that the lock is still held. After a failure, the run must make no more changes. */
+  verify(): Promise<StepResult>;
+  /** Also succeeds if the lock was already lost. After a failure, the lock expires within a minute. */
+  release(): Promise<StepResult>;
 }
 
 export type Acquired =
   | { readonly kind: 'held'; readonly lock: ClusterLock }
-  /** Somebody else holds it; the message names them. */
+  /** The lock has another holder, which the message names. */
   | { readonly kind: 'busy'; readonly message: string }
-  /** No API answers to take it from. */
+  /** The Lease could not be read or written. */
   | { readonly kind: 'no-lock'; readonly message: string }
   | { readonly kind: 'cancelled' };
 
 export interface LockOptions {
-  /** Names the run for people: its URL, with the attempt. */
+  /** The run's URL, including the attempt. */
   readonly run: string;
-  /** The longest wait for another holder. */
+  /** How long to wait for another holder to release the lock. */
   readonly lockSeconds: number;
   /** Milliseconds since 1970. */
   readonly clock: () => number;
-  /** Ends early once `signal` is aborted. */
+  /** Returns early when `signal` is aborted. */
   readonly sleep: (milliseconds: number) => Promise<void>;
   readonly signal: AbortSignal;
-  /** Told what is waited for, each time that this changes. */
+  /** Receives a sentence that describes the current wait. */
   readonly progress: (text: string) => void;
 }
 
-/** Ours: no two runs of fleet-role change one cluster at the same time. */
-const OURS = 'fleet-role';
+/** Prevents two fleet-role runs from changing a cluster at the same time. */
+const OWN_LEASE = 'fleet-role';
 /**
- * The Lease under which the collection exadev.github_runner changes nodes by itself (its regrading, its role controller,
- * restarts by its playbooks): while somebody else holds it, they leave all nodes alone.
+ * The exadev.github_runner collection holds this Lease for regrading, its role controller and playbook restarts. It
+ * changes no node while the Lease has another holder.
  */
-const COLLECTION = 'fleet-regrade';
-/** The collection's namespace: where it is, the Lease is needed though nobody has made it yet. */
+const COLLECTION_LEASE = 'fleet-regrade';
+/** If this namespace exists, the collection's Lease is required even if it has not been created yet. */
 const COLLECTION_NAMESPACE = 'github-runner-platform';
 
-/** A Lease is its holder's for so long after its last change. */
+/** A Lease expires this long after its last update. */
 const LEASE_SECONDS = 60;
 const RENEW_SECONDS = 15;
-/** A run does nothing while the API is silent, and no longer waits for it then. */
+/** A run pauses during an API outage, and gives up after this long. */
 const LOST_SECONDS = 300;
 const POLL_SECONDS = 5;
-/** An election of etcd's leader takes less; an API that is silent for longer is none to take a lock from. */
-const SILENT_SECONDS = 30;
-/** Less than the time between two renewals, so that one server that hangs does not cost the lock. */
-const ASK_SECONDS = 12;
+/** How long acquisition tolerates API errors. An etcd leader election takes less time. */
+const API_OUTAGE_SECONDS = 30;
+/** Shorter than the renewal interval, so that one hung server cannot make the lock expire. */
+const REQUEST_SECONDS = 12;
 
 const FIELDS = [
   '.metadata.name',
@@ -64,53 +65,52 @@ const FIELDS = [
 
 interface Lease {
   readonly name: string;
-  /** "": there is none yet. */
+  /** Empty if the Lease does not exist yet. */
   readonly version: string;
-  /** "": nobody. */
+  /** Empty if the Lease is free. */
   readonly holder: string;
   readonly seconds: number;
 }
 
 /**
- * Takes the lock of a cluster: at once where it is free, else as soon as it is released, or nothing was heard of its
- * holder for as long as a Lease lasts. Time is told by our own waiting: no clock of another machine matters, and none
- * that is set meanwhile.
+ * Acquires the cluster lock as soon as it is free or has gone unrenewed for a full Lease duration. Expiry is measured
+ * by adding up this run's own waits, so clock skew and clock adjustments have no effect.
  */
 export async function acquireLock(servers: Servers, options: LockOptions): Promise<Acquired> {
   const { clock, signal } = options;
   const holder = `${options.run} ${randomUUID()}`;
   const firstSeen = new Map<string, number>();
   let waited = 0;
-  let silentSince: number | null = null;
+  let failingSince: number | null = null;
   for (;;) {
     const leases = await readLeases(servers);
     if (signal.aborted) return { kind: 'cancelled' };
-    let silent = leases.kind === 'unknown' ? leases.why : null;
-    const seen = valueOr(leases, []);
-    // Each change gives a Lease another version.
-    for (const { version } of seen) firstSeen.set(version, firstSeen.get(version) ?? waited);
-    const other = seen.find(({ holder: theirs, version, seconds }) => {
-      return theirs !== '' && waited - (firstSeen.get(version) ?? waited) < seconds;
+    let request = leases.kind === 'unknown' ? failed(leases.why) : OK;
+    const current = valueOr(leases, []);
+    // Every renewal changes the resourceVersion.
+    for (const { version } of current) firstSeen.set(version, firstSeen.get(version) ?? waited);
+    const other = current.find(({ holder: currentHolder, version, seconds }) => {
+      return currentHolder !== '' && waited - (firstSeen.get(version) ?? waited) < seconds;
     });
     if (other !== undefined) {
-      const who = `${runOf(other.holder)} (Lease kube-system/${other.name})`;
+      const owner = `${runOf(other.holder)} (Lease kube-system/${other.name})`;
       if (waited >= options.lockSeconds) {
-        const message = `The cluster is being changed by ${who}. This run waited ${minutes(waited)} for it; run it again when that one has ended.`;
+        const message = `The cluster is locked by ${owner}. This run waited ${minutes(waited)}. Retry when the lock is released.`;
         return { kind: 'busy', message };
       }
-      options.progress(`waits for ${who} to end, ${minutes(waited)}`);
+      options.progress(`Waiting for ${owner} to release the lock (${minutes(waited)}).`);
     } else if (leases.kind === 'known') {
       const takenAt = clock();
-      silent = await write(servers, leases.value, heldBy(holder, takenAt));
-      // Whatever was answered, only what the API has now counts.
+      request = await write(servers, leases.value, heldBy(holder, takenAt));
+      // A write can succeed even though its response is lost, so read the Leases back.
       const now = await readLeases(servers);
       const isOurs = now.kind === 'known' && now.value.every((lease) => lease.holder === holder);
       if (isOurs && !signal.aborted) return { kind: 'held', lock: hold(servers, holder, takenAt, options) };
       await release(servers, holder);
     }
-    silentSince = silent === null ? null : (silentSince ?? waited);
-    if (silentSince !== null && waited - silentSince >= SILENT_SECONDS) {
-      const message = `The lock of the cluster (Lease kube-system/${OURS}) cannot be taken: ${silent}. Nothing is changed without it; see to it that the API of a server answers.`;
+    failingSince = request.ok ? null : (failingSince ?? waited);
+    if (!request.ok && failingSince !== null && waited - failingSince >= API_OUTAGE_SECONDS) {
+      const message = `Could not acquire the cluster lock (Lease kube-system/${OWN_LEASE}): ${request.reason}. Check that the Kubernetes API responds on at least one server, then retry.`;
       return { kind: 'no-lock', message };
     }
     await options.sleep(POLL_SECONDS * 1000);
@@ -118,82 +118,81 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
   }
 }
 
-/** The lock, renewed until it is released or lost. `renewedAt`: our clock before it was taken. */
+/** Renews the lock until it is released or lost. `renewedAt` is the local time just before it was acquired. */
 function hold(servers: Servers, holder: string, renewedAt: number, { clock, sleep, signal }: LockOptions): ClusterLock {
-  let lost: string | null = null;
-  let looking: Promise<boolean> | null = null;
+  let lostReason: string | null = null;
+  let pendingCheck: Promise<boolean> | null = null;
 
-  /** Whether the Leases are ours, renewed where that is due; false as well while nobody can tell. */
-  const look = async (): Promise<boolean> => {
+  /** Whether this run holds the Leases, which are renewed if due. False if their state is unknown. */
+  const checkAndRenew = async (): Promise<boolean> => {
     const now = clock();
     const leases = await readLeases(servers);
     const taken = valueOr(leases, []).find((lease) => lease.holder !== holder);
     if (taken !== undefined) {
-      const who = taken.holder === '' ? 'somebody released it' : `${runOf(taken.holder)} took it`;
-      lost ??= `The lock of the cluster (Lease kube-system/${taken.name}) is lost: ${who}.`;
+      const cause = taken.holder === '' ? 'another client released it' : `${runOf(taken.holder)} acquired it`;
+      lostReason ??= `The cluster lock (Lease kube-system/${taken.name}) was lost: ${cause}.`;
     }
-    if (lost !== null) return false;
+    if (lostReason !== null) return false;
     if (leases.kind === 'known' && now - renewedAt < RENEW_SECONDS * 1000) return true;
-    // Nobody else has taken it while it is as we have left it, however long that is ago.
-    if (leases.kind === 'known' && (await write(servers, leases.value, heldBy(holder, now))) === null) {
+    // An expired Lease is safe to renew as long as it still names this run.
+    if (leases.kind === 'known' && (await write(servers, leases.value, heldBy(holder, now))).ok) {
       renewedAt = now;
       return true;
     }
     if (now - renewedAt > LOST_SECONDS * 1000) {
-      lost = `The API of the cluster has not answered for ${minutes(LOST_SECONDS)}, and nothing is changed without it.`;
+      lostReason = `The Kubernetes API has not responded for ${minutes(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
     }
     return false;
   };
-  /** Several hosts are worked on at the same time: one look serves all that ask meanwhile. */
+  /** Concurrent steps share one check. */
   const confirm = (): Promise<boolean> => {
-    looking ??= look().finally(() => {
-      looking = null;
+    pendingCheck ??= checkAndRenew().finally(() => {
+      pendingCheck = null;
     });
-    return looking;
+    return pendingCheck;
   };
-  // It goes on when the run is cancelled, until the release.
+  // Renewal continues after a cancellation, until the lock is released.
   const timer = setInterval(() => {
     if (clock() - renewedAt >= RENEW_SECONDS * 1000) void confirm();
   }, POLL_SECONDS * 1000).unref();
 
   return {
-    async lost() {
+    async verify() {
       for (;;) {
-        if (await confirm()) return null;
-        if (lost !== null) return lost;
-        if (signal.aborted) return 'The run was cancelled.';
-        // The API may be silent for as long as an election takes, or a restart.
+        if (await confirm()) return OK;
+        if (lostReason !== null) return failed(lostReason);
+        if (signal.aborted) return failed('The run was cancelled.');
+        // The API may be unavailable during a leader election or a restart.
         await sleep(POLL_SECONDS * 1000);
       }
     },
     async release() {
       clearInterval(timer);
-      await looking;
+      await pendingCheck;
       return release(servers, holder);
     },
   };
 }
 
-/** Takes our name off. Null when it is nowhere any more, else why not. */
-async function release(servers: Servers, holder: string): Promise<string | null> {
+async function release(servers: Servers, holder: string): Promise<StepResult> {
   const leases = await readLeases(servers);
-  if (leases.kind === 'unknown') return leases.why;
+  if (leases.kind === 'unknown') return failed(leases.why);
   const ours = leases.value.filter((lease) => lease.holder === holder);
-  return ours.length === 0 ? null : write(servers, ours, { holderIdentity: null });
+  return ours.length === 0 ? OK : write(servers, ours, { holderIdentity: null });
 }
 
 /** The Leases that make up the lock of this cluster. */
 async function readLeases(servers: Servers): Promise<Known<readonly Lease[]>> {
-  const names = [OURS, COLLECTION].map((name) => `leases.coordination.k8s.io/${name}`);
+  const names = [OWN_LEASE, COLLECTION_LEASE].map((name) => `leases.coordination.k8s.io/${name}`);
   const namespaces = ['kube-system', COLLECTION_NAMESPACE].map((name) => `namespaces/${name}`);
-  const what = [...namespaces, ...names, '--namespace=kube-system', '--ignore-not-found'];
-  const rows = await list(servers, what, FIELDS, ASK_SECONDS);
+  const args = [...namespaces, ...names, '--namespace=kube-system', '--ignore-not-found'];
+  const rows = await list(servers, args, FIELDS, REQUEST_SECONDS);
   if (rows.kind === 'unknown') return rows;
   const find = (name: string): Row | undefined => rows.value.find((row) => row.get('.metadata.name') === name);
-  if (find('kube-system') === undefined) return unknown('the API does not know the namespace kube-system');
-  const isThere = find(COLLECTION) !== undefined || find(COLLECTION_NAMESPACE) !== undefined;
+  if (find('kube-system') === undefined) return unknown('the API did not return the kube-system namespace');
+  const usesCollection = find(COLLECTION_LEASE) !== undefined || find(COLLECTION_NAMESPACE) !== undefined;
   return known(
-    (isThere ? [OURS, COLLECTION] : [OURS]).map((name) => ({
+    (usesCollection ? [OWN_LEASE, COLLECTION_LEASE] : [OWN_LEASE]).map((name) => ({
       name,
       version: find(name)?.get('.metadata.resourceVersion') ?? '',
       holder: find(name)?.get('.spec.holderIdentity') ?? '',
@@ -202,29 +201,27 @@ async function readLeases(servers: Servers): Promise<Known<readonly Lease[]>> {
   );
 }
 
-/**
- * Writes into the spec of each Lease that is still as it was read: of two that try only one can. Null when it is written,
- * else why not.
- */
-async function write(servers: Servers, leases: readonly Lease[], spec: object): Promise<string | null> {
-  const questions = leases.map((lease): KubectlCall => {
+/** Updates each Lease only if it is unchanged since it was read, so only one of two competing runs succeeds. */
+async function write(servers: Servers, leases: readonly Lease[], spec: object): Promise<StepResult> {
+  const calls = leases.map((lease): KubectlCall => {
     const metadata = { name: lease.name, namespace: 'kube-system' };
     if (lease.version === '') return create({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
     const patch = JSON.stringify({ metadata: { resourceVersion: lease.version }, spec });
-    const what = ['leases.coordination.k8s.io', lease.name, '--namespace=kube-system'];
-    return { args: ['patch', ...what, '--type=merge', `--patch=${patch}`] };
+    const args = ['leases.coordination.k8s.io', lease.name, '--namespace=kube-system'];
+    return { args: ['patch', ...args, '--type=merge', `--patch=${patch}`] };
   });
-  const answers = await servers.run(questions, ASK_SECONDS);
-  return answers.find((answer) => answer.kind !== 'answered')?.why ?? null;
+  const results = await servers.run(calls, REQUEST_SECONDS);
+  const failure = results.find((result) => result.kind !== 'answered');
+  return failure === undefined ? OK : failed(failure.why);
 }
 
 function heldBy(holder: string, now: number): object {
-  // Kubernetes takes this time with microseconds only.
+  // Kubernetes requires microsecond precision in this field.
   const renewTime = new Date(now).toISOString().replace(/Z$/, '000Z');
   return { holderIdentity: holder, leaseDurationSeconds: LEASE_SECONDS, renewTime };
 }
 
-/** The run in a holder that fleet-role wrote; anybody else's name as it is. */
+/** Strips the UUID that fleet-role appends to its holder identity. */
 function runOf(holder: string): string {
   return holder.replace(/ [0-9a-f-]{36}$/, '');
 }

@@ -10,7 +10,7 @@ import {
 import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
 import { type Row, rowsIn, table } from './table.js';
 
-/** Our cordon carries the run that made it, so that nobody else's is ever lifted. */
+/** Names the run that cordoned a node. fleet-role never removes a cordon that lacks this annotation. */
 export const CORDON = 'fleet-role/cordoned-by';
 
 const PREFIX = 'etcd.k3s.cattle.io/';
@@ -18,12 +18,12 @@ const PREFIX = 'etcd.k3s.cattle.io/';
 export const ETCD_LABEL = 'node-role.kubernetes.io/etcd';
 export const MEMBER_NAME = `${PREFIX}node-name`;
 export const MEMBER_ADDRESS = `${PREFIX}node-address`;
-/** "true" asks k3s to take the member out. */
+/** The value "true" makes k3s remove the etcd member. */
 export const REMOVE = `${PREFIX}remove`;
-/** The member that was taken out last; while it is there, k3s swallows the next request. */
+/** Names the last removed member. While it is set, k3s ignores the next removal request. */
 export const REMOVED = `${PREFIX}removed-node-name`;
 
-/** What k3s leaves on the Node of a server that became an agent. */
+/** The metadata that k3s leaves on the Node of a demoted server. */
 export const SERVER_LABELS = ['node-role.kubernetes.io/control-plane', ETCD_LABEL, 'node-role.kubernetes.io/master'];
 export const SERVER_ANNOTATIONS = [
   REMOVE,
@@ -39,7 +39,7 @@ const label = (name: string): string => `.metadata.labels.${name.replaceAll('.',
 const annotation = (name: string): string => `.metadata.annotations.${name.replaceAll('.', '\\.')}`;
 const condition = (type: string): string => `.status.conditions[?(@.type=="${type}")].status`;
 
-const TRACES = [...SERVER_LABELS.map(label), ...SERVER_ANNOTATIONS.map(annotation)];
+const SERVER_FIELDS = [...SERVER_LABELS.map(label), ...SERVER_ANNOTATIONS.map(annotation)];
 const NODE_FIELDS = [
   '.metadata.name',
   '.spec.unschedulable',
@@ -47,15 +47,15 @@ const NODE_FIELDS = [
   condition('Ready'),
   condition('EtcdIsVoter'),
   annotation(CORDON),
-  ...TRACES,
+  ...SERVER_FIELDS,
 ];
 const OBJECT_FIELDS = ['.kind', '.metadata.uid', '.data.commit', '.data.repository'];
 
-/** In this order: a member that is listed after its removal is no longer asked for was not removed. */
-const QUESTIONS = {
+/** Nodes are read before members: a member that is listed after its removal request was cleared was not removed. */
+const QUERIES = {
   nodes: ['get', 'nodes', table(NODE_FIELDS)],
   members: ['get', '--raw', '/db/info'],
-  // A record that is not there is left out; the namespace beside it proves that it was Kubernetes that said so.
+  // A missing ConfigMap prints nothing. The namespace proves that the query itself worked.
   objects: [
     'get',
     'namespaces/kube-system',
@@ -66,44 +66,42 @@ const QUESTIONS = {
   ],
   ready: ['get', '--raw', '/readyz'],
 } as const;
-type Topic = keyof typeof QUESTIONS;
-const ALL = Object.keys(QUESTIONS) as readonly Topic[];
-/** Each of the questions may need two requests. */
-const LOOK_SECONDS = 90;
+type Topic = keyof typeof QUERIES;
+const ALL = Object.keys(QUERIES) as readonly Topic[];
+/** Each query may need two requests. */
+const OBSERVE_SECONDS = 90;
 
-/**
- * What a server says, by one remote command. A wait asks for the topics that it needs, and for one Node alone: the rest is
- * unknown then.
- */
+/** Queries a server in one remote command. Topics that are omitted are unknown. `node` selects a single Node. */
 export async function queryServer(
   kubectl: Kubectl,
   topics = ALL,
   node: string | null = null,
 ): Promise<ServerObservation> {
-  const asked = ALL.filter((topic) => topics.includes(topic));
+  const requested = ALL.filter((topic) => topics.includes(topic));
   const only = node === null ? [] : [`--field-selector=metadata.name=${node}`];
-  const questions = asked.map((topic) => ({
-    args: [...QUESTIONS[topic], ...(topic === 'nodes' ? only : [])],
+  const calls = requested.map((topic) => ({
+    args: [...QUERIES[topic], ...(topic === 'nodes' ? only : [])],
     needsLoopback: topic === 'members',
   }));
-  const answers = await kubectl.run(questions, LOOK_SECONDS);
-  const answerTo = (topic: Topic): KubectlResult | undefined => answers[asked.indexOf(topic)];
-  const objects = rowsIn(answerTo('objects'), OBJECT_FIELDS);
-  const nodes = rowsIn(answerTo('nodes'), NODE_FIELDS);
-  const ready = answerTo('ready');
+  const results = await kubectl.run(calls, OBSERVE_SECONDS);
+  const resultFor = (topic: Topic): KubectlResult | undefined => results[requested.indexOf(topic)];
+  const objects = rowsIn(resultFor('objects'), OBJECT_FIELDS);
+  const nodes = rowsIn(resultFor('nodes'), NODE_FIELDS);
+  const ready = resultFor('ready');
   return {
     identity: objects.kind === 'unknown' ? objects : identityIn(objects.value),
-    members: membersIn(answerTo('members')),
-    ready: ready?.kind === 'answered' ? known(ready.text.trim() === 'ok') : unknown(ready?.why ?? 'it was not asked'),
+    members: parseMembers(resultFor('members')),
+    ready:
+      ready?.kind === 'answered' ? known(ready.text.trim() === 'ok') : unknown(ready?.why ?? 'the query was not sent'),
     nodes: nodes.kind === 'unknown' ? nodes : known(new Map(nodes.value.map(nodeOf))),
     record: objects.kind === 'unknown' ? objects : recordIn(objects.value),
   };
 }
 
-/** The API server responded, or kubectl refused to trust it. Neither says anything about etcd. */
+/** The API server responded, or kubectl refused to trust it. Neither indicates an etcd problem. */
 const CREDENTIALS_ERROR = /Unauthorized|Forbidden|must be logged in|x509:/;
 
-/** Observes one server, and tells an API that does not respond from a kubectl that cannot be used. */
+/** Observes one server, and distinguishes an unresponsive API from an unusable kubectl. */
 export async function observeServer(kubectl: Kubectl): Promise<ServerObservation> {
   const server = await queryServer(kubectl);
   if (server.identity.kind === 'known') return server;
@@ -122,30 +120,30 @@ function nodeOf(row: Row): readonly [string, NodeObservation] {
     isVoter: isVoter === null ? null : isVoter === 'True',
     removalRequested: text(annotation(REMOVE))?.toLowerCase() === 'true',
     previouslyRemoved: text(annotation(REMOVED)) !== null,
-    hasServerMetadata: TRACES.some((field) => text(field) !== null),
+    hasServerMetadata: SERVER_FIELDS.some((field) => text(field) !== null),
     version: text('.status.nodeInfo.kubeletVersion'),
   };
   return [row.get('.metadata.name') ?? '', node];
 }
 
 /**
- * The members that `/db/info` lists. A list that is empty or holds anything that etcd does not write is unknown as a
- * whole: half a list would be read as members that are gone.
+ * Parses `/db/info`. An empty or partly invalid list is unknown, because skipped entries would look like removed
+ * members.
  */
-function membersIn(answer: KubectlResult | undefined): Known<readonly Member[]> {
-  if (answer?.kind !== 'answered') return unknown(answer?.why ?? 'it was not asked');
+function parseMembers(result: KubectlResult | undefined): Known<readonly Member[]> {
+  if (result?.kind !== 'answered') return unknown(result?.why ?? 'the query was not sent');
   let listed: unknown;
   try {
-    listed = JSON.parse(answer.text)?.members;
+    listed = JSON.parse(result.text)?.members;
   } catch {
-    // It is no list.
+    // Invalid JSON is reported as unknown below.
   }
   const members = Array.isArray(listed) ? listed.map(memberOf) : [];
-  const isWhole = members.length > 0 && members.every((member) => member !== null);
-  return isWhole ? known(members) : unknown('the member list is not what etcd writes');
+  const isValid = members.length > 0 && members.every((member) => member !== null);
+  return isValid ? known(members) : unknown('the etcd member list is empty or malformed');
 }
 
-/** etcd leaves out what is false or empty. */
+/** etcd omits fields that are false or empty. */
 function memberOf(entry: Readonly<Record<string, unknown>> | null): Member | null {
   const { name = '', isLearner = false, peerURLs = [] } = entry ?? { name: null };
   if (typeof name !== 'string' || typeof isLearner !== 'boolean' || !Array.isArray(peerURLs)) return null;
@@ -158,10 +156,10 @@ function memberOf(entry: Readonly<Record<string, unknown>> | null): Member | nul
 
 function identityIn(objects: readonly Row[]): Known<string> {
   const uid = objects.find((row) => row.get('.kind') === 'Namespace')?.get('.metadata.uid');
-  return uid ? known(uid) : unknown('the namespace kube-system is not what Kubernetes answers');
+  return uid ? known(uid) : unknown('the API did not return the UID of the kube-system namespace');
 }
 
-/** A ConfigMap without a commit counts as none. */
+/** A ConfigMap without a commit counts as no record. */
 function recordIn(objects: readonly Row[]): Known<RecordObservation | null> {
   const identity = identityIn(objects);
   if (identity.kind === 'unknown') return identity;
@@ -170,6 +168,6 @@ function recordIn(objects: readonly Row[]): Known<RecordObservation | null> {
   if (commit === '') return known(null);
   if (/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(commit) && repository !== '') return known({ commit, repository });
   return unknown(
-    'the record (ConfigMap kube-system/fleet-role) is damaged. Delete it: the next apply then begins anew',
+    'the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it',
   );
 }

@@ -2,17 +2,17 @@ import type { RecordObservation } from '../plan/observation.js';
 import type { ClusterAction, Step } from '../plan/step.js';
 import type { LockOptions } from './lock.js';
 
-/** A step that goes through the API. */
+/** A step that is executed through the Kubernetes API. */
 export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction['action'], 'snapshot'> }>;
 
 export interface ClusterOptions extends LockOptions {
-  /** What is written down when an apply is complete. */
+  /** The record to store when the apply is complete. */
   readonly record: RecordObservation;
-  /** Names by which the pod of this runner may be known. */
+  /** Possible names of this runner's pod. */
   readonly runner: readonly string[];
   /** Label selector of the pods that may run jobs. */
   readonly runnerSelector: string;
-  /** The longest wait for jobs, and for any other step. */
+  /** Timeouts for runner jobs to finish, and for any other step. */
   readonly drainSeconds: number;
   readonly stepSeconds: number;
 }

@@ -1,46 +1,47 @@
+import { failed, OK, type StepResult } from '../plan/step-result.js';
 import type { Kubectl, KubectlCall, KubectlResult } from './kubectl.js';
 
-/** Several servers of one cluster, for what any of them can do. */
+/** kubectl with failover between the servers of one cluster. */
 export class Servers implements Kubectl {
   readonly host = 'any server';
   readonly #all: () => readonly Kubectl[];
-  /** Hosts that gave no answer when they were last asked: they are asked last. */
-  readonly #silent = new Set<string>();
+  /** Hosts whose last call got no response. They are tried last. */
+  readonly #unresponsive = new Set<string>();
 
-  /** `all` is asked each time, in order of preference: a lock outlives the server that it was taken through. */
+  /** `all` lists the servers in order of preference. It is called for each request, since servers change in a run. */
   constructor(all: () => readonly Kubectl[]) {
     this.#all = all;
   }
 
   /**
-   * Asks the first server that can be connected to. What it says is final, and so is a time limit that ran out: only
-   * where nobody could be asked the next one is. So each question must bear to be asked twice.
+   * Uses the first server whose API is reachable. An error from a live API and a timeout are both final. Any other
+   * failure is retried on the next server, so every call must be idempotent.
    */
-  async run(questions: readonly KubectlCall[], seconds?: number): Promise<readonly KubectlResult[]> {
+  async run(calls: readonly KubectlCall[], seconds?: number): Promise<readonly KubectlResult[]> {
     const reasons: string[] = [];
-    const isSilent = (server: Kubectl): boolean => this.#silent.has(server.host);
+    const isUnresponsive = (server: Kubectl): boolean => this.#unresponsive.has(server.host);
     const all = this.#all();
-    for (const server of [...all.filter((each) => !isSilent(each)), ...all.filter(isSilent)]) {
-      const answers = await server.run(questions, seconds);
-      const no = answers.find((answer) => answer.kind !== 'answered');
-      this.#silent.delete(server.host);
-      if (no === undefined || (no.kind === 'refused' && (await serves(server)))) return answers;
-      this.#silent.add(server.host);
-      if (no.kind === 'timed-out') return answers;
-      reasons.push(no.why);
+    for (const server of [...all.filter((each) => !isUnresponsive(each)), ...all.filter(isUnresponsive)]) {
+      const results = await server.run(calls, seconds);
+      const failure = results.find((result) => result.kind !== 'answered');
+      this.#unresponsive.delete(server.host);
+      if (failure === undefined || (failure.kind === 'refused' && (await isLive(server)))) return results;
+      this.#unresponsive.add(server.host);
+      if (failure.kind === 'timed-out') return results;
+      reasons.push(failure.why);
     }
-    const why = reasons.length === 0 ? 'no server of the cluster answers' : reasons.join('; ');
-    return questions.map(() => ({ kind: 'unreachable', why }));
+    const why = reasons.length === 0 ? 'no server in the cluster is responding' : reasons.join('; ');
+    return calls.map(() => ({ kind: 'unreachable', why }));
   }
 
-  /** Asks one question of which only matters whether it was done: null, or why not. */
-  async execute(args: readonly string[], seconds?: number): Promise<string | null> {
-    const [answer] = await this.run([{ args }], seconds);
-    return answer === undefined || answer.kind === 'answered' ? null : answer.why;
+  /** Runs one call and discards its output. */
+  async execute(args: readonly string[], seconds?: number): Promise<StepResult> {
+    const [result] = await this.run([{ args }], seconds);
+    return result === undefined || result.kind === 'answered' ? OK : failed(result.why);
   }
 }
 
-async function serves(server: Kubectl): Promise<boolean> {
-  const [answer] = await server.run([{ args: ['get', '--raw', '/livez'] }]);
-  return answer?.kind === 'answered';
+async function isLive(server: Kubectl): Promise<boolean> {
+  const [result] = await server.run([{ args: ['get', '--raw', '/livez'] }]);
+  return result?.kind === 'answered';
 }

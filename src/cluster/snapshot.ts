@@ -11,20 +11,20 @@ const RETENTION = 5;
 
 /** Saves an etcd snapshot on this server's disk, then deletes fleet-role's oldest snapshots there. */
 export async function saveSnapshot(server: Kubectl, node: string, seconds: number): Promise<SnapshotResult> {
-  const failed = (cause: string): SnapshotResult => ({
+  const failure = (cause: string): SnapshotResult => ({
     kind: 'failed',
     reason: `The etcd snapshot could not be saved (${cause}), so the membership change was not started. Check the free disk space and the k3s log on ${server.host}.`,
   });
   const url = await readApiUrl(server);
-  if (url.kind === 'unknown') return failed(url.why);
+  if (url.kind === 'unknown') return failure(url.why);
   const run = async (command: string, ...more: readonly string[]): Promise<KubectlResult> => {
     // S3 credentials are usually in the service's environment, which this command does not have.
     const args = ['etcd-snapshot', command, `--etcd-server=${url.value}`, '--etcd-s3=false', ...more];
-    const [answer] = await server.run([{ args }], seconds);
-    return answer ?? { kind: 'refused', why: 'k3s did not run' };
+    const [result] = await server.run([{ args }], seconds);
+    return result ?? { kind: 'refused', why: 'k3s did not run' };
   };
   const saved = await run('save', `--name=${NAME}`);
-  if (saved.kind !== 'answered') return failed(saved.why);
+  if (saved.kind !== 'answered') return failure(saved.why);
   const listed = await run('list');
   if (listed.kind !== 'answered') return { kind: 'saved', location: null, pruneError: listed.why };
   const own = ownSnapshots(listed.text, node);

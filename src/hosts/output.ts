@@ -1,10 +1,10 @@
-const UNSEEN = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
+const NON_PRINTING = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
 
-/** One line of what a program printed, bounded and without control characters; empty when it printed nothing. */
+/** The first non-empty line of a program's output, truncated and without control characters. */
 export function firstLine(text: string): string {
   const line = text
     .split(/\r\n|\r|\n/)
-    .map((each) => each.replace(UNSEEN, ' ').trim())
+    .map((each) => each.replace(NON_PRINTING, ' ').trim())
     .find((each) => each !== '');
   if (line === undefined) return '';
   const short = line.length > 200 ? `${line.slice(0, 200)}…` : line;

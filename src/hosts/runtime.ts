@@ -1,26 +1,26 @@
 import type { Host } from '../fleet/fleet.js';
 import type { HostObservation, ReachedHost } from '../plan/observation.js';
 import type { HostAction, Step } from '../plan/step.js';
+import type { StepResult } from '../plan/step-result.js';
 import type { Connection } from './ssh/connection.js';
 
 export type HostStep = Step & HostAction;
 
-/** A host together with the way to it. */
 export interface Peer {
   readonly host: Host;
   readonly connection: Connection;
 }
 
-/** One way in which k3s runs on a host. */
+/** A way of running k3s: systemd or Docker Compose. */
 export interface Runtime {
   observe(connection: Connection, host: Host): Promise<HostObservation>;
   executeStep(
     connection: Connection,
     host: Host,
     step: HostStep,
-    seen: ReachedHost,
-    like: Peer | null,
-  ): Promise<string | null>;
-  /** The words that run a command where this service runs, by its name; none: the host itself. */
+    observed: ReachedHost,
+    template: Peer | null,
+  ): Promise<StepResult>;
+  /** The arguments that run a command in the service's container. Empty if the service runs directly on the host. */
   execPrefix(host: Host, service: string): readonly string[];
 }

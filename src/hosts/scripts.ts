@@ -1,31 +1,29 @@
 import { firstLine } from './output.js';
 import type { Result } from './ssh/connection.js';
 
-/** One word of sh, whatever is in it. */
+/** Quotes any text as a single shell word. */
 export function quote(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
-/** Why a command on a host is not done, in one line without a full stop; null when it is. */
-export function failureOf(result: Result): string | null {
+/** Describes a failed command in one line without a full stop. */
+export function describeFailure(result: Exclude<Result, { kind: 'done' }>): string {
   switch (result.kind) {
-    case 'done':
-      return null;
     case 'unreachable':
       return result.message.replace(/\.$/, '');
     case 'timed-out':
-      return `it was not done within ${result.seconds} seconds`;
+      return `the command timed out after ${result.seconds} seconds`;
     case 'exited': {
-      // Programs tell their progress first and what went wrong last.
+      // The error usually follows the progress output.
       const lines = result.stderr.split('\n').filter((line) => line.trim() !== '');
-      return firstLine(lines.at(-1) ?? '') || `it ended with status ${result.code}`;
+      return firstLine(lines.at(-1) ?? '') || `the command exited with status ${result.code}`;
     }
   }
 }
 
 /**
- * sh with k3s's `server` directory as its `$1`: everything that k3s would start a server from is moved, and nothing
- * deleted. What was set aside before gets a number first.
+ * Renames the datastore, certificates and credentials in `$1`, the k3s `server` directory, to `*.demoted`. Earlier
+ * backups get a numeric suffix. Nothing is deleted.
  */
 export const SET_DATASTORE_ASIDE = `cd "$1" 2>/dev/null || exit 0
 for folder in db tls cred; do

@@ -7,7 +7,7 @@ import type { Intent, Relation } from '../plan/state.js';
 import { type Clients, observe, readLastApplied } from './observe.js';
 import type { Fleets } from './read-fleets.js';
 
-/** What is known of one cluster once its hosts were looked at: head and base in the light of its record. */
+/** An observed cluster, with the base commit adjusted to its last-applied record. */
 export interface Assessment {
   readonly input: PlanInput;
   readonly intent: Intent;
@@ -17,14 +17,14 @@ export interface Assessment {
 export interface AssessOptions extends Clients {
   readonly repository: Pick<Repository, 'isAncestor'>;
   readonly fleets: Fleets;
-  /** The base is the commit that was applied last, and not one that the event names. */
+  /** Use the last applied commit as the base, instead of the commit from the event. */
   readonly followsRecord: boolean;
   readonly intent: Intent;
 }
 
 /**
- * Looks at one cluster, and compares its head with what was applied last: a run that was skipped or died in between is
- * caught up with. Drift compares the hosts with that commit itself.
+ * Observes a cluster and compares the head with the last applied commit, which picks up the changes of skipped or
+ * interrupted runs. Drift mode compares the hosts with the last applied commit instead.
  */
 export async function assess(declared: PlanInput, options: AssessOptions): Promise<Assessment> {
   const { repository, intent } = options;
@@ -35,29 +35,28 @@ export async function assess(declared: PlanInput, options: AssessOptions): Promi
   const record =
     members.record ??
     (first.hosts.size === 0 && options.followsRecord ? await readLastApplied(declared.desired, options) : null);
-  const input = record === null ? declared : await besideRecord(declared, record, options);
+  const input = record === null ? declared : await withRecordedBase(declared, record, options);
   const observed = input === declared ? first : await observe(input.desired, options, [], first.hosts);
   const { apiServers } = factsOf(input, observed).members;
-  const isTold =
+  const isRecordKnown =
     record !== null || !apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');
-  // Drift compares with the record itself.
   const head = intent.mode === 'drift' && record !== null ? record.commit : intent.head;
-  const relation = isTold ? await relationOf(repository, head, record) : 'unknown';
+  const relation = isRecordKnown ? await relationOf(repository, head, record) : 'unknown';
   return { input, observed, intent: { ...intent, relation, runsOn: await options.cluster.ownNode(apiServers) } };
 }
 
-/** The cluster with the commit of its record as its base, where the head comes after that. */
-async function besideRecord(
+/** Uses the recorded commit as the base if it is an ancestor of the head. */
+async function withRecordedBase(
   declared: PlanInput,
   { commit }: RecordObservation,
   { repository, fleets, followsRecord, intent }: AssessOptions,
 ): Promise<PlanInput> {
   const { name } = declared.desired.cluster;
-  const of = (inputs: readonly PlanInput[]): PlanInput =>
+  const selectCluster = (inputs: readonly PlanInput[]): PlanInput =>
     inputs.find(({ desired }) => desired.cluster.name === name) ?? declared;
   if (intent.mode === 'drift') {
     const applied = await fleets.at(commit);
-    if (applied.fleet !== null) return of(planInputs(applied.fleet, applied));
+    if (applied.fleet !== null) return selectCluster(planInputs(applied.fleet, applied));
     const message = `${applied.unreadable ?? ''} The hosts are compared with the newest commit instead.`;
     return { ...declared, notes: [...declared.notes, { code: 'base-unreadable', message, hosts: [] }] };
   }
@@ -69,11 +68,11 @@ async function besideRecord(
     return declared;
   }
   const applied = await fleets.at(commit);
-  // Whole clusters are compared, so that a host that goes from one to another is still seen to move.
-  return of(planInputs(fleets.head, (other) => (other === name ? applied : fleets.base)));
+  // All clusters are compared, so that a host that moves between clusters is still detected.
+  return selectCluster(planInputs(fleets.head, (other) => (other === name ? applied : fleets.base)));
 }
 
-/** How the head stands to what was applied last. */
+/** The head's position in git history relative to the last applied commit. */
 async function relationOf(
   repository: Pick<Repository, 'isAncestor'>,
   head: string,

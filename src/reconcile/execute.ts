@@ -12,40 +12,40 @@ import type { Note, Refusal } from '../plan/refusal.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { ClusterState } from '../plan/state.js';
 import type { Step } from '../plan/step.js';
+import { failed, OK, type StepResult } from '../plan/step-result.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit, observe } from './observe.js';
 
 export interface ApplyOptions extends Clients {
   /** Once aborted, no new step starts. */
   readonly signal: AbortSignal;
-  /** Seconds that something is waited for which may pass by itself. */
+  /** How long to wait for a retryable refusal to clear. */
   readonly retryTimeoutSeconds: number;
-  /** Looks again at everything, and judges head, base and record from it. */
+  /** Observes the cluster again and re-evaluates the head, the base and the last-applied record. */
   readonly assess: (input: PlanInput) => Promise<Assessment>;
-  /** Told the plan each time that a step begins or ends. */
+  /** Receives the updated plan as the run progresses. */
   readonly progress: (plan: ClusterPlan) => void;
 }
 
-/** A step that failed, and why; without a step the run as a whole could not go on. */
+/** `step` is null if the whole run failed. */
 export interface StepFailure {
   readonly step: Step | null;
   readonly reason: string;
 }
 
 export interface ApplyResult {
-  /** Its steps are those that were done, and those that are still to come. */
+  /** Includes both executed and remaining steps. */
   readonly plan: ClusterPlan;
   readonly failures: readonly StepFailure[];
 }
 
 const POLL_MILLISECONDS = 5000;
-/** A host that needs one step so often never gets what the step should give it. */
-const MOST_TIMES = 10;
+/** Ends the loop when a step keeps succeeding without having any effect. */
+const MAX_REPEATS = 10;
 
 /**
- * Applies one cluster: takes the lock, judges everything again under it, and then next steps, doing them, and looking
- * afresh in turns, until nothing is left that may be done. Hosts are independent: one that fails is left as it is, and the
- * others go on.
+ * Applies one cluster. Acquires the lock and reassesses, then plans, executes and observes in a loop until no permitted
+ * step remains. A host whose step fails is skipped from then on, and the other hosts continue.
  */
 export async function applyCluster(first: Assessment, options: ApplyOptions): Promise<ApplyResult> {
   const run = new ClusterRun(first, options);
@@ -57,9 +57,9 @@ export async function applyCluster(first: Assessment, options: ApplyOptions): Pr
 }
 
 class ClusterRun {
-  #judged: Assessment;
-  /** As of the last look. Its steps are still to come: one that begins moves to `#steps`. */
-  #ahead: ClusterPlan;
+  #assessment: Assessment;
+  /** The plan from the latest observation. A step moves to `#steps` when it starts. */
+  #remaining: ClusterPlan;
   #lock: ClusterLock | null = null;
   readonly #options: ApplyOptions;
   readonly #steps: PlannedStep[] = [];
@@ -67,58 +67,57 @@ class ClusterRun {
   readonly #notes: Note[] = [];
 
   constructor(first: Assessment, options: ApplyOptions) {
-    this.#judged = first;
-    this.#ahead = planOf(first);
+    this.#assessment = first;
+    this.#remaining = planOf(first);
     this.#options = options;
   }
 
-  #see(assessment: Assessment): void {
-    this.#judged = assessment;
-    this.#ahead = planOf(assessment);
+  #replan(assessment: Assessment): void {
+    this.#assessment = assessment;
+    this.#remaining = planOf(assessment);
   }
 
   async release(): Promise<void> {
-    const why = await this.#lock?.release();
-    if (why != null)
+    const released = (await this.#lock?.release()) ?? OK;
+    if (!released.ok)
       this.#failures.push({
         step: null,
-        reason: `The lock of the cluster was not released: ${why}. It ends within a minute.`,
+        reason: `Could not release the cluster lock: ${released.reason}. The lock expires within a minute.`,
       });
   }
 
-  get #world(): ClusterState {
-    const { input, intent, observed } = this.#judged;
+  get #state(): ClusterState {
+    const { input, intent, observed } = this.#assessment;
     return { desired: input.desired, intent, observed };
   }
 
   async apply(): Promise<ApplyResult> {
     const { signal, clock, sleep, retryTimeoutSeconds } = this.#options;
-    let next = nextSteps(this.#world);
-    let giveUp: number | null = null;
-    while (!signal.aborted && !this.#isOver) {
-      next = nextSteps(this.#world);
-      const now = next.steps.filter(({ host }) => !this.#hasFailed(host));
-      if (now.length > 0) {
-        giveUp = null;
-        // Without an API there is no lock to take, and nothing is done but what brings the API back.
-        const isAlone = this.#facts().members.identity === null;
-        if (this.#lock !== null || isAlone) await this.#carryOut(now);
-        else if (!(await this.#takeLock())) break;
+    let next = nextSteps(this.#state);
+    let retryDeadline: number | null = null;
+    while (!signal.aborted && !this.#hasFatalFailure) {
+      next = nextSteps(this.#state);
+      const current = next.steps.filter(({ host }) => !this.#hasFailed(host));
+      if (current.length > 0) {
+        retryDeadline = null;
+        // The lock needs the API. While the API is down, the plan only has steps that restore it.
+        const isApiDown = this.#facts().members.identity === null;
+        if (this.#lock !== null || isApiDown) await this.#executeBatch(current);
+        else if (!(await this.#acquireLock())) break;
         continue;
       }
-      giveUp ??= clock() + retryTimeoutSeconds * 1000;
-      if (!next.refused.some(({ retryable }) => retryable) || clock() >= giveUp) break;
-      this.#tell();
+      retryDeadline ??= clock() + retryTimeoutSeconds * 1000;
+      if (!next.refused.some(({ retryable }) => retryable) || clock() >= retryDeadline) break;
+      this.#reportProgress();
       await sleep(POLL_MILLISECONDS);
-      await this.#look(new Map());
+      await this.#observe(new Map());
     }
     if (!signal.aborted) await this.#uncordonFailed();
     if (this.#failures.length === 0 && !signal.aborted) await this.#record();
-    return this.#end(next.refused);
+    return this.#result(next.refused);
   }
 
-  /** The run as a whole cannot go on. */
-  get #isOver(): boolean {
+  get #hasFatalFailure(): boolean {
     return this.#failures.some(({ step }) => step === null || step.action === 'snapshot');
   }
 
@@ -127,154 +126,157 @@ class ClusterRun {
   }
 
   #facts(): Facts {
-    return new Facts(this.#world, SAFETY_RULES);
+    return new Facts(this.#state, SAFETY_RULES);
   }
 
-  /** The servers through which the cluster is told something about a host: never through that one where another answers. */
-  #through(about: string | null): readonly Host[] {
+  /** The servers to use for a request about `target`. The target itself is used only if no other server responds. */
+  #apiServersFor(target: string | null): readonly Host[] {
     const { apiServers } = this.#facts().members;
-    const others = apiServers.filter(({ name }) => name !== about);
+    const others = apiServers.filter(({ name }) => name !== target);
     return others.length > 0 ? others : apiServers;
   }
 
-  /** False where the cluster is somebody else's for now. */
-  async #takeLock(): Promise<boolean> {
-    const acquired = await this.#options.cluster.acquire(() => this.#through(null));
+  /** Returns whether the lock was acquired. */
+  async #acquireLock(): Promise<boolean> {
+    const acquired = await this.#options.cluster.acquire(() => this.#apiServersFor(null));
     if (acquired.kind !== 'held') {
       if (acquired.kind !== 'cancelled') this.#failures.push({ step: null, reason: acquired.message });
       return false;
     }
     this.#lock = acquired.lock;
-    this.#see(await this.#options.assess(this.#judged.input));
+    this.#replan(await this.#options.assess(this.#assessment.input));
     return true;
   }
 
-  /** Does the steps of each host in order, hosts beside each other, and looks at what was worked on. */
-  async #carryOut(steps: readonly Step[]): Promise<void> {
+  /** Executes each host's steps in order, with hosts in parallel, then observes those hosts again. */
+  async #executeBatch(steps: readonly Step[]): Promise<void> {
     const batches = Map.groupBy(steps, ({ host }) => host);
-    const seen = new Map(this.#judged.observed.hosts);
+    const observations = new Map(this.#assessment.observed.hosts);
     const done: DoneStep[] = [];
-    // Hosts are worked on beside each other: who votes is told in the order in which things happen.
-    let world = this.#world;
+    // All hosts share this state, so that voter counts follow the actual order of execution.
+    let simulated = this.#state;
     await hostLimit(this.#options).map(batches, async ([name, batch]) => {
       for (const step of batch) {
-        // The only server is down by our own hand: its API tells nobody anything until it runs again.
-        const isDown =
+        // If this run just stopped the only server, the lock cannot be verified until that server starts again.
+        const isRestart =
           step.action === 'start-service' && done.findLast(({ host }) => host === name)?.action === 'stop-service';
-        const lost = isDown ? null : this.#options.signal.aborted ? 'the run was cancelled' : await this.#lost();
-        if (lost !== null) return;
-        const shown = this.#ahead.steps.find((each) => isSame(each, step));
-        this.#ahead = { ...this.#ahead, steps: this.#ahead.steps.filter((each) => each !== shown) };
-        const { after, voters } = simulateStep(step, world);
-        world = after;
+        if (!isRestart && (this.#options.signal.aborted || !(await this.#verifyLock()).ok)) return;
+        const planned = this.#remaining.steps.find((each) => isSame(each, step));
+        this.#remaining = { ...this.#remaining, steps: this.#remaining.steps.filter((each) => each !== planned) };
+        const { after, voters } = simulateStep(step, simulated);
+        simulated = after;
         const entry: PlannedStep = { ...step, number: 0, voters, state: 'running' };
         const index = this.#steps.push(entry) - 1;
-        this.#tell();
-        const reason = this.#isEndless(step)
-          ? 'it was done again and again, and the host never shows it'
-          : await this.#do(step, seen);
-        this.#steps[index] = { ...entry, state: reason === null ? 'done' : 'failed' };
-        if (reason !== null) {
-          this.#failures.push({ step, reason });
+        this.#reportProgress();
+        const result = this.#exceedsRepeatLimit(step)
+          ? failed(
+              `The step ran ${MAX_REPEATS} times without a lasting effect. Check whether another tool is reverting changes on ${name}.`,
+            )
+          : await this.#executeStep(step, observations);
+        this.#steps[index] = { ...entry, state: result.ok ? 'done' : 'failed' };
+        if (!result.ok) {
+          this.#failures.push({ step, reason: result.reason });
           break;
         }
         done.push({ action: step.action, host: name });
       }
-      // What the cluster did shows on the host as well.
-      seen.delete(name);
+      // API steps can change the host too, so its observation is stale.
+      observations.delete(name);
     });
-    await this.#look(seen, done);
+    await this.#observe(observations, done);
   }
 
-  #isEndless(step: Step): boolean {
-    return this.#steps.filter((each) => each.state === 'done' && isSame(each, step)).length >= MOST_TIMES;
+  #exceedsRepeatLimit(step: Step): boolean {
+    return this.#steps.filter((each) => each.state === 'done' && isSame(each, step)).length >= MAX_REPEATS;
   }
 
-  /** Why nothing further may be done; null while the lock is ours, and where there is none to hold. */
-  async #lost(): Promise<string | null> {
-    const lost = this.#lock === null ? null : await this.#lock.lost();
-    if (lost !== null && !this.#isOver) this.#failures.push({ step: null, reason: lost });
-    return lost;
+  /** Records a lost lock as a fatal failure. Succeeds if the run has not acquired a lock. */
+  async #verifyLock(): Promise<StepResult> {
+    const result = this.#lock === null ? OK : await this.#lock.verify();
+    if (!result.ok && !this.#hasFatalFailure) this.#failures.push({ step: null, reason: result.reason });
+    return result;
   }
 
-  /** Null when the step is done, else why not. `seen` is brought up to what a host is like in between. */
-  async #do(step: Step, seen: Map<string, HostObservation>): Promise<string | null> {
+  /** A host step removes its host from `observations`, so that the next step observes it again. */
+  async #executeStep(step: Step, observations: Map<string, HostObservation>): Promise<StepResult> {
     const facts = this.#facts();
     const host = facts.hosts.find(({ name }) => name === step.host);
-    if (host === undefined) throw new Error(`a step on ${step.host}, which is no host of this cluster`);
+    if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
     if (step.action === 'snapshot') return this.#snapshot(host.host);
     if (isClusterStep(step)) {
-      // How the host itself is, its own steps say.
+      // The target's own health is checked by separate steps.
       const others = facts.hosts.filter(({ member, name }) => member === 'voter' && name !== step.host);
       const voters = others.map((each) => each.host);
-      return this.#options.cluster.executeStep(this.#through(step.host), step, host.host.nodeName, voters);
+      return this.#options.cluster.executeStep(this.#apiServersFor(step.host), step, host.host.nodeName, voters);
     }
     const { hosts } = this.#options;
-    const now = seen.get(step.host) ?? (await hosts.observe(host.host));
-    if (now.kind !== 'reached') return now.message;
+    const current = observations.get(step.host) ?? (await hosts.observe(host.host));
+    if (current.kind !== 'reached') return failed(current.message);
     const like = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
-    seen.delete(step.host);
-    return hosts.executeStep(host.host, step, now, like?.host ?? null);
+    observations.delete(step.host);
+    return hosts.executeStep(host.host, step, current, like?.host ?? null);
   }
 
-  async #snapshot(server: Host): Promise<string | null> {
+  async #snapshot(server: Host): Promise<StepResult> {
     const result = await this.#options.cluster.snapshot(server, server.nodeName ?? server.name);
-    if (result.kind === 'failed') return result.reason;
+    if (result.kind === 'failed') return failed(result.reason);
     const location = result.location ?? 'run "k3s etcd-snapshot list" there for its path';
     const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
     const message = `An etcd snapshot was saved on ${server.name}: ${location}.${pruning}`;
     this.#notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
-    return null;
+    return OK;
   }
 
-  async #look(known: ReadonlyMap<string, HostObservation>, more: readonly DoneStep[] = []): Promise<void> {
-    const { input, observed } = this.#judged;
+  async #observe(known: ReadonlyMap<string, HostObservation>, more: readonly DoneStep[] = []): Promise<void> {
+    const { input, observed } = this.#assessment;
     const done = [...observed.done, ...more];
-    this.#see({ ...this.#judged, observed: await observe(input.desired, this.#options, done, known) });
+    this.#replan({ ...this.#assessment, observed: await observe(input.desired, this.#options, done, known) });
   }
 
-  /** A node that was drained for a change that does not go on takes work again. */
+  /** Uncordons nodes that were drained for a change that has been abandoned. */
   async #uncordonFailed(): Promise<void> {
     const isSnapshotFailed = this.#failures.some(({ step }) => step?.action === 'snapshot');
     for (const { name, host, isCordonedByUs, desiredRole } of this.#facts().hosts) {
-      const last = this.#judged.observed.done.findLast(({ host, action }) => host === name && action !== 'snapshot');
+      const last = this.#assessment.observed.done.findLast(
+        ({ host, action }) => host === name && action !== 'snapshot',
+      );
       const isAbandoned = isSnapshotFailed || (this.#hasFailed(name) && desiredRole !== 'nobody');
       if (!isAbandoned || !isCordonedByUs || last?.action !== 'drain') continue;
-      const step = { action: 'uncordon', host: name, why: 'its change does not go on' } as const;
-      const reason = await this.#options.cluster.executeStep(this.#through(name), step, host.nodeName, []);
-      if (reason !== null) this.#failures.push({ step, reason });
+      const step = { action: 'uncordon', host: name, why: 'its role change was abandoned' } as const;
+      const result = await this.#options.cluster.executeStep(this.#apiServersFor(name), step, host.nodeName, []);
+      if (!result.ok) this.#failures.push({ step, reason: result.reason });
     }
   }
 
-  /** Everything is as this commit declares it, and the next run may compare with it. */
+  /** Records the commit once the cluster has converged, so that the next run can use it as its base. */
   async #record(): Promise<void> {
     const { members, state } = this.#facts();
-    if (!isConverged(this.#world)) return;
-    const isOn = state.desired.cluster.controller === true;
-    if (members.apiServers.length === 0 || (isOn && unguardedServers(state).length > 0)) return;
-    if (isOn ? members.record?.commit === state.intent.head : members.record === null) return;
+    if (!isConverged(this.#state)) return;
+    const isManaged = state.desired.cluster.controller === true;
+    if (members.apiServers.length === 0 || (isManaged && unguardedServers(state).length > 0)) return;
+    if (isManaged ? members.record?.commit === state.intent.head : members.record === null) return;
     if (this.#lock === null) {
-      if (!(await this.#takeLock())) return;
+      if (!(await this.#acquireLock())) return;
       // Another run may have applied a newer commit while this one waited.
       return this.#record();
     }
-    const reason = await this.#options.cluster.record(this.#through(null), isOn);
-    if (reason !== null)
-      this.#failures.push({ step: null, reason: `What was applied could not be written down: ${reason}` });
+    const result = await this.#options.cluster.record(this.#apiServersFor(null), isManaged);
+    if (!result.ok)
+      this.#failures.push({ step: null, reason: `Could not record the applied commit: ${result.reason}` });
   }
 
-  #tell(): void {
+  #reportProgress(): void {
     this.#options.progress(this.#plan([]));
   }
 
-  /** What was done, and what is still to come from here. */
+  /** The executed steps, followed by the remaining ones. */
   #plan(refusals: readonly Refusal[]): ClusterPlan {
-    const steps = [...this.#steps, ...this.#ahead.steps].map((step, index) => ({ ...step, number: index + 1 }));
-    return { ...this.#ahead, steps, refusals, notes: [...this.#ahead.notes, ...this.#notes] };
+    const steps = [...this.#steps, ...this.#remaining.steps].map((step, index) => ({ ...step, number: index + 1 }));
+    return { ...this.#remaining, steps, refusals, notes: [...this.#remaining.notes, ...this.#notes] };
   }
 
-  #end(refused: readonly Refusal[]): ApplyResult {
-    // A host that was lost on the way is a failure, and no refusal beside it.
+  #result(refused: readonly Refusal[]): ApplyResult {
+    // A host that has failed is not also reported as a refusal.
     const refusals = refused.filter(({ hosts }) => hosts.length === 0 || !hosts.every((host) => this.#hasFailed(host)));
     return { plan: this.#plan(refusals), failures: this.#failures };
   }
@@ -296,7 +298,7 @@ function roleOf(step: Step): unknown {
   return 'role' in step ? step.role : null;
 }
 
-/** The actions that are done on the host itself, and not through the API. */
+/** The actions that run on the host instead of through the API. */
 const HOST_ACTIONS: { readonly [A in HostStep['action']]: true } = {
   'install-guards': true,
   'write-role': true,

@@ -5,35 +5,34 @@ import type { Assessment } from './assess.js';
 import { type Clients, hostLimit } from './observe.js';
 
 /**
- * How fit the hosts of a cluster are to hold its data, in inventory order: as the cluster itself publishes it, else as
- * they say when asked. `writes`: agents may write to their disks for a second each. Empty for a cluster without etcd, where
- * no server can be exchanged.
+ * Measures each host's fitness for etcd, in inventory order. Values published in the cluster take precedence over host
+ * metrics. `runDiskTest` allows a one-second write test on each agent. Returns nothing for a SQLite cluster.
  */
 export async function measure(
   { input, observed }: Assessment,
   clients: Clients,
-  writes: boolean,
+  runDiskTest: boolean,
 ): Promise<readonly Fitness[]> {
   const { cluster } = input.desired;
   if (!cluster.valid || cluster.datastore === 'sqlite') return [];
   const hosts = cluster.hosts.flatMap((host) => {
-    const seen = observed.hosts.get(host.name);
-    if (seen === undefined) return [];
-    const services = seen.kind === 'reached' ? valueOr(seen.services, null) : null;
+    const observation = observed.hosts.get(host.name);
+    if (observation === undefined) return [];
+    const services = observation.kind === 'reached' ? valueOr(observation.services, null) : null;
     const isServer = services === null ? host.role === 'server' : services.server.state === 'running';
-    return [{ host, seen, isServer }];
+    return [{ host, observation, isServer }];
   });
   const servers = hosts.filter(({ isServer }) => isServer).map(({ host }) => host);
   const text = await clients.cluster.publishedFitness(servers);
   const published = text === null ? null : readPublished(text, clients.clock());
-  return hostLimit(clients).map(hosts, async ({ host, seen, isServer }) => {
-    const node = (seen.kind === 'reached' ? seen.nodeName : null) ?? host.nodeName ?? host.name;
+  return hostLimit(clients).map(hosts, async ({ host, observation, isServer }) => {
+    const node = (observation.kind === 'reached' ? observation.nodeName : null) ?? host.nodeName ?? host.name;
     const known = published?.get(node);
     if (known !== undefined) return { ...known, host: host.name };
-    if (seen.kind !== 'reached') return unknownFitness(host.name, isServer, 'it could not be looked at');
-    const said = await clients.hosts.metrics(host, isServer ? 'server' : 'agent', writes && !isServer);
-    return said.kind === 'known'
-      ? assessFitness(host.name, isServer, said.value)
-      : unknownFitness(host.name, isServer, said.why);
+    if (observation.kind !== 'reached') return unknownFitness(host.name, isServer, 'the host is unreachable');
+    const metrics = await clients.hosts.metrics(host, isServer ? 'server' : 'agent', runDiskTest && !isServer);
+    return metrics.kind === 'known'
+      ? assessFitness(host.name, isServer, metrics.value)
+      : unknownFitness(host.name, isServer, metrics.why);
   });
 }

@@ -6,7 +6,7 @@ import type { DoneStep, HostObservation, Observation, RecordObservation } from '
 import { valueOr } from '../plan/observation.js';
 import { type Desired, hostsToContact } from '../plan/state.js';
 
-/** Everything that a run looks at and works with. */
+/** A run's access to the hosts, the cluster and the clock. */
 export interface Clients {
   readonly hosts: Hosts;
   readonly cluster: ClusterApi;
@@ -14,7 +14,7 @@ export interface Clients {
   readonly parallelism?: number;
   /** Milliseconds since 1970. */
   readonly clock: () => number;
-  /** Ends early once the run is cancelled. */
+  /** Returns early when the run is cancelled. */
   readonly sleep: (milliseconds: number) => Promise<void>;
 }
 
@@ -23,13 +23,10 @@ export function hostLimit({ parallelism = 20 }: Clients): LimitFunction {
   return pLimit(parallelism);
 }
 
-/** A change of the members has reached every server long before that. */
-const AGAIN_MILLISECONDS = 3000;
+/** Enough time for a membership change to reach every server. */
+const PROPAGATION_MILLISECONDS = 3000;
 
-/**
- * Looks at the hosts that the run has business with, and asks every server among them what it says of the cluster. Hosts
- * in `known` are taken as they were seen a moment ago.
- */
+/** Observes the hosts in scope, then queries each running server. Observations in `known` are reused. */
 export async function observe(
   desired: Desired,
   clients: Clients,
@@ -38,31 +35,33 @@ export async function observe(
 ): Promise<Observation> {
   const limit = hostLimit(clients);
   const entries = hostsToContact(desired).map(({ host }) => host);
-  const look = async (host: Host): Promise<HostObservation> =>
+  const observeHost = async (host: Host): Promise<HostObservation> =>
     known.get(host.name) ?? (await clients.hosts.observe(host));
-  const seen = await Promise.all(entries.map((host) => limit(async () => [host.name, await look(host)] as const)));
-  const hosts = new Map(seen);
+  const observations = await Promise.all(
+    entries.map((host) => limit(async () => [host.name, await observeHost(host)] as const)),
+  );
+  const hosts = new Map(observations);
   const serving = entries.filter((host) => {
-    const now = hosts.get(host.name);
-    const services = now?.kind === 'reached' ? valueOr(now.services, null) : null;
+    const observation = hosts.get(host.name);
+    const services = observation?.kind === 'reached' ? valueOr(observation.services, null) : null;
     return services?.server.state === 'running';
   });
-  const ask = async (): Promise<Observation['servers']> =>
+  const observeServers = async (): Promise<Observation['servers']> =>
     new Map(
       await Promise.all(
         serving.map((host) => limit(async () => [host.name, await clients.cluster.observe(host)] as const)),
       ),
     );
-  let servers = await ask();
-  if (listsDiffer(servers)) {
-    // What looks like two clusters may be one that is just changing.
-    await clients.sleep(AGAIN_MILLISECONDS);
-    servers = await ask();
+  let servers = await observeServers();
+  if (memberListsDiffer(servers)) {
+    // A membership change in progress can look like two separate clusters.
+    await clients.sleep(PROPAGATION_MILLISECONDS);
+    servers = await observeServers();
   }
   return { observed: true, hosts, servers, done };
 }
 
-function listsDiffer(servers: Observation['servers']): boolean {
+function memberListsDiffer(servers: Observation['servers']): boolean {
   const lists = [...servers.values()].flatMap(({ members }) =>
     members.kind === 'known'
       ? [
@@ -77,8 +76,8 @@ function listsDiffer(servers: Observation['servers']): boolean {
 }
 
 /**
- * The last complete apply of a cluster that the run has no business with: its controller may have been turned off by a
- * commit whose apply never ended. Null where no server tells.
+ * Reads the last-applied record of an unmanaged cluster, because the apply that disabled management may not have
+ * finished. Returns null if no server has a readable record.
  */
 export async function readLastApplied(
   { cluster, hosts }: Desired,

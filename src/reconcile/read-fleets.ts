@@ -9,32 +9,29 @@ import { type Base, NO_BASE } from '../plan/plan-inputs.js';
 import type { ProblemCode } from '../problem.js';
 import type { Settings } from '../settings/settings.js';
 
-/** Decrypted values of fewer characters are not masked: the log would lose every such word. */
+/** Shorter decrypted values are not masked, because masking them would hide ordinary words in the log. */
 const SHORTEST_SECRET = 4;
 
-const NO_NAMES = { inventory: null, clusterGroups: [], serverGroups: [], agentGroups: [] };
-const NOT_THERE: readonly ProblemCode[] = ['no-inventory', 'no-such-group'];
+const AUTO_DISCOVERY = { inventory: null, clusterGroups: [], serverGroups: [], agentGroups: [] };
+const NOT_FOUND_CODES: readonly ProblemCode[] = ['no-inventory', 'no-such-group'];
 
 /** The fleet at the two commits of a run. */
 export interface Fleets {
   readonly head: Fleet;
   readonly base: Base;
-  /** Of a pull request: what its base branch has done to the inventory since the merge base; null where nothing. */
+  /** For a pull request, the inventory changes on its base branch since the merge base. Null if there are none. */
   readonly movedBase: MovedBase | null;
-  /** No file that the inventory is read from differs between base and head. */
+  /** All inventory files are identical in the base and the head. */
   readonly sameInventory: boolean;
-  /** The head's inventory, for whoever explains a host; null where there is none. */
+  /** The head's inventory, for the explain command. Null if there is none. */
   readonly inventory: Inventory | null;
-  /**
-   * What another commit declares, for a cluster whose record names it. Works while the repository is open; what was
-   * read already is not read again.
-   */
+  /** Reads and caches the fleet at another commit, such as the last applied one. The repository must be open. */
   readonly at: (commit: string) => Promise<Base>;
 }
 
 /**
- * Reads what head and base declare. A head that cannot be had is a UserError; a base that cannot be had is a value with
- * the reason, and never an empty inventory. What was decrypted is given to `mask` before anything is shown.
+ * Reads the fleet at the head and the base. An unreadable head throws a UserError. An unreadable base is returned with
+ * the reason, never as an empty inventory. Decrypted values are passed to `mask` before any output.
  */
 export async function readFleets(
   repository: Repository,
@@ -43,19 +40,25 @@ export async function readFleets(
   settings: Settings,
   mask: (secret: string) => void,
 ): Promise<Fleets> {
-  const read = async (files: CommitFiles, usual: string | null, inputs: FindInputs = settings): Promise<Read> => {
-    const fleet = await readFleet(files, inputs, usual);
+  const read = async (
+    files: CommitFiles,
+    preferredPath: string | null,
+    inputs: FindInputs = settings,
+  ): Promise<FleetAtCommit> => {
+    const fleet = await readFleet(files, inputs, preferredPath);
     for (const secret of fleet.inventory?.secrets ?? []) if (secret.length >= SHORTEST_SECRET) mask(secret);
     return { ...fleet, files };
   };
-  const commits = new Map<string, Promise<Read>>();
-  const readBase = async (files: CommitFiles): Promise<Read> => {
+  const commits = new Map<string, Promise<FleetAtCommit>>();
+  const readBase = async (files: CommitFiles): Promise<FleetAtCommit> => {
     const named = await read(files, null);
-    const isThere = named.fleet.clusters.some(({ problems }) => !problems.some(({ code }) => NOT_THERE.includes(code)));
-    // The inputs are for the head: before it, file and groups may have had other names.
-    return isThere ? named : read(files, null, { ...settings, ...NO_NAMES });
+    const isFound = named.fleet.clusters.some(
+      ({ problems }) => !problems.some(({ code }) => NOT_FOUND_CODES.includes(code)),
+    );
+    // The inputs describe the head. The inventory file and its groups may have had other names in the base.
+    return isFound ? named : read(files, null, { ...settings, ...AUTO_DISCOVERY });
   };
-  const readCommit = (commit: string): Promise<Read> => {
+  const readCommit = (commit: string): Promise<FleetAtCommit> => {
     const known = commits.get(commit) ?? repository.files(commit).then(readBase);
     commits.set(commit, known);
     return known;
@@ -72,26 +75,27 @@ export async function readFleets(
     head === null ? await repository.workTree() : await repository.files(await repository.resolve(head, 'ref'));
   const found = await resolveBase(repository, base, files.commit, settings.branch);
   const before: Base = found.commit === null ? { ...NO_BASE, unreadable: found.unreadable } : await at(found.commit);
-  const then = before.commit === null ? null : await readCommit(before.commit);
-  // Where the inventory was is where it is looked for first: one that cannot be read any more is no reason to take another.
-  const now = await read(files, then?.fleet.inventory ?? null);
-  const isListed = (host: string): boolean => now.inventory?.groups.hosts.has(host) === true;
-  // Groups that somebody names are no slip of the pen.
-  const known = settings.serverGroups.length > 0 ? now.fleet : withLost(now.fleet, before.fleet, isListed);
+  const atBase = before.commit === null ? null : await readCommit(before.commit);
+  // Try the base's inventory path first, so that a broken inventory does not make discovery pick another file.
+  const atHead = await read(files, atBase?.fleet.inventory ?? null);
+  const isListed = (host: string): boolean => atHead.inventory?.groups.hosts.has(host) === true;
+  // Explicitly configured groups are not checked for typos.
+  const known = settings.serverGroups.length > 0 ? atHead.fleet : withLost(atHead.fleet, before.fleet, isListed);
   const isGroupOf = (inventory: Inventory | null | undefined) => (name: string) =>
     inventory?.groups.get(name) !== undefined;
-  const warned = withUnread(known, now.paths, isGroupOf(then?.inventory), isGroupOf(now.inventory));
+  const warned = withUnread(known, atHead.paths, isGroupOf(atBase?.inventory), isGroupOf(atHead.inventory));
   return {
-    head: withLocked(warned, before.fleet, now.inventory?.locked ?? new Set()),
-    inventory: now.inventory,
+    head: withLocked(warned, before.fleet, atHead.inventory?.locked ?? new Set()),
+    inventory: atHead.inventory,
     base: before,
     at,
-    sameInventory: then !== null && changedFiles([...now.paths, ...then.paths], then.files, files).length === 0,
-    movedBase: then === null ? null : await movedSince(repository, base, then),
+    sameInventory:
+      atBase !== null && changedFiles([...atHead.paths, ...atBase.paths], atBase.files, files).length === 0,
+    movedBase: atBase === null ? null : await movedSince(repository, base, atBase),
   };
 }
 
-interface Read extends ReadFleet {
+interface FleetAtCommit extends ReadFleet {
   readonly files: CommitFiles;
 }
 
@@ -99,12 +103,12 @@ function changedFiles(paths: readonly string[], one: CommitFiles, other: CommitF
   return [...new Set(paths)].filter((path) => one.entries.get(path)?.oid !== other.entries.get(path)?.oid).sort();
 }
 
-/** What the base branch has changed in the inventory's files since the pull request left it. */
-async function movedSince(repository: Repository, base: BaseSpec, then: Read): Promise<MovedBase | null> {
-  const mergeBase = then.files.commit;
+/** The inventory files that changed on the base branch since the merge base. */
+async function movedSince(repository: Repository, base: BaseSpec, atBase: FleetAtCommit): Promise<MovedBase | null> {
+  const mergeBase = atBase.files.commit;
   if (base.kind !== 'merge-base' || base.tip === mergeBase) return null;
   try {
-    const files = changedFiles(then.paths, then.files, await repository.files(base.tip));
+    const files = changedFiles(atBase.paths, atBase.files, await repository.files(base.tip));
     return files.length === 0 ? null : { branch: base.branch, mergeBase, tip: base.tip, files };
   } catch (error) {
     if (error instanceof CommitError) return null;
@@ -139,7 +143,7 @@ async function resolveBase(
       return { commit: null, unreadable: why };
     }
     case 'record': {
-      // What stands in for a record that was not read yet counts when it is known to be an ancestor.
+      // Until the record is read, the commit before the push serves as the base, provided that it is an ancestor.
       const { before } = base;
       return at(before !== null && (await repository.isAncestor(before, head)) === 'yes' ? before : null);
     }

@@ -8,31 +8,30 @@ import { MemoryCluster } from '../helpers/kubectl.js';
 export const IDENTITY = '5f0c7a3e-0000-4000-8000-c0ffee000001';
 export const [N1, N2, N3] = ['n1', 'n2', 'n3'].map((name) => ({ name })) as [Host, Host, Host];
 
-interface Listed {
+interface EtcdMember {
   readonly name?: string;
   readonly peerURLs: readonly string[];
   readonly isLearner?: boolean;
 }
 
-export function memberOf(number: number): Listed {
+export function memberOf(number: number): EtcdMember {
   return { name: `n${number}-0a1b2c3${number}`, peerURLs: [`https://10.0.0.${number}:2380`] };
 }
 
-/** A cluster in memory with its servers n1, n2 …, each of which has a member and a Ready Node. */
+/** An in-memory cluster whose servers n1, n2 and so on each have an etcd member and a Ready Node. */
 export class FakeCluster extends MemoryCluster {
   readonly abort = new AbortController();
-  /** What was asked, as `HOST: kubectl's words`, and how many remote commands that took. */
-  readonly asked: string[] = [];
+  /** Every call as `HOST: ARGUMENTS`, and the number of remote commands that carried them. */
+  readonly calls: string[] = [];
   commands = 0;
-  /** What people were told while something was waited for. */
-  readonly told: string[] = [];
-  /** Hosts that cannot be connected to; those whose API does not answer; those whose /readyz is not ok. */
-  readonly gone = new Set<string>();
+  readonly progress: string[] = [];
+  /** Hosts that refuse connections, whose API is down, and whose /readyz fails. */
+  readonly unreachable = new Set<string>();
   readonly down = new Set<string>();
-  readonly sick = new Set<string>();
-  /** Gives an answer instead of the API's own (which `answer` asks for), or null. */
-  meddle: (command: string, answer: () => KubectlResult, host: string) => KubectlResult | null = () => null;
-  members: Listed[] = [];
+  readonly unhealthy = new Set<string>();
+  /** Overrides a call's result, or returns null to keep it. `respond` performs the call. */
+  intercept: (command: string, respond: () => KubectlResult, host: string) => KubectlResult | null = () => null;
+  members: EtcdMember[] = [];
 
   constructor(servers: number) {
     super();
@@ -49,42 +48,42 @@ export class FakeCluster extends MemoryCluster {
   }
 
   /** The kubelet of a node renews its Lease. */
-  beat(name: string): void {
+  heartbeat(name: string): void {
     const metadata = { name, namespace: 'kube-node-lease' };
     this.put('leases.coordination.k8s.io', { metadata, spec: { renewTime: new Date().toISOString() } });
   }
 
-  /** Milliseconds until each remote command has told what it did. */
-  slowness = 0;
+  /** The response time of each remote command, in milliseconds. */
+  latency = 0;
 
   readonly kubectlOn = ({ name: host }: Pick<Host, 'name'>): Kubectl => ({
     host,
-    run: async (questions) => {
+    run: async (calls) => {
       this.commands++;
-      const answers = questions.map(({ args, input = '' }) => this.#answer(host, args, input));
-      if (this.slowness > 0) await new Promise((resolve) => setTimeout(resolve, this.slowness));
-      return answers;
+      const results = calls.map(({ args, input = '' }) => this.#respond(host, args, input));
+      if (this.latency > 0) await new Promise((resolve) => setTimeout(resolve, this.latency));
+      return results;
     },
   });
 
-  #answer(host: string, args: readonly string[], input: string): KubectlResult {
+  #respond(host: string, args: readonly string[], input: string): KubectlResult {
     const command = args.join(' ');
-    this.asked.push(`${host}: ${command}`);
-    if (this.gone.has(host)) return { kind: 'unreachable', why: `${host}: Connection refused` };
+    this.calls.push(`${host}: ${command}`);
+    if (this.unreachable.has(host)) return { kind: 'unreachable', why: `${host}: Connection refused` };
     if (this.down.has(host)) return { kind: 'refused', why: `${host}: The connection to the server was refused` };
-    const answer = (): KubectlResult => {
+    const respond = (): KubectlResult => {
       try {
         return { kind: 'answered', text: args[1] === '--raw' ? this.#raw(host, args[2]) : this.kubectl(args, input) };
       } catch (error) {
         return { kind: 'refused', why: `${host}: ${(error as Error).message}` };
       }
     };
-    return this.meddle(command, answer, host) ?? answer();
+    return this.intercept(command, respond, host) ?? respond();
   }
 
   #raw(host: string, path: string | undefined): string {
     if (path === '/db/info') return JSON.stringify({ members: this.members.map((each) => ({ ID: 1, ...each })) });
-    if (path === '/readyz' && this.sick.has(host)) throw new Error('[-]etcd failed');
+    if (path === '/readyz' && this.unhealthy.has(host)) throw new Error('[-]etcd failed');
     return 'ok';
   }
 
@@ -100,13 +99,13 @@ export class FakeCluster extends MemoryCluster {
       clock: Date.now,
       sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
       signal: this.abort.signal,
-      progress: (text) => this.told.push(text),
+      progress: (text) => this.progress.push(text),
       ...more,
     });
   }
 }
 
-/** Lets time (vitest's fake timers) pass until it is settled; `each` happens before every second. */
+/** Advances the fake timers until the promise settles. `each` runs before every simulated second. */
 export async function until<T>(promise: Promise<T>, each: (second: number) => unknown = () => {}): Promise<T> {
   let isSettled = false;
   const done = promise.finally(() => {
@@ -116,7 +115,7 @@ export async function until<T>(promise: Promise<T>, each: (second: number) => un
   for (let second = 0; ; second++) {
     await vi.advanceTimersByTimeAsync(0);
     if (isSettled) return done;
-    if (second > 10_000) throw new Error('it waits for something that never happens');
+    if (second > 10_000) throw new Error('The promise did not settle within 10,000 simulated seconds.');
     await each(second);
     await vi.advanceTimersByTimeAsync(1000);
   }

@@ -4,28 +4,32 @@ import { type Kubectl, kubectlOn } from '../../src/cluster/kubectl.js';
 import { observeServer } from '../../src/cluster/observe.js';
 import { Servers } from '../../src/cluster/servers.js';
 import type { Connection, Result } from '../../src/hosts/ssh/connection.js';
+import { failed, OK } from '../../src/plan/step-result.js';
 import { FakeCluster, N1, N2 } from './fake-cluster.js';
 
-/** The script by a real shell, which reads it and its data as on a host. */
-const here: Connection = {
+/** Runs scripts in a real local shell. */
+const localShell: Connection = {
   async run(script, stdin): Promise<Result> {
     const { status, stdout, stderr } = spawnSync('sh', ['-c', script], { input: stdin, encoding: 'utf8' });
     return status === 0 ? { kind: 'done', stdout } : { kind: 'exited', code: status ?? 1, stdout, stderr };
   },
 };
-/** Prints its words and its input, complains, and ends with its first word as status. */
+/** Prints its arguments and input, writes to stderr, and exits with its first argument as the status. */
 const ECHO = 'printf "<%s>" "$@"; cat; echo "I1217 a log line" >&2; echo "a warning" >&2; exit "$1"';
 
 const LIMIT = '--request-timeout=10s';
 
 describe('kubectl on a host', () => {
-  it('gets every word as it is, and gives each answer by itself', async () => {
-    const kubectl = kubectlOn('n1', here, { kubectl: ['sh', '-c', ECHO, 'kubectl'], k3s: [], dataDir: '' });
-    const odd = `$(id) 'a' "b" \\n ; * é`;
+  it('passes arguments verbatim and returns one result per call', async () => {
+    const kubectl = kubectlOn('n1', localShell, { kubectl: ['sh', '-c', ECHO, 'kubectl'], k3s: [], dataDir: '' });
+    const specialCharacters = `$(id) 'a' "b" \\n ; * é`;
     expect(
-      await kubectl.run([{ args: ['0', odd, ''] }, { args: ['7'] }, { args: ['0'], input: '{"a":1}' }], 5),
+      await kubectl.run(
+        [{ args: ['0', specialCharacters, ''] }, { args: ['7'] }, { args: ['0'], input: '{"a":1}' }],
+        5,
+      ),
     ).toEqual([
-      { kind: 'answered', text: `<0><${odd}><><${LIMIT}>\n` },
+      { kind: 'answered', text: `<0><${specialCharacters}><><${LIMIT}>\n` },
       { kind: 'refused', why: 'n1: a warning' },
       { kind: 'answered', text: `<0><${LIMIT}>{"a":1}\n` },
     ]);
@@ -36,7 +40,7 @@ describe('kubectl on a host', () => {
       config*) printf https://192.0.2.1:7443 ;;
       *--server=https://127.0.0.1:7443*) printf members ;;
       *) echo Forbidden >&2; exit 1 ;; esac`.replaceAll('\n', ' ');
-    const kubectl = kubectlOn('n1', here, { kubectl: ['sh', '-c', script, 'kubectl'], k3s: [], dataDir: '' });
+    const kubectl = kubectlOn('n1', localShell, { kubectl: ['sh', '-c', script, 'kubectl'], k3s: [], dataDir: '' });
     expect(await kubectl.run([{ args: ['get'], needsLoopback: true }, { args: ['get'] }])).toEqual([
       { kind: 'answered', text: 'members' },
       { kind: 'refused', why: 'n1: Forbidden' },
@@ -47,16 +51,16 @@ describe('kubectl on a host', () => {
     ['unknown command "kubectl" for "kubectl"', 'false', true],
     ['error: You must be logged in to the server', 'true', true],
     ['The connection to the server was refused', 'true', false],
-  ])('tells an unusable kubectl from an API that is down: %s', async (error, readsConfig, isUnusable) => {
+  ])('distinguishes an unusable kubectl from an API that is down: %s', async (error, readsConfig, isUnusable) => {
     const script = `[ "$1" = config ] && ${readsConfig} && exec echo https://127.0.0.1:6443; echo '${error}' >&2; exit 1`;
-    const kubectl = kubectlOn('n1', here, { kubectl: ['sh', '-c', script, 'kubectl'], k3s: [], dataDir: '' });
+    const kubectl = kubectlOn('n1', localShell, { kubectl: ['sh', '-c', script, 'kubectl'], k3s: [], dataDir: '' });
     expect((await observeServer(kubectl)).kubectlError).toBe(isUnusable ? `n1: ${error}` : undefined);
   });
 
   it.each([
     [['k3s'], 'k3s etcd-snapshot delete --data-dir=/data old'],
     [['docker', 'exec', '-i', 'c', 'k3s'], 'docker exec -i c k3s etcd-snapshot delete --data-dir=/data old'],
-  ] as const)('hands a snapshot to k3s itself: %j', async (k3s, command) => {
+  ] as const)('runs snapshot commands with k3s: %j', async (k3s, command) => {
     let input = '';
     const connection: Connection = {
       async run(_, stdin) {
@@ -65,35 +69,35 @@ describe('kubectl on a host', () => {
       },
     };
     const kubectl = kubectlOn('n1', connection, { kubectl: ['kubectl'], k3s, dataDir: '/data' });
-    const [answer] = await kubectl.run([{ args: ['etcd-snapshot', 'delete', 'old'] }], 5);
+    const [result] = await kubectl.run([{ args: ['etcd-snapshot', 'delete', 'old'] }], 5);
     expect(input.split('\n').slice(2, -2).join(' ')).toBe(command);
-    expect(answer).toEqual({ kind: 'timed-out', why: 'n1: kubectl gave no answer within 5 seconds' });
+    expect(result).toEqual({ kind: 'timed-out', why: 'n1: kubectl timed out after 5 seconds' });
   });
 });
 
-describe('several servers', () => {
-  const ask = (world: FakeCluster) => new Servers(() => [N1, N2].map(world.kubectlOn));
+describe('server failover', () => {
+  const serversOf = (cluster: FakeCluster) => new Servers(() => [N1, N2].map(cluster.kubectlOn));
 
-  it('are asked in turn only until one can be connected to', async () => {
-    const world = new FakeCluster(2);
-    const servers = ask(world);
-    world.gone.add('n1');
-    expect(await servers.execute(['delete', 'node', 'n9'])).toContain('n2: ');
-    world.gone.clear();
-    world.down.add('n2');
-    // Whoever gave no answer is asked last from then on.
-    world.asked.length = 0;
-    expect(await servers.execute(['get', '--raw', '/readyz'])).toBeNull();
-    expect(world.asked.map((each) => each.slice(0, 2))).toEqual(['n2', 'n2', 'n1']);
-    world.gone.add('n1');
-    expect(await servers.execute(['get', '--raw', '/readyz'])).toBe(
-      'n1: Connection refused; n2: The connection to the server was refused',
+  it('stops at the first reachable server', async () => {
+    const cluster = new FakeCluster(2);
+    const servers = serversOf(cluster);
+    cluster.unreachable.add('n1');
+    expect(await servers.execute(['delete', 'node', 'n9'])).toEqual(failed(expect.stringContaining('n2: ')));
+    cluster.unreachable.clear();
+    cluster.down.add('n2');
+    // An unresponsive server is tried last from then on.
+    cluster.calls.length = 0;
+    expect(await servers.execute(['get', '--raw', '/readyz'])).toEqual(OK);
+    expect(cluster.calls.map((each) => each.slice(0, 2))).toEqual(['n2', 'n2', 'n1']);
+    cluster.unreachable.add('n1');
+    expect(await servers.execute(['get', '--raw', '/readyz'])).toEqual(
+      failed('n1: Connection refused; n2: The connection to the server was refused'),
     );
   });
 
-  it('do not repeat what ran out of time', async () => {
+  it('does not retry a call that timed out', async () => {
     const late: Kubectl = { host: 'n1', run: async () => [{ kind: 'timed-out', why: 'late' }] };
-    const never: Kubectl = { host: 'n2', run: () => Promise.reject(new Error('asked')) };
-    expect(await new Servers(() => [late, never]).execute(['drain'])).toBe('late');
+    const never: Kubectl = { host: 'n2', run: () => Promise.reject(new Error('unexpected call')) };
+    expect(await new Servers(() => [late, never]).execute(['drain'])).toEqual(failed('late'));
   });
 });

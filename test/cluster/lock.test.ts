@@ -1,73 +1,76 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Acquired, ClusterLock } from '../../src/cluster/lock.js';
 import type { ClusterOptions } from '../../src/cluster/options.js';
+import { failed, OK } from '../../src/plan/step-result.js';
 import { FakeCluster, N1, N2, until } from './fake-cluster.js';
 
-let world: FakeCluster;
+let cluster: FakeCluster;
 beforeEach(() => {
   vi.useFakeTimers();
-  world = new FakeCluster(2);
+  cluster = new FakeCluster(2);
 });
 afterEach(() => {
   vi.useRealTimers();
 });
 
 const acquire = (run: string, options: Partial<ClusterOptions> = {}): Promise<Acquired> =>
-  world.api({ run, ...options }).acquire(() => [N1, N2]);
+  cluster.api({ run, ...options }).acquire(() => [N1, N2]);
 const take = async (run: string): Promise<ClusterLock> => {
   const acquired = await until(acquire(run));
   if (acquired.kind !== 'held') throw new Error(JSON.stringify(acquired));
   return acquired.lock;
 };
 const holder = (name = 'fleet-role') =>
-  world.get('leases.coordination.k8s.io', name, 'kube-system')?.spec.holderIdentity;
+  cluster.get('leases.coordination.k8s.io', name, 'kube-system')?.spec.holderIdentity;
 const seconds = async (count: number): Promise<void> => {
   await vi.advanceTimersByTimeAsync(count * 1000);
 };
-/** Somebody of the collection holds its Lease for so many seconds, and never renews it. */
+/** Makes the collection hold its Lease without renewing it. */
 const regrade = (holderIdentity: string, leaseDurationSeconds: number): void =>
-  world.put('leases.coordination.k8s.io', {
+  cluster.put('leases.coordination.k8s.io', {
     metadata: { name: 'fleet-regrade', namespace: 'kube-system' },
     spec: { holderIdentity, leaseDurationSeconds },
   });
 
-describe('the lock of a cluster', () => {
-  it('is one run’s alone, for as long as that one lives', async () => {
+describe('the cluster lock', () => {
+  it('is exclusive for as long as its holder is alive', async () => {
     const first = await take('run 1');
     const second = acquire('run 2');
-    let got = false;
+    let isAcquired = false;
     second.then(() => {
-      got = true;
+      isAcquired = true;
     });
     await seconds(900);
-    expect(got).toBe(false);
-    expect(world.told.at(-1)).toMatch(/^waits for run 1 \(Lease kube-system\/fleet-role\) to end, 1[45] min$/);
-    expect(await first.lost()).toBeNull();
-    expect(await first.release()).toBeNull();
-    const began = Date.now();
+    expect(isAcquired).toBe(false);
+    expect(cluster.progress.at(-1)).toMatch(
+      /^Waiting for run 1 \(Lease kube-system\/fleet-role\) to release the lock \(1[45] min\)\.$/,
+    );
+    expect(await first.verify()).toEqual(OK);
+    expect(await first.release()).toEqual(OK);
+    const startedAt = Date.now();
     expect((await until(second)).kind).toBe('held');
-    expect(Date.now() - began).toBeLessThan(10_000);
-    expect(await first.lost()).toContain('run 2 took it');
-    expect(await first.release()).toBeNull();
+    expect(Date.now() - startedAt).toBeLessThan(10_000);
+    expect(await first.verify()).toEqual(failed(expect.stringContaining('run 2 acquired it')));
+    expect(await first.release()).toEqual(OK);
     expect(holder()).toContain('run 2');
   });
 
-  it('goes to one of many that try at the same moment', async () => {
+  it('is granted to exactly one of several concurrent runs', async () => {
     const all = Promise.all(['a', 'b', 'c', 'd'].map((run) => acquire(run, { lockSeconds: 30 })));
     const kinds = (await until(all)).map((acquired) => acquired.kind);
     expect(kinds.sort()).toEqual(['busy', 'busy', 'busy', 'held']);
   });
 
-  it('is not written over by who saw it free a moment ago', async () => {
+  it('is not overwritten after a stale read', async () => {
     await (await take('run 1')).release();
-    world.meddle = (command) => {
+    cluster.intercept = (command) => {
       if (!command.startsWith('patch') || holder() !== undefined) return null;
-      const { metadata } = world.get('leases.coordination.k8s.io', 'fleet-role', 'kube-system');
-      world.put('leases.coordination.k8s.io', { metadata, spec: { holderIdentity: 'who was faster' } });
+      const { metadata } = cluster.get('leases.coordination.k8s.io', 'fleet-role', 'kube-system');
+      cluster.put('leases.coordination.k8s.io', { metadata, spec: { holderIdentity: 'competitor' } });
       return null;
     };
     expect(await until(acquire('run 2', { lockSeconds: 20 }))).toMatchObject({ kind: 'busy' });
-    expect(holder()).toBe('who was faster');
+    expect(holder()).toBe('competitor');
   });
 
   it('is released at any moment of a renewal', async () => {
@@ -75,108 +78,108 @@ describe('the lock of a cluster', () => {
       const lock = await take('run 1');
       vi.advanceTimersByTime(15_000);
       for (let turn = 0; turn < moment; turn++) await Promise.resolve();
-      expect(await lock.release()).toBeNull();
+      expect(await lock.release()).toEqual(OK);
       expect(holder()).toBeUndefined();
     }
   });
 
-  it('is released while the API is slower and slower to renew it', async () => {
+  it('is released during a renewal while API latency increases', async () => {
     for (let moment = 1; moment < 15; moment++) {
       const lock = await take('run 1');
-      world.slowness = 3000;
+      cluster.latency = 3000;
       await seconds(19);
-      world.slowness = 8000;
+      cluster.latency = 8000;
       await seconds(moment);
-      expect(await until(lock.release()), `${moment} s later`).toBeNull();
+      expect(await until(lock.release()), `${moment} s later`).toEqual(OK);
       expect(holder()).toBeUndefined();
-      world.slowness = 0;
+      cluster.latency = 0;
     }
   });
 
-  it('of a run that died is taken over after a minute, and not before', async () => {
+  it('expires one minute after its holder crashes', async () => {
     const dead = await take('dead');
     vi.clearAllTimers();
-    const began = Date.now();
+    const startedAt = Date.now();
     await take('next');
-    expect(Date.now() - began).toBeGreaterThanOrEqual(60_000);
-    expect(Date.now() - began).toBeLessThan(75_000);
-    expect(await dead.lost()).toContain('next took it');
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(60_000);
+    expect(Date.now() - startedAt).toBeLessThan(75_000);
+    expect(await dead.verify()).toEqual(failed(expect.stringContaining('next acquired it')));
   });
 
-  it('is waited for half an hour at most, and not after the run is cancelled', async () => {
+  it('is awaited until the 30-minute timeout or a cancellation', async () => {
     await take('run 1');
     expect(await until(acquire('run 2'))).toEqual({
       kind: 'busy',
       message: expect.stringContaining('run 1 (Lease kube-system/fleet-role). This run waited 30 min'),
     });
     const third = acquire('run 3');
-    world.abort.abort();
+    cluster.abort.abort();
     expect(await until(third)).toEqual({ kind: 'cancelled' });
     expect(holder()).toContain('run 1');
   });
 
-  it('outlives the server that it was taken through, and the seconds of an election', async () => {
+  it('survives the loss of a server and a leader election', async () => {
     const lock = await take('run 1');
-    world.gone.add('n1');
+    cluster.unreachable.add('n1');
     await seconds(120);
-    expect(await until(lock.lost())).toBeNull();
-    world.down.add('n2');
+    expect(await until(lock.verify())).toEqual(OK);
+    cluster.down.add('n2');
     await seconds(5);
-    const began = Date.now();
-    expect(await until(lock.lost(), (second) => second === 20 && world.down.clear())).toBeNull();
-    expect(Date.now() - began).toBeGreaterThanOrEqual(20_000);
+    const startedAt = Date.now();
+    expect(await until(lock.verify(), (second) => second === 20 && cluster.down.clear())).toEqual(OK);
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(20_000);
   });
 
-  it('outlives the restart of the only server, if nobody took it', async () => {
+  it('survives a restart of the only server if no other run acquired it', async () => {
     const lock = await take('run 1');
-    world.down.add('n1').add('n2');
+    cluster.down.add('n1').add('n2');
     await seconds(5);
-    expect(await until(lock.lost(), (second) => second === 150 && world.down.clear())).toBeNull();
-    // It was renewed with that.
+    expect(await until(lock.verify(), (second) => second === 150 && cluster.down.clear())).toEqual(OK);
+    // The check above also renewed the lock.
     const other = acquire('run 2', { lockSeconds: 40 });
     expect(await until(other)).toMatchObject({ kind: 'busy' });
 
-    world.down.add('n1').add('n2');
+    cluster.down.add('n1').add('n2');
     await seconds(5);
-    expect(await until(lock.lost())).toContain('has not answered for 5 min');
+    expect(await until(lock.verify())).toEqual(failed(expect.stringContaining('has not responded for 5 min')));
   });
 
-  it('is refused where no API answers, and held where only the answer was lost', async () => {
-    world.down.add('n1').add('n2');
+  it('is not acquired during an API outage, but is acquired if only the response was lost', async () => {
+    cluster.down.add('n1').add('n2');
     expect(await until(acquire('run 1'))).toEqual({ kind: 'no-lock', message: expect.stringContaining('was refused') });
-    world.down.clear();
-    world.meddle = (command, answer) => {
+    cluster.down.clear();
+    cluster.intercept = (command, respond) => {
       if (!command.startsWith('create')) return null;
-      answer();
+      respond();
       return { kind: 'timed-out', why: 'late' };
     };
     await take('run 1');
   });
 });
 
-describe('the Lease of the collection', () => {
-  it('is held as well where it is, or where the collection is', async () => {
+describe("the collection's Lease", () => {
+  it('is also held if the collection is installed', async () => {
     await (await take('run 1')).release();
     expect(holder('fleet-regrade')).toBeUndefined();
-    world.put('namespaces', { kind: 'Namespace', metadata: { name: 'github-runner-platform' } });
+    cluster.put('namespaces', { kind: 'Namespace', metadata: { name: 'github-runner-platform' } });
     const lock = await take('run 2');
     expect(holder('fleet-regrade')).toContain('run 2');
     await seconds(100);
-    expect(await lock.lost()).toBeNull();
+    expect(await lock.verify()).toEqual(OK);
     await lock.release();
     expect([holder(), holder('fleet-regrade')]).toEqual([undefined, undefined]);
-    // Another takes it by a clock that is wrong.
-    const robbed = await take('run 3');
+    // A client with a skewed clock takes over the Lease.
+    const displaced = await take('run 3');
     regrade('n2', 600);
     await seconds(5);
-    expect(await robbed.lost()).toContain('n2 took it');
+    expect(await displaced.verify()).toEqual(failed(expect.stringContaining('n2 acquired it')));
   });
 
-  it('is waited for as long as its holder wants it, who does not renew it', async () => {
+  it('is respected for its full duration without renewals', async () => {
     regrade('n2', 600);
-    const began = Date.now();
+    const startedAt = Date.now();
     await take('run 1');
-    expect(Date.now() - began).toBeGreaterThanOrEqual(600_000);
-    expect(world.told[0]).toBe('waits for n2 (Lease kube-system/fleet-regrade) to end, 0 min');
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(600_000);
+    expect(cluster.progress[0]).toBe('Waiting for n2 (Lease kube-system/fleet-regrade) to release the lock (0 min).');
   });
 });

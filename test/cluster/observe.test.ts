@@ -4,20 +4,20 @@ import { FakeCluster, IDENTITY, memberOf, N1, N2 } from './fake-cluster.js';
 
 const RECORD = { commit: 'a'.repeat(40), repository: 'o/fleet' };
 
-describe('one look at a server', () => {
-  it('tells everything that this server says, by one remote command', async () => {
-    const world = new FakeCluster(1);
-    world.node('mini', {}, { unschedulable: true });
-    world.put('configmaps', {
+describe('observing a server', () => {
+  it('reads the whole state in one remote command', async () => {
+    const cluster = new FakeCluster(1);
+    cluster.node('mini', {}, { unschedulable: true });
+    cluster.put('configmaps', {
       kind: 'ConfigMap',
       metadata: { name: 'fleet-role', namespace: 'kube-system' },
       data: RECORD,
     });
-    world.members = [
+    cluster.members = [
       { name: 'n1-0a1b2c31', peerURLs: ['https://[fd7a::1]:2380'] },
       { peerURLs: ['https://10.0.0.2:2380'], isLearner: true },
     ];
-    expect(await world.api().observe(N2)).toEqual({
+    expect(await cluster.api().observe(N2)).toEqual({
       identity: known(IDENTITY),
       members: known([
         { name: 'n1-0a1b2c31', nodeName: 'n1', addresses: ['fd7a::1'], learner: false },
@@ -32,47 +32,51 @@ describe('one look at a server', () => {
       ),
       record: known(RECORD),
     });
-    expect(world.commands).toBe(1);
-    expect(world.asked.every((each) => each.startsWith('n2: '))).toBe(true);
+    expect(cluster.commands).toBe(1);
+    expect(cluster.calls.every((each) => each.startsWith('n2: '))).toBe(true);
   });
 
-  it('of one that does not answer leaves everything unknown, with the reason', async () => {
-    const world = new FakeCluster(1);
-    world.gone.add('n1');
+  it('reports everything as unknown, with the reason, if the server is unreachable', async () => {
+    const cluster = new FakeCluster(1);
+    cluster.unreachable.add('n1');
     const unknown = { kind: 'unknown', why: 'n1: Connection refused' };
     const all = { identity: unknown, members: unknown, ready: unknown, nodes: unknown, record: unknown };
-    expect(await world.api().observe(N1)).toEqual({ ...all, kubectlError: unknown.why });
+    expect(await cluster.api().observe(N1)).toEqual({ ...all, kubectlError: unknown.why });
   });
 
   it.each([
     ['no ConfigMap', null, known(null)],
-    ['one without a commit', {}, known(null)],
-    ['half a record', { ...RECORD, repository: '' }, { kind: 'unknown', why: expect.stringContaining('damaged') }],
+    ['a ConfigMap without a commit', {}, known(null)],
     [
-      'a commit that is none',
+      'an incomplete record',
+      { ...RECORD, repository: '' },
+      { kind: 'unknown', why: expect.stringContaining('damaged') },
+    ],
+    [
+      'an invalid commit hash',
       { ...RECORD, commit: 'main' },
       { kind: 'unknown', why: expect.stringContaining('damaged') },
     ],
   ])('reads %s', async (_, data, record) => {
-    const world = new FakeCluster(1);
+    const cluster = new FakeCluster(1);
     const metadata = { name: 'fleet-role', namespace: 'kube-system' };
-    if (data !== null) world.put('configmaps', { kind: 'ConfigMap', metadata, data });
-    expect((await world.api().observe(N1)).record).toEqual(record);
+    if (data !== null) cluster.put('configmaps', { kind: 'ConfigMap', metadata, data });
+    expect((await cluster.api().observe(N1)).record).toEqual(record);
   });
 
   it.each(['', '<html>', '{"members":[]}', '{"members":[{"name":7}]}', '{"members":[null]}'])(
-    'takes %o for no member list',
+    'treats the member list %o as unknown',
     async (text) => {
-      const world = new FakeCluster(1);
-      world.meddle = (command) => (command.includes('/db/info') ? { kind: 'answered', text } : null);
-      expect((await world.api().observe(N1)).members.kind).toBe('unknown');
+      const cluster = new FakeCluster(1);
+      cluster.intercept = (command) => (command.includes('/db/info') ? { kind: 'answered', text } : null);
+      expect((await cluster.api().observe(N1)).members.kind).toBe('unknown');
     },
   );
 
-  it('keeps members apart whose ids JavaScript rounds', async () => {
-    const world = new FakeCluster(1);
+  it('distinguishes members whose IDs round to the same JavaScript number', async () => {
+    const cluster = new FakeCluster(1);
     const text = `{"members":[${[1, 2].map((n) => `{"ID":1844674407370955161${n},${JSON.stringify(memberOf(n)).slice(1)}`)}]}`;
-    world.meddle = (command) => (command.includes('/db/info') ? { kind: 'answered', text } : null);
-    expect(valueOr((await world.api().observe(N1)).members, []).map((each) => each.nodeName)).toEqual(['n1', 'n2']);
+    cluster.intercept = (command) => (command.includes('/db/info') ? { kind: 'answered', text } : null);
+    expect(valueOr((await cluster.api().observe(N1)).members, []).map((each) => each.nodeName)).toEqual(['n1', 'n2']);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { KubectlResult } from '../../src/cluster/kubectl.js';
+import type { KubectlCall, KubectlResult } from '../../src/cluster/kubectl.js';
 import { saveSnapshot } from '../../src/cluster/snapshot.js';
 
 const OWN = [1, 2, 3, 4, 5, 6, 7].map((second) => `fleet-role-n1-170000000${second}`);
@@ -9,14 +9,17 @@ const FLAGS = '--etcd-server=https://192.0.2.1:7443 --etcd-s3=false';
 async function snapshot(failing = '') {
   const commands: string[] = [];
   const rows = [...OWN, ...OTHERS].map((name) => `${name}   file:///my data/${name}   1024 2026-01-01T00:00:00Z\n`);
-  const output = { view: 'https://192.0.2.1:7443', list: `Name Location Size Created\n${rows.join('')}` };
-  const answer = ({ args }): KubectlResult => {
+  const output: Record<string, string> = {
+    view: 'https://192.0.2.1:7443',
+    list: `Name Location Size Created\n${rows.join('')}`,
+  };
+  const respond = ({ args }: KubectlCall): KubectlResult => {
     if (args[0] === 'etcd-snapshot') commands.push(args.slice(1).join(' '));
     return args[1] === failing
       ? { kind: 'refused', why: 'disk full' }
-      : { kind: 'answered', text: output[args[1]] ?? '' };
+      : { kind: 'answered', text: output[args[1] ?? ''] ?? '' };
   };
-  const result = await saveSnapshot({ host: 'n1', run: async (questions) => questions.map(answer) }, 'n1', 60);
+  const result = await saveSnapshot({ host: 'n1', run: async (calls) => calls.map(respond) }, 'n1', 60);
   return { result, commands };
 }
 

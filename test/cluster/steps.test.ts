@@ -1,32 +1,33 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterStep } from '../../src/cluster/options.js';
+import { failed, OK, type StepResult } from '../../src/plan/step-result.js';
 import { FakeCluster, IDENTITY, memberOf, N1, N2, until } from './fake-cluster.js';
 
-let world: FakeCluster;
+let cluster: FakeCluster;
 beforeEach(() => {
   vi.useFakeTimers();
-  world = new FakeCluster(3);
+  cluster = new FakeCluster(3);
 });
 afterEach(() => {
   vi.useRealTimers();
 });
 
-type Doing = ClusterStep extends infer Each ? (Each extends ClusterStep ? Omit<Each, 'host' | 'why'> : never) : never;
-/** Does a step about n3 through the two others. */
-const executeStep = (doing: Doing, stepSeconds = 600): Promise<string | null> => {
-  const step = { ...doing, host: 'n3', why: '' } as ClusterStep;
-  return world.api({ stepSeconds }).executeStep([N1, N2], step, 'n3', [N1, N2]);
+type Action = ClusterStep extends infer Each ? (Each extends ClusterStep ? Omit<Each, 'host' | 'why'> : never) : never;
+/** Executes a step for n3 through the other two servers. */
+const executeStep = (action: Action, stepSeconds = 600): Promise<StepResult> => {
+  const step = { ...action, host: 'n3', why: '' } as ClusterStep;
+  return cluster.api({ stepSeconds }).executeStep([N1, N2], step, 'n3', [N1, N2]);
 };
 const member = 'n3-0a1b2c33';
 const PREFIX = 'etcd.k3s.cattle.io/';
-const annotations = () => world.get('nodes', 'n3').metadata.annotations;
+const annotations = () => cluster.get('nodes', 'n3').metadata.annotations;
 
-describe('the removal of a member', () => {
-  it('is asked for by one patch that clears the last one and completes what k3s looks for', async () => {
-    world.node('n3', { annotations: { [`${PREFIX}removed-node-name`]: 'n3-0ld0ld00' } });
-    world.asked.length = 0;
-    expect(await executeStep({ action: 'remove-member', member })).toBeNull();
-    expect(world.get('nodes', 'n3').metadata).toMatchObject({
+describe('etcd member removal', () => {
+  it('is requested by one patch that identifies the member and clears the previous removal', async () => {
+    cluster.node('n3', { annotations: { [`${PREFIX}removed-node-name`]: 'n3-0ld0ld00' } });
+    cluster.calls.length = 0;
+    expect(await executeStep({ action: 'remove-member', member })).toEqual(OK);
+    expect(cluster.get('nodes', 'n3').metadata).toMatchObject({
       labels: { 'node-role.kubernetes.io/etcd': 'true' },
       annotations: {
         [`${PREFIX}remove`]: 'true',
@@ -35,124 +36,126 @@ describe('the removal of a member', () => {
       },
     });
     expect(annotations()).not.toHaveProperty([`${PREFIX}removed-node-name`]);
-    expect(world.asked.filter((each) => each.includes('patch'))).toHaveLength(1);
-    expect(await executeStep({ action: 'cancel-removal' })).toBeNull();
+    expect(cluster.calls.filter((each) => each.includes('patch'))).toHaveLength(1);
+    expect(await executeStep({ action: 'cancel-removal' })).toEqual(OK);
     expect(annotations()).not.toHaveProperty([`${PREFIX}remove`]);
   });
 
-  it('is proved by the lists of the other servers alone', async () => {
+  it('is confirmed only by the member lists of the other servers', async () => {
     await executeStep({ action: 'remove-member', member });
-    const text = JSON.stringify({ members: world.members });
-    const began = Date.now();
+    const text = JSON.stringify({ members: cluster.members });
+    const startedAt = Date.now();
     const done = executeStep({ action: 'confirm-removed', member });
     await until(done, (second) => {
-      // Nobody answers, then one server has not heard of it yet.
-      if (second === 20) world.gone.add('n1').add('n2');
-      if (second === 30) world.members.pop();
-      if (second === 60) world.gone.clear();
-      world.meddle = (command, _, host) =>
+      // First no server responds, then one returns a stale list.
+      if (second === 20) cluster.unreachable.add('n1').add('n2');
+      if (second === 30) cluster.members.pop();
+      if (second === 60) cluster.unreachable.clear();
+      cluster.intercept = (command, _, host) =>
         second < 90 && host === 'n2' && command.includes('/db/info') ? { kind: 'answered', text } : null;
     });
-    expect(await done).toBeNull();
-    expect(Date.now() - began).toBeGreaterThanOrEqual(90_000);
-    // Nothing to do is done.
-    expect(await executeStep({ action: 'remove-member', member })).toBeNull();
+    expect(await done).toEqual(OK);
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(90_000);
+    // Removing an absent member succeeds.
+    expect(await executeStep({ action: 'remove-member', member })).toEqual(OK);
   });
 
-  it('that k3s refuses without a word is told at once', async () => {
+  it('fails immediately if k3s silently rejects it', async () => {
     await executeStep({ action: 'remove-member', member });
-    const began = Date.now();
+    const startedAt = Date.now();
     const done = executeStep({ action: 'confirm-removed', member });
     await until(done, (second) => second === 9 && executeStep({ action: 'cancel-removal' }));
-    expect(await done).toContain('took the request back');
-    expect(Date.now() - began).toBeLessThan(20_000);
+    expect(await done).toEqual(failed(expect.stringContaining('rejected the request')));
+    expect(Date.now() - startedAt).toBeLessThan(20_000);
   });
 
-  it('that does not come ends with its time', async () => {
+  it('times out if the member stays listed', async () => {
     await executeStep({ action: 'remove-member', member });
-    expect(await until(executeStep({ action: 'confirm-removed', member }, 300))).toContain(
-      'still a member (waited 300',
+    expect(await until(executeStep({ action: 'confirm-removed', member }, 300))).toEqual(
+      failed(expect.stringContaining('still an etcd member. The step timed out after 300')),
     );
   });
 });
 
 describe('a promotion', () => {
-  it('is done when every list of the same cluster shows a voter', async () => {
-    world.members[2] = { ...memberOf(3), isLearner: true };
+  it('completes when every server of the same cluster lists the voter', async () => {
+    cluster.members[2] = { ...memberOf(3), isLearner: true };
     const done = executeStep({ action: 'await-voter', identity: IDENTITY });
-    const began = Date.now();
+    const startedAt = Date.now();
     await until(done, (second) => {
-      if (second === 30) world.members[2] = memberOf(3);
+      if (second === 30) cluster.members[2] = memberOf(3);
     });
-    expect(await done).toBeNull();
-    expect(Date.now() - began).toBeGreaterThanOrEqual(30_000);
-    expect(await until(executeStep({ action: 'await-voter', identity: 'another' }, 300))).toContain(
-      'does not vote yet',
+    expect(await done).toEqual(OK);
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(30_000);
+    expect(await until(executeStep({ action: 'await-voter', identity: 'another' }, 300))).toEqual(
+      failed(expect.stringContaining('not an etcd voter yet')),
     );
-    // Of a thousand Nodes it asks for one.
-    const aboutNodes = world.asked.filter((each) => each.includes('get nodes'));
-    expect(aboutNodes.filter((each) => !each.includes('metadata.name=n3'))).toEqual([]);
+    // Only the target Node is queried, since a cluster may have a thousand.
+    const nodeQueries = cluster.calls.filter((each) => each.includes('get nodes'));
+    expect(nodeQueries.filter((each) => !each.includes('metadata.name=n3'))).toEqual([]);
   });
 
-  it('waits for what the Node says, where this k3s writes it', async () => {
-    world.node('n3', {}, {}, [{ type: 'EtcdIsVoter', status: 'False' }]);
-    expect(await until(executeStep({ action: 'await-voter', identity: IDENTITY }, 300))).toContain('does not vote yet');
-    world.node('n3', {}, {}, [{ type: 'EtcdIsVoter', status: 'True' }]);
-    expect(await executeStep({ action: 'await-voter', identity: IDENTITY })).toBeNull();
+  it('waits for the EtcdIsVoter condition if k3s sets it', async () => {
+    cluster.node('n3', {}, {}, [{ type: 'EtcdIsVoter', status: 'False' }]);
+    expect(await until(executeStep({ action: 'await-voter', identity: IDENTITY }, 300))).toEqual(
+      failed(expect.stringContaining('not an etcd voter yet')),
+    );
+    cluster.node('n3', {}, {}, [{ type: 'EtcdIsVoter', status: 'True' }]);
+    expect(await executeStep({ action: 'await-voter', identity: IDENTITY })).toEqual(OK);
   });
 });
 
 describe('a node', () => {
-  it('is ready when its kubelet says so anew, and an agent has nothing of a server left', async () => {
+  it('is ready after a new heartbeat and, for an agent, once its server metadata is removed', async () => {
     const ready = (role: 'server' | 'agent') => executeStep({ action: 'await-ready', role }, 300);
-    const beats = () => world.beat('n3');
-    // The Node still says Ready, but that was the k3s before.
-    expect(await until(ready('server'))).toContain('not Ready');
-    expect(await until(ready('server'), beats)).toBeNull();
-    expect(await until(ready('agent'), beats)).toContain('role of a server');
-    expect(await executeStep({ action: 'clean-node', of: 'server' })).toBeNull();
-    expect(await until(ready('agent'), beats)).toBeNull();
+    const heartbeat = () => cluster.heartbeat('n3');
+    // The Ready condition is left over from the previous k3s process.
+    expect(await until(ready('server'))).toEqual(failed(expect.stringContaining('not Ready')));
+    expect(await until(ready('server'), heartbeat)).toEqual(OK);
+    expect(await until(ready('agent'), heartbeat)).toEqual(failed(expect.stringContaining('server labels')));
+    expect(await executeStep({ action: 'clean-node', of: 'server' })).toEqual(OK);
+    expect(await until(ready('agent'), heartbeat)).toEqual(OK);
   });
 
-  it('keeps its label until k3s has noted that it does not vote, but not for ever', async () => {
-    world.node('n3', world.get('nodes', 'n3').metadata, {}, [{ type: 'EtcdIsVoter', status: 'True' }]);
-    const began = Date.now();
-    expect(await until(executeStep({ action: 'clean-node', of: 'server' }))).toBeNull();
-    expect(Date.now() - began).toBeGreaterThanOrEqual(60_000);
-    expect(world.get('nodes', 'n3').metadata.labels).toEqual({});
+  it('keeps its etcd label while EtcdIsVoter is true, for up to a minute', async () => {
+    cluster.node('n3', cluster.get('nodes', 'n3').metadata, {}, [{ type: 'EtcdIsVoter', status: 'True' }]);
+    const startedAt = Date.now();
+    expect(await until(executeStep({ action: 'clean-node', of: 'server' }))).toEqual(OK);
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(60_000);
+    expect(cluster.get('nodes', 'n3').metadata.labels).toEqual({});
   });
 
-  it('is deleted, once and again', async () => {
+  it('is deleted idempotently', async () => {
     await executeStep({ action: 'clean-node', of: 'server' });
-    expect(await executeStep({ action: 'delete-node' })).toBeNull();
-    expect(world.get('nodes', 'n3')).toBeNull();
-    expect(await executeStep({ action: 'delete-node' })).toBeNull();
+    expect(await executeStep({ action: 'delete-node' })).toEqual(OK);
+    expect(cluster.get('nodes', 'n3')).toBeNull();
+    expect(await executeStep({ action: 'delete-node' })).toEqual(OK);
   });
 });
 
-it('settles when all voters have been healthy for 30 seconds without a break', async () => {
-  const began = Date.now();
+it('settles after all voters have been continuously healthy for 30 seconds', async () => {
+  const startedAt = Date.now();
   await until(executeStep({ action: 'settle' }), (second) => {
-    if (second === 20) world.sick.add('n2');
-    if (second === 24) world.sick.clear();
+    if (second === 20) cluster.unhealthy.add('n2');
+    if (second === 24) cluster.unhealthy.clear();
   });
-  expect(Date.now() - began).toBeGreaterThanOrEqual(54_000);
-  world.gone.add('n2');
-  expect(await until(executeStep({ action: 'settle' }, 300))).toContain('Not healthy: n2');
+  expect(Date.now() - startedAt).toBeGreaterThanOrEqual(54_000);
+  cluster.unreachable.add('n2');
+  expect(await until(executeStep({ action: 'settle' }, 300))).toEqual(failed(expect.stringContaining('unhealthy: n2')));
 });
 
-it('writes the record of a complete apply, again, and deletes it', async () => {
-  const record = async () => (await world.api().observe(N1)).record;
+it('creates, updates and deletes the last-applied record', async () => {
+  const record = async () => (await cluster.api().observe(N1)).record;
   for (const run of ['first', 'second']) {
-    expect(await world.api({ run }).record([N1], true)).toBeNull();
+    expect(await cluster.api({ run }).record([N1], true)).toEqual(OK);
     expect(await record()).toEqual({ kind: 'known', value: { commit: 'a'.repeat(40), repository: 'o/fleet' } });
   }
-  expect(await world.api().record([N1], false)).toBeNull();
+  expect(await cluster.api().record([N1], false)).toEqual(OK);
   expect(await record()).toEqual({ kind: 'known', value: null });
 });
 
-it('finds the node of its own pod', async () => {
-  world.put('pods', { metadata: { name: 'runner-x', namespace: 'arc' }, spec: { nodeName: 'n2' } });
-  expect(await world.api({ runner: ['My Mac', 'other', 'runner-x'] }).ownNode([N1])).toBe('n2');
-  expect(await world.api({ runner: ['other'] }).ownNode([N1])).toBeNull();
+it("finds the node that runs the runner's own pod", async () => {
+  cluster.put('pods', { metadata: { name: 'runner-x', namespace: 'arc' }, spec: { nodeName: 'n2' } });
+  expect(await cluster.api({ runner: ['My Mac', 'other', 'runner-x'] }).ownNode([N1])).toBe('n2');
+  expect(await cluster.api({ runner: ['other'] }).ownNode([N1])).toBeNull();
 });

@@ -2,6 +2,7 @@ import type { ClusterApi } from '../../src/cluster/cluster.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
 import { known, type Observation, type RecordObservation } from '../../src/plan/observation.js';
 import type { Step } from '../../src/plan/step.js';
+import { failed, OK, type StepResult } from '../../src/plan/step-result.js';
 import type { Clients } from '../../src/reconcile/observe.js';
 import { INTENT } from '../model/explore.js';
 import { happenings, type State, votersOf } from '../model/fleet.js';
@@ -45,16 +46,16 @@ export class SimulatedFleet {
       }),
       executeStep: async (_servers, step) => this.#execute(step),
       snapshot: async ({ name }) => {
-        const reason = this.#execute({ action: 'snapshot', host: name, why: '' });
-        return reason === null
+        const result = this.#execute({ action: 'snapshot', host: name, why: '' });
+        return result.ok
           ? { kind: 'saved', location: '(simulated)', pruneError: null }
-          : { kind: 'failed', reason };
+          : { kind: 'failed', reason: result.reason };
       },
       record: async (_servers, isManaged) => {
         this.#lastApplied = isManaged ? target : null;
-        return null;
+        return OK;
       },
-      acquire: async () => ({ kind: 'held', lock: { lost: async () => null, release: async () => null } }),
+      acquire: async () => ({ kind: 'held', lock: { verify: async () => OK, release: async () => OK } }),
       ownNode: async () => null,
       publishedFitness: async () => null,
     };
@@ -69,14 +70,13 @@ export class SimulatedFleet {
     return clusterStateOf(this.#state, desiredOf(ROLES), INTENT, []).observed;
   }
 
-  /** Returns the reason for a failure, or null. */
-  #execute(step: Step): string | null {
+  #execute(step: Step): StepResult {
     let outcome = act(this.#state, step);
     while (outcome === 'waits' && this.#advance()) outcome = act(this.#state, step);
-    if (outcome === 'waits') return 'The simulated cluster never reached the expected state.';
-    if ('failed' in outcome) return outcome.failed;
+    if (outcome === 'waits') return failed('The simulated cluster never reached the expected state.');
+    if ('failed' in outcome) return failed(outcome.failed);
     this.#state = outcome;
-    return null;
+    return OK;
   }
 
   /** Lets k3s take its next background action, such as promoting a learner. Returns false if there is none. */

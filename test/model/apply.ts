@@ -1,6 +1,8 @@
+import type { Host } from '../../src/fleet/fleet.js';
 import type { Observation } from '../../src/plan/observation.js';
 import type { Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
+import { failed, OK } from '../../src/plan/step-result.js';
 import { type ApplyOptions, applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { INTENT } from './explore.js';
@@ -31,19 +33,19 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
   const executeStep = async (_: unknown, step: Step) => {
     // A snapshot is slow, so any step that runs concurrently finishes first.
     if (step.action === 'snapshot') await new Promise((resolve) => setImmediate(resolve));
-    if (step.action === failing) return 'injected failure';
+    if (step.action === failing) return failed('injected failure');
     for (let tries = 0; tries < 20; tries++) {
       const outcome = act(state, step);
       if (outcome !== 'waits') {
-        if ('failed' in outcome) return outcome.failed;
+        if ('failed' in outcome) return failed(outcome.failed);
         trace.push({ step, before: state, after: outcome });
         state = outcome;
         log.push(`${step.action} ${step.host}`);
-        return null;
+        return OK;
       }
       state = happenings(state)[0]?.[1] ?? state;
     }
-    return 'timed out';
+    return failed('timed out');
   };
   const options = {
     signal: new AbortController().signal,
@@ -54,23 +56,23 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
       now += milliseconds;
       state = onWait(state);
     },
-    hosts: { observe: async ({ name }) => observed().hosts.get(name), executeStep },
+    hosts: { observe: async ({ name }: Host) => observed().hosts.get(name), executeStep },
     cluster: {
-      observe: async ({ name }) => observed().servers.get(name),
+      observe: async ({ name }: Host) => observed().servers.get(name),
       executeStep,
-      async snapshot({ name }) {
-        const reason = await executeStep(null, { action: 'snapshot', host: name, why: '' });
-        return reason === null
+      async snapshot({ name }: Host) {
+        const result = await executeStep(null, { action: 'snapshot', host: name, why: '' });
+        return result.ok
           ? { kind: 'saved', location: '/snapshots/new', pruneError: null }
-          : { kind: 'failed', reason };
+          : { kind: 'failed', reason: result.reason };
       },
       async record() {
         log.push('record');
-        return null;
+        return OK;
       },
       async acquire() {
         log.push('lock');
-        return { kind: 'held', lock: { lost: async () => null, release: async () => null } };
+        return { kind: 'held', lock: { verify: async () => OK, release: async () => OK } };
       },
     },
   } as unknown as ApplyOptions;

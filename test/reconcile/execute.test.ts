@@ -3,11 +3,11 @@ import { applyToModel } from '../model/apply.js';
 import { type State, withBox } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
 
-test('nothing is done without the lock, also when a run first had to wait', async () => {
+test('the lock is acquired before any step, even if the run had to wait first', async () => {
   const change = ['SS', 'SS', 'SS', '-S', '-S'];
-  const whole = fleetOf(change);
+  const healthy = fleetOf(change);
   const onWait = (state: State): State => withBox(state, 'n3', { at: 'up' });
-  for (const start of [whole, withBox(whole, 'n3', { at: 'cut' })]) {
+  for (const start of [healthy, withBox(healthy, 'n3', { at: 'cut' })]) {
     const { log, failures } = await applyToModel(change, { start, onWait });
     expect(failures).toEqual([]);
     expect(log[0]).toBe('lock');

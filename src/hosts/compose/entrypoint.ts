@@ -1,6 +1,7 @@
 import { asset } from '../../assets.js';
+import { failed, OK } from '../../plan/step-result.js';
 import type { Runtime } from '../runtime.js';
-import { failureOf, quote } from '../scripts.js';
+import { describeFailure, quote } from '../scripts.js';
 import { inspectProject, observe } from './observe.js';
 import { OVERRIDE, type Project, projectPreamble, ROLE_MOUNT } from './project.js';
 import { compose } from './runtime.js';
@@ -14,13 +15,15 @@ export const composeWithEntrypoint: Runtime = {
 
   observe: (connection, host) => observe(connection, host, ENTRYPOINT),
 
-  async executeStep(connection, host, step, seen, like) {
-    const failure = await compose.executeStep(connection, host, step, seen, like);
-    if (failure !== null || step.action !== 'install-guards') return failure;
+  async executeStep(connection, host, step, observed, template) {
+    const result = await compose.executeStep(connection, host, step, observed, template);
+    if (!result.ok || step.action !== 'install-guards') return result;
     const project = await inspectProject({ connection, host });
-    if ('kind' in project) return project.message;
-    const reason = failureOf(await connection.run(projectPreamble(host) + installScript(project), '', 60));
-    return reason === null ? null : `The entrypoint could not be replaced: ${reason}.`;
+    if ('kind' in project) return failed(project.message);
+    const installed = await connection.run(projectPreamble(host) + installScript(project), '', 60);
+    return installed.kind === 'done'
+      ? OK
+      : failed(`The entrypoint could not be replaced: ${describeFailure(installed)}.`);
   },
 };
 

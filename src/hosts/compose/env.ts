@@ -1,33 +1,33 @@
 import type { Role } from '../../fleet/fleet.js';
 
-/** One variable of a Compose project's `.env`. Those that hold secrets are never read: see `ENV_NAMES`. */
+/** A variable in a Compose project's `.env`. Secrets are never read: see `ENV_NAMES`. */
 export interface EnvVariable {
-  /** Its line, from 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
   readonly name: string;
   readonly value: string;
 }
 
-/** What a line becomes; `text` null: it goes; `line` null: it is a new one at the end. */
+/** Replaces a line. A null `text` deletes the line, and a null `line` appends one. */
 export interface EnvEdit {
   readonly line: number | null;
   readonly text: string | null;
 }
 
-/** The names by which the collection exadev.github_runner gives one thing to its server and to its agent. */
+/** Settings for which the exadev.github_runner collection has one variable per role. */
 const PAIRS = {
   joinUrl: { server: 'K3S_JOIN_SERVER_URL', agent: 'K3S_AGENT_SERVER_URL' },
   nodeName: { server: 'K3S_NODE_NAME', agent: 'K3S_AGENT_NODE_NAME' },
 } as const;
 
-/** Projects of stored format 1 call the agent's join URL K3S_URL. The collection, known by K3S_CONTAINER_NAME, never does. */
+/** Stored format 1 names the agent's join URL K3S_URL. The collection, identified by K3S_CONTAINER_NAME, never does. */
 function pairsOf(env: readonly EnvVariable[]): Record<keyof typeof PAIRS, Record<Role, string>> {
   const has = (wanted: string): boolean => env.some(({ name }) => name === wanted);
   const isFormat1 = has('K3S_URL') && !has(PAIRS.joinUrl.agent) && !has('K3S_CONTAINER_NAME');
   return isFormat1 ? { ...PAIRS, joinUrl: { ...PAIRS.joinUrl, agent: 'K3S_URL' } } : PAIRS;
 }
 
-/** What only servers have and all of them have alike. */
+/** Server-only settings that are the same on every server. */
 const SERVER_SETTINGS = ['K3S_DATASTORE', 'K3S_ETCD_HEARTBEAT_INTERVAL', 'K3S_ETCD_ELECTION_TIMEOUT'];
 
 /** The only variables that are read from a host. */
@@ -56,7 +56,7 @@ export function editsForJoinUrl(env: readonly EnvVariable[], role: Role, url: st
 
 export interface NodeSettings {
   readonly joinUrl: string;
-  /** Null: as it is. */
+  /** Null keeps the current name. */
   readonly nodeName: string | null;
   readonly tlsSans: readonly string[];
   readonly agentContainer: string;
@@ -64,9 +64,9 @@ export interface NodeSettings {
 }
 
 /**
- * The edits that make `.env` what the host's own provisioning would write for it in `role`. Newer versions of the
- * collection (and examples/node) write the variables of both roles on every host, older ones only those of its role: the
- * file itself shows which. `peer` is the `.env` of a host in that role. A variable that neither role has is not added.
+ * The edits that make `.env` match what the provisioning tool would write for `role`. Newer collection versions and
+ * examples/node write the variables of both roles, and older versions only those of the current role. The file's style
+ * is preserved. `peer` is the `.env` of a host in that role. A variable that neither role has is not added.
  */
 export function editsForRole(
   env: readonly EnvVariable[],
@@ -76,9 +76,9 @@ export function editsForRole(
 ): readonly EnvEdit[] {
   const find = (name: string) => env.findLast((each) => each.name === name);
   const edits: EnvEdit[] = [];
-  const put = (name: string, value: string, instead = find(name)): void => {
-    if (instead?.name === name && instead.value === value) return;
-    edits.push({ line: instead?.line ?? null, text: `${name}=${value}` });
+  const put = (name: string, value: string, replaced = find(name)): void => {
+    if (replaced?.name === name && replaced.value === value) return;
+    edits.push({ line: replaced?.line ?? null, text: `${name}=${value}` });
   };
   const drop = (name: string): void => {
     const line = find(name)?.line;
@@ -89,17 +89,17 @@ export function editsForRole(
   for (const [setting, pair] of Object.entries(pairsOf(env))) {
     const own = find(pair[role]);
     const other = find(pair[role === 'server' ? 'agent' : 'server']);
-    const there = own ?? other;
-    if (there === undefined) continue;
-    const value = node[setting as keyof typeof PAIRS] ?? there.value;
-    put(pair[role], value, there);
-    // A bootstrap server joins nothing, and its agent would still need somebody to join.
+    const existing = own ?? other;
+    if (existing === undefined) continue;
+    const value = node[setting as keyof typeof PAIRS] ?? existing.value;
+    put(pair[role], value, existing);
+    // A bootstrap server has no join URL, but its agent service still needs one.
     if (own !== undefined && other !== undefined && value !== '') put(other.name, value);
   }
   if (role === 'server') {
     for (const name of SERVER_SETTINGS) {
-      const theirs = peer.findLast((each) => each.name === name);
-      if (theirs !== undefined) put(name, theirs.value);
+      const fromPeer = peer.findLast((each) => each.name === name);
+      if (fromPeer !== undefined) put(name, fromPeer.value);
     }
     if (node.toEtcd && find('K3S_DATASTORE')) put('K3S_DATASTORE', 'etcd');
     if (!hasBoth) drop('K3S_AGENT_CONTAINER_NAME');

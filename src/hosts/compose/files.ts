@@ -6,7 +6,7 @@ import { isMounted, OVERRIDE, type Project, ROLE_FILES, ROLE_MOUNT } from './pro
 
 // Scripts that write and remove fleet-role's files in a Compose project directory. None of them touches a container.
 
-/** Replaces files of the role directory one by one, each at once; null removes one. */
+/** Replaces each file in the role directory atomically. Null removes the file. */
 export function writeRoleFiles(files: Readonly<Record<string, string | null>>): string {
   const each = Object.entries(files).map(([name, text]) =>
     text === null
@@ -16,7 +16,7 @@ export function writeRoleFiles(files: Readonly<Record<string, string | null>>): 
   return `(mkdir -p fleet-role.d && cd fleet-role.d && ${each.join(' && ')}) || exit 1\n`;
 }
 
-/** Edits `.env` where it lies, since it holds secrets: mode, owner and every other line stay. */
+/** Edits `.env` on the host, because it holds secrets. Preserves its mode, its owner and all other lines. */
 export function editEnv(edits: readonly EnvEdit[]): string {
   if (edits.length === 0) return '';
   const lines = edits.filter((edit) => edit.line !== null);
@@ -31,8 +31,8 @@ cp -p .env .env.new && { sed ${["''", ...changes].map((each) => `-e ${each}`).jo
 }
 
 /**
- * Lists the file that mounts the role directory, as the collection does where the controller is on. Its own file is taken
- * where there is one. A lost role directory must not look like one that says nothing: hence \`create_host_path\`.
+ * Adds the override that mounts the role directory to COMPOSE_FILE, as the collection does. An existing override is
+ * reused. `create_host_path: false` prevents Docker from replacing a lost role directory with an empty one.
  */
 export function listOverride({ containers, definitions, env }: Project): string {
   const all = Object.values(definitions).filter((each) => each !== null);
@@ -47,7 +47,7 @@ export function listOverride({ containers, definitions, env }: Project): string 
   const value = [...(files.length === 0 ? [first] : files), first.replace(/[^/]*$/, OVERRIDE)].join(':');
   return `mkdir -p fleet-role.d && { [ -e ${OVERRIDE} ] || { printf '%s' ${quote(text)} >.${OVERRIDE}.new && mv -f .${OVERRIDE}.new ${OVERRIDE}; }; } || exit 1
 mounts=$(COMPOSE_FILE=${quote(value)} compose --profile '*' config --no-interpolate) || exit 1
-case $mounts in *${ROLE_MOUNT}*) ;; *) echo '${OVERRIDE} is there and does not mount ${ROLE_MOUNT}: remove it' >&2; exit 1 ;; esac
+case $mounts in *${ROLE_MOUNT}*) ;; *) echo '${OVERRIDE} exists but does not mount ${ROLE_MOUNT}. Remove the file, then retry' >&2; exit 1 ;; esac
 ${editEnv([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`;
 }
 
@@ -85,10 +85,10 @@ function editsToKeepJoinUrl(host: Host, { env, files }: Project): readonly EnvEd
 }
 
 /** What `removeManagedFiles` would remove from this host. */
-export function managedFilesOf(host: Host, survey: Project): ReachedHost['managedFiles'] {
-  const files = removableRoleFiles(host, survey);
-  const hasOverride = !keepsOverride(host) && (survey.override !== null || editsToUnlistOverride(survey).length > 0);
-  if (files.some((name) => !SHARED_FILES.includes(name)) || (hasOverride && survey.override === 'own')) return 'own';
+export function managedFilesOf(host: Host, project: Project): ReachedHost['managedFiles'] {
+  const files = removableRoleFiles(host, project);
+  const hasOverride = !keepsOverride(host) && (project.override !== null || editsToUnlistOverride(project).length > 0);
+  if (files.some((name) => !SHARED_FILES.includes(name)) || (hasOverride && project.override === 'own')) return 'own';
   return hasOverride || files.length > 0 ? 'shared' : 'none';
 }
 
@@ -96,11 +96,11 @@ export function managedFilesOf(host: Host, survey: Project): ReachedHost['manage
  * Removes the override and the role files, except what the collection keeps. The override is unlisted first, because
  * Compose fails on a missing file. The role directory stays: running containers mount it and cannot restart without it.
  */
-export function removeManagedFiles(host: Host, survey: Project): string {
-  const override = keepsOverride(host) ? '' : `${editEnv(editsToUnlistOverride(survey))}rm -f ${OVERRIDE} || exit 1\n`;
-  const files = removableRoleFiles(host, survey).map((name) => [name, null]);
+export function removeManagedFiles(host: Host, project: Project): string {
+  const override = keepsOverride(host) ? '' : `${editEnv(editsToUnlistOverride(project))}rm -f ${OVERRIDE} || exit 1\n`;
+  const files = removableRoleFiles(host, project).map((name) => [name, null]);
   return (
-    editEnv(editsToKeepJoinUrl(host, survey)) +
+    editEnv(editsToKeepJoinUrl(host, project)) +
     override +
     (files.length === 0 ? '' : writeRoleFiles(Object.fromEntries(files)))
   );

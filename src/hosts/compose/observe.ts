@@ -11,13 +11,13 @@ import {
   unknown,
 } from '../../plan/observation.js';
 import type { Peer } from '../runtime.js';
-import { failureOf } from '../scripts.js';
+import { describeFailure } from '../scripts.js';
 import type { Connection, Result } from '../ssh/connection.js';
 import { upgradeScript } from '../upgrade/compose.js';
 import { joinUrlIn } from './env.js';
 import { keepsRoleFile, managedFilesOf } from './files.js';
-import type { Inside } from './probe.js';
-import { insideScript, readInside, TRACES } from './probe.js';
+import type { Probe } from './probe.js';
+import { DATASTORE_PATHS, parseProbe, probeScript } from './probe.js';
 import {
   type Container,
   DATA,
@@ -28,34 +28,34 @@ import {
   projectPreamble,
 } from './project.js';
 
-const LOOK_SECONDS = 60;
+const OBSERVE_SECONDS = 60;
 
 export const otherRole = (role: Role): Role => (role === 'server' ? 'agent' : 'server');
 
-/** What Docker and Compose say of a host. */
 export async function inspectProject({ connection, host }: Peer): Promise<Project | Unreachable> {
-  const result = await connection.run(inspectScript(host), '', LOOK_SECONDS);
+  const result = await connection.run(inspectScript(host), '', OBSERVE_SECONDS);
   return result.kind === 'done' ? parseProject(result) : unreachable(host, result);
 }
 
 function unreachable(host: Host, result: Exclude<Result, { kind: 'done' }>): Unreachable {
   if (result.kind === 'unreachable') return result;
-  return { kind: 'unreachable', message: `${host.name} could not be looked at: ${failureOf(result)}.` };
+  return { kind: 'unreachable', message: `${host.name} could not be inspected: ${describeFailure(result)}.` };
 }
 
 /**
- * Looks at a Compose host in two commands: what Docker and Compose say, then what is in the containers. `entrypoint` is
- * given when installing the guards replaces the services' own.
+ * Observes a Compose host in two commands: one inspects the project, and one probes its containers. `entrypoint` is set
+ * if installing the guards replaces the services' entrypoint.
  */
 export async function observe(connection: Connection, host: Host, entrypoint?: string): Promise<HostObservation> {
-  const seen = await inspectProject({ connection, host });
-  if ('kind' in seen) return seen;
-  const containers = Object.values(seen.containers).filter((each) => each !== null);
-  const result = await connection.run(`${projectPreamble(host, ':')}${insideScript(containers)}`, '', LOOK_SECONDS);
+  const project = await inspectProject({ connection, host });
+  if ('kind' in project) return project;
+  const containers = Object.values(project.containers).filter((each) => each !== null);
+  const result = await connection.run(`${projectPreamble(host, ':')}${probeScript(containers)}`, '', OBSERVE_SECONDS);
   if (result.kind !== 'done') return unreachable(host, result);
-  const observed = toObservation(host, seen, result.stdout, entrypoint !== undefined);
+  const observed = toObservation(host, project, result.stdout, entrypoint !== undefined);
   const isPending =
-    entrypoint !== undefined && Object.values(seen.definitions).some((each) => each && each.entrypoint !== entrypoint);
+    entrypoint !== undefined &&
+    Object.values(project.definitions).some((each) => each && each.entrypoint !== entrypoint);
   return isPending ? { ...observed, hasGuards: false } : observed;
 }
 
@@ -63,22 +63,24 @@ export function isUp(container: Container): boolean {
   return ['running', 'restarting', 'paused'].includes(container.state);
 }
 
-/** Another one after each start. */
+/** An identifier that changes every time the container starts. */
 export function instanceOf(container: Container): string {
   return `${container.id} ${container.startedAt}`;
 }
 
-/** The container whose settings describe the node: that of the role file's role, else one that is up. */
+/** The container that describes the node: the one that matches the role file, or else one that is up. */
 export function currentContainer({ containers, files }: Project): Container | undefined {
   const all = [containers.server, containers.agent].filter((each) => each !== null);
   return all.find(({ role }) => role === files.get('role')) ?? all.find(isUp) ?? all[0];
 }
 
-/** Every entrypoint gives a server the join-url file. The collection's gives an agent only K3S_URL, which comes from .env. */
+/**
+ * Servers read the join-url file. With the collection's entrypoint, agents read only K3S_URL, which comes from .env.
+ */
 function joinUrlOf(
   { files, env }: Project,
   container: Container,
-  { isOwnEntrypoint }: Inside,
+  { isOwnEntrypoint }: Probe,
 ): Pick<ReachedHost, 'joinUrl' | 'hasStaleJoinUrl'> {
   const fromFile = container.role === 'server' || isOwnEntrypoint ? files.get('join-url') : undefined;
   if (fromFile) return { joinUrl: fromFile };
@@ -88,106 +90,121 @@ function joinUrlOf(
   return { joinUrl, hasStaleJoinUrl: container.role === 'agent' && isUp(container) && joinUrl !== container.joinUrl };
 }
 
-function toObservation(host: Host, seen: Project, text: string, replacesEntrypoint: boolean): ReachedHost {
-  const { containers, definitions, files, dockerError, composeError } = seen;
-  const inside = { server: readInside('server', text), agent: readInside('agent', text) };
+function toObservation(host: Host, project: Project, text: string, replacesEntrypoint: boolean): ReachedHost {
+  const { containers, definitions, files, dockerError, composeError } = project;
+  const probe = { server: parseProbe('server', text), agent: parseProbe('agent', text) };
   const service = (role: Role): ServiceObservation => {
     const container = containers[role];
     const definition = definitions[role];
     return {
-      state: container === null ? (definition === null ? 'absent' : 'stopped') : stateOf(container, inside[role]),
+      state: container === null ? (definition === null ? 'absent' : 'stopped') : stateOf(container, probe[role]),
       name: container?.name ?? '',
-      guarded: obeys(seen, inside, role) && isMounted(container, definition),
+      guarded: enforcesRole(project, probe, role) && isMounted(container, definition),
       restarts: container?.restarts ?? 0,
       instance: container === null ? '' : instanceOf(container),
-      splitFlag: inside[role].splitFlag,
+      splitFlag: probe[role].splitFlag,
     };
   };
   const services = { server: service('server'), agent: service('agent') };
   const role = files.get('role');
   const roleFile = role === undefined ? null : role === 'server' || role === 'agent' ? role : 'nobody';
   const all = [containers.server, containers.agent].filter((each) => each !== null);
-  const current = currentContainer(seen);
-  const data = dataOf(seen, inside);
+  const current = currentContainer(project);
+  const data = dataOf(project, probe);
   return {
     kind: 'reached',
     services: dockerError === null ? known(services) : unknown(`docker: ${dockerError}`),
     roleFile,
-    // Whatever Compose makes next is mounted: what runs may need a restart for it.
+    // This describes newly created containers. A running one may need a restart to get the mount.
     hasGuards:
-      upgradeScript(seen) === '' && Object.values(definitions).every((each) => each === null || isMounted(null, each)),
+      upgradeScript(project) === '' &&
+      Object.values(definitions).every((each) => each === null || isMounted(null, each)),
     appliedRole: files.get('applied-role'),
-    managedFiles: managedFilesOf(host, seen),
+    managedFiles: managedFilesOf(host, project),
     keepsRoleFile: keepsRoleFile(host),
     hostsHeadscale: containers.server?.hostsHeadscale === true,
     ...(current === undefined
       ? { joinUrl: files.get('join-url') ?? '' }
-      : joinUrlOf(seen, current, inside[current.role])),
+      : joinUrlOf(project, current, probe[current.role])),
     cluster: files.get('cluster') || null,
     nodeName: current?.nodeName ?? null,
     datastore: data.datastore,
     tombstone: data.tombstone,
-    token: all.length === 0 ? unknown('no container shows it') : known(all.some((each) => each.token)),
+    token:
+      all.length === 0 ? unknown('the host has no k3s container to inspect') : known(all.some((each) => each.token)),
     dataDir: DATA,
     obstacle:
       composeError !== null
-        ? `Its Compose project cannot be used: ${composeError}.`
-        : obstacleOf(seen, inside, replacesEntrypoint),
+        ? `The Compose project cannot be used: ${composeError}.`
+        : obstacleOf(project, probe, replacesEntrypoint),
   };
 }
 
-function stateOf(container: Container, inside: Inside): ServiceState {
-  if (container.state === 'paused' || inside.k3s) return 'running';
-  if (container.state === 'restarting' || inside.onItsWay) return 'starting';
+function stateOf(container: Container, probe: Probe): ServiceState {
+  if (container.state === 'paused' || probe.k3s) return 'running';
+  if (container.state === 'restarting' || probe.isStarting) return 'starting';
   return container.state === 'running' ? 'held' : 'stopped';
 }
 
-/** The entrypoint of `role` obeys the role directory. One without a container is known by the other, which has the same. */
-function obeys({ containers, definitions }: Project, inside: { readonly [R in Role]: Inside }, role: Role): boolean {
-  if (containers[role] !== null) return inside[role].obeys;
-  return inside[otherRole(role)].obeys && definitions[role]?.entrypoint === containers[otherRole(role)]?.entrypoint;
+/**
+ * Whether the entrypoint enforces the role file. A role without a container is judged by the other role's container, if
+ * both use the same entrypoint.
+ */
+function enforcesRole(
+  { containers, definitions }: Project,
+  probe: { readonly [R in Role]: Probe },
+  role: Role,
+): boolean {
+  if (containers[role] !== null) return probe[role].enforcesRole;
+  return (
+    probe[otherRole(role)].enforcesRole && definitions[role]?.entrypoint === containers[otherRole(role)]?.entrypoint
+  );
 }
 
 function obstacleOf(
   { containers, definitions }: Project,
-  inside: { readonly [R in Role]: Inside },
+  probe: { readonly [R in Role]: Probe },
   replacesEntrypoint: boolean,
 ): string | null {
   const all = [containers.server, containers.agent].filter((each) => each !== null);
-  const stranger = all.find((each) => !inside[each.role].obeys);
-  if (!replacesEntrypoint && stranger !== undefined) {
-    return `The entrypoint ${stranger.entrypoint} of ${stranger.name} starts k3s whatever the role directory says. Update the collection exadev.github_runner to 2.34 or newer and run its playbook, or use the entrypoint of fleet-role's examples/node.`;
+  const unguarded = all.find((each) => !probe[each.role].enforcesRole);
+  if (!replacesEntrypoint && unguarded !== undefined) {
+    return `The entrypoint ${unguarded.entrypoint} of ${unguarded.name} ignores the role file. Update the collection exadev.github_runner to 2.34 or newer and run its playbook, or use the entrypoint of fleet-role's examples/node.`;
   }
   const service = (definitions.server ?? definitions.agent)?.service;
-  if (service === undefined) return 'Its Compose files have no service that runs k3s server or k3s agent.';
-  return all.length > 0 ? null : `It has no container that shows what k3s starts by: ${makeOne(service)}.`;
+  if (service === undefined) return 'The Compose files define no service that runs k3s server or k3s agent.';
+  return all.length > 0
+    ? null
+    : `The host has no k3s container whose entrypoint can be checked. ${createContainerAdvice(service)}.`;
 }
 
-const makeOne = (service: string): string =>
-  `make one, which starts nothing, with "docker compose up --no-start ${service}" in its project directory`;
+const createContainerAdvice = (service: string): string =>
+  `Run "docker compose up --no-start ${service}" in the project directory to create one without starting it`;
 
-/** What a server would start from, in its own container or in the volume that it shares with the agent's. */
+/** The state of the datastore, read from the server container or from an agent container that shares its volume. */
 function dataOf(
-  seen: Project,
-  inside: { readonly [R in Role]: Inside },
+  project: Project,
+  probe: { readonly [R in Role]: Probe },
 ): { readonly datastore: Known<DatastoreObservation>; readonly tombstone: Known<boolean> } {
-  const { containers, definitions, volumes } = seen;
+  const { containers, definitions, volumes } = project;
   const volume = (role: Role) => definitions[role]?.volumes.find(({ target }) => target === DATA)?.source;
   const source = volume('server');
-  const where = containers.server ?? (source === volume('agent') ? containers.agent : null);
-  if (where === null) {
+  const container = containers.server ?? (source === volume('agent') ? containers.agent : null);
+  if (container === null) {
     if (source === undefined || (!source.includes('/') && !volumes.has(source))) {
       return { datastore: known('none'), tombstone: known(false) };
     }
-    const why = unknown(`no container shows what is in ${source}: ${makeOne(definitions.server?.service ?? 'k3s')}`);
+    const why = unknown(
+      `the volume ${source} cannot be inspected without a container. ${createContainerAdvice(definitions.server?.service ?? 'k3s')}`,
+    );
     return { datastore: why, tombstone: why };
   }
-  const { has } = inside[where.role];
-  const [etcd, sqlite] = [has(TRACES.etcd), has(TRACES.sqlite)];
+  const { has } = probe[container.role];
+  const [etcd, sqlite] = [has(DATASTORE_PATHS.etcd), has(DATASTORE_PATHS.sqlite)];
   const datastore = (): Known<DatastoreObservation> => {
     if (etcd.kind === 'unknown') return etcd;
     if (etcd.value) return known('etcd');
     return sqlite.kind === 'unknown' ? sqlite : known(sqlite.value ? 'sqlite' : 'none');
   };
-  return { datastore: datastore(), tombstone: has(TRACES.tombstone) };
+  return { datastore: datastore(), tombstone: has(DATASTORE_PATHS.tombstone) };
 }

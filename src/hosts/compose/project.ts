@@ -5,22 +5,22 @@ import type { Result } from '../ssh/connection.js';
 import { FORMAT_1_SURVEY, type Format1, readFormat1 } from '../upgrade/compose.js';
 import { ENV_NAMES, type EnvVariable } from './env.js';
 
-/** Where both services see the role directory. */
+/** The mount point of the role directory in both services. */
 export const ROLE_MOUNT = '/etc/github-runner';
 export const DATA = '/var/lib/rancher/k3s';
 export const OVERRIDE = 'docker-compose.fleet-role.yml';
 /** The state files in the role directory, fleet-role.d. */
 export const ROLE_FILES: readonly string[] = ['role', 'join-url', 'applied-role', 'servers', 'cluster'];
 
-/** A container that was made to run k3s. */
+/** A k3s container. */
 export interface Container {
   readonly id: string;
   readonly name: string;
   readonly image: string;
   readonly role: Role;
-  /** The program that Docker starts in it: a shell is left out. */
+  /** The program that the container runs, ignoring any shell that wraps it. */
   readonly entrypoint: string;
-  /** Docker's word: created, running, restarting, exited … */
+  /** The Docker status, such as created, running, restarting or exited. */
   readonly state: string;
   readonly startedAt: string;
   readonly restarts: number;
@@ -29,7 +29,7 @@ export interface Container {
   readonly token: boolean;
   readonly hostsHeadscale: boolean;
   readonly mounts: readonly { readonly Source: string; readonly Destination: string }[];
-  /** The Compose files that it was made from, absolute. */
+  /** The absolute paths of the Compose files that the container was created from. */
   readonly files: readonly string[];
 }
 
@@ -40,7 +40,7 @@ export interface Definition {
   readonly volumes: readonly { readonly source?: string; readonly target?: string }[];
 }
 
-/** What one command tells about a Compose host. */
+/** The inspected state of a Compose host. */
 export interface Project {
   /** The trimmed contents of those `ROLE_FILES` that exist. */
   readonly files: ReadonlyMap<string, string>;
@@ -50,32 +50,32 @@ export interface Project {
   readonly env: readonly EnvVariable[];
   readonly containers: { readonly [R in Role]: Container | null };
   readonly definitions: { readonly [R in Role]: Definition | null };
-  /** The volumes that are there, by the names that the Compose files give them. */
+  /** The existing volumes, by their names in the Compose files. */
   readonly volumes: ReadonlySet<string>;
-  /** Docker's own words when it does not answer. */
+  /** The error message if Docker is unavailable. */
   readonly dockerError: string | null;
-  /** Why the Compose project cannot be used, in the words of Compose or ours. */
+  /** The error message if the Compose project is unusable. */
   readonly composeError: string | null;
 }
 
 /**
- * The beginning of every command for a Compose host: in its project directory, with `compose` as the shell's name for
- * Compose on that project. `$1` is the connecting user's home.
+ * Starts every script for a Compose host: enters the project directory and defines a `compose` function for the
+ * project. `$1` is the connecting user's home directory.
  */
-export function projectPreamble(host: Host, otherwise = 'exit 1'): string {
+export function projectPreamble(host: Host, onMissingDirectory = 'exit 1'): string {
   const home = /^~(?=\/|$)/.test(host.directory);
   const directory = home ? `"$1"${quote(host.directory.slice(1))}` : quote(host.directory);
-  // Without COMPOSE_FILE in .env Compose knows nothing of the files that only the inventory names.
+  // Without COMPOSE_FILE in .env, Compose would miss the files that are listed only in the inventory.
   const files = quote(['docker-compose.yml', ...host.composeFiles].join(':'));
   return `${host.dockerContext ? `export DOCKER_CONTEXT=${quote(host.dockerContext)}` : ''}
 project=${quote(host.composeProject)}
 compose() { docker compose --project-name "$project" "$@"; }
-cd ${directory} || ${otherwise}
+cd ${directory} || ${onMissingDirectory}
 ${host.composeFiles.length === 0 ? '' : `grep -qs '^COMPOSE_FILE=' .env || export COMPOSE_FILE=${files}`}
 `;
 }
 
-/** Go's template for one line of JSON a container. Of the environment only what is no secret, and of a token that it is there. */
+/** A Go template that prints one line of JSON per container. It omits secrets and only shows whether a token is set. */
 const CONTAINER =
   `container {"id":{{json .Id}},"name":{{json .Name}},"image":{{json .Image}},"state":{{json .State.Status}},
 "startedAt":{{json .State.StartedAt}},"restarts":{{.RestartCount}},"hostname":{{json .Config.Hostname}},
@@ -89,11 +89,11 @@ const CONTAINER =
     '',
   );
 
-/** The script whose answer `readSurvey` reads. `--no-interpolate` keeps the secrets of .env on the host. */
+/** The script whose output `parseProject` reads. `--no-interpolate` keeps the secrets in .env on the host. */
 export function inspectScript(host: Host): string {
   const names = [host.containers.k3s, host.containers['k3s-agent']].map(quote).join(' ');
   const label = '--filter "label=com.docker.compose.project=$project"';
-  return `${projectPreamble(host, `{ echo 'project its directory is not there'; cd /; }`)}
+  return `${projectPreamble(host, `{ echo 'project the project directory does not exist'; cd /; }`)}
 for file in ${ROLE_FILES.join(' ')}; do
   [ ! -e "fleet-role.d/$file" ] || printf '%s %s\\n' "$file" "$(tr -s '[:space:]' ' ' <"fleet-role.d/$file")"
 done
@@ -105,50 +105,51 @@ docker inspect --type container --format ${quote(CONTAINER)} ${names} $found 2>/
 docker volume ls --format 'volume {{.Label "com.docker.compose.volume"}}' ${label}
 [ "$PWD" != / ] || exit 0
 echo config
-{ said=$(compose --profile '*' config --no-interpolate --format json 2>&1 >&3) || printf '\\nproject %s\\n' "$said"; } 3>&1
+{ errors=$(compose --profile '*' config --no-interpolate --format json 2>&1 >&3) || printf '\\nproject %s\\n' "$errors"; } 3>&1
 `;
 }
 
 export function parseProject(result: Result & { readonly kind: 'done' }): Project {
   const [before = '', json = ''] = result.stdout.split(/^config$/m);
-  const [text = '', refused = ''] = json.split(/^project /m);
+  const [text = '', configError = ''] = json.split(/^project /m);
   const project = text.trim() === '' ? {} : JSON.parse(text);
   const external = Object.entries<{ external?: unknown } | null>(project.volumes ?? {}).filter(
     ([, each]) => each?.external,
   );
   const lines = before.split('\n');
-  const told = (key: string): string[] =>
+  const valuesOf = (key: string): string[] =>
     lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1).trim());
-  const containers = told('container').map(readContainer);
+  const containers = valuesOf('container').map(readContainer);
   const byRole = <T extends { readonly role: Role }>(all: readonly (T | null)[]) => {
     const of = (role: Role): T | null => all.find((each) => each?.role === role) ?? null;
     return { server: of('server'), agent: of('agent') };
   };
-  const files = ROLE_FILES.flatMap((name): [string, string][] => told(name).map((text) => [name, text]));
+  const files = ROLE_FILES.flatMap((name): [string, string][] => valuesOf(name).map((text) => [name, text]));
   return {
     files: new Map(files),
     format1: readFormat1(lines),
     override:
-      told('override').map((header) => (header.startsWith('# Written by fleet-role') ? 'own' : 'foreign'))[0] ?? null,
-    env: told('env').flatMap((line) => {
+      valuesOf('override').map((header) => (header.startsWith('# Written by fleet-role') ? 'own' : 'foreign'))[0] ??
+      null,
+    env: valuesOf('env').flatMap((line) => {
       const [, number = '', name = '', value = ''] = /^(\d+):([^=]+)=(.*)$/.exec(line) ?? [];
       return name === '' ? [] : { line: Number(number), name, value: value.trim().replace(/^(["'])(.*)\1$/, '$2') };
     }),
     containers: byRole(containers),
     definitions: byRole(readServices(project.services ?? {})),
-    volumes: new Set([...told('volume'), ...external.map(([name]) => name)]),
-    dockerError: firstLine(told('docker').join('\n')) || null,
-    composeError: firstLine(told('project').join('\n') + refused) || null,
+    volumes: new Set([...valuesOf('volume'), ...external.map(([name]) => name)]),
+    dockerError: firstLine(valuesOf('docker').join('\n')) || null,
+    composeError: firstLine(valuesOf('project').join('\n') + configError) || null,
   };
 }
 
-/** The container sees the role directory, and so does one that Compose would make in its place. */
+/** Whether both the container and its service definition mount the role directory. */
 export function isMounted(container: Container | null, definition: Definition | null): boolean {
   if (definition !== null && !definition.volumes.some((volume) => volume.target === ROLE_MOUNT)) return false;
   return container === null || container.mounts.some((mount) => mount.Destination === ROLE_MOUNT);
 }
 
-/** The role in which a command line starts k3s, and the program in it: `/bin/sh /usr/local/bin/node agent`. */
+/** Extracts the role and the program from a command such as `/bin/sh /usr/local/bin/node agent`. */
 function roleIn(words: readonly string[]): { readonly role: Role; readonly entrypoint: string } | null {
   const role = words.find((word) => word === 'server' || word === 'agent');
   if (role === undefined) return null;
@@ -156,17 +157,17 @@ function roleIn(words: readonly string[]): { readonly role: Role; readonly entry
 }
 
 function readContainer(text: string): Container | null {
-  const { command, environment, labels, hostname, ...seen } = JSON.parse(text);
+  const { command, environment, labels, hostname, ...inspected } = JSON.parse(text);
   const runs = roleIn(command);
   // Other services of the project may have an "agent" too, and `docker compose run` leaves containers behind.
   if (runs === null || !/k3s/i.test(text) || labels?.['com.docker.compose.oneoff'] === 'True') return null;
   return {
-    ...seen,
+    ...inspected,
     ...runs,
-    name: seen.name.replace(/^\//, ''),
-    mounts: seen.mounts ?? [],
-    // Docker counts a restart when it begins to wait for it: until then the container is the one that it was.
-    restarts: seen.restarts - (seen.state === 'restarting' ? 1 : 0),
+    name: inspected.name.replace(/^\//, ''),
+    mounts: inspected.mounts ?? [],
+    // Docker increments the count when it schedules a restart, before the restart happens.
+    restarts: inspected.restarts - (inspected.state === 'restarting' ? 1 : 0),
     nodeName: environment.K3S_NODE_NAME || hostname,
     joinUrl: (runs.role === 'server' ? environment.K3S_JOIN_SERVER_URL : environment.K3S_URL) ?? '',
     token: environment.token === 'yes',

@@ -1,30 +1,33 @@
 import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import { type ReachedHost, type ServiceObservation, valueOr } from '../../plan/observation.js';
+import { failed, OK, type StepResult } from '../../plan/step-result.js';
 import type { HostStep, Runtime } from '../runtime.js';
-import { failureOf, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
+import { describeFailure, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
 import { upgradeScript } from '../upgrade/compose.js';
 import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './env.js';
 import { editEnv, listOverride, removeManagedFiles, writeRoleFiles } from './files.js';
 import { currentContainer, inspectProject, instanceOf, isUp, observe, otherRole } from './observe.js';
 import { type Container, DATA, type Project, projectPreamble } from './project.js';
 
-/** k3s stops etcd first and the rest five seconds later; the pods of a busy node take their time. */
+/** k3s stops etcd first and the rest five seconds later. Pods on a busy node can take longer. */
 const STOP = 'docker stop -t 60';
-/** Time for Compose to build an image that the host has not had to build before. */
+/** Allows for Compose having to build the image first. */
 const BUILD_SECONDS = 900;
 
 /** k3s in the containers of a Compose project, one service for each role. */
 export const compose: Runtime = {
   observe,
 
-  async executeStep(connection, host, step, seen, like) {
-    const run = async (script: string, seconds = 60): Promise<string | null> =>
-      sentence(failureOf(await connection.run(`${projectPreamble(host)}${script}`, '', seconds)));
+  async executeStep(connection, host, step, observed, template) {
+    const run = async (script: string, seconds = 60): Promise<StepResult> => {
+      const result = await connection.run(`${projectPreamble(host)}${script}`, '', seconds);
+      return result.kind === 'done' ? OK : failed(sentence(describeFailure(result)));
+    };
     switch (step.action) {
       case 'write-role': {
         const role = step.role === 'nobody' ? '' : step.role;
-        // Whom to ask before a first bootstrap, for a project that gives its servers no K3S_TLS_SAN_LIST.
+        // The servers to probe before a first bootstrap, for projects without K3S_TLS_SAN_LIST.
         const servers = role === null ? null : host.tlsSans.join(' ');
         return run(writeRoleFiles({ servers, 'applied-role': host.eligible === true ? role : null, role }));
       }
@@ -32,17 +35,17 @@ export const compose: Runtime = {
         return run(writeRoleFiles({ cluster: step.identity }));
       default: {
         const found = await inspectProject({ connection, host });
-        if ('kind' in found) return found.message;
+        if ('kind' in found) return failed(found.message);
         const upgrade = ['install-guards', 'remove-guards'].includes(step.action) ? upgradeScript(found) : '';
-        const failure = upgrade === '' ? null : await run(upgrade);
-        if (failure !== null) return failure;
+        const upgraded = upgrade === '' ? OK : await run(upgrade);
+        if (!upgraded.ok) return upgraded;
         // The upgrade can shift the line numbers of .env.
-        const now = upgrade === '' ? found : await inspectProject({ connection, host });
-        if ('kind' in now) return now.message;
-        const peer = like?.host.runtime === 'compose' ? await inspectProject(like) : null;
-        if (peer !== null && 'kind' in peer) return peer.message;
-        const work = workOn(host, step, seen, now, peer?.env ?? []);
-        return 'script' in work ? run(work.script, work.seconds) : work.done;
+        const project = upgrade === '' ? found : await inspectProject({ connection, host });
+        if ('kind' in project) return failed(project.message);
+        const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
+        if (peer !== null && 'kind' in peer) return failed(peer.message);
+        const work = workFor(host, step, observed, project, peer?.env ?? []);
+        return 'script' in work ? run(work.script, work.seconds) : work.result;
       }
     }
   },
@@ -52,139 +55,160 @@ export const compose: Runtime = {
   },
 };
 
-function sentence(words: string | null): string | null {
-  return words === null ? null : `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
+function sentence(text: string): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 }
 
-type Work = { readonly script: string; readonly seconds?: number } | { readonly done: string | null };
+type Work = { readonly script: string; readonly seconds?: number } | { readonly result: StepResult };
 
 /**
- * sh functions around the two services. A node is known by its password (to the cluster) and by its Tailscale state (to
- * the tailnet). Where each service has volumes of its own both go along, through a pipe and never onto the host's disk:
- * `carry FROM TO` copies those that were written later in FROM, so that it does nothing a second time and never brings an
- * old identity back. The time is the eleven octal digits at byte 136 of the tar header that `docker cp` begins with; where
- * a file has attributes, a header of two blocks comes before.
+ * A node's identity consists of its node password and its Tailscale state. If the two services have separate volumes,
+ * `copy_identity FROM TO` copies both through a pipe, never via the host's disk. It copies only newer files, so it is
+ * idempotent and never restores an old identity.
+ * `mtime` reads the eleven octal digits at byte 136 of the tar header from `docker cp`. A file with extended attributes
+ * has a two-block PAX header first.
  */
-const VERBS = `make() {
+const CONTAINER_FUNCTIONS = `make() {
   compose up --no-start --no-deps "$1" >&2 || return 1
   set -- "project=$project" "service=$1" oneoff=False
   docker ps --all --quiet --filter "label=com.docker.compose.$1" --filter "label=com.docker.compose.$2" --filter "label=com.docker.compose.$3"
 }
-written() {
+mtime() {
   header=$(docker cp "$1:$2" - 2>/dev/null | head -c 1536 | tr '\\000\\n' '  ')
   case $header in
     PaxHeaders*) header=$(printf '%s' "$header" | cut -c 1025-) ;;
   esac
   printf '%s' "$header" | cut -c 137-147
 }
-carry() {
+copy_identity() {
   for file in /etc/rancher/node/password /var/lib/tailscale/tailscaled.state; do
-    [ "0$(written "$1" "$file")" -gt "0$(written "$2" "$file")" ] || continue
+    [ "0$(mtime "$1" "$file")" -gt "0$(mtime "$2" "$file")" ] || continue
     folder=\${file%/*}
     if ! docker cp "$2:$folder" - >/dev/null 2>&1; then
       empty=$(mktemp -d) && mkdir -p "$empty$folder" && tar -C "$empty" -cf - ".$folder" | docker cp - "$2:/"
       rm -r "$empty"
     fi
     docker cp --archive "$1:$folder/." - | docker cp --archive - "$2:$folder"
-    [ "$(written "$1" "$file")" = "$(written "$2" "$file")" ] && continue
-    echo "$folder could not be copied from the container that had it" >&2
+    [ "$(mtime "$1" "$file")" = "$(mtime "$2" "$file")" ] && continue
+    echo "$folder could not be copied from the previous container" >&2
     exit 1
   done
 }
 `;
 
-const IDENTITY = ['/etc/rancher/node', '/var/lib/tailscale'];
+const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
 
-function workOn(host: Host, step: HostStep, seen: ReachedHost, now: Project, peer: readonly EnvVariable[]): Work {
-  const { containers, definitions, dockerError, composeError } = now;
-  const said = dockerError ?? composeError;
-  if (said !== null) return { done: `${said}.` };
-  const before = valueOr(seen.services, null);
-  /** k3s runs there as far as anybody knows: it is up, and the plan did not see that the guards hold it. */
+function workFor(
+  host: Host,
+  step: HostStep,
+  observed: ReachedHost,
+  project: Project,
+  peer: readonly EnvVariable[],
+): Work {
+  const { containers, definitions, dockerError, composeError } = project;
+  const error = dockerError ?? composeError;
+  if (error !== null) return { result: failed(`${error}.`) };
+  const before = valueOr(observed.services, null);
+  /** Assumes that k3s is running if the container is up and was not observed to be blocked by its guards. */
   const isRunning = (role: Role): boolean =>
     containers[role] !== null && isUp(containers[role]) && before?.[role].state !== 'held';
   const service = (role: Role): string => quote(definitions[role]?.service ?? '');
   /**
-   * Makes the container `$new` of `role` as .env and the Compose files say now, with the node's identity in it. What would
-   * go with the old container, where no volume has it, waits in that of the other service meanwhile.
+   * Creates the container `$new` from the current configuration, with the node's identity. An identity that is not on a
+   * volume is saved in the other service's container while the old container is replaced.
    */
   const make = (role: Role, stop = ''): string => {
     const [old, spare] = [containers[role], containers[otherRole(role)]];
-    const isKept = IDENTITY.every((path) => old?.mounts.some((mount) => mount.Destination === path));
-    const keep = `spare=$(make ${service(otherRole(role))}) || exit 1\ncarry ${old?.id} "$spare"\n`;
-    const before = old !== null && !isKept ? keep : `spare=${spare?.id ?? ''}\n`;
-    return `${VERBS}${before}${stop}new=$(make ${service(role)}) || exit 1\n[ -z "$spare" ] || carry "$spare" "$new"\n`;
+    const isIdentityMounted = IDENTITY_DIRECTORIES.every((path) =>
+      old?.mounts.some((mount) => mount.Destination === path),
+    );
+    const keep = `spare=$(make ${service(otherRole(role))}) || exit 1\ncopy_identity ${old?.id} "$spare"\n`;
+    const before = old !== null && !isIdentityMounted ? keep : `spare=${spare?.id ?? ''}\n`;
+    return `${CONTAINER_FUNCTIONS}${before}${stop}new=$(make ${service(role)}) || exit 1\n[ -z "$spare" ] || copy_identity "$spare" "$new"\n`;
   };
 
   switch (step.action) {
     case 'install-guards':
-      return seen.obstacle === null ? { script: listOverride(now) } : { done: seen.obstacle };
+      return observed.obstacle === null ? { script: listOverride(project) } : { result: failed(observed.obstacle) };
     case 'write-join-url': {
-      const role = currentContainer(now)?.role ?? host.role;
+      const role = currentContainer(project)?.role ?? host.role;
       // The file has this URL already, so the service reads another source, and .env does not have that either.
-      if (now.files.get('join-url') === step.url && joinUrlIn(now.env, role) === undefined) {
+      if (project.files.get('join-url') === step.url && joinUrlIn(project.env, role) === undefined) {
         const variable = role === 'server' ? 'K3S_JOIN_SERVER_URL' : 'K3S_URL';
         return {
-          done: `The ${role} on ${host.name} takes its join URL from neither .env nor fleet-role.d/join-url. Set ${variable} to "${step.url}" in its Compose file and recreate the container.`,
+          result: failed(
+            `The ${role} on ${host.name} takes its join URL from neither .env nor fleet-role.d/join-url. Set ${variable} to "${step.url}" in its Compose file and recreate the container.`,
+          ),
         };
       }
       // The collection gives its bootstrap server no URL in .env. The file takes precedence there.
       const inEnv = role === 'server' && host.bootstrap ? '' : step.url;
-      return { script: writeRoleFiles({ 'join-url': step.url }) + editEnv(editsForJoinUrl(now.env, role, inEnv)) };
+      return { script: writeRoleFiles({ 'join-url': step.url }) + editEnv(editsForJoinUrl(project.env, role, inEnv)) };
     }
     case 'prepare-service': {
       if (definitions[step.role] === null) {
-        return { done: `No Compose file has a service that runs k3s ${step.role}.` };
+        return {
+          result: failed(`The Compose files define no service that runs k3s ${step.role}. Add one, then retry.`),
+        };
       }
-      const settings = { ...step, nodeName: seen.nodeName, agentContainer: host.containers['k3s-agent'] };
+      const settings = { ...step, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
       const edits =
-        writeRoleFiles({ 'join-url': step.joinUrl }) + editEnv(editsForRole(now.env, step.role, settings, peer));
+        writeRoleFiles({ 'join-url': step.joinUrl }) + editEnv(editsForRole(project.env, step.role, settings, peer));
       return { script: `${edits}${isRunning(step.role) ? '' : make(step.role)}`, seconds: BUILD_SECONDS };
     }
     case 'start-service':
-      if (isRunning(step.role) && before?.[step.role].state === 'running') return { done: null };
+      if (isRunning(step.role) && before?.[step.role].state === 'running') return { result: OK };
       if (isRunning(otherRole(step.role))) {
         const name = containers[otherRole(step.role)]?.name;
-        return { done: `The container ${name} runs k3s, and two of them never run on one host: stop it first.` };
+        return {
+          result: failed(
+            `The container ${name} is still running k3s, and a host can run only one role. Stop it, then retry.`,
+          ),
+        };
       }
-      // Restarted, because one that the guards hold is up.
+      // Use restart, because a container that is blocked by its guards is already up.
       return { script: `${make(step.role)}docker restart -t 60 "$new"`, seconds: BUILD_SECONDS };
     case 'stop-service':
     case 'restart-service': {
       const container = containers[step.role];
       if (container !== null && isUp(container) && before !== null && isStartedSince(before[step.role], container)) {
-        return { done: `Somebody started the container ${container.name} while this run was at work: run again.` };
+        return {
+          result: failed(
+            `The container ${container.name} was started after this run observed the host. Retry to plan from the current state.`,
+          ),
+        };
       }
       const stop = container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
-      if (step.action === 'stop-service') return stop === '' ? { done: null } : { script: stop, seconds: 120 };
+      if (step.action === 'stop-service') return stop === '' ? { result: OK } : { script: stop, seconds: 120 };
       return { script: `${make(step.role, stop)}docker restart -t 60 "$new"`, seconds: BUILD_SECONDS };
     }
     case 'set-datastore-aside': {
       if (isRunning('server'))
-        return { done: `${containers.server?.name} runs k3s and needs its datastore: stop it first.` };
+        return {
+          result: failed(
+            `The datastore cannot be moved while ${containers.server?.name} is running. Stop it, then retry.`,
+          ),
+        };
       const container = containers.server === null ? make('server') : `new=${containers.server.id}\n`;
       const program = `--entrypoint /bin/sh "$(docker inspect --format '{{.Image}}' "$new")"`;
       const script = `docker run --rm --network none --user 0 --volumes-from "$new" ${program} -c ${quote(SET_DATASTORE_ASIDE)} sh ${DATA}/server`;
       return { script: `${container}${script}`, seconds: BUILD_SECONDS };
     }
     case 'remove-guards': {
-      // What the guards hold would start k3s at the next reboot.
+      // Without its guards, a blocked container would start k3s at the next reboot.
       const held = Object.values(containers).filter((each) => each !== null && isUp(each) && !isRunning(each.role));
       const stop = held.map((each) => `${STOP} ${each?.id} || exit 1\n`).join('');
-      return { script: stop + removeManagedFiles(host, now), seconds: 120 };
+      return { script: stop + removeManagedFiles(host, project), seconds: 120 };
     }
     case 'write-role':
     case 'write-identity':
-      return { done: null };
+      return { result: OK };
     default:
       return assertNever(step);
   }
 }
 
-/**
- * Somebody started it after the plan had seen it. Docker counts the restarts that are its own, and begins anew with each
- * start that is not.
- */
-function isStartedSince(before: ServiceObservation, now: Container): boolean {
-  return before.instance !== instanceOf(now) && now.restarts <= before.restarts;
+/** Whether the container was started manually since it was observed. A manual start resets Docker's restart count. */
+function isStartedSince(before: ServiceObservation, project: Container): boolean {
+  return before.instance !== instanceOf(project) && project.restarts <= before.restarts;
 }

@@ -2,15 +2,16 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { HostConnection } from '../../fleet/fleet.js';
 import type { Unreachable } from '../../plan/observation.js';
+import { failed, OK, type StepResult } from '../../plan/step-result.js';
 import { hostKeyFailure, loginFailure } from './failures.js';
 import type { ConnectorOptions } from './options.js';
 import { isKeyFor } from './private-key.js';
 import { execute } from './shell.js';
 
 /**
- * Writes what ssh needs for hosts and jump hosts alike; it reads no other config (`ssh -F`). Host keys must be known,
- * nobody is asked anything, nothing is forwarded, and a dead connection ends by itself. ssh runs in `directory`: so its
- * files have short names, which need no quotes and always fit into a socket's address.
+ * Writes the only configuration that ssh reads (`ssh -F`), for hosts and jump hosts. It requires known host keys, never
+ * prompts, forwards nothing and detects dead connections. ssh runs in `directory`, so that paths need no quoting and
+ * fit in a socket address.
  */
 export function writeSshFiles(directory: string, options: ConnectorOptions): void {
   const keys = options.privateKeys.map((key, index) => [keyName(index), key] as const);
@@ -20,7 +21,7 @@ export function writeSshFiles(directory: string, options: ConnectorOptions): voi
     'ServerAliveInterval 15',
     'StrictHostKeyChecking yes',
     'UserKnownHostsFile known_hosts',
-    // Seconds that a shared connection waits for another command: a run that was killed does not close it.
+    // An idle shared connection must expire, because a killed run cannot close it.
     'ControlPersist 120',
     ...(options.sshUser === null ? [] : [`User ${options.sshUser}`]),
     ...(keys.length === 0 ? [] : ['IdentitiesOnly yes']),
@@ -39,11 +40,11 @@ function keyName(index: number): string {
   return `key${index + 1}`;
 }
 
-/** ssh's arguments for a host, the host last. `fleet/connection` has checked every name and option in them. */
+/** The ssh arguments, ending with the host. Names and options were validated when the inventory was read. */
 export function sshArguments(name: string, connection: HostConnection, options: ConnectorOptions): string[] {
   const { host, port, user, keyFile } = connection;
   const settings = connection.options.map(({ keyword, value }) => `-o${keyword}=${value}`);
-  // Hosts end a login after a few keys (MaxAuthTries): one that names the host in its comment comes first.
+  // sshd allows only a few attempts (MaxAuthTries), so keys whose comment names the host are tried first.
   const named = options.privateKeys.flatMap((key, index) =>
     isKeyFor(key, [name, host]) ? [`-oIdentityFile=${keyName(index)}`] : [],
   );
@@ -61,40 +62,41 @@ export function sshArguments(name: string, connection: HostConnection, options: 
   ];
 }
 
-/** Seconds for a login with its jump hosts; somebody may have to confirm it meanwhile. */
+/** Allows for jump hosts and for a login that needs manual approval. */
 const LOGIN_SECONDS = 60;
 
 /** One login to a host, which all commands share. */
 export interface SshLogin {
-  /** What goes before a command line for the host's login shell; it runs in the directory of `writeSshFiles`. */
+  /** The prefix for a remote command. It must run in the directory passed to `writeSshFiles`. */
   readonly command: readonly string[];
-  /** Logs in where that is not done yet, or was lost; null when commands can be run. */
+  /** Logs in unless the connection is already open. Returns the failure, if any. */
   open(): Promise<Unreachable | null>;
   close(): Promise<void>;
 }
 
 /**
- * A login that is an ssh in the background with a socket (ControlMaster), by which other ssh reach it. `socket` is its
- * name in `directory`; `args` are those of `sshArguments`; `signal` ends a login that is under way.
+ * Shares one login through a background ssh process (ControlMaster). `socket` is the name of the control socket in
+ * `directory`, and `args` come from `sshArguments`. `signal` aborts a login in progress.
  */
 export function sshLogin(directory: string, socket: string, args: readonly string[], signal: AbortSignal): SshLogin {
   const isOpen = (): boolean => existsSync(join(directory, socket));
-  /** Runs ssh and gives its words; null when all went well. They go to a file: what stays behind must hold no pipe. */
-  const ssh = async (words: readonly string[], until: AbortSignal): Promise<string | null> => {
-    const command = ['sh', '-c', 'exec ssh "$@" >"$0" 2>&1', `${socket}.log`, ...words, '-S', socket, ...args];
+  /** A failure's reason is the ssh log. It goes to a file, because the background process would keep a pipe open. */
+  const ssh = async (flags: readonly string[], until: AbortSignal): Promise<StepResult> => {
+    const command = ['sh', '-c', 'exec ssh "$@" >"$0" 2>&1', `${socket}.log`, ...flags, '-S', socket, ...args];
     const { code } = await execute(command, { input: '', seconds: LOGIN_SECONDS, signal: until, cwd: directory });
-    return code === 0 ? null : readFileSync(join(directory, `${socket}.log`), 'utf8');
+    return code === 0 ? OK : failed(readFileSync(join(directory, `${socket}.log`), 'utf8'));
   };
   const logIn = async (): Promise<Unreachable | null> => {
-    const log = await ssh(['-vfNM'], signal);
-    if (log === null) return null;
+    const result = await ssh(['-vfNM'], signal);
+    if (result.ok) return null;
+    const log = result.reason;
     if (!log.includes('Host key verification failed')) return loginFailure(log);
-    // ssh does not show a key that it does not know, but writes it down where it may take any: here it shows no key of
-    // ours and does nothing there.
-    const seen = `${socket}.seen`;
-    const any = ['-oStrictHostKeyChecking=accept-new', `-oUserKnownHostsFile=${seen}`];
-    await ssh([...any, '-oPreferredAuthentications=none', '-oRemoteCommand=exit'], signal);
-    const path = join(directory, seen);
+    // ssh does not print an unknown host key, so record it in a scratch file. This connection offers no credentials and
+    // changes nothing on the host.
+    const scannedKeys = `${socket}.seen`;
+    const acceptNewKey = ['-oStrictHostKeyChecking=accept-new', `-oUserKnownHostsFile=${scannedKeys}`];
+    await ssh([...acceptNewKey, '-oPreferredAuthentications=none', '-oRemoteCommand=exit'], signal);
+    const path = join(directory, scannedKeys);
     return existsSync(path) ? hostKeyFailure(log, readFileSync(path, 'utf8').trim()) : loginFailure(log);
   };
   let opening: Promise<Unreachable | null> | null = null;

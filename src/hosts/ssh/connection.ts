@@ -7,9 +7,9 @@ import type { Unreachable } from '../../plan/observation.js';
 import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.js';
 import { loginFailure, oneLine, unreachable } from './failures.js';
 import type { ConnectorOptions } from './options.js';
-import { type Ended, execute, frame } from './shell.js';
+import { execute, frame, type ProcessResult } from './shell.js';
 
-/** What became of one script on one host: always a value, never an exception. */
+/** The outcome of a script. Failures are returned, never thrown. */
 export type Result =
   | { readonly kind: 'done'; readonly stdout: string }
   /** The script ended with a status other than 0. */
@@ -17,20 +17,19 @@ export type Result =
   | Unreachable
   | { readonly kind: 'timed-out'; readonly seconds: number };
 
-/** The whole interface to a host. */
 export interface Connection {
   /**
-   * Runs `script` by the host's `sh`, with `stdin` as its standard input and the connecting user's home as `$1`, for at
-   * most `seconds`: then it is ended there. Both travel over standard input only: nothing of them stands on a command
-   * line or is expanded. `stdin` is text without NUL; a missing final newline is added.
+   * Runs `script` with the host's `sh` and kills it after `seconds`. `$1` is the connecting user's home directory. The
+   * script and `stdin` are sent verbatim over standard input and never appear on a command line. `stdin` must not
+   * contain NUL. A missing final newline is added.
    */
   run(script: string, stdin: string, seconds: number): Promise<Result>;
 }
 
 export interface Connector {
-  /** A connection to one host; nothing is contacted before its first `run`. `name` is the inventory name, for words. */
+  /** The host is not contacted until the first `run`. `name` is its inventory name, used in messages. */
   connect(name: string, connection: HostConnection): Connection;
-  /** Ends what still runs, here and on the hosts, closes every connection and removes every file. */
+  /** Stops running commands, closes all connections and removes the temporary files. */
   close(): Promise<void>;
 }
 
@@ -38,8 +37,8 @@ export interface Connector {
 export function createConnector(options: ConnectorOptions): Connector {
   const directory = join(resolve(options.temp), `fleet-role-${randomUUID()}`);
   const logins: SshLogin[] = [];
-  const ending = new AbortController();
-  const { signal } = ending;
+  const shutdown = new AbortController();
+  const { signal } = shutdown;
 
   const loginTo = (name: string, connection: HostConnection): SshLogin => {
     if (logins.length === 0) {
@@ -54,7 +53,7 @@ export function createConnector(options: ConnectorOptions): Connector {
   return {
     connect(name, connection) {
       const login = connection.type === 'ssh' ? loginTo(name, connection) : null;
-      // Every login shell takes this for the same: bash, dash, zsh, fish, csh. Root needs no sudo, and may have none.
+      // This syntax works in bash, dash, zsh, fish and csh. Root skips sudo, which may not be installed.
       const shell = connection.become
         ? `exec sh -c '[ "$(id -u)" = 0 ] || exec sudo -H -n sh -s "$0"; exec sh -s "$0"' "$HOME"`
         : 'exec sh -s "$HOME"';
@@ -64,20 +63,20 @@ export function createConnector(options: ConnectorOptions): Connector {
         const failure = (await login?.open()) ?? null;
         if (failure !== null) return failure;
         const mark = `fleet-role-${randomUUID()}`;
-        const ended = await execute(command, { input: frame(script, stdin, seconds, mark), seconds, signal, cwd });
-        return ended.late ? { kind: 'timed-out', seconds } : resultOf(ended, mark);
+        const result = await execute(command, { input: frame(script, stdin, seconds, mark), seconds, signal, cwd });
+        return result.timedOut ? { kind: 'timed-out', seconds } : resultOf(result, mark);
       };
       return {
         async run(script, stdin, seconds) {
-          const result = signal.aborted ? ENDING : await attempt(script, stdin, seconds);
+          const result = signal.aborted ? SHUTTING_DOWN : await attempt(script, stdin, seconds);
           if (result.kind !== 'unreachable') return result;
-          const failure = signal.aborted ? ENDING : result;
+          const failure = signal.aborted ? SHUTTING_DOWN : result;
           return { ...failure, message: `${name}: ${failure.message}` };
         },
       };
     },
     async close() {
-      ending.abort();
+      shutdown.abort();
       await Promise.all(logins.map((login) => login.close()));
       try {
         rmSync(directory, { recursive: true, force: true });
@@ -88,19 +87,19 @@ export function createConnector(options: ConnectorOptions): Connector {
   };
 }
 
-const ENDING = unreachable('the run is ending and does nothing more there.');
-const LOST = unreachable(
-  'the connection was lost while a script ran there. Check that the machine is on, and run this again.',
-);
+const SHUTTING_DOWN = unreachable('The command was cancelled because the run is shutting down.');
+const LOST = unreachable('The connection was lost while a script was running. Check that the host is up, then retry.');
 
-/** What became of a framed script. What was printed before the mark is the login shell's. */
-function resultOf({ code, ...said }: Ended, mark: string): Result {
-  const [before = '', stdout] = said.stdout.split(`\n${mark}\n`);
-  const [errorsBefore = '', stderr = ''] = said.stderr.split(`\n${mark}\n`);
+/** Parses the output of a framed script. Anything before the mark comes from the login shell. */
+function resultOf({ code, ...output }: ProcessResult, mark: string): Result {
+  const [before = '', stdout] = output.stdout.split(`\n${mark}\n`);
+  const [errorsBefore = '', stderr = ''] = output.stderr.split(`\n${mark}\n`);
   if (code === null || code === 255) return stdout === undefined ? loginFailure(errorsBefore) : LOST;
   if (stdout !== undefined) return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr };
-  const words = oneLine(errorsBefore) || oneLine(before) || `exit status ${code}`;
-  return /sudo/i.test(words)
-    ? unreachable(`sudo refused. Allow it without a password (NOPASSWD), or drop ansible_become. It says: ${words}`)
-    : unreachable(`its login shell ran no \`sh\`. Log in as that user and try it. It says: ${words}`);
+  const detail = oneLine(errorsBefore) || oneLine(before) || `exit status ${code}`;
+  return /sudo/i.test(detail)
+    ? unreachable(`sudo failed. Allow passwordless sudo (NOPASSWD), or remove ansible_become. Output: ${detail}`)
+    : unreachable(
+        `The login shell could not run \`sh\`. Log in as the same user to check the shell. Output: ${detail}`,
+      );
 }

@@ -1,57 +1,60 @@
 import { createHash } from 'node:crypto';
 import type { Unreachable } from '../../plan/observation.js';
 
-/** Why a host cannot be worked on: what happened, and the way out. The host's name is still to be put before it. */
+/** `message` gives the cause and the fix. The connector prefixes it with the host name. */
 export function unreachable(message: string): Unreachable {
   return { kind: 'unreachable', message };
 }
 
-// ssh has one exit status for everything that goes wrong, so its words must tell. The first that fits is the cause.
-const CAUSES: readonly (readonly [words: RegExp, message: string])[] = [
+// ssh has one exit status for all errors, so the cause is read from its output. The first match wins.
+const CAUSES: readonly (readonly [pattern: RegExp, message: string])[] = [
   [
     /requires an additional check/,
-    'Tailscale SSH wants somebody to confirm the login. Visit the address that it names, then run this again.',
+    'Tailscale SSH requires approval for this login. Open the URL in the SSH output, then retry.',
   ],
   [
     /tailnet policy|SSH policy|Tailscale SSH|\(tailscale\)/,
-    'the policy of the tailnet keeps the runner out. Accept runner and user under "ssh" in that policy.',
+    'The tailnet policy denies SSH access. Allow the runner and the user in the "ssh" section of the policy.',
   ],
   [
     /Too many authentication failures/,
-    'it ended the login before every key was tried (MaxAuthTries). Name the host in the comment of its key (ssh-keygen -c), and that key is tried first.',
+    'The host closed the connection before all keys were tried (MaxAuthTries). Add the host name to the comment of its key (ssh-keygen -c), so that this key is tried first.',
   ],
-  [/Permission denied/, 'it took no key. Check ansible_user and ssh-private-key, and authorized_keys there.'],
+  [
+    /Permission denied/,
+    'SSH authentication failed. Check ansible_user, ssh-private-key and authorized_keys on the host.',
+  ],
   [
     /Host key verification failed/,
-    'the host key of its jump host is not the one in ssh-known-hosts. Compare the two, and correct ssh-known-hosts.',
+    'The key of the jump host does not match ssh-known-hosts. Verify the key and update ssh-known-hosts.',
   ],
-  [/Could not resolve hostname/, 'its name has no address. Check ansible_host, and the name service here.'],
-  [/ssh: not found/, 'there is no ssh here. Install the OpenSSH client on the runner.'],
-  [/^/, 'nothing connects to it. Check that it is on, and ansible_host and ansible_port.'],
+  [/Could not resolve hostname/, 'The host name could not be resolved. Check ansible_host and DNS on the runner.'],
+  [/ssh: not found/, 'The ssh command was not found. Install the OpenSSH client on the runner.'],
+  [/^/, 'The SSH connection failed. Check that the host is up and that ansible_host and ansible_port are correct.'],
 ];
 
-/** What a failed login means, by what `ssh -v` printed. Its words, the host's banner among them, stand last. */
+/** Explains a failed login from the output of `ssh -v`, and appends that output, including any banner. */
 export function loginFailure(log: string): Unreachable {
-  const [, message = ''] = CAUSES.find(([words]) => words.test(log)) ?? [];
-  // What stands before is about a jump host that let ssh in.
+  const [, message = ''] = CAUSES.find(([pattern]) => pattern.test(log)) ?? [];
+  // Skip the output of successful jump host logins.
   const login = log.split(/^Authenticated to .*$/m).at(-1) ?? '';
   const tried = login.match(/^debug1: Offering public key/gm)?.length ?? 0;
-  const keys = tried > 0 ? ` Keys that were tried: ${tried}.` : '';
-  const words = oneLine(login.replace(/^(?:debug1: |OpenSSH_).*$/gm, '')) || 'nothing';
-  return unreachable(`${message}${keys} ssh says: ${words}`);
+  const keys = tried > 0 ? ` Keys tried: ${tried}.` : '';
+  const output = oneLine(login.replace(/^(?:debug1: |OpenSSH_).*$/gm, '')) || '(none)';
+  return unreachable(`${message}${keys} SSH output: ${output}`);
 }
 
-/** The failure of a host whose key is not the known one; `line` is its line for known_hosts. */
+/** Explains an unknown or changed host key. `line` is its known_hosts entry. */
 export function hostKeyFailure(log: string, line: string): Unreachable {
   const key = Buffer.from(line.split(' ')[2] ?? '', 'base64');
   const fingerprint = createHash('sha256').update(key).digest('base64').replace(/=+$/, '');
-  const known = log.includes('IDENTIFICATION HAS CHANGED') ? 'not the one in' : 'not in';
+  const problem = log.includes('IDENTIFICATION HAS CHANGED') ? 'does not match' : 'is not in';
   return unreachable(
-    `its host key SHA256:${fingerprint} is ${known} ssh-known-hosts. If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the machine says the same, the line for ssh-known-hosts is: ${line}`,
+    `The host key SHA256:${fingerprint} ${problem} ssh-known-hosts. If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the host prints the same fingerprint, use this line in ssh-known-hosts: ${line}`,
   );
 }
 
-/** What a program printed as one line without control characters; of a long text the end. */
+/** Collapses output to one line without control characters. Long output is truncated from the start. */
 export function oneLine(text: string): string {
   const line = text.replace(/[\p{C}\p{Z}]+/gu, ' ').trim();
   return line.length > 600 ? `…${line.slice(-600)}` : line;

@@ -3,15 +3,15 @@ import type { Logger } from '../../log.js';
 export interface ConnectorOptions {
   /** The runner's temporary directory; it must exist. */
   readonly temp: string;
-  /** As `readPrivateKeys` gives them. Empty: the agent, the inventory's key files where allowed, ssh's own defaults. */
+  /** Keys from `readPrivateKeys`. If empty, ssh uses the agent, permitted inventory key files and its defaults. */
   readonly privateKeys: readonly string[];
-  /** The text of ssh-known-hosts; null means that no host key is known, so that no ssh host is reached. */
+  /** The content of ssh-known-hosts. If null, no host key is trusted and SSH connections fail. */
   readonly knownHosts: string | null;
-  /** The user where the inventory names none. */
+  /** The default user for hosts without one in the inventory. */
   readonly sshUser: string | null;
-  /** Whether `ansible_ssh_private_key_file` counts. Never for an inventory that is not trusted. */
+  /** Whether to use `ansible_ssh_private_key_file`. Must be false for an untrusted inventory. */
   readonly useInventoryKeyFiles: boolean;
   readonly logger: Logger;
-  /** Told the directory of the secret files before it is made, so that it can be removed whatever happens. */
+  /** Called before the directory of secret files is created, so that it can be removed even after a crash. */
   readonly onSecretFiles?: (paths: readonly string[]) => void;
 }

@@ -3,23 +3,22 @@ import { UserError } from '../../errors.js';
 const KEY = /-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----\n([\s\S]*?)\n-----END \1-----/g;
 
 /**
- * The private keys of `text`, in order, each as a file that ssh accepts: line ends, indentation and a missing final
- * newline are repaired; empty text has no keys. Throws a UserError, which never shows the text, when something in it is
- * no private key or has a passphrase.
+ * Splits `text` into private keys and normalises line endings and indentation for ssh. Throws a UserError if it
+ * contains anything else, or a key with a passphrase. The error never includes the text.
  */
 export function readPrivateKeys(text: string): string[] {
   const lines = text.split(/\r\n|\r|\n/).map((line) => line.trim());
   const clean = lines.join('\n');
   if (clean.replace(KEY, '').trim() !== '') {
     throw new UserError(
-      'The input ssh-private-key has text that is no private key. Give the whole text of each key file, its BEGIN and END lines included, and nothing else.',
+      'The input ssh-private-key contains text that is not a private key. Provide only complete key files, including their BEGIN and END lines.',
     );
   }
   return [...clean.matchAll(KEY)].map(([key, kind = '', body = ''], index) => {
-    // The old forms say that they are encrypted; OpenSSH's own names the function that makes a key of a passphrase.
+    // PEM formats are marked ENCRYPTED. The OpenSSH format names its key derivation function instead.
     if (kind.includes('ENCRYPTED') || body.includes('ENCRYPTED') || decoded(body).includes('bcrypt')) {
       throw new UserError(
-        `Private key ${index + 1} of the input ssh-private-key has a passphrase, and nobody is there to type it. Use a key without one.`,
+        `Private key ${index + 1} of the input ssh-private-key has a passphrase, which fleet-role cannot prompt for. Use a key without one.`,
       );
     }
     return `${key}\n`;
@@ -27,13 +26,13 @@ export function readPrivateKeys(text: string): string[] {
 }
 
 /**
- * Whether the comment of a private key names a host, as `key for mini-4` or `user@mini-4.local` do. `names` are the host's
- * name and address. Only OpenSSH's own form has a comment.
+ * Whether a key's comment names the host, as in `key for mini-4` or `user@mini-4.local`. `names` are the host's name
+ * and address. Only the OpenSSH key format has a comment.
  */
 export function isKeyFor(key: string, names: readonly string[]): boolean {
   const text = decoded(key.replace(/^-.*$/gm, ''));
   if (!text.startsWith('openssh-key')) return false;
-  // The comment is the last text in the key, behind its length in four bytes, of which the first three are 0.
+  // The comment is the key's last string. It follows a four-byte length whose first three bytes are zero.
   const words = text.slice(text.lastIndexOf('\0') + 2).split(/[^\w.-]+/);
   return words.some((word) =>
     names.some((name) => `${word}.`.startsWith(`${name}.`) || `${name}.`.startsWith(`${word}.`)),

@@ -1,27 +1,23 @@
-// node:child_process and not @actions/exec, which has no time limit and cannot end what it started.
+// @actions/exec is not used because it has no timeout and cannot kill a process.
 import { execFile } from 'node:child_process';
 
-/** What ssh and local scripts get of the runner's environment. The rest of it holds secrets. */
-const HANDED_ON = /^(?:PATH|HOME|USER|LOGNAME|TMPDIR|SSH_AUTH_SOCK|XDG_RUNTIME_DIR|DOCKER_.*)$/;
+/** The only environment variables that ssh and local scripts inherit. Others may hold secrets. */
+const INHERITED_VARIABLES = /^(?:PATH|HOME|USER|LOGNAME|TMPDIR|SSH_AUTH_SOCK|XDG_RUNTIME_DIR|DOCKER_.*)$/;
 
-export interface Ended {
-  /** Null when it was killed or could not be started. */
+export interface ProcessResult {
+  /** Null if the process was killed or could not be started. */
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
-  /** It was killed because its time was up. */
-  readonly late: boolean;
+  readonly timedOut: boolean;
 }
 
-/**
- * Runs a program to its end, for at most `seconds` and until `signal` says otherwise. Its standard input stays open as
- * long as it runs: see `frame`.
- */
+/** Runs a program until it exits, times out or is aborted. Its standard input stays open, as `frame` requires. */
 export function execute(
   [program = '', ...args]: readonly string[],
   { input, ...options }: { input: string; seconds: number; signal: AbortSignal; cwd: string | undefined },
-): Promise<Ended> {
-  const environment = Object.entries(process.env).filter(([name]) => HANDED_ON.test(name));
+): Promise<ProcessResult> {
+  const environment = Object.entries(process.env).filter(([name]) => INHERITED_VARIABLES.test(name));
   return new Promise((resolve) => {
     const child = execFile(
       program,
@@ -32,32 +28,29 @@ export function execute(
         timeout: options.seconds * 1000,
         killSignal: 'SIGKILL',
         maxBuffer: Number.POSITIVE_INFINITY,
-        // The words of ssh are read.
+        // ssh's messages are parsed, so they must not be translated.
         env: { ...Object.fromEntries(environment), LC_ALL: 'C' },
       },
       (error, stdout, stderr) => {
         const code = error === null ? 0 : typeof error.code === 'number' ? error.code : null;
-        resolve({ code, stdout, stderr, late: error?.killed === true });
+        resolve({ code, stdout, stderr, timedOut: error?.killed === true });
       },
     );
-    // It may end before it has read everything; its exit status says why.
+    // The process may exit before reading all input. Its exit status reports the failure.
     child.stdin?.on('error', () => undefined).write(input);
   });
 }
 
-/** Where a login without a terminal may not look for programs: docker on a Mac, k3s, snaps. */
+/** Directories that a non-interactive login may lack in PATH, such as those of k3s, snaps and Docker on macOS. */
 const PATHS = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/homebrew/bin:/snap/bin';
 
 /**
- * What `sh -s HOME` reads to run `script` with `stdin` as its standard input and HOME as `$1`. It prints `mark` on a
- * line of both outputs before the script begins, and ends with the script's status, but never with ssh's own 255.
- *
- * - `mark` is random, so that no line of script or data can end a here-document; its quotes keep all from being expanded.
- * - What stands in braces is run only once it has been read to its end: half of it, sent before a connection broke, does
- *   nothing.
- * - The script ends when the standard input of `sh` does: its time is up, or the runner or the connection is gone.
- *   `timeout` takes along what the script started, and ends it where nobody notices that the connection is dead. Macs
- *   have none.
+ * Builds the input for `sh -s HOME` that runs `script` with `stdin` and with HOME as `$1`. It first prints `mark` to
+ * stdout and stderr. It exits with the script's status, except that 255, which ssh reserves, becomes 254.
+ * - `mark` is random, so no content can end a here-document. Quoting it prevents expansion.
+ * - The shell reads a whole brace group before running it, so a partly transmitted script does nothing.
+ * - The script is killed when standard input closes, after a timeout or a disconnect.
+ * - `timeout` also kills child processes and covers undetected disconnects. macOS does not have it.
  */
 export function frame(script: string, stdin: string, seconds: number, mark: string): string {
   return `{

@@ -2,9 +2,9 @@ import type { Unreachable } from '../../plan/observation.js';
 import { firstLine } from '../output.js';
 import type { Connection } from '../ssh/connection.js';
 
-/** Something on the host that stops a look or a step, in a sentence. */
+/** A problem on the host that prevents an observation or a step. The message is shown to the user. */
 export class HostError extends Error {
-  /** Set where the host could not be asked at all. */
+  /** Set if the host could not be reached. */
   readonly unreachable: Unreachable | null;
 
   constructor(message: string, unreachable: Unreachable | null = null) {
@@ -13,7 +13,7 @@ export class HostError extends Error {
   }
 }
 
-/** Runs a script on the host, its input line by line, and gives what it printed. Throws a HostFault. */
+/** Runs a script with the given input lines and returns its output. Throws a HostError on failure. */
 export async function run(
   connection: Connection,
   script: string,
@@ -24,8 +24,6 @@ export async function run(
   if (result.kind === 'done') return result.stdout;
   if (result.kind === 'unreachable') throw new HostError(result.message, result);
   if (result.kind === 'exited')
-    throw new HostError(`The host refused: ${firstLine(result.stderr) || `exit status ${result.code}`}.`);
-  throw new HostError(
-    `The host did not finish within ${result.seconds} seconds. Look at what keeps it busy, then run this again.`,
-  );
+    throw new HostError(`A command failed on the host: ${firstLine(result.stderr) || `exit status ${result.code}`}.`);
+  throw new HostError(`A command timed out after ${result.seconds} seconds. Check the load on the host, then retry.`);
 }

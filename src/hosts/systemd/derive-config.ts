@@ -1,24 +1,24 @@
 import type { Role } from '../../fleet/fleet.js';
 import { newSetting, type Setting, type SettingsFile, spacedAs, type TextFile, textOf } from './settings.js';
 
-/** One way in which systemd starts k3s on a host, as its provisioning tool left it. */
+/** A k3s systemd service, as written by the host's provisioning tool. */
 export interface K3sService {
   readonly role: Role;
-  /** `k3s-agent.service`. */
+  /** For example, `k3s-agent.service`. */
   readonly unit: string;
   /** The unit file. */
   readonly path: string;
-  /** What k3s is told, in the order in which it counts it, a later one wins: environment, config.yaml, last the command. */
+  /** The k3s settings in increasing precedence: environment, config.yaml, command line. */
   readonly files: readonly SettingsFile[];
-  /** Files beside them without a setting of k3s: drop-ins of the tool, and the unit where a drop-in has the command. */
+  /** Related files without k3s settings: drop-ins, and the unit file if a drop-in overrides its command. */
   readonly others: readonly TextFile[];
 }
 
 /**
- * What `k3s agent` takes and is not about joining (pkg/cli/cmds/agent.go): it describes the node and stays with it.
- * `resolv-conf` is left out, since tools give each role its own.
+ * Node-specific flags, which a node keeps when its role changes: the flags of `k3s agent` (pkg/cli/cmds/agent.go)
+ * except those for joining. `resolv-conf` is omitted because provisioning tools set it per role.
  */
-const OF_NODE: ReadonlySet<string> = new Set([
+const NODE_FLAGS: ReadonlySet<string> = new Set([
   'data-dir',
   'node-name',
   'with-node-id',
@@ -61,16 +61,17 @@ const OF_NODE: ReadonlySet<string> = new Set([
   'enable-pprof',
 ]);
 
-/** Labels and taints that say what a server is, and so come and go with the role. */
-const OF_ROLE = /^(node-role\.kubernetes\.io\/|CriticalAddonsOnly\b)/;
+/** Labels and taints that belong to the server role instead of the node. */
+const SERVER_ROLE_KEY = /^(node-role\.kubernetes\.io\/|CriticalAddonsOnly\b)/;
 
-function isOfNode({ flag, values }: Setting): boolean {
-  if ((flag === 'node-taint' || flag === 'node-label') && values.every((value) => OF_ROLE.test(value))) return false;
-  // HTTP_PROXY and the like.
-  return OF_NODE.has(flag) || /^[A-Z]/.test(flag);
+function isNodeSetting({ flag, values }: Setting): boolean {
+  if ((flag === 'node-taint' || flag === 'node-label') && values.every((value) => SERVER_ROLE_KEY.test(value)))
+    return false;
+  // Upper-case names are environment variables such as HTTP_PROXY.
+  return NODE_FLAGS.has(flag) || /^[A-Z]/.test(flag);
 }
 
-/** The value that k3s takes for a flag; null when nothing sets it. */
+/** The effective value of a flag, or null if it is not set. */
 export function valueOfFlag(service: K3sService, flag: string): string | null {
   const settings = service.files.flatMap((file) => file.settings);
   return settings.findLast((setting) => setting.flag === flag)?.values.at(-1) ?? null;
@@ -82,36 +83,34 @@ export function isFlagOn(service: K3sService, flag: string): boolean {
   return setting !== undefined && !/^(?:false|f|0|no|off)$/i.test(setting.values.at(-1) ?? 'true');
 }
 
-/**
- * The service that `own` becomes in the role of `peer`, as the tool that made both would have written it: the peer's
- * files, in which everything that describes the node is the node's own.
- */
+/** Derives the service for the role of `peer`: a copy of the peer's files with the node-specific settings of `own`. */
 export function deriveConfig(peer: K3sService, own: K3sService | null): K3sService {
-  const left = new Set(
-    (own?.files ?? []).flatMap((from) => from.settings.filter(isOfNode).map((setting) => ({ from, setting }))),
+  const unplaced = new Set(
+    (own?.files ?? []).flatMap((from) => from.settings.filter(isNodeSetting).map((setting) => ({ from, setting }))),
   );
   const files = peer.files.map((file) => {
     const settings = file.settings.flatMap((setting) => {
-      // The one flag of a server that names the machine.
+      // This is the only server flag that is specific to the machine.
       const address = setting.flag === 'advertise-address' && own !== null ? valueOfFlag(own, 'node-ip') : null;
       if (setting.flag === 'advertise-address') return address === null ? [] : [withValue(setting, address)];
-      if (!isOfNode(setting)) return [setting];
+      if (!isNodeSetting(setting)) return [setting];
       const isData = setting.flag === 'data-dir';
-      const same = [...left].filter(
-        (mine) => mine.setting.flag === setting.flag && (mine.from.kind === file.kind || isData),
+      const same = [...unplaced].filter(
+        (entry) => entry.setting.flag === setting.flag && (entry.from.kind === file.kind || isData),
       );
-      for (const mine of same) left.delete(mine);
-      // Its data stays where it is, which may be where k3s has it by itself.
-      if (isData) return [withValue(setting, (own && valueOfFlag(own, 'data-dir')) ?? DATA_DIR)];
-      return same.map((mine) => spacedAs(mine.setting, file, setting));
+      for (const entry of same) unplaced.delete(entry);
+      // The node keeps its data directory, even if that is the default.
+      if (isData) return [withValue(setting, (own && valueOfFlag(own, 'data-dir')) ?? DEFAULT_DATA_DIR)];
+      return same.map((entry) => spacedAs(entry.setting, file, setting));
     });
     return { ...file, settings };
   });
-  // What the peer has not there stands in the same file, or at least in the same kind of place.
-  for (const { from, setting } of left) {
-    if (setting.flag === 'data-dir' && setting.values[0] === DATA_DIR) continue;
-    const alike = files.filter(({ kind }) => kind === from.kind);
-    const file = alike.find(({ path }) => path === from.path) ?? (from.kind === 'config' ? alike[0] : alike.at(-1));
+  // Settings that the peer lacks go into the same file as before, or else into a file of the same kind.
+  for (const { from, setting } of unplaced) {
+    if (setting.flag === 'data-dir' && setting.values[0] === DEFAULT_DATA_DIR) continue;
+    const sameKind = files.filter(({ kind }) => kind === from.kind);
+    const file =
+      sameKind.find(({ path }) => path === from.path) ?? (from.kind === 'config' ? sameKind[0] : sameKind.at(-1));
     const command = files.find(({ kind }) => kind === 'command');
     if (file !== undefined) file.settings.push(spacedAs(setting, file));
     else command?.settings.push(newSetting(command, setting.flag, setting.values.join(',')));
@@ -119,29 +118,27 @@ export function deriveConfig(peer: K3sService, own: K3sService | null): K3sServi
   return { ...peer, files };
 }
 
-/** Where k3s has its data unless it is told. */
-const DATA_DIR = '/var/lib/rancher/k3s';
+const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 
 function withValue(setting: Setting, value: string): Setting {
   return { ...setting, values: [value], text: setting.text.replace(setting.values[0] ?? '', () => value) };
 }
 
-/** What tools tell their first server otherwise than the rest. */
-const OF_FIRST: ReadonlySet<string> = new Set(['server', 'cluster-init', 'token', 'token-file', '']);
+/** Flags that provisioning tools set differently on the first server. */
+const BOOTSTRAP_FLAGS: ReadonlySet<string> = new Set(['server', 'cluster-init', 'token', 'token-file', '']);
 
-/** Whether two servers have the same files, and are told the same but for whom they join and what is each node's own. */
+/** Whether two servers have the same files and settings, ignoring bootstrap and node-specific flags. */
 export function hasSameSettings(one: K3sService, other: K3sService): boolean {
-  const told = ({ files }: K3sService): string => {
+  const fingerprint = ({ files }: K3sService): string => {
     const settings = files.flatMap((file) =>
-      file.settings.filter((each) => !OF_FIRST.has(each.flag) && !isOfNode(each)),
+      file.settings.filter((each) => !BOOTSTRAP_FLAGS.has(each.flag) && !isNodeSetting(each)),
     );
     const paths = files.flatMap(({ path, mode }) => (mode === null ? [] : path));
     return JSON.stringify([paths, settings.map(({ flag, values }) => `${flag} ${values}`).sort()]);
   };
-  return told(one) === told(other);
+  return fingerprint(one) === fingerprint(other);
 }
 
-/** The service whose certificates name `to` where they named `from`. */
 export function replaceTlsSan(service: K3sService, from: string, to: string): K3sService {
   if (from === '' || to === '') return service;
   const files = service.files.map((file) => {
@@ -154,19 +151,19 @@ export function replaceTlsSan(service: K3sService, from: string, to: string): K3
 }
 
 /**
- * The service with this join URL ("": with none), written where its tool keeps it; null where the tool keeps none, as for
- * a server that began the cluster. A new service joins even where the peer began the cluster.
+ * Sets the join URL where the provisioning tool stores it. An empty URL removes it. Returns null if there is no such
+ * place, as on a bootstrap server. With `isNew`, the URL replaces a `cluster-init` copied from the peer.
  */
 export function withJoinUrl(service: K3sService, url: string, isNew: boolean): K3sService | null {
-  const holding = (flag: string) => service.files.find(({ settings }) => settings.some((each) => each.flag === flag));
-  const old = holding('server') === undefined && isNew ? 'cluster-init' : 'server';
-  // The collection exadev.github_runner has a file for nothing else.
+  const fileWith = (flag: string) => service.files.find(({ settings }) => settings.some((each) => each.flag === flag));
+  const old = fileWith('server') === undefined && isNew ? 'cluster-init' : 'server';
+  // The exadev.github_runner collection has a dedicated file for the join URL.
   const own = service.files.find(({ path }) => path.endsWith('/10-join.yaml'));
-  const place = holding(old) ?? own ?? (service.role === 'agent' ? service.files.at(-1) : undefined);
-  if (place === undefined) return null;
+  const target = fileWith(old) ?? own ?? (service.role === 'agent' ? service.files.at(-1) : undefined);
+  if (target === undefined) return null;
   const hostOf = (address: string): string => (URL.canParse(address) ? new URL(address).hostname : '');
   const [former, host] = [hostOf(valueOfFlag(service, 'server') ?? ''), hostOf(url)];
-  // k3s-io/k3s-ansible names the host that all join through in the certificates of every server.
+  // k3s-io/k3s-ansible adds the join host to every server's TLS SANs.
   const files = replaceTlsSan(service, former, host).files.map((file) => {
     const settings = file.settings.flatMap((each) => {
       if (each.flag !== old) return [each];
@@ -174,7 +171,7 @@ export function withJoinUrl(service: K3sService, url: string, isNew: boolean): K
       if (!value || url === '') return url === '' ? [] : [newSetting(file, 'server', url, each)];
       return [withValue(each, url)];
     });
-    if (file === place && holding(old) === undefined && url !== '') settings.push(newSetting(file, 'server', url));
+    if (file === target && fileWith(old) === undefined && url !== '') settings.push(newSetting(file, 'server', url));
     // The collection's Tailscale wrapper waits for this host.
     const head = file.head.replace(/(GITHUB_RUNNER_JOIN_HOST=)[^"\s]*/, (_, name) => `${name}${host}`);
     return { ...file, head, settings };
@@ -183,59 +180,61 @@ export function withJoinUrl(service: K3sService, url: string, isNew: boolean): K
 }
 
 /**
- * The service that stands in for a peer where a fleet has no agent yet: the unit has the name that the tool which made
- * this server gives it, so that its next run takes it over. It joins with `token`, which stands where only root reads it.
+ * Builds an agent template for a cluster without agents. The unit is named as the server's provisioning tool would name
+ * it, so that the tool's next run adopts it. `token` goes into a file that only root can read.
  */
 export function firstAgent(server: K3sService, url: string, token: string): K3sService {
   const command = server.files.at(-1) as SettingsFile;
   const config = command.settings.filter(({ flag }) => flag === 'config');
-  // PyratLabs/ansible-role-k3s has one unit for both roles, and names the configuration file that k3s reads anyway;
-  // techno-tim/k3s-ansible has no environment file beside it, as k3s's own installer has, which the others run.
+  // PyratLabs/ansible-role-k3s uses one unit for both roles and always passes --config. techno-tim/k3s-ansible has no
+  // environment file next to the unit. The other tools run the k3s install script, which creates one.
   const environment = server.files.find(({ path }) => path === `${server.path}.env`);
   const unit = config.length > 0 ? server.unit : environment !== undefined ? 'k3s-agent.service' : 'k3s-node.service';
-  const here = (text: string): string => text.replaceAll(server.unit, unit);
+  const renameUnit = (text: string): string => text.replaceAll(server.unit, unit);
   const secret = environment ?? server.files.find(({ kind }) => kind === 'config');
   const empty = server.files.slice(0, -1).map((file) => {
     const settings = file === secret ? [newSetting(file, 'token', token)] : [];
-    return { ...file, path: here(file.path), mode: null, head: '', settings };
+    return { ...file, path: renameUnit(file.path), mode: null, head: '', settings };
   });
   const joins = [newSetting(command, 'server', url), ...config];
-  const head = here(command.head).replace(/server$/, 'agent');
-  const files = [...empty, { ...command, path: here(command.path), head, settings: joins, tail: here(command.tail) }];
-  return { role: 'agent', unit, path: here(server.path), files, others: [] };
+  const head = renameUnit(command.head).replace(/server$/, 'agent');
+  const files = [
+    ...empty,
+    { ...command, path: renameUnit(command.path), head, settings: joins, tail: renameUnit(command.tail) },
+  ];
+  return { role: 'agent', unit, path: renameUnit(server.path), files, others: [] };
 }
 
 /**
- * An agent without what a former server has left in its config.yaml: k3s reads that file in both roles, and an agent ends
- * at a flag that only servers have (ValidFlags in pkg/configfilearg/defaultparser.go).
+ * Removes leftover server flags from an agent's config.yaml. Both roles read that file, and an agent exits on a
+ * server-only flag (ValidFlags in pkg/configfilearg/defaultparser.go).
  */
 export function withoutServerFlags(agent: K3sService): K3sService {
   const own = agent.files.filter(({ kind }) => kind !== 'config').flatMap(({ settings }) => settings);
-  const isOfAgent = ({ flag }: Setting): boolean =>
-    OF_NODE.has(flag) || (OF_JOINING.has(flag) && !own.some((each) => each.flag === flag));
+  const isAgentSetting = ({ flag }: Setting): boolean =>
+    NODE_FLAGS.has(flag) || (JOIN_FLAGS.has(flag) && !own.some((each) => each.flag === flag));
   const files = agent.files.map((file) =>
-    file.kind === 'config' ? { ...file, settings: file.settings.filter(isOfAgent) } : file,
+    file.kind === 'config' ? { ...file, settings: file.settings.filter(isAgentSetting) } : file,
   );
   return { ...agent, files };
 }
 
-const OF_JOINING: ReadonlySet<string> = new Set(['server', 'token', 'token-file', 'resolv-conf']);
+const JOIN_FLAGS: ReadonlySet<string> = new Set(['server', 'token', 'token-file', 'resolv-conf']);
 
-/** What k3s reads unless it is told another file. */
 export const DEFAULT_CONFIG = '/etc/rancher/k3s/config.yaml';
 
-/** The files of a service as they should lie on its host; text null: there is to be none. */
+/** The desired files of a service. A null text means that the file must not exist. */
 export function filesOf(service: K3sService): readonly TextFile[] {
   const files = service.files.map((file) => {
     const text = textOf(file);
-    const isThere = file.mode !== null || file.settings.length > 0;
-    // An empty config.yaml says nothing, and most tools leave an agent none.
+    const exists = file.mode !== null || file.settings.length > 0;
+    // An empty config.yaml has no effect, and most tools do not create one on agents.
     return {
       path: file.path,
       mode: file.mode ?? '600',
-      text: isThere && (text || file.kind !== 'config') ? text : null,
+      text: exists && (text || file.kind !== 'config') ? text : null,
     };
   });
-  // The unit last: whoever finds it finds the rest.
+  // The unit is written last, so that it never exists without its other files.
   return [...service.others, ...files];
 }

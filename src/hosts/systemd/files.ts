@@ -4,16 +4,25 @@ import type { Machine } from './machine.js';
 import { ROLE_DIRECTORY } from './machine.js';
 import type { TextFile } from './settings.js';
 
-/** `say NAME` prints its input as one line: mode, base64, name. `texts` does so with the files whose paths it reads. */
-const SAY = `say() { printf '%s =%s %s\\n' "$(stat -c %a "$1" 2>/dev/null || echo 0)" "$(base64 | tr -d '\\n')" "$1"; }
-texts() { while IFS= read -r path; do [ ! -f "$path" ] || say "$path" <"$path"; done; }
+/**
+ * `print_entry NAME` prints its input as one line: mode, base64 content, name. `texts` reads paths from its input and
+ * prints an entry for each file.
+ */
+const PRINT_FUNCTIONS = `print_entry() { printf '%s =%s %s\\n' "$(stat -c %a "$1" 2>/dev/null || echo 0)" "$(base64 | tr -d '\\n')" "$1"; }
+texts() { while IFS= read -r path; do [ ! -f "$path" ] || print_entry "$path" <"$path"; done; }
 `;
 
-type Texts = Map<string, TextFile & { readonly text: string }>;
+type FilesByPath = Map<string, TextFile & { readonly text: string }>;
 
-export async function ask(connection: Connection, script: string, input?: readonly string[]): Promise<Texts> {
-  const files: Texts = new Map();
-  for (const [, mode = '', data = '', path = ''] of (await run(connection, SAY + script, input)).matchAll(LINE)) {
+export async function collectFiles(
+  connection: Connection,
+  script: string,
+  input?: readonly string[],
+): Promise<FilesByPath> {
+  const files: FilesByPath = new Map();
+  for (const [, mode = '', data = '', path = ''] of (await run(connection, PRINT_FUNCTIONS + script, input)).matchAll(
+    LINE,
+  )) {
     files.set(path, { path, mode, text: Buffer.from(data, 'base64').toString('utf8') });
   }
   return files;
@@ -21,14 +30,14 @@ export async function ask(connection: Connection, script: string, input?: readon
 
 const LINE = /^(\d+) =(\S*) (.+)$/gm;
 
-/** The text files of these paths that are there. */
-export async function readFiles(connection: Connection, paths: readonly string[]): Promise<Texts> {
-  return paths.length === 0 ? new Map() : ask(connection, 'texts', paths);
+/** Missing files are omitted from the result. */
+export async function readFiles(connection: Connection, paths: readonly string[]): Promise<FilesByPath> {
+  return paths.length === 0 ? new Map() : collectFiles(connection, 'texts', paths);
 }
 
 /**
- * Writes files, each whole or not at all, with the mode and owner that it had. Their texts travel over standard input, so
- * that no secret stands on a command line.
+ * Replaces each file atomically, preserving its mode and owner. Contents are sent over standard input to keep secrets
+ * off the command line.
  */
 async function writeFiles(connection: Connection, files: readonly TextFile[]): Promise<void> {
   const script = `set -e
@@ -39,7 +48,7 @@ while read -r mode text path; do
     continue
   fi
   path=$(readlink -m "$path")
-  [ "$path" != /dev/null ] || { echo 'a unit of k3s is masked: run systemctl unmask for it' >&2; exit 1; }
+  [ "$path" != /dev/null ] || { echo 'a k3s unit is masked. Run systemctl unmask on it' >&2; exit 1; }
   mkdir -p "\${path%/*}"
   new=$path.fleet-role
   (umask 077; if [ -f "$path" ]; then cp -p "$path" "$new"; else : >"$new"; chmod "$mode" "$new"; fi)
@@ -54,7 +63,7 @@ done`;
   await run(connection, script, lines);
 }
 
-/** Makes files as they should be, and lets systemd read its units again where one of them changed. */
+/** Writes or deletes the files that differ, and reloads systemd if a unit changed. */
 export async function ensureFiles({ connection, files }: Machine, wanted: readonly TextFile[]): Promise<void> {
   const changed = wanted.filter(({ path, text }) => (files.get(path)?.text ?? null) !== text);
   if (changed.length > 0) await writeFiles(connection, changed);

@@ -19,9 +19,9 @@ export function hasGuards(machine: Machine): boolean {
   return machine.hasOwnGuards || guardsOf(machine).every(({ path, text }) => machine.files.get(path)?.text === text);
 }
 
-/** The guard, and a drop-in for every unit that may start k3s, there already or not: `k3s-` is for all of that beginning. */
+/** The guard script and drop-ins for current and future k3s units. `k3s-.service.d` applies to every `k3s-*` unit. */
 function guardsOf({ units, dataDir }: Machine): readonly TextFile[] {
-  // In a quoted word systemd reads `\` and `"` behind a `\`, and `%` and `$` doubled.
+  // In a quoted word, systemd needs `\` and `"` escaped, and `%` and `$` doubled.
   const word = dataDir.replace(/[\\"]/g, '\\$&').replace(/[%$]/g, '$&$&');
   const text = asset('node/systemd/fleet-role.conf').replace('@DATA_DIR@', () => word);
   const names = [
@@ -46,17 +46,17 @@ export async function installGuards(found: Machine): Promise<void> {
   const machine = await upgraded(found);
   if (machine.hasOwnGuards) return;
   await ensureFiles(machine, guardsOf(machine));
-  // Also where an earlier run died between the two.
+  // Always reload, because an earlier run may have been interrupted after writing the files.
   await run(machine.connection, 'systemctl daemon-reload');
   const { units } = await inspectMachine(machine.connection, machine.host);
   const unit = units.find((each) => !isGuarded(each))?.unit;
   if (unit !== undefined)
     throw new HostError(
-      `systemd does not heed the guards of ${unit}: look at systemctl cat ${unit} for a drop-in that takes ExecCondition away.`,
+      `The guards of ${unit} are not active. Run "systemctl cat ${unit}" and look for a drop-in that resets ExecCondition.`,
     );
 }
 
-/** The files that fleet-role removes when it stops managing a host. The collection's guards and role file are not among them. */
+/** The files to remove when a host is no longer managed. Excludes the collection's guards and role file. */
 export function managedPaths(machine: Machine): readonly string[] {
   const guards = machine.hasOwnGuards ? [] : [...guardsOf(machine).map(({ path }) => path), machine.roleFile];
   return [...guards, JOIN_FILE, APPLIED_ROLE_FILE, IDENTITY_FILE];

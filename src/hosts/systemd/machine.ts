@@ -6,33 +6,33 @@ import type { TextFile } from './settings.js';
 
 export const ROLE_DIRECTORY = '/etc/github-runner';
 export const CONFIG_DIRECTORY = '/etc/rancher/k3s';
-/** What a server without a datastore joins with, and the join URL of a server whose tool keeps none. */
+/** Holds the token until a server has joined, and the join URL if the provisioning tool does not store one. */
 export const JOIN_FILE = `${ROLE_DIRECTORY}/join.env`;
 
 /** A unit that starts k3s, running or not. */
 export interface Unit extends K3sService {
-  /** What `systemctl show` says of it, by property. */
+  /** The properties from `systemctl show`. */
   readonly properties: ReadonlyMap<string, string>;
-  /** The role in which its k3s runs at this moment, whatever its file says by now. */
+  /** The role of the running process, which may differ from the role in the unit file. */
   readonly runs: Role | null;
 }
 
-/** A host with what its files and systemd say of it. */
+/** The inspected state of a systemd host. */
 export interface Machine {
   readonly host: Host;
   readonly connection: Connection;
   readonly user: string;
   readonly hostname: string;
-  /** systemd's version; null where none answers. */
+  /** The systemd version, or null if systemd does not respond. */
   readonly systemd: number | null;
-  /** Units can be written: they cannot where the system is built as a whole, as on NixOS. */
+  /** Whether unit files can be written. False on immutable systems such as NixOS. */
   readonly isWritable: boolean;
   readonly units: readonly Unit[];
-  /** Where the role is read: by guards of the host's own tool, where it has some, else by ours. */
+  /** The role file of the provisioning tool's guards if it has any, and otherwise that of fleet-role's guards. */
   readonly roleFile: string;
   readonly hasOwnGuards: boolean;
   readonly dataDir: string;
-  /** By path, all that was read. Of what lies in the data directory only that it is there. */
+  /** All inspected files by path. Entries in the data directory only record existence. */
   readonly files: ReadonlyMap<string, TextFile>;
 }
 

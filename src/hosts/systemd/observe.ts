@@ -10,18 +10,21 @@ import { programOf } from './settings.js';
 
 export function observationOf(machine: Machine): ReachedHost {
   const { files, dataDir, units, user, hostname } = machine;
-  const isThere = (name: string): boolean => files.has(`${dataDir}/server/${name}`);
-  const ofServer = <T>(value: T) => (user === 'root' ? known(value) : unknown(`${user} may not look into ${dataDir}`));
+  const exists = (name: string): boolean => files.has(`${dataDir}/server/${name}`);
+  const knownIfRoot = <T>(value: T) =>
+    user === 'root' ? known(value) : unknown(`the user ${user} cannot read ${dataDir}`);
   const roleFile = roleFileOf(machine);
   const unit = units.find(({ runs }) => runs !== null) ?? units.find(({ role }) => role === roleFile) ?? units[0];
   const flag = (name: string): string | null => (unit === undefined ? null : valueOfFlag(unit, name));
-  const hasNumber = unit?.files.some(({ settings }) => settings.some((setting) => setting.flag === 'with-node-id'));
+  const hasNodeIdSuffix = unit?.files.some(({ settings }) =>
+    settings.some((setting) => setting.flag === 'with-node-id'),
+  );
   const join = joinFileOf(machine);
-  const hasToken = [join.token, flag('token'), flag('token-file')].some((each) => each !== null) || isThere('token');
+  const hasToken = [join.token, flag('token'), flag('token-file')].some((each) => each !== null) || exists('token');
   const services = { server: serviceOf(machine, 'server'), agent: serviceOf(machine, 'agent') };
   return {
     kind: 'reached',
-    services: machine.systemd === null ? unknown('no systemd answers there') : known(services),
+    services: machine.systemd === null ? unknown('systemd is not responding') : known(services),
     roleFile,
     appliedRole: files.get(APPLIED_ROLE_FILE)?.text?.trim(),
     hasGuards: hasGuards(machine),
@@ -30,16 +33,16 @@ export function observationOf(machine: Machine): ReachedHost {
     needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && isComplete(each)),
     joinUrl: flag('server') ?? join.url,
     cluster: files.get(IDENTITY_FILE)?.text?.trim() || null,
-    nodeName: hasNumber ? null : (flag('node-name') ?? hostname).toLowerCase(),
+    nodeName: hasNodeIdSuffix ? null : (flag('node-name') ?? hostname).toLowerCase(),
     dataDir,
-    datastore: ofServer(isThere('db/etcd/member/wal') ? 'etcd' : isThere('db/state.db') ? 'sqlite' : 'none'),
-    tombstone: ofServer(isThere('db/etcd/tombstone')),
-    token: ofServer(hasToken),
+    datastore: knownIfRoot(exists('db/etcd/member/wal') ? 'etcd' : exists('db/state.db') ? 'sqlite' : 'none'),
+    tombstone: knownIfRoot(exists('db/etcd/tombstone')),
+    token: knownIfRoot(hasToken),
     obstacle: obstacleOf(machine),
   };
 }
 
-export function unseen(why: string, dataDir: string): ReachedHost {
+export function unknownObservation(why: string, dataDir: string): ReachedHost {
   return {
     kind: 'reached',
     services: unknown(why),
@@ -58,20 +61,20 @@ export function unseen(why: string, dataDir: string): ReachedHost {
 }
 
 export function obstacleOf({ user, systemd, isWritable, units }: Machine): string | null {
-  if (user !== 'root') return `${user} may not change systemd units: set ansible_become: true`;
+  if (user !== 'root') return `The user ${user} cannot change systemd units. Set ansible_become: true.`;
   if (systemd !== null && systemd < 243)
-    return `its systemd ${systemd} cannot be told when not to start k3s: upgrade it to 243 or later`;
+    return `systemd ${systemd} does not support ExecCondition, which the guards need. Upgrade to systemd 243 or later.`;
   if (!isWritable)
-    return 'its units are built with the system and cannot be written: change its role where it is built';
+    return '/etc/systemd/system is read-only. Change the role in the configuration that the system is built from.';
   if (units.some((unit) => valueOfFlag(unit, 'datastore-endpoint') !== null)) {
-    return 'its cluster keeps its data in an external database, where servers need not be moved: change its role with its provisioning tool';
+    return 'The cluster uses an external datastore, so it has no etcd members to move. Change the role with your provisioning tool.';
   }
   return null;
 }
 
 function roleFileOf({ files, roleFile, hasOwnGuards }: Machine): RoleFile {
   const role = files.get(roleFile)?.text?.trim();
-  // The collection's guards take a missing file for nobody, ours for a host that nobody decided about.
+  // Without a role file, the collection's guards block both roles, whereas fleet-role's allow both.
   if (role === undefined) return hasOwnGuards ? 'nobody' : null;
   return role === 'server' || role === 'agent' ? role : 'nobody';
 }
@@ -95,7 +98,7 @@ function serviceOf(machine: Machine, role: Role): ServiceObservation {
 function stateOf({ runs, properties }: Unit, role: Role): ServiceState {
   const state = properties.get('ActiveState');
   if (runs === role) return state === 'activating' ? 'starting' : 'running';
-  // With some tools one unit has both roles, and is busy with the other one.
+  // Some tools use one unit for both roles, and that unit is running the other role.
   if (runs !== null) return 'stopped';
   if (state === 'activating' || state === 'active') return 'starting';
   return properties.get('Result') === 'exec-condition' ? 'held' : 'stopped';

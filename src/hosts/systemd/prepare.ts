@@ -15,77 +15,79 @@ import { ensureFiles, readFiles } from './files.js';
 import { JOIN_FILE, type Machine, systemctl } from './machine.js';
 import { parseEnvironment, quoted, type TextFile } from './settings.js';
 
-/** Units that last: a tool may begin with a transient one. */
+/** Excludes transient units, which some tools use to bootstrap a cluster. */
 export function persistentUnits({ units }: Machine): Machine['units'] {
   return units.filter(({ path }) => !path.startsWith('/run/'));
 }
 
 /**
- * Leaves on a host what its own tool would have left for this role: after a peer in it, or, where the host already has
- * a unit for it, what is there. Only whom it joins is always written. Nothing is started.
+ * Configures a role as the host's provisioning tool would, from a peer or from an existing unit for that role. Always
+ * writes the join URL. Does not start the service.
  */
 export async function prepare(
   machine: Machine,
   { role, joinUrl, tlsSans, toEtcd }: HostAction & { readonly action: 'prepare-service' },
   peer: Machine | null,
 ): Promise<void> {
-  // Where its tool would say so is known of no peer: it stands in our own file until k3s has done it.
+  // No peer shows where the tool would set cluster-init, so it stays in the join file until k3s has migrated.
   if (toEtcd) return ensureFiles(machine, [{ path: JOIN_FILE, mode: '600', text: 'K3S_CLUSTER_INIT=true\n' }]);
   const running = machine.units.find(({ runs }) => runs !== null);
   if (running !== undefined)
-    throw new HostError(`${running.unit} still runs k3s there. Stop it first: systemctl stop ${running.unit}.`);
+    throw new HostError(`${running.unit} is still running. Stop it with "systemctl stop ${running.unit}", then retry.`);
   const former = persistentUnits(machine).find((unit) => unit.role !== role) ?? null;
-  const there = persistentUnits(machine).find((unit) => unit.role === role && isComplete(unit));
-  const example = deriveFromPeer(machine, former, role, peer);
-  // Who comes back in its own role has what it needs. What lies beside another role may be of long ago, but for the
-  // collection, which keeps the files of both.
-  const isBack = there !== undefined && (former === null || example === null || machine.hasOwnGuards);
+  const existing = persistentUnits(machine).find((unit) => unit.role === role && isComplete(unit));
+  const template = deriveFromPeer(machine, former, role, peer);
+  // A host that keeps its role is already configured. A unit left next to the other role's unit may be stale, except
+  // with the collection, which maintains both.
+  const reusesUnit = existing !== undefined && (former === null || template === null || machine.hasOwnGuards);
   const isShared = role === 'agent' && former !== null && !machine.hasOwnGuards;
-  const made = isBack
+  const derived = reusesUnit
     ? isShared
-      ? withoutServerFlags(there)
-      : there
-    : (example ?? (await alone(machine, role, joinUrl, former)));
-  const marks = ['db/etcd/member/wal', 'db/state.db'].map((name) => `${machine.dataDir}/server/${name}`);
-  const joins = role === 'server' && !marks.some((path) => machine.files.has(path));
+      ? withoutServerFlags(existing)
+      : existing
+    : (template ?? (await deriveWithoutPeer(machine, role, joinUrl, former)));
+  const datastorePaths = ['db/etcd/member/wal', 'db/state.db'].map((name) => `${machine.dataDir}/server/${name}`);
+  const joins = role === 'server' && !datastorePaths.some((path) => machine.files.has(path));
   if (joins && joinUrl === '')
-    throw new HostError('There is no server that it could join, and fleet-role begins no cluster.');
-  // Where our own file says whom to join, the first server may be told, as its tool has it, that it begins the cluster.
-  const isTold = machine.hasOwnGuards || (!isBack && !machine.host.bootstrap);
-  const service = withJoinUrl(made, joinUrl, isTold) ?? made;
+    throw new HostError(
+      'No server is available to join, and fleet-role does not bootstrap clusters. Start an existing server, then retry.',
+    );
+  // The first server may keep its tool's cluster-init flag, because the join file supplies the join URL.
+  const replacesClusterInit = machine.hasOwnGuards || (!reusesUnit && !machine.host.bootstrap);
+  const service = withJoinUrl(derived, joinUrl, replacesClusterInit) ?? derived;
   const files = filesOf(machine.hasOwnGuards ? withSans(service, tlsSans) : service);
-  const named = peer === null ? [] : await filesNamedIn(service, machine, peer);
+  const referenced = peer === null ? [] : await filesNamedIn(service, machine, peer);
   const token = joins && !machine.hasOwnGuards ? await tokenOf(peer ?? machine) : null;
   const join = joinFile(token === null ? '' : joinUrl, token);
-  // Most tools leave nothing of the other role behind, and packages keep theirs. The collection keeps both units, and what
-  // a server is told only where the host may become one.
-  const stay = new Set(files.map(({ path }) => path));
+  // Most tools remove the other role's files, except those owned by a package. The collection keeps both units, but
+  // keeps the server configuration only on eligible hosts.
+  const desiredPaths = new Set(files.map(({ path }) => path));
   const isStaged = role === 'server' || machine.host.eligible === true;
-  const kept = machine.hasOwnGuards ? (isStaged ? '/' : '/etc/systemd/') : '/usr/';
-  const goes = ({ path }: TextFile): boolean => !stay.has(path) && !path.startsWith(kept);
-  const gone = former === null ? [] : filesLeftBy(former).filter(goes);
-  if (former !== null && gone.some(({ path }) => path === former.path))
+  const keptPrefix = machine.hasOwnGuards ? (isStaged ? '/' : '/etc/systemd/') : '/usr/';
+  const isObsolete = ({ path }: TextFile): boolean => !desiredPaths.has(path) && !path.startsWith(keptPrefix);
+  const obsolete = former === null ? [] : deletionsFor(former).filter(isObsolete);
+  if (former !== null && obsolete.some(({ path }) => path === former.path))
     await systemctl(machine, 'disable', former.unit);
-  await ensureFiles(machine, [...named, join, ...files, ...gone]);
+  await ensureFiles(machine, [...referenced, join, ...files, ...obsolete]);
 }
 
-/** What `own` becomes in this role after the example of a peer; null where that has none to give. */
+/** Derives the service for `role` from a peer. Returns null if the peer has no suitable unit. */
 export function deriveFromPeer(
   { host }: Machine,
   own: K3sService | null,
   role: Role,
   peer: Machine | null,
 ): K3sService | null {
-  const example = peer?.units.findLast((unit) => unit.role === role && isComplete(unit));
-  if (peer === null || example === undefined) return null;
-  // Who stays in its role is not to be told anything else at its next start.
-  if (own?.role === role && !hasSameSettings(own, example)) return null;
-  const made = deriveConfig(example, own);
-  // Tools name the server that all others join through in the certificates.
-  return host.bootstrap ? replaceTlsSan(made, peer.host.address, host.address) : made;
+  const template = peer?.units.findLast((unit) => unit.role === role && isComplete(unit));
+  if (peer === null || template === undefined) return null;
+  // A host that keeps its role must not get different settings at its next start.
+  if (own?.role === role && !hasSameSettings(own, template)) return null;
+  const derived = deriveConfig(template, own);
+  // Provisioning tools add the bootstrap server's address to the TLS SANs.
+  return host.bootstrap ? replaceTlsSan(derived, peer.host.address, host.address) : derived;
 }
 
-/** The collection writes every server, and whoever may become one, into the certificates; other tools have lists of their own. */
+/** Sets the TLS SANs. The collection lists all servers and eligible hosts. Other tools manage their own lists. */
 export function withSans(service: K3sService, names: readonly string[]): K3sService {
   if (names.length === 0) return service;
   const text = `tls-san:\n${names.map((name) => `  - ${JSON.stringify(name)}\n`).join('')}`;
@@ -102,16 +104,21 @@ export function isComplete({ files }: K3sService): boolean {
   return config === undefined || files.some(({ path, mode }) => path === config && mode !== null);
 }
 
-/** What a host gets that has nobody to take after. */
-async function alone(machine: Machine, role: Role, joinUrl: string, former: K3sService | null): Promise<K3sService> {
+async function deriveWithoutPeer(
+  machine: Machine,
+  role: Role,
+  joinUrl: string,
+  former: K3sService | null,
+): Promise<K3sService> {
   if (role === 'agent' && former !== null) {
     return deriveConfig(firstAgent(former, joinUrl, await tokenOf(machine)), former);
   }
-  const way = 'Run its provisioning tool for it, then run this again.';
-  throw new HostError(`There is no other ${role} under systemd whose settings it could take. ${way}`);
+  throw new HostError(
+    `No other systemd ${role} exists to derive the configuration from. Run your provisioning tool on ${machine.host.name}, then retry.`,
+  );
 }
 
-/** Files that the settings name and that are not there yet: a token file, the audit policy of the API server. */
+/** Reads from the peer any referenced files that the host lacks, such as a token file or an audit policy. */
 export async function filesNamedIn(service: K3sService, machine: Machine, peer: Machine): Promise<readonly TextFile[]> {
   const settings = service.files.flatMap((file) => file.settings).filter(({ flag }) => flag !== 'config');
   const paths = settings.flatMap(({ flag, values }) =>
@@ -119,25 +126,25 @@ export async function filesNamedIn(service: K3sService, machine: Machine, peer: 
       (value) => /(?:file|config)=(\/.+)$/.exec(value.startsWith('/') ? `${flag}=${value}` : value)?.[1] ?? [],
     ),
   );
-  const there = await readFiles(machine.connection, paths);
-  const missing = paths.filter((path) => !there.has(path));
+  const existing = await readFiles(machine.connection, paths);
+  const missing = paths.filter((path) => !existing.has(path));
   return [...(await readFiles(peer.connection, missing)).values()];
 }
 
 async function tokenOf({ connection, dataDir, host }: Machine): Promise<string> {
   const path = `${dataDir}/server/token`;
   const token = (await readFiles(connection, [path])).get(path)?.text.trim();
-  if (!token) throw new HostError(`There is no token to join with: ${path} is missing on ${host.name}.`);
+  if (!token) throw new HostError(`The join token was not found: ${path} is missing or empty on ${host.name}.`);
   return token;
 }
 
-/** A unit, its environment file, its drop-ins, and the configuration that only k3s reads. */
-function filesLeftBy(service: K3sService): readonly TextFile[] {
+/** Covers the unit, its environment file, its drop-ins and the k3s configuration. */
+function deletionsFor(service: K3sService): readonly TextFile[] {
   const files = service.files.filter(({ path, kind }) => kind === 'config' || path.startsWith(service.path));
   return [...service.others, ...files].map(({ path }) => ({ path, mode: '600', text: null }));
 }
 
-/** What fleet-role's own environment file says: the URL ("" for none), and the token while the server has not joined. */
+/** Parses the join file. The URL is "" if unset. The token is present only until the server has joined. */
 export function joinFileOf({ files }: Machine): { readonly url: string; readonly token: string | null } {
   const { settings } = parseEnvironment(JOIN_FILE, null, files.get(JOIN_FILE)?.text ?? '');
   const value = (flag: string): string | null => settings.find((setting) => setting.flag === flag)?.values[0] ?? null;

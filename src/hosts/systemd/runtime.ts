@@ -2,6 +2,7 @@ import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { HostObservation, ReachedHost } from '../../plan/observation.js';
 import type { HostAction, Step } from '../../plan/step.js';
+import { failed, OK, type StepResult } from '../../plan/step-result.js';
 import type { Peer } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
@@ -10,24 +11,24 @@ import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgraded
 import { inspectMachine } from './inspect.js';
 import { writeJoinUrl } from './join-url.js';
 import type { Machine } from './machine.js';
-import { observationOf, obstacleOf, unseen } from './observe.js';
+import { observationOf, obstacleOf, unknownObservation } from './observe.js';
 import { joinFile, joinFileOf, prepare } from './prepare.js';
-import { setDatastoreAside, start, stop } from './service.js';
+import { setDatastoreAside, startService, stopService } from './service.js';
 
-/** The machines of this run as they were last seen set up for a role: another may take after one that has left it since. */
-const examples = new WeakMap<Connection, Map<Role, Machine>>();
+/** Each host's last observed configuration per role, so that it can serve as a template after its role changes. */
+const templates = new WeakMap<Connection, Map<Role, Machine>>();
 
-/** Hosts where systemd runs k3s, whatever made their units. */
+/** The runtime for hosts where systemd runs k3s, regardless of the provisioning tool. */
 export const systemd = {
   async observe(connection: Connection, host: Host): Promise<HostObservation> {
     try {
       const machine = await inspectMachine(connection, host);
       const roles = machine.units.map(({ role }) => [role, machine] as const);
-      examples.set(connection, new Map([...(examples.get(connection) ?? []), ...roles]));
+      templates.set(connection, new Map([...(templates.get(connection) ?? []), ...roles]));
       return observationOf(machine);
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
-      return error.unreachable ?? unseen(error.message, host.dataDir);
+      return error.unreachable ?? unknownObservation(error.message, host.dataDir);
     }
   },
 
@@ -35,44 +36,40 @@ export const systemd = {
     connection: Connection,
     host: Host,
     step: Step & HostAction,
-    seen: ReachedHost,
-    like: Peer | null,
-  ): Promise<string | null> {
+    observed: ReachedHost,
+    peer: Peer | null,
+  ): Promise<StepResult> {
     try {
-      const exampleOf = async (role: Role): Promise<Machine | null> =>
-        like?.host.runtime === 'native'
-          ? (examples.get(like.connection)?.get(role) ?? (await inspectMachine(like.connection, like.host)))
+      const templateFor = async (role: Role): Promise<Machine | null> =>
+        peer?.host.runtime === 'native'
+          ? (templates.get(peer.connection)?.get(role) ?? (await inspectMachine(peer.connection, peer.host)))
           : null;
-      await change(await inspectMachine(connection, host), step, seen, exampleOf);
-      return null;
+      await executeAction(await inspectMachine(connection, host), step, observed, templateFor);
+      return OK;
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
-      return error.message;
+      return failed(error.message);
     }
   },
 
   execPrefix: (): readonly string[] => [],
 };
 
-// --- What is there
-
-// --- What is done
-
-async function change(
+async function executeAction(
   machine: Machine,
   step: HostAction,
-  seen: ReachedHost,
-  exampleOf: (role: Role) => Promise<Machine | null>,
+  observed: ReachedHost,
+  templateFor: (role: Role) => Promise<Machine | null>,
 ): Promise<void> {
   const obstacle = obstacleOf(machine);
-  if (obstacle !== null) throw new HostError(`It cannot be changed: ${obstacle}.`);
+  if (obstacle !== null) throw new HostError(`${machine.host.name} cannot be changed. ${obstacle}`);
   switch (step.action) {
-    // systemd heeds a drop-in once it has read it: k3s need not be restarted for its guards.
+    // A drop-in takes effect on daemon-reload, so the guards need no k3s restart.
     case 'install-guards':
     case 'restart-service':
       return installGuards(machine);
     case 'write-role': {
-      // Where the host's own guards read it, a missing file would let nothing start.
+      // The collection's guards would block both roles if the file were removed.
       if (step.role === null && machine.hasOwnGuards) return;
       return ensureFiles(machine, [
         { path: APPLIED_ROLE_FILE, mode: '644', text: machine.host.eligible === true ? step.role : null },
@@ -80,18 +77,18 @@ async function change(
       ]);
     }
     case 'write-identity': {
-      // It has joined: k3s keeps the token itself from now on.
+      // The server has joined, so k3s now stores the token itself.
       const joins = joinFile(joinFileOf(machine).url, null);
       return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${step.identity}\n` }, joins]);
     }
     case 'write-join-url':
-      return writeJoinUrl(machine, step.url, await exampleOf('server'));
+      return writeJoinUrl(machine, step.url, await templateFor('server'));
     case 'prepare-service':
-      return prepare(machine, step, await exampleOf(step.role));
+      return prepare(machine, step, await templateFor(step.role));
     case 'start-service':
-      return start(machine, step.role);
+      return startService(machine, step.role);
     case 'stop-service':
-      return stop(machine, step.role, seen);
+      return stopService(machine, step.role, observed);
     case 'set-datastore-aside':
       return setDatastoreAside(machine);
     case 'remove-guards':

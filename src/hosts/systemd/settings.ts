@@ -1,37 +1,37 @@
 import { isMap, isScalar, parseDocument } from 'yaml';
 import type { Role } from '../../fleet/fleet.js';
 
-/** A text file as it should lie on a host, or does. */
+/** The actual or desired state of a text file on a host. */
 export interface TextFile {
   readonly path: string;
   /** Octal, such as 600. */
   readonly mode: string;
-  /** Null: there is to be none. */
+  /** Null if the file must not exist. */
   readonly text: string | null;
 }
 
-/** One setting of k3s where it stands: a flag with its values, a key of config.yaml, a line of an environment file. */
+/** One k3s setting: a command-line flag, a config.yaml key or a line of an environment file. */
 export interface Setting {
-  /** The flag's long name without dashes. What is none of k3s's keeps its own: `HTTP_PROXY`, "" for a comment. */
+  /** The long flag name without dashes. Other variables, such as `HTTP_PROXY`, keep their name. A comment has "". */
   readonly flag: string;
   readonly values: readonly string[];
-  /** As it is written, with the white space before it on a command line, and the line end behind it elsewhere. */
+  /** The source text, including leading whitespace on a command line and the trailing newline elsewhere. */
   readonly text: string;
 }
 
-/** A file taken apart, so that a setting can be changed and every other byte stays: head, settings, tail. */
+/** A file split into head, settings and tail, so that editing a setting preserves every other byte. */
 export interface SettingsFile {
   /** The command line of a unit, a config.yaml, or an environment file of systemd. */
   readonly kind: 'command' | 'config' | 'environment';
   readonly path: string;
-  /** Octal, such as 600; null: there is no such file. */
+  /** Octal, such as 600. Null if the file does not exist. */
   readonly mode: string | null;
   readonly head: string;
   readonly settings: readonly Setting[];
   readonly tail: string;
 }
 
-/** A flag that the environment sets under another name than K3S_ and its own. */
+/** Environment variables whose names do not follow the K3S_<FLAG> pattern. */
 const VARIABLES: Readonly<Record<string, string>> = { K3S_URL: 'server', K3S_CONFIG_FILE: 'config' };
 const SHORT_FLAGS: Readonly<Record<string, string>> = {
   c: 'config',
@@ -42,14 +42,14 @@ const SHORT_FLAGS: Readonly<Record<string, string>> = {
   s: 'server',
   t: 'token',
 };
-/** White space, with line ends that a `\` takes away, then a word that may have quoted parts. */
+/** Whitespace and line continuations, followed by a word that may have quoted parts. */
 const WORD = /(?:\\\n|\s)*((?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\\[^\n]|[^\s\\"'])+)/g;
 
 export function textOf({ head, settings, tail }: SettingsFile): string {
   return [head, ...settings.map(({ text }) => text), tail].join('');
 }
 
-/** What a unit file starts; null when that is neither `k3s server` nor `k3s agent`. */
+/** Parses a unit's ExecStart. Returns null unless it runs `k3s server` or `k3s agent`. */
 export function parseUnit(path: string, mode: string, text: string): { role: Role; command: SettingsFile } | null {
   const line = [...text.matchAll(/^ExecStart=((?:\\\n|[^\n])*)/gm)].findLast((match) => match[1]?.trim() !== '');
   if (line === undefined) return null;
@@ -83,18 +83,18 @@ export function programOf({ head }: SettingsFile): string | undefined {
   return [...line.matchAll(WORD)].map(([, word = '']) => unquoted(word)).find((word) => /(^|\/)k3s$/.test(word));
 }
 
-/** As systemd reads a word of a command line: quotes and `\` go, `%%` and `$$` are one character. */
+/** Unquotes a word as systemd does: removes quotes and backslashes, and collapses `%%` and `$$`. */
 function unquoted(word: string): string {
   const plain = word.replace(/"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'/g, (_, double, single) => double ?? single);
   return plain.replace(/\\(.)/g, '$1').replace(/%%|\$\$/g, (pair) => pair.charAt(0));
 }
 
-/** The top-level keys of a k3s configuration file. Throws a sentence when it is no YAML. */
+/** Parses the top-level keys of a k3s configuration file. Throws on invalid YAML. */
 export function parseConfig(path: string, mode: string | null, text: string): SettingsFile {
   const file = { kind: 'config', path, mode, tail: '' } as const;
   const document = parseDocument(text);
   const [error] = document.errors;
-  if (error !== undefined) throw new Error(`${path} is no YAML: ${error.message.split('\n')[0]}`);
+  if (error !== undefined) throw new Error(`${path} is not valid YAML: ${error.message.split('\n')[0]}`);
   const map = document.contents;
   if (map === null || !isMap(map)) return { ...file, head: text, settings: [] };
   const keys = map.items.flatMap(({ key }) =>
@@ -104,26 +104,26 @@ export function parseConfig(path: string, mode: string | null, text: string): Se
   const settings = keys.map(({ name, at }, index): Setting => {
     const values = [plain[name]].flat().filter((value) => value !== null);
     const written = map.flow ? `${name}: ${JSON.stringify(plain[name])}` : text.slice(at, keys[index + 1]?.at);
-    return { flag: name.replace(/\+$/, ''), values: values.map(String), text: ended(written) };
+    return { flag: name.replace(/\+$/, ''), values: values.map(String), text: withFinalNewline(written) };
   });
   return { ...file, head: text.slice(0, map.flow ? map.range?.[0] : keys[0]?.at), settings };
 }
 
-/** The lines of an environment file of systemd. */
+/** Parses a systemd environment file. */
 export function parseEnvironment(path: string, mode: string | null, text: string): SettingsFile {
   const settings = (text.match(/[^\n]*\n|[^\n]+$/g) ?? []).map((line): Setting => {
     const [, name = '', value = ''] = /^\s*(\w+)=(.*)$/s.exec(line.trimEnd()) ?? [];
     const flag = VARIABLES[name] ?? (name.startsWith('K3S_') ? name.slice(4).toLowerCase().replaceAll('_', '-') : name);
-    return { flag, values: value === '' ? [] : [unquoted(value)], text: ended(line) };
+    return { flag, values: value === '' ? [] : [unquoted(value)], text: withFinalNewline(line) };
   });
   return { kind: 'environment', path, mode, head: '', settings, tail: '' };
 }
 
-function ended(text: string): string {
+function withFinalNewline(text: string): string {
   return text.endsWith('\n') ? text : `${text}\n`;
 }
 
-/** The setting with the white space that stands before its new neighbour, or in its place: a command line has its style. */
+/** Gives a setting the leading whitespace of its neighbour, to preserve the layout of the command line. */
 export function spacedAs(setting: Setting, file: SettingsFile, neighbour = file.settings.at(-1)): Setting {
   const space = /^(?:\\\n|\s)*/;
   const first = file.kind !== 'command' ? '' : file.tail.startsWith(' \\\n') ? ' \\\n\t' : ' ';
@@ -133,7 +133,7 @@ export function spacedAs(setting: Setting, file: SettingsFile, neighbour = file.
   };
 }
 
-/** A setting that nobody has written yet, as `file` would have it. */
+/** Creates a setting in the syntax of `file`. */
 export function newSetting(file: SettingsFile, flag: string, value: string, neighbour?: Setting): Setting {
   const name = flag === 'server' ? 'K3S_URL' : `K3S_${flag.toUpperCase().replaceAll('-', '_')}`;
   const text = {
@@ -144,7 +144,7 @@ export function newSetting(file: SettingsFile, flag: string, value: string, neig
   return spacedAs({ flag, values: [value], text: text[file.kind] }, file, neighbour);
 }
 
-/** A value in an environment file: in double quotes systemd reads `\` only before these characters. */
+/** Quotes a value for an environment file, escaping only the characters that systemd unescapes in double quotes. */
 export function quoted(value: string): string {
   return /^[\w@%+=:,./-]*$/.test(value) ? value : `"${value.replace(/[\\"$`]/g, '\\$&')}"`;
 }

@@ -9,7 +9,7 @@ const POLICY_FILE = 'fleet-role.d/restart-policy';
 /** The comment above a COMPOSE_FILE line that format 1 added to .env. */
 const ENV_COMMENT = '^# fleet-role wrote .*the next line: COMPOSE_FILE=';
 
-/** What a project directory has of format 1. */
+/** The remains of format 1 in a project directory. */
 export interface Format1 {
   readonly outdatedScripts: readonly string[];
   readonly restartPolicy: string | null;
@@ -35,7 +35,7 @@ export function readFormat1(lines: readonly string[]): Format1 {
   };
 }
 
-/** The part of a host's survey that the upgrade depends on. */
+/** The part of an inspected project that the upgrade depends on. */
 export interface Upgradable {
   readonly format1: Format1;
   readonly files: ReadonlyMap<string, string>;

@@ -7,7 +7,7 @@ const read = (text: string): EnvVariable[] =>
     return { line: index + 1, name, value: value.join('=') };
   });
 
-/** `.env` after the edits, one variable a line. */
+/** Returns `.env` after the edits. */
 function after(text: string, role: 'server' | 'agent', node: Partial<NodeSettings> = {}, peer = ''): string {
   const settings = { joinUrl: 'https://new', nodeName: null, tlsSans: [], agentContainer: 'agent', ...node };
   const lines: (string | null)[] = text.split('\n');
@@ -18,7 +18,7 @@ function after(text: string, role: 'server' | 'agent', node: Partial<NodeSetting
   return lines.filter((line) => line !== null).join('\n');
 }
 
-test('what only one role has is renamed, and what all servers share comes from one of them', () => {
+test('role-specific variables are renamed, and shared server settings are copied from a peer', () => {
   const agent = 'K3S_AGENT_SERVER_URL=https://old\nK3S_AGENT_NODE_NAME=node4\nOTHER=x';
   const peer = 'K3S_DATASTORE=etcd\nK3S_ETCD_HEARTBEAT_INTERVAL=500\nK3S_NODE_NAME=node1';
   const server =
@@ -27,20 +27,20 @@ test('what only one role has is renamed, and what all servers share comes from o
   expect(after(server, 'agent', { joinUrl: 'https://old' })).toBe(agent);
 });
 
-test('one file for both roles keeps both, also of a server that joins nothing', () => {
+test('a file with variables for both roles keeps both, even without a join URL', () => {
   const both = 'K3S_JOIN_SERVER_URL=https://old\nK3S_AGENT_SERVER_URL=https://old\nK3S_DATASTORE=etcd';
   expect(after(both, 'server', { joinUrl: '' })).toBe(both.replace('https://old', ''));
   expect(after(both, 'agent')).toBe(both.replaceAll('https://old', 'https://new'));
 });
 
-test("the profile follows the role, and the servers' names what the inventory says", () => {
+test('the profile follows the role, and the TLS SANs follow the inventory', () => {
   const text = 'COMPOSE_PROFILES=metrics,agent\nK3S_TLS_SAN_LIST=node1';
   expect(after(text, 'server', { tlsSans: ['node1', 'node2'] })).toBe(
     'COMPOSE_PROFILES=metrics,server\nK3S_TLS_SAN_LIST=node1 node2',
   );
 });
 
-test('a variable that neither role has is not made up', () => {
+test('a variable that neither role has is not added', () => {
   expect(
     editsForRole(read('A=b'), 'server', { joinUrl: 'x', nodeName: 'n', tlsSans: ['n'], agentContainer: 'a' }, []),
   ).toEqual([]);

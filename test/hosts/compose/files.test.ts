@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { assert, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { listOverride, managedFilesOf, removeManagedFiles, writeRoleFiles } from '../../../src/hosts/compose/files.js';
 import { inspectScript, OVERRIDE, parseProject } from '../../../src/hosts/compose/project.js';
@@ -14,15 +14,16 @@ const ENV = 'K3S_TOKEN=secret\nCOMPOSE_FILE=/project/docker-compose.yml:/project
 async function adoptedProject(variables = {}) {
   const dir = await temporaryFolder('compose-files');
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  const host = fleetOf('commit', { hosts: { n1: { dir, ...variables } } }).clusters[0].hosts[0];
+  const host = fleetOf('commit', { hosts: { n1: { dir, ...variables } } }).clusters[0]?.hosts[0];
+  assert(host);
   const sh = (script: string) =>
     execFileSync('sh', ['-c', `docker() { exit 9; }\n${script}`], { cwd: dir, encoding: 'utf8' });
-  const survey = () => parseProject({ kind: 'done', stdout: sh(inspectScript(host)) });
+  const inspect = () => parseProject({ kind: 'done', stdout: sh(inspectScript(host)) });
   const read = (name: string) => readFileSync(join(dir, name), 'utf8');
   writeFileSync(join(dir, '.env'), ENV, { mode: 0o600 });
   const service = (name: string) => ({ service: name, entrypoint: '', volumes: [] });
   const definitions = { server: service('k3s'), agent: service('k3s-agent') };
-  sh(`compose() { cat ${OVERRIDE}; }\n${listOverride({ ...survey(), definitions })}`);
+  sh(`compose() { cat ${OVERRIDE}; }\n${listOverride({ ...inspect(), definitions })}`);
   sh(
     writeRoleFiles({
       role: 'server',
@@ -32,7 +33,7 @@ async function adoptedProject(variables = {}) {
       'applied-role': 'server',
     }),
   );
-  return { dir, host, sh, survey, read };
+  return { dir, host, sh, inspect, read };
 }
 
 test('the override is listed, and mounts the role directory read-only in both services', async () => {
@@ -49,13 +50,13 @@ test.each([
   [{ voter_eligible: true }, true, ['join-url', 'role']],
   [{ role_controller: true, fleet_role_enabled: false }, true, ['join-url', 'role']],
 ])('controller off with %j keeps the override: %s, and the files %j', async (variables, keepsOverride, files) => {
-  const { dir, host, sh, survey, read } = await adoptedProject(variables);
+  const { dir, host, sh, inspect, read } = await adoptedProject(variables);
   const listed = read('.env');
-  expect(managedFilesOf(host, survey())).toBe('own');
-  sh(removeManagedFiles(host, survey()));
+  expect(managedFilesOf(host, inspect())).toBe('own');
+  sh(removeManagedFiles(host, inspect()));
   expect(read('.env')).toBe(keepsOverride ? listed : ENV);
   expect(statSync(join(dir, '.env')).mode & 0o777).toBe(0o600);
   expect(existsSync(join(dir, OVERRIDE))).toBe(keepsOverride);
   expect(readdirSync(join(dir, 'fleet-role.d')).sort()).toEqual(files);
-  expect(managedFilesOf(host, survey())).toBe('none');
+  expect(managedFilesOf(host, inspect())).toBe('none');
 });

@@ -10,13 +10,13 @@ let ed25519: string;
 let pem: string;
 
 beforeAll(async () => {
-  ed25519 = await make('ed25519', '-t', 'ed25519', '-N', '', '-C', 'key for mini-4');
-  pem = await make('pem', '-t', 'rsa', '-b', '1024', '-m', 'PEM', '-N', '');
+  ed25519 = await generateKey('ed25519', '-t', 'ed25519', '-N', '', '-C', 'key for mini-4');
+  pem = await generateKey('pem', '-t', 'rsa', '-b', '1024', '-m', 'PEM', '-N', '');
 });
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function make(name: string, ...args: string[]): Promise<string> {
+async function generateKey(name: string, ...args: string[]): Promise<string> {
   await command('ssh-keygen', ['-q', '-f', join(folder, name), ...args]);
   return readFileSync(join(folder, name), 'utf8');
 }
@@ -29,28 +29,28 @@ it('finds every key, however the secret was pasted', () => {
 });
 
 it.each<[string, () => string | Promise<string>, RegExp]>([
-  ['other text', () => `${ed25519}hunter2`, /text that is no private key/],
-  ['a key without its end', () => ed25519.slice(0, 200), /text that is no private key/],
-  ['a key with a passphrase', () => make('new', '-t', 'ed25519', '-N', 'hunter2'), /key 1 .* passphrase/],
+  ['other text', () => `${ed25519}hunter2`, /text that is not a private key/],
+  ['a truncated key', () => ed25519.slice(0, 200), /text that is not a private key/],
+  ['a key with a passphrase', () => generateKey('new', '-t', 'ed25519', '-N', 'hunter2'), /key 1 .* passphrase/],
   [
-    'an old key with one',
-    () => make('old', '-t', 'rsa', '-b', '1024', '-m', 'PEM', '-N', 'hunter2'),
+    'a PEM key with a passphrase',
+    () => generateKey('old', '-t', 'rsa', '-b', '1024', '-m', 'PEM', '-N', 'hunter2'),
     /key 1 .* passphrase/,
   ],
   [
-    'a PKCS#8 key with one',
-    () => make('pkcs8', '-t', 'rsa', '-b', '1024', '-m', 'PKCS8', '-N', 'hunter2'),
+    'a PKCS#8 key with a passphrase',
+    () => generateKey('pkcs8', '-t', 'rsa', '-b', '1024', '-m', 'PKCS8', '-N', 'hunter2'),
     /key 1 .* passphrase/,
   ],
-])('refuses %s, and does not show it', async (_what, given, words) => {
+])('rejects %s without printing it', async (_what, given, message) => {
   const text = await given();
   const secrets = text.split('\n').filter((line) => line !== '' && !line.startsWith('-----'));
   const refused = (): string[] => readPrivateKeys(text);
-  expect(refused).toThrow(words);
+  expect(refused).toThrow(message);
   for (const secret of secrets) expect(refused).not.toThrow(secret);
 });
 
-it('knows the host that a comment names', () => {
+it('matches a key to the host named in its comment', () => {
   const keys: [string, string[]][] = [
     [ed25519, ['mini-4', 'mini-4.example.net']],
     [pem, []],

@@ -36,7 +36,7 @@ function serviceOf(texts: Texts, role: Role): K3sService {
     return serviceIn(files, `${unit}.service`, [path], environment) ?? [];
   });
   const found = services.find((service) => service.role === role);
-  if (found === undefined) throw new Error(`nothing there starts k3s ${role}`);
+  if (found === undefined) throw new Error(`No unit starts k3s ${role}.`);
   return found;
 }
 
@@ -52,8 +52,8 @@ const TOOLS: readonly (readonly [string, Tool])[] = [
 ];
 
 describe.each(TOOLS)('%s', (_, tool) => {
-  /** What the tool leaves on a host of two servers and two agents, once one of them has another role. */
-  const leaves = (name: string, changed: Readonly<Record<string, Role>> = {}): Texts => {
+  /** The files that the tool writes on one host of a four-node cluster, with the given role overrides. */
+  const provisioned = (name: string, changed: Readonly<Record<string, Role>> = {}): Texts => {
     const roles: Readonly<Record<string, Role>> = {
       'mini-1': 'server',
       'mini-2': 'server',
@@ -71,62 +71,66 @@ describe.each(TOOLS)('%s', (_, tool) => {
     return Object.fromEntries(Object.entries(files).map(([path, { text }]) => [path, text]));
   };
   const joinUrl =
-    serviceOf(leaves('mini-3'), 'agent')
+    serviceOf(provisioned('mini-3'), 'agent')
       .files.flatMap(({ settings }) => settings)
       .find(({ flag }) => flag === 'server')?.values[0] ?? '';
-  /** Only what k3s reads: the token file of a tool is copied, not made. */
+  /** Only the service's own files are compared, because a token file is copied instead of derived. */
   const readBy = (texts: Texts, role: Role): Texts => written(serviceOf(texts, role));
 
-  test('an agent that becomes a server has what the tool would write', () => {
-    const made = deriveConfig(serviceOf(leaves('mini-2'), 'server'), serviceOf(leaves('mini-3'), 'agent'));
-    const wanted = readBy(leaves('mini-3', { 'mini-3': 'server' }), 'server');
-    expect(written(withJoinUrl(made, joinUrl, true) ?? made)).toEqual(wanted);
+  test("a promoted agent matches the tool's output", () => {
+    const derived = deriveConfig(serviceOf(provisioned('mini-2'), 'server'), serviceOf(provisioned('mini-3'), 'agent'));
+    const wanted = readBy(provisioned('mini-3', { 'mini-3': 'server' }), 'server');
+    expect(written(withJoinUrl(derived, joinUrl, true) ?? derived)).toEqual(wanted);
   });
 
-  test('a server that joins through another one has what the tool would write', () => {
+  test("a server with a new join URL matches the tool's output", () => {
     const first = { 'mini-1': 'agent', 'mini-2': 'agent', 'mini-3': 'server', 'mini-4': 'server' } as const;
-    const wanted = serviceOf(leaves('mini-4', first), 'server');
+    const wanted = serviceOf(provisioned('mini-4', first), 'server');
     const url = valueOfFlag(wanted, 'server') ?? '';
     const other = { ...first, 'mini-1': 'server', 'mini-3': 'agent' } as const;
-    const made = withJoinUrl(serviceOf(leaves('mini-4', other), 'server'), url, false);
-    expect(written(made ?? wanted)).toEqual(written(wanted));
+    const derived = withJoinUrl(serviceOf(provisioned('mini-4', other), 'server'), url, false);
+    expect(written(derived ?? wanted)).toEqual(written(wanted));
   });
 
-  test('a server that all others join through from now on has what the tool would write', () => {
-    const [first, own] = [serviceOf(leaves('mini-1'), 'server'), serviceOf(leaves('mini-2'), 'server')];
+  test("a new bootstrap server matches the tool's output", () => {
+    const [first, own] = [serviceOf(provisioned('mini-1'), 'server'), serviceOf(provisioned('mini-2'), 'server')];
     expect(hasSameSettings(own, first)).toBe(true);
-    const made = replaceTlsSan(deriveConfig(first, own), '10.0.0.1', '10.0.0.2');
-    expect(written(made)).toEqual(readBy(leaves('mini-2', { 'mini-1': 'agent', 'mini-3': 'server' }), 'server'));
+    const derived = replaceTlsSan(deriveConfig(first, own), '10.0.0.1', '10.0.0.2');
+    expect(written(derived)).toEqual(
+      readBy(provisioned('mini-2', { 'mini-1': 'agent', 'mini-3': 'server' }), 'server'),
+    );
   });
 
-  test('an agent that its tool has set up on a former server is told nothing that only servers take', () => {
-    const agent = leaves('mini-3');
-    const isRest = ([path]: readonly [string, string]): boolean => !path.startsWith(UNITS);
-    const rests = Object.fromEntries(Object.entries(leaves('mini-3', { 'mini-3': 'server' })).filter(isRest));
-    const made = withoutServerFlags(serviceOf({ ...rests, ...agent }, 'agent'));
-    expect(written(made)).toEqual(readBy(agent, 'agent'));
+  test('an agent provisioned on a former server loses the server-only flags', () => {
+    const agent = provisioned('mini-3');
+    const isLeftover = ([path]: readonly [string, string]): boolean => !path.startsWith(UNITS);
+    const leftovers = Object.fromEntries(
+      Object.entries(provisioned('mini-3', { 'mini-3': 'server' })).filter(isLeftover),
+    );
+    const derived = withoutServerFlags(serviceOf({ ...leftovers, ...agent }, 'agent'));
+    expect(written(derived)).toEqual(readBy(agent, 'agent'));
   });
 
-  test('a server that becomes an agent has what the tool would write', () => {
-    const made = deriveConfig(serviceOf(leaves('mini-4'), 'agent'), serviceOf(leaves('mini-2'), 'server'));
-    const wanted = readBy(leaves('mini-2', { 'mini-2': 'agent' }), 'agent');
-    expect(written(withJoinUrl(made, joinUrl, true) ?? made)).toEqual(wanted);
+  test("a demoted server matches the tool's output", () => {
+    const derived = deriveConfig(serviceOf(provisioned('mini-4'), 'agent'), serviceOf(provisioned('mini-2'), 'server'));
+    const wanted = readBy(provisioned('mini-2', { 'mini-2': 'agent' }), 'agent');
+    expect(written(withJoinUrl(derived, joinUrl, true) ?? derived)).toEqual(wanted);
   });
 
-  test('the first agent of a fleet is told the same, with nobody to take after', () => {
-    const own = serviceOf(leaves('mini-2'), 'server');
-    const made = deriveConfig(firstAgent(own, joinUrl, 'its token'), own);
-    const wanted = serviceOf(leaves('mini-2', { 'mini-2': 'agent' }), 'agent');
-    expect([made.unit, told(made)]).toEqual([wanted.unit, told(wanted)]);
-    // Nobody but root reads it, and no data of the former server is needed for it.
-    const secrets = filesOf(made).filter(({ text }) => text?.includes('its token'));
+  test('the first agent gets the same settings without a peer', () => {
+    const own = serviceOf(provisioned('mini-2'), 'server');
+    const derived = deriveConfig(firstAgent(own, joinUrl, 'its token'), own);
+    const wanted = serviceOf(provisioned('mini-2', { 'mini-2': 'agent' }), 'agent');
+    expect([derived.unit, settingsOf(derived)]).toEqual([wanted.unit, settingsOf(wanted)]);
+    // The token is readable only by root and does not depend on the former server's data.
+    const secrets = filesOf(derived).filter(({ text }) => text?.includes('its token'));
     expect(secrets.map(({ mode }) => mode)).toEqual(['600']);
     expect(secrets[0]?.path).toMatch(/k3s-agent\.service\.env$|config\.yaml$/);
   });
 });
 
-/** What k3s is told, wherever it stands, but for the token. */
-function told(service: K3sService): Readonly<Record<string, readonly string[]>> {
+/** The settings from all sources, except the token. */
+function settingsOf(service: K3sService): Readonly<Record<string, readonly string[]>> {
   const settings = service.files.flatMap((file) => file.settings).filter(({ flag }) => !flag.startsWith('token'));
   return Object.fromEntries(settings.map(({ flag, values }) => [flag, values]));
 }
@@ -135,60 +139,60 @@ function told(service: K3sService): Readonly<Record<string, readonly string[]>> 
 describe('on the command line', () => {
   test.each([
     [
-      'flags of the cluster are the peer’s',
+      'cluster flags come from the peer',
       '--disable traefik --cluster-cidr=10.1.0.0/16',
       '',
       '--disable traefik --cluster-cidr=10.1.0.0/16',
     ],
     [
-      'flags of the node are its own',
+      'node flags keep their values',
       '--node-ip 10.0.0.2 --disable traefik',
       '--node-ip=10.0.0.4',
       '--node-ip=10.0.0.4 --disable traefik',
     ],
     [
-      'also those that the peer has not',
+      'node flags that the peer lacks are kept',
       '--disable traefik',
       '--node-label a=b --node-label "c=d e"',
       '--disable traefik --node-label a=b --node-label "c=d e"',
     ],
-    ['and none that only the peer has', '--node-name two --kubelet-arg=max-pods=9 --debug', '', ''],
+    ['node flags of the peer are not copied', '--node-name two --kubelet-arg=max-pods=9 --debug', '', ''],
     [
-      'its data stays where it is',
+      'the data directory is kept',
       '--data-dir /srv/k3s --disable traefik',
       '',
       '--data-dir /var/lib/rancher/k3s --disable traefik',
     ],
     [
-      'a taint that says what a server is comes with the role',
+      'a server taint is added with the role',
       '--node-taint node-role.kubernetes.io/master=true:NoSchedule',
       '--node-taint gpu=yes:NoSchedule',
       '--node-taint node-role.kubernetes.io/master=true:NoSchedule --node-taint gpu=yes:NoSchedule',
     ],
     [
-      'the peer’s address is not taken along',
+      "the peer's advertise address is replaced",
       '--advertise-address=10.0.0.2 --tls-san 10.0.0.20',
       '--node-ip 10.0.0.4',
       '--advertise-address=10.0.0.4 --tls-san 10.0.0.20 --node-ip 10.0.0.4',
     ],
     [
-      'it joins where the peer began the cluster',
+      'a join URL replaces cluster-init',
       '--cluster-init --disable traefik',
       '',
       '--server=https://10.0.0.1:6443 --disable traefik',
     ],
-    ['it joins whom it should', '-s https://10.0.0.9:6443', '', '-s https://10.0.0.1:6443'],
+    ['the join URL is updated', '-s https://10.0.0.9:6443', '', '-s https://10.0.0.1:6443'],
   ])('%s', (_, peer, own, expected) => {
     const unit = (command: string) => ({
       [`${UNITS}/k3s.service`]: `[Service]\nExecStart=/usr/local/bin/k3s ${command}\nRestart=always\n`,
     });
-    const made = deriveConfig(serviceOf(unit(`server ${peer}`), 'server'), serviceOf(unit(`agent ${own}`), 'agent'));
-    const joins = withJoinUrl(made, 'https://10.0.0.1:6443', true) ?? made;
+    const derived = deriveConfig(serviceOf(unit(`server ${peer}`), 'server'), serviceOf(unit(`agent ${own}`), 'agent'));
+    const joins = withJoinUrl(derived, 'https://10.0.0.1:6443', true) ?? derived;
     expect(written(joins)).toEqual(unit(`server ${expected}`.trimEnd()));
   });
 });
 
-test('comments and files of the node’s own stay as they are', () => {
+test('comments and node-specific settings are preserved', () => {
   const unit = { [`${UNITS}/k3s.service`]: 'ExecStart=/usr/local/bin/k3s server\n' };
   const config = '/etc/rancher/k3s/config.yaml';
   const peer = { ...unit, [config]: '# all servers\ndisable: [traefik] # we have our own\nnode-ip: 10.0.0.2\n' };
@@ -202,30 +206,30 @@ test('comments and files of the node’s own stay as they are', () => {
   });
 });
 
-test('a server that is told something of its own takes the place of no other', () => {
+test('a server with extra settings or files does not match its peer', () => {
   const unit = (flags: string) => ({ [`${UNITS}/k3s.service`]: `ExecStart=/usr/local/bin/k3s server ${flags}\n` });
   const join = { '/etc/rancher/k3s/config.yaml.d/join.yaml': 'server: https://10.0.0.1:6443\n' };
   const first = serviceOf(unit('--cluster-init --node-ip 10.0.0.1'), 'server');
-  const isOther = (texts: Texts): boolean => !hasSameSettings(serviceOf(texts, 'server'), first);
-  expect(isOther(unit('--server https://10.0.0.1:6443 --node-ip 10.0.0.2'))).toBe(false);
-  expect(isOther(unit('--server https://10.0.0.1:6443 --etcd-snapshot-dir /mnt'))).toBe(true);
-  expect(isOther({ ...unit(''), ...join })).toBe(true);
+  const differs = (texts: Texts): boolean => !hasSameSettings(serviceOf(texts, 'server'), first);
+  expect(differs(unit('--server https://10.0.0.1:6443 --node-ip 10.0.0.2'))).toBe(false);
+  expect(differs(unit('--server https://10.0.0.1:6443 --etcd-snapshot-dir /mnt'))).toBe(true);
+  expect(differs({ ...unit(''), ...join })).toBe(true);
 });
 
-test('data that lies elsewhere stays there, wherever that is said', () => {
+test('a custom data directory is kept, wherever it is configured', () => {
   const unit = (command: string) => ({ [`${UNITS}/k3s.service`]: `ExecStart=/usr/local/bin/k3s ${command}\n` });
   const own = { ...unit('agent'), '/etc/rancher/k3s/config.yaml': 'data-dir: /mnt/k3s\n' };
-  const made = deriveConfig(serviceOf(unit('server --data-dir /srv/k3s'), 'server'), serviceOf(own, 'agent'));
-  expect(valueOfFlag(made, 'data-dir')).toBe('/mnt/k3s');
+  const derived = deriveConfig(serviceOf(unit('server --data-dir /srv/k3s'), 'server'), serviceOf(own, 'agent'));
+  expect(valueOfFlag(derived, 'data-dir')).toBe('/mnt/k3s');
   const twice = { '/etc/rancher/k3s/config.yaml': 'data-dir: /srv/k3s\n', ...unit('server --data-dir /srv/k3s') };
   const other = deriveConfig(serviceOf(twice, 'server'), serviceOf(twice, 'server'));
   expect(valueOfFlag(other, 'data-dir')).toBe('/srv/k3s');
 });
 
-test('drop-ins that systemd has for every service are none of a unit that goes', () => {
+test('global systemd drop-ins do not count as files of the unit', () => {
   const unit = `${UNITS}/k3s.service`;
-  const every = '/usr/lib/systemd/system/service.d/10-timeout.conf';
-  const paths = [unit, every, `${unit}.d/fleet-role.conf`, `${unit}.d/http_proxy.conf`];
+  const globalDropIn = '/usr/lib/systemd/system/service.d/10-timeout.conf';
+  const paths = [unit, globalDropIn, `${unit}.d/fleet-role.conf`, `${unit}.d/http_proxy.conf`];
   const text = 'ExecStart=/usr/local/bin/k3s server\n';
   const files = new Map(
     paths.map((path): [string, TextFile] => [path, { path, mode: '644', text: path === unit ? text : '' }]),

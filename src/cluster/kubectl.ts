@@ -79,8 +79,8 @@ export function kubectlOn(host: string, connection: Connection, { kubectl, k3s, 
 }
 
 /**
- * With `bind-address`, the admin kubeconfig names that address. k3s listens on loopback as well, so a refused request that
- * needs loopback is repeated there.
+ * With `bind-address`, the admin kubeconfig names that address. k3s listens on loopback as well, so a refused
+ * request that needs loopback is repeated there.
  */
 function withLoopbackRetry(server: Kubectl): Kubectl {
   const retry = async ({ args }: KubectlCall): Promise<KubectlResult | undefined> => {
@@ -102,7 +102,7 @@ function withLoopbackRetry(server: Kubectl): Kubectl {
   };
 }
 
-/** The API URL in the server's admin kubeconfig. No request is sent, so an unknown result means that kubectl is unusable. */
+/** The API URL in the server's admin kubeconfig. No request is sent, so a failure means that kubectl is unusable. */
 export async function readApiUrl(server: Kubectl): Promise<Known<string>> {
   const args = ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}'];
   const [result] = await server.run([{ args }]);

@@ -35,7 +35,7 @@ export async function saveSnapshot(server: Kubectl, node: string, seconds: numbe
   return { kind: 'saved', location: own[0]?.path ?? null, pruneError };
 }
 
-/** fleet-role's local snapshots in the output of `etcd-snapshot list`, newest first. k3s names them NAME-NODE-UNIXTIME. */
+/** fleet-role's local snapshots from `etcd-snapshot list`, newest first. k3s names them NAME-NODE-UNIXTIME. */
 function ownSnapshots(table: string, node: string): readonly { readonly name: string; readonly path: string }[] {
   return [...table.matchAll(/^((\S+)-(\d+)(?:\.zip)?)\s+file:\/\/(.*\/\1)\s/gm)]
     .filter(([, , prefix]) => prefix === `${NAME}-${node}`)

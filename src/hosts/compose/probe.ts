@@ -7,7 +7,7 @@ import { type Container, DATA, ROLE_MOUNT } from './project.js';
 /** The paths, relative to the server directory, that show the state of the datastore. */
 export const DATASTORE_PATHS = { etcd: 'db/etcd/member/wal', sqlite: 'db/state.db', tombstone: 'db/etcd/tombstone' };
 
-/** Prints the arguments or config.yaml lines that turn on one of `SPLIT_FLAGS`, and nothing else: both may hold a token. */
+/** Prints only the arguments or config.yaml lines that enable one of `SPLIT_FLAGS`. Others may hold a token. */
 const FIND_SPLIT_FLAGS = `grep -E '^(--|.?)(${SPLIT_FLAGS.join('|')})(=true|.?: *.?(true|True|yes).*)?$' | sed 's/^/split /'`;
 
 /** Runs in a container. Prints the names of PID 1 and its children, and the datastore paths that exist. */

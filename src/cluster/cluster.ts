@@ -2,7 +2,7 @@ import type { Host } from '../fleet/fleet.js';
 import type { ServerObservation } from '../plan/observation.js';
 import type { StepResult } from '../plan/step-result.js';
 import type { Kubectl } from './kubectl.js';
-import { type Acquired, acquireLock } from './lock.js';
+import { type AcquireResult, acquireLock } from './lock.js';
 import { observeServer } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
 import { record } from './record.js';
@@ -11,7 +11,7 @@ import { type SnapshotResult, saveSnapshot } from './snapshot.js';
 import { executeStep } from './steps.js';
 import { list } from './table.js';
 
-export type { Acquired, ClusterLock } from './lock.js';
+export type { AcquireResult, ClusterLock } from './lock.js';
 
 /** One cluster's API, accessed with kubectl on its servers. Remote failures are returned, never thrown. */
 export interface ClusterApi {
@@ -32,7 +32,7 @@ export interface ClusterApi {
   /** Writes the last-applied record, or deletes it if the cluster is no longer managed. */
   record(through: readonly Host[], isManaged: boolean): Promise<StepResult>;
   /** Acquires the cluster lock, waiting while another run holds it. `through` is called for every request. */
-  acquire(through: () => readonly Host[]): Promise<Acquired>;
+  acquire(through: () => readonly Host[]): Promise<AcquireResult>;
   /** The node that runs this runner's pod, or null if no such pod is found. */
   ownNode(through: readonly Host[]): Promise<string | null>;
   /** The fitness JSON that the exadev.github_runner collection publishes, or null if there is none. */

@@ -13,7 +13,7 @@ export interface ClusterLock {
   release(): Promise<StepResult>;
 }
 
-export type Acquired =
+export type AcquireResult =
   | { readonly kind: 'held'; readonly lock: ClusterLock }
   /** The lock has another holder, which the message names. */
   | { readonly kind: 'busy'; readonly message: string }
@@ -76,7 +76,7 @@ interface Lease {
  * Acquires the cluster lock as soon as it is free or has gone unrenewed for a full Lease duration. Expiry is measured
  * by adding up this run's own waits, so clock skew and clock adjustments have no effect.
  */
-export async function acquireLock(servers: Servers, options: LockOptions): Promise<Acquired> {
+export async function acquireLock(servers: Servers, options: LockOptions): Promise<AcquireResult> {
   const { clock, signal } = options;
   const holder = `${options.run} ${randomUUID()}`;
   const firstSeen = new Map<string, number>();

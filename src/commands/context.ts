@@ -57,7 +57,7 @@ export function createReport({ event, fleets, settings }: CommandContext, cluste
   return {
     plan,
     dryRun: settings.dryRun,
-    isOver: false,
+    isFinished: false,
     waitsFor: null,
     failures: [],
     cancelled: false,

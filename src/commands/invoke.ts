@@ -65,12 +65,12 @@ export async function invoke({ readInput, onSecretFiles = () => {}, onCheckRun }
         checkRun?.progress(() => checkRunOutput(current, docsUrl()));
       },
     });
-    logger.fold(null);
+    logger.group(null);
     const verdict = await publishReport(report, event.isOwnRepository, destinations());
     if (settings.driftIssue && event.mode === 'drift') await workflow?.updateDriftIssue(report, verdict);
     return verdict.exitCode;
   } catch (error) {
-    logger.fold(null);
+    logger.group(null);
     await publishFailure(toFailure(error, logger), destinations());
     return 1;
   }

@@ -15,7 +15,7 @@ export async function plan(context: CommandContext): Promise<RunReport> {
 /** Plans from the inventory alone. */
 export function planOffline(context: CommandContext): RunReport {
   const plans = context.inputs.map((input) => makePlan(input, context.intent, null));
-  return { ...createReport(context, plans), isOver: true };
+  return { ...createReport(context, plans), isFinished: true };
 }
 
 /** Plans from the observed state, and rates each host's fitness for the server role. */

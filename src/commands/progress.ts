@@ -12,7 +12,7 @@ export function createProgressLog(logger: Logger): (report: RunReport) => void {
       logged.add(line);
     };
     for (const step of steps.filter(({ state }) => state === 'running')) {
-      logOnce(`${step.number}/${steps.length}  ${describeStep(step)}`, logger.fold);
+      logOnce(`${step.number}/${steps.length}  ${describeStep(step)}`, logger.group);
     }
     if (waitsFor !== null) logOnce(`      ${waitsFor}`, logger.info);
   };

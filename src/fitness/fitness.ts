@@ -100,7 +100,7 @@ function size(kibibytes: number): string {
 }
 
 /** An unfit server to demote, and a fit agent to promote if there is one. */
-export interface Exchange {
+export interface SuggestedSwap {
   readonly leaves: Fitness;
   readonly joins: Fitness | null;
 }
@@ -109,7 +109,7 @@ export interface Exchange {
  * Pairs the slowest unfit, unpinned server with the fastest fit agent; null if there is no such server. If any hosts
  * are marked eligible, only those are candidates.
  */
-export function exchangeOf({ hosts }: Cluster, all: readonly Fitness[]): Exchange | null {
+export function suggestSwap({ hosts }: Cluster, all: readonly Fitness[]): SuggestedSwap | null {
   const marked = (mark: 'pinned' | 'eligible') => new Set(hosts.filter((host) => host[mark]).map(({ name }) => name));
   const [pinned, eligible] = [marked('pinned'), marked('eligible')];
   const sorted = all.toSorted((a, b) => (a.disk ?? 0) - (b.disk ?? 0));

@@ -3,7 +3,7 @@ import { bootstrapUrl, roleReason } from './diff/causes.js';
 import { type Cluster, type Fleet, type Host, type Source, withArticle } from './fleet.js';
 import { assignRoles } from './topology/assign-roles.js';
 import { ROLE_SOURCE } from './topology/declared-host.js';
-import { isRead, PREFIX, sourceOf } from './variables.js';
+import { isKnownVariable, PREFIX, sourceOf } from './variables.js';
 
 /** A host's role and variables, with their origins. */
 export interface Explanation {
@@ -29,7 +29,7 @@ export function explainHost(fleet: Fleet, inventory: Inventory, name: string): E
   const cluster = fleet.clusters.find(({ hosts }) => hosts.some((host) => host.name === name));
   const host = cluster?.hosts.find((candidate) => candidate.name === name);
   if (cluster === undefined || host === undefined) return null;
-  const read = inventory.namesOf(name).filter(isRead).sort();
+  const read = inventory.namesOf(name).filter(isKnownVariable).sort();
   const variables = read.map((variable): ExplainedVariable => {
     const [winner, ...overrides] = inventory.valuesOf(name, variable).map((each): ExplainedValue => {
       const { value: _, ...source } = sourceOf(inventory, each);

@@ -77,7 +77,7 @@ export interface Host {
   readonly runtime: Runtime;
   readonly connection: HostConnection;
   /** An inventory problem that prevents connecting to the host, if any. */
-  readonly obstacle: Problem | null;
+  readonly connectionProblem: Problem | null;
   /** The Compose project directory; a leading `~` is the home of the connecting user, before become. */
   readonly directory: string;
   readonly composeProject: string;

@@ -22,11 +22,11 @@ export function parseJoinUrl(text: string): JoinTarget | null {
 
 /** Whether the address is valid in a join URL. */
 export function isJoinable(address: string): boolean {
-  return JOIN_URL.test(joinUrlOf(address, 443)) && !isImpossible(address);
+  return JOIN_URL.test(joinUrlOf(address, 443)) && !isMalformedIp(address);
 }
 
 /** Whether the text looks like an IP address but is malformed, such as 192.168.1.1222 or 10.0.0.2:22. */
-export function isImpossible(address: string): boolean {
+export function isMalformedIp(address: string): boolean {
   if (address.includes(':')) return !URL.canParse(`https://[${address.replace(/%.*/, '')}]`);
   const parts = address.split('.');
   return /^[\d.]+$/.test(address) && (parts.length !== 4 || parts.some((part) => part === '' || Number(part) > 255));

@@ -5,18 +5,18 @@ import {
   type Entries,
   filesToRead,
   folderOf,
-  type InventoryPlace,
+  type InventorySource,
+  inventoryAt,
   isExample,
   linkedVariables,
   mayBeInventory,
-  normalPath,
-  placeAt,
+  normalizePath,
   searchRounds,
 } from '../inventory/paths.js';
 import type { Problem, Warning } from '../problem.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
 import type { GroupInputs } from './discovery/find-clusters.js';
-import { namesK3s, roleName } from './discovery/role-groups.js';
+import { isK3sName, roleName } from './discovery/role-groups.js';
 import type { Cluster, Fleet } from './fleet.js';
 import { declareClusters, unreadableFleet } from './topology/clusters.js';
 import { isOneTypo } from './variables.js';
@@ -47,10 +47,10 @@ export interface ReadFleet {
 
 /** A parsed inventory and its clusters. */
 interface Candidate {
-  readonly place: InventoryPlace;
+  readonly place: InventorySource;
   readonly inventory: Inventory;
   readonly clusters: readonly Cluster[];
-  readonly isSure: boolean;
+  readonly isCertain: boolean;
   readonly paths: readonly string[];
 }
 
@@ -84,16 +84,16 @@ export async function readFleet(
 
 /** A missing playbook directory is an error: without its variables, hosts could get other roles. */
 function checkPlaybookDir({ entries }: CommitFiles, { playbookDir }: FindInputs): NotFound | null {
-  const folder = normalPath(playbookDir ?? '');
+  const folder = normalizePath(playbookDir ?? '');
   if (folder === '' || (folder !== null && [...entries.keys()].some((path) => path.startsWith(`${folder}/`))))
     return null;
-  const message = `The playbook-dir input is ${playbookDir}, which is not a directory in this commit. Use a path relative to the repository root.`;
+  const message = `The playbook-dir input is "${playbookDir}", which is not a directory in this commit. Use a path relative to the repository root.`;
   return { code: 'unreadable-file', message, file: null };
 }
 
 /** Reads the inventory at the path in the `inventory` input. */
 async function readNamed(files: CommitFiles, inputs: FindInputs): Promise<Candidate | NotFound> {
-  const place = placeAt(files.entries, inputs.inventory ?? '');
+  const place = inventoryAt(files.entries, inputs.inventory ?? '');
   if (place === null) {
     const message = `The inventory ${inputs.inventory} is not in this commit. Correct the inventory input, or add the file.`;
     return { code: 'no-inventory', message, file: null };
@@ -109,13 +109,13 @@ async function find(
   previousPath: string | null,
 ): Promise<Candidate | NotFound> {
   const { entries } = files;
-  const { configured, missing, called, others } = searchRounds(entries, await files.read(configPaths(entries)));
-  const before = previousPath === null ? null : placeAt(entries, previousPath);
+  const { configured, missing, byName, others } = searchRounds(entries, await files.read(configPaths(entries)));
+  const before = previousPath === null ? null : inventoryAt(entries, previousPath);
   const scans: ScanResult[] = [];
-  for (const round of [configured, before === null ? [] : [before], called, others]) {
+  for (const round of [configured, before === null ? [] : [before], byName, others]) {
     const result = await scan(files, inputs, round, round === others);
     const legacy = result.found.some(({ inventory }) => usesDeprecatedController(inventory));
-    const fixed = legacy ? FIXED_INVENTORY_PATHS.find((path) => placeAt(entries, path) !== null) : undefined;
+    const fixed = legacy ? FIXED_INVENTORY_PATHS.find((path) => inventoryAt(entries, path) !== null) : undefined;
     if (fixed !== undefined) return readNamed(files, { ...inputs, inventory: fixed });
     const [one, ...more] = bestCandidates(result.found);
     // Do not fall back to an example when a real inventory exists but has no recognized cluster.
@@ -129,13 +129,13 @@ async function find(
     }
     if (one !== undefined) return more.length > 0 ? ambiguousInventories([one, ...more]) : warnIfExample(one);
     // Report errors in a configured or previously used inventory instead of selecting another file.
-    if (result.broken !== null && round !== called && round !== others) return result.broken;
+    if (result.broken !== null && round !== byName && round !== others) return result.broken;
     if (round !== others) scans.push(result);
   }
   // A file with only structure errors is probably not an inventory. It could be a playbook, for example.
   const isInventory = (candidate: Candidate): boolean =>
     candidate.inventory.problems.some(({ code }) => code !== 'bad-structure') ||
-    candidate.inventory.groups.named.some(({ name }) => namesK3s(name) || roleName(name) !== null);
+    candidate.inventory.groups.named.some(({ name }) => isK3sName(name) || roleName(name) !== null);
   for (const { broken, unclear } of scans) {
     if (broken !== null && isInventory(broken)) return broken;
     if (unclear !== null) return noClusterProblem(unclear.place.path, unclear);
@@ -165,10 +165,10 @@ interface ScanResult {
 async function scan(
   files: CommitFiles,
   inputs: FindInputs,
-  places: readonly InventoryPlace[],
+  places: readonly InventorySource[],
   areGuesses = false,
 ): Promise<ScanResult> {
-  const playbookDir = inputs.playbookDir == null ? null : normalPath(inputs.playbookDir);
+  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
   const paths = filesToRead(files.entries, places, playbookDir);
   const contents = await files.read(paths);
   const reader = new CommitReader(contents, inputs.vaultPassword, paths);
@@ -206,7 +206,7 @@ async function scan(
 }
 
 function hasK3sGroup({ inventory }: Candidate): boolean {
-  return inventory.groups.named.some(({ name }) => namesK3s(name));
+  return inventory.groups.named.some(({ name }) => isK3sName(name));
 }
 
 /**
@@ -218,8 +218,8 @@ function bestCandidates(candidates: readonly Candidate[]): readonly Candidate[] 
   const lacks = ({ problems }: Cluster): boolean => problems.some(({ code }) => code === 'no-such-group');
   const whole = candidates.filter(({ clusters }) => !clusters.some(lacks));
   const all = whole.length > 0 ? whole : candidates;
-  const hasAgents = ({ clusters, isSure }: Candidate): boolean =>
-    isSure && clusters.some(({ hosts }) => hosts.some(({ role }) => role === 'agent'));
+  const hasAgents = ({ clusters, isCertain }: Candidate): boolean =>
+    isCertain && clusters.some(({ hosts }) => hosts.some(({ role }) => role === 'agent'));
   const within = ({ place }: Candidate): readonly Candidate[] =>
     all.filter((one) => one.place !== place && place.files.includes(one.place.path));
   const isNeeded = (folder: Candidate): boolean => hasAgents(folder) && !within(folder).some(hasAgents);
@@ -227,7 +227,7 @@ function bestCandidates(candidates: readonly Candidate[]): readonly Candidate[] 
   const found = all.filter((each) => !parts.has(each) && (within(each).length === 0 || isNeeded(each)));
   const own = found.filter(({ place }) => !isExample(place.path));
   const left = own.length > 0 ? own : found;
-  const sure = left.filter(({ isSure }) => isSure);
+  const sure = left.filter(({ isCertain }) => isCertain);
   return sure.length > 0 ? sure : left;
 }
 

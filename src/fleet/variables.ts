@@ -10,7 +10,7 @@ export const PREFIX = 'github_runner_cluster_';
 export const ENABLED = 'fleet_role_enabled';
 
 /** The collection variables that fleet-role reads, without the prefix. */
-export const OWN = [
+export const COLLECTION_VARIABLES = [
   'group',
   'role_controller',
   'max_servers',
@@ -67,7 +67,7 @@ export const HOST_ROLE_VARIABLES = ['k3s_control_node', 'k3s_role', 'k3s_node_ty
 
 const READ = new Set([
   ENABLED,
-  ...OWN.map((short) => PREFIX + short),
+  ...COLLECTION_VARIABLES.map((short) => PREFIX + short),
   ...CONNECTION_VARIABLES,
   ...ENDPOINT_VARIABLES,
   ...FLAG_VARIABLES,
@@ -80,7 +80,7 @@ const READ = new Set([
 const DEPRECATED = new Set(DEPRECATED_NAMES.values());
 
 /** Whether a plan can depend on a variable of this name. */
-export function isRead(name: string): boolean {
+export function isKnownVariable(name: string): boolean {
   return READ.has(name) || DEPRECATED.has(name);
 }
 
@@ -109,10 +109,11 @@ const ABBREVIATIONS: Readonly<Record<string, string>> = {
  * collection's prefix, plurals do not count as typos. Neither does a different generic first word: `app_port` is not
  * `api_port`.
  */
-export function misspelt(name: string): string | null {
-  if (isRead(name)) return null;
+export function intendedVariable(name: string): string | null {
+  if (isKnownVariable(name)) return null;
   const short = name.startsWith('github_runner_') ? name.replace(/^github_runner_(?:cluster_)?/, '') : null;
-  const own = short === null ? undefined : OWN.find((each) => each === (ABBREVIATIONS[short] ?? short));
+  const own =
+    short === null ? undefined : COLLECTION_VARIABLES.find((each) => each === (ABBREVIATIONS[short] ?? short));
   if (own !== undefined) return PREFIX + own;
   const firstWord = (text: string): string => text.slice(0, text.indexOf('_'));
   const isComparable = (read: string): boolean => PREFIXED.test(read) || firstWord(read) === firstWord(name);

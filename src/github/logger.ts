@@ -1,5 +1,5 @@
 import * as core from '@actions/core';
-import type { Logger, LogPlace } from '../log.js';
+import type { Logger, LogLocation } from '../log.js';
 import { logText } from '../report/escape.js';
 import type { TerminalOptions } from '../report/terminal.js';
 
@@ -10,7 +10,7 @@ export const runnerLogger: Logger = {
   notice: (message, at) => core.notice(logText(message), propertiesOf(at)),
   warning: (message, at) => core.warning(logText(message), propertiesOf(at)),
   error: (message, at) => core.error(logText(message), propertiesOf(at)),
-  fold(name) {
+  group(name) {
     if (isGroupOpen) core.endGroup();
     isGroupOpen = name !== null;
     if (name !== null) core.startGroup(oneLine(name));
@@ -27,18 +27,18 @@ export const terminalLogger: Logger = {
   notice: (message, at) => writeDiagnostic('notice', message, at),
   warning: (message, at) => writeDiagnostic('warning', message, at),
   error: (message, at) => writeDiagnostic('error', message, at),
-  fold(name) {
+  group(name) {
     if (name !== null) core.info(oneLine(name));
   },
 };
 
-function writeDiagnostic(level: string, message: string, at?: LogPlace): void {
+function writeDiagnostic(level: string, message: string, at?: LogLocation): void {
   const location = at === undefined ? '' : `${oneLine(at.file)}${at.line === null ? '' : `:${at.line}`}: `;
   const title = at?.title === undefined ? '' : `${oneLine(at.title)}: `;
   process.stderr.write(`${location}${level}: ${title}${logText(message)}\n`);
 }
 
-function propertiesOf(at: LogPlace | undefined): core.AnnotationProperties {
+function propertiesOf(at: LogLocation | undefined): core.AnnotationProperties {
   if (at === undefined) return {};
   return {
     // `@actions/core` escapes the path. Sanitizing it here would make it refer to a different file.

@@ -3,7 +3,7 @@ import { annotationsOf } from '../report/annotations.js';
 import type { Block } from '../report/block.js';
 import { documentOf, titleOf } from '../report/document.js';
 import { visible } from '../report/escape.js';
-import { cut, LIMITS, toMarkdown } from '../report/markdown.js';
+import { LIMITS, toMarkdown, truncate } from '../report/markdown.js';
 import { planToJson } from '../report/plan-json.js';
 import { type Verdict, verdictOf } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
@@ -29,7 +29,7 @@ export interface Destinations {
 const TITLE_BYTES = 200;
 
 export function checkRunOutput(report: RunReport, docs: string | null): CheckRunOutput {
-  const title = cut(visible(titleOf(report)), TITLE_BYTES);
+  const title = truncate(visible(titleOf(report)), TITLE_BYTES);
   return { title, summary: toMarkdown(documentOf(report), LIMITS.checkRun, docs) };
 }
 
@@ -81,7 +81,7 @@ export function renderIssue(report: RunReport, docs: string | null): { readonly 
 export async function publishFailure({ reason, advice }: Failure, destinations: Destinations): Promise<void> {
   const { checkRun, logger, docs } = destinations;
   const blocks: readonly Block[] = [{ kind: 'text', lines: [reason, ...(advice === null ? [] : [advice])] }];
-  const output = { title: cut(visible(reason), TITLE_BYTES), summary: toMarkdown(blocks, LIMITS.checkRun, docs) };
+  const output = { title: truncate(visible(reason), TITLE_BYTES), summary: toMarkdown(blocks, LIMITS.checkRun, docs) };
   await checkRun?.close({ output, annotations: [], conclusion: 'failure' });
   const outputs = {
     ...EMPTY_OUTPUTS,

@@ -63,9 +63,9 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
   return {
     connection,
     async observe(host) {
-      const { obstacle } = host;
+      const { connectionProblem } = host;
       // The inventory's connection settings are unusable, or could reach the wrong machine.
-      if (obstacle !== null) return { kind: 'unreachable', message: obstacle.message };
+      if (connectionProblem !== null) return { kind: 'unreachable', message: connectionProblem.message };
       let { runtime } = withDetected(host);
       let observed = await runtimes[runtime].observe(connection(host), withDetected(host));
       if (runtime === 'native' && runsK3s(observed) === false) {

@@ -76,7 +76,7 @@ export class Groups {
   }
 
   /** The names of the groups that contain the host directly. */
-  listing(host: string): readonly string[] {
+  directGroupsOf(host: string): readonly string[] {
     return [...(this.#listed.get(host) ?? [])];
   }
 
@@ -97,13 +97,13 @@ export class Groups {
   }
 
   /** A group's ancestors, nearest first, excluding `all`. */
-  above(name: string): ReadonlySet<string> {
+  ancestorsOf(name: string): ReadonlySet<string> {
     return new Set(this.#traverse(name, (each) => this.#parents.get(each) ?? []).slice(1));
   }
 
   /** A host's groups except `all`, lowest precedence first: sorted by depth, `ansible_group_priority`, then name. */
   chainOf(host: string): readonly Group[] {
-    const names = new Set(this.listing(host).flatMap((direct) => [direct, ...this.above(direct)]));
+    const names = new Set(this.directGroupsOf(host).flatMap((direct) => [direct, ...this.ancestorsOf(direct)]));
     names.delete('all');
     const ranked = [...names].map((name) => {
       const group = this.#groups.get(name) as Group;

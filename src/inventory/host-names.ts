@@ -1,7 +1,7 @@
 import { ReadingError, show } from './value.js';
 
 /** The hosts that one inventory entry expands to. */
-export interface NamedHosts {
+export interface ExpandedHosts {
   readonly names: readonly string[];
   /** The port suffix, as in `box:2222`, or null. */
   readonly port: number | null;
@@ -16,7 +16,7 @@ const RANGE = /\[([0-9]+|[A-Za-z]):([0-9]+|[A-Za-z])(?::([0-9]+))?\]/;
  * Expands a host pattern with ranges (`node[01:12]`, `rack-[a:c]`, `n[1:9:2]`) and an optional port, in Ansible's
  * order. Throws a ReadingError for an invalid range or host name.
  */
-export function namedHosts(pattern: string, line: number): NamedHosts {
+export function expandHostPattern(pattern: string, line: number): ExpandedHosts {
   const { name, port } = splitPort(pattern);
   const names = expand(name, line);
   const invalid = names.find((each) => each.length > 253 || /[\p{Cc}\p{Cf}\s{}[\],/]|^-|^\.*$/u.test(each));

@@ -2,7 +2,7 @@ import { split } from 'shlex';
 import { isMap, isSeq, type YAMLMap } from 'yaml';
 import type { SourceLocation } from '../problem.js';
 import type { Group, Groups } from './groups.js';
-import { namedHosts } from './host-names.js';
+import { expandHostPattern } from './host-names.js';
 import { type Budget, ReadingError, show, type Value, type Variables } from './value.js';
 import { type Pair, Yaml, type YamlNode } from './yaml.js';
 
@@ -102,7 +102,7 @@ class YamlInventory {
         const message = `${host.key} is listed as a host but has a value. If it is a variable, indent it below its host`;
         throw new ReadingError('bad-structure', message, host.line);
       }
-      const { names, port } = namedHosts(host.key, host.line);
+      const { names, port } = expandHostPattern(host.key, host.line);
       this.#file.budget.spend(names.length, host.line);
       for (const name of names) {
         const place = this.#place(host.line);
@@ -205,7 +205,7 @@ class IniInventory {
   #host(group: Group, content: string, place: SourceLocation): void {
     const line = place.line ?? 0;
     const [pattern = '', ...rest] = this.#words(content, line);
-    const { names, port } = namedHosts(pattern, line);
+    const { names, port } = expandHostPattern(pattern, line);
     const assignments = rest.map((word) => this.#assignment(word, line));
     this.#file.budget.spend(names.length * (1 + rest.length), line);
     for (const name of names) {

@@ -153,7 +153,7 @@ export class Inventory {
   }
 
   #layersOfGroups(host: string): { readonly inline: readonly Layer[]; readonly files: readonly Layer[] } {
-    const key = JSON.stringify(this.groups.listing(host));
+    const key = JSON.stringify(this.groups.directGroupsOf(host));
     const known = this.#groupLayers.get(key);
     if (known !== undefined) return known;
     const chain = this.groups.chainOf(host);

@@ -8,7 +8,7 @@ export interface FileEntry {
 export type Entries = ReadonlyMap<string, FileEntry>;
 
 /** A candidate inventory: a file, or a directory whose files Ansible merges. */
-export interface InventoryPlace {
+export interface InventorySource {
   /** Relative to the repository root. */
   readonly path: string;
   readonly files: readonly string[];
@@ -41,21 +41,21 @@ export function configPaths(entries: Entries): readonly string[] {
 /** Candidate inventories in priority order. A round is used only if the earlier ones find nothing. */
 export interface SearchRounds {
   /** Inventories configured in `ansible.cfg`. */
-  readonly configured: readonly InventoryPlace[];
+  readonly configured: readonly InventorySource[];
   /** Configured paths that are missing from the commit, such as files that git ignores. */
   readonly missing: readonly string[];
   /** Files with a typical inventory name, followed by directories that contain several of them. */
-  readonly called: readonly InventoryPlace[];
+  readonly byName: readonly InventorySource[];
   /** All other files that could be inventories. */
-  readonly others: readonly InventoryPlace[];
+  readonly others: readonly InventorySource[];
 }
 
 export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint8Array>): SearchRounds {
   const missing: string[] = [];
   const configured = [...configs].flatMap(([path, bytes]) => {
     const named = inventoriesIn(new TextDecoder().decode(bytes)).map((each) => joinPath(folderOf(path), each));
-    const places = named.map((each) => placeAt(entries, each));
-    missing.push(...named.filter((each, index) => places[index] === null && normalPath(each) !== null));
+    const places = named.map((each) => inventoryAt(entries, each));
+    missing.push(...named.filter((each, index) => places[index] === null && normalizePath(each) !== null));
     const [first, ...more] = places.filter((place) => place !== null);
     // Several sources in one line are one inventory.
     return first === undefined ? [] : [{ path: first.path, files: [first, ...more].flatMap(({ files }) => files) }];
@@ -64,16 +64,16 @@ export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint
     .filter((path) => /(?:^|\/)[^/.]*$|\.(?:ya?ml|ini|json)$/i.test(path) && !NOT_SEARCHED.test(path))
     .filter((path) => isSmallFile(entries, path))
     .sort((a, b) => a.split('/').length - b.split('/').length || (a < b ? -1 : 1));
-  const places = (paths: readonly string[]): readonly InventoryPlace[] =>
+  const places = (paths: readonly string[]): readonly InventorySource[] =>
     paths.slice(0, MAX_CANDIDATES).map((path) => ({ path, files: [path] }));
   const called = places(possible.filter((path) => HAS_INVENTORY_NAME.test(path)));
   const folders = [...Map.groupBy(called, ({ path }) => folderOf(path))].flatMap(([folder, { length }]) =>
-    folder === '' || length < 2 ? [] : (placeAt(entries, folder) ?? []),
+    folder === '' || length < 2 ? [] : (inventoryAt(entries, folder) ?? []),
   );
   return {
     configured: [...new Map(configured.map((place) => [place.path, place])).values()],
     missing,
-    called: [...called, ...folders],
+    byName: [...called, ...folders],
     others: places(possible.filter((path) => !HAS_INVENTORY_NAME.test(path))),
   };
 }
@@ -85,8 +85,8 @@ export function mayBeInventory(content: Uint8Array | undefined): boolean {
 }
 
 /** The inventory at an explicit path; null if the path is missing or outside the repository. */
-export function placeAt(entries: Entries, path: string): InventoryPlace | null {
-  const normal = normalPath(path);
+export function inventoryAt(entries: Entries, path: string): InventorySource | null {
+  const normal = normalizePath(path);
   if (normal === null) return null;
   if (entries.has(normal)) return { path: normal, files: [normal] };
   const within = normal === '' ? '' : `${normal}/`;
@@ -100,7 +100,7 @@ export function placeAt(entries: Entries, path: string): InventoryPlace | null {
 /** The files of these inventories, including their `group_vars` and `host_vars`. */
 export function filesToRead(
   entries: Entries,
-  places: readonly InventoryPlace[],
+  places: readonly InventorySource[],
   playbookDir: string | null = null,
 ): string[] {
   const paths = places.flatMap(({ files }) => files);
@@ -192,7 +192,7 @@ export function folderOf(path: string): string {
 }
 
 /** Resolves `.` and `..`; null if the path is outside the repository. */
-export function normalPath(path: string): string | null {
+export function normalizePath(path: string): string | null {
   if (/^[/~$]/.test(path)) return null;
   const names: string[] = [];
   for (const name of path.split('/')) {

@@ -1,6 +1,6 @@
 import type { Change } from '../fleet/diff/change.js';
 import { type Comparison, compareClusters, projectOf } from '../fleet/diff/compare-clusters.js';
-import { earlierCluster } from '../fleet/diff/continuity.js';
+import { findBaseCluster } from '../fleet/diff/continuity.js';
 import type { Cluster, Fleet, Host } from '../fleet/fleet.js';
 import { asEnabled } from '../fleet/topology/assign-roles.js';
 import type { Note } from './refusal.js';
@@ -115,7 +115,7 @@ function invalidBaseReason(base: Cluster | null): string | null {
 function clusterIn(fleet: Fleet | null, cluster: Cluster, head: Fleet): Cluster | null {
   const [only, ...others] = fleet?.clusters ?? [];
   const isOnly = head.clusters.length === 1 && others.length === 0;
-  const same = earlierCluster(cluster, head, fleet) ?? (isOnly ? (only ?? null) : null);
+  const same = findBaseCluster(cluster, head, fleet) ?? (isOnly ? (only ?? null) : null);
   const isMissing = same?.problems.some(({ code }) => code === 'no-such-group' || code === 'no-inventory') ?? false;
   return isMissing ? null : same;
 }

@@ -1,4 +1,4 @@
-import type { Pairs } from '../fleet/diff/causes.js';
+import type { HostPairs } from '../fleet/diff/causes.js';
 import type { Cluster, Host, Role } from '../fleet/fleet.js';
 import type { Observation } from './observation.js';
 
@@ -72,7 +72,7 @@ export interface ClusterState {
 export function desiredState(
   head: Cluster,
   base: Cluster | null,
-  pairs: Pairs,
+  pairs: HostPairs,
   leaving: readonly Host[],
   elsewhere: (host: Host) => string | null,
 ): Desired {

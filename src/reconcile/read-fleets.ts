@@ -1,4 +1,4 @@
-import { withLocked, withLost, withUnread } from '../fleet/diff/continuity.js';
+import { withContinuityProblems, withOrphanedVarsWarnings, withVaultProblems } from '../fleet/diff/continuity.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Fleet } from '../fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.js';
@@ -80,12 +80,18 @@ export async function readFleets(
   const atHead = await read(files, atBase?.fleet.inventory ?? null);
   const isListed = (host: string): boolean => atHead.inventory?.groups.hosts.has(host) === true;
   // Explicitly configured groups are not checked for typos.
-  const known = settings.serverGroups.length > 0 ? atHead.fleet : withLost(atHead.fleet, before.fleet, isListed);
+  const known =
+    settings.serverGroups.length > 0 ? atHead.fleet : withContinuityProblems(atHead.fleet, before.fleet, isListed);
   const isGroupOf = (inventory: Inventory | null | undefined) => (name: string) =>
     inventory?.groups.get(name) !== undefined;
-  const warned = withUnread(known, atHead.paths, isGroupOf(atBase?.inventory), isGroupOf(atHead.inventory));
+  const warned = withOrphanedVarsWarnings(
+    known,
+    atHead.paths,
+    isGroupOf(atBase?.inventory),
+    isGroupOf(atHead.inventory),
+  );
   return {
-    head: withLocked(warned, before.fleet, atHead.inventory?.locked ?? new Set()),
+    head: withVaultProblems(warned, before.fleet, atHead.inventory?.locked ?? new Set()),
     inventory: atHead.inventory,
     base: before,
     at,

@@ -1,8 +1,8 @@
 import type { ClusterPlan, Plan } from '../plan/plan.js';
 import type { SourceLocation } from '../problem.js';
 import { plain, visible } from './escape.js';
-import { cut } from './markdown.js';
-import { whatChanges } from './summary.js';
+import { truncate } from './markdown.js';
+import { describeChanges } from './summary.js';
 
 /** A check annotation on a line at the head commit. The title and message are plain text. */
 export interface Annotation {
@@ -59,7 +59,7 @@ function changes(plan: Plan, { cluster, changes: all, base }: ClusterPlan): read
     return annotate(
       first.cause,
       'notice',
-      whatChanges({ cluster, base, changes: group, steps: [] }),
+      describeChanges({ cluster, base, changes: group, steps: [] }),
       reasons.join('\n'),
     );
   });
@@ -72,6 +72,6 @@ function annotate(
   message: string,
 ): readonly Annotation[] {
   if (file === null) return [];
-  const texts = { title: cut(visible(title), TITLE_BYTES), message: cut(plain(message), MESSAGE_BYTES) };
+  const texts = { title: truncate(visible(title), TITLE_BYTES), message: truncate(plain(message), MESSAGE_BYTES) };
   return [{ path: file, line: line ?? 1, level, ...texts }];
 }

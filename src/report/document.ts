@@ -4,10 +4,10 @@ import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js
 import { type Block, type Item, lineText } from './block.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
-import { writes } from './result.js';
+import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { summaryOf } from './summary.js';
-import { count, describeStep, listing, locationOf } from './text.js';
+import { count, describeStep, formatList, locationOf } from './text.js';
 import { timelineOf } from './timeline.js';
 
 /** The whole report, with the summary first and the details last. */
@@ -23,16 +23,17 @@ export function documentOf(report: RunReport): readonly Block[] {
       ...sectionOf(report, cluster),
     ]);
   const footer: string[] = [];
-  if (unchanged.length > 0) footer.push(`Nothing to do in ${listing(unchanged.map(({ cluster }) => cluster.name))}.`);
+  if (unchanged.length > 0)
+    footer.push(`Nothing to do in ${formatList(unchanged.map(({ cluster }) => cluster.name))}.`);
   if (movedBase !== null) {
     const { branch, files } = movedBase;
     footer.push(
-      `${listing(files)} changed on ${branch} after this branch diverged. Update this branch to see what the merge will do.`,
+      `${formatList(files)} changed on ${branch} after this branch diverged. Update this branch to see what the merge will do.`,
     );
   }
   const found = plan.clusters.flatMap(({ cluster }) => (cluster.how === '' || !cluster.valid ? [] : [cluster.how]));
   footer.push(...found);
-  if (found.length > 0 && outside.length > 0) footer.push(`Other hosts: ${listing(outside)}.`);
+  if (found.length > 0 && outside.length > 0) footer.push(`Other hosts: ${formatList(outside)}.`);
   footer.push(comparedWith(report));
   return [...blocks, { kind: 'text', lines: [...new Set(footer)] }];
 }
@@ -96,7 +97,7 @@ function causes(changes: readonly Change[]): readonly Item[] {
     const place = locationOf(first.cause);
     const at = place === null ? '' : ` (${place}${commit === 'base' ? ', before the edit' : ''})`;
     const hosts = [...new Set(group.map(({ host }) => host))];
-    const prefix = hosts.length === 1 && reason.includes(first.host) ? '' : `${listing(hosts)}: `;
+    const prefix = hosts.length === 1 && reason.includes(first.host) ? '' : `${formatList(hosts)}: `;
     const likewise = hosts.length > 1 && reason.includes(first.host) ? '; the same applies to the others' : '';
     return { code: null, text: `${prefix}${reason}${likewise}${at}` };
   });
@@ -111,7 +112,7 @@ const STATES: { readonly [S in PlannedStep['state']]: string } = {
 
 function stepTable(report: RunReport, steps: readonly PlannedStep[]): Block {
   const isCounted = steps.some(({ voters }) => voters !== null);
-  const shown = writes(report);
+  const shown = executesSteps(report);
   const rows = steps.map((step, index) => {
     const { number, voters, state, why, host } = step;
     const isRepeated = steps.slice(0, index).findLast((before) => before.host === host)?.why === why;

@@ -1,7 +1,7 @@
 import type { Cluster } from '../fleet/fleet.js';
 import type { SourceLocation } from '../problem.js';
 import type { Item } from './block.js';
-import { listing, locationOf, sentence, withLocation } from './text.js';
+import { formatList, locationOf, sentence, withLocation } from './text.js';
 
 /** An inventory error, warning, refusal or note. */
 interface Finding extends Partial<SourceLocation> {
@@ -32,7 +32,7 @@ export function groupFindings(findings: readonly Finding[], cluster: Cluster): r
     const others = [...new Set(rest.map(hostAndLocation))];
     return {
       code: first.code,
-      text: others.length === 0 ? text : `${sentence(text)} The same applies to ${listing(others, others.length)}.`,
+      text: others.length === 0 ? text : `${sentence(text)} The same applies to ${formatList(others, others.length)}.`,
     };
   });
 }
@@ -43,5 +43,5 @@ function textOf(finding: Finding): string {
 
 function hostAndLocation(finding: Finding): string {
   const location = locationOf({ ...NO_LOCATION, ...finding });
-  return `${listing(finding.hosts)}${location === null ? '' : ` (${location})`}`;
+  return `${formatList(finding.hosts)}${location === null ? '' : ` (${location})`}`;
 }

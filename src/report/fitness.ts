@@ -1,4 +1,4 @@
-import { exchangeOf, type Fitness } from '../fitness/fitness.js';
+import { type Fitness, suggestSwap } from '../fitness/fitness.js';
 import { roleEdit } from '../fleet/topology/role-edit.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Warning } from '../problem.js';
@@ -8,7 +8,7 @@ import { locationOf } from './text.js';
 /** Adds a warning for each declared server that is unfit. */
 export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): ClusterPlan {
   const { cluster } = plan;
-  const better = exchangeOf(cluster, all);
+  const better = suggestSwap(cluster, all);
   const warnings = all.flatMap((fitness): readonly Warning[] => {
     const host = cluster.hosts.find(({ name }) => name === fitness.host);
     if (host?.role !== 'server' || fitness.verdict !== 'unfit') return [];
@@ -32,7 +32,7 @@ export function fitnessBlocks({ cluster }: ClusterPlan, all: readonly Fitness[])
 }
 
 function editBlocks(cluster: ClusterPlan['cluster'], all: readonly Fitness[]): readonly Block[] {
-  const exchange = exchangeOf(cluster, all);
+  const exchange = suggestSwap(cluster, all);
   if (exchange === null) return [];
   const { leaves, joins } = exchange;
   if (joins === null) {

@@ -24,14 +24,14 @@ export function toMarkdown(blocks: readonly Block[], bytes: number, docs: string
     text = blocks.map((block) => render(block, maxRows, docs)).join('\n\n');
     if (Buffer.byteLength(text) <= bytes) return text;
   }
-  return cut(text, bytes);
+  return truncate(text, bytes);
 }
 
 /**
  * Truncates to at most `bytes` bytes of UTF-8, ending in `…`. A partial name could be mistaken for another name, so the
  * cut is between words unless that would lose half of the text.
  */
-export function cut(text: string, bytes: number): string {
+export function truncate(text: string, bytes: number): string {
   if (Buffer.byteLength(text) <= bytes) return text;
   const start = Buffer.from(text).subarray(0, bytes - Buffer.byteLength(' …'));
   // A character that was cut in two is replaced by U+FFFD.

@@ -23,7 +23,7 @@ export function verdictOf(report: RunReport): Verdict {
   const isSuccess = result === 'applied' || result === 'planned' || result === 'unchanged';
   return {
     result,
-    changed: writes(report) ? steps.some(({ state }) => state === 'done') : steps.length > 0,
+    changed: executesSteps(report) ? steps.some(({ state }) => state === 'done') : steps.length > 0,
     exitCode: isSuccess ? 0 : 1,
     conclusion: cancelled ? 'cancelled' : isSuccess ? 'success' : 'failure',
   };
@@ -38,12 +38,12 @@ function clusterResult(report: RunReport, { cluster, refusals, steps }: RunRepor
   if (refusals.length > 0) return 'refused';
   if (steps.length === 0) return 'unchanged';
   if (mode === 'drift') return 'drifted';
-  if (!writes(report)) return 'planned';
+  if (!executesSteps(report)) return 'planned';
   // An apply that leaves steps unfinished without a refusal has failed.
   return steps.every(({ state }) => state === 'done') ? 'applied' : 'failed';
 }
 
 /** Whether the run executes its steps. */
-export function writes({ plan, dryRun }: Pick<RunReport, 'plan' | 'dryRun'>): boolean {
+export function executesSteps({ plan, dryRun }: Pick<RunReport, 'plan' | 'dryRun'>): boolean {
   return (plan.mode === 'apply' || plan.mode === 'rejoin') && !dryRun;
 }

@@ -8,7 +8,7 @@ export interface RunReport {
   readonly plan: Plan;
   readonly dryRun: boolean;
   /** False while an apply is in progress. */
-  readonly isOver: boolean;
+  readonly isFinished: boolean;
   /** A whole sentence that describes what the apply is waiting for. */
   readonly waitsFor: string | null;
   /** The first failure is reported as the cause. */

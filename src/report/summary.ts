@@ -4,9 +4,9 @@ import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js
 import type { Action } from '../plan/step.js';
 import type { Line } from './block.js';
 import { groupFindings } from './findings.js';
-import { writes } from './result.js';
+import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { count, describeStep, listing, secondsOf, sentence } from './text.js';
+import { count, describeStep, formatList, secondsOf, sentence } from './text.js';
 
 /**
  * The first lines of a cluster's report: the change, its effect on workloads and availability, the first warning, and
@@ -38,15 +38,16 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
         'This is a preview: nothing is written until fleet_role_enabled is true. Enable it in a separate merge before this edit.',
       ]
     : [];
-  if (!report.isOver || failed) return [whatChanges(plan), ...progress(report, plan), ...warnings];
-  if (writes(report)) {
-    const done = `Applied: ${whatChanges(rest)}`;
+  if (!report.isFinished || failed) return [describeChanges(plan), ...progress(report, plan), ...warnings];
+  if (executesSteps(report)) {
+    const done = `Applied: ${describeChanges(rest)}`;
     return refusals.length === 0 ? [done, ...warnings] : [...warnings, done];
   }
-  if (refusals.length > 0) return [...preview, ...warnings, whatChanges(rest), disruption(plan), next(report, plan)];
+  if (refusals.length > 0)
+    return [...preview, ...warnings, describeChanges(rest), disruption(plan), next(report, plan)];
   return [
     ...preview,
-    whatChanges(plan),
+    describeChanges(plan),
     disruption(plan),
     ...(isDisabling ? [] : availability(plan)),
     ...warnings,
@@ -82,7 +83,7 @@ const CLAUSES: Readonly<Partial<Record<ChangeKind, Clause>>> = {
 const MINOR: readonly ChangeKind[] = ['join-url', 'connection'];
 
 /** Describes the changes to one cluster in one line. */
-export function whatChanges({
+export function describeChanges({
   cluster,
   base,
   changes,
@@ -102,17 +103,17 @@ export function whatChanges({
   const clauses = [...Map.groupBy(major.length > 0 ? major : changes, clauseOf)].flatMap(([clause, group]) => {
     const hosts = [...new Set(group.map(({ host }) => host))];
     // The list of new servers is never shortened.
-    return clause?.(listing(hosts, group.some(addsServer) ? hosts.length : undefined), hosts.length > 1) ?? [];
+    return clause?.(formatList(hosts, group.some(addsServer) ? hosts.length : undefined), hosts.length > 1) ?? [];
   });
   if (clauses.length > 0) sentences.push(imperative(clauses));
   const newServers = new Set(changes.filter(addsServer).map(({ host }) => host));
   const byOrder = cluster.hosts.filter((host) => newServers.has(host.name) && roleReason(host) === BY_ORDER);
   if (byOrder.length > 0)
-    sentences.push(`The order of hosts assigns the server role to ${listing(byOrder.map(({ name }) => name))}.`);
+    sentences.push(`The order of hosts assigns the server role to ${formatList(byOrder.map(({ name }) => name))}.`);
   if (sentences.length > 0) return sentences.join(' ');
   const hosts = [...new Set(steps.map(({ host }) => host))];
   const clause = steps.every(({ action }) => action === 'write-join-url') ? UPDATE_JOIN_URL : REPAIR;
-  return hosts.length === 0 ? 'No host changes.' : imperative([clause(listing(hosts), hosts.length > 1)]);
+  return hosts.length === 0 ? 'No host changes.' : imperative([clause(formatList(hosts), hosts.length > 1)]);
 }
 
 function addsServer({ kind, role }: Change): boolean {
@@ -124,7 +125,7 @@ function clauseOf({ kind, role }: Change): Clause | undefined {
 }
 
 function imperative(clauses: readonly string[]): string {
-  return `${listing(clauses, clauses.length).replace(/^./, (letter) => letter.toUpperCase())}.`;
+  return `${formatList(clauses, clauses.length).replace(/^./, (letter) => letter.toUpperCase())}.`;
 }
 
 function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, changes, notes }: ClusterPlan): string {
@@ -142,12 +143,12 @@ function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, cha
   }
   if (base === null) return because('there is no base commit to compare with');
   if (changes.length === 0) return because('the edit does not change any host, role or address');
-  return `${whatChanges({ cluster, base, changes, steps: [] })} No steps are needed on the hosts.`;
+  return `${describeChanges({ cluster, base, changes, steps: [] })} No steps are needed on the hosts.`;
 }
 
 function describeTopology({ name, servers, hosts }: ClusterPlan['cluster']): string {
   const agents = hosts.length - servers.length;
-  return `${name} has ${count(servers.length, 'server')} (${listing(servers)}) and ${count(agents, 'agent')}.`;
+  return `${name} has ${count(servers.length, 'server')} (${formatList(servers)}) and ${count(agents, 'agent')}.`;
 }
 
 // --- Disruption and availability
@@ -169,9 +170,9 @@ function disruption(plan: ClusterPlan): string {
   const waits = steps.some((step) => step.action === 'drain' && step.waits);
   return [
     ...(drained.length === 0 ? [] : [describeDrains(plan, drained, restarting)]),
-    ...(undrained.length === 0 ? [] : [`k3s restarts on ${listing(undrained)} without a drain.`]),
+    ...(undrained.length === 0 ? [] : [`k3s restarts on ${formatList(undrained)} without a drain.`]),
     waits ? 'Running GitHub Actions jobs finish first.' : 'Running GitHub Actions jobs may be interrupted.',
-    ...(stopped.length === 0 ? [] : [`k3s stops on ${listing(stopped)}.`]),
+    ...(stopped.length === 0 ? [] : [`k3s stops on ${formatList(stopped)}.`]),
   ].join(' ');
 }
 
@@ -180,13 +181,13 @@ function describeDrains(
   drained: readonly string[],
   restarting: readonly string[],
 ): string {
-  if (drained.length === 1) return `${listing(drained)} is drained.`;
+  if (drained.length === 1) return `${formatList(drained)} is drained.`;
   const named = new Set(changes.filter(({ kind }) => !MINOR.includes(kind)).map(({ host }) => host));
   const isBoth = drained.length === 2 && named.size === 2 && drained.every((host) => named.has(host));
   // Agents that leave the cluster are drained concurrently.
   const serial = [...restarting, ...hostsOf(steps, ['confirm-removed'])];
   const order = drained.every((host) => serial.includes(host)) ? ', one at a time' : '';
-  return `${isBoth ? 'Both nodes' : listing(drained)} are drained${order}.`;
+  return `${isBoth ? 'Both nodes' : formatList(drained)} are drained${order}.`;
 }
 
 /** Describes API outages and fault tolerance, based on the voters at each step. */
@@ -201,7 +202,7 @@ function availability({ steps }: ClusterPlan): readonly string[] {
   const names = [...new Set(outages.map(({ step }) => step.host))];
   const restart = names.length === 1 ? 'restarts' : 'restart';
   const outage =
-    names.length === 0 ? [] : [`The API is unavailable for about a minute while ${listing(names)} ${restart}.`];
+    names.length === 0 ? [] : [`The API is unavailable for about a minute while ${formatList(names)} ${restart}.`];
   const sizes = numbers.filter((number, index) => number !== numbers[index - 1]);
   if (sizes.length < 2) return outage;
   const withoutTolerance = counted.filter(({ voters }) => toleranceOf(voters) < 1).map(({ step }) => step);
@@ -234,10 +235,10 @@ function warningOf({ cluster, refusals }: ClusterPlan): readonly Line[] {
   ];
 }
 
-function progress({ waitsFor, isOver, failures, cancelled }: RunReport, { steps }: ClusterPlan): readonly string[] {
+function progress({ waitsFor, isFinished, failures, cancelled }: RunReport, { steps }: ClusterPlan): readonly string[] {
   const done = steps.filter(({ state }) => state === 'done').length;
   const completed = `Completed ${done} of ${count(steps.length, 'step')}.`;
-  if (isOver) {
+  if (isFinished) {
     const [failure] = failures;
     const why = cancelled ? 'The run was cancelled' : `Failed: ${failure?.reason ?? ''}`;
     return [sentence(why), `${completed} ${failure?.advice ?? 'Apply the same commit again to resume.'}`];
@@ -259,7 +260,7 @@ function next(report: RunReport, { cluster, steps, preview, refusals, changes }:
   if (refusals.length > 0) return `The other changes can be applied. ${time}`;
   const added = changes.filter(({ kind }) => kind === 'added').map(({ host }) => host);
   if (mode === 'plan' && !report.plan.observed && added.length > 0) {
-    return `Install k3s by running your playbook from this branch, limited to ${listing(added)}. Then merge to apply. ${time}`;
+    return `Install k3s by running your playbook from this branch, limited to ${formatList(added)}. Then merge to apply. ${time}`;
   }
   if (preview) return time;
   const cannotConnect = cluster.warnings.some(({ code }) => code === 'cannot-connect');

@@ -6,7 +6,7 @@ export function count(number: number, one: string, many = `${one}s`): string {
 }
 
 /** Formats `a, b and c`. A list that is well over the limit ends like `and 4 more`. */
-export function listing(names: readonly string[], limit = 5): string {
+export function formatList(names: readonly string[], limit = 5): string {
   const omitted = names.length - limit;
   if (omitted > 1) return `${names.slice(0, limit).join(', ')} and ${omitted} more`;
   const last = names.at(-1) ?? 'none';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Acquired, ClusterLock } from '../../src/cluster/lock.js';
+import type { AcquireResult, ClusterLock } from '../../src/cluster/lock.js';
 import type { ClusterOptions } from '../../src/cluster/options.js';
 import { failed, OK } from '../../src/plan/step-result.js';
 import { FakeCluster, N1, N2, until } from './fake-cluster.js';
@@ -13,7 +13,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const acquire = (run: string, options: Partial<ClusterOptions> = {}): Promise<Acquired> =>
+const acquire = (run: string, options: Partial<ClusterOptions> = {}): Promise<AcquireResult> =>
   cluster.api({ run, ...options }).acquire(() => [N1, N2]);
 const take = async (run: string): Promise<ClusterLock> => {
   const acquired = await until(acquire(run));

@@ -16,7 +16,7 @@ import { pullRequestEvent, pushEvent, scheduleEvent } from '../helpers/events.js
 import type { CheckRun } from '../helpers/github-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { KNOWN_HOSTS, UnreachableFleet } from '../helpers/unreachable-fleet.js';
-import { type State, withBox } from '../model/fleet.js';
+import { type State, withMachine } from '../model/fleet.js';
 
 // Inputs that control an apply. The bundle plans the pull request, and `run` applies it to the model's cluster.
 
@@ -131,7 +131,7 @@ async function apply(
 const unguarded =
   (...names: string[]) =>
   (state: State): State =>
-    names.reduce((next, name) => withBox(next, name, { guarded: false }), state);
+    names.reduce((next, name) => withMachine(next, name, { guarded: false }), state);
 
 test('check-name names the check run', () => {
   expect(planned.name).toBe('control plane');
@@ -195,7 +195,7 @@ describe('require-reviewed-plan', () => {
   });
 
   test('starts a stopped agent without a review', async () => {
-    const { done } = await apply(base, required, (state) => withBox(state, 'n5', { agent: 'off' }));
+    const { done } = await apply(base, required, (state) => withMachine(state, 'n5', { agent: 'off' }));
     expect(done).toContain('start-service n5');
   });
 
@@ -215,7 +215,7 @@ describe('require-reviewed-plan', () => {
 
 test.each([1, 3])('parallelism: %i limits observations and changes', async (limit) => {
   const withoutJoinUrls = (state: State): State =>
-    Object.keys(state.boxes).reduce((next, name) => withBox(next, name, { join: '' }), state);
+    Object.keys(state.machines).reduce((next, name) => withMachine(next, name, { join: '' }), state);
   const { result, peak } = await apply(base, { parallelism: String(limit) }, withoutJoinUrls);
   expect([result, peak]).toEqual(['applied', { observed: limit, changed: limit }]);
 });

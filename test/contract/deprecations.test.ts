@@ -38,7 +38,7 @@ describe('inputs', () => {
       null,
     );
     expect(fleet.clusters[0]?.problems).toMatchObject([
-      { message: expect.stringContaining(`playbook-dir is ${playbookDir}`) },
+      { message: expect.stringContaining(`playbook-dir input is "${playbookDir}"`) },
     ]);
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readCommandLine } from '../../src/cli/arguments.js';
 import { CHANGE_KINDS } from '../../src/fleet/diff/change.js';
-import { isRead } from '../../src/fleet/variables.js';
+import { isKnownVariable } from '../../src/fleet/variables.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { RELEASES } from './releases.js';
 
@@ -44,7 +44,7 @@ describe.each(RELEASES)('names of release $release', (release) => {
   });
 
   test('variables are read', () => {
-    expect(release.variables.filter((name) => !isRead(name))).toEqual([]);
+    expect(release.variables.filter((name) => !isKnownVariable(name))).toEqual([]);
   });
 
   for (const command of release.commands) {

@@ -5,8 +5,8 @@ import type { Step } from '../../src/plan/step.js';
 import { failed, OK, type StepResult } from '../../src/plan/step-result.js';
 import type { Clients } from '../../src/reconcile/observe.js';
 import { INTENT } from '../model/explore.js';
-import { happenings, type State, votersOf } from '../model/fleet.js';
-import { act, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
+import { type State, transitions, votersOf } from '../model/fleet.js';
+import { applyStep, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
 /** In the model's notation: n1 to n3 are servers, n4 and n5 are agents. */
 const ROLES = ['SS', 'SS', 'SS', 'AA', 'AA'];
@@ -25,7 +25,9 @@ export class SimulatedFleet {
   /** The etcd voters and the running agents, on one line. */
   describe(): string {
     const voters = votersOf(this.#state, 0).map(({ host }) => host);
-    const agents = Object.entries(this.#state.boxes).flatMap(([name, { agent }]) => (agent === 'runs' ? [name] : []));
+    const agents = Object.entries(this.#state.machines).flatMap(([name, { agent }]) =>
+      agent === 'runs' ? [name] : [],
+    );
     return `etcd voters: ${voters.join(', ')}; agents: ${agents.join(', ')}`;
   }
 
@@ -71,8 +73,8 @@ export class SimulatedFleet {
   }
 
   #execute(step: Step): StepResult {
-    let outcome = act(this.#state, step);
-    while (outcome === 'waits' && this.#advance()) outcome = act(this.#state, step);
+    let outcome = applyStep(this.#state, step);
+    while (outcome === 'waits' && this.#advance()) outcome = applyStep(this.#state, step);
     if (outcome === 'waits') return failed('The simulated cluster never reached the expected state.');
     if ('failed' in outcome) return failed(outcome.failed);
     this.#state = outcome;
@@ -81,7 +83,7 @@ export class SimulatedFleet {
 
   /** Lets k3s take its next background action, such as promoting a learner. Returns false if there is none. */
   #advance(): boolean {
-    const [next] = happenings(this.#state);
+    const [next] = transitions(this.#state);
     if (next !== undefined) this.#state = next[1];
     return next !== undefined;
   }

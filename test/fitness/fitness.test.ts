@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { assessFitness, exchangeOf, type Fitness } from '../../src/fitness/fitness.js';
+import { assessFitness, type Fitness, suggestSwap } from '../../src/fitness/fitness.js';
 import { readPublished } from '../../src/fitness/published.js';
 
 const DISK = 'etcd_disk_wal_fsync_duration_seconds';
@@ -96,7 +96,7 @@ test.each([
   ['an agent of unknown fitness is not suggested', { n6: { eligible: true } }, 'n2', undefined],
 ])('%s', (_, marks: Readonly<Record<string, object>>, leaves, joins) => {
   const hosts = ALL.map(({ host: name }) => host(name, marks[name]));
-  const exchange = exchangeOf({ hosts } as never, ALL);
+  const exchange = suggestSwap({ hosts } as never, ALL);
   expect([exchange?.leaves.host, exchange?.joins?.host]).toEqual([leaves, joins]);
 });
 

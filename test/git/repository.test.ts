@@ -76,7 +76,7 @@ function open(repository: string | null = null, environment: Record<string, stri
     },
     makeFolder: () => mkdtempSync(join(folder, 'fetched-')),
     mask: (secret) => masked.push(secret),
-    logger: { ...all, fold() {} },
+    logger: { ...all, group() {} },
   });
   opened.push(result);
   return result;

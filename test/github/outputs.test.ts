@@ -106,9 +106,9 @@ describe('annotations without a check run', () => {
 describe('a logger', () => {
   test('writes plain lines with a location in a terminal', async () => {
     terminalLogger.debug('unseen');
-    terminalLogger.fold('node1');
+    terminalLogger.group('node1');
     terminalLogger.info('one');
-    terminalLogger.fold(null);
+    terminalLogger.group(null);
     terminalLogger.error('bad', { file: 'inventory.yml', line: 3, title: 'bad-syntax' });
     terminalLogger.warning('odd', { file: 'inventory.yml', line: null });
     terminalLogger.notice('so');
@@ -124,7 +124,7 @@ describe('a logger', () => {
   });
 
   test('ends a log group before starting the next on GitHub', () => {
-    for (const name of ['a\n::error::b', 'c', null, null]) runnerLogger.fold(name);
+    for (const name of ['a\n::error::b', 'c', null, null]) runnerLogger.group(name);
     const lines = out.join('').trimEnd().split(/\r?\n/);
     expect(lines).toEqual(['::group::a ::error::b', '::endgroup::', '::group::c', '::endgroup::']);
   });
@@ -136,7 +136,7 @@ describe('a logger', () => {
       runnerLogger.info(text);
       terminalLogger.info(text);
       for (const level of ['notice', 'warning', 'error'] as const) terminalLogger[level](text, { ...at, file: text });
-      terminalLogger.fold(text);
+      terminalLogger.group(text);
       for (const written of [out, err]) {
         expect(commandsIn(written.join(''))).toEqual([]);
         expect(hiddenIn(written.join(''))).toEqual([]);
@@ -145,8 +145,8 @@ describe('a logger', () => {
       out.length = 0;
       runnerLogger.debug(text);
       for (const level of ['notice', 'warning', 'error'] as const) runnerLogger[level](text, at);
-      runnerLogger.fold(text);
-      runnerLogger.fold(null);
+      runnerLogger.group(text);
+      runnerLogger.group(null);
       const commands = out
         .join('')
         .trimEnd()

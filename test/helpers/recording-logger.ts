@@ -20,5 +20,5 @@ export class RecordingLogger implements Logger {
   error(message: string): void {
     this.lines.push(`error: ${message}`);
   }
-  fold(): void {}
+  group(): void {}
 }

@@ -76,7 +76,9 @@ for (const [name, make] of Object.entries(COMMITS)) {
   const { fleet } = await readFleet({ commit: 'c', entries, read }, given, null);
   const { user, system } = process.cpuUsage(before);
   const [cluster] = fleet.clusters;
-  const message = [...cluster.problems, ...cluster.hosts.map((host) => host.obstacle)].find((found) => found)?.message;
+  const message = [...cluster.problems, ...cluster.hosts.map((host) => host.connectionProblem)].find(
+    (found) => found,
+  )?.message;
   const megabytes = process.resourceUsage().maxRSS / 1024;
   console.log(JSON.stringify({ name, seconds: (user + system) / 1e6, megabytes, message: message ?? null, inventory }));
 }

@@ -6,8 +6,8 @@ import { failed, OK } from '../../src/plan/step-result.js';
 import { type ApplyOptions, applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { INTENT } from './explore.js';
-import { happenings, type State } from './fleet.js';
-import { act, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
+import { type State, transitions } from './fleet.js';
+import { applyStep, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 
 interface Scenario {
   readonly start?: State;
@@ -35,7 +35,7 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
     if (step.action === 'snapshot') await new Promise((resolve) => setImmediate(resolve));
     if (step.action === failing) return failed('injected failure');
     for (let tries = 0; tries < 20; tries++) {
-      const outcome = act(state, step);
+      const outcome = applyStep(state, step);
       if (outcome !== 'waits') {
         if ('failed' in outcome) return failed(outcome.failed);
         trace.push({ step, before: state, after: outcome });
@@ -43,7 +43,7 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
         log.push(`${step.action} ${step.host}`);
         return OK;
       }
-      state = happenings(state)[0]?.[1] ?? state;
+      state = transitions(state)[0]?.[1] ?? state;
     }
     return failed('timed out');
   };

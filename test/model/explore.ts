@@ -5,8 +5,8 @@ import type { Refusal } from '../../src/plan/refusal.js';
 import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
 import type { Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
-import { faults, happenings, hasQuorum, isHealthy, machineOf, type State, votersOf } from './fleet.js';
-import { act, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
+import { faults, hasQuorum, isHealthy, machineOf, type State, transitions, votersOf } from './fleet.js';
+import { applyStep, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 
 export interface Options {
   readonly change: Change;
@@ -88,7 +88,7 @@ export function explore({
       if (wrong !== null) return violation(wrong, trace);
       const enqueue = (label: string, to: RunState, into = level): void => add(into, { run: to, from: trace, label });
       const steps = run.steps.length > 0 ? run.steps : decide(run).steps;
-      for (const [label, state] of happenings(run.state)) {
+      for (const [label, state] of transitions(run.state)) {
         const to = { ...run, state };
         const harm = checkTransition(change, run.state, label);
         if (harm !== null) return violation(harm, { run: to, from: trace, label });
@@ -98,9 +98,9 @@ export function explore({
       if (left > 0 && steps !== run.steps) enqueue('the run plans', { ...run, steps });
       const [step, ...others] = steps;
       if (step !== undefined) {
-        const outcome = act(run.state, step);
+        const outcome = applyStep(run.state, step);
         if (typeof outcome === 'object' && !('failed' in outcome)) {
-          const harm = harmOf(run.state, outcome, step);
+          const harm = violationOf(run.state, outcome, step);
           const to = {
             state: outcome,
             steps: others,
@@ -170,7 +170,7 @@ function checkTransition(change: Change, before: State, label: string): string |
 }
 
 /** The invariant that a step violated; null if there is none. */
-export function harmOf(before: State, after: State, step: Step): string | null {
+export function violationOf(before: State, after: State, step: Step): string | null {
   const { server, agent, data } = machineOf(before, step.host);
   const isAnnounced = step.action === 'restart-service' || votersOf(before, 0).length < 3;
   if (hasQuorum(before, 0) && !hasQuorum(after, 0) && !isAnnounced) return 'quorum is lost';
@@ -206,7 +206,7 @@ function runToEnd(
         return left === null ? null : { description: left, trace };
       }
       const failed = steps.some((step) => {
-        const outcome = act(state, step);
+        const outcome = applyStep(state, step);
         trace.push(`${step.action} ${step.host}`);
         if (outcome === 'waits' || 'failed' in outcome) return true;
         state = runTransitions(outcome, trace);
@@ -223,13 +223,13 @@ function runToEnd(
 function isIntact(state: State): boolean {
   const members = state.clusters[0] ?? [];
   const hasData = members.every(({ host, id }) => machineOf(state, host).data?.member === id);
-  return hasData && Object.values(state.boxes).every(({ at }) => at === 'up');
+  return hasData && Object.values(state.machines).every(({ at }) => at === 'up');
 }
 
 /** Applies k3s's own transitions until none is left. */
 function runTransitions(start: State, trace: string[]): State {
   let state = start;
-  for (let next = happenings(state)[0]; next !== undefined; next = happenings(state)[0]) {
+  for (let next = transitions(state)[0]; next !== undefined; next = transitions(state)[0]) {
     trace.push(`(${next[0]})`);
     state = next[1];
   }

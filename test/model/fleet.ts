@@ -3,7 +3,7 @@ import type { RoleFile } from '../../src/plan/observation.js';
 
 // A model of how k3s and etcd behave in a small fleet. States are immutable, and each transition returns a new one.
 
-export interface Box {
+export interface Machine {
   /** `cut`: the machine is running but partitioned from the network. */
   readonly at: 'up' | 'cut' | 'dead';
   readonly server: ModelService;
@@ -34,11 +34,11 @@ export interface ModelNode {
   readonly cordoned: boolean;
   readonly removalRequested: boolean;
   readonly previouslyRemoved: boolean;
-  readonly traces: boolean;
+  readonly hasServerMetadata: boolean;
 }
 
 export interface State {
-  readonly boxes: Readonly<Record<string, Box>>;
+  readonly machines: Readonly<Record<string, Machine>>;
   /** The members of each cluster. The managed cluster has index 0. */
   readonly clusters: readonly (readonly ModelMember[])[];
   readonly nodes: Readonly<Record<string, ModelNode>>;
@@ -50,11 +50,11 @@ export const NEW_NODE: ModelNode = {
   cordoned: false,
   removalRequested: false,
   previouslyRemoved: false,
-  traces: false,
+  hasServerMetadata: false,
 };
 
-export function withBox(state: State, name: string, patch: Partial<Box>): State {
-  return { ...state, boxes: { ...state.boxes, [name]: { ...machineOf(state, name), ...patch } } };
+export function withMachine(state: State, name: string, patch: Partial<Machine>): State {
+  return { ...state, machines: { ...state.machines, [name]: { ...machineOf(state, name), ...patch } } };
 }
 
 export function withNode(state: State, name: string, patch: Partial<ModelNode> | null): State {
@@ -66,8 +66,8 @@ function withMembers(state: State, cluster: number, members: readonly ModelMembe
   return { ...state, clusters: state.clusters.with(cluster, members) };
 }
 
-export function machineOf(state: State, name: string): Box {
-  const machine = state.boxes[name];
+export function machineOf(state: State, name: string): Machine {
+  const machine = state.machines[name];
   if (machine === undefined) throw new Error(`no host ${name}`);
   return machine;
 }
@@ -103,43 +103,43 @@ export function start(state: State, name: string, role: Role): State {
   if (role === 'agent') {
     const runs = isAllowed || !machine.guarded;
     // A running agent registers its Node.
-    return withBox(runs ? withNode(state, name, {}) : state, name, { agent: runs ? 'runs' : 'held' });
+    return withMachine(runs ? withNode(state, name, {}) : state, name, { agent: runs ? 'runs' : 'held' });
   }
   const isLost = machine.data === null && machine.join === '' && machine.written !== null;
   if (
     machine.guarded &&
     (!isAllowed || machine.tombstone || isLost || (machine.data === null && machine.join !== '' && !machine.token))
   ) {
-    return withBox(state, name, { server: 'held' });
+    return withMachine(state, name, { server: 'held' });
   }
-  if (machine.tombstone) return start(withBox(state, name, { data: null, tombstone: false }), name, role);
-  const running = withBox(state, name, { server: 'runs' });
+  if (machine.tombstone) return start(withMachine(state, name, { data: null, tombstone: false }), name, role);
+  const running = withMachine(state, name, { server: 'runs' });
   if (machine.data !== null || (machine.join !== '' && machine.token)) return settle(running);
   // Without a datastore or a usable join URL, k3s bootstraps a new cluster.
   const cluster = state.clusters.length;
   const id = state.nextId;
-  const bootstrapped = withBox(running, name, { data: { cluster, member: id } });
+  const bootstrapped = withMachine(running, name, { data: { cluster, member: id } });
   return { ...bootstrapped, clusters: [...bootstrapped.clusters, [{ host: name, id, votes: true }]], nextId: id + 1 };
 }
 
 /** Removed members detect their removal immediately. */
 export function settle(state: State): State {
   let next = state;
-  for (const [name, machine] of Object.entries(state.boxes)) {
+  for (const [name, machine] of Object.entries(state.machines)) {
     if (machine.server !== 'runs' || machine.at !== 'up' || machine.data === null) continue;
     const { cluster, member } = machine.data;
     const isListed = next.clusters[cluster]?.some(({ id }) => id === member);
     // k3s writes a tombstone and exits, and the restart policy starts it again.
     if (!isListed && hasQuorum(next, cluster))
-      next = start(withBox(next, name, { tombstone: true, server: 'off' }), name, 'server');
+      next = start(withMachine(next, name, { tombstone: true, server: 'off' }), name, 'server');
   }
   return next;
 }
 
 /** The asynchronous transitions of k3s: a server joins, a learner is promoted or evicted, or a member is removed. */
-export function happenings(state: State): readonly (readonly [string, State])[] {
+export function transitions(state: State): readonly (readonly [string, State])[] {
   const found: [string, State][] = [];
-  for (const [name, machine] of Object.entries(state.boxes)) {
+  for (const [name, machine] of Object.entries(state.machines)) {
     if (machine.at !== 'up' || machine.server !== 'runs') continue;
     const target = machine.data === null && machine.join !== '' ? servedBy(state, machine.join) : null;
     const members = target === null ? [] : (state.clusters[target] ?? []);
@@ -150,10 +150,10 @@ export function happenings(state: State): readonly (readonly [string, State])[] 
     if (target !== null && !isBlocked) {
       const id = state.nextId;
       const joined = withMembers(state, target, [...members, { host: name, id, votes: false }]);
-      const node = target === 0 ? withNode(joined, name, { traces: true }) : joined;
+      const node = target === 0 ? withNode(joined, name, { hasServerMetadata: true }) : joined;
       found.push([
         `${name} joins`,
-        { ...withBox(node, name, { data: { cluster: target, member: id } }), nextId: id + 1 },
+        { ...withMachine(node, name, { data: { cluster: target, member: id } }), nextId: id + 1 },
       ]);
     }
   }
@@ -202,15 +202,15 @@ function processRemoval(state: State, name: string): State {
 /** The external faults that can occur in this state. */
 export function faults(state: State): readonly (readonly [string, State])[] {
   const found: [string, State][] = [];
-  for (const [name, machine] of Object.entries(state.boxes)) {
+  for (const [name, machine] of Object.entries(state.machines)) {
     if (machine.at === 'cut')
-      found.push([`${name} is back on the network`, settle(withBox(state, name, { at: 'up' }))]);
+      found.push([`${name} is back on the network`, settle(withMachine(state, name, { at: 'up' }))]);
     if (machine.at !== 'up') continue;
     found.push([`${name} reboots`, reboot(state, name)]);
-    found.push([`${name} is cut off`, withBox(state, name, { at: 'cut' })]);
-    found.push([`${name} dies`, withBox(state, name, { at: 'dead', server: 'off', agent: 'off' })]);
+    found.push([`${name} is cut off`, withMachine(state, name, { at: 'cut' })]);
+    found.push([`${name} dies`, withMachine(state, name, { at: 'dead', server: 'off', agent: 'off' })]);
     if (machine.data !== null) {
-      const empty = withBox(state, name, { data: null, tombstone: false });
+      const empty = withMachine(state, name, { data: null, tombstone: false });
       found.push([`${name} loses its disk and reboots`, reboot(empty, name)]);
     }
     for (const role of ['server', 'agent'] as const) {
@@ -224,7 +224,7 @@ export function faults(state: State): readonly (readonly [string, State])[] {
 /** Running and held services start again at boot. */
 function reboot(state: State, name: string): State {
   const { server, agent } = machineOf(state, name);
-  let next = withBox(state, name, {
+  let next = withMachine(state, name, {
     server: server === 'runs' ? 'off' : server,
     agent: agent === 'runs' ? 'off' : agent,
   });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { SafetyRules } from '../../src/plan/facts.js';
 import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
 import { explore } from './explore.js';
-import type { Box, State } from './fleet.js';
+import type { Machine, State } from './fleet.js';
 import { type Change, fleetOf } from './run.js';
 
 // The maximum number of faults in one trace: reboots, partitions, dead machines, lost disks, manual starts and killed
@@ -39,9 +39,13 @@ test('guards are activated on a server before it leaves', () => {
 
 describe('a rejoin', () => {
   const change = ['SS', 'SS', 'SS'];
-  const damaged = (host: string, patch: Partial<Box>, more: Partial<State> = {}): State => {
+  const damaged = (host: string, patch: Partial<Machine>, more: Partial<State> = {}): State => {
     const fleet = fleetOf(change);
-    return { ...fleet, ...more, boxes: { ...fleet.boxes, [host]: { ...(fleet.boxes[host] as Box), ...patch } } };
+    return {
+      ...fleet,
+      ...more,
+      machines: { ...fleet.machines, [host]: { ...(fleet.machines[host] as Machine), ...patch } },
+    };
   };
 
   test.each(['n1', 'n2'])('of %s, which has lost its disk', (host) => {
@@ -73,10 +77,10 @@ describe('omitting a safety rule violates an invariant', () => {
 
   test('without the removal rules, a rejoin moves the datastore of a member', () => {
     const change = ['SS', 'SS', 'SS'];
-    const { boxes, clusters, ...fleet } = fleetOf(change);
-    const foreign = { ...(boxes.n2 as Box), data: { cluster: 1, member: 9 } };
+    const { machines, clusters, ...fleet } = fleetOf(change);
+    const foreign = { ...(machines.n2 as Machine), data: { cluster: 1, member: 9 } };
     const own = [{ host: 'n2', id: 9, votes: true }];
-    const start = { ...fleet, boxes: { ...boxes, n2: foreign }, clusters: [...clusters, own], nextId: 10 };
+    const start = { ...fleet, machines: { ...machines, n2: foreign }, clusters: [...clusters, own], nextId: 10 };
     const intent = { mode: 'rejoin', host: 'n2' } as const;
     const rules = { ...SAFETY_RULES, leave: [] };
     const { violation } = explore({ change, faults: 2, start, intent, rules });

@@ -20,7 +20,7 @@ import {
   settle,
   start,
   votersOf,
-  withBox,
+  withMachine,
   withNode,
 } from './fleet.js';
 
@@ -52,7 +52,7 @@ function hostOf(name: string, role: Role, servers: readonly string[]): Host {
     collectionController: false,
     hostsHeadscale: false,
     runtime: 'native',
-    obstacle: null,
+    connectionProblem: null,
     directory: '',
     composeProject: '',
     composeFiles: [],
@@ -104,7 +104,7 @@ export function desiredOf(change: Change): Desired {
 /** A healthy fleet to which the base commit has been applied. */
 export function fleetOf(change: Change, { guarded = true } = {}): State {
   const servers = change.flatMap((move, index) => (move[0] === 'S' ? [nameOf(index)] : []));
-  const boxes = change.map((move, index) => {
+  const machines = change.map((move, index) => {
     const [name, role] = [nameOf(index), roleOf(move[0])];
     const data = role === 'server' ? { cluster: 0, member: servers.indexOf(name) } : null;
     const join = servers.find((server) => server !== name) ?? '';
@@ -129,12 +129,12 @@ export function fleetOf(change: Change, { guarded = true } = {}): State {
       : [
           [
             nameOf(index),
-            { cordoned: false, removalRequested: false, previouslyRemoved: false, traces: move[0] === 'S' },
+            { cordoned: false, removalRequested: false, previouslyRemoved: false, hasServerMetadata: move[0] === 'S' },
           ] as const,
         ],
   );
   return {
-    boxes: Object.fromEntries(boxes),
+    machines: Object.fromEntries(machines),
     clusters: [servers.map((host, id) => ({ host, id, votes: true }))],
     nodes: Object.fromEntries(nodes),
     record: true,
@@ -150,7 +150,7 @@ export function clusterStateOf(
 ): ClusterState {
   const servers = new Map<string, ServerObservation>();
   const hosts = new Map<string, Observation['hosts'] extends ReadonlyMap<string, infer H> ? H : never>();
-  for (const [name, machine] of Object.entries(state.boxes)) {
+  for (const [name, machine] of Object.entries(state.machines)) {
     if (machine.at !== 'up') {
       hosts.set(name, { kind: 'unreachable', message: `${name} is unreachable.` });
       continue;
@@ -213,7 +213,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
         isVoter: null,
         removalRequested: node.removalRequested,
         previouslyRemoved: node.previouslyRemoved,
-        hasServerMetadata: node.traces,
+        hasServerMetadata: node.hasServerMetadata,
         version: null,
       },
     ] as const;
@@ -231,11 +231,11 @@ function serverOf(state: State, cluster: number): ServerObservation {
 /** The result of a step: a new state, `waits` if a k3s transition must happen first, or a failure. */
 export type Outcome = State | 'waits' | { readonly failed: string };
 
-export function act(state: State, step: Step): Outcome {
+export function applyStep(state: State, step: Step): Outcome {
   const name = step.host;
   const machine = machineOf(state, name);
   const node = state.nodes[name];
-  const api = Object.keys(state.boxes).some((each) => servedBy(state, each) === 0);
+  const api = Object.keys(state.machines).some((each) => servedBy(state, each) === 0);
   const listed = (state.clusters[0] ?? []).find(({ host }) => host === name);
   const onHost = (change: () => State): Outcome =>
     machine.at === 'up' ? change() : { failed: `${name} is unreachable` };
@@ -245,25 +245,27 @@ export function act(state: State, step: Step): Outcome {
     case 'remove-guards':
       return state;
     case 'write-role':
-      return onHost(() => withBox(state, name, { roleFile: step.role }));
+      return onHost(() => withMachine(state, name, { roleFile: step.role }));
     case 'write-join-url':
-      return onHost(() => withBox(state, name, { join: parseJoinUrl(step.url)?.host ?? '' }));
+      return onHost(() => withMachine(state, name, { join: parseJoinUrl(step.url)?.host ?? '' }));
     case 'write-identity':
-      return onHost(() => withBox(state, name, { written: Number(step.identity.replace('cluster ', '')) }));
+      return onHost(() => withMachine(state, name, { written: Number(step.identity.replace('cluster ', '')) }));
     case 'prepare-service':
       return onHost(() => {
         const prepared = { [step.role]: machine[step.role] === 'absent' ? 'off' : machine[step.role], guarded: true };
-        return withBox(state, name, { ...prepared, join: parseJoinUrl(step.joinUrl)?.host ?? '' });
+        return withMachine(state, name, { ...prepared, join: parseJoinUrl(step.joinUrl)?.host ?? '' });
       });
     case 'stop-service':
-      return onHost(() => withBox(state, name, { [step.role]: machine[step.role] === 'absent' ? 'absent' : 'off' }));
+      return onHost(() =>
+        withMachine(state, name, { [step.role]: machine[step.role] === 'absent' ? 'absent' : 'off' }),
+      );
     case 'start-service':
       return onHost(() => start(state, name, step.role));
     case 'restart-service':
-      return onHost(() => start(withBox(state, name, { [step.role]: 'off', guarded: true }), name, step.role));
+      return onHost(() => start(withMachine(state, name, { [step.role]: 'off', guarded: true }), name, step.role));
     case 'set-datastore-aside':
       if (machine.server === 'runs') return { failed: 'k3s is still running' };
-      return onHost(() => withBox(state, name, { data: null, tombstone: false }));
+      return onHost(() => withMachine(state, name, { data: null, tombstone: false }));
     case 'drain':
       return byApi(() => (node === undefined ? state : withNode(state, name, { cordoned: true })));
     case 'uncordon':
@@ -277,7 +279,7 @@ export function act(state: State, step: Step): Outcome {
         withNode(state, name, {
           removalRequested: false,
           previouslyRemoved: false,
-          ...(step.of === 'server' && { traces: false }),
+          ...(step.of === 'server' && { hasServerMetadata: false }),
         }),
       );
     case 'delete-node':

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type Observation, unknown } from '../../src/plan/observation.js';
 import type { Step } from '../../src/plan/step.js';
 import { applyToModel } from './apply.js';
-import { harmOf } from './explore.js';
+import { violationOf } from './explore.js';
 import type { State } from './fleet.js';
 
 const CHANGES = ['SS SS SS AA', 'SA SS SS AS AA', 'SS SS S- AS', 'SS AS AS AA', 'SS SA SA', 'SS SS SS A-', 'SA AS'];
@@ -44,8 +44,8 @@ function hide(observed: Observation, fact: string, names: readonly string[]): Ob
 const isWrite = ({ action }: Step) => !/^(snapshot|settle|await-|confirm-)/.test(action);
 const keyOf = (step: Step) =>
   JSON.stringify([step.action, step.host, 'role' in step && step.role, 'url' in step && step.url === '']);
-const outcomeOf = ({ boxes, nodes, clusters }: State) => ({
-  hosts: Object.entries(boxes)
+const outcomeOf = ({ machines, nodes, clusters }: State) => ({
+  hosts: Object.entries(machines)
     .filter(([name]) => name in nodes)
     .map(([name, { server, agent, roleFile, join }]) => [name, server, agent, roleFile, join, nodes[name]?.cordoned]),
   members: clusters.map((members) => members.map(({ host, votes }) => `${host} ${votes}`).sort()),
@@ -64,7 +64,7 @@ test.each(CHANGES)('%s: unknown state causes no write, and no unfinished change 
       });
       for (const { step, before, after } of trace.filter((each) => isWrite(each.step))) {
         expect(expectedWrites).toContain(keyOf(step));
-        expect(harmOf(before, after, step)).toBeNull();
+        expect(violationOf(before, after, step)).toBeNull();
         if (step.action === 'write-join-url' && step.url !== '') {
           expect(before.clusters[0]?.map(({ host }) => `https://${host}:6443`)).toContain(step.url);
         }

@@ -10,7 +10,7 @@ import { planSteps } from '../../src/plan/plan.js';
 import { REFUSAL_CODES, type RefusalCode } from '../../src/plan/refusal.js';
 import type { ClusterState, Intent } from '../../src/plan/state.js';
 import { INTENT } from '../model/explore.js';
-import { type Box, type State, withBox } from '../model/fleet.js';
+import { type Machine, type State, withMachine } from '../model/fleet.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
 // Every refusal code has a scenario that triggers it, with the hosts that it must name.
@@ -27,9 +27,9 @@ interface Case {
 }
 
 const machine =
-  (name: string, patch: Partial<Box>) =>
+  (name: string, patch: Partial<Machine>) =>
   (state: State): State =>
-    withBox(state, name, patch);
+    withMachine(state, name, patch);
 const dead = (name: string) => machine(name, { at: 'dead' });
 
 const host =
@@ -87,7 +87,7 @@ const datastore =
 
 const withForeignCluster = (state: State): State => {
   const clusters = [...state.clusters, [{ host: 'n3', id: 9, votes: true }]];
-  return withBox({ ...state, clusters }, 'n3', { data: { cluster: 1, member: 9 } });
+  return withMachine({ ...state, clusters }, 'n3', { data: { cluster: 1, member: 9 } });
 };
 
 const CASES: readonly Case[] = [

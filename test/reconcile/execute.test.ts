@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { applyToModel } from '../model/apply.js';
-import { type State, withBox } from '../model/fleet.js';
+import { type State, withMachine } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
 
 test('the lock is acquired before any step, even if the run had to wait first', async () => {
   const change = ['SS', 'SS', 'SS', '-S', '-S'];
   const healthy = fleetOf(change);
-  const onWait = (state: State): State => withBox(state, 'n3', { at: 'up' });
-  for (const start of [healthy, withBox(healthy, 'n3', { at: 'cut' })]) {
+  const onWait = (state: State): State => withMachine(state, 'n3', { at: 'up' });
+  for (const start of [healthy, withMachine(healthy, 'n3', { at: 'cut' })]) {
     const { log, failures } = await applyToModel(change, { start, onWait });
     expect(failures).toEqual([]);
     expect(log[0]).toBe('lock');
@@ -54,12 +54,12 @@ test.each([
   ['SA SA SS', ['n3', 'n3', '']],
 ])('%s: the last server loses its join URL, and the agents keep one', async (change, joins) => {
   const { state } = await applyToModel(change.split(' '));
-  expect(Object.values(state.boxes).map(({ join }) => join)).toEqual(joins);
+  expect(Object.values(state.machines).map(({ join }) => join)).toEqual(joins);
 });
 
 test('a rejoin does not record a commit whose other changes are still pending', async () => {
   const change = ['SS', 'SS', 'SS', 'A-'];
-  const start = withBox(fleetOf(change), 'n2', { data: null, server: 'held' });
+  const start = withMachine(fleetOf(change), 'n2', { data: null, server: 'held' });
   const { log } = await applyToModel(change, { start, intent: { mode: 'rejoin', host: 'n2' } });
   expect(log).toContain('await-voter n2');
   expect(log).not.toContain('record');

@@ -31,7 +31,7 @@ export function hostOf(name: string, role: Role = 'agent', overrides: Partial<Ho
     dataDir: '/var/lib/rancher/k3s',
     joinUrlFile: joinUrl,
     place: { file: 'inventory.yml', line: 9 },
-    obstacle: null,
+    connectionProblem: null,
     sources: new Map(),
     ...overrides,
   };
@@ -108,7 +108,7 @@ export function reportOf(plan: Plan, overrides: Partial<RunReport> = {}): RunRep
   return {
     plan,
     dryRun: false,
-    isOver: true,
+    isFinished: true,
     waitsFor: null,
     failures: [],
     cancelled: false,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withLost } from '../../src/fleet/diff/continuity.js';
+import { withContinuityProblems } from '../../src/fleet/diff/continuity.js';
 import { readFleet } from '../../src/fleet/read-fleet.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { planInputs } from '../../src/plan/plan-inputs.js';
@@ -139,7 +139,7 @@ async function summarize([, edit, start = (text) => text]: Edit, intent: Partial
   );
   if (base === undefined || head === undefined) throw new Error('nothing was read');
   const inputs = planInputs(
-    withLost(head, base, () => true),
+    withContinuityProblems(head, base, () => true),
     { commit: base.commit, fleet: base, unreadable: null },
     { preview: true },
   );
@@ -155,7 +155,7 @@ async function summarize([, edit, start = (text) => text]: Edit, intent: Partial
   const report: RunReport = {
     plan,
     dryRun: false,
-    isOver: true,
+    isFinished: true,
     waitsFor: null,
     failures: [],
     cancelled: false,

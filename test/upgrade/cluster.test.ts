@@ -19,7 +19,7 @@ describe.each([1, 2] as const)('cluster objects of format %i', (format) => {
   test('the ConfigMap gives the last applied commit and is rewritten in the current format', async () => {
     world.put('configmaps', configMap);
     expect((await world.api().observe(N1)).record).toMatchObject({ value: { commit: COMMIT } });
-    expect(await world.api({ run: 'next' }).record([N1], true)).toBeNull();
+    expect(await world.api({ run: 'next' }).record([N1], true)).toEqual({ ok: true });
     const { data } = world.get('configmaps', 'fleet-role', 'kube-system');
     expect(data).toEqual({ commit: 'a'.repeat(40), repository: 'o/fleet', run: 'next' });
   });

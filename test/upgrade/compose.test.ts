@@ -5,7 +5,7 @@ import { asset } from '../../src/assets.js';
 import { editsForJoinUrl, editsForRole } from '../../src/hosts/compose/env.js';
 import { removeManagedFiles } from '../../src/hosts/compose/files.js';
 import { inspectScript, parseProject } from '../../src/hosts/compose/project.js';
-import { FORMAT_1_SURVEY, readFormat1, upgradeScript } from '../../src/hosts/upgrade/compose.js';
+import { INSPECT_FORMAT_1, readFormat1, upgradeScript } from '../../src/hosts/upgrade/compose.js';
 import { tryCommand } from '../helpers/command.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -31,7 +31,7 @@ async function createProject(format: Format, replacesEntrypoint = false) {
   files.push({ name: '.env', text: `K3S_TOKEN=secret\n${composeListing(format)}`, mode: 0o600 });
   for (const { name, text, mode } of files) await writeFile(path(name), text, { mode });
   const run = (input: string) => tryCommand('sh', ['-c', input], { cwd: directory });
-  const survey = async () => readFormat1((await run(FORMAT_1_SURVEY)).stdout.split('\n'));
+  const survey = async () => readFormat1((await run(INSPECT_FORMAT_1)).stdout.split('\n'));
   const script = async (role = 'server') =>
     upgradeScript({
       format1: await survey(),

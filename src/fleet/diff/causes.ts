@@ -7,7 +7,7 @@ import { ENDPOINT_VARIABLES, HOST_ROLE_VARIABLES, PREFIX } from '../variables.js
 import type { Cause } from './change.js';
 
 /** Maps a host's name in the head commit to the same host in the base commit. */
-export type Pairs = ReadonlyMap<string, Host>;
+export type HostPairs = ReadonlyMap<string, Host>;
 
 /** One edit between base and head, with the roles that would be assigned without it. */
 interface Edit {
@@ -39,11 +39,11 @@ const RULE_SETTINGS = { max_servers: 'maxServers', datastore: 'datastore' } as c
 export class CauseFinder {
   readonly #base: Cluster;
   readonly #head: Cluster;
-  readonly #pairs: Pairs;
+  readonly #pairs: HostPairs;
   #edits: readonly Edit[] | undefined;
   #appended: Roles<Host> | undefined;
 
-  constructor(base: Cluster, head: Cluster, pairs: Pairs) {
+  constructor(base: Cluster, head: Cluster, pairs: HostPairs) {
     this.#base = base;
     this.#head = head;
     this.#pairs = pairs;
@@ -59,7 +59,7 @@ export class CauseFinder {
 
   /** The edit to the host's own role variables, if any. */
   ownRoleEdit(before: Host, after: Host): Cause | null {
-    return ownEdit(before, after, ROLE_VARIABLES);
+    return findVariableEdit(before, after, ROLE_VARIABLES);
   }
 
   ofRole(before: Host, after: Host): Cause {
@@ -71,13 +71,13 @@ export class CauseFinder {
   }
 
   ofJoinUrl(before: Host, after: Host): Cause {
-    const own = ownEdit(before, after, ['server_url']);
+    const own = findVariableEdit(before, after, ['server_url']);
     if (own !== null) return own;
     // The endpoint is often a template for the bootstrap host's address. In that case the bootstrap host is the cause.
     const usesBootstrapUrl = (cluster: Cluster, url: string | null): boolean =>
       url === null || url === bootstrapUrl(cluster);
     const follows = usesBootstrapUrl(this.#base, before.joinUrl) && usesBootstrapUrl(this.#head, after.joinUrl);
-    return (follows ? null : ownEdit(before, after, ENDPOINT_VARIABLES)) ?? this.ofBootstrap(after);
+    return (follows ? null : findVariableEdit(before, after, ENDPOINT_VARIABLES)) ?? this.ofBootstrap(after);
   }
 
   /** Why the default join URL changed: a new bootstrap host, or a new address or port. */
@@ -87,13 +87,13 @@ export class CauseFinder {
     const before = now && this.#pairs.get(now.name);
     if (now !== undefined && before !== undefined && before === previous) {
       return (
-        ownEdit(previous, now, [...ADDRESS_VARIABLES, 'api_port']) ??
+        findVariableEdit(previous, now, [...ADDRESS_VARIABLES, 'api_port']) ??
         causeAtHost(affected, `the address of ${now.name} changed`)
       );
     }
     const after = this.#head.hosts.find((host) => this.#pairs.get(host.name) === previous);
     return (
-      (now && before && ownEdit(before, now, BOOTSTRAP_VARIABLES)) ??
+      (now && before && findVariableEdit(before, now, BOOTSTRAP_VARIABLES)) ??
       this.#find(({ bootstrap }) => bootstrap?.name === (after ?? previous)?.name) ??
       causeAtHost(now ?? affected, `${now?.name ?? 'no host'} now bootstraps the cluster`)
     );
@@ -114,7 +114,7 @@ export class CauseFinder {
     const edits: { cause: Cause; without: () => Roles<Host> }[] = [];
     for (const [short, key] of Object.entries(RULE_SETTINGS)) {
       const [before, after] = [this.#base.hosts[0], hosts[0]];
-      const cause = before && after && ownEdit(before, after, [short]);
+      const cause = before && after && findVariableEdit(before, after, [short]);
       if (!cause || settings === null || this.#base.settings === null) continue;
       const former = { ...settings, [key]: this.#base.settings[key] };
       edits.push({ cause, without: () => this.#rolesOf(hosts, former) });
@@ -122,7 +122,9 @@ export class CauseFinder {
     for (const [index, host] of hosts.entries()) {
       const before = this.#pairs.get(host.name);
       const cause =
-        before === undefined ? causeAtHost(host, `${host.name} was added`) : ownEdit(before, host, BOOTSTRAP_VARIABLES);
+        before === undefined
+          ? causeAtHost(host, `${host.name} was added`)
+          : findVariableEdit(before, host, BOOTSTRAP_VARIABLES);
       const others = before === undefined ? [] : [{ ...before, name: host.name }];
       if (cause !== null) edits.push({ cause, without: () => this.#rolesOf(hosts.toSpliced(index, 1, ...others)) });
     }
@@ -154,7 +156,7 @@ export class CauseFinder {
 }
 
 /** The edit to the first of these variables that differs between base and head for this host, or null. */
-export function ownEdit(before: Host, after: Host, shortNames: readonly string[]): Cause | null {
+export function findVariableEdit(before: Host, after: Host, shortNames: readonly string[]): Cause | null {
   for (const name of shortNames.flatMap((short) => namesOf(short, before, after))) {
     const from = before.sources.get(name);
     const to = after.sources.get(name);

@@ -3,7 +3,7 @@ import { type Cluster, type Host, withArticle } from '../fleet.js';
 import { parseJoinUrl, sameJoinUrl } from '../join-url.js';
 import { machineOf } from '../topology/connection.js';
 import { CONNECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
-import { bootstrapUrl, CauseFinder, causeAtHost, ownEdit, type Pairs, roleReason } from './causes.js';
+import { bootstrapUrl, CauseFinder, causeAtHost, findVariableEdit, type HostPairs, roleReason } from './causes.js';
 import type { Cause, Change, ChangeKind } from './change.js';
 
 /** The differences in one cluster between two commits. */
@@ -14,7 +14,7 @@ export interface Comparison {
   /** Removed hosts. If another machine now has a removed host's name, the address is appended to that name. */
   readonly leaving: readonly Host[];
   /** Added hosts have no entry. */
-  readonly pairs: Pairs;
+  readonly pairs: HostPairs;
 }
 
 /**
@@ -69,7 +69,7 @@ const IDENTITY_KEYS: readonly ((host: Host) => string | null)[] = [
   ({ nodeName }) => nodeName,
 ];
 
-function pairHosts(base: Cluster, head: Cluster): Pairs {
+function pairHosts(base: Cluster, head: Cluster): HostPairs {
   const pairs = new Map<string, Host>();
   const kept = new Set<Host>();
   for (const keyOf of IDENTITY_KEYS) {
@@ -85,7 +85,7 @@ function pairHosts(base: Cluster, head: Cluster): Pairs {
   return pairs;
 }
 
-function removedHosts(base: Cluster, pairs: Pairs): readonly Host[] {
+function removedHosts(base: Cluster, pairs: HostPairs): readonly Host[] {
   if (pairs.size === base.hosts.length) return [];
   const kept = new Set(pairs.values());
   return base.hosts.filter((host) => !kept.has(host));
@@ -120,7 +120,8 @@ function additionReason(host: Host, { name }: Cluster): string {
 }
 
 function controllerOff(before: Host, host: Host): Change {
-  const cause = ownEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is disabled');
+  const cause =
+    findVariableEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is disabled');
   return change(before, host, 'controller-off', cause);
 }
 
@@ -141,14 +142,15 @@ function hostChanges(base: Cluster, head: Cluster, before: Host, host: Host, fin
     const what = keeps
       ? `${before.name} is renamed to ${host.name} in the inventory`
       : `node ${before.nodeName} is renamed to ${host.nodeName}`;
-    const cause = ownEdit(before, host, ['node_name']);
+    const cause = findVariableEdit(before, host, ['node_name']);
     changes.push(
       change(before, host, 'renamed', cause === null ? causeAtHost(host, what) : { ...cause, reason: what }),
     );
   }
   const turnedOn = base.controller === false && head.controller === true;
   if (turnedOn) {
-    const cause = ownEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is enabled');
+    const cause =
+      findVariableEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is enabled');
     changes.push(change(before, host, 'controller-on', cause));
   }
   if (before.role !== host.role) {
@@ -207,7 +209,8 @@ function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
 function connectionEdit(before: Host, host: Host): Cause | null {
   if (hasSameAccess(before, host)) return null;
   return (
-    ownEdit(before, host, ACCESS_VARIABLES) ?? causeAtHost(host, `the connection settings of ${host.name} changed`)
+    findVariableEdit(before, host, ACCESS_VARIABLES) ??
+    causeAtHost(host, `the connection settings of ${host.name} changed`)
   );
 }
 
@@ -217,7 +220,7 @@ export function declaredTolerance(cluster: Cluster): number {
 }
 
 /** Warnings about valid edits with side effects. For example, reordering hosts can change their roles. */
-function editWarnings(base: Cluster, head: Cluster, pairs: Pairs, finder: CauseFinder): readonly Warning[] {
+function editWarnings(base: Cluster, head: Cluster, pairs: HostPairs, finder: CauseFinder): readonly Warning[] {
   return [
     ...bootstrapWarning(base, head, pairs, finder),
     ...head.hosts.flatMap((host) => roleWarning(head, pairs.get(host.name), host, finder)),
@@ -234,7 +237,7 @@ function locationOf(cause: Cause, about: Host): SourceLocation {
 }
 
 /** Warns when the bootstrap host changes and other nodes join through it. */
-function bootstrapWarning(base: Cluster, head: Cluster, pairs: Pairs, finder: CauseFinder): readonly Warning[] {
+function bootstrapWarning(base: Cluster, head: Cluster, pairs: HostPairs, finder: CauseFinder): readonly Warning[] {
   const now = head.hosts.find((host) => host.name === head.bootstrap);
   const previous = base.hosts.find((host) => host.name === base.bootstrap);
   if (now === undefined || previous === undefined || pairs.get(now.name) === previous) return [];
@@ -269,7 +272,7 @@ function roleWarning(head: Cluster, before: Host | undefined, host: Host, finder
   return [{ code: 'role-moved', message, ...locationOf(cause, host), hosts: [host.name] }];
 }
 
-function toleranceWarning(base: Cluster, head: Cluster, pairs: Pairs, finder: CauseFinder): readonly Warning[] {
+function toleranceWarning(base: Cluster, head: Cluster, pairs: HostPairs, finder: CauseFinder): readonly Warning[] {
   const [previous, now] = [declaredTolerance(base), declaredTolerance(head)];
   if (base.datastore !== 'etcd' || now >= previous || head.servers.length === 0) return [];
   const demoted = head.hosts.find((host) => pairs.get(host.name)?.role === 'server' && host.role === 'agent');
@@ -283,10 +286,10 @@ function toleranceWarning(base: Cluster, head: Cluster, pairs: Pairs, finder: Ca
 }
 
 /** etcd records each member's peer address, and k3s does not start if that address changes. */
-function addressWarning(head: Cluster, pairs: Pairs, host: Host): readonly Warning[] {
+function addressWarning(head: Cluster, pairs: HostPairs, host: Host): readonly Warning[] {
   const before = pairs.get(host.name);
   if (before === undefined || !hasNewServerAddress(before, host) || head.servers.length < 2) return [];
-  const { file, line } = ownEdit(before, host, CONNECTION_VARIABLES) ?? host.place;
+  const { file, line } = findVariableEdit(before, host, CONNECTION_VARIABLES) ?? host.place;
   const keeps = (other: Host): boolean => {
     const previous = pairs.get(other.name);
     return other.role === 'server' && previous?.role === 'server' && !hasNewServerAddress(previous, other);
@@ -315,7 +318,7 @@ function portWarning(base: Cluster, head: Cluster): readonly Warning[] {
 }
 
 /** Warns when the shared endpoint is the address of an agent or a removed host. */
-function endpointWarning(base: Cluster, head: Cluster, pairs: Pairs): readonly Warning[] {
+function endpointWarning(base: Cluster, head: Cluster, pairs: HostPairs): readonly Warning[] {
   const urls = new Set(head.hosts.flatMap(({ joinUrl, serverUrl }) => (serverUrl === null ? (joinUrl ?? []) : [])));
   return [...urls].flatMap((url): readonly Warning[] => {
     const address = parseJoinUrl(url)?.host;

@@ -7,7 +7,7 @@ import { machineOf } from '../topology/connection.js';
 // therefore select different hosts. These checks keep such accidents from being applied.
 
 /** The matching cluster in the base, by name or else by shared hosts; null for a new cluster. */
-export function earlierCluster(cluster: Cluster, head: Fleet, base: Fleet | null): Cluster | null {
+export function findBaseCluster(cluster: Cluster, head: Fleet, base: Fleet | null): Cluster | null {
   const all = base?.clusters ?? [];
   const named = all.find(({ name }) => name === cluster.name);
   if (named !== undefined) return named;
@@ -25,10 +25,10 @@ function shareHost(one: Cluster, other: Cluster): boolean {
  * Adds a problem for each managed cluster that disappeared, or whose hosts would be removed or change role because
  * different groups were discovered. `isListed` tests whether a host is still in the head's inventory.
  */
-export function withLost(head: Fleet, base: Fleet | null, isListed: (host: string) => boolean): Fleet {
+export function withContinuityProblems(head: Fleet, base: Fleet | null, isListed: (host: string) => boolean): Fleet {
   const managed = base?.clusters.filter(({ controller }) => controller === true) ?? [];
   const clusters = head.clusters.map((cluster) => {
-    const before = earlierCluster(cluster, head, base);
+    const before = findBaseCluster(cluster, head, base);
     const problem = before !== null && managed.includes(before) ? regroupingProblem(before, cluster, isListed) : null;
     return problem === null
       ? cluster
@@ -36,7 +36,7 @@ export function withLost(head: Fleet, base: Fleet | null, isListed: (host: strin
   });
   const stillExists = (gone: Cluster): boolean =>
     head.clusters.some(
-      (each) => !each.readable || (earlierCluster(each, head, base) === gone && shareHost(gone, each)),
+      (each) => !each.readable || (findBaseCluster(each, head, base) === gone && shareHost(gone, each)),
     );
   const vanished = managed.filter((cluster) => !stillExists(cluster)).map((gone) => missingCluster(head, gone));
   const others = clusters.filter(({ name }) => !vanished.some((gone) => gone.name === name));
@@ -71,7 +71,7 @@ function regroupingProblem(before: Cluster, now: Cluster, isListed: (host: strin
  * Adds a warning for each `group_vars` file whose group was removed or renamed. `paths` are the head's files. `had` and
  * `has` test whether a group exists in the base and in the head.
  */
-export function withUnread(head: Fleet, paths: readonly string[], had: IsGroup, has: IsGroup): Fleet {
+export function withOrphanedVarsWarnings(head: Fleet, paths: readonly string[], had: IsGroup, has: IsGroup): Fleet {
   const warnings = paths.flatMap((file): readonly Warning[] => {
     const group = /(?:^|\/)group_vars\/([^/]+?)(?:\.ya?ml|\.json)?(?:\/|$)/.exec(file)?.[1] ?? '';
     if (!had(group) || has(group)) return [];
@@ -88,9 +88,9 @@ type IsGroup = (name: string) => boolean;
  * Adds a problem for each cluster that used values from a file that is now encrypted and listed in `locked`. Without
  * the password, those values would appear to have been removed.
  */
-export function withLocked(head: Fleet, base: Fleet | null, locked: ReadonlySet<string>): Fleet {
+export function withVaultProblems(head: Fleet, base: Fleet | null, locked: ReadonlySet<string>): Fleet {
   const clusters = head.clusters.map((cluster) => {
-    const hosts = earlierCluster(cluster, head, base)?.hosts ?? [];
+    const hosts = findBaseCluster(cluster, head, base)?.hosts ?? [];
     const [value] = hosts.flatMap(({ sources }) =>
       [...sources].flatMap(([name, { file }]) => (file !== null && locked.has(file) ? [{ name, file }] : [])),
     );

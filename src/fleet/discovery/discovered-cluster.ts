@@ -20,21 +20,21 @@ export interface DiscoveredCluster {
   /** A one-line summary of how servers and agents were detected; empty if discovery failed. */
   readonly how: string;
   /** False if only generic group names matched. An inventory with stronger evidence is then preferred. */
-  readonly isSure: boolean;
+  readonly isCertain: boolean;
   readonly problems: readonly Problem[];
 }
 
 /** The name of a cluster whose role groups have no parent group. */
-export const NAMELESS = 'k3s_cluster';
+export const DEFAULT_CLUSTER_NAME = 'k3s_cluster';
 
-export const NOWHERE: SourceLocation = { file: null, line: null };
+export const NO_LOCATION: SourceLocation = { file: null, line: null };
 
 /** Where a group first appears. */
 export function locationOf({ groups }: Inventory, name: string): SourceLocation {
-  return groups.get(name)?.place ?? NOWHERE;
+  return groups.get(name)?.place ?? NO_LOCATION;
 }
 
 /** The result of a failed discovery. */
 export function notFound(name: string, code: ProblemCode, message: string, place: SourceLocation): DiscoveredCluster {
-  return { name, place, members: [], how: '', isSure: true, problems: [{ code, message, ...place, hosts: [] }] };
+  return { name, place, members: [], how: '', isCertain: true, problems: [{ code, message, ...place, hosts: [] }] };
 }

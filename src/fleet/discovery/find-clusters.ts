@@ -3,13 +3,19 @@ import type { SourceLocation } from '../../problem.js';
 import { usesDeprecatedController } from '../deprecated.js';
 import type { Role } from '../fleet.js';
 import { PREFIX } from '../variables.js';
-import { type DiscoveredCluster, locationOf, type Member, NAMELESS, notFound } from './discovered-cluster.js';
+import {
+  DEFAULT_CLUSTER_NAME,
+  type DiscoveredCluster,
+  locationOf,
+  type Member,
+  notFound,
+} from './discovered-cluster.js';
 import {
   agentGroupsOf,
-  isBeside,
+  isAuxiliaryGroup,
   isClusterName,
+  isK3sName,
   isWholeCluster,
-  namesK3s,
   roleGroups,
   roleName,
   serverGroupsOf,
@@ -96,8 +102,8 @@ function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly Disc
 function explicitScopes({ groups }: Inventory, inputs: GroupInputs): readonly (string | null)[] {
   const { clusterGroups, serverGroups, agentGroups } = inputs;
   if (clusterGroups.length > 0) return clusterGroups;
-  const containsAgents = (name: string): boolean => agentGroups.some((agent) => groups.above(agent).has(name));
-  const parents = serverGroups.map((name) => [...groups.above(name)].find(containsAgents) ?? null);
+  const containsAgents = (name: string): boolean => agentGroups.some((agent) => groups.ancestorsOf(agent).has(name));
+  const parents = serverGroups.map((name) => [...groups.ancestorsOf(name)].find(containsAgents) ?? null);
   const scopes = [...new Set(parents)];
   const hosts = scopes.flatMap((name) => (name === null ? [] : groups.namesOf(name)));
   return scopes.includes(null) || new Set(hosts).size < hosts.length ? [null] : scopes;
@@ -105,7 +111,7 @@ function explicitScopes({ groups }: Inventory, inputs: GroupInputs): readonly (s
 
 /** Narrows the group inputs to one cluster. */
 function within({ groups }: Inventory, inputs: GroupInputs, scope: string | null): GroupInputs {
-  const isWithin = (name: string): boolean => name === scope || groups.above(name).has(scope ?? '');
+  const isWithin = (name: string): boolean => name === scope || groups.ancestorsOf(name).has(scope ?? '');
   const [serverGroups, agentGroups] = [inputs.serverGroups.filter(isWithin), inputs.agentGroups.filter(isWithin)];
   return scope === null || serverGroups.length === 0 ? inputs : { ...inputs, serverGroups, agentGroups };
 }
@@ -155,7 +161,7 @@ function byHostOrder(inventory: Inventory, name: string): DiscoveredCluster {
     place,
     members: hosts.map(([host, at]) => ({ name: host, place: at, role: null, by: null })),
     how: `Roles follow the host order of group ${name}, as in the exadev.github_runner collection.`,
-    isSure: true,
+    isCertain: true,
     problems: [],
   };
 }
@@ -170,7 +176,7 @@ function scopesOf(inventory: Inventory): readonly (string | null)[] {
   const scopes = new Set<string | null>();
   for (const server of roleGroups(inventory, 'server', null)) {
     if (groups.hostsOf(server).size === 0) continue;
-    const above = [...groups.above(server)].filter((name) => roleName(name) === null);
+    const above = [...groups.ancestorsOf(server)].filter((name) => roleName(name) === null);
     // Prefer the nearest ancestor that has a cluster-like name or also contains agents.
     const isCluster = (name: string): boolean => isClusterName(name) || roleGroups(inventory, 'agent', name).length > 0;
     scopes.add(above.find(isCluster) ?? above[0] ?? null);
@@ -193,13 +199,13 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
   const agentGroups = inputs.agentGroups.length > 0 ? inputs.agentGroups : agentGroupsOf(inventory, scope, candidates);
   const chosen = isNamed ? candidates : serverGroupsOf(inventory, candidates, agentGroups, scope);
   const parent = scope ?? sharedParent(inventory, [...candidates, ...agentGroups]);
-  const name = parent ?? NAMELESS;
+  const name = parent ?? DEFAULT_CLUSTER_NAME;
   const place = locationOf(inventory, scope ?? candidates[0] ?? 'all');
   const [other] = isNamed ? [] : clustersWithout(inventory, candidates);
   if (other !== undefined) {
     const list = [...(groups.get(other)?.children.keys() ?? [])].join(', ') || other;
     const message = `Group ${other} looks like the cluster, but none of its hosts is in ${candidates.join(', ')}. Set the server-groups and agent-groups inputs. Available groups: ${list}.`;
-    return { ...notFound(other, 'unclear-roles', message, locationOf(inventory, other)), isSure: false };
+    return { ...notFound(other, 'unclear-roles', message, locationOf(inventory, other)), isCertain: false };
   }
   if (candidates.length === 0) return unclear(inventory, name, candidates, agentGroups, place);
   if (candidates.every((group) => groups.hostsOf(group).size === 0)) {
@@ -213,7 +219,7 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
   const agents = membersOf(inventory, whole === null ? agentGroups : [...agentGroups, whole], 'agent');
   if (whole !== null) {
     const auxiliary = new Set(
-      groups.named.filter(({ name }) => isBeside(name)).flatMap((each) => groups.namesOf(each.name)),
+      groups.named.filter(({ name }) => isAuxiliaryGroup(name)).flatMap((each) => groups.namesOf(each.name)),
     );
     for (const [host, { by }] of agents) {
       if (!groups.hostsOf(whole).has(host) || (by === `the group ${whole}` && auxiliary.has(host))) agents.delete(host);
@@ -227,7 +233,7 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
     if (isNamed && inputs.agentGroups.length > 0 && sizeOf(agent) < sizeOf(server)) servers.delete(host);
     else agents.delete(host);
   }
-  const isK3sSpecific = [parent ?? '', ...candidates].some(namesK3s) || hasK3sVariables(inventory, servers.keys());
+  const isK3sSpecific = [parent ?? '', ...candidates].some(isK3sName) || hasK3sVariables(inventory, servers.keys());
   // `servers` often means all machines. An agent group, even an empty one, shows that it means k3s servers.
   const hasAgentGroup = roleGroups(inventory, 'agent', scope).length > 0;
   const isGuess = !isNamed && !hasAgentGroup && !isK3sSpecific && !chosen?.some((group) => roleName(group)?.isClear);
@@ -239,7 +245,7 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
     place,
     members: [...servers.values(), ...agents.values()],
     how: `Servers: ${count(chosen, servers.size)}. Agents: ${agents.size === 0 ? 'none' : count(agentGroups.concat(rest), agents.size)}.`,
-    isSure: isNamed || agents.size > 0 || isK3sSpecific,
+    isCertain: isNamed || agents.size > 0 || isK3sSpecific,
     problems: [],
   };
 }
@@ -276,7 +282,7 @@ function membersOf(inventory: Inventory, groups: readonly string[], role: Role):
 
 /** The nearest common ancestor of these groups; null if that is `all`. */
 function sharedParent({ groups }: Inventory, names: readonly string[]): string | null {
-  const [first, ...others] = names.map((name) => groups.above(name));
+  const [first, ...others] = names.map((name) => groups.ancestorsOf(name));
   return [...(first ?? [])].find((name) => others.every((above) => above.has(name))) ?? null;
 }
 
@@ -292,9 +298,9 @@ function hasK3sVariables(inventory: Inventory, hosts: Iterable<string>): boolean
 function missingGroup(inventory: Inventory, name: string, input: string): DiscoveredCluster {
   const names = inventory.groups.named.map((group) => group.name);
   const message = `The ${input} input requires group ${name}, which is not in the inventory. Add the group or correct the input. Available groups: ${names.join(', ') || 'none'}. ${DISABLE_HINT}`;
-  const cluster = input === 'cluster-groups' ? name : NAMELESS;
+  const cluster = input === 'cluster-groups' ? name : DEFAULT_CLUSTER_NAME;
   // Another inventory may contain the group.
-  return { ...notFound(cluster, 'no-such-group', message, locationOf(inventory, 'all')), isSure: false };
+  return { ...notFound(cluster, 'no-such-group', message, locationOf(inventory, 'all')), isCertain: false };
 }
 
 /** Reports that the servers cannot be identified. Guessing could promote agents. */
@@ -317,5 +323,5 @@ function unclear(
       ? 'Set the server-groups input, or set k3s_control_node: true on each server.'
       : `${reason} the server-groups and agent-groups inputs.`;
   const message = `Cannot determine the servers of ${name}. ${details}`;
-  return { ...notFound(name, 'unclear-roles', message, place), isSure: false };
+  return { ...notFound(name, 'unclear-roles', message, place), isCertain: false };
 }

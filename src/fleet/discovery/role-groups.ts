@@ -47,13 +47,13 @@ export function roleName(group: string): RoleName | null {
   return { role, isClear, isFirst, qualifier: others.join(' ') };
 }
 
-export function namesK3s(group: string): boolean {
+export function isK3sName(group: string): boolean {
   return /k3s|k8s|kube/i.test(group);
 }
 
 /** Whether a group name mentions k3s or Kubernetes but no role. */
 export function isClusterName(group: string): boolean {
-  return namesK3s(group) && roleName(group) === null;
+  return isK3sName(group) && roleName(group) === null;
 }
 
 /** Whether a group name denotes an entire cluster: `k3s_cluster` or `prod_k3s`, but not `k3s_storage`. */
@@ -65,7 +65,7 @@ export function isWholeCluster(group: string): boolean {
 const AUXILIARY =
   /(?:^|[_-])(?:lb|load_?balancers?|ha_?proxy|proxy|nginx|nfs|nas|storage|databases?|db|postgres(?:ql)?|mysql|bastion|jump|dns)(?:[_-]|$)/i;
 
-export function isBeside(group: string): boolean {
+export function isAuxiliaryGroup(group: string): boolean {
   return AUXILIARY.test(group) && roleName(group) === null;
 }
 
@@ -75,8 +75,8 @@ export function roleGroups(inventory: Inventory, role: Role, scope: string | nul
   const found = groups.named
     .map(({ name }) => name)
     .filter((name) => roleName(name)?.role === role && name !== scope && !isAnsibleControlNode(inventory, name))
-    .filter((name) => ![name, ...groups.above(name)].some((each) => OTHER_SYSTEMS.test(each)))
-    .filter((name) => scope === null || groups.above(name).has(scope));
+    .filter((name) => ![name, ...groups.ancestorsOf(name)].some((each) => OTHER_SYSTEMS.test(each)))
+    .filter((name) => scope === null || groups.ancestorsOf(name).has(scope));
   return found.every((name) => roleName(name)?.isFirst) ? [] : found;
 }
 
@@ -99,8 +99,8 @@ export function agentGroupsOf(
 ): readonly string[] {
   const { groups } = inventory;
   const others = roleGroups(inventory, 'server', null).filter((name) => !servers.includes(name));
-  const parents = new Set(others.flatMap((name) => [...groups.above(name)]));
-  const isInOtherCluster = (name: string): boolean => [...groups.above(name)].some((above) => parents.has(above));
+  const parents = new Set(others.flatMap((name) => [...groups.ancestorsOf(name)]));
+  const isInOtherCluster = (name: string): boolean => [...groups.ancestorsOf(name)].some((above) => parents.has(above));
   const within = roleGroups(inventory, 'agent', scope);
   const found =
     within.length > 0
@@ -110,7 +110,7 @@ export function agentGroupsOf(
   const matching = found.filter((name) => kinds.includes(roleName(name)?.qualifier));
   const left = (matching.length > 0 ? matching : found).filter((name) => groups.namesOf(name).length > 0);
   const hasOwn = (name: string): boolean => (groups.get(name)?.hosts.size ?? 0) > 0;
-  return left.filter((name) => hasOwn(name) || !left.some((other) => groups.above(other).has(name)));
+  return left.filter((name) => hasOwn(name) || !left.some((other) => groups.ancestorsOf(other).has(name)));
 }
 
 /**
@@ -133,12 +133,14 @@ export function serverGroupsOf(
     const isMixed = alone.length > 0 && alone.length < hostsOf(name).length;
     return isMixed && roleName(name)?.isClear === true && !alone.every((host) => others.includes(host));
   };
-  if (candidates.some((name) => !agentGroups.some((agent) => groups.above(agent).has(name)) && overlapsAgents(name)))
+  if (
+    candidates.some((name) => !agentGroups.some((agent) => groups.ancestorsOf(agent).has(name)) && overlapsAgents(name))
+  )
     return null;
   const isWholeFleet = (name: string): boolean => {
     const hosts = hostsOf(name);
     const shared = hosts.filter((host) => agents.has(host)).length;
-    if (agentGroups.some((agent) => groups.above(agent).has(name))) return true;
+    if (agentGroups.some((agent) => groups.ancestorsOf(agent).has(name))) return true;
     // Servers may also be in a group of all nodes. If both groups have the same hosts, `servers` is ambiguous.
     return shared > 0 && (shared < hosts.length || (agents.size === shared && !roleName(name)?.isClear));
   };

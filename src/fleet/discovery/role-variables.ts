@@ -4,7 +4,14 @@ import { show } from '../../inventory/value.js';
 import type { Problem } from '../../problem.js';
 import type { Role } from '../fleet.js';
 import { VariableReader } from '../variable-reader.js';
-import { type DiscoveredCluster, locationOf, type Member, NAMELESS, NOWHERE, notFound } from './discovered-cluster.js';
+import {
+  DEFAULT_CLUSTER_NAME,
+  type DiscoveredCluster,
+  locationOf,
+  type Member,
+  NO_LOCATION,
+  notFound,
+} from './discovered-cluster.js';
 import { isClusterName, roleName } from './role-groups.js';
 
 // Discovers clusters whose roles are set by host variables.
@@ -16,7 +23,7 @@ export function separateClusters(inventory: Inventory): readonly (string | null)
   const parents = groups.named.filter(
     ({ name }) => isClusterName(name) && control.some((host) => groups.hostsOf(name).has(host)),
   );
-  const outer = parents.filter(({ name }) => !parents.some((other) => groups.above(name).has(other.name)));
+  const outer = parents.filter(({ name }) => !parents.some((other) => groups.ancestorsOf(name).has(other.name)));
   const held = outer.flatMap(({ name }) => groups.namesOf(name)).filter((host) => control.includes(host));
   const isDisjoint = held.length === control.length && new Set(held).size === held.length;
   return outer.length > 1 && isDisjoint ? outer.map(({ name }) => name) : [null];
@@ -35,7 +42,7 @@ function groupsWithBoth({ groups }: Inventory, control: readonly string[]): read
 }
 
 function isControlNode(inventory: Inventory, host: string): boolean {
-  return new VariableReader(inventory, host, NOWHERE).boolean('k3s_control_node', false);
+  return new VariableReader(inventory, host, NO_LOCATION).boolean('k3s_control_node', false);
 }
 
 /**
@@ -60,8 +67,8 @@ export function byControlNodes(
   if (disjoint.length > 1) {
     const message = `Groups ${disjoint.join(' and ')} each have hosts with k3s_control_node: true. If they are separate clusters, set the input "cluster-groups: ${disjoint.join(',')}". Otherwise give them a common parent group.`;
     return {
-      ...notFound(NAMELESS, 'unclear-roles', message, locationOf(inventory, disjoint[0] ?? 'all')),
-      isSure: false,
+      ...notFound(DEFAULT_CLUSTER_NAME, 'unclear-roles', message, locationOf(inventory, disjoint[0] ?? 'all')),
+      isCertain: false,
     };
   }
   // Without a common parent group, exclude unrelated machines such as storage and load balancers.
@@ -129,11 +136,11 @@ function clusterFromRoles(
   const agents = members.filter(({ role }) => role === 'agent');
   const hosts = parent === 'all' ? 'hosts' : `hosts in ${parent}`;
   return {
-    name: parent === 'all' ? NAMELESS : parent,
+    name: parent === 'all' ? DEFAULT_CLUSTER_NAME : parent,
     place: locationOf(inventory, parent),
     members: [...servers, ...agents],
     how: `Servers: ${hosts} with ${variable} (${servers.length}). Agents: ${others} (${agents.length}).`,
-    isSure: true,
+    isCertain: true,
     problems: [],
   };
 }

@@ -136,7 +136,7 @@ function evenServers(found: DiscoveredCluster, servers: readonly DeclaredHost[])
 
 /** Invalid connection settings are only warnings here, because an offline plan does not need them. */
 function unreachable(declared: readonly DeclaredHost[]): readonly Warning[] {
-  return mergeByLocation(declared.flatMap(({ obstacle }) => obstacle ?? [])).map((problem) => {
+  return mergeByLocation(declared.flatMap(({ connectionProblem }) => connectionProblem ?? [])).map((problem) => {
     const message = `An apply cannot reach ${problem.hosts.join(', ')}: ${problem.message}`;
     return { ...problem, code: 'cannot-connect', message };
   });

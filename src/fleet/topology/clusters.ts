@@ -3,7 +3,7 @@ import type { Problem } from '../../problem.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import { findClusters, type GroupInputs } from '../discovery/find-clusters.js';
 import type { Cluster, Fleet } from '../fleet.js';
-import { misspelt, PREFIX } from '../variables.js';
+import { intendedVariable, PREFIX } from '../variables.js';
 import { declareCluster } from './assign-roles.js';
 import { machineOf } from './connection.js';
 import { type DeclaredHost, declareHost } from './declared-host.js';
@@ -11,7 +11,7 @@ import { type DeclaredHost, declareHost } from './declared-host.js';
 /** An inventory's clusters, and whether it is certain that they are k3s clusters. */
 export interface Declared {
   readonly clusters: readonly Cluster[];
-  readonly isSure: boolean;
+  readonly isCertain: boolean;
 }
 
 /** Limits planning time, which reaches several seconds at this size. */
@@ -45,7 +45,7 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
       ...(shared.get(cluster.name) ?? []),
     ]);
   });
-  return { clusters, isSure: found.some(({ isSure }) => isSure) };
+  return { clusters, isCertain: found.some(({ isCertain }) => isCertain) };
 }
 
 /** A fleet of placeholder clusters that carry the problems of a missing or unreadable inventory. */
@@ -81,7 +81,7 @@ function misspeltVariables(inventory: Inventory, hosts: readonly DeclaredHost[])
   const problems = new Map<string, Problem>();
   for (const { name } of hosts) {
     for (const written of inventory.namesOf(name)) {
-      const intended = misspelt(written);
+      const intended = intendedVariable(written);
       const [variable] = intended === null ? [] : inventory.valuesOf(name, written);
       if (variable === undefined) continue;
       const { file, line } = variable;

@@ -1,6 +1,6 @@
 import { split } from 'shlex';
 import type { HostConnection, SshOption } from '../fleet.js';
-import { isImpossible } from '../join-url.js';
+import { isMalformedIp } from '../join-url.js';
 import type { VariableReader } from '../variable-reader.js';
 
 // Inventory values are untrusted. Reject characters that ssh or a shell could interpret. `%` is allowed after the first
@@ -40,7 +40,7 @@ export function readConnection(reader: VariableReader): HostConnection {
   const name = (...names: readonly string[]): string => reader.nameOf(...names);
   const address = reader.matching(
     name('ansible_ssh_host', 'ansible_host'),
-    (text) => HOST.test(withoutBrackets(text)) && !isImpossible(withoutBrackets(text)),
+    (text) => HOST.test(withoutBrackets(text)) && !isMalformedIp(withoutBrackets(text)),
     'a hostname or an IP address',
   );
   const user = reader.matching(name('ansible_ssh_user', 'ansible_user'), isUserName, 'a plain user name');

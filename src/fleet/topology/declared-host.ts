@@ -5,7 +5,15 @@ import type { Member } from '../discovery/discovered-cluster.js';
 import type { ClusterSettings, Host, Role, Source } from '../fleet.js';
 import { isJoinable, parseJoinUrl } from '../join-url.js';
 import { VariableReader } from '../variable-reader.js';
-import { ENABLED, ENDPOINT_VARIABLES, FLAG_VARIABLES, isRead, mentions, PREFIX, sourceOf } from '../variables.js';
+import {
+  ENABLED,
+  ENDPOINT_VARIABLES,
+  FLAG_VARIABLES,
+  isKnownVariable,
+  mentions,
+  PREFIX,
+  sourceOf,
+} from '../variables.js';
 import { readConnection, withoutBrackets } from './connection.js';
 
 /** The fields that role assignment uses. `Host` also has them, so assignment can be rerun on hypothetical edits. */
@@ -43,7 +51,7 @@ type HostProperties = Pick<
   | 'collectionController'
   | 'runtime'
   | 'connection'
-  | 'obstacle'
+  | 'connectionProblem'
   | 'directory'
   | 'composeProject'
   | 'composeFiles'
@@ -113,7 +121,7 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
     dataDir:
       readRenamed(reader, 'k3s_server_location', (variable) => connectionReader.text(variable)) ??
       '/var/lib/rancher/k3s',
-    obstacle: connectionReader.problems[0] ?? null,
+    connectionProblem: connectionReader.problems[0] ?? null,
     sources: sourcesOf(inventory, member),
     read: {
       endpoint,
@@ -193,7 +201,7 @@ export const ROLE_SOURCE = 'the group';
 function sourcesOf(inventory: Inventory, { name, place, role, by }: Member): ReadonlyMap<string, Source> {
   const sources = new Map<string, Source>();
   for (const variable of inventory.namesOf(name)) {
-    const [winner] = isRead(variable) ? inventory.valuesOf(name, variable) : [];
+    const [winner] = isKnownVariable(variable) ? inventory.valuesOf(name, variable) : [];
     if (winner === undefined) continue;
     sources.set(variable, sourceOf(inventory, winner));
   }

@@ -2,7 +2,7 @@ import type { Host, Role } from '../../fleet/fleet.js';
 import { firstLine } from '../output.js';
 import { quote } from '../scripts.js';
 import type { Result } from '../ssh/connection.js';
-import { FORMAT_1_SURVEY, type Format1, readFormat1 } from '../upgrade/compose.js';
+import { type Format1, INSPECT_FORMAT_1, readFormat1 } from '../upgrade/compose.js';
 import { ENV_NAMES, type EnvVariable } from './env.js';
 
 /** The mount point of the role directory in both services. */
@@ -98,7 +98,7 @@ for file in ${ROLE_FILES.join(' ')}; do
   [ ! -e "fleet-role.d/$file" ] || printf '%s %s\\n' "$file" "$(tr -s '[:space:]' ' ' <"fleet-role.d/$file")"
 done
 [ ! -e ${OVERRIDE} ] || printf 'override %s\\n' "$(head -n 1 ${OVERRIDE})"
-${FORMAT_1_SURVEY}
+${INSPECT_FORMAT_1}
 grep -nsE '^(${ENV_NAMES.join('|')})=' .env | sed 's/^/env /'
 found=$(docker ps -aq --no-trunc ${label} 2>&1) || { printf 'docker %s\\n' "$found"; exit 0; }
 docker inspect --type container --format ${quote(CONTAINER)} ${names} $found 2>/dev/null

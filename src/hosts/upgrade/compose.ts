@@ -17,7 +17,7 @@ export interface Format1 {
 }
 
 /** Runs in the project directory and prints the lines that `readFormat1` parses. */
-export const FORMAT_1_SURVEY = `for file in ${SCRIPTS.join(' ')} restart-policy; do
+export const INSPECT_FORMAT_1 = `for file in ${SCRIPTS.join(' ')} restart-policy; do
   [ ! -f "fleet-role.d/$file" ] || { sed "s/^/format-1 $file /" "fleet-role.d/$file"; echo; }
 done
 grep -s '${ENV_COMMENT}' .env | sed 's/^/format-1 comment /'`;

@@ -117,7 +117,7 @@ const checkServices: HostCheck = (_facts, { current, name }) => {
       `The k3s services on ${name} could not be inspected: ${current.services.why.replace(/\.$/, '')}.`,
     ];
   }
-  return current.obstacle === null ? null : ['obstacle', `${name} cannot be changed: ${current.obstacle}`];
+  return current.obstacle === null ? null : ['obstacle', `${name} cannot be changed. ${current.obstacle}`];
 };
 
 /** Only an agent that keeps running can be managed without knowing its datastore. */

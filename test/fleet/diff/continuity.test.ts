@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withLost, withUnread } from '../../../src/fleet/diff/continuity.js';
+import { withContinuityProblems, withOrphanedVarsWarnings } from '../../../src/fleet/diff/continuity.js';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
 import { unreadableCluster } from '../../../src/fleet/topology/clusters.js';
 import { planInputs } from '../../../src/plan/plan-inputs.js';
@@ -64,7 +64,11 @@ const CASES: readonly (readonly [string, string, (text: string) => string, strin
 test.each(CASES)('%s', async (_, before, edit, expected) => {
   const read = (text: string) => readFleet(commitOf({ 'hosts.ini': text + ON }), NO_INPUTS, null);
   const [base, head] = [await read(before), await read(edit(before))];
-  const fleet = withLost(head.fleet, base.fleet, (host) => head.inventory?.groups.hosts.has(host) === true);
+  const fleet = withContinuityProblems(
+    head.fleet,
+    base.fleet,
+    (host) => head.inventory?.groups.hosts.has(host) === true,
+  );
   const [input, ...others] = planInputs(fleet, { commit: 'b'.repeat(40), fleet: base.fleet, unreadable: null });
   expect(others).toEqual([]);
   const problems = input?.desired.cluster.problems.map(({ code }) => code) ?? [];
@@ -78,7 +82,7 @@ test('warns about the leftover group_vars of a renamed group', () => {
   const paths = ['hosts', 'group_vars/homelab.yml', 'group_vars/pis/main.yml', 'group_vars/old.yml', 'group_vars/all'];
   const had = (name: string) => ['homelab', 'pis', 'all'].includes(name);
   const has = (name: string) => ['home_lab', 'pis', 'all'].includes(name);
-  const [cluster] = withUnread(fleet, paths, had, has).clusters;
+  const [cluster] = withOrphanedVarsWarnings(fleet, paths, had, has).clusters;
   expect(cluster?.warnings.map(({ code, file }) => `${code} ${file}`)).toEqual([
     'unread-variables group_vars/homelab.yml',
   ]);
@@ -93,7 +97,7 @@ test('with two clusters, matches a renamed cluster by its hosts and reports a mi
   const base = (await read(all(cluster('lab_k3s', 'l1', 'l2'), cluster('prod_k3s', 'p1', 'p2')))).fleet;
   const of = async (text: string) => {
     const { fleet, inventory } = await read(text);
-    const head = withLost(fleet, base, (host) => inventory?.groups.hosts.has(host) === true);
+    const head = withContinuityProblems(fleet, base, (host) => inventory?.groups.hosts.has(host) === true);
     return planInputs(head, { commit: 'b'.repeat(40), fleet: base, unreadable: null });
   };
   const [renamed] = await of(all(cluster('test_k3s', 'l1', 'l2'), cluster('prod_k3s', 'p1', 'p2')));

@@ -22,8 +22,8 @@ const ARGUMENTS: readonly (readonly [string, Readonly<Record<string, string>>])[
 ];
 
 test.each(ARGUMENTS)('passes through the supported options of %s', (args, options) => {
-  const { connection, obstacle } = hostWith({ ansible_ssh_common_args: args });
-  expect(obstacle).toBeNull();
+  const { connection, connectionProblem } = hostWith({ ansible_ssh_common_args: args });
+  expect(connectionProblem).toBeNull();
   expect(Object.fromEntries(connection.options.map(({ keyword, value }) => [keyword, value]))).toEqual(options);
 });
 
@@ -47,7 +47,7 @@ const INVALID_SETTINGS: readonly Variables[] = [
 
 test.each(INVALID_SETTINGS)('reports a connection problem for %j', (variables) => {
   const [name = ''] = Object.keys(variables);
-  expect(hostWith(variables).obstacle).toMatchObject({ line: 11, message: expect.stringContaining(name) });
+  expect(hostWith(variables).connectionProblem).toMatchObject({ line: 11, message: expect.stringContaining(name) });
 });
 
 /** In Ansible, `ansible_ssh_*` overrides `ansible_*`, and a variable overrides an SSH argument. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withLost } from '../../../src/fleet/diff/continuity.js';
+import { withContinuityProblems } from '../../../src/fleet/diff/continuity.js';
 import type { ProblemCode } from '../../../src/problem.js';
 import { fleetOf, type Variables } from '../../helpers/inventory.js';
 
@@ -90,11 +90,14 @@ test('reports an empty group as a problem at its line', () => {
 test('reports a missing managed cluster instead of removing its hosts', () => {
   const base = fleetOf('b', { groupVars: { role_controller: true }, hosts: THREE });
   const other = fleetOf('h', { group: 'other', ...COLLECTION_VARS, hosts: { x: {} } });
-  expect(withLost(other, base, () => true).clusters).toMatchObject([
+  expect(withContinuityProblems(other, base, () => true).clusters).toMatchObject([
     { name: 'other', valid: true },
     { name: 'github_runner_cluster', valid: false, problems: [{ code: 'no-such-group' }] },
   ]);
   const renamed = fleetOf('h', { group: 'other', ...COLLECTION_VARS, hosts: { n2: {} } });
   const off = fleetOf('b', { hosts: THREE });
-  expect([withLost(renamed, base, () => false), withLost(other, off, () => true)]).toEqual([renamed, other]);
+  expect([withContinuityProblems(renamed, base, () => false), withContinuityProblems(other, off, () => true)]).toEqual([
+    renamed,
+    other,
+  ]);
 });

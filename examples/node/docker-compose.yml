@@ -33,13 +33,6 @@ x-node: &node
       target: /etc/rancher/node
       bind:
         create_host_path: true
-    # Where fleet-role says which role this node has. A folder that was lost must not look like one that says nothing.
-    - type: bind
-      source: ./fleet-role.d
-      target: /etc/github-runner
-      read_only: true
-      bind:
-        create_host_path: false
     - /lib/modules:/lib/modules:ro
 
 x-environment: &environment

@@ -6,7 +6,7 @@ import { DIRECTORY } from '../ground/tools/collection-compose.js';
 import { DOMAIN, file } from '../ground/tools/tool.js';
 import { ComposeHost } from './compose-host.js';
 import { connectorFor } from './connect.js';
-import { CONTAINERS, composeEnv } from './host-state.js';
+import { CONTAINERS, composeEnv, expectOverride } from './host-state.js';
 import { stages } from './scenario.js';
 
 // The steps of the Compose runtime, one host at a time.
@@ -203,6 +203,8 @@ describe('examples/node on a named Docker context', () => {
       docker context create missing --docker host=unix:///tmp/missing.sock && docker context use missing'`);
   });
 
+  stage('mounts the role directory through the override only', () => expectOverride(host.machine));
+
   stage('is guarded from the start, and the shared volume has no datastore', async () => {
     const joinUrl = `https://${fleet.machine('mini-1').address}:6443`;
     expect(await host.observe()).toMatchObject({ ...GUARDED_AGENT, joinUrl });
@@ -238,5 +240,12 @@ describe('examples/node on a named Docker context', () => {
     await host.shell('systemctl restart docker');
     await host.until('agent', 'running');
     expect((await host.states()).server).toBe('stopped');
+  });
+
+  stage('gets no override if its base file has the mount', async () => {
+    await host.shell("sed -i 's,^    - /lib/modules.*,    - ./fleet-role.d:/etc/github-runner:ro,' docker-compose.yml");
+    await host.execute({ action: 'install-guards' });
+    expect((await composeEnv(host.machine)).COMPOSE_FILE).toBe('docker-compose.yml');
+    expect(await host.observe()).toMatchObject({ hasGuards: true, managedFiles: 'none' });
   });
 });

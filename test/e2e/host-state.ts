@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { expect } from 'vitest';
 import { type Fleet, isNative, type Roles, type ToolName } from '../ground/fleet.js';
@@ -85,4 +86,22 @@ export async function expectAsProvisioned(
   const script = "systemctl list-unit-files --no-legend --state enabled 'k3s*' | cut -d' ' -f1";
   const units = (await fleet.machine(name).run(script)).split('\n').filter(Boolean);
   expect.soft(units.sort(), name).toEqual(fleet.leaves(name, roles).enabled.toSorted());
+}
+
+/** The entries of COMPOSE_FILE that name the override. */
+export async function overrideEntries(machine: Machine): Promise<readonly string[]> {
+  const files = (await composeEnv(machine)).COMPOSE_FILE?.split(':') ?? [];
+  return files.filter((path) => resolve(DIRECTORY, path) === OVERRIDE);
+}
+
+/** Asserts that the override, and not the base file, mounts the role directory read-only in both services. */
+export async function expectOverride(machine: Machine): Promise<void> {
+  const mounts = async (flags?: string): Promise<unknown> =>
+    Object.values(await composeServices(machine, flags)).map(({ volumes }) =>
+      volumes.filter(({ target }) => target === '/etc/github-runner'),
+    );
+  const mount = { source: `${DIRECTORY}/fleet-role.d`, read_only: true };
+  expect(await overrideEntries(machine), machine.name).toHaveLength(1);
+  expect(await mounts(), machine.name).toMatchObject([[mount], [mount]]);
+  expect(await mounts('--file docker-compose.yml'), machine.name).toEqual([[], []]);
 }

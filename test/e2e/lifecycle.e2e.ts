@@ -2,22 +2,22 @@ import { basename, dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import { type Fleet, isNative, type Roles } from '../ground/fleet.js';
-import { DIRECTORY } from '../ground/tools/collection-compose.js';
 import { DOMAIN, type Role } from '../ground/tools/tool.js';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import {
-  composeEnv,
   composeServices,
   expectAsProvisioned,
+  expectOverride,
   fileTimes,
   instances,
   joinUrls,
   OVERRIDE,
+  overrideEntries,
   roleFile,
   runInNode,
 } from './host-state.js';
-import { expectResult, stages, stepsOf } from './scenario.js';
+import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 import { Steered } from './steered.js';
 
 // One fleet from adoption to controller off, through the bundle and the events of a workflow.
@@ -115,7 +115,7 @@ if (tool === 'k3s-ansible' || tool === 'collection-compose') {
     const path = '/etc/rancher/k3s/config.yaml.d/split.yaml';
     const machine = fleet.machine('mini-2');
     await runInNode(machine, tool, 'server', `mkdir -p ${dirname(path)} && echo 'disable-etcd: true' >${path}`);
-    expect.soft(await steered.apply()).toMatch(/mini-2 is a control-plane-only server.*exit 1$/s);
+    expectRefusal(await push({}), 'unsupported-server', ['mini-2']);
     await runInNode(machine, tool, 'server', `rm ${path}`);
   });
 }
@@ -143,7 +143,7 @@ async function expectDrainToWait(run: Promise<ActionResult>): Promise<void> {
   expect.soft(await fleet.pods('job-1')).toMatchObject([{ node: 'mini-1', phase: 'Running', isTerminating: false }]);
   expect.soft(await fleet.voters(WITNESS)).toContain('mini-1');
   await fleet.finishRunner('job-1');
-  expect.soft((await run).log).toContain('1 job on mini-1');
+  expect.soft((await run).log).toMatch(/1 (runner )?job\b.* mini-1/);
   expect
     .soft(await fleet.pods('web'))
     .toMatchObject([{ node: expect.stringMatching(/^mini-[2-5]$/), phase: 'Running' }]);
@@ -212,7 +212,9 @@ if (isCollection) {
     const swapped = Object.keys(MOVED);
     for (const name of swapped) await steered.setHostVariables(name, { github_runner_cluster_voter_eligible: true });
     const before = await instances(fleet, tool);
-    expect(await steered.apply()).toMatch(/swapped outside fleet-role.*mini-4 \(inventory\/hosts.yml:\d+\).*exit 1$/s);
+    const run = await push({});
+    expectRefusal(run, 'swapped', swapped);
+    expect(run.outputs['failure-reason']).toMatch(/mini-4.*hosts\.yml:\d+/);
     expect(await steered.apply(MOVED)).toMatch(/exit 0$/);
     expect(await instances(fleet, tool)).toEqual(before);
     for (const name of swapped) await steered.setHostVariables(name, {});
@@ -233,7 +235,7 @@ stage('the files are as the provisioning tool would leave them, and its next run
     await fleet.until(`${name} is back`, async () => String(await fleet.ready(through)) === String(HOSTS));
     await fleet.until(`${through} is ready`, async () => (await fleet.kubectl('get --raw /readyz', through)) !== null);
   }
-  expect.soft(await steered.apply(MOVED, { mode: 'drift' })).toMatch(/Nothing to do.*exit 0$/s);
+  expectResult(await steered.dispatch(MOVED, { mode: 'drift' }), 'unchanged');
   expect(await fleet.voters(WITNESS)).toEqual(SERVERS);
 });
 
@@ -283,8 +285,7 @@ stage("turning the controller off removes fleet-role's files and restarts nothin
       expect.soft(left.stdout, name).toBe('');
       continue;
     }
-    const files = (await composeEnv(machine)).COMPOSE_FILE?.split(':') ?? [];
-    expect.soft(files.includes(OVERRIDE), `${name} lists the override`).toBe(keeps);
+    expect.soft(await overrideEntries(machine), name).toHaveLength(keeps ? 1 : 0);
     expect.soft((await machine.read(OVERRIDE)) !== null, `${name} has the override`).toBe(keeps);
     expect.soft((await composeServices(machine))[role], name).toMatchObject({ network_mode: 'host' });
   }
@@ -298,21 +299,12 @@ stage('the next run reports no change', async () => {
   expect(await fileTimes(fleet)).toEqual(before);
 });
 
-if (tool === 'collection-compose') {
+if (!isNative(tool)) {
   stage('turning the controller on again lists an override that mounts the role directory read-only', async () => {
     const before = await instances(fleet, tool);
     await steered.setController(true);
     expectResult(await push(MOVED), 'applied');
     expect(await instances(fleet, tool)).toEqual(before);
-    for (const machine of fleet.machines.values()) {
-      const mounts = async (flags?: string): Promise<unknown> =>
-        Object.values(await composeServices(machine, flags)).map(({ volumes }) =>
-          volumes.filter(({ target }) => target === '/etc/github-runner'),
-        );
-      const mount = { source: `${DIRECTORY}/fleet-role.d`, read_only: true };
-      expect((await composeEnv(machine)).COMPOSE_FILE?.split(':').filter((path) => path === OVERRIDE)).toHaveLength(1);
-      expect(await mounts(), machine.name).toMatchObject([[mount], [mount]]);
-      expect(await mounts('--file docker-compose.yml'), machine.name).toEqual([[], []]);
-    }
+    for (const machine of fleet.machines.values()) await expectOverride(machine);
   });
 }

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { Fleet, Roles } from '../ground/fleet.js';
 import type { Node } from '../ground/tools/tool.js';
 import { expectAsProvisioned, fileTimes } from './host-state.js';
-import { stages } from './scenario.js';
+import { SERVER_START, stages } from './scenario.js';
 import { Steered } from './steered.js';
 
 // One fleet with a renamed server, a lost machine and a killed run.
@@ -69,7 +69,7 @@ if (inject('isFullSuite')) {
 
   stage('a former server replaces one that leaves the inventory, although the first run is killed', async () => {
     const roles: Roles = { 'mini-3': 'gone', 'mini-4': 'server' };
-    expect(await steered.apply(roles, {}, / starts k3s as server/)).toMatch(/exit null$/);
+    expect(await steered.apply(roles, {}, SERVER_START)).toMatch(/exit null$/);
     expect(await steered.apply(roles)).toMatch(/exit 0$/);
     expect(await fleet.voters()).toEqual(servers);
     expect(await fleet.ready()).toEqual(servers);

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { Fleet, Roles } from '../ground/fleet.js';
 import { joinUrls } from './host-state.js';
-import { stages } from './scenario.js';
+import { expectResult, SERVER_START, stages } from './scenario.js';
 import { Steered } from './steered.js';
 
 // From one server, which several layouts run on SQLite, to three, and back to one.
@@ -22,7 +22,7 @@ stage('one server grows to three, although the first run is killed', async () =>
   expect(await steered.apply()).toMatch(/exit 0$/);
   const three: Roles = { 'mini-2': 'server', 'mini-3': 'server' };
   // On SQLite, the only server is stopped at this point for its migration to etcd.
-  expect(await steered.apply(three, {}, / starts k3s as server/)).toMatch(/exit null$/);
+  expect(await steered.apply(three, {}, SERVER_START)).toMatch(/exit null$/);
   expect(await steered.apply(three)).toMatch(/exit 0$/);
   for (const name of HOSTS) expect(await fleet.voters(name)).toEqual(HOSTS);
 });
@@ -35,13 +35,13 @@ stage('three servers shrink to one, whose join URL is cleared', async () => {
   expect(await fleet.voters('mini-2')).toEqual(['mini-2']);
   expect(await fleet.ready('mini-2')).toEqual(HOSTS);
   expect(await joinUrls(machine, tool, 'server')).toEqual([]);
-  expect(await steered.apply(one, { mode: 'drift' })).toMatch(/Nothing to do.*exit 0$/s);
+  expectResult(await steered.dispatch(one, { mode: 'drift' }), 'unchanged');
 });
 
 if (tool === 'k3s-ansible') {
   stage('a k3s binary outside PATH is found through its unit', async () => {
     await fleet.machine('mini-2').run(`mkdir /opt/bin && mv /usr/local/bin/k3s /usr/local/bin/kubectl /opt/bin &&
       sed -i s,/usr/local/bin/k3s,/opt/bin/k3s, /etc/systemd/system/k3s.service && systemctl daemon-reload`);
-    expect(await steered.apply({ 'mini-1': 'agent', 'mini-2': 'server' })).toMatch(/Nothing to do.*exit 0$/s);
+    expectResult(await steered.dispatch({ 'mini-1': 'agent', 'mini-2': 'server' }), 'unchanged');
   });
 }

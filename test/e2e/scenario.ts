@@ -35,3 +35,12 @@ export function stepsOf({ outputs }: ActionResult): readonly string[] {
   const plan: { clusters: { steps: { action: string; host: string }[] }[] } = JSON.parse(outputs.plan ?? '');
   return plan.clusters.flatMap(({ steps }) => steps.map(({ action, host }) => `${action} ${host}`));
 }
+
+/** Asserts that a run was refused for this reason alone. */
+export function expectRefusal(run: ActionResult, code: string, hosts: readonly string[]): void {
+  expect([run.exitCode, run.outputs.result], run.log).toEqual([1, 'refused']);
+  expect(JSON.parse(run.outputs.plan ?? '').clusters[0].refusals).toMatchObject([{ code, hosts }]);
+}
+
+/** The log line that opens a `start-service` step for a server. */
+export const SERVER_START = /^::group::.*\bstarts? (the )?k3s\b.*\bserver/im;

@@ -90,12 +90,17 @@ export class Steered {
     return result;
   }
 
-  /** Commits these roles and dispatches an apply, which is killed once its log matches `diesAt`. Returns log and status. */
-  async apply(roles: Roles = {}, inputs: Readonly<Record<string, string>> = {}, diesAt?: RegExp): Promise<string> {
-    const { log, exitCode } = await this.run(plainEvent('workflow_dispatch', await this.commit(roles)), {
+  /** Commits these roles and dispatches an apply, which is killed once its log matches `diesAt`. */
+  async dispatch(roles: Roles, inputs: Readonly<Record<string, string>> = {}, diesAt?: RegExp): Promise<ActionResult> {
+    return this.run(plainEvent('workflow_dispatch', await this.commit(roles)), {
       inputs: { mode: 'apply', ...inputs },
       ...(diesAt === undefined ? {} : { killWhen: (text) => diesAt.test(text) }),
     });
+  }
+
+  /** Like `dispatch`, but returns the log followed by `exit STATUS`. */
+  async apply(roles: Roles = {}, inputs: Readonly<Record<string, string>> = {}, diesAt?: RegExp): Promise<string> {
+    const { log, exitCode } = await this.dispatch(roles, inputs, diesAt);
     return `${log}exit ${exitCode}`;
   }
 

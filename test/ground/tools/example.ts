@@ -1,12 +1,15 @@
 import { readFileSync } from 'node:fs';
+import { parseEnv } from 'node:util';
 import { agents, type Cluster, file, first, type Node, servers, type Tool } from './tool.js';
 
 const DIRECTORY = '/home/fleet/.github-runner';
 const EXAMPLE = new URL('../../../examples/node/', import.meta.url);
+const read = (name: string): string => readFileSync(new URL(name, EXAMPLE), 'utf8');
 
 function leaves(cluster: Cluster, node: Node) {
   const url = node.name === first(cluster).name ? '' : `https://${first(cluster).address}:6443`;
   const values: Record<string, string> = {
+    COMPOSE_FILE: parseEnv(read('.env.example')).COMPOSE_FILE ?? '',
     COMPOSE_PROFILES: node.role,
     K3S_TOKEN: cluster.token,
     K3S_JOIN_SERVER_URL: node.role === 'server' ? url : '',
@@ -20,7 +23,8 @@ function leaves(cluster: Cluster, node: Node) {
   return {
     files: {
       [`${DIRECTORY}/.env`]: file(environment.join(''), 0o600),
-      [`${DIRECTORY}/docker-compose.yml`]: file(readFileSync(new URL('docker-compose.yml', EXAMPLE), 'utf8')),
+      [`${DIRECTORY}/docker-compose.yml`]: file(read('docker-compose.yml')),
+      [`${DIRECTORY}/docker-compose.fleet-role.yml`]: file(read('docker-compose.fleet-role.yml')),
     },
     enabled: [],
   };

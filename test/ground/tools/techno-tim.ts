@@ -48,7 +48,7 @@ k3s_token=${cluster.token}
       const command = `/usr/local/bin/k3s server ${serverWords(cluster, node)}`;
       return { files: { [`${SYSTEMD}/k3s.service`]: file(unit(command)) }, enabled: ['k3s.service'] };
     }
-    const joins = `--server https://${cluster.virtual}:6443 \\\n  --token K10stand-in::server:${cluster.token}`;
+    const joins = `--server https://${cluster.virtual}:6443 \\\n  --token ${cluster.token}`;
     const command = `/usr/local/bin/k3s agent \\\n  ${joins} \\\n  ${nodeWords(node)}`;
     return { files: { [`${SYSTEMD}/k3s-node.service`]: file(unit(command), 0o755) }, enabled: ['k3s-node.service'] };
   },

@@ -66,7 +66,7 @@ const DEFAULT_MAX_SERVERS = 5;
 const DEFAULT_API_PORT = 6443;
 const prefixed = (short: string): string => PREFIX + short;
 
-/** Reads one host. Problems that affect planning go to `read.reader`, and connection problems go to `obstacle`. */
+/** Reads one host. Problems that affect planning go to `read.reader`, the others to `connectionProblem`. */
 export function declareHost(inventory: Inventory, member: Member): DeclaredHost {
   const { name, place } = member;
   const reader = new VariableReader(inventory, name, place);

@@ -68,5 +68,5 @@ const CONNECTIONS: readonly (readonly [Variables, Partial<Host['connection']>])[
 ];
 
 test.each(CONNECTIONS)('connects with %j as %j', (variables, connection) => {
-  expect(hostWith(variables)).toMatchObject({ connection, obstacle: null });
+  expect(hostWith(variables)).toMatchObject({ connection, connectionProblem: null });
 });

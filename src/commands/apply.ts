@@ -36,7 +36,7 @@ export function reconcileFleet(context: CommandContext): Promise<RunReport> {
       plans[index] = applied.plan;
       failures.push(...applied.failures);
     }
-    return { ...report(), isOver: true, cancelled: io.signal.aborted };
+    return { ...report(), isFinished: true, cancelled: io.signal.aborted };
   });
 }
 

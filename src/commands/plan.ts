@@ -29,6 +29,6 @@ export function planObserved(context: CommandContext): Promise<RunReport> {
       plans.push(withFitness(makePlan(input, intent, observed), ratings));
       fitness.set(input.desired.cluster.name, ratings);
     }
-    return { ...createReport(context, plans), fitness, isOver: true, cancelled: context.io.signal.aborted };
+    return { ...createReport(context, plans), fitness, isFinished: true, cancelled: context.io.signal.aborted };
   });
 }

@@ -90,6 +90,9 @@ inputs:
   force-unreachable:
     description: "Allow an unreachable server to be removed from its cluster. Do not start k3s on it again until fleet-role has reconfigured it."
     default: "false"
+  ignore-preflight:
+    description: "Codes of failed preflight checks to ignore, separated by commas."
+    default: ""
   allow-rollback:
     description: "Allow applying a commit that is older than the last applied commit."
     default: "false"

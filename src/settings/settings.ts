@@ -42,6 +42,7 @@ export interface Settings {
   readonly requireReviewedPlan: boolean;
   readonly forceUnreachable: boolean;
   readonly allowRollback: boolean;
+  readonly ignorePreflight: readonly string[];
   readonly driftIssue: boolean;
   readonly dryRun: boolean;
 }
@@ -89,9 +90,9 @@ export function readSettings(readInput: (name: string) => string): Settings {
     inventory: line('inventory'),
     playbookDir: line('playbook-dir'),
     layout: choice('layout', ['auto', 'ordered', 'groups'], 'auto'),
-    clusterGroups: readGroups('cluster-groups', text('cluster-groups')),
-    serverGroups: readGroups('server-groups', text('server-groups')),
-    agentGroups: readGroups('agent-groups', text('agent-groups')),
+    clusterGroups: readList('cluster-groups', text('cluster-groups')),
+    serverGroups: readList('server-groups', text('server-groups')),
+    agentGroups: readList('agent-groups', text('agent-groups')),
     vaultPassword: text('vault-password'),
     observe: boolean('observe', false),
     measure: boolean('measure', false),
@@ -112,6 +113,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     requireReviewedPlan: boolean('require-reviewed-plan', false),
     forceUnreachable: boolean('force-unreachable', false),
     allowRollback: boolean('allow-rollback', false),
+    ignorePreflight: readList('ignore-preflight', text('ignore-preflight')),
     driftIssue: boolean('drift-issue', false),
     dryRun: boolean('dry-run', false),
   };
@@ -138,7 +140,7 @@ function userName(value: string | null): string | null {
   throw new UserError(`The input ssh-user is ${quote(value)}. Use a user name of letters, digits, "_", ".", "-".`);
 }
 
-function readGroups(input: string, value: string | null): readonly string[] {
+function readList(input: string, value: string | null): readonly string[] {
   const names = (value ?? '')
     .split(/[,\r\n]+/)
     .map((name) => name.trim())

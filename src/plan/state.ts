@@ -38,6 +38,8 @@ export interface Intent {
   /** When set, only the role and membership changes that it includes are allowed. */
   readonly review?: Review;
   readonly drain: 'wait' | 'evict' | 'none';
+  /** The codes of the preflight checks that do not block this run. */
+  readonly ignorePreflight?: readonly string[];
   /** Allow the removal of an unreachable server. */
   readonly forceUnreachable: boolean;
   /** Allow a commit that does not descend from the last applied commit. */

@@ -1,0 +1,53 @@
+/**
+ * Every preflight check, in report order. A `blocking` check stops the apply if it fails or its result is unknown. An
+ * `advisory` check only informs. A `mandatory` check blocks and cannot be named in `ignore-preflight`.
+ */
+export const CHECKS = {
+  membership: { title: 'etcd membership rules', level: 'mandatory' },
+  'etcd-alarms': { title: 'etcd alarms', level: 'blocking' },
+  'upgrade-running': { title: 'Upgrade in progress', level: 'blocking' },
+  'runner-selector': { title: 'Runner selector', level: 'blocking' },
+  ports: { title: 'API and etcd ports', level: 'blocking' },
+  'disk-space': { title: 'Free disk space', level: 'blocking' },
+  'version-skew': { title: 'k3s version skew', level: 'blocking' },
+  'clock-skew': { title: 'Clock skew', level: 'blocking' },
+  configuration: { title: 'Configuration of the new role', level: 'blocking' },
+  'disruption-budgets': { title: 'PodDisruptionBudgets', level: 'advisory' },
+  'bare-pods': { title: 'Pods without a controller', level: 'advisory' },
+  jobs: { title: 'Kubernetes Jobs', level: 'advisory' },
+  'pod-placement': { title: 'Pods with no other node', level: 'advisory' },
+  'local-volumes': { title: 'Local volumes', level: 'blocking' },
+  'client-endpoints': { title: 'Kubeconfigs and load balancers', level: 'advisory' },
+} as const satisfies Record<string, { title: string; level: 'mandatory' | 'blocking' | 'advisory' }>;
+
+export type CheckCode = keyof typeof CHECKS;
+
+export const CHECK_CODES = Object.keys(CHECKS) as readonly CheckCode[];
+
+/** The codes that `ignore-preflight` accepts. */
+export const IGNORABLE_CHECKS: readonly CheckCode[] = CHECK_CODES.filter((code) => CHECKS[code].level !== 'mandatory');
+
+export type CheckStatus = 'pass' | 'warning' | 'failure' | 'unknown';
+
+/** One finding of a check. A check that does not apply to a plan has no results. */
+export interface CheckResult {
+  readonly code: CheckCode;
+  readonly status: CheckStatus;
+  /** Inventory names; empty if the result concerns the whole cluster. */
+  readonly hosts: readonly string[];
+  /** What was observed, in whole sentences. */
+  readonly evidence: string;
+  /** What the operator can do, in whole sentences; null for a pass. */
+  readonly fix: string | null;
+}
+
+/** A node whose pods a plan evicts or stops. */
+export interface DisruptedNode {
+  /** The inventory name. */
+  readonly host: string;
+  readonly node: string;
+  /** False under `drain: none`, and for a node that is not Ready. */
+  readonly isDrained: boolean;
+  /** The plan deletes the Node. */
+  readonly isRemoved: boolean;
+}

@@ -24,7 +24,7 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   native: { default: [], full: TOOL_NAMES.filter(isNative) },
 };
 const FULL_SUITE_ONLY = ['cluster', 'fitness', 'ground'];
-const SLOWEST_FIRST = ['lifecycle', 'recovery', 'fitness', 'resize', 'compose'];
+const SLOWEST_FIRST = ['lifecycle', 'recovery', 'fitness', 'resize', 'upgrade', 'compose'];
 
 /** Keeps a long scenario from running alone at the end. */
 class SlowestFirst extends BaseSequencer {
@@ -59,7 +59,7 @@ export default defineConfig({
     root,
     projects: [...layouts, { test: { ...shared, name: 'common', include: [pathOf('*')], exclude } }],
     // Each worker has one fleet, and spends much of its time waiting for it.
-    maxWorkers: 3,
+    maxWorkers: isFullSuite ? 4 : 3,
     sequence: { sequencer: SlowestFirst },
   },
 });

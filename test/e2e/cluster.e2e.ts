@@ -5,6 +5,7 @@ import type { ClusterStep } from '../../src/cluster/options.js';
 import type { Host } from '../../src/fleet/fleet.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { valueOr } from '../../src/plan/observation.js';
+import type { StepResult } from '../../src/plan/step-result.js';
 import { createFleet, type Fleet } from '../ground/fleet.js';
 import { file } from '../ground/tools/tool.js';
 
@@ -47,7 +48,7 @@ function apiOf(run: string): ClusterApi {
 }
 
 type Doing = ClusterStep extends infer Each ? (Each extends ClusterStep ? Omit<Each, 'host' | 'why'> : never) : never;
-const executeStep = (doing: Doing, voters = OTHERS): Promise<string | null> => {
+const executeStep = (doing: Doing, voters = OTHERS): Promise<StepResult> => {
   const step = { ...doing, host: 'mini-3', why: '' } as ClusterStep;
   return api.executeStep(OTHERS, step, 'mini-3', voters);
 };
@@ -65,8 +66,8 @@ it('one of two runs gets the lock, and the other after it', async () => {
   expect([first?.kind, second?.kind].sort()).toEqual(['busy', 'held']);
   const held = first?.kind === 'held' ? first : second;
   if (held?.kind !== 'held') throw new Error();
-  expect(await held.lock.lost()).toBeNull();
-  expect(await held.lock.release()).toBeNull();
+  expect(await held.lock.verify()).toEqual({ ok: true });
+  expect(await held.lock.release()).toEqual({ ok: true });
   const next = await api.acquire(() => OTHERS);
   if (next.kind !== 'held') throw new Error(JSON.stringify(next));
   await next.lock.release();
@@ -81,24 +82,24 @@ it('a server leaves and comes back', async () => {
   await machine.run('systemctl daemon-reload');
 
   expect(await api.snapshot(MINI1, 'mini-1')).toMatchObject({ kind: 'saved' });
-  expect(await executeStep({ action: 'drain', waits: true })).toBeNull();
-  expect(await executeStep({ action: 'remove-member', member })).toBeNull();
-  expect(await executeStep({ action: 'confirm-removed', member })).toBeNull();
+  expect(await executeStep({ action: 'drain', waits: true })).toEqual({ ok: true });
+  expect(await executeStep({ action: 'remove-member', member })).toEqual({ ok: true });
+  expect(await executeStep({ action: 'confirm-removed', member })).toEqual({ ok: true });
   expect(await fleet.voters()).toEqual(['mini-1', 'mini-2']);
   await machine.run('systemctl stop k3s');
-  expect(await executeStep({ action: 'clean-node', of: 'server' })).toBeNull();
+  expect(await executeStep({ action: 'clean-node', of: 'server' })).toEqual({ ok: true });
   const left = valueOr((await api.observe(MINI1)).nodes, null)?.get('mini-3');
   expect(left).toMatchObject({ hasServerMetadata: false, unschedulable: true, cordonedBy: 'run 1' });
 
   await machine.run(`rm ${fence} && mv /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.demoted`);
   await machine.run('systemctl daemon-reload && systemctl start --no-block k3s');
-  expect(await executeStep({ action: 'await-voter', identity: valueOr(identity, '') })).toBeNull();
-  expect(await executeStep({ action: 'await-ready', role: 'server' })).toBeNull();
-  expect(await executeStep({ action: 'settle' }, [MINI1, MINI2, MINI3])).toBeNull();
-  expect(await executeStep({ action: 'uncordon' })).toBeNull();
-  expect(await api.record(OTHERS, true)).toBeNull();
+  expect(await executeStep({ action: 'await-voter', identity: valueOr(identity, '') })).toEqual({ ok: true });
+  expect(await executeStep({ action: 'await-ready', role: 'server' })).toEqual({ ok: true });
+  expect(await executeStep({ action: 'settle' }, [MINI1, MINI2, MINI3])).toEqual({ ok: true });
+  expect(await executeStep({ action: 'uncordon' })).toEqual({ ok: true });
+  expect(await api.record(OTHERS, true)).toEqual({ ok: true });
   const seen = await api.observe(MINI3);
   expect(seen.record).toMatchObject({ value: { commit: 'a'.repeat(40) } });
   expect(valueOr(seen.nodes, null)?.get('mini-3')).toMatchObject({ ready: true, unschedulable: false });
-  expect(await api.record(OTHERS, false)).toBeNull();
+  expect(await api.record(OTHERS, false)).toEqual({ ok: true });
 });

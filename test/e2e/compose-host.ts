@@ -62,7 +62,14 @@ export class ComposeHost {
   /** Executes one step and returns its failure, or null. */
   async try(action: HostAction, observed?: ReachedHost): Promise<string | null> {
     const step = { host: this.#host.name, why: '', ...action };
-    return compose.executeStep(this.#connection, this.#host, step, observed ?? (await this.observe()), null);
+    const result = await compose.executeStep(
+      this.#connection,
+      this.#host,
+      step,
+      observed ?? (await this.observe()),
+      null,
+    );
+    return result.ok ? null : result.reason;
   }
 
   /** Runs an operator's command in the project directory. */

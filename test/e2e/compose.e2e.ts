@@ -157,7 +157,7 @@ describe('the collection', () => {
       const observed = await host.observe();
       await host.shell(`docker restart -t 5 ${CONTAINERS.agent}`);
       expect(await host.try({ action: 'stop-service', role: 'agent' }, observed)).toMatch(
-        /^Somebody started the container/,
+        /was started after this run observed/,
       );
       await host.until('agent', 'running');
     });
@@ -224,8 +224,8 @@ describe('examples/node on a named Docker context', () => {
 
   stage('becomes an agent again, and its datastore is kept beside an older one', async () => {
     await host.shell(`docker exec ${CONTAINERS.server} mkdir /var/lib/rancher/k3s/server/db.demoted`);
-    expect(await host.try({ action: 'set-datastore-aside' })).toContain('runs k3s');
-    expect(await host.try({ action: 'start-service', role: 'agent' })).toContain('two of them never run on one host');
+    expect(await host.try({ action: 'set-datastore-aside' })).toContain('cannot be moved while');
+    expect(await host.try({ action: 'start-service', role: 'agent' })).toContain('can run only one role');
     await host.execute(...DEMOTION);
     await host.until('agent', 'running');
     const left = (await host.shell(`docker exec ${CONTAINERS.agent} ls /var/lib/rancher/k3s/server`)).split('\n');

@@ -29,7 +29,9 @@ test('the server with the slow disk is named, and the edit that is proposed make
 
   const drift = { mode: 'drift', measure: 'true' };
   const found = await steered.apply({}, drift);
-  expect(found).toMatch(/mini-2 is unfit as a server: its disk takes \d+ ms.*\smini-4 would be a better one/s);
+  expect(found).toMatch(
+    /mini-2 is unfit as a server: disk write latency is \d+ ms.*promotes mini-4 and demotes mini-2/s,
+  );
   expect(found).toMatch(
     /hosts\.yml:\d+ +mini-2 +belongs in the group agent\n.*hosts\.yml:\d+ +mini-4 +belongs in the group server/,
   );

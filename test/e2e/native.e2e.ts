@@ -51,7 +51,7 @@ async function reach(ground: Fleet): Promise<(name: string) => Reached> {
   return (name) => hosts.get(name) as Reached;
 }
 
-async function look({ connection, host }: Reached): Promise<ReachedHost> {
+async function observe({ connection, host }: Reached): Promise<ReachedHost> {
   const seen = await systemd.observe(connection, host);
   if (seen.kind !== 'reached') throw new Error(seen.message);
   return seen;
@@ -59,23 +59,23 @@ async function look({ connection, host }: Reached): Promise<ReachedHost> {
 
 /** What of k3s is there, in a word for each role. */
 async function states(reached: Reached): Promise<Record<Role, string>> {
-  const { services } = await look(reached);
+  const { services } = await observe(reached);
   if (services.kind === 'unknown') throw new Error(services.why);
   return { server: services.value.server.state, agent: services.value.agent.state };
 }
 
 /** Steps as one run does them, all after one look; throws with the first that fails. */
-async function does(reached: Reached, steps: readonly HostAction[], like: Reached | null = null): Promise<void> {
-  const seen = await look(reached);
+async function execute(reached: Reached, steps: readonly HostAction[], like: Reached | null = null): Promise<void> {
+  const seen = await observe(reached);
   for (const step of steps) {
-    const failed = await systemd.executeStep(
+    const result = await systemd.executeStep(
       reached.connection,
       reached.host,
       { ...step, host: reached.host.name, why: '' },
       seen,
       like,
     );
-    if (failed !== null) throw new Error(`${step.action}: ${failed}`);
+    if (!result.ok) throw new Error(`${step.action}: ${result.reason}`);
   }
 }
 
@@ -103,11 +103,11 @@ describe('systemd hosts', () => {
         { action: 'write-role', role },
         { action: 'start-service', role },
       ];
-      await does(host(name), steps, host(like));
+      await execute(host(name), steps, host(like));
       await ground.untilVoters(servers);
     };
     const demote = async (name: string, servers: readonly string[]) => {
-      await does(host(name), [{ action: 'install-guards' }, { action: 'write-role', role: 'nobody' }]);
+      await execute(host(name), [{ action: 'install-guards' }, { action: 'write-role', role: 'nobody' }]);
       await ground.kubectl(`annotate node ${name} etcd.k3s.cattle.io/remove=true`);
       await ground.untilVoters(servers);
       await become(name, 'agent', 'mini-4', servers);
@@ -119,7 +119,7 @@ describe('systemd hosts', () => {
 
     await become('mini-3', 'server', 'mini-2', ['mini-1', 'mini-2', 'mini-3']);
     await compare(ground, 'mini-3', { 'mini-3': 'server' });
-    await does(host('mini-3'), [{ action: 'write-identity', identity: 'x' }]);
+    await execute(host('mini-3'), [{ action: 'write-identity', identity: 'x' }]);
     await demote('mini-2', ['mini-1', 'mini-3']);
     await compare(ground, 'mini-2', { 'mini-2': 'agent', 'mini-3': 'server' });
 
@@ -151,36 +151,36 @@ if (tool === 'install-script')
     const machine = ground.machine('mini-1');
     const server = (await reach(ground))('mini-1');
     const fails = (action: HostAction) =>
-      does(server, [action]).then(
+      execute(server, [action]).then(
         () => 'done',
         (error: Error) => error.message,
       );
     const data = '/var/lib/rancher/k3s/server';
-    await does(server, [
+    await execute(server, [
       { action: 'install-guards' },
       { action: 'write-role', role: 'server' },
       { action: 'write-identity', identity: 'x' },
     ]);
-    expect(await look(server)).toMatchObject({
+    expect(await observe(server)).toMatchObject({
       hasGuards: true,
       roleFile: 'server',
       cluster: 'x',
       nodeName: 'mini-1',
       obstacle: null,
     });
-    expect(await fails({ action: 'set-datastore-aside' })).toContain('k3s.service runs k3s there');
+    expect(await fails({ action: 'set-datastore-aside' })).toContain('while k3s.service is running');
 
-    await does(server, [{ action: 'stop-service', role: 'server' }, { action: 'set-datastore-aside' }]);
+    await execute(server, [{ action: 'stop-service', role: 'server' }, { action: 'set-datastore-aside' }]);
     expect(await fails({ action: 'start-service', role: 'server' })).toMatch(
-      /not let start: .*k3s would start a second cluster/,
+      /blocked by its guards: .*k3s would start a second cluster/,
     );
     await machine.run(`mkdir ${data}/db`);
-    await does(server, [{ action: 'set-datastore-aside' }]);
+    await execute(server, [{ action: 'set-datastore-aside' }]);
     expect((await machine.run(`ls -d ${data}/db*`)).trim()).toBe(`${data}/db.demoted\n${data}/db.demoted.1`);
 
     await machine.run(`mv ${data}/db.demoted.1 ${data}/db && echo nonsense: 1 >>/etc/rancher/k3s/config.yaml`);
-    await does(server, [{ action: 'start-service', role: 'server' }]);
-    await does(server, [{ action: 'stop-service', role: 'server' }]);
+    await execute(server, [{ action: 'start-service', role: 'server' }]);
+    await execute(server, [{ action: 'stop-service', role: 'server' }]);
     await machine.run(
       "sed -i 's/^    server /    server --nonsense /' /etc/systemd/system/k3s.service && systemctl daemon-reload",
     );
@@ -188,6 +188,6 @@ if (tool === 'install-script')
       'flag provided but not defined: -nonsense',
     );
 
-    await does(server, [{ action: 'remove-guards' }]);
+    await execute(server, [{ action: 'remove-guards' }]);
     expect(await machine.run('ls -d /etc/github-runner /etc/systemd/system/k3s*.d 2>/dev/null || true')).toBe('');
   }, 1_800_000);

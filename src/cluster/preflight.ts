@@ -1,0 +1,48 @@
+import { parseJoinUrl } from '../fleet/join-url.js';
+import { type Known, known, unknown } from '../plan/observation.js';
+import type { ClusterEvidence, UpgradePlan } from '../plan/preflight/evidence.js';
+import { type Kubectl, readApiUrl } from './kubectl.js';
+import { list } from './table.js';
+
+const NAME = '.metadata.name';
+const INTERNAL_IPS = '.status.addresses[?(@.type=="InternalIP")].address';
+
+/** Reads what the preflight checks need from the API, apart from workloads. */
+export async function probeCluster(kubectl: Kubectl): Promise<ClusterEvidence> {
+  const [addresses, url, upgrades] = await Promise.all([
+    readAddresses(kubectl),
+    readApiUrl(kubectl),
+    readUpgrades(kubectl),
+  ]);
+  return { addresses, upgrades, apiPort: url.kind === 'known' ? known(parseJoinUrl(url.value)?.port ?? 443) : url };
+}
+
+async function readAddresses(kubectl: Kubectl): Promise<ClusterEvidence['addresses']> {
+  const nodes = await list(kubectl, ['nodes'], [NAME, INTERNAL_IPS]);
+  if (nodes.kind === 'unknown') return nodes;
+  const entries = nodes.value.map((row) => [row.get(NAME) ?? '', row.get(INTERNAL_IPS)?.split(' ')[0] ?? ''] as const);
+  return known(new Map(entries.filter(([, address]) => address !== '')));
+}
+
+interface PlanObject {
+  readonly metadata: { readonly namespace: string; readonly name: string };
+  readonly status?: { readonly applying?: readonly string[] };
+}
+
+async function readUpgrades(kubectl: Kubectl): Promise<Known<readonly UpgradePlan[]>> {
+  // A raw request needs no API discovery, and returns NotFound if the controller is not installed.
+  const [result] = await kubectl.run([{ args: ['get', '--raw', '/apis/upgrade.cattle.io/v1/plans'] }]);
+  if (result?.kind === 'refused' && result.why.includes('(NotFound)')) return known([]);
+  if (result?.kind !== 'answered') return unknown(result?.why ?? 'the query was not sent');
+  try {
+    const plans: readonly PlanObject[] = JSON.parse(result.text).items;
+    return known(
+      plans.map(({ metadata, status }) => ({
+        name: `${metadata.namespace}/${metadata.name}`,
+        applying: status?.applying ?? [],
+      })),
+    );
+  } catch {
+    return unknown('the list of upgrade Plans is malformed');
+  }
+}

@@ -1,0 +1,56 @@
+import type { Known } from '../observation.js';
+
+export interface Endpoint {
+  /** A name or an IP address, without brackets. */
+  readonly host: string;
+  readonly port: number;
+}
+
+/** `HOST:PORT`, with brackets around an IPv6 address. */
+export function formatEndpoint({ host, port }: Endpoint): string {
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
+/**
+ * The outcome of a TCP connection attempt.
+ *
+ * - `refused`: the peer sent a reset, so the path works but nothing listens.
+ * - `filtered`: there was no response.
+ * - `rejected`: a firewall or router returned an error.
+ * - `unresolved`: the name has no address.
+ */
+export type PortState = 'open' | 'refused' | 'filtered' | 'rejected' | 'unresolved';
+
+/** `unhealthy` is a failed health check that does not name an alarm. */
+export type EtcdHealth = 'healthy' | 'NOSPACE' | 'CORRUPT' | 'unhealthy';
+
+/** Measured where k3s runs: on a systemd host, or in its container. */
+export interface HostEvidence {
+  /** By `formatEndpoint`. */
+  readonly ports: ReadonlyMap<string, Known<PortState>>;
+  /** The file system that holds, or will hold, the datastore. */
+  readonly disk: Known<{ readonly path: string; readonly freeBytes: number }>;
+  /** Zero if the host has no datastore. */
+  readonly datastoreBytes: number;
+  /** The version of the installed binary, which may differ from the running one. */
+  readonly version: Known<string>;
+  /** Bounds on how many milliseconds the host's clock is ahead of the runner's. */
+  readonly clockOffset: Known<{ readonly min: number; readonly max: number }>;
+  readonly etcd: Known<EtcdHealth>;
+}
+
+/** A Plan of system-upgrade-controller. */
+export interface UpgradePlan {
+  /** `NAMESPACE/NAME`. */
+  readonly name: string;
+  /** The nodes that it is upgrading now. */
+  readonly applying: readonly string[];
+}
+
+export interface ClusterEvidence {
+  /** The first InternalIP of each Node, by node name. */
+  readonly addresses: Known<ReadonlyMap<string, string>>;
+  /** The port on which the servers listen. A load balancer may use another. */
+  readonly apiPort: Known<number>;
+  readonly upgrades: Known<readonly UpgradePlan[]>;
+}

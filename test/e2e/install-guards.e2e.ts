@@ -58,7 +58,9 @@ test('install-guards: always replaces an entrypoint without guards at the next r
   const hosts = createHosts(connector, { replaceEntrypoint: true });
   const observe = async () => (await hosts.observe(host)) as ReachedHost;
   const run = async (action: HostAction) =>
-    expect(await hosts.executeStep(host, { host: 'n1', why: '', ...action }, await observe(), null)).toBeNull();
+    expect(await hosts.executeStep(host, { host: 'n1', why: '', ...action }, await observe(), null)).toEqual({
+      ok: true,
+    });
 
   expect(await createHosts(connector).observe(host)).toMatchObject({ obstacle: expect.stringContaining('/start.sh') });
   expect(await observe()).toMatchObject({ obstacle: null, hasGuards: false });

@@ -113,25 +113,25 @@ describe('a host that answers', () => {
 describe('a host that does not answer', () => {
   it('shows a host key that is not known: the message has the line that makes it known', async () => {
     const unknown = await refusal(connect({}, { knownHosts: null }));
-    expect(unknown).toMatch(/^mini-4: its host key SHA256:\S+ is not in ssh-known-hosts/);
+    expect(unknown).toMatch(/^mini-4: The host key SHA256:\S+ is not in ssh-known-hosts/);
     expect(unknown).toContain(sshd.fingerprint);
-    const line = unknown.replace(/.*the line for ssh-known-hosts is: /, '');
+    const line = unknown.replace(/.*use this line in ssh-known-hosts: /, '');
     expect((await connect({}, { knownHosts: line }).run('true', '', 20)).kind).toBe('done');
     const other = `[${ADDRESS}]:${sshd.port} ${(await command('ssh-keygen', ['-yf', sshd.privateKeyFile])).trim()}`;
-    expect(await refusal(connect({}, { knownHosts: other }))).toMatch(/is not the one in ssh-known-hosts/);
+    expect(await refusal(connect({}, { knownHosts: other }))).toMatch(/does not match ssh-known-hosts/);
     expect(await sshd.commands()).toHaveLength(1);
   });
 
   it('takes no key', async () => {
     const message = await refusal(connect({}, { privateKeys: [await newKey('other')] }));
-    expect(message).toMatch(/^mini-4: it took no key\. .* tried: 1\. .*Permission denied \(publickey\)/);
+    expect(message).toMatch(/^mini-4: SSH authentication failed\. .* tried: 1\. .*Permission denied \(publickey\)/);
   });
 
   it('takes the key file that the inventory names, where the inventory is trusted', async () => {
     const keyFile = sshd.privateKeyFile;
     const trusted = connect({ keyFile }, { privateKeys: [], useInventoryKeyFiles: true });
     expect((await trusted.run('true', '', 20)).kind).toBe('done');
-    expect(await refusal(connect({ keyFile }, { privateKeys: [] }))).toMatch(/^mini-4: it took no key/);
+    expect(await refusal(connect({ keyFile }, { privateKeys: [] }))).toMatch(/^mini-4: SSH authentication failed/);
   });
 
   it('takes a key that names it in its comment, however many there are, and else says what to do', async () => {
@@ -148,8 +148,11 @@ describe('a host that does not answer', () => {
   });
 
   it.each([
-    ['# Tailscale SSH requires an additional check.\n# To authenticate, visit: https://login.example/a/1f', /confirm/],
-    ['tailscale: tailnet policy does not permit you to SSH to this node', /policy of the tailnet/],
+    [
+      '# Tailscale SSH requires an additional check.\n# To authenticate, visit: https://login.example/a/1f',
+      /requires approval/,
+    ],
+    ['tailscale: tailnet policy does not permit you to SSH to this node', /tailnet policy denies/],
   ])('says why in a banner: %s', async (words, expected) => {
     await writeFile(banner, `${words}\n`);
     const message = await refusal(connect({}, { privateKeys: [await newKey('other')] }));
@@ -197,9 +200,12 @@ describe('a script', () => {
     );
     expect([told, modes]).toEqual([[false], [0o700, 0o600]]);
     await connectors[0]?.close();
-    expect(await running).toMatchObject({ kind: 'unreachable', message: expect.stringContaining('the run is ending') });
+    expect(await running).toMatchObject({
+      kind: 'unreachable',
+      message: expect.stringContaining('the run is shutting down'),
+    });
     await Promise.all(['^sleep 876543', `^ssh -vfNM .* -p ${sshd.port} `].map(hasEnded));
-    expect(await refusal(host)).toContain('the run is ending');
+    expect(await refusal(host)).toContain('the run is shutting down');
   });
 
   it('whose connection is lost has not succeeded, and the next one logs in again', async () => {

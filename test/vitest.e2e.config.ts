@@ -20,6 +20,7 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   lifecycle: { default: ['collection-compose', 'k3s-ansible'], full: TOOL_NAMES },
   // One layout for each implementation of the start guards.
   recovery: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-native', 'collection-compose', 'example'] },
+  rollback: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
   resize: { default: ['k3s-ansible'], full: TOOL_NAMES },
   native: { default: [], full: TOOL_NAMES.filter(isNative) },
 };

@@ -16,12 +16,7 @@ import type { ClusterOptions, ClusterStep } from './options.js';
 import { Servers } from './servers.js';
 import { list } from './table.js';
 
-const POLL_SECONDS = 3;
-/**
- * How long all voters must be healthy between membership changes. etcd rejects a change unless they have been connected
- * for five seconds, and a server that restarts within ten seconds of a removal may miss it.
- */
-const SETTLE_SECONDS = 30;
+const POLL_SECONDS = 2.5;
 /** How long k3s gets to update EtcdIsVoter on a former member's Node. It checks every 15 seconds. */
 const VOTER_UPDATE_SECONDS = 60;
 
@@ -37,7 +32,7 @@ export interface StepContext {
 export async function executeStep(context: StepContext, options: ClusterOptions): Promise<StepResult> {
   const { through, step, node, voters } = context;
   const servers = new Servers(() => through);
-  if (step.action === 'settle') return settle(voters, options);
+  if (step.action === 'settle') return settle(voters, step.seconds, options);
   if (node === null) return failed(`The node name of ${step.host} is unknown because k3s has never run on it.`);
   switch (step.action) {
     case 'drain':
@@ -101,6 +96,9 @@ async function confirmRemoved(context: StepContext, name: string, options: Clust
       valueOr(server.members, []).some((member) => member.name === name);
     if (!observed.some((server) => server.members.kind === 'known'))
       return failed('No server returned the etcd member list');
+    // A learner that never started has no name, so its removal cannot be requested.
+    if (name === '' && observed.some(isListed))
+      return failed(`${context.step.host} is still listed as an etcd learner. k3s evicts it after five minutes`);
     // k3s rejects a request by silently clearing the annotation.
     isRefused = observed.some((server) => isListed(server) && nodeIn(server, context)?.removalRequested === false);
     return isRefused || !observed.some(isListed) ? OK : failed(`${name} is still an etcd member`);
@@ -149,8 +147,8 @@ function awaitReady(
   });
 }
 
-/** Waits until all voters have been continuously healthy for `SETTLE_SECONDS`. */
-function settle(voters: readonly Kubectl[], options: ClusterOptions): Promise<StepResult> {
+/** Waits until all voters have been continuously healthy for `seconds`. */
+function settle(voters: readonly Kubectl[], seconds: number, options: ClusterOptions): Promise<StepResult> {
   let since: number | null = null;
   return poll(options.stepSeconds, options, async () => {
     const isHealthy = await Promise.all(
@@ -164,9 +162,9 @@ function settle(voters: readonly Kubectl[], options: ClusterOptions): Promise<St
       );
     }
     since ??= options.clock();
-    return options.clock() - since >= SETTLE_SECONDS * 1000
+    return options.clock() - since >= seconds * 1000
       ? OK
-      : failed(`The servers have not stayed healthy for ${SETTLE_SECONDS} seconds`);
+      : failed(`The servers have not stayed healthy for ${seconds} seconds`);
   });
 }
 

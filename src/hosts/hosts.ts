@@ -9,6 +9,7 @@ import {
 import type { StepResult } from '../plan/step-result.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
+import { readLog } from './logs.js';
 import { readMetrics } from './metrics.js';
 import type { HostStep, Runtime } from './runtime.js';
 import type { Connection, Connector } from './ssh/connection.js';
@@ -27,6 +28,8 @@ export interface Hosts {
   commands(host: Host): K3sCommands;
   /** Raw metrics for `fitness/`. `role` is the host's current role. `runDiskTest` allows a one-second write test. */
   metrics(host: Host, role: Role, runDiskTest: boolean): Promise<Known<string>>;
+  /** The relevant recent log lines of a unit or container, with secrets masked. */
+  log(host: Host, service: string): Promise<readonly string[]>;
   close(): Promise<void>;
 }
 
@@ -88,6 +91,7 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
     },
     metrics: (host, role, runDiskTest) =>
       readMetrics(connection(host), withDetected(host), execPrefixOf(host, role), runDiskTest),
+    log: (host, service) => readLog(connection(host), withDetected(host), service),
     close: () => connector.close(),
   };
 }

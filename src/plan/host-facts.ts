@@ -125,6 +125,8 @@ export class HostFacts {
 
   /** The default `why` of this host's steps. */
   get reason(): string {
+    if (this.#state.intent.rollsBack?.includes(this.name))
+      return 'The role change failed, so the node returns to service.';
     if (this.needsRejoin) return 'The server rejoins with an empty datastore.';
     if (this.desiredRole === 'nobody') return 'The host was removed from the inventory.';
     return `The inventory declares the host as ${withArticle(this.desiredRole)}.`;

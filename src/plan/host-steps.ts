@@ -17,6 +17,10 @@ export interface HostPlan {
 
 const NO_STEPS: HostPlan = { steps: [], refused: null };
 const ROLES: readonly Role[] = ['server', 'agent'];
+/** etcd rejects a membership change until its voters have been connected for five seconds. */
+const SETTLE_AFTER_START = { action: 'settle', seconds: 5 } as const;
+/** A server that restarts within ten seconds of a removal may miss it (k3s issue 12908). */
+const SETTLE_AFTER_REMOVAL = { action: 'settle', seconds: 10 } as const;
 
 /**
  * Every change is a part of one sequence: remove the etcd member, stop the old service, set the old datastore aside,
@@ -81,7 +85,7 @@ function planMemberRemoval(facts: Facts, host: HostFacts): HostPlan {
     ...snapshotFirst(facts),
     ...(member === '' || isRequested ? [] : [step(host, { action: 'remove-member', member })]),
     step(host, { action: 'confirm-removed', member }),
-    step(host, { action: 'settle' }),
+    step(host, SETTLE_AFTER_REMOVAL),
   ]);
 }
 
@@ -125,6 +129,13 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
     return proceed([...ensureRoleFile(host), ...stopped]);
   const steps: Step[] = joins ? [...snapshotFirst(facts)] : [];
   if (current.roleFile !== 'nobody') steps.push(fence(host));
+  if (!joins && host.isUp('server') && !host.isOnSqlite) {
+    // A joining server can become a voter just before it stops, so membership is observed again before its data moves.
+    // The identity lets `restoreQuorum` start it again if quorum then depends on it.
+    const { identity } = facts.members;
+    if (!host.hasServerData && identity !== null) steps.push(step(host, { action: 'write-identity', identity }));
+    return proceed([...steps, ...stopped]);
+  }
   steps.push(...stopped);
   if (hasStaleData) {
     steps.push(step(host, { action: 'set-datastore-aside' }));
@@ -192,7 +203,7 @@ function ensureRoleFile(host: HostFacts): readonly Step[] {
 
 function awaitMember(facts: Facts, host: HostFacts): readonly Step[] {
   const identity = facts.members.identity ?? '';
-  return [step(host, { action: 'await-voter', identity }), step(host, { action: 'settle' })];
+  return [step(host, { action: 'await-voter', identity }), step(host, SETTLE_AFTER_START)];
 }
 
 /** For a host that already runs its declared role: updates its files, rolls out pending restarts and uncordons it. */
@@ -201,7 +212,7 @@ function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   if (current === null || desiredRole === 'nobody') return NO_STEPS;
   const steps: Step[] = [];
   const { identity } = facts.members;
-  if (host.member === 'voter' && identity !== null && current.cluster !== identity) {
+  if (host.member === 'voter' && identity !== null && (current.cluster !== identity || current.hasAgentBackup)) {
     steps.push(step(host, { action: 'write-identity', identity }, 'The host is a confirmed member of this cluster.'));
   }
   if (node?.removalRequested) steps.push(step(host, { action: 'cancel-removal' }, 'The host remains a server.'));
@@ -243,7 +254,7 @@ function planGuardActivation(facts: Facts, host: HostFacts): HostPlan {
   return proceed([
     step(host, { action: 'restart-service', role: 'server' }, why),
     step(host, { action: 'await-ready', role: 'server' }, why),
-    step(host, { action: 'settle' }, why),
+    step(host, SETTLE_AFTER_START, why),
   ]);
 }
 

@@ -37,13 +37,18 @@ export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES
   // The cluster does not exist yet. The provisioning tool bootstraps it.
   if (facts.members.identity === null) return { steps: [], refused: [] };
 
-  const isTargeted = ({ name }: HostFacts): boolean => state.intent.mode !== 'rejoin' || state.intent.host === name;
+  const isTargeted = ({ name }: HostFacts): boolean =>
+    state.intent.rollsBack?.includes(name) ?? (state.intent.mode !== 'rejoin' || state.intent.host === name);
   const blocked = new Map(hosts.filter(isTargeted).flatMap((host) => entryOf(host, hostBlocker(facts, host))));
   // Skip hosts on which the provisioning tool has not installed k3s yet.
   const unblocked = hosts.filter(
     (host) => !blocked.has(host.name) && (host.isProvisioned || host.desiredRole === 'nobody'),
   );
-  const files = unblocked.flatMap((host) => planFiles(facts, host));
+  // A rollback must not depend on file changes that it does not need: one of them may be what failed.
+  const needed =
+    state.intent.rollsBack &&
+    hosts.filter(isTargeted).flatMap((host) => [host, ...(host.isMember ? facts.joinUrls.joiningThrough(host) : [])]);
+  const files = unblocked.filter((host) => needed?.includes(host) ?? true).flatMap((host) => planFiles(facts, host));
   if (files.length > 0) return { steps: files, refused: [...blocked.values()] };
 
   const runnable: Step[] = [];

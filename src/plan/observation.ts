@@ -88,6 +88,8 @@ export interface ReachedHost {
   readonly hostsHeadscale?: boolean;
   /** The host has no usable server configuration, so a promotion must derive one from another systemd server. */
   readonly needsServerPeer?: boolean;
+  /** The agent configuration from before a promotion is still saved. `write-identity` discards it. */
+  readonly hasAgentBackup?: boolean;
   /**
    * The current version of the guards is installed. A running service may need a restart to activate them; see
    * `ServiceObservation.guarded`.

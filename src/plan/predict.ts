@@ -88,7 +88,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'write-join-url':
       return { onHost: { joinUrl: step.url } };
     case 'write-identity':
-      return { onHost: { cluster: step.identity } };
+      return { onHost: { cluster: step.identity, hasAgentBackup: false } };
     case 'prepare-service':
       if (step.toEtcd) return {};
       return { onHost: { ...service(step.role, { state: 'stopped', guarded: true }), joinUrl: step.joinUrl } };

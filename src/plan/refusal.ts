@@ -52,6 +52,8 @@ export const NOTE_CODES = [
   'ghost-member',
   'restart-pending',
   'snapshot-saved',
+  'node-state',
+  'k3s-log',
 ] as const;
 
 export type NoteCode = (typeof NOTE_CODES)[number];

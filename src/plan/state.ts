@@ -44,6 +44,8 @@ export interface Intent {
   readonly forceUnreachable: boolean;
   /** Allow a commit that does not descend from the last applied commit. */
   readonly allowRollback: boolean;
+  /** Set while failed role changes are rolled back. No other host changes its role meanwhile. */
+  readonly rollsBack?: readonly string[];
   /** The commit that this run applies, and its repository. */
   readonly head: string;
   readonly repository: string;

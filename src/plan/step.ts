@@ -43,7 +43,9 @@ export type HostAction =
 export type ClusterAction =
   /** With `waits`, running GitHub Actions jobs finish first. Otherwise they are evicted with the other pods. */
   | { readonly action: 'drain'; readonly waits: boolean }
-  | { readonly action: 'uncordon' | 'settle' | 'cancel-removal' | 'delete-node' }
+  | { readonly action: 'uncordon' | 'cancel-removal' | 'delete-node' }
+  /** Waits until the other voters have been continuously healthy for `seconds`. */
+  | { readonly action: 'settle'; readonly seconds: number }
   | { readonly action: 'snapshot' }
   | { readonly action: 'remove-member' | 'confirm-removed'; readonly member: string }
   | { readonly action: 'await-voter'; readonly identity: string }

@@ -3,12 +3,15 @@ import type { ClusterStep } from '../cluster/options.js';
 import type { Host } from '../fleet/fleet.js';
 import type { HostStep } from '../hosts/runtime.js';
 import { Facts } from '../plan/facts.js';
+import type { HostFacts } from '../plan/host-facts.js';
 import { makePlan } from '../plan/make-plan.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';
+import { nodeStateNote } from '../plan/node-state.js';
 import type { DoneStep, HostObservation } from '../plan/observation.js';
 import { type ClusterPlan, type PlannedStep, simulateStep, unguardedServers } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import type { Note, Refusal } from '../plan/refusal.js';
+import { needsRollback, withRollback } from '../plan/rollback.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { ClusterState } from '../plan/state.js';
 import type { Step } from '../plan/step.js';
@@ -42,10 +45,13 @@ export interface ApplyResult {
 const POLL_MILLISECONDS = 5000;
 /** Ends the loop when a step keeps succeeding without having any effect. */
 const MAX_REPEATS = 10;
+/** Steps that precede a role change. If one of them fails, there is nothing to roll back. */
+const PREPARATORY_ACTIONS: readonly Step['action'][] = ['install-guards', 'write-join-url', 'drain'];
 
 /**
  * Applies one cluster. Acquires the lock and reassesses, then plans, executes and observes in a loop until no permitted
- * step remains. A host whose step fails is skipped from then on, and the other hosts continue.
+ * step remains. A host whose step fails is skipped from then on, and the other hosts continue. Failed role
+ * changes are rolled back at the end.
  */
 export async function applyCluster(first: Assessment, options: ApplyOptions): Promise<ApplyResult> {
   const run = new ClusterRun(first, options);
@@ -65,6 +71,9 @@ class ClusterRun {
   readonly #steps: PlannedStep[] = [];
   readonly #failures: StepFailure[] = [];
   readonly #notes: Note[] = [];
+  /** Hosts whose step failed. A rollback starts with none. */
+  readonly #skipped = new Set<string>();
+  #rollback: readonly string[] | null = null;
 
   constructor(first: Assessment, options: ApplyOptions) {
     this.#assessment = first;
@@ -88,16 +97,30 @@ class ClusterRun {
 
   get #state(): ClusterState {
     const { input, intent, observed } = this.#assessment;
-    return { desired: input.desired, intent, observed };
+    const state = { desired: input.desired, intent, observed };
+    return this.#rollback === null ? state : withRollback(state, this.#rollback);
   }
 
   async apply(): Promise<ApplyResult> {
+    const { signal } = this.#options;
+    const agents = this.#facts().hosts.flatMap(({ name, runningRole }) => (runningRole === 'agent' ? name : []));
+    const refused = await this.#converge();
+    if (!signal.aborted) await this.#collectLogs();
+    if (!signal.aborted && !this.#hasFatalFailure) await this.#rollBack(agents);
+    await this.#uncordonAbandoned();
+    if (this.#failures.length === 0 && !signal.aborted) await this.#record();
+    else if (!signal.aborted) this.#noteNodeStates();
+    return this.#result(refused);
+  }
+
+  /** Executes steps until none is permitted, and returns the refusals that remain. */
+  async #converge(): Promise<readonly Refusal[]> {
     const { signal, clock, sleep, retryTimeoutSeconds } = this.#options;
     let next = nextSteps(this.#state);
     let retryDeadline: number | null = null;
     while (!signal.aborted && !this.#hasFatalFailure) {
       next = nextSteps(this.#state);
-      const current = next.steps.filter(({ host }) => !this.#hasFailed(host));
+      const current = next.steps.filter(({ host }) => !this.#skipped.has(host));
       if (current.length > 0) {
         retryDeadline = null;
         // The lock needs the API. While the API is down, the plan only has steps that restore it.
@@ -106,15 +129,69 @@ class ClusterRun {
         else if (!(await this.#acquireLock())) break;
         continue;
       }
+      // A failed host may be out of service, so its rollback must not wait for other hosts.
+      if (this.#skipped.size > 0) break;
       retryDeadline ??= clock() + retryTimeoutSeconds * 1000;
       if (!next.refused.some(({ retryable }) => retryable) || clock() >= retryDeadline) break;
       this.#reportProgress();
       await sleep(POLL_MILLISECONDS);
       await this.#observe(new Map());
     }
-    if (!signal.aborted) await this.#uncordonFailed();
-    if (this.#failures.length === 0 && !signal.aborted) await this.#record();
-    return this.#result(next.refused);
+    return next.refused;
+  }
+
+  async #rollBack(formerAgents: readonly string[]): Promise<void> {
+    const isTouched = (name: string): boolean =>
+      this.#steps.some(({ host, action }) => host === name && !PREPARATORY_ACTIONS.includes(action));
+    if (this.#failures.length === 0) return;
+    // A failure on one host can also interrupt the change of another.
+    const isUnfinished = (host: HostFacts): boolean =>
+      this.#hasFailed(host.name) || host.current?.roleFile === 'nobody' || host.isCordonedByUs;
+    const names = this.#facts()
+      .hosts.filter((host) => isUnfinished(host) && needsRollback(host, formerAgents.includes(host.name)))
+      .map(({ name }) => name)
+      .filter(isTouched);
+    const { intent, desired } = this.#state;
+    if (names.length === 0 || intent.mode !== 'apply' || desired.cluster.controller !== true) return;
+    this.#rollback = names;
+    this.#skipped.clear();
+    const earlier = this.#failures.length;
+    const refused = await this.#converge();
+    this.#rollback = null;
+    for (const reason of [
+      ...this.#failures.slice(earlier).map((each) => each.reason),
+      ...refused.map((each) => each.message),
+    ]) {
+      this.#notes.push({
+        code: 'node-state',
+        message: `The rollback did not finish. ${reason}`,
+        hosts: names,
+      });
+    }
+  }
+
+  /** Runs before the rollback, which may delete the failed unit. */
+  async #collectLogs(): Promise<void> {
+    for (const { step } of this.#failures) {
+      if (step === null || !/^(?:await-|(?:re)?start-service)/.test(step.action)) continue;
+      const host = this.#facts().hosts.find(({ name }) => name === step.host);
+      const service = host?.service(roleOf(step) === 'agent' ? 'agent' : 'server')?.name;
+      if (host === undefined || !service) continue;
+      for (const line of await this.#options.hosts.log(host.host, service)) {
+        this.#notes.push({
+          code: 'k3s-log',
+          message: `${service} on ${host.name} logged: ${line}`,
+          hosts: [host.name],
+        });
+      }
+    }
+  }
+
+  #noteNodeStates(): void {
+    const affected = this.#facts().hosts.filter(
+      (host) => this.#hasFailed(host.name) || host.isCordonedByUs || host.did('drain'),
+    );
+    this.#notes.unshift(...affected.map(nodeStateNote));
   }
 
   get #hasFatalFailure(): boolean {
@@ -176,6 +253,7 @@ class ClusterRun {
         this.#steps[index] = { ...entry, state: result.ok ? 'done' : 'failed' };
         if (!result.ok) {
           this.#failures.push({ step, reason: result.reason });
+          this.#skipped.add(name);
           break;
         }
         done.push({ action: step.action, host: name });
@@ -183,7 +261,8 @@ class ClusterRun {
       // API steps can change the host too, so its observation is stale.
       observations.delete(name);
     });
-    await this.#observe(observations, done);
+    // GitHub kills a cancelled job within ten seconds, which an observation could use up.
+    if (!this.#options.signal.aborted) await this.#observe(observations, done);
   }
 
   #exceedsRepeatLimit(step: Step): boolean {
@@ -233,19 +312,28 @@ class ClusterRun {
     this.#replan({ ...this.#assessment, observed: await observe(input.desired, this.#options, done, known) });
   }
 
-  /** Uncordons nodes that were drained for a change that has been abandoned. */
-  async #uncordonFailed(): Promise<void> {
-    const isSnapshotFailed = this.#failures.some(({ step }) => step?.action === 'snapshot');
-    for (const { name, host, isCordonedByUs, desiredRole } of this.#facts().hosts) {
-      const last = this.#assessment.observed.done.findLast(
-        ({ host, action }) => host === name && action !== 'snapshot',
+  /** Lifts this run's cordons from nodes whose change was abandoned because of a failure, a refusal or a cancellation. */
+  async #uncordonAbandoned(): Promise<void> {
+    // After the lock is lost, the cordons may belong to another run.
+    const { aborted } = this.#options.signal;
+    if (!aborted && this.#failures.some(({ step }) => step === null)) return;
+    const abandoned = this.#facts().hosts.filter((host) => {
+      // A drain that failed may have left its cordon behind. A cancelled one has lifted it.
+      const done = this.#steps.filter(
+        (step) => step.host === host.name && (step.state === 'done' || (step.action === 'drain' && !aborted)),
       );
-      const isAbandoned = isSnapshotFailed || (this.#hasFailed(name) && desiredRole !== 'nobody');
-      if (!isAbandoned || !isCordonedByUs || last?.action !== 'drain') continue;
-      const step = { action: 'uncordon', host: name, why: 'its role change was abandoned' } as const;
-      const result = await this.#options.cluster.executeStep(this.#apiServersFor(name), step, host.nodeName, []);
+      const last = done.findLast(({ action }) => ['drain', 'uncordon', 'delete-node'].includes(action));
+      // A fenced or stopped node stays cordoned after a failure, so that the next run resumes with it.
+      const isWorking = host.runningRole !== null && host.current?.roleFile !== 'nobody';
+      return last?.action === 'drain' && (aborted || (isWorking && host.isCordonedByUs));
+    });
+    await hostLimit(this.#options).map(abandoned, async ({ name }) => {
+      const step = { action: 'uncordon', host: name, why: 'The role change was abandoned.' } as const;
+      const result = await this.#executeStep(step, new Map());
+      this.#steps.push({ ...step, number: 0, voters: null, state: result.ok ? 'done' : 'failed' });
       if (!result.ok) this.#failures.push({ step, reason: result.reason });
-    }
+    });
+    if (abandoned.length > 0 && !aborted) await this.#observe(this.#assessment.observed.hosts);
   }
 
   /** Records the commit once the cluster has converged, so that the next run can use it as its base. */

@@ -76,8 +76,9 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
   uncordon: { describe: ({ host }) => `Uncordon ${host}`, seconds: 1 },
   snapshot: { describe: ({ host }) => `Save an etcd snapshot on ${host}`, seconds: 10 },
   settle: {
-    describe: ({ host }) => `Verify that all servers stay healthy for 30 seconds after changing ${host}`,
-    seconds: 30,
+    describe: ({ host, seconds }) =>
+      `Verify that all servers stay healthy for ${seconds} seconds after changing ${host}`,
+    seconds: 10,
   },
   'remove-member': { describe: ({ host }) => `Remove ${host} from etcd`, seconds: 2 },
   'confirm-removed': { describe: ({ host }) => `Verify that ${host} is no longer an etcd member`, seconds: 45 },

@@ -133,15 +133,25 @@ describe('a node', () => {
   });
 });
 
+it('waits for k3s to evict a learner that never started', async () => {
+  cluster.members.push({ peerURLs: ['https://10.0.0.9:2380'], isLearner: true });
+  const result = await until(executeStep({ action: 'confirm-removed', member: '' }), (second) => {
+    if (second === 300) cluster.members.pop();
+  });
+  expect([result, cluster.members.some(({ isLearner }) => isLearner)]).toEqual([OK, false]);
+});
+
 it('settles after all voters have been continuously healthy for 30 seconds', async () => {
   const startedAt = Date.now();
-  await until(executeStep({ action: 'settle' }), (second) => {
+  await until(executeStep({ action: 'settle', seconds: 30 }), (second) => {
     if (second === 20) cluster.unhealthy.add('n2');
     if (second === 24) cluster.unhealthy.clear();
   });
   expect(Date.now() - startedAt).toBeGreaterThanOrEqual(54_000);
   cluster.unreachable.add('n2');
-  expect(await until(executeStep({ action: 'settle' }, 300))).toEqual(failed(expect.stringContaining('unhealthy: n2')));
+  expect(await until(executeStep({ action: 'settle', seconds: 30 }, 300))).toEqual(
+    failed(expect.stringContaining('unhealthy: n2')),
+  );
 });
 
 it('creates, updates and deletes the last-applied record', async () => {

@@ -73,13 +73,21 @@ export class Steered {
     return this.git('rev-parse', 'HEAD');
   }
 
-  /** Runs the bundle with SSH access to the fleet. Its log is kept if FLEET_ROLE_E2E_LOGS names a directory. */
-  async run(event: ActionEvent, options: RunActionOptions = {}): Promise<ActionResult> {
-    const inputs = {
+  async #sshInputs(): Promise<Record<string, string>> {
+    return {
       'ssh-known-hosts': await this.fleet.knownHosts(),
       'ssh-private-key': await readFile(this.fleet.privateKeyFile, 'utf8'),
-      ...options.inputs,
     };
+  }
+
+  /** The inputs for a run outside GitHub. */
+  async localInputs(): Promise<Record<string, string>> {
+    return { repository: this.#folder, ...(await this.#sshInputs()) };
+  }
+
+  /** Runs the bundle with SSH access to the fleet. Its log is kept if FLEET_ROLE_E2E_LOGS names a directory. */
+  async run(event: ActionEvent, options: RunActionOptions = {}): Promise<ActionResult> {
+    const inputs = { ...(await this.#sshInputs()), ...options.inputs };
     const serverUrl = `file://${this.#server}`;
     const result = await runAction({ event, serverUrl, apiUrl: this.github.url, ...options, inputs });
     const logs = process.env.FLEET_ROLE_E2E_LOGS;

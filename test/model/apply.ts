@@ -18,6 +18,9 @@ interface Scenario {
   readonly distort?: (observed: Observation, steps: number) => Observation;
   /** The action that fails. */
   readonly failing?: Step['action'];
+  /** Called with the number of each attempted step, from 0. `lost` executes the step but reports a failure. */
+  readonly inject?: (step: Step, index: number) => 'fail' | 'lost' | undefined;
+  readonly signal?: AbortSignal;
 }
 
 /** Runs the real executor on the model's fleet. `log` has each finished step, plus `lock` and `record`. */
@@ -27,13 +30,15 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
   const desired = desiredOf(change);
   let state = scenario.start ?? fleetOf(change);
   let now = 0;
+  let attempts = 0;
   const log: string[] = [];
   const trace: { step: Step; before: State; after: State }[] = [];
   const observed = () => distort(clusterStateOf(state, desired, intent, []).observed, trace.length);
   const executeStep = async (_: unknown, step: Step) => {
     // A snapshot is slow, so any step that runs concurrently finishes first.
     if (step.action === 'snapshot') await new Promise((resolve) => setImmediate(resolve));
-    if (step.action === failing) return failed('injected failure');
+    const fault = scenario.inject?.(step, attempts++);
+    if (step.action === failing || fault === 'fail') return failed('injected failure');
     for (let tries = 0; tries < 20; tries++) {
       const outcome = applyStep(state, step);
       if (outcome !== 'waits') {
@@ -41,14 +46,14 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
         trace.push({ step, before: state, after: outcome });
         state = outcome;
         log.push(`${step.action} ${step.host}`);
-        return OK;
+        return fault === 'lost' ? failed('connection lost') : OK;
       }
       state = transitions(state)[0]?.[1] ?? state;
     }
     return failed('timed out');
   };
   const options = {
-    signal: new AbortController().signal,
+    signal: scenario.signal ?? new AbortController().signal,
     retryTimeoutSeconds: 20,
     progress() {},
     clock: () => now,
@@ -56,7 +61,11 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
       now += milliseconds;
       state = onWait(state);
     },
-    hosts: { observe: async ({ name }: Host) => observed().hosts.get(name), executeStep },
+    hosts: {
+      observe: async ({ name }: Host) => observed().hosts.get(name),
+      executeStep,
+      log: async () => ['no space left on device'],
+    },
     cluster: {
       observe: async ({ name }: Host) => observed().servers.get(name),
       executeStep,

@@ -1,7 +1,8 @@
-import type { SafetyRules } from '../../src/plan/facts.js';
+import { Facts, type SafetyRules } from '../../src/plan/facts.js';
 import { nextSteps } from '../../src/plan/next-steps.js';
 import type { DoneStep } from '../../src/plan/observation.js';
 import type { Refusal } from '../../src/plan/refusal.js';
+import { needsRollback, withRollback } from '../../src/plan/rollback.js';
 import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
 import type { Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
@@ -28,6 +29,8 @@ interface RunState {
   readonly state: State;
   readonly steps: readonly Step[];
   readonly done: readonly DoneStep[];
+  /** The host that the run is rolling back. */
+  readonly rollback?: string;
 }
 
 interface Trace {
@@ -62,8 +65,10 @@ export function explore({
 }: Options): Exploration {
   const desired = desiredOf(change);
   const fullIntent = { ...INTENT, ...intent };
-  const decide = ({ state, done }: RunState): ReturnType<typeof nextSteps> =>
-    nextSteps(clusterStateOf(state, desired, fullIntent, done), rules);
+  const decide = ({ state, done, rollback }: RunState): ReturnType<typeof nextSteps> => {
+    const observed = clusterStateOf(state, desired, fullIntent, done);
+    return nextSteps(rollback === undefined ? observed : withRollback(observed, [rollback]), rules);
+  };
   const seen = new Set<string>();
   const ended = new Set<string>();
   let level: Trace[] = [];
@@ -102,6 +107,7 @@ export function explore({
         if (typeof outcome === 'object' && !('failed' in outcome)) {
           const harm = violationOf(run.state, outcome, step);
           const to = {
+            ...run,
             state: outcome,
             steps: others,
             done: [...run.done, { action: step.action, host: step.host }],
@@ -122,6 +128,12 @@ export function explore({
           });
       }
       if (left === 0) continue;
+      if (step !== undefined && run.rollback === undefined && fullIntent.mode === 'apply') {
+        const { hosts } = new Facts(clusterStateOf(run.state, desired, fullIntent, run.done), rules);
+        const host = hosts.find(({ name }) => name === step.host);
+        if (host && needsRollback(host, machineOf(start, step.host).agent === 'runs'))
+          enqueue(`! ${step.action} ${step.host} fails`, { ...run, steps: [], rollback: step.host }, next);
+      }
       for (const [label, state] of faults(run.state)) {
         // The executor does not touch a service that was started after the observation. The run observes again.
         const left = label.startsWith('somebody') ? [] : run.steps;
@@ -137,7 +149,7 @@ export function explore({
 }
 
 /** The key includes only the completed steps that affect later planning. */
-function keyOf({ state, steps, done }: RunState): string {
+function keyOf({ state, steps, done, rollback }: RunState): string {
   const last = new Map(
     done
       .filter(({ action }) => ['drain', 'uncordon', 'start-service'].includes(action))
@@ -145,6 +157,7 @@ function keyOf({ state, steps, done }: RunState): string {
   );
   return JSON.stringify([
     state,
+    rollback,
     steps.map(({ action, host }) => action + host),
     [...last].sort(),
     done.some(({ action }) => action === 'snapshot'),

@@ -40,8 +40,8 @@ function hide(observed: Observation, fact: string, names: readonly string[]): Ob
   return { ...observed, hosts: hidden(observed.hosts), servers: hidden(observed.servers) } as Observation;
 }
 
-/** Any healthy server may save the snapshot, and waiting writes nothing. */
-const isWrite = ({ action }: Step) => !/^(snapshot|settle|await-|confirm-)/.test(action);
+/** Any healthy server may save the snapshot, an abandoned change lifts its own cordon, and waiting writes nothing. */
+const isWrite = ({ action }: Step) => !/^(snapshot|uncordon|settle|await-|confirm-)/.test(action);
 const keyOf = (step: Step) =>
   JSON.stringify([step.action, step.host, 'role' in step && step.role, 'url' in step && step.url === '']);
 const outcomeOf = ({ machines, nodes, clusters }: State) => ({

@@ -16,7 +16,7 @@ test('the timeline has a legend and does not depend on the order of the etcd mem
     'n1  ████████████████████████',
     'n2  ████████████░░░░░░░░░░░░   leaves etcd after n4 joins',
     'n3  ████████████████████████',
-    'n4  ░░░░████████████████████   joins etcd',
+    'n4  ░░░░░███████████████████   joins etcd',
     '█ etcd member   ░ not a member   (time runs left to right)',
   ]);
 });

@@ -1,5 +1,6 @@
 import { asset } from '../../assets.js';
 import { needsUpgrade, upgrade } from '../upgrade/systemd.js';
+import { AGENT_BACKUP } from './agent-backup.js';
 import { HostError, run } from './commands.js';
 import { ensureFiles } from './files.js';
 import { inspectMachine } from './inspect.js';
@@ -59,7 +60,7 @@ export async function installGuards(found: Machine): Promise<void> {
 /** The files to remove when a host is no longer managed. Excludes the collection's guards and role file. */
 export function managedPaths(machine: Machine): readonly string[] {
   const guards = machine.hasOwnGuards ? [] : [...guardsOf(machine).map(({ path }) => path), machine.roleFile];
-  return [...guards, JOIN_FILE, APPLIED_ROLE_FILE, IDENTITY_FILE];
+  return [...guards, JOIN_FILE, AGENT_BACKUP, APPLIED_ROLE_FILE, IDENTITY_FILE];
 }
 
 export async function removeGuards(machine: Machine): Promise<void> {

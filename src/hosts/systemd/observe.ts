@@ -2,6 +2,7 @@ import type { Role } from '../../fleet/fleet.js';
 import type { ServiceObservation, ServiceState } from '../../plan/observation.js';
 import { known, type ReachedHost, type RoleFile, SPLIT_FLAGS, unknown } from '../../plan/observation.js';
 import { needsUpgrade } from '../upgrade/systemd.js';
+import { AGENT_BACKUP } from './agent-backup.js';
 import { isFlagOn, valueOfFlag } from './derive-config.js';
 import { APPLIED_ROLE_FILE, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';
 import type { Machine, Unit } from './machine.js';
@@ -30,6 +31,7 @@ export function observationOf(machine: Machine): ReachedHost {
     hasGuards: hasGuards(machine),
     managedFiles: needsUpgrade(machine) || managedPaths(machine).some((path) => files.has(path)) ? 'own' : 'none',
     keepsRoleFile: machine.hasOwnGuards,
+    hasAgentBackup: files.has(AGENT_BACKUP),
     needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && isComplete(each)),
     joinUrl: flag('server') ?? join.url,
     cluster: files.get(IDENTITY_FILE)?.text?.trim() || null,

@@ -1,5 +1,6 @@
 import type { Role } from '../../fleet/fleet.js';
 import type { HostAction } from '../../plan/step.js';
+import { AGENT_BACKUP, restoreAgentBackup, saveAgentBackup } from './agent-backup.js';
 import { HostError } from './commands.js';
 import {
   deriveConfig,
@@ -34,6 +35,7 @@ export async function prepare(
   const running = machine.units.find(({ runs }) => runs !== null);
   if (running !== undefined)
     throw new HostError(`${running.unit} is still running. Stop it with "systemctl stop ${running.unit}", then retry.`);
+  if (role === 'agent' && machine.files.has(AGENT_BACKUP)) return restoreAgentBackup(machine);
   const former = persistentUnits(machine).find((unit) => unit.role !== role) ?? null;
   const existing = persistentUnits(machine).find((unit) => unit.role === role && isComplete(unit));
   const template = deriveFromPeer(machine, former, role, peer);
@@ -66,9 +68,11 @@ export async function prepare(
   const keptPrefix = machine.hasOwnGuards ? (isStaged ? '/' : '/etc/systemd/') : '/usr/';
   const isObsolete = ({ path }: TextFile): boolean => !desiredPaths.has(path) && !path.startsWith(keptPrefix);
   const obsolete = former === null ? [] : deletionsFor(former).filter(isObsolete);
+  const changes = [...referenced, join, ...files, ...obsolete];
+  if (former?.role === 'agent') await saveAgentBackup(machine, changes);
   if (former !== null && obsolete.some(({ path }) => path === former.path))
     await systemctl(machine, 'disable', former.unit);
-  await ensureFiles(machine, [...referenced, join, ...files, ...obsolete]);
+  await ensureFiles(machine, changes);
 }
 
 /** Derives the service for `role` from a peer. Returns null if the peer has no suitable unit. */

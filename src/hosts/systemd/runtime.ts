@@ -5,6 +5,7 @@ import type { HostAction, Step } from '../../plan/step.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
 import type { Peer } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
+import { NO_AGENT_BACKUP } from './agent-backup.js';
 import { HostError } from './commands.js';
 import { ensureFiles } from './files.js';
 import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgraded } from './guards.js';
@@ -79,7 +80,9 @@ async function executeAction(
     case 'write-identity': {
       // The server has joined, so k3s now stores the token itself.
       const joins = joinFile(joinFileOf(machine).url, null);
-      return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${step.identity}\n` }, joins]);
+      // A fenced server is about to become an agent again, and needs its backup.
+      const backup = observed.roleFile === 'nobody' ? [] : [NO_AGENT_BACKUP];
+      return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${step.identity}\n` }, joins, ...backup]);
     }
     case 'write-join-url':
       return writeJoinUrl(machine, step.url, await templateFor('server'));

@@ -1,6 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Role } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../plan/observation.js';
+import { redactSecrets } from '../logs.js';
 import { firstLine } from '../output.js';
 import { SET_DATASTORE_ASIDE } from '../scripts.js';
 import { HostError, run } from './commands.js';
@@ -49,7 +50,7 @@ async function startError({ connection }: Machine, unit: string, problem: string
   const line = journal
     .split('\n')
     .findLast((each) => /fleet-role: |level=(fatal|error)|^(Error|FATA|flag|Incorrect)/.test(each));
-  const output = firstLine((line ?? '').replace(/K10\w+::\S+/g, '***'));
+  const output = firstLine(redactSecrets(line ?? ''));
   return new HostError(
     `${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run "journalctl -u ${unit}" for details.`,
   );
@@ -69,7 +70,11 @@ export async function stopService(machine: Machine, role: Role, observed: Reache
   for (const { unit, path } of units) {
     // Disable the unit first, so that a reboot cannot start it again.
     if (!path.startsWith('/run/')) await systemctl(machine, 'disable', unit);
-    await systemctl(machine, 'stop', unit, 120);
+    await systemctl(machine, 'stop', unit, 120).catch(async (error: unknown) => {
+      // The service may keep its role now, so it must start at boot again. The role file still fences it.
+      if (!path.startsWith('/run/')) await systemctl(machine, 'enable', unit);
+      throw error;
+    });
   }
 }
 

@@ -1,0 +1,40 @@
+import { withArticle } from '../fleet/fleet.js';
+import type { HostFacts } from './host-facts.js';
+import type { MemberState } from './members.js';
+import type { Note } from './refusal.js';
+
+const MEMBERSHIP: Readonly<Record<MemberState, string>> = {
+  voter: 'It is an etcd voter.',
+  learner: 'It is an etcd learner.',
+  unstarted: 'It is listed as an etcd learner that never started.',
+  none: 'It is not an etcd member.',
+  unknown: 'Its etcd membership is unknown.',
+};
+
+/** The state in which a failed run leaves a node, and the operator's next action. */
+export function nodeStateNote(host: HostFacts): Note {
+  const { name, runningRole, node } = host;
+  const service =
+    host.service('server') === null
+      ? `${name} could not be observed.`
+      : runningRole === null
+        ? `k3s is not running on ${name}.`
+        : `${name} runs as ${withArticle(runningRole)}.`;
+  // A Node stays Ready for some time after its kubelet stops.
+  const isReady = runningRole !== null && node?.ready === true;
+  const status =
+    node === null
+      ? 'Its Node was not found.'
+      : `Its Node is ${isReady ? 'Ready' : 'out of service'} and ${node.unschedulable ? 'cordoned' : 'schedulable'}.`;
+  const isFenced = host.current?.roleFile === 'nobody';
+  const fence = isFenced ? ['It is fenced, so k3s cannot start there.'] : [];
+  const action =
+    isReady && !isFenced && !host.isCordonedByUs
+      ? 'The node needs no repair.'
+      : 'To return it to service, fix the cause and run this commit again, or revert the commit.';
+  return {
+    code: 'node-state',
+    message: [service, status, MEMBERSHIP[host.member], ...fence, action].join(' '),
+    hosts: [name],
+  };
+}

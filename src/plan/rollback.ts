@@ -1,0 +1,49 @@
+import { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import { SAFETY_RULES } from './rules/membership.js';
+import type { ClusterState, DesiredHost } from './state.js';
+
+/** Whether a failed step on this host interrupted a role change. `wasAgent` is its role when the run started. */
+export function needsRollback(host: HostFacts, wasAgent: boolean): boolean {
+  const { desiredRole, entry, member, current } = host;
+  if (desiredRole !== 'server')
+    return host.isHealthyVoter || (desiredRole === 'agent' && member === 'none' && !wasAgent);
+  // An earlier run may have started the promotion. It records the cluster identity when the promotion completes.
+  return wasAgent || (entry.before?.role === 'agent' && (member !== 'voter' || current?.cluster == null));
+}
+
+/**
+ * A healthy voter stays a server, unless k3s may already be removing it. Any other host becomes an agent, which undoes
+ * a promotion and finishes a demotion.
+ */
+function fallback(host: HostFacts): DesiredHost {
+  const { entry } = host;
+  const isServer = host.isHealthyVoter && host.node?.removalRequested !== true;
+  return {
+    ...entry,
+    leaving: entry.leaving && !isServer,
+    host: { ...entry.host, role: isServer ? 'server' : 'agent' },
+  };
+}
+
+function unchanged({ entry, isMember, runningRole }: HostFacts): DesiredHost {
+  const role = isMember ? 'server' : runningRole;
+  return role === null ? entry : { ...entry, leaving: false, host: { ...entry.host, role } };
+}
+
+/**
+ * Expresses the rollback of the named hosts as a desired state, so that the ordinary planner and its safety rules carry
+ * it out. Membership can change meanwhile, so this is evaluated for each observation.
+ */
+export function withRollback(state: ClusterState, names: readonly string[]): ClusterState {
+  const hosts = new Facts(state, SAFETY_RULES).hosts.map((host) =>
+    names.includes(host.name) ? fallback(host) : unchanged(host),
+  );
+  // A pull request's plan never shows a rollback, so require-reviewed-plan does not apply to it.
+  const { review: _review, ...intent } = state.intent;
+  return {
+    ...state,
+    desired: { ...state.desired, hosts },
+    intent: { ...intent, rollout: false, rolloutAgents: false, rollsBack: names },
+  };
+}

@@ -1,0 +1,114 @@
+import { afterAll, beforeAll, expect, inject, vi } from 'vitest';
+import type { Step } from '../../src/plan/step.js';
+import { type Fleet, isNative } from '../ground/fleet.js';
+import { runHere } from '../helpers/run-here.js';
+import { expectResult, SERVER_START, stages } from './scenario.js';
+import { Steered } from './steered.js';
+
+// A promotion that fails at each of its steps. The executor runs in this process, so that a step can be made to fail.
+
+const fault = vi.hoisted(() => ({ step: '' }));
+vi.mock('../../src/reconcile/execute.js', async (importOriginal) => {
+  const { applyCluster } = await importOriginal<typeof import('../../src/reconcile/execute.js')>();
+  const failsOnce = (step: Partial<Step>) => {
+    if ([step.action, 'role' in step ? step.role : []].flat().join(' ') !== fault.step) return null;
+    fault.step = '';
+    return { ok: false, kind: 'failed', reason: 'Injected failure.' };
+  };
+  const wrap = (client) => ({
+    ...client,
+    executeStep: async (...args) => failsOnce(args[1]) ?? client.executeStep(...args),
+    snapshot: async (...args) => failsOnce({ action: 'snapshot' }) ?? client.snapshot(...args),
+  });
+  return {
+    applyCluster: (first, options) =>
+      applyCluster(first, { ...options, hosts: wrap(options.hosts), cluster: wrap(options.cluster) }),
+  };
+});
+
+const tool = inject('tool');
+const stage = stages();
+const PROMOTED = { 'mini-3': 'server' } as const;
+const SERVERS = ['mini-1', 'mini-2'];
+
+let steered: Steered;
+let fleet: Fleet;
+beforeAll(async () => {
+  steered = await Steered.start({ tool, servers: 2, agents: 1 });
+  fleet = steered.fleet;
+  expectResult(await steered.dispatch({}), 'applied');
+});
+afterAll(() => steered?.close());
+
+/** The node is schedulable, and its kubelet is still renewing its Lease. */
+async function expectInService(): Promise<void> {
+  const renewed = () => fleet.kubectl("get lease mini-3 -n kube-node-lease -o 'jsonpath={.spec.renewTime}'");
+  const before = await renewed();
+  await fleet.until('mini-3 renews its Lease', async () => (await renewed()) !== before);
+  expect(await fleet.kubectl('get node mini-3 --no-headers')).toMatch(/^mini-3 +Ready /);
+}
+
+async function expectAgentRestored(): Promise<void> {
+  await expectInService();
+  expect(await fleet.voters()).toEqual(SERVERS);
+  if (!isNative(tool)) return;
+  const { found, wanted } = await fleet.files('mini-3');
+  expect(found).toEqual(wanted);
+  expect(await fleet.machine('mini-3').run('ls /etc/github-runner')).not.toMatch(/backup|join.env/);
+}
+
+async function failAt(step: string): Promise<void> {
+  fault.step = step;
+  await steered.commit(PROMOTED);
+  const { report, verdict } = await runHere({ mode: 'apply', ...(await steered.localInputs()) });
+  expect(
+    [verdict.exitCode, report.failures.map(({ reason }) => reason)],
+    JSON.stringify(report.plan.clusters[0]?.refusals),
+  ).toEqual([1, ['Injected failure.']]);
+}
+
+const BEFORE_JOIN = [
+  'drain',
+  'snapshot',
+  'write-role nobody',
+  'stop-service agent',
+  'prepare-service server',
+  'write-role server',
+  'start-service server',
+];
+for (const step of inject('isFullSuite') ? BEFORE_JOIN : []) {
+  stage(`a failure at ${step} leaves a working agent`, async () => {
+    await failAt(step);
+    await expectAgentRestored();
+  });
+}
+
+stage('reverting the commit restores the agent after the run was killed', async () => {
+  expect(await steered.apply(PROMOTED, {}, SERVER_START)).toMatch(/exit null$/);
+  // Saves waiting a minute for the killed run's lock to expire.
+  await fleet.kubectl('delete lease fleet-role -n kube-system');
+  expectResult(await steered.dispatch({}), 'applied');
+  await expectAgentRestored();
+});
+
+if (isNative(tool)) {
+  stage('a server whose etcd cannot start is rolled back, and the report quotes its log', async () => {
+    await fleet.machine('mini-3').run('mount --bind /bin/false /opt/stand-in/bin/etcd');
+    const { exitCode, outputs, log } = await steered.dispatch(PROMOTED);
+    await fleet.machine('mini-3').run('umount /opt/stand-in/bin/etcd');
+    expect([exitCode, outputs['failed-step']], log).toEqual([1, 'start-service mini-3']);
+    expect(log).toMatch(/mini-3 runs as an agent. Its Node is Ready and schedulable.*on mini-3 logged: /s);
+    await expectAgentRestored();
+  });
+}
+
+for (const step of inject('isFullSuite') ? ['await-voter', 'settle', 'write-identity', 'uncordon'] : []) {
+  stage(`a failure at ${step} leaves a working node, and the commit can be reverted`, async () => {
+    // An identity from an earlier promotion would make its step unnecessary.
+    await fleet.machine('mini-3').run('rm -f /home/fleet/.github-runner/fleet-role.d/cluster');
+    await failAt(step);
+    await expectInService();
+    expect(await steered.apply()).toMatch(/exit 0$/);
+    expect(await fleet.voters()).toEqual(SERVERS);
+  });
+}

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { applyToModel } from '../model/apply.js';
+import { violationOf } from '../model/explore.js';
+import { type State, transitions } from '../model/fleet.js';
+
+const CHANGES = ['SA SS SS AS', 'SS AS AS', 'SA AS'];
+const MOVE = ['SS', 'SS', 'SA', 'AS'];
+const onWait = (state: State) => transitions(state)[0]?.[1] ?? state;
+
+/** Each node's role as a letter, or `?` unless it runs exactly that role, unfenced and schedulable. */
+function workingRoles({ machines, nodes, clusters }: State): string {
+  return Object.entries(machines)
+    .map(([name, { server, agent, roleFile }]) => {
+      const member = clusters[0]?.find(({ host }) => host === name);
+      if (nodes[name]?.cordoned || nodes[name]?.removalRequested || (server === 'runs') === (agent === 'runs'))
+        return '?';
+      if (server === 'runs') return roleFile === 'server' && member?.votes ? 'S' : '?';
+      return roleFile === 'agent' && member === undefined ? 'A' : '?';
+    })
+    .join('');
+}
+
+test.each(CHANGES)('%s: a failure at any step leaves every node working', async (text) => {
+  const change = text.split(' ');
+  for (const [at, { step }] of (await applyToModel(change)).trace.entries()) {
+    for (const fault of ['fail', 'lost'] as const) {
+      const run = await applyToModel(change, { onWait, inject: (_, index) => (index === at ? fault : undefined) });
+      const context = `${fault} ${step.action} ${step.host}: ${run.log}`;
+      expect(workingRoles(run.state), context).not.toContain('?');
+      expect(
+        run.trace.flatMap((each) => violationOf(each.before, each.after, each.step) ?? []),
+        context,
+      ).toEqual([]);
+      expect([run.failures.length, run.log.includes('record')], context).toEqual([1, false]);
+    }
+  }
+});
+
+test.each(CHANGES)('%s: reverting the commit works after a run was killed at any step', async (text) => {
+  const change = text.split(' ');
+  const reverted = change.map(([before = '']) => before + before);
+  for (const { step, after } of (await applyToModel(change)).trace) {
+    for (const start of new Set([after, onWait(after)])) {
+      const { state, log } = await applyToModel(reverted, { start, onWait });
+      expect([workingRoles(state), log.at(-1)], `${step.action} ${step.host}: ${log}`).toEqual([
+        change.map(([before]) => before).join(''),
+        'record',
+      ]);
+    }
+  }
+});
+
+test('a failed promotion is undone, also with require-reviewed-plan, and the report has the state and the log', async () => {
+  const review = { reason: '', includes: (_, host, role) => host !== 'n4' || role === 'server' };
+  const { state, plan } = await applyToModel(MOVE, { failing: 'await-voter', intent: { review } });
+  expect(workingRoles(state)).toBe('SSSA');
+  expect(plan.notes.map(({ message }) => message)).toEqual([
+    'n4 runs as an agent. Its Node is Ready and schedulable. It is not an etcd member. The node needs no repair.',
+    expect.stringContaining('snapshot'),
+    'server on n4 logged: no space left on device',
+  ]);
+});
+
+test('a rollback that fails says that the node is out of service', async () => {
+  const { plan } = await applyToModel(MOVE, { failing: 'start-service' });
+  const notes = plan.notes.map(({ message }) => message).join('\n');
+  expect(notes).toMatch(/k3s is not running on n4. Its Node is out of service and cordoned.*revert the commit/);
+  expect(notes).toContain('The rollback did not finish.');
+});
+
+test('a cancellation after the drain lifts the cordon and starts nothing else', async () => {
+  const cancel = new AbortController();
+  const inject = ({ action }) => void (action === 'drain' && cancel.abort());
+  expect((await applyToModel(MOVE, { signal: cancel.signal, inject })).log).toEqual([
+    'lock',
+    'drain n4',
+    'uncordon n4',
+  ]);
+});

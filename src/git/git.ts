@@ -1,12 +1,24 @@
+import { spawn } from 'node:child_process';
 import { exec } from '@actions/exec';
 import { messageOf } from '../errors.js';
 import type { Logger } from '../log.js';
 
-/**
- * Runs git in `gitDir` (a bare repository or a `.git` directory) with `input` on stdin, and returns stdout. Rejects
- * with git's one-line error message.
- */
-export type Git = (gitDir: string, args: readonly string[], input?: string) => Promise<Buffer>;
+export interface Git {
+  /** Runs a local command in `gitDir` (a bare repository or a `.git` directory), and returns its stdout. */
+  run(gitDir: string, args: readonly string[], input?: string): Promise<Buffer>;
+  /** Runs `git fetch`. When `signal` is aborted, git and its transport helpers are killed. */
+  fetch(gitDir: string, args: readonly string[], signal?: AbortSignal): Promise<void>;
+}
+
+/** A failed git command. The message is git's one-line error. */
+export class GitError extends Error {
+  readonly stderr: string;
+
+  constructor(stderr: string, fallback: string) {
+    super(/^(?:fatal|error): (.+?)\.?$/m.exec(stderr)?.[1] ?? fallback);
+    this.stderr = stderr;
+  }
+}
 
 /**
  * Enough for a commit's inventory files, or a listing of about 500,000 paths. A limit is needed because nested
@@ -57,21 +69,21 @@ export function createGit(
     env[`GIT_CONFIG_VALUE_${index}`] = value;
   }
 
-  return (gitDir, args, input) =>
+  const run: Git['run'] = (gitDir, args, input) =>
     new Promise((resolve, reject) => {
       logger.debug(`git ${args.join(' ')}`);
       const output: Buffer[] = [];
       let bytes = 0;
       let errors = '';
-      const fail = (reason: string): void => {
-        logger.debug(`git: ${reason}`);
-        reject(new Error(reason));
+      const fail = (error: Error): void => {
+        logger.debug(`git: ${error.message}`);
+        reject(error);
       };
       const stdout = (data: Buffer): void => {
         bytes += data.length;
         if (bytes <= OUTPUT_LIMIT) output.push(data);
         // `exec` cannot kill the child. Its output is discarded until this process exits.
-        else fail(`git produced more than ${OUTPUT_LIMIT} bytes of output`);
+        else fail(new Error(`git produced more than ${OUTPUT_LIMIT} bytes of output`));
       };
       const stderr = (data: Buffer): void => {
         errors += data.toString();
@@ -81,7 +93,41 @@ export function createGit(
       const stdin = input === undefined ? {} : { input: Buffer.from(input) };
       exec('git', [...COMMON_ARGS, `--git-dir=${gitDir}`, ...args], { ...options, ...stdin }).then(
         () => resolve(Buffer.concat(output)),
-        (error: unknown) => fail(/^(?:fatal|error): (.+?)\.?$/m.exec(errors)?.[1] ?? messageOf(error)),
+        (error: unknown) => fail(new GitError(errors, messageOf(error))),
       );
     });
+
+  const fetch: Git['fetch'] = (gitDir, args, signal) =>
+    new Promise((resolve, reject) => {
+      signal?.throwIfAborted();
+      logger.debug(`git fetch ${args.join(' ')}`);
+      // A blocked transport helper outlives git, so they get a process group that can be killed as a whole.
+      const child = spawn('git', [...COMMON_ARGS, `--git-dir=${gitDir}`, 'fetch', ...args], {
+        env,
+        detached: process.platform !== 'win32',
+        stdio: ['ignore', 'ignore', 'pipe'],
+      });
+      const kill = (): void => {
+        try {
+          if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
+        } catch {
+          // The group has already exited, or the platform has no process groups.
+          child.kill('SIGKILL');
+        }
+        child.stderr.destroy();
+      };
+      signal?.addEventListener('abort', kill);
+      let errors = '';
+      child.stderr.setEncoding('utf8').on('data', (text: string) => {
+        errors += text;
+      });
+      child.on('error', reject).on('close', (code, killedBy) => {
+        signal?.removeEventListener('abort', kill);
+        if (code === 0) return resolve();
+        logger.debug(`git: ${errors.trim()}`);
+        reject(new GitError(errors, `git exited with ${code ?? killedBy}`));
+      });
+    });
+
+  return { run, fetch };
 }

@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { messageOf, UserError } from '../errors.js';
-import type { Logger } from '../log.js';
+import { type RetryOptions, rethrowFetchError, retryFetch } from './fetch.js';
 import { createGit, type Git } from './git.js';
 import { type Location, locate, serverUrl } from './location.js';
 
@@ -39,10 +39,15 @@ export interface FileEntry {
   readonly size: number;
 }
 
-/** The fleet repository. It is read from git's objects; nothing in it is checked out or run. */
+/**
+ * The fleet repository. It is read from git's objects; nothing in it is checked out or run. Any method that needs a
+ * remote's data throws a FetchError if the remote is unavailable.
+ */
 export interface Repository {
   /** The display name: `owner/name`, a URL or a path. */
   readonly name: string;
+  /** False for remote and bare repositories. */
+  readonly hasWorkTree: boolean;
   /**
    * Resolves a branch, tag or SHA to a commit. On a remote, `HEAD` is the default branch. Local repositories also
    * accept revisions such as `HEAD~1`. A full SHA is returned without verification.
@@ -54,8 +59,15 @@ export interface Repository {
   defaultBranch(): Promise<string | null>;
   /** @throws CommitError if the commit cannot be read. */
   files(commit: string): Promise<CommitFiles>;
-  /** Includes uncommitted and untracked files, but not ignored ones. Falls back to HEAD without a working tree. */
-  workTree(): Promise<CommitFiles>;
+  /**
+   * Includes uncommitted and untracked files. Falls back to HEAD without a working tree.
+   * @param forced files and directories to include even if git ignores them.
+   */
+  workTree(forced?: readonly string[]): Promise<CommitFiles>;
+  /** The checked-out branch. Null if HEAD is detached or there is no working tree. */
+  currentBranch(): Promise<string | null>;
+  /** Whether a remote-tracking branch contains the commit. Always `yes` for remote and bare repositories. */
+  isPushed(commit: string): Promise<'yes' | 'no' | 'no-remote'>;
   /** The best common ancestor, or null if there is none or the history is unavailable. */
   mergeBase(one: string, other: string): Promise<string | null>;
   /** A commit counts as its own ancestor. Returns `unknown` if the history is unavailable. */
@@ -78,7 +90,7 @@ export class CommitError extends UserError {
 export const FILE_LIMIT = 16 * 1024 * 1024;
 export const COMMIT_LIMIT = 64 * 1024 * 1024;
 
-export interface RepositoryOptions {
+export interface RepositoryOptions extends RetryOptions {
   /** The input `repository`; see `locate`. */
   readonly repository: string | null;
   /** Sent only to the GitHub server. */
@@ -88,7 +100,6 @@ export interface RepositoryOptions {
   /** Creates a temporary directory for fetched data. `close` removes it. */
   readonly makeFolder: () => string;
   readonly mask: (secret: string) => void;
-  readonly logger: Logger;
 }
 
 /** Makes no network request. Throws a UserError if the `repository` input is invalid. */
@@ -112,6 +123,8 @@ function authorization(server: string, token: string, mask: (secret: string) => 
 
 class GitRepository implements Repository {
   readonly name: string;
+  readonly hasWorkTree: boolean;
+  readonly #retry: RetryOptions;
   readonly #location: Location;
   readonly #git: Git;
   readonly #makeFolder: () => string;
@@ -121,12 +134,14 @@ class GitRepository implements Repository {
   /** File contents, cached by object ID. */
   readonly #contents = new Map<string, Uint8Array>();
 
-  constructor({ repository, token, environment, makeFolder, mask, logger }: RepositoryOptions) {
+  constructor({ repository, token, environment, makeFolder, mask, ...retry }: RepositoryOptions) {
     this.#location = locate(repository, environment);
     this.name = this.#location.name;
+    this.hasWorkTree = this.#location.isLocal && basename(this.#location.at) === '.git';
+    this.#retry = retry;
     this.#makeFolder = makeFolder;
     const settings = token === null ? [] : authorization(serverUrl(environment), token, mask);
-    this.#git = createGit(environment, settings, logger);
+    this.#git = createGit(environment, settings, retry.logger);
   }
 
   async resolve(ref: string, input: string): Promise<string> {
@@ -136,11 +151,12 @@ class GitRepository implements Repository {
     try {
       const gitDir = await this.#ensureFetched('files', [ref]);
       const name = isLocal ? ref : 'FETCH_HEAD';
-      const found = await this.#git(gitDir, ['rev-list', '--max-count=1', '--end-of-options', name, '--']);
+      const found = await this.#git.run(gitDir, ['rev-list', '--max-count=1', '--end-of-options', name, '--']);
       const commit = found.toString().trim();
       this.#fetched.set(`files ${commit}`, Promise.resolve(gitDir));
       return commit;
     } catch (error) {
+      rethrowFetchError(error);
       if (isLocal && ref === 'HEAD' && /bad revision/.test(messageOf(error))) {
         throw new UserError(
           `${this.name} has no commit yet. Commit the inventory first, so that edits have a base to compare with.`,
@@ -157,8 +173,8 @@ class GitRepository implements Repository {
 
   async defaultBranch(): Promise<string | null> {
     for (const branch of ['origin/HEAD', 'origin/main', 'origin/master', 'main', 'master']) {
-      const found = await this.resolve(branch, 'base-ref').catch(() => null);
-      if (found !== null) return found;
+      const found = await this.resolve(branch, 'base-ref').catch(rethrowFetchError);
+      if (found !== undefined) return found;
     }
     return null;
   }
@@ -166,9 +182,10 @@ class GitRepository implements Repository {
   async files(commit: string): Promise<CommitFiles> {
     try {
       const gitDir = await this.#ensureFetched('files', [commit]);
-      const listing = await this.#git(gitDir, ['ls-tree', '-r', '-l', '--full-tree', commit]);
+      const listing = await this.#git.run(gitDir, ['ls-tree', '-r', '-l', '--full-tree', commit]);
       return this.#filesOf(commit, parseTree(listing), (files) => this.#readBlobs(gitDir, commit, files));
     } catch (error) {
+      rethrowFetchError(error);
       throw this.#unreadable(commit, messageOf(error));
     }
   }
@@ -178,18 +195,34 @@ class GitRepository implements Repository {
     return new CommitError(message, commit);
   }
 
-  async workTree(): Promise<CommitFiles> {
+  async workTree(forced: readonly string[] = []): Promise<CommitFiles> {
     const { at } = this.#location;
     const commit = await this.resolve('HEAD', 'ref');
-    if (basename(at) !== '.git') return this.files(commit);
+    if (!this.hasWorkTree) return this.files(commit);
     const root = realpathSync(dirname(at));
-    const listing = await this.#git(at, ['-C', root, 'ls-files', '--cached', '--others', '--exclude-standard']);
+    const list = async (...args: string[]): Promise<string[]> =>
+      linesOf(await this.#git.run(at, ['-C', root, '--literal-pathspecs', 'ls-files', '--others', ...args]));
+    const visible = await list('--cached', '--exclude-standard');
+    const ignored = forced.length === 0 ? [] : await list('--', ...forced);
     const entries = new Map<string, FileEntry>();
-    for (const path of linesOf(listing)) {
+    for (const path of [...visible, ...ignored]) {
       const entry = entryAt(join(root, path));
       if (entry !== null) entries.set(path, entry);
     }
     return this.#filesOf(commit, entries, async (files) => files.map(([path]) => readFileSync(join(root, path))));
+  }
+
+  async currentBranch(): Promise<string | null> {
+    if (!this.hasWorkTree) return null;
+    return linesOf(await this.#git.run(this.#location.at, ['branch', '--show-current']))[0] ?? null;
+  }
+
+  async isPushed(commit: string): Promise<'yes' | 'no' | 'no-remote'> {
+    if (!this.hasWorkTree) return 'yes';
+    const { at } = this.#location;
+    const unpushed = await this.#git.run(at, ['rev-list', '--max-count=1', commit, '--not', '--remotes']);
+    if (unpushed.length === 0) return 'yes';
+    return (await this.#git.run(at, ['remote'])).length === 0 ? 'no-remote' : 'no';
   }
 
   /** @param load returns file contents in the order requested. */
@@ -226,7 +259,11 @@ class GitRepository implements Repository {
 
   /** Returns file contents in the order requested. */
   async #readBlobs(gitDir: string, commit: string, files: readonly PathAndEntry[]): Promise<readonly Uint8Array[]> {
-    const output = await this.#git(gitDir, ['cat-file', '--batch'], files.map(([, { oid }]) => `${oid}\n`).join(''));
+    const output = await this.#git.run(
+      gitDir,
+      ['cat-file', '--batch'],
+      files.map(([, { oid }]) => `${oid}\n`).join(''),
+    );
     // Each object is printed as `ID TYPE SIZE\nCONTENT\n`.
     let end = -1;
     return files.map(([path]) => {
@@ -240,9 +277,10 @@ class GitRepository implements Repository {
 
   async mergeBase(one: string, other: string): Promise<string | null> {
     try {
-      const base = await this.#git(await this.#history(one, other), ['merge-base', one, other]);
+      const base = await this.#git.run(await this.#history(one, other), ['merge-base', one, other]);
       return base.toString().trim();
-    } catch {
+    } catch (error) {
+      rethrowFetchError(error);
       return null;
     }
   }
@@ -250,9 +288,10 @@ class GitRepository implements Repository {
   async isAncestor(ancestor: string, descendant: string): Promise<'yes' | 'no' | 'unknown'> {
     try {
       const gitDir = await this.#history(ancestor, descendant);
-      const beyond = await this.#git(gitDir, ['rev-list', '--max-count=1', ancestor, `^${descendant}`]);
+      const beyond = await this.#git.run(gitDir, ['rev-list', '--max-count=1', ancestor, `^${descendant}`]);
       return beyond.length === 0 ? 'yes' : 'no';
-    } catch {
+    } catch (error) {
+      rethrowFetchError(error);
       return 'unknown';
     }
   }
@@ -260,7 +299,7 @@ class GitRepository implements Repository {
   /** Returns a git directory with the full history of both commits. */
   async #history(one: string, other: string): Promise<string> {
     const gitDir = await this.#ensureFetched('history', [one, other].sort());
-    const shallow = await this.#git(gitDir, ['rev-parse', '--is-shallow-repository']);
+    const shallow = await this.#git.run(gitDir, ['rev-parse', '--is-shallow-repository']);
     if (shallow.toString().trim() !== 'false') throw new Error('the clone is shallow');
     return gitDir;
   }
@@ -272,7 +311,8 @@ class GitRepository implements Repository {
   #ensureFetched(scope: 'files' | 'history', commits: readonly string[]): Promise<string> {
     if (this.#location.isLocal) return Promise.resolve(this.#location.at);
     const key = [scope, ...commits].join(' ');
-    const fetched = this.#fetched.get(key) ?? this.#fetch(scope, commits);
+    const fetched =
+      this.#fetched.get(key) ?? retryFetch(() => this.#fetch(scope, commits), this.#location, this.#retry);
     this.#fetched.set(key, fetched);
     return fetched;
   }
@@ -280,9 +320,13 @@ class GitRepository implements Repository {
   async #fetch(scope: 'files' | 'history', commits: readonly string[]): Promise<string> {
     this.#folder ??= this.#makeFolder();
     const gitDir = mkdtempSync(join(this.#folder, `${scope}-`));
-    await this.#git(gitDir, ['init', '--quiet', '--bare', '--template=']);
+    await this.#git.run(gitDir, ['init', '--quiet', '--bare', '--template=']);
     const extent = scope === 'files' ? '--depth=1' : '--filter=tree:0';
-    await this.#git(gitDir, ['fetch', '--quiet', '--no-tags', extent, '--', this.#location.at, ...commits]);
+    await this.#git.fetch(
+      gitDir,
+      ['--quiet', '--no-tags', extent, '--', this.#location.at, ...commits],
+      this.#retry.signal,
+    );
     return gitDir;
   }
 

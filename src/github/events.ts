@@ -62,8 +62,6 @@ export type BaseSpec =
   | { readonly kind: 'record'; readonly before: string | null };
 
 const RECORD: BaseSpec = { kind: 'record', before: null };
-/** On a remote, HEAD is the tip of the default branch. */
-const DEFAULT_BRANCH = 'HEAD';
 
 /**
  * Derives the mode, commits and trust level from the event. Without GITHUB_EVENT_NAME, the run is local. The `ref` and
@@ -98,7 +96,7 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
     contactsHosts,
     trustsInventory: !isPullRequest,
     isOwnRepository,
-    head: inputs.ref ?? (isOwnRepository ? commit : DEFAULT_BRANCH),
+    head: inputs.ref ?? (isOwnRepository ? commit : fleetHead(inputs)),
     base: inputs.baseRef === null ? base : { kind: 'ref', ref: inputs.baseRef },
     checkCommit: commit,
   };
@@ -108,7 +106,7 @@ function localRun(inputs: EventInputs): RunContext {
   const mode = inputs.mode === 'auto' ? 'plan' : inputs.mode;
   const contactsHosts = needsHosts(mode, inputs);
   // Uncommitted changes can be planned but not applied, because later runs must be able to read the applied commit.
-  const head = mode === 'plan' || mode === 'explain' ? null : DEFAULT_BRANCH;
+  const head = mode === 'plan' || mode === 'explain' ? null : fleetHead(inputs);
   const base = contactsHosts ? RECORD : ({ kind: 'fork' } as const);
   return {
     kind: 'run',
@@ -120,6 +118,11 @@ function localRun(inputs: EventInputs): RunContext {
     base: inputs.baseRef === null ? base : { kind: 'ref', ref: inputs.baseRef },
     checkCommit: null,
   };
+}
+
+/** The tip of the fleet branch. The full ref rules out a tag of the same name. A remote's HEAD is its default branch. */
+export function fleetHead({ branch }: Pick<EventInputs, 'branch'>): string {
+  return fullRef(branch) ?? 'HEAD';
 }
 
 function defaultMode(event: string, isFleetBranch: boolean): Mode {

@@ -3,11 +3,12 @@ import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Fleet } from '../fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.js';
 import { CommitError, type CommitFiles, type Repository } from '../git/repository.js';
-import type { BaseSpec } from '../github/events.js';
+import { type BaseSpec, fleetHead } from '../github/events.js';
 import type { Inventory } from '../inventory/inventory.js';
 import { type Base, NO_BASE } from '../plan/plan-inputs.js';
 import type { ProblemCode } from '../problem.js';
 import type { Settings } from '../settings/settings.js';
+import { editedFiles, readWorkTree } from './work-tree.js';
 
 /** Shorter decrypted values are not masked, because masking them would hide ordinary words in the log. */
 const SHORTEST_SECRET = 4;
@@ -23,6 +24,10 @@ export interface Fleets {
   readonly movedBase: MovedBase | null;
   /** All inventory files are identical in the base and the head. */
   readonly sameInventory: boolean;
+  /** The inventory and variables files that differ between the base and the head. Empty without a base. */
+  readonly changedFiles: readonly string[];
+  /** Lists the inventory and variables files that differ between the head and the working tree, if there is one. */
+  readonly uncommitted: () => Promise<readonly string[]>;
   /** The head's inventory, for the explain command. Null if there is none. */
   readonly inventory: Inventory | null;
   /** Reads and caches the fleet at another commit, such as the last applied one. The repository must be open. */
@@ -32,6 +37,7 @@ export interface Fleets {
 /**
  * Reads the fleet at the head and the base. An unreadable head throws a UserError. An unreadable base is returned with
  * the reason, never as an empty inventory. Decrypted values are passed to `mask` before any output.
+ * @param isTrusted false for a pull request. It applies to every commit, so that the base and the head are read alike.
  */
 export async function readFleets(
   repository: Repository,
@@ -39,13 +45,23 @@ export async function readFleets(
   base: BaseSpec,
   settings: Settings,
   mask: (secret: string) => void,
+  isTrusted = false,
 ): Promise<Fleets> {
+  const headInput = settings.ref === null && settings.branch !== null ? 'branch' : 'ref';
+  const { files, ignoredInventory } =
+    head === null && repository.hasWorkTree
+      ? await readWorkTree(repository, settings)
+      : {
+          files: await repository.files(await repository.resolve(head ?? fleetHead(settings), headInput)),
+          ignoredInventory: null,
+        };
   const read = async (
     files: CommitFiles,
     preferredPath: string | null,
     inputs: FindInputs = settings,
   ): Promise<FleetAtCommit> => {
-    const fleet = await readFleet(files, inputs, preferredPath);
+    const withTrust = { ...inputs, isTrusted };
+    const fleet = await readFleet(files, withTrust, preferredPath);
     for (const secret of fleet.inventory?.secrets ?? []) if (secret.length >= SHORTEST_SECRET) mask(secret);
     return { ...fleet, files };
   };
@@ -64,6 +80,10 @@ export async function readFleets(
     return known;
   };
   const at = async (commit: string): Promise<Base> => {
+    // Discovery would otherwise compare it with an unrelated inventory, such as a sample.
+    if (ignoredInventory !== null) {
+      return { ...NO_BASE, unreadable: `${ignoredInventory} is ignored by git, so it has no earlier version.` };
+    }
     try {
       return { commit, fleet: (await readCommit(commit)).fleet, unreadable: null };
     } catch (error) {
@@ -71,13 +91,12 @@ export async function readFleets(
       throw error;
     }
   };
-  const files =
-    head === null ? await repository.workTree() : await repository.files(await repository.resolve(head, 'ref'));
   const found = await resolveBase(repository, base, files.commit, settings.branch);
   const before: Base = found.commit === null ? { ...NO_BASE, unreadable: found.unreadable } : await at(found.commit);
   const atBase = before.commit === null ? null : await readCommit(before.commit);
   // Try the base's inventory path first, so that a broken inventory does not make discovery pick another file.
   const atHead = await read(files, atBase?.fleet.inventory ?? null);
+  const changed = atBase === null ? [] : changedFiles([...atHead.paths, ...atBase.paths], atBase.files, files);
   const isListed = (host: string): boolean => atHead.inventory?.groups.hosts.has(host) === true;
   // Explicitly configured groups are not checked for typos.
   const known =
@@ -95,8 +114,14 @@ export async function readFleets(
     inventory: atHead.inventory,
     base: before,
     at,
-    sameInventory:
-      atBase !== null && changedFiles([...atHead.paths, ...atBase.paths], atBase.files, files).length === 0,
+    sameInventory: atBase !== null && changed.length === 0,
+    changedFiles: changed,
+    async uncommitted() {
+      if (!repository.hasWorkTree) return [];
+      const local = await read((await readWorkTree(repository, settings)).files, atHead.fleet.inventory);
+      const paths = changedFiles([...atHead.paths, ...local.paths], files, local.files);
+      return editedFiles(paths, files, local.files);
+    },
     movedBase: atBase === null ? null : await movedSince(repository, base, atBase),
   };
 }
@@ -145,6 +170,8 @@ async function resolveBase(
     case 'merge-base': {
       const commit = await repository.mergeBase(base.tip, head);
       if (commit !== null) return at(commit);
+      // Throws if the remote did not supply the base branch.
+      await repository.files(base.tip);
       const why = `The merge base of the pull request with ${base.branch} cannot be found.`;
       return { commit: null, unreadable: why };
     }

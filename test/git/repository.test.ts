@@ -13,6 +13,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { FetchError } from '../../src/git/fetch.js';
 import { locate } from '../../src/git/location.js';
 import {
   CommitError,
@@ -76,6 +77,7 @@ function open(repository: string | null = null, environment: Record<string, stri
     },
     makeFolder: () => mkdtempSync(join(folder, 'fetched-')),
     mask: (secret) => masked.push(secret),
+    retryDelays: [0, 0],
     logger: { ...all, group() {} },
   });
   opened.push(result);
@@ -202,7 +204,7 @@ describe('the token', () => {
       expect(await textOf(await open(`${other.url}/octo/fleet`).files(commit))).toBe('elsewhere');
       expect(other.requests.map(({ headers }) => headers.authorization)).toEqual([undefined, undefined]);
       const GITHUB_SERVER_URL = `http://127.0.0.1:${(redirect.address() as AddressInfo).port}`;
-      await expect(open(null, { GITHUB_SERVER_URL }).files(commit)).rejects.toThrow(CommitError);
+      await expect(open(null, { GITHUB_SERVER_URL }).files(commit)).rejects.toThrow(FetchError);
       expect(other.requests).toHaveLength(2);
     } finally {
       redirect.close();
@@ -219,10 +221,49 @@ describe('the token', () => {
   });
 });
 
-it('times out on an unresponsive server', async () => {
-  server.onNext(/info/, 'hang');
-  const silent = open(null, { GIT_HTTP_LOW_SPEED_TIME: '1' }).files(sha.two);
-  await expect(silent).rejects.toThrow(/too slow/i);
+describe('a failed fetch', () => {
+  it('times out on an unresponsive server and is retried', async () => {
+    server.onNext(/info/, 'hang');
+    expect(await textOf(await open(null, { GIT_HTTP_LOW_SPEED_TIME: '1' }).files(sha.two))).toBe('c');
+    expect(log.join('\n')).toMatch(/too slow.*Retrying/i);
+  });
+
+  it.each([{ status: 502 }, { status: 429 }, 'reset'] as const)('is retried after %j', async (behaviour) => {
+    server.onNext(/info/, behaviour);
+    server.onNext(/\/git-upload-pack/, behaviour);
+    expect(await open().mergeBase(sha.side, sha.two)).toBe(sha.root);
+  });
+
+  it.each([403, 404])('is not retried after HTTP %i', async (status) => {
+    server.onNext(/info/, { status });
+    await expect(open().files(sha.two)).rejects.toThrow(/contents: read/);
+    expect(server.requests).toHaveLength(1);
+  });
+
+  it.each<[string, (repository: Repository) => Promise<unknown>]>([
+    ['files', (repository) => repository.files(sha.two)],
+    ['resolve', (repository) => repository.resolve('main', 'ref')],
+    ['defaultBranch', (repository) => repository.defaultBranch()],
+    ['mergeBase', (repository) => repository.mergeBase(sha.side, sha.two)],
+    ['isAncestor', (repository) => repository.isAncestor(sha.side, sha.two)],
+  ])('is not mistaken for a missing commit by %s', async (_, query) => {
+    for (let attempt = 0; attempt < 3; attempt++) server.onNext(/info/, { status: 502 });
+    const result = query(open());
+    await expect(result).rejects.toThrow(FetchError);
+    await expect(result).rejects.toThrow(/502\. All 3 attempts failed/);
+  });
+});
+
+it('reports the current branch and whether a commit is pushed', async () => {
+  const top = clone('mine');
+  const repository = open(top);
+  expect([await repository.currentBranch(), await repository.isPushed(sha.one)]).toEqual(['main', 'yes']);
+  git('-C', top, 'checkout', '-q', '--detach');
+  git('-C', top, '-c', 'user.name=a', '-c', 'user.email=a@b.c', 'commit', '--allow-empty', '-m', 'local');
+  const local = await repository.resolve('HEAD', 'ref');
+  expect([await repository.currentBranch(), await repository.isPushed(local)]).toEqual([null, 'no']);
+  git('-C', top, 'remote', 'remove', 'origin');
+  expect(await repository.isPushed(local)).toBe('no-remote');
 });
 
 describe('a hostile repository', () => {

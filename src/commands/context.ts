@@ -27,7 +27,7 @@ export async function createContext(
   io: Io,
   repository: Repository,
 ): Promise<CommandContext> {
-  const fleets = await readFleets(repository, event.head, event.base, settings, io.mask);
+  const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, event.trustsInventory);
   const inputs = planInputs(fleets.head, fleets.base, { preview: !event.contactsHosts });
   const skipGuards = settings.installGuards === 'never';
   const intent: Intent = {

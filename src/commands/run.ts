@@ -37,6 +37,7 @@ export async function run(settings: Settings, event: RunContext, io: Io): Promis
     },
     mask: io.mask,
     logger: io.logger,
+    signal: io.signal,
   });
   try {
     return await COMMANDS[event.mode](await createContext(settings, event, io, repository));

@@ -6,9 +6,13 @@ import {
   type RecordObservation,
   type ServerObservation,
   unknown,
+  valueOr,
 } from '../plan/observation.js';
+import { formatTaint, hasRoleKey } from '../plan/taint.js';
 import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
+import { passwordSecretOf, passwordVerifier } from './node-password.js';
 import { type Row, rowsIn, table } from './table.js';
+import { parseTaints, TAINTS } from './taints.js';
 
 /** Names the run that cordoned a node. fleet-role never removes a cordon that lacks this annotation. */
 export const CORDON = 'fleet-role/cordoned-by';
@@ -47,8 +51,10 @@ const NODE_FIELDS = [
   condition('Ready'),
   condition('EtcdIsVoter'),
   annotation(CORDON),
+  TAINTS,
   ...SERVER_FIELDS,
 ];
+const PASSWORD_FIELDS = ['.metadata.name', '.data.hash'];
 const OBJECT_FIELDS = ['.kind', '.metadata.uid', '.data.commit', '.data.repository'];
 
 /** Nodes are read before members: a member that is listed after its removal request was cleared was not removed. */
@@ -63,6 +69,14 @@ const QUERIES = {
     '--namespace=kube-system',
     '--ignore-not-found',
     table(OBJECT_FIELDS),
+  ],
+  // Node password Secrets have no type of their own in older k3s releases. Helm's Secrets are large.
+  passwords: [
+    'get',
+    'secrets',
+    '--namespace=kube-system',
+    '--field-selector=type!=helm.sh/release.v1',
+    table(PASSWORD_FIELDS),
   ],
   ready: ['get', '--raw', '/readyz'],
 } as const;
@@ -87,13 +101,15 @@ export async function queryServer(
   const resultFor = (topic: Topic): KubectlResult | undefined => results[requested.indexOf(topic)];
   const objects = rowsIn(resultFor('objects'), OBJECT_FIELDS);
   const nodes = rowsIn(resultFor('nodes'), NODE_FIELDS);
+  const secrets = valueOr(rowsIn(resultFor('passwords'), PASSWORD_FIELDS), []);
+  const hashes = new Map(secrets.map((row) => [row.get('.metadata.name') ?? '', row.get('.data.hash') ?? '']));
   const ready = resultFor('ready');
   return {
     identity: objects.kind === 'unknown' ? objects : identityIn(objects.value),
     members: parseMembers(resultFor('members')),
     ready:
       ready?.kind === 'answered' ? known(ready.text.trim() === 'ok') : unknown(ready?.why ?? 'the query was not sent'),
-    nodes: nodes.kind === 'unknown' ? nodes : known(new Map(nodes.value.map(nodeOf))),
+    nodes: nodes.kind === 'unknown' ? nodes : known(new Map(nodes.value.map((row) => nodeOf(row, hashes)))),
     record: objects.kind === 'unknown' ? objects : recordIn(objects.value),
   };
 }
@@ -110,10 +126,13 @@ export async function observeServer(kubectl: Kubectl): Promise<ServerObservation
   return url.kind === 'known' ? server : { ...server, kubectlError: url.why };
 }
 
-function nodeOf(row: Row): readonly [string, NodeObservation] {
+function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly [string, NodeObservation] {
   const text = (field: string): string | null => row.get(field) || null;
   const isVoter = text(condition('EtcdIsVoter'));
+  const taints = (parseTaints(row.get(TAINTS)) ?? []).map(formatTaint).filter(hasRoleKey);
   const node = {
+    taints: taints.length === 0 ? undefined : taints,
+    acceptsPassword: passwordVerifier(passwordHashes.get(passwordSecretOf(row.get('.metadata.name') ?? ''))),
     ready: text(condition('Ready')) === 'True',
     unschedulable: text('.spec.unschedulable') === 'true',
     cordonedBy: text(annotation(CORDON)),

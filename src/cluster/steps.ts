@@ -2,6 +2,7 @@ import { type NodeObservation, type ServerObservation, valueOr } from '../plan/o
 import { failed, OK, type StepResult } from '../plan/step-result.js';
 import { drain, patchNode, uncordon } from './drain.js';
 import type { Kubectl } from './kubectl.js';
+import { passwordSecretOf } from './node-password.js';
 import {
   ETCD_LABEL,
   MEMBER_ADDRESS,
@@ -15,6 +16,7 @@ import {
 import type { ClusterOptions, ClusterStep } from './options.js';
 import { Servers } from './servers.js';
 import { list } from './table.js';
+import { syncTaints } from './taints.js';
 
 const POLL_SECONDS = 2.5;
 /** How long k3s gets to update EtcdIsVoter on a former member's Node. It checks every 15 seconds. */
@@ -59,6 +61,16 @@ export async function executeStep(context: StepContext, options: ClusterOptions)
       });
       return patchNode(servers, node, deletionPatch(SERVER_LABELS, SERVER_ANNOTATIONS));
     }
+    case 'sync-taints':
+      return syncTaints(servers, node, step);
+    case 'reset-node-password':
+      return servers.execute([
+        'delete',
+        'secret',
+        passwordSecretOf(node),
+        '--namespace=kube-system',
+        '--ignore-not-found',
+      ]);
     case 'delete-node':
       return servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
   }

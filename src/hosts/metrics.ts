@@ -11,10 +11,11 @@ const SCRIPT = `unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
 echo "now $(date +%s)"
 grep -E '^Mem(Total|Available):' /proc/meminfo
 grep '^election-timeout:' "$1/server/db/etcd/config"
-url=http://127.0.0.1:2381/metrics
 # Fallback for hosts without curl or wget.
-by_bash() { timeout 5 bash -c 'exec 3<>/dev/tcp/127.0.0.1/2381 && printf "GET /metrics HTTP/1.0\\r\\n\\r\\n" >&3 && cat <&3'; }
-{ curl -sf -m 5 "$url" || wget -q -T 5 -O - "$url" || by_bash; } | grep -E '^(process_start_time|etcd_(disk|network_peer_round|server_leader_ch|server_quota|mvcc_db_total))'
+by_bash() { timeout 5 bash -c 'exec 3<>/dev/tcp/$0/2381 && printf "GET /metrics HTTP/1.0\\r\\n\\r\\n" >&3 && cat <&3' "$1"; }
+get() { curl -gsf -m 5 "http://$2:2381/metrics" || wget -q -T 5 -O - "http://$2:2381/metrics" || by_bash "$1"; }
+# etcd listens on ::1 if the first service range is IPv6.
+{ get 127.0.0.1 127.0.0.1 || get ::1 '[::1]'; } | grep -E '^(process_start_time|etcd_(disk|network_peer_round|server_leader_ch|server_quota|mvcc_db_total))'
 [ "$2" = yes ] || exit 0
 for directory in "$1/server/db" "$1/server" "$1"; do [ ! -d "$directory" ] || break; done
 file=$directory/.fleet-role-measure

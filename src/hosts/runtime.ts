@@ -1,10 +1,12 @@
 import type { Host } from '../fleet/fleet.js';
-import type { HostObservation, ReachedHost } from '../plan/observation.js';
+import type { ConfigProblem } from '../plan/config-problem.js';
+import type { HostObservation, Known, ReachedHost } from '../plan/observation.js';
 import type { HostAction, Step } from '../plan/step.js';
 import type { StepResult } from '../plan/step-result.js';
 import type { Connection } from './ssh/connection.js';
 
 export type HostStep = Step & HostAction;
+export type PrepareStep = Extract<Step, { readonly action: 'prepare-service' }>;
 
 export interface Peer {
   readonly host: Host;
@@ -21,6 +23,13 @@ export interface Runtime {
     observed: ReachedHost,
     template: Peer | null,
   ): Promise<StepResult>;
+  /** Finds what would go wrong in a `prepare-service` step. Changes nothing, and works while the old role runs. */
+  checkConfig(
+    connection: Connection,
+    host: Host,
+    step: PrepareStep,
+    template: Peer | null,
+  ): Promise<Known<readonly ConfigProblem[]>>;
   /** The arguments that run a command in the service's container. Empty if the service runs directly on the host. */
   execPrefix(host: Host, service: string): readonly string[];
 }

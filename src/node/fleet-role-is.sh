@@ -78,7 +78,7 @@ check_role_and_tombstone() {
 
 skip_second_cluster() {
   skip "this server belongs to a cluster and has no datastore: k3s would start a second cluster. Mount its disk, or run \
-fleet-role with mode: rejoin for this host"
+fleet-role with mode: rejoin for this host. If k3s was reinstalled for a new cluster, remove fleet-role's files"
 }
 
 # First form. Without a datastore, k3s joins only if it has both a URL and a token; otherwise it creates a new cluster.

@@ -118,6 +118,18 @@ export class HostFacts {
     return this.current !== null && valueOr(this.current.datastore, 'none') === 'sqlite';
   }
 
+  /**
+   * The cluster holds the node password of another machine, and no live machine uses the name. The Node of a removed
+   * server stays Ready for a while.
+   */
+  get isReplacement(): boolean {
+    const { node } = this;
+    const passwords = this.current?.nodePasswords;
+    if (this.desiredRole === 'nobody' || node?.acceptsPassword === undefined || passwords === undefined) return false;
+    const isNameFree = !node.ready || (node.hasServerMetadata && this.member === 'none' && !this.isOnSqlite);
+    return isNameFree && !passwords.some(node.acceptsPassword);
+  }
+
   /** The node was cordoned by this or an earlier run of fleet-role. */
   get isCordonedByUs(): boolean {
     return this.node?.unschedulable === true && this.node.cordonedBy !== null;

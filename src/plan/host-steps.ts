@@ -3,6 +3,7 @@ import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import type { ReachedHost } from './observation.js';
 import type { Refusal } from './refusal.js';
+import { nextTaintAction } from './role-taints.js';
 import { checkMemberJoin, checkMemberRemoval, checkServerRestart } from './rules/membership.js';
 import type { ClusterAction, HostAction, Step } from './step.js';
 
@@ -29,14 +30,26 @@ const SETTLE_AFTER_REMOVAL = { action: 'settle', seconds: 10 } as const;
  */
 export function planHost(facts: Facts, host: HostFacts): HostPlan {
   if (host.needsMemberRemoval) return planMemberRemoval(facts, host);
+  if (host.isReplacement) return planPasswordReset(host);
   if (needsEtcdMigration(facts, host)) return planEtcdMigration(host);
   if (isAsDeclared(host)) return planCompletion(facts, host);
   return planRoleChange(facts, host);
 }
 
+/** A rejected agent keeps retrying, so it needs no restart. */
+function planPasswordReset(host: HostFacts): HostPlan {
+  const why = 'The cluster has the node password of the machine that this one replaces.';
+  const isRetrying = host.desiredRole === 'agent' && isAsDeclared(host);
+  return proceed([
+    step(host, { action: 'reset-node-password' }, why),
+    ...(isRetrying ? [step(host, { action: 'await-ready', role: 'agent' }, why)] : []),
+  ]);
+}
+
 /** Whether the host runs its declared role and no other. */
 function isAsDeclared(host: HostFacts): boolean {
-  if (host.desiredRole === 'nobody') return !ROLES.some((role) => host.isUp(role)) && host.node === null;
+  if (host.desiredRole === 'nobody')
+    return !ROLES.some((role) => host.isUp(role)) && host.node === null && !host.current?.hasPods;
   const other = host.desiredRole === 'server' ? 'agent' : 'server';
   if (!host.isUp(host.desiredRole) || host.isUp(other)) return false;
   // A running server that is not a voter is either still joining or blocked by a stale datastore.
@@ -124,6 +137,13 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
   if (refused !== null) return { steps: [], refused };
   if (rolesToStop.some((role) => host.isUp(role)) && !host.isDrained) return proceed([step(host, host.drain)]);
   const stopped = rolesToStop.map((role) => step(host, { action: 'stop-service', role }));
+  // The last stop also ends the pods of a host that leaves. They may have outlived an earlier stop.
+  if (desiredRole === 'nobody' && current.hasPods)
+    stopped.splice(
+      -1,
+      1,
+      step(host, { action: 'stop-service', role: rolesToStop.at(-1) ?? host.host.role, stopsPods: true }),
+    );
   // Both roles are running, so only the undeclared one has to stop.
   if (desiredRole !== 'nobody' && host.isUp(desiredRole) && !rolesToStop.includes(desiredRole))
     return proceed([...ensureRoleFile(host), ...stopped]);
@@ -164,12 +184,15 @@ function startSteps(facts: Facts, host: HostFacts): readonly Step[] {
   const { roleFile } = host.current as ReachedHost;
   // A stopped service is still configured; a fenced one may be half configured.
   const isConfigured = host.service(role)?.state !== 'absent' && (roleFile === role || roleFile === null);
+  // A joining server needs a token and current manifests, even if it was a member before.
+  const joins = role === 'server' && !host.isMember && facts.state.observed.observed;
+  const wasServer = joins && host.node?.hasServerMetadata === true && ({ wasServer: true } as const);
   const [like] = peersOf(facts, host);
   const joinUrl = facts.joinUrls.desiredFor(host);
   const { tlsSans } = host.host;
   const prepared = { action: 'prepare-service', role, like: like?.name ?? null, joinUrl, tlsSans } as const;
   return [
-    ...(isConfigured ? [] : [step(host, prepared)]),
+    ...(isConfigured && !joins ? [] : [step(host, { ...prepared, ...wasServer })]),
     step(host, { action: 'write-role', role }),
     step(host, { action: 'start-service', role }),
     ...(role === 'agent' ? [step(host, { action: 'await-ready', role })] : []),
@@ -221,6 +244,8 @@ function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   if (current.roleFile !== desiredRole || isSwapAccepted)
     steps.push(step(host, { action: 'write-role', role: desiredRole }));
   if (steps.length > 0) return proceed(steps);
+  const taintAction = nextTaintAction(facts, host);
+  if (taintAction !== null) return proceed([step(host, taintAction, "The Node's taints must match its role.")]);
   const { rollout } = facts.state.intent;
   if (rollout && desiredRole === 'server' && !host.service('server')?.guarded) return planGuardActivation(facts, host);
   if (needsAgentRollout(facts, host)) return restartAgent(host);

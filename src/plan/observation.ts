@@ -60,6 +60,8 @@ export interface ServiceObservation {
   readonly program?: string | undefined;
   /** The flag, such as `disable-etcd`, that makes this server run only a part of the server role. */
   readonly splitFlag?: SplitFlag | undefined;
+  /** The role taints in the service's `node-taint`; undefined if its configuration was not read. */
+  readonly taints?: readonly string[] | undefined;
 }
 
 /** Determined by etcd's write-ahead log, or else the SQLite file. Their directories alone prove nothing. */
@@ -107,6 +109,10 @@ export interface ReachedHost {
   readonly datastore: Known<DatastoreObservation>;
   /** k3s has recorded that its member was removed. The datastore must not be used again. */
   readonly tombstone: Known<boolean>;
+  /** The node passwords on the host, one per container under Compose; undefined if they could not be read. Secret. */
+  readonly nodePasswords?: readonly string[] | undefined;
+  /** Pods are running that would outlive k3s. */
+  readonly hasPods?: boolean;
   /** Whether a join token is configured. */
   readonly token: Known<boolean>;
   /** Why this host's services cannot be changed, and the fix; null if they can. */
@@ -149,6 +155,10 @@ export interface NodeObservation {
   readonly unschedulable: boolean;
   /** The run that cordoned the node, from fleet-role's annotation; null if fleet-role did not cordon it. */
   readonly cordonedBy: string | null;
+  /** The Node's role taints, if it has any. */
+  readonly taints?: readonly string[] | undefined;
+  /** Tests a password against the node's stored hash; undefined if there is none or it could not be read. */
+  readonly acceptsPassword?: ((password: string) => boolean) | undefined;
   /** The EtcdIsVoter condition; null if k3s does not set it. */
   readonly isVoter: boolean | null;
   /** The annotation etcd.k3s.cattle.io/remove is "true", which requests the removal of the member. */

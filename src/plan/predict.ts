@@ -89,9 +89,18 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       return { onHost: { joinUrl: step.url } };
     case 'write-identity':
       return { onHost: { cluster: step.identity, hasAgentBackup: false } };
-    case 'prepare-service':
+    case 'prepare-service': {
       if (step.toEtcd) return {};
-      return { onHost: { ...service(step.role, { state: 'stopped', guarded: true }), joinUrl: step.joinUrl } };
+      const peer = facts.hosts.find(({ name }) => name === step.like);
+      const taints = host.service(step.role)?.taints ?? peer?.service(step.role)?.taints ?? [];
+      return { onHost: { ...service(step.role, { state: 'stopped', guarded: true, taints }), joinUrl: step.joinUrl } };
+    }
+    case 'sync-taints': {
+      const kept = (host.node?.taints ?? []).filter((taint) => !step.remove.includes(taint));
+      return { servers: updateServers(node({ taints: [...kept, ...step.add] })) };
+    }
+    case 'reset-node-password':
+      return { servers: updateServers(node({ acceptsPassword: undefined })) };
     case 'restart-service':
       return {
         onHost: {
@@ -102,9 +111,9 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'set-datastore-aside':
       return { onHost: { datastore: known('none'), tombstone: known(false) } };
     case 'stop-service': {
-      const servers = updateServers(node({ ready: false }));
+      const servers = updateServers(host.node === null ? {} : node({ ready: false }));
       return {
-        onHost: service(step.role, { state: 'stopped' }),
+        onHost: { ...service(step.role, { state: 'stopped' }), ...(step.stopsPods && { hasPods: false }) },
         servers: step.role === 'server' ? withoutHost(servers) : servers,
       };
     }

@@ -29,9 +29,12 @@ export type HostAction =
       readonly tlsSans: readonly string[];
       /** Makes k3s migrate from SQLite to etcd at its next start. */
       readonly toEtcd?: true;
+      /** The Node is already a server's, so the host's static pods are not those of an agent. */
+      readonly wasServer?: true;
     }
   | { readonly action: 'start-service'; readonly role: Role }
-  | { readonly action: 'stop-service'; readonly role: Role }
+  /** With `stopsPods`, the pods that outlive k3s are stopped as well. */
+  | { readonly action: 'stop-service'; readonly role: Role; readonly stopsPods?: true }
   /** Recreates the service with the guards and starts it from its existing datastore. */
   | { readonly action: 'restart-service'; readonly role: Role }
   /** Moves server/db to server/db.demoted and sets the certificates aside. An older copy gets a numeric suffix. */
@@ -47,6 +50,9 @@ export type ClusterAction =
   /** Waits until the other voters have been continuously healthy for `seconds`. */
   | { readonly action: 'settle'; readonly seconds: number }
   | { readonly action: 'snapshot' }
+  | { readonly action: 'sync-taints'; readonly add: readonly string[]; readonly remove: readonly string[] }
+  /** Deletes the stored hash of the node password. k3s stores a new one when the node next connects. */
+  | { readonly action: 'reset-node-password' }
   | { readonly action: 'remove-member' | 'confirm-removed'; readonly member: string }
   | { readonly action: 'await-voter'; readonly identity: string }
   | { readonly action: 'await-ready'; readonly role: Role }

@@ -64,7 +64,10 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
     seconds: 5,
   },
   'start-service': { describe: ({ host, role }) => `Start the k3s ${role} on ${host}`, seconds: 15 },
-  'stop-service': { describe: ({ host, role }) => `Stop the k3s ${role} on ${host}`, seconds: 10 },
+  'stop-service': {
+    describe: ({ host, role, stopsPods }) => `Stop the k3s ${role}${stopsPods ? ' and its pods' : ''} on ${host}`,
+    seconds: 10,
+  },
   'restart-service': { describe: ({ host, role }) => `Restart the k3s ${role} on ${host}`, seconds: 30 },
   'set-datastore-aside': { describe: ({ host }) => `Move the datastore on ${host} to server/db.demoted`, seconds: 2 },
   'remove-guards': { describe: ({ host }) => `Remove fleet-role's files from ${host}`, seconds: 2 },
@@ -90,6 +93,14 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
       `Remove the ${of === 'server' ? 'control-plane labels and' : 'stale etcd removal'} annotations from ${host}`,
     seconds: 2,
   },
+  'sync-taints': {
+    describe: ({ host, add, remove }) =>
+      add.length > 0
+        ? `Taint ${host} with ${formatList(add)}`
+        : `Remove ${formatList(remove)} from the taints of ${host}`,
+    seconds: 1,
+  },
+  'reset-node-password': { describe: ({ host }) => `Reset the node password of ${host}`, seconds: 1 },
   'delete-node': { describe: ({ host }) => `Delete the Node object of ${host}`, seconds: 2 },
 };
 

@@ -102,6 +102,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
       guarded: enforcesRole(project, probe, role) && isMounted(container, definition),
       restarts: container?.restarts ?? 0,
       instance: container === null ? '' : instanceOf(container),
+      taints: probe[role].taints,
       splitFlag: probe[role].splitFlag,
     };
   };
@@ -110,6 +111,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
   const roleFile = role === undefined ? null : role === 'server' || role === 'agent' ? role : 'nobody';
   const all = [containers.server, containers.agent].filter((each) => each !== null);
   const current = currentContainer(project);
+  const passwords = all.flatMap(({ role }) => probe[role].nodePassword ?? []);
   const data = dataOf(project, probe);
   return {
     kind: 'reached',
@@ -132,6 +134,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     tombstone: data.tombstone,
     token:
       all.length === 0 ? unknown('the host has no k3s container to inspect') : known(all.some((each) => each.token)),
+    nodePasswords: all.length > 0 && passwords.length === all.length ? passwords.filter(Boolean) : undefined,
     dataDir: DATA,
     obstacle:
       composeError !== null

@@ -1,7 +1,8 @@
 import type { Role } from '../../fleet/fleet.js';
 import { type Known, known, SPLIT_FLAGS, unknown } from '../../plan/observation.js';
+import { ROLE_KEYS } from '../../plan/taint.js';
 import { firstLine } from '../output.js';
-import { quote } from '../scripts.js';
+import { NODE_PASSWORD, quote } from '../scripts.js';
 import { type Container, DATA, ROLE_MOUNT } from './project.js';
 
 /** The paths, relative to the server directory, that show the state of the datastore. */
@@ -10,6 +11,9 @@ export const DATASTORE_PATHS = { etcd: 'db/etcd/member/wal', sqlite: 'db/state.d
 /** Prints only the arguments or config.yaml lines that enable one of `SPLIT_FLAGS`. Others may hold a token. */
 const FIND_SPLIT_FLAGS = `grep -E '^(--|.?)(${SPLIT_FLAGS.join('|')})(=true|.?: *.?(true|True|yes).*)?$' | sed 's/^/split /'`;
 
+/** Prints only the role's taints. Their effect distinguishes them from labels. */
+const FIND_TAINTS = `sed 's/#.*//' | grep -oE '${ROLE_KEYS}(=[A-Za-z0-9._-]*)?:(NoSchedule|PreferNoSchedule|NoExecute)' | sed 's/^/taint /'`;
+
 /** Runs in a container. Prints the names of PID 1 and its children, and the datastore paths that exist. */
 const CONTAINER_PROBE = `for process in /proc/[0-9]*; do
   read -r line 2>/dev/null <"$process/stat" || continue
@@ -17,7 +21,10 @@ const CONTAINER_PROBE = `for process in /proc/[0-9]*; do
   set -- \${line##*) }
   case \${process#/proc/}:$2 in 1:* | *:1) echo "runs \${name%)*}" ;; esac
 done
-cat /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.y*ml 2>/dev/null | ${FIND_SPLIT_FLAGS}
+config() { grep -hs '' /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.y*ml; }
+config | ${FIND_SPLIT_FLAGS}
+config | ${FIND_TAINTS}
+if [ -e ${NODE_PASSWORD} ]; then password=$(cat ${NODE_PASSWORD}) && echo "password $password"; else echo 'password '; fi
 cd ${DATA}/server 2>/dev/null && for marker in ${Object.values(DATASTORE_PATHS).join(' ')}; do
   [ ! -e "$marker" ] || echo "there $marker"
 done
@@ -35,11 +42,18 @@ export function probeScript(containers: readonly Container[]): string {
         ? `docker exec ${id} /bin/sh -c ${quote(CONTAINER_PROBE)} 2>&1 | sed 's/^/${role} /'`
         : Object.values(DATASTORE_PATHS)
             .map((marker) => `copied ${role} ${marker} ${id}:${DATA}/server/${marker}`)
+            .concat(`password ${role} ${id}:${NODE_PASSWORD}`)
             .join('\n');
-    const flags = `docker inspect --format '{{range .Args}}{{println .}}{{end}}' ${id} | ${FIND_SPLIT_FLAGS} | sed 's/^/server /'\n`;
-    return `${probe}\n${role === 'server' ? flags : ''}guards ${role} ${quote(`${id}:${entrypoint}`)}`;
+    const flags = `args=$(docker inspect --format '{{range .Args}}{{println .}}{{end}}' ${id}) &&
+{ args | ${FIND_SPLIT_FLAGS}; args | ${FIND_TAINTS}; echo inspected; } | sed 's/^/${role} /'\n`;
+    return `${probe}\n${flags}guards ${role} ${quote(`${id}:${entrypoint}`)}`;
   };
   return `copied() { printf '%s copy %s %s\\n' "$1" "$2" "$(docker cp "$3" - 2>&1 | head -c 300 | tr '\\000\\n' '  ')"; }
+args() { printf '%s\\n' "$args"; }
+password() {
+  value=$(docker cp "$2" - 2>/dev/null | tar -xOf - 2>/dev/null)
+  if [ -n "$value" ] || docker cp "$2" - 2>&1 >/dev/null | grep -qiE 'could not find|no such container:path'; then echo "$1 password $value"; fi
+}
 guards() {
   case $(docker cp "$2" - 2>/dev/null | head -c 200000 | tr -d '\\000') in
     *'# fleet-role-guards '*) echo "$1 obeys"; echo "$1 own" ;;
@@ -64,7 +78,12 @@ export function parseProbe(role: Role, text: string) {
     return /could not find|no such/i.test(copy) ? known(false) : unknown(firstLine(copy));
   };
   const runs = lines.filter((line) => line.startsWith('runs '));
+  const valuesOf = (key: string): readonly string[] =>
+    lines.flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length).trim() : []));
   return {
+    taints: lines.includes('end') && lines.includes('inspected') ? valuesOf('taint') : undefined,
+    /** Empty if the container has none; undefined if it could not be read. */
+    nodePassword: valuesOf('password')[0],
     enforcesRole: lines.includes('obeys'),
     isOwnEntrypoint: lines.includes('own'),
     splitFlag: SPLIT_FLAGS.find((flag) => lines.some((line) => line.startsWith('split ') && line.includes(flag))),

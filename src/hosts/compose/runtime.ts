@@ -2,11 +2,13 @@ import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import { type ReachedHost, type ServiceObservation, valueOr } from '../../plan/observation.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
+import { K3S_CONTAINERD, releaseVirtualAddressScript } from '../pod-processes.js';
 import type { HostStep, Runtime } from '../runtime.js';
 import { describeFailure, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
 import { upgradeScript } from '../upgrade/compose.js';
 import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './env.js';
 import { editEnv, listOverride, removeManagedFiles, writeRoleFiles } from './files.js';
+import { checkProject, moveManifests } from './manifests.js';
 import { currentContainer, inspectProject, instanceOf, isUp, observe, otherRole } from './observe.js';
 import { type Container, DATA, type Project, projectPreamble } from './project.js';
 
@@ -18,6 +20,8 @@ const BUILD_SECONDS = 900;
 /** k3s in the containers of a Compose project, one service for each role. */
 export const compose: Runtime = {
   observe,
+
+  checkConfig: (connection, host, step, template) => checkProject({ connection, host }, step, template),
 
   async executeStep(connection, host, step, observed, template) {
     const run = async (script: string, seconds = 60): Promise<StepResult> => {
@@ -45,7 +49,10 @@ export const compose: Runtime = {
         const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
         if (peer !== null && 'kind' in peer) return failed(peer.message);
         const work = workFor(host, step, observed, project, peer?.env ?? []);
-        return 'script' in work ? run(work.script, work.seconds) : work.result;
+        const result = 'script' in work ? await run(work.script, work.seconds) : work.result;
+        if (!result.ok || step.action !== 'prepare-service') return result;
+        const keepsDatastore = step.role === 'server' && valueOr(observed.datastore, null) !== 'none';
+        return keepsDatastore ? OK : moveManifests({ connection, host }, step, template);
       }
     }
   },
@@ -192,7 +199,10 @@ function workFor(
       const container = containers.server === null ? make('server') : `new=${containers.server.id}\n`;
       const program = `--entrypoint /bin/sh "$(docker inspect --format '{{.Image}}' "$new")"`;
       const script = `docker run --rm --network none --user 0 --volumes-from "$new" ${program} -c ${quote(SET_DATASTORE_ASIDE)} sh ${DATA}/server`;
-      return { script: `${container}${script}`, seconds: BUILD_SECONDS };
+      // Pods end with their container, but an address on the host's network stays.
+      const release = `[ "$(docker inspect --format '{{.HostConfig.NetworkMode}}' "$new")" != host ] ||
+docker run --rm --network host --cap-add NET_ADMIN --user 0 --volumes-from "$new" ${program} -c ${quote(releaseVirtualAddressScript(K3S_CONTAINERD))} sh ${DATA} || exit 1\n`;
+      return { script: `${container}${release}${script}`, seconds: BUILD_SECONDS };
     }
     case 'remove-guards': {
       // Without its guards, a blocked container would start k3s at the next reboot.

@@ -1,18 +1,20 @@
-import type { Role } from '../../fleet/fleet.js';
-import { newSetting, type Setting, type SettingsFile, spacedAs, type TextFile, textOf } from './settings.js';
+import { isIP } from 'node:net';
+import { hasRoleKey } from '../../plan/taint.js';
+import { K3S_CONTAINERD } from '../pod-processes.js';
+import {
+  appends,
+  type K3sService,
+  newSetting,
+  type Setting,
+  type SettingsFile,
+  spacedAs,
+  type TextFile,
+  textOf,
+  withValues,
+} from './settings.js';
+import { addUnitVariables, assignment, editUnitVariables, unitVariables } from './unit-variables.js';
 
-/** A k3s systemd service, as written by the host's provisioning tool. */
-export interface K3sService {
-  readonly role: Role;
-  /** For example, `k3s-agent.service`. */
-  readonly unit: string;
-  /** The unit file. */
-  readonly path: string;
-  /** The k3s settings in increasing precedence: environment, config.yaml, command line. */
-  readonly files: readonly SettingsFile[];
-  /** Related files without k3s settings: drop-ins, and the unit file if a drop-in overrides its command. */
-  readonly others: readonly TextFile[];
-}
+export type { K3sService };
 
 /**
  * Node-specific flags, which a node keeps when its role changes: the flags of `k3s agent` (pkg/cli/cmds/agent.go)
@@ -61,39 +63,129 @@ const NODE_FLAGS: ReadonlySet<string> = new Set([
   'enable-pprof',
 ]);
 
-/** Labels and taints that belong to the server role instead of the node. */
-const SERVER_ROLE_KEY = /^(node-role\.kubernetes\.io\/|CriticalAddonsOnly\b)/;
+/** Flags whose values belong partly to the role and partly to the node. */
+const MIXED_FLAGS: readonly string[] = ['node-taint', 'node-label'];
+/** Variables that configure etcd, or the collection's join. */
+const ROLE_VARIABLE = /^(?:ETCD_|GITHUB_RUNNER_JOIN_HOST$)/;
 
-function isNodeSetting({ flag, values }: Setting): boolean {
-  if ((flag === 'node-taint' || flag === 'node-label') && values.every((value) => SERVER_ROLE_KEY.test(value)))
-    return false;
-  // Upper-case names are environment variables such as HTTP_PROXY.
-  return NODE_FLAGS.has(flag) || /^[A-Z]/.test(flag);
+/** k3s splits the values of list flags at commas. */
+const itemsOf = ({ values }: Setting): readonly string[] => values.flatMap((value) => value.split(','));
+
+export function isNodeSetting(setting: Setting): boolean {
+  const { flag } = setting;
+  if (MIXED_FLAGS.includes(flag)) return !itemsOf(setting).every(hasRoleKey);
+  // Other names are environment variables such as HTTP_PROXY.
+  return NODE_FLAGS.has(flag) || (/^[A-Z]|_proxy$/.test(flag) && !ROLE_VARIABLE.test(flag));
+}
+
+/** All settings in increasing precedence. */
+export function settingsOf(service: K3sService): readonly Setting[] {
+  return [...unitVariables(service), ...service.files.flatMap((file) => file.settings)];
 }
 
 /** The effective value of a flag, or null if it is not set. */
 export function valueOfFlag(service: K3sService, flag: string): string | null {
-  const settings = service.files.flatMap((file) => file.settings);
-  return settings.findLast((setting) => setting.flag === flag)?.values.at(-1) ?? null;
+  return (
+    settingsOf(service)
+      .findLast((setting) => setting.flag === flag)
+      ?.values.at(-1) ?? null
+  );
+}
+
+/** The effective values of a list flag. A config.yaml key replaces earlier values, and the command line adds to them. */
+export function valuesOfFlag({ files }: Pick<K3sService, 'files'>, flag: string): readonly string[] {
+  let values: readonly string[] = [];
+  for (const { kind, settings } of files) {
+    for (const setting of settings.filter((each) => each.flag === flag))
+      values = [...(kind === 'command' || appends(setting) ? values : []), ...itemsOf(setting)];
+  }
+  return values;
+}
+
+/** Changes the values of settings. A setting that loses all its values is removed. */
+export function mapValues(
+  service: K3sService,
+  change: (setting: Setting, file: SettingsFile) => readonly string[],
+): K3sService {
+  const files = service.files.map((file) => {
+    const settings = file.settings.flatMap((setting) => {
+      const values = change(setting, file);
+      if (String(values) === String(setting.values)) return setting;
+      const [only] = values;
+      if (only === undefined) return [];
+      const isInPlace =
+        values.length === 1 && setting.values.length === 1 && setting.text.split(`${setting.values}`).length === 2;
+      return isInPlace ? withValue(setting, only) : withValues(setting, file, values);
+    });
+    return { ...file, settings };
+  });
+  return { ...service, files };
+}
+
+/** Keeps only the role's taints and labels, or only the node's, in the settings that have both. */
+function unmixed(service: K3sService, keep: 'role' | 'node'): K3sService {
+  return mapValues(service, (setting) =>
+    MIXED_FLAGS.includes(setting.flag) && itemsOf(setting).some(hasRoleKey)
+      ? itemsOf(setting).filter((item) => hasRoleKey(item) === (keep === 'role'))
+      : setting.values,
+  );
+}
+
+/** Joins the role's list and the node's list in config.yaml, where the later key would replace the earlier one. */
+function withJoinedLists(service: K3sService, flag: string): K3sService {
+  const configs = service.files.filter(({ kind }) => kind === 'config');
+  const [role = [], node = []] = [false, true].map((isNode) => {
+    const files = configs.map((file) => ({
+      ...file,
+      settings: file.settings.filter((each) => isNodeSetting(each) === isNode),
+    }));
+    return valuesOfFlag({ files }, flag);
+  });
+  const all = configs.flatMap(({ settings }) => settings).filter((each) => each.flag === flag);
+  if (valuesOfFlag({ files: configs }, flag).length === role.length + node.length) return service;
+  return mapValues(service, (setting) =>
+    setting === all[0] ? [...role, ...node] : all.includes(setting) ? [] : setting.values,
+  );
+}
+
+/** The socket of the containerd that runs the node's pods. */
+export function containerdOf(services: readonly K3sService[]): string {
+  const [endpoint] = services.flatMap((service) => valueOfFlag(service, 'container-runtime-endpoint') ?? []);
+  return endpoint?.replace('unix://', '') ?? K3S_CONTAINERD;
 }
 
 /** Whether a boolean flag is on. On the command line it needs no value. */
 export function isFlagOn(service: K3sService, flag: string): boolean {
-  const setting = service.files.flatMap((file) => file.settings).findLast((each) => each.flag === flag);
+  const setting = settingsOf(service).findLast((each) => each.flag === flag);
   return setting !== undefined && !/^(?:false|f|0|no|off)$/i.test(setting.values.at(-1) ?? 'true');
 }
 
-/** Derives the service for the role of `peer`: a copy of the peer's files with the node-specific settings of `own`. */
-export function deriveConfig(peer: K3sService, own: K3sService | null): K3sService {
+/**
+ * Derives the service for the role of `peer`: a copy of the peer's files with the node-specific settings of `own`.
+ * `counterparts` maps the peer's addresses to this host's.
+ */
+export function deriveConfig(
+  peer: K3sService,
+  own: K3sService | null,
+  counterparts: ReadonlyMap<string, string | null> = new Map(),
+): K3sService {
+  // With etcd-s3, the AWS variables are the credentials for snapshots.
+  const usesS3 = [peer, own].some((service) => service !== null && isFlagOn(service, 'etcd-s3'));
+  const staysWithNode = (setting: Setting): boolean =>
+    isNodeSetting(setting) && !(usesS3 && setting.flag.startsWith('AWS_'));
+  const ownFiles = own === null ? [] : unmixed(own, 'node').files;
   const unplaced = new Set(
-    (own?.files ?? []).flatMap((from) => from.settings.filter(isNodeSetting).map((setting) => ({ from, setting }))),
+    ownFiles.flatMap((from) => from.settings.filter(staysWithNode).map((setting) => ({ from, setting }))),
   );
-  const files = peer.files.map((file) => {
+  const files = unmixed(peer, 'role').files.map((file) => {
     const settings = file.settings.flatMap((setting) => {
-      // This is the only server flag that is specific to the machine.
-      const address = setting.flag === 'advertise-address' && own !== null ? valueOfFlag(own, 'node-ip') : null;
-      if (setting.flag === 'advertise-address') return address === null ? [] : [withValue(setting, address)];
-      if (!isNodeSetting(setting)) return [setting];
+      if (setting.flag === 'advertise-address') {
+        const [theirs = ''] = setting.values;
+        const candidates = ['advertise-address', 'node-ip'].flatMap((flag) => valuesOfFlag({ files: ownFiles }, flag));
+        const address = counterparts.get(theirs) ?? candidates.find((each) => isIP(each) === isIP(theirs));
+        return address === undefined ? [] : [withValue(setting, address)];
+      }
+      if (!staysWithNode(setting)) return [setting];
       const isData = setting.flag === 'data-dir';
       const same = [...unplaced].filter(
         (entry) => entry.setting.flag === setting.flag && (entry.from.kind === file.kind || isData),
@@ -105,17 +197,27 @@ export function deriveConfig(peer: K3sService, own: K3sService | null): K3sServi
     });
     return { ...file, settings };
   });
+  const variables = new Set(
+    own === null
+      ? []
+      : unitVariables(own)
+          .filter(staysWithNode)
+          .map(({ text }) => text),
+  );
   // Settings that the peer lacks go into the same file as before, or else into a file of the same kind.
   for (const { from, setting } of unplaced) {
     if (setting.flag === 'data-dir' && setting.values[0] === DEFAULT_DATA_DIR) continue;
     const sameKind = files.filter(({ kind }) => kind === from.kind);
     const file =
       sameKind.find(({ path }) => path === from.path) ?? (from.kind === 'config' ? sameKind[0] : sameKind.at(-1));
-    const command = files.find(({ kind }) => kind === 'command');
     if (file !== undefined) file.settings.push(spacedAs(setting, file));
-    else command?.settings.push(newSetting(command, setting.flag, setting.values.join(',')));
+    else variables.add(assignment(setting.text.replace(/=.*/s, '').trim(), setting.values[0] ?? ''));
   }
-  return { ...peer, files };
+  // A variable that both hosts have stays where the peer has it.
+  const derived = editUnitVariables({ ...peer, files }, (variable) =>
+    !staysWithNode(variable) || variables.delete(variable.text) ? variable.text : null,
+  );
+  return MIXED_FLAGS.reduce(withJoinedLists, addUnitVariables(derived, [...variables]));
 }
 
 const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
@@ -155,6 +257,13 @@ export function replaceTlsSan(service: K3sService, from: string, to: string): K3
  * place, as on a bootstrap server. With `isNew`, the URL replaces a `cluster-init` copied from the peer.
  */
 export function withJoinUrl(service: K3sService, url: string, isNew: boolean): K3sService | null {
+  if (!unitVariables(service).some(({ flag }) => flag === 'server')) return withJoinSetting(service, url, isNew);
+  const word = url === '' ? null : assignment('K3S_URL', url);
+  const edited = editUnitVariables(service, ({ flag, text }) => (flag === 'server' ? word : text));
+  return valuesOfFlag(edited, 'server').length === 0 ? edited : withJoinSetting(edited, url, isNew);
+}
+
+function withJoinSetting(service: K3sService, url: string, isNew: boolean): K3sService | null {
   const fileWith = (flag: string) => service.files.find(({ settings }) => settings.some((each) => each.flag === flag));
   const old = fileWith('server') === undefined && isNew ? 'cluster-init' : 'server';
   // The exadev.github_runner collection has a dedicated file for the join URL.
@@ -193,7 +302,8 @@ export function firstAgent(server: K3sService, url: string, token: string): K3sS
   const renameUnit = (text: string): string => text.replaceAll(server.unit, unit);
   const secret = environment ?? server.files.find(({ kind }) => kind === 'config');
   const empty = server.files.slice(0, -1).map((file) => {
-    const settings = file === secret ? [newSetting(file, 'token', token)] : [];
+    const location = file.settings.filter(({ flag }) => flag === 'config');
+    const settings = file === secret ? [...location, newSetting(file, 'token', token)] : location;
     return { ...file, path: renameUnit(file.path), mode: null, head: '', settings };
   });
   const joins = [newSetting(command, 'server', url), ...config];
@@ -202,7 +312,12 @@ export function firstAgent(server: K3sService, url: string, token: string): K3sS
     ...empty,
     { ...command, path: renameUnit(command.path), head, settings: joins, tail: renameUnit(command.tail) },
   ];
-  return { role: 'agent', unit, path: renameUnit(server.path), files, others: [] };
+  const agent: K3sService = { role: 'agent', unit, path: renameUnit(server.path), files, others: [] };
+  const location = unitVariables(server).flatMap(({ flag, text }) => (flag === 'config' ? text : []));
+  return addUnitVariables(
+    editUnitVariables(agent, () => null),
+    location,
+  );
 }
 
 /**
@@ -216,7 +331,11 @@ export function withoutServerFlags(agent: K3sService): K3sService {
   const files = agent.files.map((file) =>
     file.kind === 'config' ? { ...file, settings: file.settings.filter(isAgentSetting) } : file,
   );
-  return { ...agent, files };
+  return mapValues({ ...agent, files }, (setting, { kind }) =>
+    kind === 'config' && MIXED_FLAGS.includes(setting.flag)
+      ? itemsOf(setting).filter((item) => !hasRoleKey(item))
+      : setting.values,
+  );
 }
 
 const JOIN_FLAGS: ReadonlySet<string> = new Set(['server', 'token', 'token-file', 'resolv-conf']);

@@ -1,12 +1,15 @@
 import { messageOf } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
+import { podFunctions } from '../pod-processes.js';
+import { NODE_PASSWORD } from '../scripts.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
-import { DEFAULT_CONFIG, type K3sService, valueOfFlag } from './derive-config.js';
+import { containerdOf, DEFAULT_CONFIG, type K3sService, valueOfFlag } from './derive-config.js';
 import { collectFiles } from './files.js';
 import type { Machine, Unit } from './machine.js';
 import { CONFIG_DIRECTORY, JOIN_FILE, ROLE_DIRECTORY } from './machine.js';
 import { parseConfig, parseEnvironment, parseUnit, type SettingsFile, type TextFile } from './settings.js';
+import { parseUnitVariables } from './unit-variables.js';
 
 const PROPERTIES = 'ActiveState|Result|NRestarts|InvocationID|ExecCondition|FragmentPath|DropInPaths|EnvironmentFiles';
 
@@ -16,9 +19,10 @@ const PROPERTIES = 'ActiveState|Result|NRestarts|InvocationID|ExecCondition|Frag
  */
 const INSPECT_SCRIPT = `id -un | print_entry user
 cat /proc/sys/kernel/hostname | print_entry hostname
+ip -o addr show scope global | print_entry addresses
 systemctl show --property=Version --value | print_entry systemd
 [ ! -w /etc/systemd/system ] || print_entry writable </dev/null
-ls -d ${ROLE_DIRECTORY}/* /etc/systemd/system/*.service.d/fleet-role.conf | texts
+ls -d ${ROLE_DIRECTORY}/* ${NODE_PASSWORD} /etc/systemd/system/*.service.d/fleet-role.conf | texts
 ls -d ${CONFIG_DIRECTORY}/*.yaml ${CONFIG_DIRECTORY}/*.yaml.d/*.y*ml | grep -vE '/(k3s[^/]*|registries)\\.yaml$' | texts
 for directory in /etc/systemd /run/systemd /usr/local/lib/systemd /usr/lib/systemd /lib/systemd; do
   grep -ls '^ExecStart=.*k3s' "$directory"/system/*.service "$directory"/transient/*.service
@@ -55,7 +59,8 @@ export async function inspectMachine(connection: Connection, host: Host): Promis
   const markerPaths = ['db/etcd/member/wal', 'db/state.db', 'db/etcd/tombstone', 'token'].map(
     (name) => `${dataDir}/server/${name}`,
   );
-  const script = `read -r role && echo "$role" | texts
+  const script = `${podFunctions(containerdOf(units))}[ -z "$(shims)" ] || print_entry pods </dev/null
+read -r role && echo "$role" | texts
 while IFS= read -r path; do [ ! -e "$path" ] || print_entry "$path" </dev/null; done`;
   for (const [path, file] of await collectFiles(connection, script, [ownRoleFile ?? '-', ...markerPaths]))
     files.set(path, file);
@@ -89,10 +94,17 @@ export function serviceIn(
   const [first] = texts;
   if (found === undefined || first === undefined) return null;
   const { role, command } = found;
-  const config = command.settings.findLast(({ flag }) => flag === 'config')?.values[0] ?? DEFAULT_CONFIG;
+  const variables = [
+    ...parseUnitVariables(texts.map(({ text }) => text ?? '')),
+    ...environment.flatMap((path) => parseEnvironment(path, null, files.get(path)?.text ?? '').settings),
+  ];
+  // Unlike other variables, K3S_CONFIG_FILE takes precedence over its flag.
+  const config =
+    [...command.settings, ...variables].flatMap(({ flag, values }) => (flag === 'config' ? values : [])).at(-1) ??
+    DEFAULT_CONFIG;
   if (!config.startsWith(`${CONFIG_DIRECTORY}/`))
     throw new HostError(
-      `${unit} reads ${config}, but fleet-role only supports configuration in ${CONFIG_DIRECTORY}. Move the file there and update --config.`,
+      `${unit} reads ${config}, but fleet-role only supports configuration in ${CONFIG_DIRECTORY}. Move the file there and update --config or K3S_CONFIG_FILE.`,
     );
   const configDropIns = [...files.keys()].filter((path) => path.startsWith(`${config}.d/`)).sort();
   const parse = (parser: typeof parseConfig, path: string): SettingsFile => {

@@ -1,7 +1,8 @@
 import { filesOf, withJoinUrl } from './derive-config.js';
 import { ensureFiles } from './files.js';
 import type { Machine } from './machine.js';
-import { deriveFromPeer, filesNamedIn, joinFile, joinFileOf, persistentUnits, withSans } from './prepare.js';
+import { namedFiles } from './named-files.js';
+import { deriveFromPeer, joinFile, joinFileOf, persistentUnits, withSans } from './prepare.js';
 
 /** `template` is the server that this one replaces, if any. */
 export async function writeJoinUrl(machine: Machine, url: string, template: Machine | null): Promise<void> {
@@ -15,11 +16,11 @@ export async function writeJoinUrl(machine: Machine, url: string, template: Mach
     return machine.hasOwnGuards ? withSans(joining, machine.host.tlsSans) : joining;
   });
   const referenced =
-    template === null ? [] : await Promise.all(changed.map((unit) => filesNamedIn(unit, machine, template)));
+    template === null ? [] : await Promise.all(changed.map((unit) => namedFiles(unit, machine, template, false)));
   // Provisioning tools give the first server no join URL. The join file supplies one for a later rejoin.
   const usesJoinFile = !machine.hasOwnGuards && units.some(({ role }) => role === 'server');
   return ensureFiles(machine, [
-    ...referenced.flat(),
+    ...referenced.flatMap(({ files }) => files),
     ...changed.flatMap(filesOf),
     ...(usesJoinFile ? [joinFile(url, joinFileOf(machine).token)] : []),
   ]);

@@ -1,9 +1,11 @@
 import type { Role } from '../../fleet/fleet.js';
 import type { ServiceObservation, ServiceState } from '../../plan/observation.js';
 import { known, type ReachedHost, type RoleFile, SPLIT_FLAGS, unknown } from '../../plan/observation.js';
+import { hasRoleKey } from '../../plan/taint.js';
+import { NODE_PASSWORD } from '../scripts.js';
 import { needsUpgrade } from '../upgrade/systemd.js';
 import { AGENT_BACKUP } from './agent-backup.js';
-import { isFlagOn, valueOfFlag } from './derive-config.js';
+import { isFlagOn, valueOfFlag, valuesOfFlag } from './derive-config.js';
 import { APPLIED_ROLE_FILE, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';
 import type { Machine, Unit } from './machine.js';
 import { isComplete, joinFileOf, persistentUnits } from './prepare.js';
@@ -40,6 +42,8 @@ export function observationOf(machine: Machine): ReachedHost {
     datastore: knownIfRoot(exists('db/etcd/member/wal') ? 'etcd' : exists('db/state.db') ? 'sqlite' : 'none'),
     tombstone: knownIfRoot(exists('db/etcd/tombstone')),
     token: knownIfRoot(hasToken),
+    nodePasswords: user === 'root' ? [files.get(NODE_PASSWORD)?.text?.trim() ?? []].flat() : undefined,
+    hasPods: files.has('pods'),
     obstacle: obstacleOf(machine),
   };
 }
@@ -93,6 +97,7 @@ function serviceOf(machine: Machine, role: Role): ServiceObservation {
     restarts,
     instance: properties.get('InvocationID') ?? '',
     program: unit.files.filter(({ kind }) => kind === 'command').map(programOf)[0],
+    taints: valuesOfFlag(unit, 'node-taint').filter(hasRoleKey),
     splitFlag: SPLIT_FLAGS.find((flag) => isFlagOn(unit, flag)),
   };
 }

@@ -1,5 +1,8 @@
 import type { Role } from '../../fleet/fleet.js';
+import { type ConfigProblem, configFailure } from '../../plan/config-problem.js';
 import type { HostAction } from '../../plan/step.js';
+import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
+import type { PrepareStep } from '../runtime.js';
 import { AGENT_BACKUP, restoreAgentBackup, saveAgentBackup } from './agent-backup.js';
 import { HostError } from './commands.js';
 import {
@@ -9,12 +12,29 @@ import {
   hasSameSettings,
   type K3sService,
   replaceTlsSan,
+  settingsOf,
+  valueOfFlag,
   withJoinUrl,
   withoutServerFlags,
 } from './derive-config.js';
 import { ensureFiles, readFiles } from './files.js';
 import { JOIN_FILE, type Machine, systemctl } from './machine.js';
+import { namedFiles } from './named-files.js';
+import { counterpartsOf, missingCounterpart, withOwnIdentity } from './node-identity.js';
 import { parseEnvironment, quoted, type TextFile } from './settings.js';
+import { renamedUninstallScript } from './uninstall-script.js';
+
+type PrepareAction = HostAction & { readonly action: 'prepare-service' };
+
+/** A problem that leaves no configuration to write. */
+class ConfigError extends HostError {
+  readonly problem: ConfigProblem;
+
+  constructor(problem: ConfigProblem) {
+    super(`${problem.evidence} ${problem.fix}`);
+    this.problem = problem;
+  }
+}
 
 /** Excludes transient units, which some tools use to bootstrap a cluster. */
 export function persistentUnits({ units }: Machine): Machine['units'] {
@@ -25,17 +45,78 @@ export function persistentUnits({ units }: Machine): Machine['units'] {
  * Configures a role as the host's provisioning tool would, from a peer or from an existing unit for that role. Always
  * writes the join URL. Does not start the service.
  */
-export async function prepare(
-  machine: Machine,
-  { role, joinUrl, tlsSans, toEtcd }: HostAction & { readonly action: 'prepare-service' },
-  peer: Machine | null,
-): Promise<void> {
+export async function prepare(inspected: Machine, step: PrepareAction, peer: Machine | null): Promise<void> {
   // No peer shows where the tool would set cluster-init, so it stays in the join file until k3s has migrated.
-  if (toEtcd) return ensureFiles(machine, [{ path: JOIN_FILE, mode: '600', text: 'K3S_CLUSTER_INIT=true\n' }]);
-  const running = machine.units.find(({ runs }) => runs !== null);
+  if (step.toEtcd) return ensureFiles(inspected, [{ path: JOIN_FILE, mode: '600', text: 'K3S_CLUSTER_INIT=true\n' }]);
+  const running = inspected.units.find(({ runs }) => runs !== null);
   if (running !== undefined)
     throw new HostError(`${running.unit} is still running. Stop it with "systemctl stop ${running.unit}", then retry.`);
-  if (role === 'agent' && machine.files.has(AGENT_BACKUP)) return restoreAgentBackup(machine);
+  if (restoresAgent(inspected, step)) {
+    await setManifestsAside(dataDirectoryOf(inspected), null);
+    return restoreAgentBackup(inspected);
+  }
+  const datastorePaths = ['db/etcd/member/wal', 'db/state.db'].map((name) => `${inspected.dataDir}/server/${name}`);
+  const joins = step.role === 'server' && !datastorePaths.some((path) => inspected.files.has(path));
+  if (joins && step.joinUrl === '')
+    throw new HostError(
+      'No server is available to join, and fleet-role does not bootstrap clusters. Start an existing server, then retry.',
+    );
+  const { machine, files, obsoleteUnit } = await planPreparation(inspected, step, peer, joins);
+  if (step.role === 'server' && persistentUnits(machine).some(({ role }) => role === 'agent'))
+    await saveAgentBackup(machine, files);
+  const [own, theirs] = [dataDirectoryOf(machine), peer && dataDirectoryOf(peer)];
+  if (step.role === 'agent') await setManifestsAside(own, theirs);
+  else if (joins && theirs !== null) await copyManifests(own, theirs, step.wasServer === true);
+  if (obsoleteUnit !== null) await systemctl(machine, 'disable', obsoleteUnit);
+  await ensureFiles(machine, files);
+}
+
+function restoresAgent({ files }: Machine, { role }: PrepareAction): boolean {
+  return role === 'agent' && files.has(AGENT_BACKUP);
+}
+
+/** The problems that `prepare` would meet once the old role has stopped and its datastore is set aside. */
+export async function checkPreparation(
+  machine: Machine,
+  step: PrepareStep,
+  peer: Machine | null,
+): Promise<readonly ConfigProblem[]> {
+  if (step.toEtcd || restoresAgent(machine, step)) return [];
+  try {
+    const [{ problems }, inDataDirectory] = await Promise.all([
+      planPreparation(machine, step, peer, step.role === 'server'),
+      checkDataDirectory(step, dataDirectoryOf(machine), peer && dataDirectoryOf(peer)),
+    ]);
+    return [...problems, ...inDataDirectory];
+  } catch (error) {
+    if (error instanceof ConfigError) return [error.problem];
+    throw error;
+  }
+}
+
+function dataDirectoryOf(machine: Machine): DataDirectory {
+  const { host, connection, dataDir, units } = machine;
+  const identity = units.flatMap((unit) => [...counterpartsOf(machine, unit, machine, unit).keys()]);
+  return { host: host.name, connection, shell: ['sh'], path: dataDir, identity };
+}
+
+interface Preparation {
+  /** The host, including the current version of every file in `files`. */
+  readonly machine: Machine;
+  readonly files: readonly TextFile[];
+  /** The old role's unit, if `files` deletes it. */
+  readonly obsoleteUnit: string | null;
+  /** Problems that the operator may choose to ignore. */
+  readonly problems: readonly ConfigProblem[];
+}
+
+/** Works out the files of the new role. Only reads from the hosts. */
+export async function planPreparation(
+  machine: Machine,
+  { role, joinUrl, tlsSans }: PrepareAction,
+  peer: Machine | null,
+  joins: boolean,
+): Promise<Preparation> {
   const former = persistentUnits(machine).find((unit) => unit.role !== role) ?? null;
   const existing = persistentUnits(machine).find((unit) => unit.role === role && isComplete(unit));
   const template = deriveFromPeer(machine, former, role, peer);
@@ -47,18 +128,14 @@ export async function prepare(
     ? isShared
       ? withoutServerFlags(existing)
       : existing
-    : (template ?? (await deriveWithoutPeer(machine, role, joinUrl, former)));
-  const datastorePaths = ['db/etcd/member/wal', 'db/state.db'].map((name) => `${machine.dataDir}/server/${name}`);
-  const joins = role === 'server' && !datastorePaths.some((path) => machine.files.has(path));
-  if (joins && joinUrl === '')
-    throw new HostError(
-      'No server is available to join, and fleet-role does not bootstrap clusters. Start an existing server, then retry.',
-    );
+    : template !== null && peer !== null
+      ? withoutPeerIdentity(template, machine, former, peer, joinUrl)
+      : await deriveWithoutPeer(machine, role, joinUrl, former);
   // The first server may keep its tool's cluster-init flag, because the join file supplies the join URL.
   const replacesClusterInit = machine.hasOwnGuards || (!reusesUnit && !machine.host.bootstrap);
   const service = withJoinUrl(derived, joinUrl, replacesClusterInit) ?? derived;
   const files = filesOf(machine.hasOwnGuards ? withSans(service, tlsSans) : service);
-  const referenced = peer === null ? [] : await filesNamedIn(service, machine, peer);
+  const referenced = await namedFiles(service, machine, peer, true);
   const token = joins && !machine.hasOwnGuards ? await tokenOf(peer ?? machine) : null;
   const join = joinFile(token === null ? '' : joinUrl, token);
   // Most tools remove the other role's files, except those owned by a package. The collection keeps both units, but
@@ -68,25 +145,68 @@ export async function prepare(
   const keptPrefix = machine.hasOwnGuards ? (isStaged ? '/' : '/etc/systemd/') : '/usr/';
   const isObsolete = ({ path }: TextFile): boolean => !desiredPaths.has(path) && !path.startsWith(keptPrefix);
   const obsolete = former === null ? [] : deletionsFor(former).filter(isObsolete);
-  const changes = [...referenced, join, ...files, ...obsolete];
-  if (former?.role === 'agent') await saveAgentBackup(machine, changes);
-  if (former !== null && obsolete.some(({ path }) => path === former.path))
-    await systemctl(machine, 'disable', former.unit);
-  await ensureFiles(machine, changes);
+  const isRemoved = former !== null && obsolete.some(({ path }) => path === former.path);
+  const uninstall = isRemoved ? await renamedUninstallScript(machine, former, service) : null;
+  const read = [...referenced.existing, ...(uninstall?.existing ?? [])].map((file) => [file.path, file] as const);
+  const variables = reusesUnit
+    ? []
+    : [...checkVariables(machine, former), ...(peer === null ? [] : checkVariables(peer, templateIn(peer, role)))];
+  return {
+    machine: { ...machine, files: new Map([...machine.files, ...read]) },
+    files: [...referenced.files, join, ...files, ...(uninstall?.files ?? []), ...obsolete],
+    obsoleteUnit: isRemoved ? former.unit : null,
+    problems: [...variables, ...referenced.problems],
+  };
+}
+
+/** A variable on a command line hides flags, which therefore cannot be divided between the role and the node. */
+function checkVariables({ host }: Machine, service: K3sService | null): readonly ConfigProblem[] {
+  const words = service?.files.at(-1)?.settings.map(({ text }) => text.replaceAll('$$', '')) ?? [];
+  const [variable] = /(?<=\s)\$\w+(?=\s|$)|\$\{\w+\}/.exec(words.join('')) ?? [];
+  if (variable === undefined) return [];
+  const evidence = `The command line of ${service?.unit} on ${host.name} contains ${variable}, which fleet-role does not expand.`;
+  return [configFailure('unexpanded-variable', evidence, 'Move those flags into the unit or into config.yaml.')];
+}
+
+/** Throws a ConfigError if the host would present itself with an address of the peer, or with the wrong one of its own. */
+function withoutPeerIdentity(
+  derived: K3sService,
+  machine: Machine,
+  own: K3sService | null,
+  peer: Machine,
+  joinUrl: string,
+): K3sService {
+  const template = templateIn(peer, derived.role) ?? derived;
+  const { service, problems } = withOwnIdentity(derived, counterpartsOf(peer, template, machine, own), joinUrl);
+  if (problems[0] !== undefined) throw new ConfigError(problems[0]);
+  // Without advertise-address, k3s advertises the external address.
+  const advertised = valueOfFlag(template, 'advertise-address');
+  if (
+    advertised !== null &&
+    valueOfFlag(service, 'advertise-address') === null &&
+    valueOfFlag(service, 'node-external-ip') !== null
+  )
+    throw new ConfigError(missingCounterpart('advertise-address', advertised));
+  return service;
+}
+
+function templateIn(peer: Machine, role: Role): K3sService | null {
+  return peer.units.findLast((unit) => unit.role === role && isComplete(unit)) ?? null;
 }
 
 /** Derives the service for `role` from a peer. Returns null if the peer has no suitable unit. */
 export function deriveFromPeer(
-  { host }: Machine,
+  machine: Machine,
   own: K3sService | null,
   role: Role,
   peer: Machine | null,
 ): K3sService | null {
-  const template = peer?.units.findLast((unit) => unit.role === role && isComplete(unit));
-  if (peer === null || template === undefined) return null;
+  const { host } = machine;
+  const template = peer && templateIn(peer, role);
+  if (peer === null || template === null) return null;
   // A host that keeps its role must not get different settings at its next start.
   if (own?.role === role && !hasSameSettings(own, template)) return null;
-  const derived = deriveConfig(template, own);
+  const derived = deriveConfig(template, own, counterpartsOf(peer, template, machine, own));
   // Provisioning tools add the bootstrap server's address to the TLS SANs.
   return host.bootstrap ? replaceTlsSan(derived, peer.host.address, host.address) : derived;
 }
@@ -103,9 +223,9 @@ export function withSans(service: K3sService, names: readonly string[]): K3sServ
 }
 
 /** A host can have a unit whose configuration was never written. */
-export function isComplete({ files }: K3sService): boolean {
-  const config = files.flatMap(({ settings }) => settings).find(({ flag }) => flag === 'config')?.values[0];
-  return config === undefined || files.some(({ path, mode }) => path === config && mode !== null);
+export function isComplete(service: K3sService): boolean {
+  const config = settingsOf(service).find(({ flag }) => flag === 'config')?.values[0];
+  return config === undefined || service.files.some(({ path, mode }) => path === config && mode !== null);
 }
 
 async function deriveWithoutPeer(
@@ -115,31 +235,21 @@ async function deriveWithoutPeer(
   former: K3sService | null,
 ): Promise<K3sService> {
   if (role === 'agent' && former !== null) {
-    return deriveConfig(firstAgent(former, joinUrl, await tokenOf(machine)), former);
+    return deriveConfig(firstAgent(former, joinUrl, await tokenOf(machine, ['agent-token', 'token'])), former);
   }
-  throw new HostError(
-    `No other systemd ${role} exists to derive the configuration from. Run your provisioning tool on ${machine.host.name}, then retry.`,
+  const evidence = `No other systemd ${role} exists to derive the configuration from.`;
+  throw new ConfigError(
+    configFailure('no-template', evidence, `Run your provisioning tool on ${machine.host.name}, then retry.`),
   );
 }
 
-/** Reads from the peer any referenced files that the host lacks, such as a token file or an audit policy. */
-export async function filesNamedIn(service: K3sService, machine: Machine, peer: Machine): Promise<readonly TextFile[]> {
-  const settings = service.files.flatMap((file) => file.settings).filter(({ flag }) => flag !== 'config');
-  const paths = settings.flatMap(({ flag, values }) =>
-    values.flatMap(
-      (value) => /(?:file|config)=(\/.+)$/.exec(value.startsWith('/') ? `${flag}=${value}` : value)?.[1] ?? [],
-    ),
-  );
-  const existing = await readFiles(machine.connection, paths);
-  const missing = paths.filter((path) => !existing.has(path));
-  return [...(await readFiles(peer.connection, missing)).values()];
-}
-
-async function tokenOf({ connection, dataDir, host }: Machine): Promise<string> {
-  const path = `${dataDir}/server/token`;
-  const token = (await readFiles(connection, [path])).get(path)?.text.trim();
-  if (!token) throw new HostError(`The join token was not found: ${path} is missing or empty on ${host.name}.`);
-  return token;
+/** Reads the first of these token files that a server has. */
+async function tokenOf({ connection, dataDir, host }: Machine, names: readonly string[] = ['token']): Promise<string> {
+  const paths = names.map((name) => `${dataDir}/server/${name}`);
+  const token = [...(await readFiles(connection, paths)).values()].map(({ text }) => text.trim()).find(Boolean);
+  if (token !== undefined) return token;
+  const evidence = `The join token was not found: ${paths.at(-1)} is missing or empty on ${host.name}.`;
+  throw new ConfigError(configFailure('no-token', evidence, 'Restore the file from another server.'));
 }
 
 /** Covers the unit, its environment file, its drop-ins and the k3s configuration. */

@@ -1,9 +1,10 @@
 import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
-import type { HostObservation, ReachedHost } from '../../plan/observation.js';
+import type { ConfigProblem } from '../../plan/config-problem.js';
+import { type HostObservation, type Known, known, type ReachedHost, unknown } from '../../plan/observation.js';
 import type { HostAction, Step } from '../../plan/step.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
-import type { Peer } from '../runtime.js';
+import type { Peer, PrepareStep } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
 import { NO_AGENT_BACKUP } from './agent-backup.js';
 import { HostError } from './commands.js';
@@ -13,8 +14,8 @@ import { inspectMachine } from './inspect.js';
 import { writeJoinUrl } from './join-url.js';
 import type { Machine } from './machine.js';
 import { observationOf, obstacleOf, unknownObservation } from './observe.js';
-import { joinFile, joinFileOf, prepare } from './prepare.js';
-import { setDatastoreAside, startService, stopService } from './service.js';
+import { checkPreparation, joinFile, joinFileOf, prepare } from './prepare.js';
+import { setDatastoreAside, startService, stopPods, stopService } from './service.js';
 
 /** Each host's last observed configuration per role, so that it can serve as a template after its role changes. */
 const templates = new WeakMap<Connection, Map<Role, Machine>>();
@@ -41,10 +42,7 @@ export const systemd = {
     peer: Peer | null,
   ): Promise<StepResult> {
     try {
-      const templateFor = async (role: Role): Promise<Machine | null> =>
-        peer?.host.runtime === 'native'
-          ? (templates.get(peer.connection)?.get(role) ?? (await inspectMachine(peer.connection, peer.host)))
-          : null;
+      const templateFor = (role: Role): Promise<Machine | null> => templateOf(peer, role);
       await executeAction(await inspectMachine(connection, host), step, observed, templateFor);
       return OK;
     } catch (error) {
@@ -53,8 +51,28 @@ export const systemd = {
     }
   },
 
+  async checkConfig(
+    connection: Connection,
+    host: Host,
+    step: PrepareStep,
+    peer: Peer | null,
+  ): Promise<Known<readonly ConfigProblem[]>> {
+    try {
+      const [machine, template] = await Promise.all([inspectMachine(connection, host), templateOf(peer, step.role)]);
+      return known(await checkPreparation(machine, step, template));
+    } catch (error) {
+      if (!(error instanceof HostError)) throw error;
+      return unknown(error.message);
+    }
+  },
+
   execPrefix: (): readonly string[] => [],
 };
+
+async function templateOf(peer: Peer | null, role: Role): Promise<Machine | null> {
+  if (peer?.host.runtime !== 'native') return null;
+  return templates.get(peer.connection)?.get(role) ?? inspectMachine(peer.connection, peer.host);
+}
 
 async function executeAction(
   machine: Machine,
@@ -91,7 +109,8 @@ async function executeAction(
     case 'start-service':
       return startService(machine, step.role);
     case 'stop-service':
-      return stopService(machine, step.role, observed);
+      await stopService(machine, step.role, observed);
+      return step.stopsPods ? stopPods(machine) : undefined;
     case 'set-datastore-aside':
       return setDatastoreAside(machine);
     case 'remove-guards':

@@ -3,8 +3,10 @@ import type { Role } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../plan/observation.js';
 import { redactSecrets } from '../logs.js';
 import { firstLine } from '../output.js';
+import { releaseVirtualAddressScript, stopPodsScript } from '../pod-processes.js';
 import { SET_DATASTORE_ASIDE } from '../scripts.js';
 import { HostError, run } from './commands.js';
+import { containerdOf } from './derive-config.js';
 import { hasGuards, installGuards, isGuarded } from './guards.js';
 import { type Machine, systemctl, type Unit } from './machine.js';
 import { persistentUnits } from './prepare.js';
@@ -78,9 +80,19 @@ export async function stopService(machine: Machine, role: Role, observed: Reache
   }
 }
 
+export async function stopPods({ connection, units }: Machine): Promise<void> {
+  await run(connection, stopPodsScript(containerdOf(units)), [], 90);
+}
+
 export async function setDatastoreAside({ connection, dataDir, units }: Machine): Promise<void> {
   const running = units.find(({ runs }) => runs !== null)?.unit;
   if (running !== undefined)
     throw new HostError(`The datastore cannot be moved while ${running} is running. Stop it, then retry.`);
+  await run(
+    connection,
+    `read -r data && set -- "$data"\n${releaseVirtualAddressScript(containerdOf(units))}`,
+    [dataDir],
+    90,
+  );
   await run(connection, `read -r server && set -- "$server"\n${SET_DATASTORE_ASIDE}`, [`${dataDir}/server`]);
 }

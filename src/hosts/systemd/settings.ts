@@ -1,4 +1,4 @@
-import { isMap, isScalar, parseDocument } from 'yaml';
+import { isMap, isNode, isScalar, parseDocument } from 'yaml';
 import type { Role } from '../../fleet/fleet.js';
 
 /** The actual or desired state of a text file on a host. */
@@ -31,6 +31,19 @@ export interface SettingsFile {
   readonly tail: string;
 }
 
+/** A k3s systemd service, as written by the host's provisioning tool. */
+export interface K3sService {
+  readonly role: Role;
+  /** For example, `k3s-agent.service`. */
+  readonly unit: string;
+  /** The unit file. */
+  readonly path: string;
+  /** The k3s settings in increasing precedence: environment, config.yaml, command line. */
+  readonly files: readonly SettingsFile[];
+  /** Related files without k3s settings: drop-ins, and the unit file if a drop-in overrides its command. */
+  readonly others: readonly TextFile[];
+}
+
 /** Environment variables whose names do not follow the K3S_<FLAG> pattern. */
 const VARIABLES: Readonly<Record<string, string>> = { K3S_URL: 'server', K3S_CONFIG_FILE: 'config' };
 const SHORT_FLAGS: Readonly<Record<string, string>> = {
@@ -43,7 +56,7 @@ const SHORT_FLAGS: Readonly<Record<string, string>> = {
   t: 'token',
 };
 /** Whitespace and line continuations, followed by a word that may have quoted parts. */
-const WORD = /(?:\\\n|\s)*((?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\\[^\n]|[^\s\\"'])+)/g;
+export const WORD = /(?:\\\n|\s)*((?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\\[^\n]|[^\s\\"'])+)/g;
 
 export function textOf({ head, settings, tail }: SettingsFile): string {
   return [head, ...settings.map(({ text }) => text), tail].join('');
@@ -68,7 +81,10 @@ export function parseUnit(path: string, mode: string, text: string): { role: Rol
     if (name !== undefined) {
       const values = value === undefined ? [] : [value];
       settings.push({ flag: SHORT_FLAGS[name] ?? name, values, text: word.text });
-    } else if (last !== undefined) {
+    } else if (last === undefined || (last.values.length > 0 && word.value.startsWith('$'))) {
+      // systemd expands a word such as $OPTS to any number of flags.
+      settings.push({ flag: '', values: [word.value], text: word.text });
+    } else {
       last.values.push(word.value);
       last.text += word.text;
     }
@@ -84,7 +100,7 @@ export function programOf({ head }: SettingsFile): string | undefined {
 }
 
 /** Unquotes a word as systemd does: removes quotes and backslashes, and collapses `%%` and `$$`. */
-function unquoted(word: string): string {
+export function unquoted(word: string): string {
   const plain = word.replace(/"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'/g, (_, double, single) => double ?? single);
   return plain.replace(/\\(.)/g, '$1').replace(/%%|\$\$/g, (pair) => pair.charAt(0));
 }
@@ -92,18 +108,20 @@ function unquoted(word: string): string {
 /** Parses the top-level keys of a k3s configuration file. Throws on invalid YAML. */
 export function parseConfig(path: string, mode: string | null, text: string): SettingsFile {
   const file = { kind: 'config', path, mode, tail: '' } as const;
-  const document = parseDocument(text);
+  // k3s accepts repeated keys.
+  const document = parseDocument(text, { uniqueKeys: false });
   const [error] = document.errors;
   if (error !== undefined) throw new Error(`${path} is not valid YAML: ${error.message.split('\n')[0]}`);
   const map = document.contents;
   if (map === null || !isMap(map)) return { ...file, head: text, settings: [] };
-  const keys = map.items.flatMap(({ key }) =>
-    isScalar(key) ? [{ name: String(key.value), at: key.range?.[0] ?? 0 }] : [],
+  const keys = map.items.flatMap(({ key, value }) =>
+    isScalar(key)
+      ? [{ name: String(key.value), at: key.range?.[0] ?? 0, value: isNode(value) ? value.toJS(document) : null }]
+      : [],
   );
-  const plain = document.toJS() as Record<string, unknown>;
-  const settings = keys.map(({ name, at }, index): Setting => {
-    const values = [plain[name]].flat().filter((value) => value !== null);
-    const written = map.flow ? `${name}: ${JSON.stringify(plain[name])}` : text.slice(at, keys[index + 1]?.at);
+  const settings = keys.map(({ name, at, value }, index): Setting => {
+    const values = [value].flat().filter((each) => each !== null);
+    const written = map.flow ? `${name}: ${JSON.stringify(value)}` : text.slice(at, keys[index + 1]?.at);
     return { flag: name.replace(/\+$/, ''), values: values.map(String), text: withFinalNewline(written) };
   });
   return { ...file, head: text.slice(0, map.flow ? map.range?.[0] : keys[0]?.at), settings };
@@ -113,10 +131,13 @@ export function parseConfig(path: string, mode: string | null, text: string): Se
 export function parseEnvironment(path: string, mode: string | null, text: string): SettingsFile {
   const settings = (text.match(/[^\n]*\n|[^\n]+$/g) ?? []).map((line): Setting => {
     const [, name = '', value = ''] = /^\s*(\w+)=(.*)$/s.exec(line.trimEnd()) ?? [];
-    const flag = VARIABLES[name] ?? (name.startsWith('K3S_') ? name.slice(4).toLowerCase().replaceAll('_', '-') : name);
-    return { flag, values: value === '' ? [] : [unquoted(value)], text: withFinalNewline(line) };
+    return { flag: flagOfVariable(name), values: value === '' ? [] : [unquoted(value)], text: withFinalNewline(line) };
   });
   return { kind: 'environment', path, mode, head: '', settings, tail: '' };
+}
+
+export function flagOfVariable(name: string): string {
+  return VARIABLES[name] ?? (name.startsWith('K3S_') ? name.slice(4).toLowerCase().replaceAll('_', '-') : name);
 }
 
 function withFinalNewline(text: string): string {
@@ -137,7 +158,7 @@ export function spacedAs(setting: Setting, file: SettingsFile, neighbour = file.
 export function newSetting(file: SettingsFile, flag: string, value: string, neighbour?: Setting): Setting {
   const name = flag === 'server' ? 'K3S_URL' : `K3S_${flag.toUpperCase().replaceAll('-', '_')}`;
   const text = {
-    command: `--${flag}=${/^[\w@+=:,./-]+$/.test(value) ? value : `"${value.replace(/[\\"]/g, '\\$&').replace(/[%$]/g, '$&$&')}"`}`,
+    command: `--${flag}=${unitWord(value)}`,
     config: `${flag}: ${JSON.stringify(value)}\n`,
     environment: `${name}=${quoted(value)}\n`,
   };
@@ -147,4 +168,21 @@ export function newSetting(file: SettingsFile, flag: string, value: string, neig
 /** Quotes a value for an environment file, escaping only the characters that systemd unescapes in double quotes. */
 export function quoted(value: string): string {
   return /^[\w@%+=:,./-]*$/.test(value) ? value : `"${value.replace(/[\\"$`]/g, '\\$&')}"`;
+}
+
+/** Quotes a word for a unit's command line. */
+export function unitWord(value: string): string {
+  return /^[\w@+=:,./-]+$/.test(value) ? value : `"${value.replace(/[\\"]/g, '\\$&').replace(/[%$]/g, '$&$&')}"`;
+}
+
+/** Whether a config.yaml key is written as `key+`, which adds to its earlier values. */
+export function appends({ text }: Setting): boolean {
+  return /^[^:]*\+["']?\s*:/.test(text);
+}
+
+/** Rewrites a setting with other values. */
+export function withValues(setting: Setting, file: SettingsFile, values: readonly string[]): Setting {
+  if (file.kind !== 'config') return newSetting(file, setting.flag, values.join(','), setting);
+  const items = values.map((value) => `  - ${JSON.stringify(value)}\n`).join('');
+  return { ...setting, values, text: `${setting.flag}${appends(setting) ? '+' : ''}:\n${items}` };
 }

@@ -1,20 +1,27 @@
 // The real kubelet and containerd of a fleet with workloads.
 
 import { execFile } from 'node:child_process';
+import { mkdirSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { COMPONENT_KUBECONFIG } from './kubernetes.mjs';
 import { retry } from './loops.mjs';
 import { superviseProgram } from './processes.mjs';
-import { ADDRESS, HOME, NODE, optionList, WORKLOAD_IMAGE } from './settings.mjs';
+import { ADDRESS, DATA, HOME, NODE, optionList, WORKLOAD_IMAGE } from './settings.mjs';
 
 const run = promisify(execFile);
+const SOCKET = '/run/k3s/containerd/containerd.sock';
 const CONFIG = `${HOME}/k3s/config`;
 
 export async function startKubelet() {
   superviseProgram('containerd', { config: `${CONFIG}/containerd.toml` });
   await run('mount', ['--make-rshared', '/var/lib/kubelet']);
-  await retry('containerd', () => run(`${HOME}/bin/ctr`, ['-n', 'k8s.io', 'images', 'import', WORKLOAD_IMAGE]));
+  await retry('containerd', () =>
+    run(`${HOME}/bin/ctr`, ['-a', SOCKET, '-n', 'k8s.io', 'images', 'import', WORKLOAD_IMAGE]),
+  );
+  const staticPods = `${DATA}/agent/pod-manifests`;
+  mkdirSync(staticPods, { recursive: true });
   const flags = {
+    'pod-manifest-path': staticPods,
     config: `${CONFIG}/kubelet.yaml`,
     kubeconfig: COMPONENT_KUBECONFIG,
     'hostname-override': NODE,

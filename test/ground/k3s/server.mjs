@@ -20,7 +20,7 @@ const KUBECONFIG = '/etc/rancher/k3s/k3s.yaml';
 
 /** Resolves once the server is up. */
 export async function runServer(startNode) {
-  for (const folder of ['db', 'tls', 'cred']) mkdirSync(`${SERVER}/${folder}`, { recursive: true });
+  for (const folder of ['db', 'tls', 'cred', 'manifests']) mkdirSync(`${SERVER}/${folder}`, { recursive: true });
   const server = { ...loadTokens(), datastore: null, isApiReady: false };
   startSupervisor(server);
   useApiToken(server.apiToken);

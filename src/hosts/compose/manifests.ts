@@ -1,0 +1,80 @@
+import { type ConfigProblem, configFailure } from '../../plan/config-problem.js';
+import { type Known, known, unknown } from '../../plan/observation.js';
+import { failed, OK, type StepResult } from '../../plan/step-result.js';
+import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
+import type { Peer, PrepareStep } from '../runtime.js';
+import { HostError } from '../systemd/commands.js';
+import { inspectProject } from './observe.js';
+import { type Container, DATA, type Project } from './project.js';
+
+/** The volumes of a stopped container are reached through a temporary container of the same image. */
+function directoryOf({ host, connection }: Peer, container: Container): DataDirectory {
+  const { id, image, state, nodeName } = container;
+  const docker = ['docker', ...(host.dockerContext ? ['--context', host.dockerContext] : [])];
+  const shell =
+    state === 'running'
+      ? [...docker, 'exec', '-i', id, '/bin/sh']
+      : [
+          ...docker,
+          'run',
+          '--rm',
+          '-i',
+          '--network=none',
+          '--user=0',
+          `--volumes-from=${id}`,
+          '--entrypoint=/bin/sh',
+          image,
+        ];
+  return { host: host.name, connection, shell, path: DATA, identity: [host.address, nodeName].filter(Boolean) };
+}
+
+async function projectOf(peer: Peer): Promise<Project> {
+  const project = await inspectProject(peer);
+  if ('kind' in project) throw new HostError(project.message);
+  const error = project.dockerError ?? project.composeError;
+  if (error !== null) throw new HostError(`The Compose project on ${peer.host.name} cannot be used: ${error}.`);
+  return project;
+}
+
+async function templateDirectory(template: Peer | null, { role }: PrepareStep): Promise<DataDirectory | null> {
+  if (template?.host.runtime !== 'compose') return null;
+  const container = (await projectOf(template)).containers[role];
+  return container && directoryOf(template, container);
+}
+
+/** Completes `prepare-service` once the container of the new role exists. */
+export async function moveManifests(own: Peer, step: PrepareStep, template: Peer | null): Promise<StepResult> {
+  try {
+    const [{ containers }, peer] = await Promise.all([projectOf(own), templateDirectory(template, step)]);
+    const container = containers.server ?? containers.agent;
+    if (container === null) return failed(`Compose did not create a k3s container on ${own.host.name}.`);
+    const directory = directoryOf(own, container);
+    if (step.role === 'agent') await setManifestsAside(directory, peer);
+    else if (peer !== null) await copyManifests(directory, peer, step.wasServer === true);
+    return OK;
+  } catch (error) {
+    if (!(error instanceof HostError)) throw error;
+    return failed(`The manifests could not be moved. ${error.message}`);
+  }
+}
+
+/** The Compose files configure both roles, so only the service's existence and the data directory need checking. */
+export async function checkProject(
+  own: Peer,
+  step: PrepareStep,
+  template: Peer | null,
+): Promise<Known<readonly ConfigProblem[]>> {
+  if (step.toEtcd) return known([]);
+  try {
+    const [{ containers, definitions }, peer] = await Promise.all([projectOf(own), templateDirectory(template, step)]);
+    if (definitions[step.role] === null) {
+      const evidence = `The Compose files on ${own.host.name} define no service that runs k3s ${step.role}.`;
+      return known([configFailure('no-template', evidence, 'Add that service.')]);
+    }
+    const container = containers.server ?? containers.agent;
+    return known(await checkDataDirectory(step, container && directoryOf(own, container), peer));
+  } catch (error) {
+    if (!(error instanceof HostError)) throw error;
+    return unknown(error.message);
+  }
+}

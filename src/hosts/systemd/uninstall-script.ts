@@ -1,0 +1,26 @@
+import { posix } from 'node:path';
+import type { K3sService } from './derive-config.js';
+import { readFiles } from './files.js';
+import type { Machine } from './machine.js';
+import type { NamedFiles } from './named-files.js';
+import { programOf } from './settings.js';
+
+/** The k3s installer writes `UNIT-uninstall.sh`, which removes only that unit. Returns the edits that rename both. */
+export async function renamedUninstallScript(
+  { connection }: Machine,
+  former: K3sService,
+  service: K3sService,
+): Promise<Omit<NamedFiles, 'problems'> | null> {
+  const [from, to] = [former, service].map(({ unit }) => unit.replace(/\.service$/, ''));
+  const [program] = former.files.filter(({ kind }) => kind === 'command').map(programOf);
+  if (from === to || program === undefined) return null;
+  const [script] = (await readFiles(connection, [`${posix.dirname(program)}/${from}-uninstall.sh`])).values();
+  if (script === undefined) return null;
+  const unitNames = /(?<=(?:disable|reset-failed|rc-update delete) )[\w-]+|[\w-]+(?=\.service|-uninstall\.sh)/g;
+  const rename = (text: string): string => text.replace(unitNames, (name) => (name === from ? `${to}` : name));
+  const files = [
+    { path: rename(script.path), mode: script.mode, text: rename(script.text) },
+    { ...script, text: null },
+  ];
+  return { files, existing: [script] };
+}

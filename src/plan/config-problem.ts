@@ -1,0 +1,19 @@
+/** Something that makes the configuration of a host's new role incomplete or wrong. See docs/role-change.md. */
+export interface ConfigProblem {
+  readonly reason:
+    | 'no-template'
+    | 'no-token'
+    | 'missing-file'
+    | 'relative-path'
+    | 'unexpanded-variable'
+    | 'peer-identity'
+    | 'unsupported-setting';
+  readonly severity: 'failure' | 'warning';
+  /** Whole sentences without secrets. */
+  readonly evidence: string;
+  readonly fix: string;
+}
+
+export function configFailure(reason: ConfigProblem['reason'], evidence: string, fix: string): ConfigProblem {
+  return { reason, severity: 'failure', evidence, fix };
+}

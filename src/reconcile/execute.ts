@@ -22,6 +22,8 @@ import { type Clients, hostLimit, observe } from './observe.js';
 export interface ApplyOptions extends Clients {
   /** Once aborted, no new step starts. */
   readonly signal: AbortSignal;
+  /** Called before each batch, except in a rollback. A failure ends the run. */
+  readonly checkSteps?: (batch: readonly Step[], remaining: readonly Step[]) => StepResult;
   /** How long to wait for a retryable refusal to clear. */
   readonly retryTimeoutSeconds: number;
   /** Observes the cluster again and re-evaluates the head, the base and the last-applied record. */
@@ -227,6 +229,11 @@ class ClusterRun {
 
   /** Executes each host's steps in order, with hosts in parallel, then observes those hosts again. */
   async #executeBatch(steps: readonly Step[]): Promise<void> {
+    const checked = this.#rollback === null ? this.#options.checkSteps?.(steps, this.#remaining.steps) : OK;
+    if (checked?.ok === false) {
+      this.#failures.push({ step: null, reason: checked.reason });
+      return;
+    }
     const batches = Map.groupBy(steps, ({ host }) => host);
     const observations = new Map(this.#assessment.observed.hosts);
     const done: DoneStep[] = [];

@@ -133,6 +133,12 @@ function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, cha
   if (plan.mode === 'drift' && cluster.controller !== true) {
     return `Not checked: fleet_role_enabled is not true, so fleet-role does not manage ${cluster.name}.`;
   }
+  if (cluster.warnings.some(({ code }) => code === 'encrypted-edit')) {
+    return `The changes are unknown because an edited file could not be decrypted. ${describeTopology(cluster)}`;
+  }
+  if (plan.observed && cluster.controller === false) {
+    return because(`fleet_role_enabled is not true, so fleet-role does not manage ${cluster.name}`);
+  }
   if (plan.observed && cluster.controller === true) return because('every host matches the inventory');
   if (sameInventory) {
     const before = base === plan.head ? ' since the last commit (use base-ref HEAD~1 to plan that commit)' : '';
@@ -265,5 +271,5 @@ function next(report: RunReport, { cluster, steps, preview, refusals, changes }:
   if (preview) return time;
   const cannotConnect = cluster.warnings.some(({ code }) => code === 'cannot-connect');
   const merge = cannotConnect ? 'Fix the connection settings, then merge to apply.' : 'Merge to apply.';
-  return `${mode === 'plan' ? merge : 'Nothing was written (dry run).'} ${time}`;
+  return `${mode === 'plan' ? merge : 'Nothing has been changed yet.'} ${time}`;
 }

@@ -1,5 +1,7 @@
 import type { Host } from '../fleet/fleet.js';
 import type { ServerObservation } from '../plan/observation.js';
+import type { DisruptedNode } from '../plan/preflight/check.js';
+import { NO_WORKLOADS, type Workloads } from '../plan/preflight/workloads.js';
 import type { StepResult } from '../plan/step-result.js';
 import type { Kubectl } from './kubectl.js';
 import { type AcquireResult, acquireLock } from './lock.js';
@@ -9,7 +11,7 @@ import { record } from './record.js';
 import { Servers } from './servers.js';
 import { type SnapshotResult, saveSnapshot } from './snapshot.js';
 import { executeStep } from './steps.js';
-import { list } from './table.js';
+import { findOwnNodes, observeWorkloads } from './workloads.js';
 
 export type { AcquireResult, ClusterLock } from './lock.js';
 
@@ -33,8 +35,12 @@ export interface ClusterApi {
   record(through: readonly Host[], isManaged: boolean): Promise<StepResult>;
   /** Acquires the cluster lock, waiting while another run holds it. `through` is called for every request. */
   acquire(through: () => readonly Host[]): Promise<AcquireResult>;
-  /** The node that runs this runner's pod, or null if no such pod is found. */
+  /** The nodes that run this job's runner pod and workflow pods. Empty if no such pod is found. */
+  ownNodes(through: readonly Host[]): Promise<readonly string[]>;
+  /** The first of `ownNodes`. */
   ownNode(through: readonly Host[]): Promise<string | null>;
+  /** Reads the evidence for the workload checks of `nodes`. */
+  observeWorkloads(through: readonly Host[], nodes: readonly DisruptedNode[]): Promise<Workloads>;
   /** The fitness JSON that the exadev.github_runner collection publishes, or null if there is none. */
   publishedFitness(through: readonly Host[]): Promise<string | null>;
 }
@@ -48,16 +54,14 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
       executeStep({ through: through.map(kubectlOf), step, node, voters: voters.map(kubectlOf) }, options),
     record: (through, isManaged) => record(new Servers(() => through.map(kubectlOf)), isManaged, options),
     acquire: (through) => acquireLock(new Servers(() => through().map(kubectlOf)), options),
+    ownNodes: (through) => findOwnNodes(new Servers(() => through.map(kubectlOf)), options.runner),
     async ownNode(through) {
-      const servers = new Servers(() => through.map(kubectlOf));
-      for (const name of options.runner.filter((each) => /^[a-z0-9][-a-z0-9.]*$/.test(each))) {
-        const pod = ['pods', '--all-namespaces', `--field-selector=metadata.name=${name}`];
-        const pods = await list(servers, pod, ['.spec.nodeName']);
-        const node = pods.kind === 'known' ? pods.value[0]?.get('.spec.nodeName') : undefined;
-        if (node !== undefined) return node;
-      }
-      return null;
+      return (await this.ownNodes(through))[0] ?? null;
     },
+    observeWorkloads: async (through, nodes) =>
+      nodes.length === 0
+        ? NO_WORKLOADS
+        : observeWorkloads(new Servers(() => through.map(kubectlOf)), options.runnerSelector),
     async publishedFitness(through) {
       const status = ['configmap', 'fleet-role-status', '--namespace=github-runner-platform', '--ignore-not-found'];
       const call = { args: ['get', ...status, '--output=jsonpath={.data.status\\.json}'] };

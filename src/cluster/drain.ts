@@ -1,21 +1,36 @@
-import { type Known, known, type NodeObservation } from '../plan/observation.js';
+import { addAbortListener } from 'node:events';
+import { type Known, known } from '../plan/observation.js';
+import { abbreviate, isFinished, isWorkflowPod, keyOf, type Pod } from '../plan/preflight/workloads-objects.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
-import type { KubectlCall } from './kubectl.js';
+import { cordon, type NodeState, nodeQuery, uncordon } from './cordon.js';
+import { Eviction, type Obstacle } from './eviction.js';
 import { minutes } from './lock.js';
-import { CORDON, queryServer } from './observe.js';
 import type { ClusterOptions } from './options.js';
+import {
+  admitWorkflowPods,
+  deleteIdleRunners,
+  describeRunner,
+  findCordonedOut,
+  observeRunners,
+  type Runner,
+} from './runners.js';
 import type { Servers } from './servers.js';
-import { list, type Row } from './table.js';
+import { podQuery, runnerQuery, selectorError } from './workloads.js';
 
-const POLL_SECONDS = 5;
+export { patchNode, uncordon } from './cordon.js';
+
+const RUNNER_POLL_SECONDS = 5;
+const EVICTION_POLL_SECONDS = 2;
 /** A short API outage, such as a leader election, must not abort a long wait for jobs. */
 const API_OUTAGE_SECONDS = 60;
-/** The time that idle runners get to deregister from GitHub before they are evicted. */
-const DEREGISTER_SECONDS = 60;
+/** A runner that stays unregistered this long is evicted. It cannot have a job. */
+const REGISTER_SECONDS = 60;
+
+const CANCELLED = failed('The run was cancelled during the drain.');
 
 /**
- * Cordons the node, optionally waits for its runner jobs, and evicts its pods. After a failure the node is uncordoned,
- * unless the cordon was not set by fleet-role.
+ * Cordons the node, optionally waits for its runner jobs, and evicts its pods. After a failure or a cancellation the
+ * node is uncordoned, unless the cordon was not set by fleet-role.
  */
 export async function drain(
   servers: Servers,
@@ -23,126 +38,176 @@ export async function drain(
   waits: boolean,
   options: ClusterOptions,
 ): Promise<StepResult> {
-  const observed = await readNode(servers, node);
+  const { signal, runnerSelector } = options;
+  const request = nodeQuery(node);
+  const [response, selected] = await servers.run([
+    request,
+    ...(waits ? [runnerQuery(runnerSelector, onNode(node))] : []),
+  ]);
+  const observed = request.parse(response);
   if (observed.kind === 'unknown') return failed(observed.why);
-  if (observed.value === null) return OK;
-  const { ready, unschedulable, cordonedBy } = observed.value;
-  const hasForeignCordon = unschedulable && cordonedBy === null;
-  const cordoned = hasForeignCordon ? OK : await cordon(servers, node, options.run);
-  if (!cordoned.ok) return cordoned;
-  const waited = waits ? await awaitJobs(servers, node, options) : OK;
-  const drained = waited.ok ? await evict(servers, node, ready, options.stepSeconds) : waited;
-  if (drained.ok || hasForeignCordon) return drained;
-  const uncordoned = await cordon(servers, node, null);
-  const status = uncordoned.ok ? 'The node was uncordoned.' : `The node is still cordoned: ${uncordoned.reason}.`;
+  const [state] = observed.value;
+  if (state === undefined) return OK;
+  const invalid = selectorError(selected);
+  if (invalid !== null)
+    return failed(`runner-selector is invalid: ${invalid}. Use a label selector such as app=runner.`);
+
+  // The cordon is awaited even after a cancellation, so that it cannot overtake the uncordon.
+  const cordoned = state.cordon === 'none' && !signal.aborted ? await cordon(servers, node, options.run) : OK;
+  const drained = cordoned.ok
+    ? await untilCancelled(signal, new NodeDrain(servers, node, waits, options).run())
+    : failed(`Could not cordon ${node}: ${cordoned.reason}.`);
+  if (drained.ok || state.cordon === 'foreign') return drained;
+  // GitHub kills a cancelled run after ten seconds, which leaves no time to fail over.
+  const uncordoned = await (signal.aborted
+    ? servers.race((server) => uncordon(server, node))
+    : uncordon(servers, node));
+  const status = uncordoned.ok
+    ? 'The node was uncordoned.'
+    : `The node may still be cordoned (${uncordoned.reason}). Run "kubectl uncordon ${node}".`;
   return failed(`${drained.reason} ${status}`);
 }
 
-/** Uncordons the node only if fleet-role cordoned it. */
-export async function uncordon(servers: Servers, node: string): Promise<StepResult> {
-  const observed = await readNode(servers, node);
-  if (observed.kind === 'unknown') return failed(observed.why);
-  return observed.value === null || observed.value.cordonedBy === null ? OK : cordon(servers, node, null);
+function onNode(node: string): string {
+  return `--field-selector=spec.nodeName=${node}`;
 }
 
-/** The value is null if the Node does not exist. */
-async function readNode(servers: Servers, node: string): Promise<Known<NodeObservation | null>> {
-  const { nodes } = await queryServer(servers, ['nodes'], node);
-  return nodes.kind === 'unknown' ? nodes : known(nodes.value.get(node) ?? null);
+/** Returns at once after a cancellation, even if `work` is waiting for a response. */
+function untilCancelled(signal: AbortSignal, work: Promise<StepResult>): Promise<StepResult> {
+  const { promise, resolve } = Promise.withResolvers<StepResult>();
+  const listener = addAbortListener(signal, () => resolve(CANCELLED));
+  return Promise.race([work, promise]).finally(() => listener[Symbol.dispose]());
 }
 
-/** Sets the cordon and its annotation atomically, because fleet-role never removes a cordon without the annotation. */
-function cordon(servers: Servers, node: string, run: string | null): Promise<StepResult> {
-  return patchNode(servers, node, {
-    metadata: { annotations: { [CORDON]: run } },
-    spec: { unschedulable: run === null ? null : true },
-  });
+interface Occupants {
+  /** Undefined if the Node has been deleted. */
+  readonly state: NodeState | undefined;
+  readonly pods: readonly Pod[];
+  readonly runners: readonly Runner[];
 }
 
-/** Applies a JSON merge patch, in which null deletes a field. */
-export function patchNode(servers: Servers, node: string, patch: object): Promise<StepResult> {
-  return servers.execute(['patch', 'node', node, '--type=merge', `--patch=${JSON.stringify(patch)}`]);
-}
+/** Empties a cordoned node. Every round looks for runners again, because one may be scheduled just before the cordon. */
+class NodeDrain {
+  readonly #servers: Servers;
+  readonly #node: string;
+  readonly #waits: boolean;
+  readonly #options: ClusterOptions;
+  readonly #startedAt: number;
+  #eviction: Eviction | null = null;
+  #lastReport = '';
 
-async function evict(servers: Servers, node: string, ready: boolean, seconds: number): Promise<StepResult> {
-  const flags = ['--ignore-daemonsets', '--delete-emptydir-data', '--force', `--timeout=${seconds}s`];
-  // The extra time lets kubectl's own timeout expire first.
-  const result = await servers.execute(['drain', node, ...flags], seconds + 30);
-  if (result.ok) return OK;
-  const advice = ready
-    ? ''
-    : ' The Node is not Ready, so its pods cannot terminate. Bring the node back, or set drain: none for this run, which interrupts anything still running on it.';
-  return failed(`Could not evict all pods from ${node}: ${result.reason}.${advice}`);
-}
-
-/**
- * Waits until the node has no runner jobs. Idle runners are deleted instead of evicted, as their scale set would do. A
- * deleted runner first deregisters, which GitHub refuses while it has a job, so a newly assigned job is not
- * interrupted.
- */
-async function awaitJobs(servers: Servers, node: string, options: ClusterOptions): Promise<StepResult> {
-  const { clock, drainSeconds } = options;
-  const startedAt = clock();
-  const since = (time: number): number => (clock() - time) / 1000;
-  let lastResponse = startedAt;
-  let lastJob = startedAt;
-  for (;;) {
-    const runners = await observeRunners(servers, node, options.runnerSelector);
-    if (runners.kind === 'known') {
-      const { pods, jobs, idle } = runners.value;
-      lastResponse = clock();
-      if (jobs > 0) lastJob = lastResponse;
-      if (pods === 0 || since(lastJob) >= DEREGISTER_SECONDS) return OK;
-      const jobCount = `${jobs} runner ${jobs === 1 ? 'job' : 'jobs'}`;
-      if (jobs > 0 && since(startedAt) >= drainSeconds) {
-        return failed(
-          `${node} still had ${jobCount} after ${minutes(drainSeconds)}. Retry when the node is idle, or increase drain-timeout.`,
-        );
-      }
-      if (jobs > 0) options.progress(`Waiting for ${jobCount} on ${node} (${minutes(since(startedAt))}).`);
-      if (idle.length > 0) await servers.run(idle);
-    } else if (since(lastResponse) >= API_OUTAGE_SECONDS) {
-      return failed(`Could not check for runner jobs on ${node}: ${runners.why}.`);
-    }
-    if (options.signal.aborted) return failed('The run was cancelled while waiting for runner jobs.');
-    await options.sleep(POLL_SECONDS * 1000);
+  constructor(servers: Servers, node: string, waits: boolean, options: ClusterOptions) {
+    this.#servers = servers;
+    this.#node = node;
+    this.#waits = waits;
+    this.#options = options;
+    this.#startedAt = options.clock();
   }
-}
 
-interface Runners {
-  /** Runner pods that have not terminated. */
-  readonly pods: number;
-  /** Runners that have a job or whose status is unknown. */
-  readonly jobs: number;
-  /** The calls that delete registered runners without a job. */
-  readonly idle: readonly KubectlCall[];
-}
+  async run(): Promise<StepResult> {
+    const { clock, signal, sleep } = this.#options;
+    let lastResponse = clock();
+    while (!signal.aborted) {
+      const observed = await this.#observe();
+      if (signal.aborted) break;
+      if (observed.kind === 'known') {
+        const result = await this.#advance(observed.value);
+        if (result !== null) return result;
+        lastResponse = clock();
+        continue;
+      }
+      const reason = `Could not list the pods on ${this.#node}: ${observed.why}.`;
+      if (this.#since(lastResponse) >= API_OUTAGE_SECONDS) return failed(reason);
+      this.#report(`${reason} Retrying.`);
+      await sleep(RUNNER_POLL_SECONDS * 1000);
+    }
+    return CANCELLED;
+  }
 
-const POD_FIELDS = ['.metadata.namespace', '.metadata.name'];
-/** An EphemeralRunner has the same name as its pod. Older Actions Runner Controller releases do not set jobId. */
-const RUNNERS = 'ephemeralrunners.actions.github.com';
-const JOB_FIELDS = ['.status.jobId', '.status.jobRequestId'];
-const RUNNER_FIELDS = [...POD_FIELDS, '.status.runnerId', ...JOB_FIELDS];
+  async #observe(): Promise<Known<Occupants>> {
+    const node = nodeQuery(this.#node);
+    const all = podQuery(onNode(this.#node));
+    const matching = runnerQuery(this.#options.runnerSelector, onNode(this.#node));
+    // Runners are listed last, so that a new one is never mistaken for an ordinary pod.
+    const results = await this.#servers.run(this.#waits ? [node, all, matching] : [node, all]);
+    const states = node.parse(results[0]);
+    const pods = all.parse(results[1]);
+    const selected = this.#waits ? matching.parse(results[2]) : known<readonly string[]>([]);
+    if (states.kind === 'unknown') return states;
+    if (pods.kind === 'unknown') return pods;
+    if (selected.kind === 'unknown') return selected;
+    const awaited = pods.value.filter(
+      (pod) => this.#waits && !isFinished(pod) && (isWorkflowPod(pod) || selected.value.includes(keyOf(pod))),
+    );
+    return known({ state: states.value[0], pods: pods.value, runners: await observeRunners(this.#servers, awaited) });
+  }
 
-async function observeRunners(servers: Servers, node: string, selector: string): Promise<Known<Runners>> {
-  const activeOnNode = `--field-selector=spec.nodeName=${node},status.phase!=Succeeded,status.phase!=Failed`;
-  const pods = await list(servers, ['pods', '--all-namespaces', activeOnNode, `--selector=${selector}`], POD_FIELDS);
-  if (pods.kind === 'unknown') return pods;
-  const runners = pods.value.length === 0 ? null : await list(servers, [RUNNERS, '--all-namespaces'], RUNNER_FIELDS);
-  const keyOf = (row: Row): string => POD_FIELDS.map((field) => row.get(field)).join('/');
-  // Without an EphemeralRunner the status is unknown, so the pod counts as busy.
-  const rows = new Map(runners?.kind === 'known' ? runners.value.map((row) => [keyOf(row), row]) : []);
-  const jobless = pods.value.flatMap((pod) => rows.get(keyOf(pod)) ?? []).filter((row) => !hasJob(row));
-  const idle = jobless.filter((row) => row.get('.status.runnerId'));
-  return known({ pods: pods.value.length, jobs: pods.value.length - jobless.length, idle: idle.map(deleteRunner) });
-}
+  /** Runs one round. Returns null if another is needed. */
+  async #advance({ state, pods, runners }: Occupants): Promise<StepResult | null> {
+    if (state === undefined) return OK;
+    if (state.cordon === 'none') {
+      return failed(
+        `Another client uncordoned ${this.#node} during the drain. Retry when no other maintenance is in progress.`,
+      );
+    }
+    const mayRegister = this.#since(this.#startedAt) < Math.min(REGISTER_SECONDS, this.#options.drainSeconds);
+    const awaited = runners.filter((runner) => mayRegister || runner.state !== 'unregistered');
+    if (awaited.length === 0) return this.#evict(pods, state);
+    this.#eviction = null;
+    return this.#awaitRunners(awaited, state);
+  }
 
-function hasJob(runner: Row): boolean {
-  return JOB_FIELDS.some((field) => runner.get(field));
-}
+  async #awaitRunners(runners: readonly Runner[], state: NodeState): Promise<StepResult | null> {
+    const { drainSeconds, signal, sleep } = this.#options;
+    const waited = this.#since(this.#startedAt);
+    const pending = await findCordonedOut(this.#servers, runners);
+    if (signal.aborted) return CANCELLED;
+    const count = `${runners.length} runner ${runners.length === 1 ? 'pod' : 'pods'}`;
+    const details = [
+      `${abbreviate(runners.map(describeRunner))}.`,
+      ...(pending.length === 0
+        ? []
+        : [`The cordon keeps these workflow pods Pending: ${abbreviate(pending.map(keyOf))}.`]),
+      ...(state.ready ? [] : ['The Node is not Ready, so the status of its pods may be outdated.']),
+    ].join(' ');
+    if (waited >= drainSeconds) {
+      return failed(
+        `${this.#node} still had ${count} after ${minutes(drainSeconds)}: ${details} Retry when the node is idle, or increase drain-timeout.`,
+      );
+    }
+    this.#report(`Waiting for ${count} on ${this.#node} (${minutes(waited)}): ${details}`);
+    await deleteIdleRunners(this.#servers, runners);
+    if (state.cordon === 'ours' && !signal.aborted) await admitWorkflowPods(this.#servers, this.#node, pending);
+    await sleep(RUNNER_POLL_SECONDS * 1000);
+    return null;
+  }
 
-function deleteRunner(runner: Row): KubectlCall {
-  const [namespace, name = ''] = POD_FIELDS.map((field) => runner.get(field));
-  const flags = [`--namespace=${namespace}`, '--ignore-not-found', '--wait=false'];
-  return { args: ['delete', RUNNERS, name, ...flags] };
+  async #evict(pods: readonly Pod[], { ready }: NodeState): Promise<StepResult | null> {
+    const { clock, signal, sleep, stepSeconds } = this.#options;
+    this.#eviction ??= new Eviction(this.#servers, pods, clock());
+    const eviction = this.#eviction;
+    const remaining = eviction.remaining(pods);
+    if (remaining.length === 0) return OK;
+    const obstacles = (): readonly Obstacle[] => eviction.obstacles(remaining, ready, clock());
+    const causes = (): string => abbreviate(obstacles().map(({ pod, cause }) => `${keyOf(pod)} (${cause})`));
+    if (this.#since(eviction.startedAt) >= stepSeconds) {
+      const fixes = new Set(obstacles().flatMap(({ fix }) => fix || []));
+      const summary = `Could not evict all pods from ${this.#node} within ${stepSeconds} seconds (step-timeout)`;
+      return failed([`${summary}: ${causes()}.`, ...fixes].join(' '));
+    }
+    const report = (): void => this.#report(`Waiting for pods to leave ${this.#node}: ${causes()}.`);
+    if (await eviction.evict(remaining, signal, report)) return null;
+    report();
+    await sleep(EVICTION_POLL_SECONDS * 1000);
+    return null;
+  }
+
+  #since(time: number): number {
+    return (this.#options.clock() - time) / 1000;
+  }
+
+  #report(text: string): void {
+    if (text !== this.#lastReport && !this.#options.signal.aborted) this.#options.progress(text);
+    this.#lastReport = text;
+  }
 }

@@ -55,12 +55,15 @@ const POLL_SECONDS = 5;
 const API_OUTAGE_SECONDS = 30;
 /** Shorter than the renewal interval, so that one hung server cannot make the lock expire. */
 const REQUEST_SECONDS = 12;
+/** Clock skew cannot explain a Lease that expired this long ago, so it is watched for `LEASE_SECONDS` at most. */
+const ABANDONED_SECONDS = 24 * 3600;
 
 const FIELDS = [
   '.metadata.name',
   '.metadata.resourceVersion',
   '.spec.holderIdentity',
   '.spec.leaseDurationSeconds',
+  '.spec.renewTime',
 ] as const;
 
 interface Lease {
@@ -70,17 +73,20 @@ interface Lease {
   /** Empty if the Lease is free. */
   readonly holder: string;
   readonly seconds: number;
+  /** Milliseconds since 1970 by the holder's clock; NaN if the Lease does not say. */
+  readonly renewTime: number;
 }
 
 /**
  * Acquires the cluster lock as soon as it is free or has gone unrenewed for a full Lease duration. Expiry is measured
- * by adding up this run's own waits, so clock skew and clock adjustments have no effect.
+ * by adding up this run's own waits, so clock skew and clock adjustments of up to a day have no effect.
  */
 export async function acquireLock(servers: Servers, options: LockOptions): Promise<AcquireResult> {
   const { clock, signal } = options;
   const holder = `${options.run} ${randomUUID()}`;
   const firstSeen = new Map<string, number>();
   let waited = 0;
+  let lastReport = '';
   let failingSince: number | null = null;
   for (;;) {
     const leases = await readLeases(servers);
@@ -89,23 +95,27 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
     const current = valueOr(leases, []);
     // Every renewal changes the resourceVersion.
     for (const { version } of current) firstSeen.set(version, firstSeen.get(version) ?? waited);
-    const other = current.find(({ holder: currentHolder, version, seconds }) => {
-      return currentHolder !== '' && waited - (firstSeen.get(version) ?? waited) < seconds;
+    const other = current.find(({ holder: currentHolder, version, seconds, renewTime }) => {
+      const isAbandoned = (clock() - renewTime) / 1000 > seconds + ABANDONED_SECONDS;
+      const duration = isAbandoned ? Math.min(seconds, LEASE_SECONDS) : seconds;
+      return currentHolder !== '' && waited - (firstSeen.get(version) ?? waited) < duration;
     });
     if (other !== undefined) {
       const owner = `${runOf(other.holder)} (Lease kube-system/${other.name})`;
       if (waited >= options.lockSeconds) {
-        const message = `The cluster is locked by ${owner}. This run waited ${minutes(waited)}. Retry when the lock is released.`;
+        const message = `The cluster is locked by ${owner}. This run waited ${minutes(waited)}. Retry when the lock is released, or increase lock-timeout. If its holder is no longer running, run "kubectl --namespace kube-system delete lease ${other.name}".`;
         return { kind: 'busy', message };
       }
-      options.progress(`Waiting for ${owner} to release the lock (${minutes(waited)}).`);
+      const report = `Waiting for ${owner} to release the lock (${minutes(waited)}).`;
+      if (report !== lastReport) options.progress(report);
+      lastReport = report;
     } else if (leases.kind === 'known') {
       const takenAt = clock();
       request = await write(servers, leases.value, heldBy(holder, takenAt));
       // A write can succeed even though its response is lost, so read the Leases back.
       const now = await readLeases(servers);
       const isOurs = now.kind === 'known' && now.value.every((lease) => lease.holder === holder);
-      if (isOurs && !signal.aborted) return { kind: 'held', lock: hold(servers, holder, takenAt, options) };
+      if (isOurs && !signal.aborted) return { kind: 'held', lock: hold(servers, holder, now.value, takenAt, options) };
       await release(servers, holder);
     }
     failingSince = request.ok ? null : (failingSince ?? waited);
@@ -119,7 +129,14 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
 }
 
 /** Renews the lock until it is released or lost. `renewedAt` is the local time just before it was acquired. */
-function hold(servers: Servers, holder: string, renewedAt: number, { clock, sleep, signal }: LockOptions): ClusterLock {
+function hold(
+  servers: Servers,
+  holder: string,
+  acquired: readonly Lease[],
+  renewedAt: number,
+  { clock, sleep, signal }: LockOptions,
+): ClusterLock {
+  const held = new Set(acquired.map(({ name }) => name));
   let lostReason: string | null = null;
   let pendingCheck: Promise<boolean> | null = null;
 
@@ -127,16 +144,19 @@ function hold(servers: Servers, holder: string, renewedAt: number, { clock, slee
   const checkAndRenew = async (): Promise<boolean> => {
     const now = clock();
     const leases = await readLeases(servers);
-    const taken = valueOr(leases, []).find((lease) => lease.holder !== holder);
+    // If the collection is installed during the run, its Lease becomes part of the lock.
+    const added = valueOr(leases, []).find((lease) => !held.has(lease.name) && lease.holder === '');
+    const taken = valueOr(leases, []).find((lease) => lease !== added && lease.holder !== holder);
     if (taken !== undefined) {
       const cause = taken.holder === '' ? 'another client released it' : `${runOf(taken.holder)} acquired it`;
       lostReason ??= `The cluster lock (Lease kube-system/${taken.name}) was lost: ${cause}.`;
     }
     if (lostReason !== null) return false;
-    if (leases.kind === 'known' && now - renewedAt < RENEW_SECONDS * 1000) return true;
+    if (leases.kind === 'known' && added === undefined && now - renewedAt < RENEW_SECONDS * 1000) return true;
     // An expired Lease is safe to renew as long as it still names this run.
     if (leases.kind === 'known' && (await write(servers, leases.value, heldBy(holder, now))).ok) {
       renewedAt = now;
+      for (const { name } of leases.value) held.add(name);
       return true;
     }
     if (now - renewedAt > LOST_SECONDS * 1000) {
@@ -197,6 +217,7 @@ async function readLeases(servers: Servers): Promise<Known<readonly Lease[]>> {
       version: find(name)?.get('.metadata.resourceVersion') ?? '',
       holder: find(name)?.get('.spec.holderIdentity') ?? '',
       seconds: Number(find(name)?.get('.spec.leaseDurationSeconds')) || LEASE_SECONDS,
+      renewTime: Date.parse(find(name)?.get('.spec.renewTime') ?? ''),
     })),
   );
 }

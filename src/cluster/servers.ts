@@ -1,6 +1,8 @@
 import { failed, OK, type StepResult } from '../plan/step-result.js';
 import type { Kubectl, KubectlCall, KubectlResult } from './kubectl.js';
 
+const NO_SERVER = 'no server in the cluster is responding';
+
 /** kubectl with failover between the servers of one cluster. */
 export class Servers implements Kubectl {
   readonly host = 'any server';
@@ -30,8 +32,17 @@ export class Servers implements Kubectl {
       if (failure.kind === 'timed-out') return results;
       reasons.push(failure.why);
     }
-    const why = reasons.length === 0 ? 'no server in the cluster is responding' : reasons.join('; ');
+    const why = reasons.length === 0 ? NO_SERVER : reasons.join('; ');
     return calls.map(() => ({ kind: 'unreachable', why }));
+  }
+
+  /** Runs idempotent `work` on all servers at once, and returns as soon as it succeeds on one. */
+  race(work: (server: Servers) => Promise<StepResult>): Promise<StepResult> {
+    const attempts = this.#all().map((server) => work(new Servers(() => [server])));
+    return new Promise((resolve, reject) => {
+      for (const attempt of attempts) attempt.then((result) => result.ok && resolve(result), reject);
+      Promise.all(attempts).then(([first]) => resolve(first ?? failed(NO_SERVER)), reject);
+    });
   }
 
   /** Runs one call and discards its output. */

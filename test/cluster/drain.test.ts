@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterOptions } from '../../src/cluster/options.js';
 import { failed, OK } from '../../src/plan/step-result.js';
 import { FakeCluster, N1, N2, until } from './fake-cluster.js';
+import { putBudget, putPod } from './objects.js';
 
 let cluster: FakeCluster;
 beforeEach(() => {
@@ -17,6 +18,8 @@ const RUN = 'https://github.example/o/fleet/actions/runs/1/attempts/1';
 const TARGET = { host: 'mini', why: '' };
 const drain = (options: Partial<ClusterOptions> = {}, waits = true) =>
   cluster.api(options).executeStep([N1, N2], { ...TARGET, action: 'drain', waits }, 'mini', []);
+const failure = (reason: RegExp) => failed(expect.stringMatching(reason));
+const pod = (name: string) => cluster.get('pods', name, 'apps');
 const node = () => {
   const { spec, metadata } = cluster.get('nodes', 'mini');
   return [spec.unschedulable === true, metadata.annotations?.['fleet-role/cordoned-by'] ?? null];
@@ -24,7 +27,7 @@ const node = () => {
 
 /** Creates a runner pod, and an EphemeralRunner with `status` unless that is null. */
 function runner(name: string, status: object | null): void {
-  const metadata = { name, namespace: 'arc', labels: { 'actions-ephemeral-runner': 'True' } };
+  const metadata = { name, namespace: 'arc', uid: name, labels: { 'actions-ephemeral-runner': 'True' } };
   cluster.put('pods', {
     metadata: { ...metadata, ownerReferences: [{ kind: 'EphemeralRunner' }] },
     spec: { nodeName: 'mini' },
@@ -63,25 +66,77 @@ describe('a drain', () => {
       if (second < 200) expect(cluster.get('pods', 'unknown', 'arc')).not.toBeNull();
     });
     expect(await done).toEqual(OK);
-    expect([...new Set(cluster.progress)]).toEqual([
-      'Waiting for 3 runner jobs on mini (0 min).',
-      'Waiting for 3 runner jobs on mini (1 min).',
-      'Waiting for 3 runner jobs on mini (2 min).',
-      'Waiting for 1 runner job on mini (2 min).',
-      'Waiting for 1 runner job on mini (3 min).',
+    expect(cluster.progress.map((text) => text.split(':')[0])).toEqual([
+      'Waiting for 5 runner pods on mini (0 min)',
+      'Waiting for 5 runner pods on mini (0 min)',
+      'Waiting for 3 runner pods on mini (0 min)',
+      'Waiting for 3 runner pods on mini (1 min)',
+      'Waiting for 3 runner pods on mini (2 min)',
+      'Waiting for 1 runner pod on mini (2 min)',
+      'Waiting for 1 runner pod on mini (3 min)',
     ]);
+    expect(cluster.progress[0]).toMatch(/arc\/busy \(running a job\).*arc\/idle \(idle/);
+    expect(cluster.progress[1]).toContain('arc/idle (deregistering');
   });
 
-  it('evicts an idle runner that does not deregister', async () => {
+  it('never evicts a runner that is still deregistering', async () => {
     runner('idle', { runnerId: 3 });
+    expect(await until(drain({ drainSeconds: 120 }))).toEqual(failure(/arc\/idle \(deregistering/));
+    expect(cluster.get('pods', 'idle', 'arc')).not.toBeNull();
+  });
+
+  it('evicts a runner that never registers', async () => {
+    runner('new', {});
     expect(await until(drain())).toEqual(OK);
-    expect(cluster.get('pods', 'idle', 'arc')).toBeNull();
+    expect(cluster.get('pods', 'new', 'arc')).toBeNull();
+  });
+
+  it('waits for a workflow pod whose runner is on another node', async () => {
+    putPod(cluster, 'r1-workflow', { owner: null, metadata: { labels: { 'runner-pod': 'r1' } } });
+    expect(await until(drain({ drainSeconds: 120 }))).toEqual(failure(/apps\/r1-workflow \(workflow pod/));
+    expect(pod('r1-workflow')).not.toBeNull();
+  });
+
+  it('waits for a runner that appears during the eviction', async () => {
+    putPod(cluster, 'web', { spec: { terminationGracePeriodSeconds: 30 } });
+    const result = await until(drain({ drainSeconds: 60 }), (second) => {
+      if (second !== 3) return;
+      cluster.delete('pods', 'web', 'apps');
+      runner('late', { runnerId: 1, jobId: 'a-job' });
+    });
+    expect(result).toEqual(failure(/arc\/late/));
+  });
+
+  it.each([null, 'mini', 'n2'])(
+    "admits a Pending workflow pod past no cordon but its own (operator's: %s)",
+    async (other) => {
+      if (other !== null) cluster.node(other, {}, { unschedulable: true });
+      runner('busy', { runnerId: 1, jobId: 'a-job' });
+      putPod(cluster, 'busy-workflow', {
+        metadata: { namespace: 'arc', labels: { 'runner-pod': 'busy' } },
+        spec: { nodeName: undefined, tolerations: [{ key: 'gpu' }] },
+        status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', message: '1 node(s) were unschedulable' }] },
+      });
+      await until(drain({ drainSeconds: 20 }));
+      expect(cluster.progress[0]).toContain('Pending: arc/busy-workflow');
+      expect(cluster.get('pods', 'busy-workflow', 'arc').spec.tolerations).toHaveLength(other === null ? 2 : 1);
+    },
+  );
+
+  it('rejects an invalid runner-selector before the cordon', async () => {
+    expect(await until(drain({ runnerSelector: 'app: runner' }))).toEqual(failure(/^runner-selector is invalid/));
+    expect(cluster.calls.join()).not.toContain('patch');
+  });
+
+  it('stops if another client uncordons the node', async () => {
+    runner('busy', { runnerId: 1, jobId: 'a-job' });
+    expect(await until(drain(), () => cluster.node('mini'))).toEqual(failure(/^Another client uncordoned/));
   });
 
   it('uncordons the node after a timeout or a cancellation', async () => {
     runner('busy', { runnerId: 1, jobId: 'a-job' });
     expect(await until(drain({ drainSeconds: 600 }))).toEqual(
-      failed(expect.stringMatching(/^mini still had 1 runner job after 10 min.*was uncordoned/)),
+      failed(expect.stringMatching(/^mini still had 1 runner pod after 10 min.*was uncordoned/)),
     );
     expect(node()).toEqual([false, null]);
     const done = drain();
@@ -92,11 +147,12 @@ describe('a drain', () => {
     expect(cluster.get('pods', 'busy', 'arc')).not.toBeNull();
   });
 
-  it('is not retried on another server after a timeout', async () => {
+  it('does not retry a refused eviction on another server', async () => {
+    putPod(cluster, 'web');
     cluster.intercept = (command) =>
-      command.startsWith('drain') ? { kind: 'refused', why: 'global timeout reached: 10m0s' } : null;
-    expect(await until(drain())).toEqual(failed(expect.stringContaining('global timeout')));
-    expect(cluster.calls.filter((each) => each.includes(': drain mini'))).toHaveLength(1);
+      command.includes('/eviction') ? { kind: 'refused', why: 'webhook denied' } : null;
+    expect(await until(drain({ stepSeconds: 10 }))).toEqual(failure(/apps\/web \(eviction failed: webhook denied/));
+    expect(cluster.calls.filter((each) => each.startsWith('n2'))).toEqual([]);
   });
 
   it('survives the loss of a server and a 30-second API outage', async () => {
@@ -118,6 +174,73 @@ describe('a drain', () => {
   });
 });
 
+describe('an eviction', () => {
+  it('names each blocked pod and its budget once, and spares bare pods and Jobs until it can finish', async () => {
+    for (const name of ['db-1', 'db-2', 'db-3', 'web']) putPod(cluster, name);
+    putPod(cluster, 'bare', { owner: null });
+    putPod(cluster, 'job', { owner: 'Job' });
+    putBudget(cluster, 'db', 0);
+    const left = () => ['web', 'bare', 'job'].filter(pod);
+    const blocked = /(apps\/db-\d \(blocked by PodDisruptionBudget apps\/db-budget\), ){3}/;
+    expect(await until(drain({ stepSeconds: 60 }), () => expect(cluster.progress[0]).toMatch(blocked))).toEqual(
+      failure(blocked),
+    );
+    expect(cluster.progress).toEqual([...new Set(cluster.progress)]);
+    expect(left()).toEqual(['bare', 'job']);
+    expect(await until(drain(), (second) => second === 9 && putBudget(cluster, 'db', 1))).toEqual(OK);
+    expect(left()).toEqual([]);
+  });
+
+  it('does not hold back a bare pod whose volume keeps a storage budget exhausted', async () => {
+    putPod(cluster, 'storage');
+    putBudget(cluster, 'storage', 0);
+    putPod(cluster, 'bare', { owner: null, spec: { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] } });
+    expect(await until(drain(), () => pod('bare') === null && putBudget(cluster, 'storage', 1))).toEqual(OK);
+  });
+
+  it.each([
+    [/grace period until .*Set step-timeout/, 900, [], 'True'],
+    [/finalizer example.org\/hold/, 1, ['example.org/hold'], 'True'],
+    [/after its grace period/, 1, [], 'True'],
+    [/Node is not Ready.*drain: none/, 1, [], 'Unknown'],
+  ])('explains a pod that does not terminate: %s', async (cause, terminationGracePeriodSeconds, finalizers, status) => {
+    putPod(cluster, 'web', { metadata: { finalizers }, spec: { terminationGracePeriodSeconds } });
+    const updateNode = () =>
+      cluster.put('nodes', { ...cluster.get('nodes', 'mini'), status: { conditions: [{ type: 'Ready', status }] } });
+    expect(await until(drain({ stepSeconds: 90 }), updateNode)).toEqual(failure(cause));
+  });
+
+  it('leaves DaemonSet, static and long-stuck pods, and replacements that tolerate the cordon', async () => {
+    putPod(cluster, 'daemon', { owner: 'DaemonSet' });
+    putPod(cluster, 'static', { owner: 'Node' });
+    putPod(cluster, 'stuck', { metadata: { deletionTimestamp: '2020-01-01T00:00:00Z' } });
+    putPod(cluster, 'web');
+    cluster.intercept = (command) => {
+      if (command.includes('/eviction')) putPod(cluster, 'web', { metadata: { uid: 'replacement' } });
+      return null;
+    };
+    expect(await until(drain())).toEqual(OK);
+    expect(['daemon', 'static', 'stuck', 'web'].filter(pod)).toHaveLength(4);
+  });
+
+  it('is cancelled without waiting for a hung server, and does not resume', async () => {
+    const names = Array.from({ length: 9 }, (_, index) => `web-${index}`);
+    for (const name of names) putPod(cluster, name);
+    let isHung = false;
+    cluster.intercept = (command, _, host) => {
+      isHung ||= command.includes('/eviction');
+      cluster.latency = isHung && host === 'n1' ? 40_000 : 0;
+      return null;
+    };
+    const startedAt = Date.now();
+    expect(await until(drain(), () => cluster.abort.abort())).toEqual(failure(/cancelled.*was uncordoned/));
+    expect(Date.now() - startedAt).toBeLessThanOrEqual(1000);
+    await vi.runAllTimersAsync();
+    expect(node()).toEqual([false, null]);
+    expect(names.filter(pod)).toHaveLength(5);
+  });
+});
+
 describe('a cordon', () => {
   const uncordon = () => cluster.api().executeStep([N1], { ...TARGET, action: 'uncordon' }, 'mini', []);
 
@@ -130,11 +253,32 @@ describe('a cordon', () => {
     expect(node()).toEqual([false, null]);
   });
 
+  it('is removed if only the response to it was lost', async () => {
+    cluster.intercept = (command, respond) => {
+      if (!command.includes('"unschedulable":true')) return null;
+      respond();
+      return { kind: 'timed-out', why: 'late' };
+    };
+    expect(await drain()).toEqual(failure(/^Could not cordon mini: late/));
+    expect(node()).toEqual([false, null]);
+  });
+
+  it('set by an operator survives a stale annotation', async () => {
+    const fieldsV1 = { 'f:metadata': { 'f:annotations': { 'f:fleet-role/cordoned-by': {} } } };
+    const metadata = {
+      annotations: { 'fleet-role/cordoned-by': RUN },
+      managedFields: [{ manager: 'fleet-role', fieldsV1 }],
+    };
+    cluster.node('mini', metadata, { unschedulable: true });
+    expect(await uncordon()).toEqual(OK);
+    expect(node()).toEqual([true, null]);
+  });
+
   it('set by an operator survives a drain, a failed drain and an uncordon', async () => {
     cluster.node('mini', {}, { unschedulable: true });
     expect(await drain()).toEqual(OK);
     runner('busy', { runnerId: 1, jobId: 'a-job' });
-    expect(await until(drain({ drainSeconds: 60 }))).toEqual(failed(expect.stringContaining('still had 1 runner job')));
+    expect(await until(drain({ drainSeconds: 60 }))).toEqual(failed(expect.stringContaining('still had 1 runner pod')));
     expect(await uncordon()).toEqual(OK);
     expect(node()).toEqual([true, null]);
   });

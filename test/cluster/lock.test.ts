@@ -26,10 +26,10 @@ const seconds = async (count: number): Promise<void> => {
   await vi.advanceTimersByTimeAsync(count * 1000);
 };
 /** Makes the collection hold its Lease without renewing it. */
-const regrade = (holderIdentity: string, leaseDurationSeconds: number): void =>
+const regrade = (holderIdentity: string, leaseDurationSeconds: number, renewTime?: string): void =>
   cluster.put('leases.coordination.k8s.io', {
     metadata: { name: 'fleet-regrade', namespace: 'kube-system' },
-    spec: { holderIdentity, leaseDurationSeconds },
+    spec: { holderIdentity, leaseDurationSeconds, renewTime },
   });
 
 describe('the cluster lock', () => {
@@ -173,6 +173,28 @@ describe("the collection's Lease", () => {
     regrade('n2', 600);
     await seconds(5);
     expect(await displaced.verify()).toEqual(failed(expect.stringContaining('n2 acquired it')));
+  });
+
+  it('is acquired if the collection is installed during the run', async () => {
+    const lock = await take('run 1');
+    cluster.put('namespaces', { metadata: { name: 'github-runner-platform' } });
+    expect(await lock.verify()).toEqual(OK);
+    expect(holder('fleet-regrade')).toContain('run 1');
+    regrade('', 600);
+    expect(await lock.verify()).toEqual(failed(expect.stringContaining('another client released it')));
+  });
+
+  it('is taken over after a minute only if it expired over a day ago', async () => {
+    const hoursAgo = (hours: number): string => new Date(Date.now() - hours * 3_600_000).toISOString();
+    regrade('n2', 3600, hoursAgo(14));
+    expect(await until(acquire('run 1', { lockSeconds: 90 }))).toEqual({
+      kind: 'busy',
+      message: expect.stringContaining('delete lease fleet-regrade'),
+    });
+    expect(cluster.progress).toHaveLength(2);
+    regrade('n2', 3600, hoursAgo(26));
+    expect(await until(acquire('run 1', { lockSeconds: 50 }))).toMatchObject({ kind: 'busy' });
+    expect(await until(acquire('run 1', { lockSeconds: 90 }))).toMatchObject({ kind: 'held' });
   });
 
   it('is respected for its full duration without renewals', async () => {

@@ -7,6 +7,8 @@ const KINDS: Readonly<Record<string, readonly [string, boolean]>> = {
   nodes: ['Node', false],
   namespaces: ['Namespace', false],
   pods: ['Pod', true],
+  persistentvolumes: ['PersistentVolume', false],
+  'poddisruptionbudgets.policy': ['PodDisruptionBudget', true],
   configmaps: ['ConfigMap', true],
   'leases.coordination.k8s.io': ['Lease', true],
   'ephemeralrunners.actions.github.com': ['EphemeralRunner', true],
@@ -50,6 +52,7 @@ export class MemoryCluster {
         return formatTable(this.#list(operands, options), options.get('output') ?? '');
       case 'create': {
         const object = JSON.parse(input);
+        if (options.get('raw')?.endsWith('/eviction')) return this.#evict(object);
         const [createdResource = ''] = Object.entries(KINDS).find(([, [kind]]) => kind === object.kind) ?? [];
         if (this.get(createdResource, object.metadata.name, object.metadata.namespace) !== null)
           throw new Error('(AlreadyExists)');
@@ -70,14 +73,31 @@ export class MemoryCluster {
         if (found?.metadata.finalizers === undefined) this.delete(resource, name, namespace);
         else this.put(resource, mergePatch(found, { metadata: { deletionTimestamp: 'now' } }));
         return '';
-      case 'drain':
-        for (const pod of this.#list(['pods'], new Map([['field-selector', `spec.nodeName=${type}`]]))) {
-          this.delete('pods', pod.metadata.name, pod.metadata.namespace);
-        }
-        return '';
       default:
         throw new Error(`the stand-in kubectl does not support: ${args.join(' ')}`);
     }
+  }
+
+  /** A pod with a grace period stays until the test deletes it. Budgets support only `matchLabels`. */
+  #evict({ metadata: { name, namespace }, deleteOptions }: Stored): string {
+    const pod = this.get('pods', name, namespace);
+    if (pod === null) throw new Error('(NotFound)');
+    if ((deleteOptions?.preconditions?.uid ?? pod.metadata.uid) !== pod.metadata.uid) throw new Error('(Conflict)');
+    const isBlocked = this.#list(['poddisruptionbudgets.policy'], new Map([['namespace', namespace]])).some(
+      ({ spec, status }) =>
+        status.disruptionsAllowed === 0 &&
+        Object.entries(spec.selector.matchLabels).every(([key, value]) => pod.metadata.labels?.[key] === value),
+    );
+    if (isBlocked)
+      throw new Error("(TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.");
+    const grace = pod.spec.terminationGracePeriodSeconds;
+    if (grace === undefined) this.delete('pods', name, namespace);
+    else
+      this.put(
+        'pods',
+        mergePatch(pod, { metadata: { deletionTimestamp: new Date(Date.now() + grace * 1000).toISOString() } }),
+      );
+    return '';
   }
 
   #list(operands: readonly string[], options: ReadonlyMap<string, string>): readonly Stored[] {
@@ -93,6 +113,7 @@ export class MemoryCluster {
     });
     if (named && all.length < operands.length && !options.has('ignore-not-found')) throw new Error('(NotFound)');
     const selectors = (name: string): readonly string[] => options.get(name)?.split(',') ?? [];
+    if (options.get('selector')?.includes(':')) throw new Error('(BadRequest): unable to parse requirement');
     return all.filter(
       (object) =>
         selectors('field-selector').every((each) => matchesSelector(each, (path) => valuesAt(object, `.${path}`)[0])) &&
@@ -108,6 +129,7 @@ function optionOf(word: string): readonly [string, string] {
 
 function matchesSelector(selector: string, read: (key: string) => unknown): boolean {
   const [key = '', sign = '', value] = selector.split(/(!?=)/);
+  if (sign === '') return read(key) !== undefined;
   return (String(read(key) ?? '') === value) === (sign === '=');
 }
 
@@ -116,13 +138,19 @@ function formatTable(objects: readonly Stored[], output: string): string {
   const range = /^jsonpath=\{range \.items\[\*\]\}(.*)\{"\\n"\}\{end\}$/.exec(output);
   if (range === null) throw new Error(`the stand-in kubectl does not print ${output}`);
   const paths = (range[1] as string).split('{"\\t"}').map((field) => field.slice(1, -1));
-  return objects.map((object) => `${paths.map((path) => valuesAt(object, path).join(' ')).join('\t')}\n`).join('');
+  const print = (value: Stored): string => (typeof value === 'object' ? JSON.stringify(value) : String(value));
+  return objects
+    .map((object) => `${paths.map((path) => valuesAt(object, path).map(print).join(' ')).join('\t')}\n`)
+    .join('');
 }
 
 function valuesAt(object: Stored, path: string): readonly Stored[] {
   let found = [object];
-  for (const [, key = '', type] of path.matchAll(/\.((?:\\.|[^.[\\])+)(?:\[\?\(@\.type=="(\w+)"\)\])?/g)) {
-    found = found.flatMap((each) => each?.[key.replaceAll('\\', '')] ?? []);
+  for (const [, key = '', subscript, type] of path.matchAll(
+    /\.((?:\\.|[^.[\\])+)(\[\*\]|\[\?\(@\.type=="(\w+)"\)\])?/g,
+  )) {
+    found = found.map((each) => each?.[key.replaceAll('\\', '')]).filter((each) => each !== undefined);
+    if (subscript !== undefined) found = found.flat();
     if (type !== undefined) found = found.filter((each) => each.type === type);
   }
   return found;

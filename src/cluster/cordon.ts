@@ -1,0 +1,67 @@
+import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { CORDON } from './observe.js';
+import { json, type Query, query, runQuery } from './query.js';
+import type { Servers } from './servers.js';
+import { READY_FIELD } from './workloads.js';
+
+const FIELD_MANAGER = 'fleet-role';
+
+export interface NodeState {
+  readonly ready: boolean;
+  readonly cordon: 'none' | 'ours' | 'foreign';
+  readonly isAnnotated: boolean;
+}
+
+interface ManagedFields {
+  readonly manager?: string;
+  readonly fieldsV1?: {
+    readonly 'f:metadata'?: { readonly 'f:annotations'?: Readonly<Record<string, object>> };
+    readonly 'f:spec'?: { readonly 'f:unschedulable'?: object };
+  };
+}
+
+const FIELDS = {
+  name: '.metadata.name',
+  ready: READY_FIELD,
+  unschedulable: '.spec.unschedulable',
+  run: `.metadata.annotations.${CORDON}`,
+  managers: '.metadata.managedFields',
+};
+
+/** The result is empty if the Node does not exist. */
+export function nodeQuery(node: string): Query<NodeState> {
+  return query(['nodes', `--field-selector=metadata.name=${node}`], FIELDS, (cells): NodeState => {
+    const isAnnotated = cells.run !== '';
+    const owner = isAnnotated && !isAnnotationStale(json(cells.managers, [])) ? 'ours' : 'foreign';
+    return { ready: cells.ready === 'True', cordon: cells.unschedulable === 'true' ? owner : 'none', isAnnotated };
+  });
+}
+
+/** `kubectl uncordon` leaves the annotation behind, but ends fleet-role's ownership of `spec.unschedulable`. */
+function isAnnotationStale(managers: readonly ManagedFields[]): boolean {
+  const owned = managers.find(({ manager }) => manager === FIELD_MANAGER)?.fieldsV1;
+  return (
+    owned?.['f:metadata']?.['f:annotations']?.[`f:${CORDON}`] !== undefined && !owned['f:spec']?.['f:unschedulable']
+  );
+}
+
+/** Sets the cordon and its annotation atomically, because fleet-role never removes a cordon without the annotation. */
+export function cordon(servers: Servers, node: string, run: string): Promise<StepResult> {
+  return patchNode(servers, node, { metadata: { annotations: { [CORDON]: run } }, spec: { unschedulable: true } });
+}
+
+/** Removes fleet-role's annotation, and the cordon if fleet-role set it. */
+export async function uncordon(servers: Servers, node: string): Promise<StepResult> {
+  const observed = await runQuery(servers, nodeQuery(node));
+  if (observed.kind === 'unknown') return failed(observed.why);
+  const [state] = observed.value;
+  if (!state?.isAnnotated) return OK;
+  const spec = state.cordon === 'ours' ? { unschedulable: null } : {};
+  return patchNode(servers, node, { metadata: { annotations: { [CORDON]: null } }, spec });
+}
+
+/** Applies a JSON merge patch, in which null deletes a field. */
+export function patchNode(servers: Servers, node: string, patch: object): Promise<StepResult> {
+  const options = ['--type=merge', `--patch=${JSON.stringify(patch)}`, `--field-manager=${FIELD_MANAGER}`];
+  return servers.execute(['patch', 'node', node, ...options]);
+}

@@ -1,0 +1,144 @@
+import { valueOr } from '../plan/observation.js';
+import {
+  type DisruptionBudget,
+  isEvictable,
+  isFinished,
+  isTerminating,
+  keyOf,
+  type Pod,
+} from '../plan/preflight/workloads-objects.js';
+import { budgetsOf } from '../plan/preflight/workloads-scheduling.js';
+import type { KubectlCall } from './kubectl.js';
+import { runQuery } from './query.js';
+import type { Servers } from './servers.js';
+import { BUDGETS } from './workloads.js';
+
+/** A pod that is this far past its grace period before the eviction starts is not waited for. */
+const STUCK_SECONDS = 60;
+/** Evictions per remote command. It bounds what is still evicted after a cancellation. */
+const BATCH_SIZE = 4;
+
+/** Why a pod is still on the node. `fix` is a sentence, or empty if the pod only waits for others. */
+export interface Obstacle {
+  readonly pod: Pod;
+  readonly cause: string;
+  readonly fix: string;
+}
+
+/**
+ * The eviction of a node's pods, in rounds. `kubectl drain` is not used because it cordons too, so one that outlived a
+ * cancellation could restore the cordon.
+ */
+export class Eviction {
+  readonly startedAt: number;
+  readonly #servers: Servers;
+  /** Fixed at the start, because the replacement of a pod that tolerates the cordon can return to the node. */
+  readonly #uids: ReadonlySet<string>;
+  readonly #accepted = new Set<string>();
+  readonly #errors = new Map<string, string>();
+  #budgets: readonly DisruptionBudget[] = [];
+
+  constructor(servers: Servers, pods: readonly Pod[], now: number) {
+    const isStuck = (pod: Pod): boolean => now - Date.parse(pod.deletionTimestamp) > STUCK_SECONDS * 1000;
+    this.startedAt = now;
+    this.#servers = servers;
+    this.#uids = new Set(
+      pods.filter((pod) => isEvictable(pod) && !isFinished(pod) && !isStuck(pod)).map(({ uid }) => uid),
+    );
+  }
+
+  /** A finished pod is awaited only while the kubelet unmounts its volumes. A finalizer can keep it indefinitely. */
+  remaining(pods: readonly Pod[]): readonly Pod[] {
+    const isDone = (pod: Pod): boolean => isFinished(pod) && (!isTerminating(pod) || pod.finalizers.length > 0);
+    return pods.filter((pod) => this.#uids.has(pod.uid) && !isDone(pod));
+  }
+
+  /** Requests the evictions that are due. Returns whether any was accepted. `onError` is called after a refusal. */
+  async evict(pods: readonly Pod[], signal: AbortSignal, onError: () => void): Promise<boolean> {
+    const waiting = pods.filter((pod) => !this.#isLeaving(pod));
+    if (waiting.length === 0) return false;
+    this.#budgets = valueOr(await runQuery(this.#servers, BUDGETS), this.#budgets);
+    const first = waiting.filter((pod) => !this.#goesLast(pod));
+    // Pods with a budget lead, so that a refusal is reported early on a full node.
+    const budgetCount = (pod: Pod): number => budgetsOf(pod, this.#budgets).length;
+    const due = (first.length > 0 ? first : waiting).toSorted((a, b) => budgetCount(b) - budgetCount(a));
+    for (let start = 0; start < due.length && !signal.aborted; start += BATCH_SIZE) {
+      const batch = due.slice(start, start + BATCH_SIZE);
+      const results = await this.#servers.run(batch.map(evictionCall));
+      const errorsBefore = this.#errors.size;
+      for (const [index, { uid }] of batch.entries()) {
+        const result = results[index];
+        if (result?.kind === 'answered') this.#accepted.add(uid);
+        else this.#errors.set(uid, result?.why ?? 'the request was not sent');
+      }
+      if (this.#errors.size > errorsBefore) onError();
+    }
+    return due.some(({ uid }) => this.#accepted.has(uid));
+  }
+
+  /** Refused evictions are listed first. */
+  obstacles(pods: readonly Pod[], isNodeReady: boolean, now: number): readonly Obstacle[] {
+    const rank = (pod: Pod): number => (this.#isLeaving(pod) ? 1 : this.#errors.has(pod.uid) ? 0 : 2);
+    return pods
+      .toSorted((a, b) => rank(a) - rank(b))
+      .map((pod) => (this.#isLeaving(pod) ? terminationObstacle(pod, isNodeReady, now) : this.#evictionObstacle(pod)));
+  }
+
+  #isLeaving(pod: Pod): boolean {
+    return isTerminating(pod) || this.#accepted.has(pod.uid);
+  }
+
+  /**
+   * Evicting a bare pod or a Job's pod cannot be undone, so it waits until no other eviction is refused. A pod with a
+   * volume does not wait, because a storage operator may release its own budget only once the volume is detached.
+   */
+  #goesLast(pod: Pod): boolean {
+    const isIrreplaceable = pod.controller === null || pod.controller.kind === 'Job';
+    const hasVolumes = pod.claims.length + pod.ephemeralClaims.length > 0;
+    return isIrreplaceable && !hasVolumes && budgetsOf(pod, this.#budgets).length === 0;
+  }
+
+  #evictionObstacle(pod: Pod): Obstacle {
+    const error = this.#errors.get(pod.uid);
+    if (error === undefined) return { pod, cause: 'not evicted yet', fix: '' };
+    const budgets = budgetsOf(pod, this.#budgets).map(keyOf);
+    if (budgets.length === 0 || !/disruption ?budget/i.test(error)) {
+      return { pod, cause: `eviction failed: ${error}`, fix: 'Resolve the eviction error, or delete the pod.' };
+    }
+    const fix =
+      budgets.length > 1
+        ? 'Make only one budget select the pod.'
+        : 'Add a replica, relax the budget or delete the pod.';
+    return { pod, cause: `blocked by PodDisruptionBudget ${budgets.join(' and ')}`, fix };
+  }
+}
+
+function terminationObstacle(pod: Pod, isNodeReady: boolean, now: number): Obstacle {
+  if (!isNodeReady) {
+    const fix = 'Bring the node back, or set drain: none for this run, which interrupts anything still running on it.';
+    return { pod, cause: 'cannot terminate because the Node is not Ready', fix };
+  }
+  if (!isTerminating(pod) || Date.parse(pod.deletionTimestamp) > now) {
+    const cause = isTerminating(pod)
+      ? `terminating, with a grace period until ${pod.deletionTimestamp}`
+      : 'terminating';
+    return { pod, cause, fix: 'Set step-timeout above the terminationGracePeriodSeconds of the pod.' };
+  }
+  if (pod.finalizers.length > 0) {
+    const fix = 'Check the controller that owns the finalizer.';
+    return { pod, cause: `held by the finalizer ${pod.finalizers.join(' and ')}`, fix };
+  }
+  return { pod, cause: 'still terminating after its grace period', fix: 'Check the k3s log on the node.' };
+}
+
+/** The UID protects a replacement with the same name, as a StatefulSet creates. */
+function evictionCall({ namespace, name, uid }: Pod): KubectlCall {
+  const eviction = {
+    apiVersion: 'policy/v1',
+    kind: 'Eviction',
+    metadata: { namespace, name },
+    deleteOptions: { preconditions: { uid } },
+  };
+  const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
+  return { args: ['create', `--raw=${path}`, '--filename=-'], input: JSON.stringify(eviction) };
+}

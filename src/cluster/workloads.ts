@@ -1,0 +1,188 @@
+import { valueOr } from '../plan/observation.js';
+import type { Workloads } from '../plan/preflight/workloads.js';
+import {
+  type DisruptionBudget,
+  isFinished,
+  keyOf,
+  type Pod,
+  type Resources,
+  type SchedulingNode,
+  type Volume,
+  WORKFLOW_LABEL,
+} from '../plan/preflight/workloads-objects.js';
+import type { Kubectl, KubectlResult } from './kubectl.js';
+import { json, type Query, query } from './query.js';
+
+export const NAME_FIELDS = { namespace: '.metadata.namespace', name: '.metadata.name' };
+export const READY_FIELD = '.status.conditions[?(@.type=="Ready")].status';
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+
+/** Container specs and annotations can hold secrets, so they stay on the server. */
+const POD_FIELDS = {
+  ...NAME_FIELDS,
+  uid: '.metadata.uid',
+  labels: '.metadata.labels',
+  owners: '.metadata.ownerReferences',
+  deletionTimestamp: '.metadata.deletionTimestamp',
+  finalizers: '.metadata.finalizers',
+  node: '.spec.nodeName',
+  volumes: '.spec.volumes',
+  nodeSelector: '.spec.nodeSelector',
+  nodeAffinity: `.spec.affinity.nodeAffinity.${REQUIRED}.nodeSelectorTerms`,
+  antiAffinity: `.spec.affinity.podAntiAffinity.${REQUIRED}`,
+  tolerations: '.spec.tolerations',
+  cpu: '.spec.containers[*].resources.requests.cpu',
+  memory: '.spec.containers[*].resources.requests.memory',
+  phase: '.status.phase',
+  scheduled: '.status.conditions[?(@.type=="PodScheduled")]',
+};
+
+interface OwnerReference {
+  readonly kind: string;
+  readonly name: string;
+  readonly controller?: boolean;
+}
+
+interface PodVolume {
+  readonly name: string;
+  readonly persistentVolumeClaim?: { readonly claimName: string };
+  readonly ephemeral?: object;
+}
+
+/** `filters` are kubectl's selector options. */
+export function podQuery(...filters: readonly string[]): Query<Pod> {
+  return query(
+    ['pods', '--all-namespaces', ...filters],
+    POD_FIELDS,
+    ({ owners, volumes, cpu, memory, scheduled, ...cells }): Pod => {
+      const mounted = json<readonly PodVolume[]>(volumes, []);
+      return {
+        ...cells,
+        labels: json(cells.labels, {}),
+        controller: json<readonly OwnerReference[]>(owners, []).find(({ controller }) => controller) ?? null,
+        finalizers: json(cells.finalizers, []),
+        claims: mounted.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []),
+        ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
+        nodeSelector: json(cells.nodeSelector, {}),
+        nodeAffinity: json(cells.nodeAffinity, null),
+        antiAffinity: json(cells.antiAffinity, []),
+        tolerations: json(cells.tolerations, []),
+        requests: resourcesOf(cpu, memory),
+        schedulingError: json<{ message?: string }>(scheduled, {}).message ?? '',
+      };
+    },
+  );
+}
+
+/** Lists the pods that match runner-selector, as `namespace/name`. */
+export function runnerQuery(selector: string, ...filters: readonly string[]): Query<string> {
+  return query(['pods', '--all-namespaces', `--selector=${selector}`, ...filters], NAME_FIELDS, keyOf);
+}
+
+/** The error, if a `runnerQuery` failed because of its selector. */
+export function selectorError(result: KubectlResult | undefined): string | null {
+  return result?.kind === 'refused' && /\(BadRequest\)|unable to parse requirement/.test(result.why)
+    ? result.why
+    : null;
+}
+
+export const BUDGETS: Query<DisruptionBudget> = query(
+  ['poddisruptionbudgets.policy', '--all-namespaces'],
+  { ...NAME_FIELDS, selector: '.spec.selector', allowed: '.status.disruptionsAllowed' },
+  ({ selector, allowed, ...name }) => ({
+    ...name,
+    selector: json(selector, null),
+    disruptionsAllowed: Number(allowed),
+  }),
+);
+
+const NODES: Query<SchedulingNode> = query(
+  ['nodes'],
+  {
+    name: '.metadata.name',
+    labels: '.metadata.labels',
+    taints: '.spec.taints',
+    unschedulable: '.spec.unschedulable',
+    ready: READY_FIELD,
+    cpu: '.status.allocatable.cpu',
+    memory: '.status.allocatable.memory',
+  },
+  (cells) => ({
+    name: cells.name,
+    labels: json(cells.labels, {}),
+    taints: json(cells.taints, []),
+    unschedulable: cells.unschedulable === 'true',
+    ready: cells.ready === 'True',
+    allocatable: resourcesOf(cells.cpu, cells.memory),
+  }),
+);
+
+const VOLUMES: Query<Volume> = query(
+  ['persistentvolumes'],
+  {
+    name: '.metadata.name',
+    claim: '.spec.claimRef',
+    nodeAffinity: '.spec.nodeAffinity.required.nodeSelectorTerms',
+    hostPath: '.spec.hostPath',
+    phase: '.status.phase',
+  },
+  ({ name, claim, nodeAffinity, hostPath, phase }) => ({
+    name,
+    claim: phase === 'Released' || phase === 'Failed' ? null : json(claim, null),
+    nodeAffinity: json(nodeAffinity, null),
+    isHostPath: hostPath !== '',
+  }),
+);
+
+/** Each argument is a space-separated list of quantities to add up. */
+function resourcesOf(cpu: string, memory: string): Resources {
+  const sum = (quantities: string): number =>
+    quantities.split(' ').reduce((total, each) => total + parseQuantity(each), 0);
+  return { cpu: sum(cpu), memory: sum(memory) };
+}
+
+/** The suffixes from 1000^-3 to 1000^6. */
+const DECIMAL_SUFFIXES = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
+const BINARY_SUFFIXES = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
+
+function parseQuantity(quantity: string): number {
+  const [, number = '', suffix = ''] = /^(.*?)([a-z]*)$/i.exec(quantity) ?? [];
+  const factor = suffix.endsWith('i')
+    ? 1024 ** BINARY_SUFFIXES.indexOf(suffix)
+    : 1000 ** (DECIMAL_SUFFIXES.indexOf(suffix) - 3);
+  return Number(number) * factor;
+}
+
+const OBSERVE_SECONDS = 90;
+
+/** Reads the evidence for the workload checks in one remote command. */
+export async function observeWorkloads(kubectl: Kubectl, selector: string): Promise<Workloads> {
+  const [all, selected] = [podQuery(), runnerQuery(selector)];
+  const [pods, runners, nodes, budgets, volumes] = await kubectl.run(
+    [all, selected, NODES, BUDGETS, VOLUMES],
+    OBSERVE_SECONDS,
+  );
+  const why = selectorError(runners);
+  return {
+    runners: why === null ? selected.parse(runners) : { kind: 'invalid', why },
+    pods: all.parse(pods),
+    nodes: NODES.parse(nodes),
+    budgets: BUDGETS.parse(budgets),
+    volumes: VOLUMES.parse(volumes),
+  };
+}
+
+/** The nodes of the pods with one of these names, and of their workflow pods. */
+export async function findOwnNodes(kubectl: Kubectl, candidates: readonly string[]): Promise<readonly string[]> {
+  const names = [...new Set(candidates)].filter((name) => /^[a-z0-9][-a-z0-9.]*$/.test(name));
+  if (names.length === 0) return [];
+  const queries = [
+    ...names.map((name) => podQuery(`--field-selector=metadata.name=${name}`)),
+    podQuery(`--selector=${WORKFLOW_LABEL}`),
+  ];
+  const results = await kubectl.run(queries);
+  const own = queries
+    .flatMap((each, index) => valueOr(each.parse(results[index]), []))
+    .filter((pod) => names.includes(pod.name) || names.includes(pod.labels[WORKFLOW_LABEL] ?? ''));
+  return [...new Set(own.filter((pod) => pod.node !== '' && !isFinished(pod)).map(({ node }) => node))];
+}

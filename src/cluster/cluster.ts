@@ -1,12 +1,14 @@
 import type { Host } from '../fleet/fleet.js';
-import type { ServerObservation } from '../plan/observation.js';
+import type { Known, ServerObservation } from '../plan/observation.js';
 import type { DisruptedNode } from '../plan/preflight/check.js';
+import type { ClusterEvidence } from '../plan/preflight/evidence.js';
 import { NO_WORKLOADS, type Workloads } from '../plan/preflight/workloads.js';
 import type { StepResult } from '../plan/step-result.js';
 import type { Kubectl } from './kubectl.js';
-import { type AcquireResult, acquireLock } from './lock.js';
+import { type AcquireResult, acquireLock, type LockState, readLockState } from './lock.js';
 import { observeServer } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
+import { probeCluster } from './preflight.js';
 import { record } from './record.js';
 import { Servers } from './servers.js';
 import { type SnapshotResult, saveSnapshot } from './snapshot.js';
@@ -35,12 +37,16 @@ export interface ClusterApi {
   record(through: readonly Host[], isManaged: boolean): Promise<StepResult>;
   /** Acquires the cluster lock, waiting while another run holds it. `through` is called for every request. */
   acquire(through: () => readonly Host[]): Promise<AcquireResult>;
+  /** Reads the cluster lock without acquiring it. */
+  lockState(through: readonly Host[]): Promise<Known<LockState>>;
   /** The nodes that run this job's runner pod and workflow pods. Empty if no such pod is found. */
   ownNodes(through: readonly Host[]): Promise<readonly string[]>;
   /** The first of `ownNodes`. */
   ownNode(through: readonly Host[]): Promise<string | null>;
   /** Reads the evidence for the workload checks of `nodes`. */
   observeWorkloads(through: readonly Host[], nodes: readonly DisruptedNode[]): Promise<Workloads>;
+  /** Reads the evidence for the other preflight checks. */
+  probe(through: readonly Host[]): Promise<ClusterEvidence>;
   /** The fitness JSON that the exadev.github_runner collection publishes, or null if there is none. */
   publishedFitness(through: readonly Host[]): Promise<string | null>;
 }
@@ -54,6 +60,8 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
       executeStep({ through: through.map(kubectlOf), step, node, voters: voters.map(kubectlOf) }, options),
     record: (through, isManaged) => record(new Servers(() => through.map(kubectlOf)), isManaged, options),
     acquire: (through) => acquireLock(new Servers(() => through().map(kubectlOf)), options),
+    lockState: (through) => readLockState(new Servers(() => through.map(kubectlOf))),
+    probe: (through) => probeCluster(new Servers(() => through.map(kubectlOf))),
     ownNodes: (through) => findOwnNodes(new Servers(() => through.map(kubectlOf)), options.runner),
     async ownNode(through) {
       return (await this.ownNodes(through))[0] ?? null;

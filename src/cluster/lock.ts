@@ -201,6 +201,26 @@ async function release(servers: Servers, holder: string): Promise<StepResult> {
   return ours.length === 0 ? OK : write(servers, ours, { holderIdentity: null });
 }
 
+export interface LockState {
+  /** Changes whenever the lock is acquired, renewed or released. */
+  readonly version: string;
+  /** Null if the lock is free. */
+  readonly holder: string | null;
+  /** The lock has expired if its version stays the same for this long. */
+  readonly seconds: number;
+}
+
+export async function readLockState(servers: Servers): Promise<Known<LockState>> {
+  const leases = await readLeases(servers);
+  if (leases.kind === 'unknown') return leases;
+  const held = leases.value.filter(({ holder }) => holder !== '');
+  return known({
+    version: leases.value.map(({ version }) => version).join(),
+    holder: held[0] === undefined ? null : runOf(held[0].holder),
+    seconds: Math.max(0, ...held.map(({ seconds }) => seconds)),
+  });
+}
+
 /** The Leases that make up the lock of this cluster. */
 async function readLeases(servers: Servers): Promise<Known<readonly Lease[]>> {
   const names = [OWN_LEASE, COLLECTION_LEASE].map((name) => `leases.coordination.k8s.io/${name}`);

@@ -1,8 +1,9 @@
 // Node passwords: a file on the node, and its hash in a Secret.
 
-import { randomBytes, scryptSync } from 'node:crypto';
+import { randomBytes, scrypt } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { promisify } from 'node:util';
 import * as api from './kubernetes.mjs';
 
 const FILE = '/etc/rancher/node/password';
@@ -18,19 +19,26 @@ export function nodePassword() {
   return readFileSync(FILE, 'utf8').trim();
 }
 
+/** Cached, so that a client that times out on a busy machine does not cause the same work again. */
+const keys = new Map();
+const SALT = randomBytes(8).toString('hex');
+const COST = { N: 1 << 15, r: 8, p: 1, maxmem: 1 << 26 };
+
 /** The Secret's value, in the format of pkg/authenticator/hash/scrypt.go. */
-function hashOf(password, salt) {
-  const key = scryptSync(password, Buffer.from(salt, 'hex'), 64, { N: 1 << 15, r: 8, p: 1, maxmem: 1 << 26 });
-  return btoa(`$1:${salt}:15:8:1:${key.toString('base64').replaceAll('=', '')}`);
+async function hashOf(password, salt) {
+  const id = `${salt} ${password}`;
+  if (!keys.has(id)) keys.set(id, promisify(scrypt)(password, Buffer.from(salt, 'hex'), 64, COST));
+  return btoa(`$1:${salt}:15:8:1:${(await keys.get(id)).toString('base64').replaceAll('=', '')}`);
 }
 
 /** Whether the password matches the stored one. The first password of a node is stored. */
 export async function verifyPassword(node, password) {
   const name = secretName(node);
-  const hash = hashOf(password, randomBytes(8).toString('hex'));
-  const secret = { metadata: { name }, type: 'k3s.cattle.io/node-password', immutable: true, data: { hash } };
-  const stored = (await api.create(SECRETS, secret)) ?? (await api.get(`${SECRETS}/${name}`));
-  return stored.data.hash === hash || stored.data.hash === hashOf(password, atob(stored.data.hash).split(':')[1]);
+  const stored = (await api.get(`${SECRETS}/${name}`))?.data.hash;
+  if (stored !== undefined) return stored === (await hashOf(password, atob(stored).split(':')[1]));
+  const data = { hash: await hashOf(password, SALT) };
+  await api.create(SECRETS, { metadata: { name }, type: 'k3s.cattle.io/node-password', immutable: true, data });
+  return verifyPassword(node, password);
 }
 
 export const deletePassword = (node) => api.remove(`${SECRETS}/${secretName(node)}`);

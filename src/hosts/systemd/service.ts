@@ -80,19 +80,21 @@ export async function stopService(machine: Machine, role: Role, observed: Reache
   }
 }
 
-export async function stopPods({ connection, units }: Machine): Promise<void> {
-  await run(connection, stopPodsScript(containerdOf(units)), [], 90);
+export async function stopPods(machine: Machine): Promise<void> {
+  await releaseVirtualAddress(machine);
+  await run(machine.connection, stopPodsScript(containerdOf(machine.units)), [], 90);
 }
 
-export async function setDatastoreAside({ connection, dataDir, units }: Machine): Promise<void> {
+async function releaseVirtualAddress({ connection, dataDir, units }: Machine): Promise<void> {
+  const script = releaseVirtualAddressScript(containerdOf(units));
+  await run(connection, `read -r data && set -- "$data"\n${script}`, [dataDir], 90);
+}
+
+export async function setDatastoreAside(machine: Machine): Promise<void> {
+  const { connection, dataDir, units } = machine;
   const running = units.find(({ runs }) => runs !== null)?.unit;
   if (running !== undefined)
     throw new HostError(`The datastore cannot be moved while ${running} is running. Stop it, then retry.`);
-  await run(
-    connection,
-    `read -r data && set -- "$data"\n${releaseVirtualAddressScript(containerdOf(units))}`,
-    [dataDir],
-    90,
-  );
+  await releaseVirtualAddress(machine);
   await run(connection, `read -r server && set -- "$server"\n${SET_DATASTORE_ASIDE}`, [`${dataDir}/server`]);
 }

@@ -1,5 +1,6 @@
 import type { Host, Role } from '../../src/fleet/fleet.js';
 import { compose } from '../../src/hosts/compose/runtime.js';
+import type { Peer } from '../../src/hosts/runtime.js';
 import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
 import type { HostAction } from '../../src/plan/step.js';
@@ -32,6 +33,10 @@ export class ComposeHost {
     };
     this.#host = host as Host;
     this.#connection = connector.connect(name, this.#host.connection);
+  }
+
+  get peer(): Peer {
+    return { host: this.#host, connection: this.#connection };
   }
 
   async observe(): Promise<ReachedHost> {

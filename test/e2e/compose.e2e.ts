@@ -85,7 +85,7 @@ describe('the collection', () => {
       await host.shell('docker rmi github-runner-k3s && echo FROM github-runner-k3s-agent >k3s/Dockerfile');
     });
 
-    stage('is observed as a guarded agent without a datastore, and no secret is read', async () => {
+    stage('is observed as a guarded agent without a datastore, and no secret of .env is read', async () => {
       const observed = await host.observe();
       expect(observed).toMatchObject({ ...GUARDED_AGENT, joinUrl: LONG_URL });
       for (const secret of ['secret', fleet.cluster.token]) expect(JSON.stringify(observed)).not.toContain(secret);

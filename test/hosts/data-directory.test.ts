@@ -1,0 +1,118 @@
+import { mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import type { Host } from '../../src/fleet/fleet.js';
+import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../../src/hosts/manifests.js';
+import { readMetrics } from '../../src/hosts/metrics.js';
+import type { PrepareStep } from '../../src/hosts/runtime.js';
+import { SET_DATASTORE_ASIDE } from '../../src/hosts/scripts.js';
+import type { Connection } from '../../src/hosts/ssh/connection.js';
+import { command, tryCommand } from '../helpers/command.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+import { shells } from '../node/shells.js';
+
+const [MANIFESTS, PODS] = ['server/manifests', 'agent/pod-manifests'];
+const PROMOTION = { host: 'n4', role: 'server' } as PrepareStep;
+
+const connection: Connection = {
+  async run(script, input) {
+    const { code, stdout, stderr } = await tryCommand('sh', ['-c', script], { input });
+    return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code: code ?? 1, stdout, stderr };
+  },
+};
+
+function contentOf({ path }: Pick<DataDirectory, 'path'>): Record<string, string> {
+  const files = readdirSync(path, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  const paths = files.map(({ parentPath, name }) => join(parentPath, name));
+  return Object.fromEntries(paths.map((file) => [relative(path, file), readFileSync(file, 'utf8')]));
+}
+
+describe.each(shells())('under $name', ({ command: shell }) => {
+  async function directory(files: Record<string, string>): Promise<DataDirectory> {
+    const path = await temporaryFolder('data');
+    onTestFinished(() => rmSync(path, { recursive: true }));
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(path, name)), { recursive: true });
+      writeFileSync(join(path, name), text, { mode: 0o700 });
+    }
+    return { host: 'n2', connection, shell, path, identity: ['10.0.0.2'] };
+  }
+
+  test("a promotion copies the peer's files and sets stale ones aside", async () => {
+    const current = {
+      [`${MANIFESTS}/it's $new/a.yaml`]: 'new',
+      [`${MANIFESTS}/b.yaml.skip`]: '',
+      [`${PODS}/v ip`]: 'new',
+    };
+    const own = await directory({ [`${MANIFESTS}/old.yaml`]: 'old', [`${PODS}/v ip`]: 'old' });
+    await copyManifests(own, await directory(current), true);
+    expect(contentOf(own)).toEqual({
+      ...current,
+      [`${MANIFESTS}.demoted/old.yaml`]: 'old',
+      [`${PODS}.demoted/v ip`]: 'old',
+    });
+  });
+
+  test("undoing a repeated promotion keeps the agent's own static pods", async () => {
+    const [own, peer] = [await directory({ [`${PODS}/own`]: '' }), await directory({ [`${PODS}/vip`]: '' })];
+    for (const _ of [1, 2]) await copyManifests(own, peer, false);
+    for (const _ of [1, 2]) await setManifestsAside(own, null);
+    expect(contentOf(own)).toEqual({ [`${PODS}/own`]: '', [`${PODS}.demoted/vip`]: '' });
+  });
+
+  test('a demotion keeps the static pods that agents run', async () => {
+    const own = await directory({ [`${MANIFESTS}/a`]: '', [`${PODS}/vip`]: '', [`${PODS}/logger`]: '' });
+    await setManifestsAside(own, await directory({ [`${PODS}/logger`]: '' }));
+    expect(contentOf(own)).toEqual({
+      [`${MANIFESTS}.demoted/a`]: '',
+      [`${PODS}.demoted/vip`]: '',
+      [`${PODS}/logger`]: '',
+    });
+  });
+
+  test('a static pod that names the peer is reported, and never copied', async () => {
+    const peer = await directory({ [`${PODS}/bgp`]: 'value: "10.0.0.2"', [`${PODS}/vip`]: 'value: 10.0.0.200' });
+    expect(await checkDataDirectory(PROMOTION, await directory({}), peer)).toMatchObject([{ reason: 'peer-identity' }]);
+    const own = await directory({ [`${PODS}/bgp`]: 'own' });
+    expect(await checkDataDirectory(PROMOTION, own, peer)).toEqual([]);
+    await copyManifests(own, peer, false);
+    expect(contentOf(own)).toMatchObject({ [`${PODS}/bgp`]: 'own', [`${PODS}/vip`]: 'value: 10.0.0.200' });
+  });
+
+  test('nothing is replaced if the peer cannot be read completely', async () => {
+    const [own, peer] = [await directory({ [`${MANIFESTS}/a`]: 'own' }), await directory({ [`${MANIFESTS}/a`]: '' })];
+    symlinkSync('missing', join(peer.path, MANIFESTS, 'broken'));
+    await expect(copyManifests(own, peer, false)).rejects.toThrow('broken');
+    expect(contentOf(own)).toEqual({ [`${MANIFESTS}/a`]: 'own' });
+  });
+
+  test('a linked datastore is set aside on its own disk', async () => {
+    const { path } = await directory({ 'disk/etcd/name': 'old', 'disk/snapshots/a': '', 'db.demoted/older': '' });
+    symlinkSync('disk', join(path, 'db'));
+    for (const _ of [1, 2]) await command('env', [...shell, '-c', SET_DATASTORE_ASIDE, 'sh', path]);
+    expect(readlinkSync(join(path, 'db'))).toBe('disk');
+    expect(readdirSync(join(path, 'db'))).toEqual([expect.stringMatching(/^\.demoted/)]);
+    expect(contentOf({ path: join(path, 'db.demoted') })).toEqual({ 'etcd/name': 'old', 'snapshots/a': '' });
+    expect(readdirSync(join(path, 'db.demoted.1'))).toEqual(['older']);
+  });
+
+  test('a link below the datastore directory is reported', async () => {
+    const own = await directory({ 'server/db/disk/name': '' });
+    symlinkSync('disk', join(own.path, 'server/db/etcd'));
+    expect(await checkDataDirectory({ ...PROMOTION, role: 'agent' }, own, null)).toMatchObject([
+      { reason: 'unsupported-setting' },
+    ]);
+  });
+
+  test('etcd metrics are read from ::1 if 127.0.0.1 does not respond', async () => {
+    const curl = '#!/bin/sh\ncase $* in *"//[::1]:2381/"*) echo etcd_disk_example 1 ;; *) exit 7 ;; esac\n';
+    const { path } = await directory({ curl, wget: '#!/bin/sh\nexit 1\n', bash: '#!/bin/sh\nexit 1\n' });
+    const metrics = await readMetrics(
+      connection,
+      { dataDir: path } as Host,
+      ['env', `PATH=${path}:${process.env.PATH}`],
+      false,
+    );
+    expect(metrics).toMatchObject({ value: expect.stringContaining('etcd_disk_example 1') });
+  });
+});

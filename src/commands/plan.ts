@@ -4,7 +4,7 @@ import type { ClusterPlan } from '../plan/plan.js';
 import { measure } from '../reconcile/measure.js';
 import { withFitness } from '../report/fitness.js';
 import type { RunReport } from '../report/run.js';
-import { withClients } from './clients.js';
+import { type FleetAccess, withClients } from './clients.js';
 import { type CommandContext, createReport } from './context.js';
 
 /** Shows what an apply would change. Hosts are contacted only with `observe`, and only if the event permits it. */
@@ -19,11 +19,14 @@ export function planOffline(context: CommandContext): RunReport {
 }
 
 /** Plans from the observed state, and rates each host's fitness for the server role. */
-export function planObserved(context: CommandContext): Promise<RunReport> {
+export function planObserved(
+  context: CommandContext,
+  assessAll = (access: FleetAccess) => access.assessAll(),
+): Promise<RunReport> {
   return withClients(context, async (access) => {
     const plans: ClusterPlan[] = [];
     const fitness = new Map<string, readonly Fitness[]>();
-    for (const assessment of await access.assessAll()) {
+    for (const assessment of await assessAll(access)) {
       const { input, intent, observed } = assessment;
       const ratings = await measure(assessment, access.clients(), context.settings.measure);
       plans.push(withFitness(makePlan(input, intent, observed), ratings));

@@ -58,6 +58,7 @@ export class SimulatedFleet {
         return OK;
       },
       acquire: async () => ({ kind: 'held', lock: { verify: async () => OK, release: async () => OK } }),
+      lockState: () => notSimulated('The Lease'),
       ownNode: async () => null,
       publishedFitness: async () => null,
     };

@@ -75,7 +75,7 @@ test('a push to the fleet branch is applied with a check run in progress', async
   expect(check?.history[0]).toMatchObject({ status: 'in_progress' });
 });
 
-test('a scheduled run reports unreachable hosts and opens no drift issue', async () => {
+test('a scheduled run reports unreachable hosts in the drift issue', async () => {
   const head = await fleet.repository.commit(
     { 'inventory.yml': inventory(THREE, true) },
     { branch: 'on', from: sha.base },
@@ -83,7 +83,9 @@ test('a scheduled run reports unreachable hosts and opens no drift issue', async
   const result = await fleet.run(scheduleEvent(head), { inputs: { ...KNOWN_HOSTS, 'drift-issue': 'true' } });
   expectAgreement(fleet.github, result, 'failure');
   expect(result.log).toMatch(/node1.*Connection refused/);
-  expect(fleet.github.issues).toEqual([]);
+  expect(fleet.github.issues).toMatchObject([
+    { title: 'fleet-role could not check for drift', body: expect.stringContaining('Connection refused') },
+  ]);
 });
 
 test('another repository is read at its default branch and reported without annotations', async () => {

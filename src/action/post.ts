@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import * as core from '@actions/core';
 import { messageOf } from '../errors.js';
-import { cancelAbandonedCheckRun } from '../github/check-run.js';
+import { closeAbandonedCheckRun } from '../github/check-run.js';
 import { connectGitHub } from '../github/client.js';
 import { maskSecret, processLogger } from '../github/logger.js';
 import { secretsOf } from '../settings/settings.js';
@@ -20,5 +20,5 @@ export async function cleanUp(): Promise<void> {
   }
   const checkRun = core.getState(STATE.checkRun);
   if (checkRun !== '')
-    await cancelAbandonedCheckRun(connectGitHub(core.getInput('token')), JSON.parse(checkRun), logger);
+    await closeAbandonedCheckRun(connectGitHub(core.getInput('token'), { logger }), JSON.parse(checkRun), logger);
 }

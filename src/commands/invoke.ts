@@ -45,7 +45,7 @@ export async function invoke({ readInput, onSecretFiles = () => {}, onCheckRun }
       await publishSkipped(event.reason, destinations());
       return 0;
     }
-    const workflow = connectWorkflow(settings, event, logger, onCheckRun);
+    const workflow = connectWorkflow(settings, event, logger, signal, onCheckRun);
     checkRun = workflow?.checkRun ?? null;
     // Only commands that change hosts run long enough to need a check run in progress.
     if ((event.mode === 'apply' || event.mode === 'rejoin') && !settings.dryRun) {

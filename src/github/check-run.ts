@@ -1,7 +1,7 @@
 import type { Logger } from '../log.js';
 import type { Annotation } from '../report/annotations.js';
 import type { Verdict } from '../report/result.js';
-import { describeApiError, type GitHub } from './client.js';
+import { describeApiError, type GitHub, isDenied } from './client.js';
 
 /** The content of a check run, already truncated to GitHub's limits. */
 export interface CheckRunOutput {
@@ -30,6 +30,8 @@ export interface OpenCheckRun {
   readonly owner: string;
   readonly repo: string;
   readonly id: number;
+  /** Set once the run has a result, in case the final update fails. */
+  readonly outcome?: { readonly conclusion: Verdict['conclusion']; readonly title: string };
 }
 
 export interface FinalReport {
@@ -62,7 +64,9 @@ export class CheckRun {
   readonly #saveState: (open: OpenCheckRun | null) => void;
   #id: number | null = null;
   /** Suppresses further requests. */
-  #creationFailed = false;
+  #creationDenied = false;
+  /** The last progress report that GitHub accepted, as JSON. */
+  #shown = '';
   #latest: (() => CheckRunOutput) | null = null;
   #timer: NodeJS.Timeout | null = null;
   #sending: Promise<unknown> = Promise.resolve();
@@ -86,19 +90,30 @@ export class CheckRun {
     if (this.#id !== null) this.#saveState({ owner, repo, id: this.#id });
   }
 
-  /** Schedules a throttled update with the latest report. Never blocks or throws. */
+  /** Schedules a throttled update with the latest report, unless it is unchanged. Never blocks or throws. */
   progress(render: () => CheckRunOutput): void {
     if (this.#id === null) return;
     this.#latest = render;
     this.#timer ??= setTimeout(() => {
       this.#timer = null;
-      const report = this.#latest;
-      if (report !== null) this.#sending = this.#sending.then(() => this.#send({ output: outputOf(report()) }));
+      this.#sending = this.#sending.then(() => this.#sendProgress());
     }, PROGRESS_INTERVAL);
+  }
+
+  /** Updates that queue up behind a slow request collapse into one. */
+  async #sendProgress(): Promise<void> {
+    const output = this.#latest?.();
+    this.#latest = null;
+    const text = JSON.stringify(output);
+    if (output === undefined || text === this.#shown) return;
+    if (await this.#send({ output: outputOf(output) })) this.#shown = text;
   }
 
   async close({ output, annotations, conclusion }: FinalReport): Promise<void> {
     if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#latest = null;
+    const { owner, repo } = this.#target;
+    if (this.#id !== null) this.#saveState({ owner, repo, id: this.#id, outcome: { conclusion, title: output.title } });
     // An update in flight must not overwrite the final report.
     await this.#sending;
     let offset = 0;
@@ -112,7 +127,7 @@ export class CheckRun {
   }
 
   async #send(body: Body): Promise<boolean> {
-    if (this.#creationFailed) return false;
+    if (this.#creationDenied) return false;
     const { owner, repo, name, headSha, detailsUrl } = this.#target;
     const { checks } = this.#github.rest;
     try {
@@ -132,8 +147,8 @@ export class CheckRun {
       this.appId = data.app?.id ?? null;
       return true;
     } catch (error) {
-      this.#creationFailed = this.#id === null;
-      const problem = this.#creationFailed ? 'Cannot create the check run' : 'Cannot update the check run';
+      this.#creationDenied = this.#id === null && isDenied(error);
+      const problem = this.#id === null ? 'Cannot create the check run' : 'Cannot update the check run';
       this.#logger.notice(
         `${problem}. See the job summary for the report. ${describeApiError(error, 'checks: write')}`,
       );
@@ -142,19 +157,19 @@ export class CheckRun {
   }
 }
 
-/** Cancels a check run that the main step left open. */
-export async function cancelAbandonedCheckRun(
+/** Closes a check run that the main step left open: with the run's result if it has one, or else as cancelled. */
+export async function closeAbandonedCheckRun(
   github: GitHub,
-  { owner, repo, id }: OpenCheckRun,
+  { owner, repo, id, outcome }: OpenCheckRun,
   logger: Logger,
 ): Promise<void> {
-  const output = {
-    title: 'The run was interrupted',
-    summary:
-      'The run ended without a report. Check the job log, then run the workflow again. It observes every host and performs the remaining steps.',
-  };
+  const { conclusion, title } = outcome ?? { conclusion: 'cancelled', title: 'The run was interrupted' };
+  const summary =
+    outcome === undefined
+      ? 'The run ended without a report, and may have left a node cordoned or stopped. Check the job log, then run the workflow again. It observes every host and performs the remaining steps.'
+      : 'The report could not be sent to this check run. See the job summary and log.';
   try {
-    const body = { status: 'completed', conclusion: 'cancelled', output } as const;
+    const body = { status: 'completed', conclusion, output: { title, summary } } as const;
     await github.rest.checks.update({ owner, repo, check_run_id: id, ...body });
   } catch (error) {
     logger.notice(`Cannot close check run ${id}. ${describeApiError(error, 'checks: write')}`);

@@ -1,32 +1,59 @@
 import { getOctokit } from '@actions/github';
 import { retry } from '@octokit/plugin-retry';
+import { throttling } from '@octokit/plugin-throttling';
+import type { Logger } from '../log.js';
+import { type ApiError, isRateLimit, RateLimitGate } from './rate-limit.js';
 
-/** An authenticated REST client that retries transient errors. */
+/** An authenticated REST client that retries transient errors and respects rate limits. */
 export type GitHub = ReturnType<typeof getOctokit>;
 
 const REQUEST_TIMEOUT_MS = 30_000;
+/** The retry plugin's defaults, and 429, which must wait for the rate limit. */
+const NOT_TRANSIENT = [400, 401, 403, 404, 410, 422, 429, 451];
+
+export interface ClientOptions {
+  readonly baseUrl?: string;
+  readonly logger?: Logger;
+  /** Ends a wait for a rate limit. Requests are still sent afterwards, so that a cancelled run can report. */
+  readonly signal?: AbortSignal;
+  /** False disables the throttling plugin, which spaces writes a second apart. */
+  readonly throttle?: boolean;
+}
 
 /** Creates a client for `baseUrl`, or GITHUB_API_URL by default. It honours the runner's proxy settings. */
-export function connectGitHub(token: string, baseUrl?: string): GitHub {
+export function connectGitHub(token: string, { baseUrl, logger, signal, throttle = true }: ClientOptions = {}): GitHub {
+  const gate = new RateLimitGate(logger, signal);
+  const onLimit = (seconds: number): void => gate.closeFor(seconds);
   return getOctokit(
     token,
-    baseUrl === undefined ? {} : { baseUrl },
-    // Registered before `retry` so that each attempt has its own timeout.
+    {
+      ...(baseUrl !== undefined && { baseUrl }),
+      throttle: throttle ? { onRateLimit: onLimit, onSecondaryRateLimit: onLimit } : { enabled: false },
+      retry: { doNotRetry: NOT_TRANSIENT },
+    },
+    // Each plugin wraps those before it, so every attempt has its own timeout, which excludes the waits.
     (octokit) => {
       octokit.hook.before('request', ({ request }) => {
         Object.assign(request, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
       });
     },
+    throttling,
+    (octokit) => octokit.hook.wrap('request', (request, options) => gate.send(() => request(options))),
     retry,
   );
 }
 
+/** Whether the token may not make the request, so that sending it again is pointless. */
+export function isDenied(error: unknown): boolean {
+  return [401, 403, 404].includes((error as ApiError).status ?? 0) && !isRateLimit(error as ApiError);
+}
+
 /** Describes an API error and its fix. `permission` is the token permission that the request needs. */
 export function describeApiError(error: unknown, permission: string): string {
-  const { status, message } = error as { status?: number; message?: string };
-  const detail = message ?? String(error);
-  if (status === 403 || status === 404) {
-    return `GitHub denied access (${detail}). Add "permissions: ${permission}" to the job and use github.token as the token input. Pull requests from a fork or from Dependabot get a read-only token.`;
+  const detail = (error as ApiError).message ?? String(error);
+  if (isRateLimit(error as ApiError)) return `GitHub's rate limit was exceeded (${detail}). Retry later.`;
+  if (isDenied(error)) {
+    return `GitHub denied access (${detail}). Add "permissions: ${permission}" to the job and use github.token as the token input. Pull requests from a fork get a read-only token.`;
   }
   return `${detail}.`;
 }

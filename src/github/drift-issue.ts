@@ -13,7 +13,12 @@ export interface DriftIssueOptions {
   readonly legacyKey?: string;
   readonly runUrl: string | null;
   /** The rendered report. Null means that there is no drift, and must not be used for unknown state. */
-  readonly drift: { readonly title: string; readonly body: string } | null;
+  readonly drift: {
+    readonly title: string;
+    readonly body: string;
+    /** The hosts could not be compared with the inventory. Such a report never replaces one of known drift. */
+    readonly isInconclusive?: boolean;
+  } | null;
 }
 
 /**
@@ -21,6 +26,8 @@ export interface DriftIssueOptions {
  * GitHub creates the label on first use.
  */
 const LABEL = 'fleet-role-drift';
+
+const INCONCLUSIVE_TITLE = 'fleet-role could not check for drift';
 
 /**
  * Opens or updates the fleet's drift issue, and closes it when the drift is resolved. Updates edit the body, which
@@ -49,9 +56,11 @@ export async function syncDriftIssue(options: DriftIssueOptions): Promise<void> 
       }
       return;
     }
-    const text = { title: drift.title, body: `${marker}\n${drift.body.trim()}${runLink}` };
+    const title = drift.isInconclusive ? INCONCLUSIVE_TITLE : drift.title;
+    const text = { title, body: `${marker}\n${drift.body.trim()}${runLink}` };
     if (open.length === 0) await issues.create({ owner, repo, ...text, labels: [LABEL] });
-    for (const { number } of open) await issues.update({ owner, repo, issue_number: number, ...text });
+    const outdated = open.filter((issue) => !drift.isInconclusive || issue.title === title);
+    for (const { number } of outdated) await issues.update({ owner, repo, issue_number: number, ...text });
   } catch (error) {
     logger.notice(`Cannot update the drift issue. ${describeApiError(error, 'issues: write')}`);
   }

@@ -8,6 +8,12 @@ import { count } from '../report/text.js';
 /** The runner's limit for one step. */
 const RUNNER_ANNOTATIONS_PER_LEVEL = 10;
 
+/** GitHub allows 1 MB for all outputs of a job, counted in UTF-16. */
+const JOB_OUTPUT_CHARACTERS = 500_000;
+
+/** Leaves most of a job's allowance to the plan, and fits into an environment variable (128 KiB on Linux). */
+export const SUMMARY_OUTPUT_BYTES = 100_000;
+
 /** Every output is always set. Null is written as an empty string. */
 export interface Outputs {
   readonly result: Result;
@@ -33,6 +39,14 @@ export function writeOutputs(outputs: Outputs): void {
   core.setOutput('check-run-url', outputs.checkRunUrl ?? '');
   core.setOutput('failed-step', outputs.failedStep);
   core.setOutput('failure-reason', outputs.failureReason);
+}
+
+/** The plan is never shortened: a partial plan would mislead its consumer, and later steps can read any size. */
+export function checkOutputSize({ plan, summary }: Outputs, logger: Logger): void {
+  if (JSON.stringify(plan).length + summary.length <= JOB_OUTPUT_CHARACTERS) return;
+  logger.notice(
+    "The plan and summary outputs exceed GitHub's limit of 1 MB for job outputs. Use them in this job, or pass on single fields with fromJSON().",
+  );
 }
 
 /** A write error is logged as a notice and does not fail the run. */

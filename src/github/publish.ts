@@ -10,7 +10,7 @@ import type { Failure, RunReport } from '../report/run.js';
 import { type TerminalOptions, toTerminal } from '../report/terminal.js';
 import type { CheckRun, CheckRunOutput } from './check-run.js';
 import { isOnRunner } from './logger.js';
-import { annotateLines, writeJobSummary, writeOutputs } from './outputs.js';
+import { annotateLines, checkOutputSize, SUMMARY_OUTPUT_BYTES, writeJobSummary, writeOutputs } from './outputs.js';
 import { recordPlan } from './reviewed-plan.js';
 
 /** Where a report is published, in addition to the outputs and the job summary. */
@@ -107,9 +107,13 @@ async function write(
   logger: Logger,
   outputs: Omit<Parameters<typeof writeOutputs>[0], 'summary'>,
 ): Promise<void> {
-  const summary = `## fleet-role ${heading}\n\n${toMarkdown(blocks, LIMITS.jobSummary - 100, docs)}\n`;
-  writeOutputs({ ...outputs, summary });
-  await writeJobSummary(summary, logger);
+  const render = (bytes: number): string => `## fleet-role ${heading}\n\n${toMarkdown(blocks, bytes - 100, docs)}\n`;
+  const full = render(LIMITS.jobSummary);
+  const isTooLarge = isOnRunner() && Buffer.byteLength(full) > SUMMARY_OUTPUT_BYTES;
+  const values = { ...outputs, summary: isTooLarge ? render(SUMMARY_OUTPUT_BYTES) : full };
+  writeOutputs(values);
+  if (isOnRunner()) checkOutputSize(values, logger);
+  await writeJobSummary(full, logger);
 }
 
 const EMPTY_OUTPUTS = { changed: false, plan: null, checkRunUrl: null, failedStep: '', failureReason: '' } as const;

@@ -23,11 +23,12 @@ export function connectWorkflow(
   settings: Settings,
   event: RunContext,
   logger: Logger,
+  signal: AbortSignal,
   onCheckRun?: (open: OpenCheckRun | null) => void,
 ): Workflow | null {
   const { token, checkName, repository } = settings;
   if (token === null || event.checkCommit === null) return null;
-  const github = connectGitHub(token);
+  const github = connectGitHub(token, { logger, signal });
   // A repository with several inventories has one job for each, and their check runs need distinct names.
   const name = checkName ?? ['fleet-role', event.mode, settings.inventory ?? ''].join(' ').trim();
   const target = { name, headSha: event.checkCommit, detailsUrl: runUrl(process.env) };
@@ -39,12 +40,12 @@ export function connectWorkflow(
       return findReview(github, { ...context.repo, commit, branch, inventory, appId: checkRun?.appId ?? null });
     },
     async updateDriftIssue(report, { result, changed }) {
-      // Leave the issue unchanged if the run could not determine whether the fleet has drifted.
-      if (report.failures.length > 0 || (result === 'refused' && !changed)) return;
+      if (result === 'failed') return;
+      const isInconclusive = result === 'refused' && !changed;
       const inventory = report.plan.inventory ?? '';
       const fleet = `${repository ?? ''} ${inventory}${checkName === null ? '' : ` ${checkName}`}`;
       const legacyKey = `${checkName ?? 'fleet-role drift'} ${repository ?? process.env.GITHUB_REPOSITORY} ${inventory}`;
-      const drift = result === 'unchanged' ? null : renderIssue(report, docsUrl());
+      const drift = result === 'unchanged' ? null : { ...renderIssue(report, docsUrl()), isInconclusive };
       await syncDriftIssue({ github, logger, ...context.repo, fleet, legacyKey, runUrl: runUrl(process.env), drift });
     },
   };

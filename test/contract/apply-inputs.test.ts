@@ -51,7 +51,10 @@ function mergeAs(sha: string, number = 7, ref = 'main'): void {
 
 function lookUp(query: Partial<ReviewQuery>) {
   const defaults = { owner: 'octo', repo: 'fleet', commit: merge, branch: 'main', inventory: 'hosts', appId: null };
-  return findReview(connectGitHub('full-token', site.github.url), { ...defaults, ...query });
+  return findReview(connectGitHub('full-token', { baseUrl: site.github.url, throttle: false }), {
+    ...defaults,
+    ...query,
+  });
 }
 
 beforeAll(async () => {

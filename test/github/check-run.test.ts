@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import {
   CheckRun,
   type CheckRunOutput,
-  cancelAbandonedCheckRun,
+  closeAbandonedCheckRun,
   type FinalReport,
   type OpenCheckRun,
 } from '../../src/github/check-run.js';
@@ -35,7 +35,7 @@ afterEach(() => {
 
 function checkRun(token = 'full-token'): CheckRun {
   const place = { owner: 'acme', repo: 'fleet', name: 'fleet-role apply', headSha: SHA, detailsUrl: PAGE };
-  return new CheckRun(connectGitHub(token, server.url), place, logger, (state) => {
+  return new CheckRun(connectGitHub(token, { baseUrl: server.url, throttle: false }), place, logger, (state) => {
     open = state;
   });
 }
@@ -126,9 +126,30 @@ describe('an open check run', () => {
     expect(server.checkRuns).toMatchObject([{ status: 'completed', title: OUTPUT.title }]);
   });
 
+  test('sends progress only when it changes', async () => {
+    const run = checkRun();
+    await run.open(OUTPUT);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+    for (const title of ['draining', 'draining', 'draining', 'stopping']) {
+      const render = vi.fn(() => ({ ...OUTPUT, title }));
+      run.progress(render);
+      await vi.advanceTimersByTimeAsync(5_000);
+      await vi.waitFor(() => expect(render).toHaveBeenCalled(), 20_000);
+    }
+    await run.close(finalOf());
+    expect(server.checkRuns[0]?.history.slice(1, -1).map(({ output }) => output.title)).toEqual([
+      'draining',
+      'stopping',
+    ]);
+  });
+
   test('is cancelled by the post step', async () => {
     await checkRun().open(OUTPUT);
-    await cancelAbandonedCheckRun(connectGitHub('full-token', server.url), open as OpenCheckRun, logger);
+    await closeAbandonedCheckRun(
+      connectGitHub('full-token', { baseUrl: server.url, throttle: false }),
+      open as OpenCheckRun,
+      logger,
+    );
     expect(server.checkRuns).toMatchObject([{ status: 'completed', conclusion: 'cancelled' }]);
     expect(logger.lines).toEqual([]);
   });
@@ -141,6 +162,23 @@ describe('API errors', () => {
     expect(methods()).toEqual(['POST', 'POST']);
     expect(server.checkRuns).toMatchObject([{ status: 'completed' }]);
     expect(logger.lines).toEqual([]);
+  });
+
+  test('a check run that a rate limit kept from opening is created with the final report', async () => {
+    server.fail('POST', 429, 'Too Many Requests', 3, { 'retry-after': '0' });
+    const run = checkRun();
+    await run.open(OUTPUT);
+    expect(server.checkRuns).toEqual([]);
+    await run.close(finalOf());
+    expect(server.checkRuns).toMatchObject([{ conclusion: 'success' }]);
+  });
+
+  test('no request is sent while a rate limit lasts', async () => {
+    server.fail('POST', 429, 'Too Many Requests', 1, { 'retry-after': '3600' });
+    const run = checkRun();
+    await run.open(OUTPUT);
+    await run.close(finalOf());
+    expect(methods()).toEqual(['POST']);
   });
 
   test('a missing permission is reported once, with the fix', async () => {
@@ -162,7 +200,11 @@ describe('API errors', () => {
     server.fail('PATCH', 403, 'Invalid app_id', 2);
     await run.close(finalOf());
     expect(open).not.toBeNull();
-    await cancelAbandonedCheckRun(connectGitHub('full-token', server.url), open as OpenCheckRun, logger);
+    await closeAbandonedCheckRun(
+      connectGitHub('full-token', { baseUrl: server.url, throttle: false }),
+      open as OpenCheckRun,
+      logger,
+    );
     expect(logger.lines).toEqual([
       expect.stringMatching(/Cannot update the check run.*Invalid app_id/),
       expect.stringMatching(/Cannot close check run.*Invalid app_id/),

@@ -21,7 +21,7 @@ afterEach(() => expect(server.violations).toEqual([]));
 const drift = { title: 'Drifted: 2 differences', body: '**Drifted**\n\nnode3 runs an agent.' };
 
 function sync(more: Partial<DriftIssueOptions> = {}, token = 'full-token'): Promise<void> {
-  const github = connectGitHub(token, server.url);
+  const github = connectGitHub(token, { baseUrl: server.url, throttle: false });
   const fleet = 'acme/fleet inventory.yml';
   return syncDriftIssue({ github, logger, owner: 'acme', repo: 'fleet', fleet, runUrl: RUN, drift, ...more });
 }
@@ -44,6 +44,18 @@ describe('the drift issue', () => {
     await sync();
     expect(issues().map(({ state }) => state)).toEqual(['closed', 'open']);
     expect(logger.lines).toEqual([]);
+  });
+
+  test('reports an inconclusive check, but never in place of known drift', async () => {
+    const inconclusive = (body: string) => sync({ drift: { title: 'Refused', body, isInconclusive: true } });
+    await inconclusive('node1 is unreachable.');
+    await inconclusive('node2 is unreachable.');
+    expect(issues()).toMatchObject([
+      { title: expect.stringContaining('could not'), body: expect.stringMatching(/node2/) },
+    ]);
+    await sync();
+    await inconclusive('node1 is unreachable.');
+    expect(issues()).toMatchObject([{ state: 'open', title: drift.title, body: expect.stringContaining(drift.body) }]);
   });
 
   test('is matched by both fleet and label', async () => {

@@ -25,7 +25,8 @@ beforeEach(() => {
 /** A null token disables the check run. */
 function destinations(token: string | null = 'full-token'): Destinations {
   const place = { owner: 'acme', repo: 'fleet', name: 'fleet-role apply', headSha: '3'.repeat(40), detailsUrl: null };
-  const checkRun = token === null ? null : new CheckRun(connectGitHub(token, server.url), place, logger);
+  const checkRun =
+    token === null ? null : new CheckRun(connectGitHub(token, { baseUrl: server.url, throttle: false }), place, logger);
   return { checkRun, logger, terminal: { columns: 100, colours: false }, docs: null };
 }
 

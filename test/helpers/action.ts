@@ -20,6 +20,10 @@ export interface RunActionOptions {
   readonly apiUrl?: string;
   /** Kills the main step once its log satisfies this predicate. The post step still runs. */
   readonly killWhen?: (log: string) => boolean;
+  /** The signal that `killWhen` sends, once. Default: SIGKILL. */
+  readonly signal?: NodeJS.Signals;
+  /** Whether to run the post step. Default: only with `killWhen`. */
+  readonly post?: boolean;
 }
 
 export interface WorkflowAnnotation {
@@ -60,8 +64,8 @@ export async function runAction(options: RunActionOptions): Promise<ActionResult
       ...(await inputsOf(options)),
       ...(options.event === undefined ? {} : await eventOf(options, options.event, file('event.json'))),
     };
-    const main = await runBundle(environment, base, options.killWhen);
-    if (options.killWhen !== undefined) {
+    const main = await runBundle(environment, base, options.killWhen, options.signal);
+    if (options.post ?? options.killWhen !== undefined) {
       const state = parseCommandFile(await readFile(file('GITHUB_STATE'), 'utf8'));
       const saved = Object.fromEntries(Object.entries(state).map(([name, value]) => [`STATE_${name}`, value]));
       const post = await runBundle({ ...environment, ...saved }, base);
@@ -108,6 +112,7 @@ async function runBundle(
   env: Record<string, string>,
   cwd: string,
   killWhen?: (log: string) => boolean,
+  signal: NodeJS.Signals = 'SIGKILL',
 ): Promise<Pick<ActionResult, 'exitCode' | 'log'>> {
   const child = spawn(process.execPath, [join(ROOT, 'dist/index.js')], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
   let log = '';
@@ -115,7 +120,7 @@ async function runBundle(
     stream.setEncoding('utf8').on('data', (text: string) => (log += text));
   const closed = new Promise<number | null>((resolve, reject) => child.on('error', reject).on('close', resolve));
   while (killWhen !== undefined && child.exitCode === null && child.signalCode === null) {
-    if (killWhen(log)) child.kill('SIGKILL');
+    if (!child.killed && killWhen(log)) child.kill(signal);
     await pause(20);
   }
   return { exitCode: await closed, log };

@@ -109,7 +109,8 @@ export interface GitRequest {
   status: number;
 }
 
-export type GitBehaviour = { readonly status: number } | 'reset' | 'hang';
+/** `serve` responds normally, so that the next behaviour applies to a later request. */
+export type GitBehaviour = { readonly status: number } | 'reset' | 'hang' | 'serve';
 
 /**
  * Serves repositories at `/OWNER/NAME[.git]` with `git http-backend`: protocol v2, fetch by SHA, no push. Responds with
@@ -179,8 +180,8 @@ export class GitServer {
       response.writeHead(status, { 'content-type': 'text/plain', ...more }).end(text);
     };
     const at = this.#scripts.findIndex((s) => s.path.test(record.url));
-    if (at >= 0) {
-      const { behaviour } = this.#scripts.splice(at, 1)[0] as { behaviour: GitBehaviour };
+    const behaviour = at < 0 ? undefined : this.#scripts.splice(at, 1)[0]?.behaviour;
+    if (behaviour !== undefined && behaviour !== 'serve') {
       if (behaviour === 'hang') return;
       if (behaviour === 'reset') {
         request.socket.resetAndDestroy();

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 // A stand-in for the GitHub REST endpoints that fleet-role uses. It enforces GitHub's limits, and leaves the shape of
 // requests to Octokit's types.
 
-/** The permissions of a normal job token, and of the token for a fork or Dependabot pull request. */
+/** The permissions of a normal job token, and of the token for a pull request from a fork. */
 const TOKENS: ReadonlyMap<string, { readonly writes: boolean }> = new Map([
   ['full-token', { writes: true }],
   ['read-token', { writes: false }],
@@ -78,6 +78,7 @@ export interface Issue {
 interface Answer {
   readonly status: number;
   readonly body: unknown;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 export class GitHubServer {
@@ -102,7 +103,9 @@ export class GitHubServer {
     const answer =
       fault?.answer ??
       (token === undefined ? BAD : this.#answer(method, path, method === 'GET' ? query : body, token.writes));
-    response.writeHead(answer.status, { 'content-type': 'application/json' }).end(JSON.stringify(answer.body));
+    response
+      .writeHead(answer.status, { 'content-type': 'application/json', ...answer.headers })
+      .end(JSON.stringify(answer.body));
   });
 
   static async start(): Promise<GitHubServer> {
@@ -117,8 +120,8 @@ export class GitHubServer {
   }
 
   /** The next `times` requests with this method get this response and have no effect. */
-  fail(method: string, status: number, message: string, times = 1): void {
-    this.#faults.push({ method, answer: { status, body: { message } }, left: times });
+  fail(method: string, status: number, message: string, times = 1, headers: Answer['headers'] = {}): void {
+    this.#faults.push({ method, answer: { status, body: { message }, headers }, left: times });
   }
 
   /** Clears the recorded requests and the created objects. */

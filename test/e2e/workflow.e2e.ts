@@ -2,7 +2,14 @@ import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { command } from '../helpers/command.js';
-import { type ActionEvent, plainEvent, pullRequestEvent, pushEvent, scheduleEvent } from '../helpers/events.js';
+import {
+  type ActionEvent,
+  mergeGroupEvent,
+  plainEvent,
+  pullRequestEvent,
+  pushEvent,
+  scheduleEvent,
+} from '../helpers/events.js';
 import { runLoopbackOnly } from '../helpers/loopback-only.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
 import { Sshd } from '../helpers/sshd.js';
@@ -138,6 +145,14 @@ test('a pull request from a fork is planned with a read-only token', async () =>
   expect(code, log).toBe(0);
   expect(log).toContain('result=planned');
   expect(fleet.github.checkRuns).toEqual([]);
+  expect(await sshd.connections()).toEqual([]);
+});
+
+test('a merge queue entry is planned, and no host is contacted', async () => {
+  const { code, log } = await act(mergeGroupEvent(commits.move, commits.base));
+  expect(code, log).toBe(0);
+  const title = expect.stringMatching(/node4.*server.*node2.*agent/);
+  expect(fleet.github.checkRuns).toMatchObject([{ name: 'fleet-role plan', headSha: commits.move, title }]);
   expect(await sshd.connections()).toEqual([]);
 });
 

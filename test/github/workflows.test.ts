@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { tryCommand } from '../helpers/command.js';
+import { readmeWorkflows } from '../helpers/readme-workflows.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { actionProblems, workflowProblems } from '../helpers/workflow-schema.js';
 
@@ -51,6 +52,13 @@ describe('action.yml', () => {
     expect(actionProblems(read('action.yml').replace('using: node24', 'using: node23'))).not.toEqual([]);
     expect(actionProblems(read('action.yml').replace('main: ', 'mian: '))).not.toEqual([]);
   });
+});
+
+test("the README's workflow plans without secrets, and needs no environment", () => {
+  const { jobs, ...shared } = parse(readmeWorkflows()[0]) as Workflow;
+  expect(Object.keys(jobs)).toEqual(['plan', 'apply', 'drift']);
+  expect(JSON.stringify([shared, jobs.plan])).not.toContain('secrets');
+  for (const job of Object.values(jobs)) expect(job).not.toHaveProperty('environment');
 });
 
 describe('the workflows of this repository', () => {

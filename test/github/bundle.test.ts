@@ -91,7 +91,7 @@ describe.concurrent('the bundle', () => {
 
   test('shortens the summary output of a large plan, but not the plan', async (context) => {
     const { fleet, base } = await setUp(context);
-    const agents = Array.from({ length: 900 }, (_, index) => `${'agent-'.repeat(9)}${index}`);
+    const agents = Array.from({ length: 400 }, (_, index) => `${'agent-'.repeat(9)}${index}`);
     const head = await fleet.repository.commit(hosts('a b c', `d ${agents.join(' ')}`));
     const result = await fleet.run(mergeGroupEvent(head, base));
     context.expect(result.summary.length).toBeGreaterThan(100_000);

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Installs what the tests need and a new Debian machine lacks: packages, Docker Compose v2, a running Docker Engine,
-# and Kubernetes, act and actionlint from conda-forge (with micromamba).
+# and Kubernetes, act, actionlint and sops from conda-forge (with micromamba).
 # Safe to run again: it does only what is missing. Needs root, or sudo without a password.
 set -euo pipefail
 
 PACKAGES=(docker.io iptables openssh-server openssh-client busybox-static ansible-core shellcheck dash etcd-server
-  git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins)
-CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-client=1.34.3 act=0.2.87 actionlint=1.7.12)
+  git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins time age)
+CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-client=1.34.3 act=0.2.87 actionlint=1.7.12
+  go-sops=3.13.1)
 # test/ground/programs.ts reads the Kubernetes binaries from here.
 TOOLS=/opt/fleet-role-tools
 # Debian 12 has only Compose 1, which is another program. The plugin binary of the next release runs here as it is.
@@ -45,7 +46,7 @@ install_conda_packages() {
     as_root "$micromamba" create -q -y -p "$TOOLS" --override-channels -c conda-forge --no-deps "${CONDA_PACKAGES[@]}" >&2
     printf '%s\n' "${CONDA_PACKAGES[*]}" | as_root tee "$TOOLS/versions" >/dev/null
   fi
-  for name in act actionlint; do as_root ln -sf "$TOOLS/bin/$name" "/usr/local/bin/$name"; done
+  for name in act actionlint sops; do as_root ln -sf "$TOOLS/bin/$name" "/usr/local/bin/$name"; done
 }
 
 compose_is_v2() { docker compose version --short 2>/dev/null | grep -Eq '^v?([2-9]|[1-9][0-9])\.'; }

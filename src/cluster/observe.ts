@@ -44,6 +44,7 @@ const annotation = (name: string): string => `.metadata.annotations.${name.repla
 const condition = (type: string): string => `.status.conditions[?(@.type=="${type}")].status`;
 
 const SERVER_FIELDS = [...SERVER_LABELS.map(label), ...SERVER_ANNOTATIONS.map(annotation)];
+const ADDRESSES = '.status.addresses[*].address';
 const NODE_FIELDS = [
   '.metadata.name',
   '.spec.unschedulable',
@@ -52,6 +53,7 @@ const NODE_FIELDS = [
   condition('EtcdIsVoter'),
   annotation(CORDON),
   TAINTS,
+  ADDRESSES,
   ...SERVER_FIELDS,
 ];
 const PASSWORD_FIELDS = ['.metadata.name', '.data.hash'];
@@ -140,6 +142,7 @@ function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly
     removalRequested: text(annotation(REMOVE))?.toLowerCase() === 'true',
     previouslyRemoved: text(annotation(REMOVED)) !== null,
     hasServerMetadata: SERVER_FIELDS.some((field) => text(field) !== null),
+    addresses: text(ADDRESSES)?.split(' '),
     version: text('.status.nodeInfo.kubeletVersion'),
   };
   return [row.get('.metadata.name') ?? '', node];

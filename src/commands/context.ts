@@ -5,6 +5,7 @@ import type { ClusterPlan, Plan } from '../plan/plan.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
 import type { Intent } from '../plan/state.js';
 import { type Fleets, readFleets } from '../reconcile/read-fleets.js';
+import { createSops } from '../reconcile/sops.js';
 import type { RunReport } from '../report/run.js';
 import { withLocation } from '../report/text.js';
 import type { Settings } from '../settings/settings.js';
@@ -27,7 +28,8 @@ export async function createContext(
   io: Io,
   repository: Repository,
 ): Promise<CommandContext> {
-  const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, event.trustsInventory);
+  const sops = createSops({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
+  const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops);
   const inputs = planInputs(fleets.head, fleets.base, { preview: !event.contactsHosts });
   const skipGuards = settings.installGuards === 'never';
   const intent: Intent = {
@@ -48,7 +50,10 @@ export async function createContext(
 }
 
 /** Builds the report of a run in progress. Commands add their results to it. */
-export function createReport({ event, fleets, settings }: CommandContext, clusters: readonly ClusterPlan[]): RunReport {
+export function createReport(
+  { event, fleets, settings, io }: CommandContext,
+  clusters: readonly ClusterPlan[],
+): RunReport {
   const { commit: head, inventory, clusters: declared } = fleets.head;
   const nodes = new Set(declared.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
   const bases = new Set(clusters.map(({ base }) => base));
@@ -63,6 +68,7 @@ export function createReport({ event, fleets, settings }: CommandContext, cluste
     cancelled: false,
     isWorkTree: event.head === null,
     outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !nodes.has(name)),
+    isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
     sameInventory: fleets.sameInventory,
     movedBase: fleets.movedBase,
     explanation: null,

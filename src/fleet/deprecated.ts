@@ -69,7 +69,7 @@ export function isPinActive({ pinned, sources }: Candidate, controller: boolean)
 
 /** Whether the inventory was written for the release that found files and groups by fixed names. */
 export function usesDeprecatedController(inventory: Inventory): boolean {
-  return [...inventory.groups.hosts.keys()].some((host) => inventory.valuesOf(host, CONTROLLER).length > 0);
+  return inventory.defines(CONTROLLER);
 }
 
 /** Where that release looked for the inventory, in order. */

@@ -4,6 +4,7 @@ export interface JoinTarget {
   readonly port: number;
 }
 
+const IPV4 = /^(?:0*(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/;
 const JOIN_URL = /^https:\/\/(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-9_])?\.?)(?::(\d{1,5}))?\/?$/;
 
 /**
@@ -28,8 +29,7 @@ export function isJoinable(address: string): boolean {
 /** Whether the text looks like an IP address but is malformed, such as 192.168.1.1222 or 10.0.0.2:22. */
 export function isMalformedIp(address: string): boolean {
   if (address.includes(':')) return !URL.canParse(`https://[${address.replace(/%.*/, '')}]`);
-  const parts = address.split('.');
-  return /^[\d.]+$/.test(address) && (parts.length !== 4 || parts.some((part) => part === '' || Number(part) > 255));
+  return /^[\d.]+$/.test(address) && !IPV4.test(address);
 }
 
 export function isLoopback(address: string): boolean {

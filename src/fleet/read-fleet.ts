@@ -2,17 +2,21 @@ import { CommitReader } from '../inventory/commit-reader.js';
 import { Inventory } from '../inventory/inventory.js';
 import {
   configPaths,
+  describeSkipped,
   type Entries,
   filesToRead,
   folderOf,
+  hasUpperCaseExtension,
   type InventorySource,
   inventoryAt,
   isExample,
   linkedVariables,
   mayBeInventory,
   normalizePath,
+  type SearchRounds,
   searchRounds,
 } from '../inventory/paths.js';
+import type { SopsDecrypter } from '../inventory/sops.js';
 import type { Problem, Warning } from '../problem.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
 import type { GroupInputs } from './discovery/find-clusters.js';
@@ -35,13 +39,14 @@ export interface FindInputs extends GroupInputs {
   /** Null or absent: detected above the inventory. */
   readonly playbookDir?: string | null;
   readonly vaultPassword: string | null;
+  readonly sops?: SopsDecrypter | undefined;
 }
 
 export interface ReadFleet {
   readonly fleet: Fleet;
   /** Null if no inventory was found. */
   readonly inventory: Inventory | null;
-  /** The files that were read. */
+  /** The files that the result depends on. If no inventory was selected, all files that could be one. */
   readonly paths: readonly string[];
 }
 
@@ -55,24 +60,27 @@ interface Candidate {
 }
 
 /** Why no inventory could be selected. */
-type NotFound = Pick<Problem, 'code' | 'message' | 'file'>;
+type NotFound = Pick<Problem, 'code' | 'message' | 'file'> & { readonly paths?: readonly string[] };
 
 /**
  * Finds and reads one commit's inventory. `previousPath` is its location in another commit, and is tried before
- * searching by file name. Failures are returned as problems of a placeholder cluster.
+ * searching by file name. Files for which `isEdited` is true are also checked for a second inventory. Failures are
+ * returned as problems of a placeholder cluster.
  */
 export async function readFleet(
   files: CommitFiles,
   inputs: FindInputs,
   previousPath: string | null,
+  isEdited: (path: string) => boolean = () => false,
 ): Promise<ReadFleet> {
   const { commit } = files;
   const found =
     checkPlaybookDir(files, inputs) ??
-    (inputs.inventory === null ? await find(files, inputs, previousPath) : await readNamed(files, inputs));
+    (inputs.inventory === null ? await find(files, inputs, previousPath, isEdited) : await readNamed(files, inputs));
   if ('code' in found) {
-    const problems = [{ ...found, line: null, hosts: [] }];
-    return { fleet: unreadableFleet(commit, found.file, inputs.clusterGroups, problems), inventory: null, paths: [] };
+    const { paths = [], ...problem } = found;
+    const problems = [{ ...problem, line: null, hosts: [] }];
+    return { fleet: unreadableFleet(commit, found.file, inputs.clusterGroups, problems), inventory: null, paths };
   }
   const { place, inventory, clusters, paths } = found;
   const fleet =
@@ -95,60 +103,118 @@ function checkPlaybookDir({ entries }: CommitFiles, { playbookDir }: FindInputs)
 async function readNamed(files: CommitFiles, inputs: FindInputs): Promise<Candidate | NotFound> {
   const place = inventoryAt(files.entries, inputs.inventory ?? '');
   if (place === null) {
-    const message = `The inventory ${inputs.inventory} is not in this commit. Correct the inventory input, or add the file.`;
+    const message = `The inventory ${inputs.inventory} is not in this commit. Correct the inventory input, or add the file (with git add --force if .gitignore excludes it).`;
     return { code: 'no-inventory', message, file: null };
   }
-  const { found, broken, unclear } = await scan(files, inputs, [place]);
-  return found[0] ?? broken ?? noClusterProblem(place.path, unclear);
+  const { found, broken, unclear, paths } = await scan(files, inputs, [place]);
+  return found[0] ?? broken ?? { ...noClusterProblem(place.path, unclear), paths };
 }
 
-/** Searches locations in priority order and stops at the first round that finds a cluster. */
+/** Searches for the inventory, and reports the other inventories and the files that the search skipped. */
 async function find(
   files: CommitFiles,
   inputs: FindInputs,
   previousPath: string | null,
+  isEdited: (path: string) => boolean,
 ): Promise<Candidate | NotFound> {
   const { entries } = files;
-  const { configured, missing, byName, others } = searchRounds(entries, await files.read(configPaths(entries)));
+  const configs = configPaths(entries);
+  const rounds = searchRounds(entries, await files.read(configs));
+  const scanned = new Map<readonly InventorySource[], ScanResult>();
+  const selected = await select(files, inputs, rounds, previousPath, scanned);
+  const skipped = [...rounds.skipped.byName, ...(scanned.has(rounds.others) ? rounds.skipped.others : [])];
+  if ('code' in selected) {
+    const message =
+      skipped.length === 0 ? selected.message : `${selected.message} ${describeSkipped(entries, skipped)}`;
+    const read = [...scanned.values()].flatMap(({ paths }) => paths);
+    return { ...selected, message, paths: [...configs, ...read, ...rounds.skipped.byName] };
+  }
+  const { place } = selected;
+  const isConfigured = rounds.configured.includes(place);
+  const unread = (round: readonly InventorySource[]): readonly InventorySource[] =>
+    round.filter(
+      ({ path, files }) =>
+        !isExample(path) && !files.some((file) => place.files.includes(file)) && files.some(isEdited),
+    );
+  const seconds = [
+    ...(await scan(files, inputs, unread(rounds.byName))).found,
+    ...(await scan(files, inputs, unread(rounds.others), true)).found,
+  ];
+  const warnings = bestCandidates(seconds)
+    .filter(({ clusters }) => clusters.some(({ readable }) => readable))
+    .map(({ place: { path } }): Warning => {
+      const message = `${path} also contains a k3s cluster, but this run covers only ${place.path}. Set the inventory input, with one run for each inventory.`;
+      return { code: 'second-inventory', message, file: path, line: null, hosts: [] };
+    });
+  if (skipped.length > 0 && !isConfigured) {
+    warnings.push({
+      code: 'search-incomplete',
+      message: describeSkipped(entries, skipped),
+      file: null,
+      line: null,
+      hosts: [],
+    });
+  }
+  const clusters = selected.clusters.map((each) => ({ ...each, warnings: [...warnings, ...each.warnings] }));
+  return { ...selected, clusters, paths: [...configs, ...selected.paths] };
+}
+
+/** Scans the rounds in priority order until one has a real inventory. Each result is added to `scanned`. */
+async function select(
+  files: CommitFiles,
+  inputs: FindInputs,
+  { configured, missing, byName, others }: SearchRounds,
+  previousPath: string | null,
+  scanned: Map<readonly InventorySource[], ScanResult>,
+): Promise<Candidate | NotFound> {
+  const { entries } = files;
   const before = previousPath === null ? null : inventoryAt(entries, previousPath);
   const scans: ScanResult[] = [];
+  let examples: readonly Candidate[] = [];
   for (const round of [configured, before === null ? [] : [before], byName, others]) {
     const result = await scan(files, inputs, round, round === others);
+    scanned.set(round, result);
+    if (round !== others) scans.push(result);
     const legacy = result.found.some(({ inventory }) => usesDeprecatedController(inventory));
     const fixed = legacy ? FIXED_INVENTORY_PATHS.find((path) => inventoryAt(entries, path) !== null) : undefined;
     if (fixed !== undefined) return readNamed(files, { ...inputs, inventory: fixed });
-    const [one, ...more] = bestCandidates(result.found);
-    // Do not fall back to an example when a real inventory exists but has no recognized cluster.
-    const own = [...scans, result].flatMap(({ unclear }) => unclear ?? []).find(({ place }) => !isExample(place.path));
-    if (one !== undefined && isExample(one.place.path) && own !== undefined)
-      return noClusterProblem(own.place.path, own);
-    const [missingPath] = missing;
-    if (one !== undefined && isExample(one.place.path) && missingPath !== undefined) {
-      const message = `ansible.cfg refers to the inventory ${missingPath}, which is not in this commit. Add the file (with git add --force if it is ignored), or set the inventory input.`;
-      return { code: 'no-inventory', message, file: null };
+    const best = bestCandidates(result.found);
+    const [one] = best;
+    if (one === undefined) {
+      // Report errors in a configured or previously used inventory instead of selecting another file.
+      if (result.broken !== null && round !== byName && round !== others) return result.broken;
+      continue;
     }
-    if (one !== undefined) return more.length > 0 ? ambiguousInventories([one, ...more]) : warnIfExample(one);
-    // Report errors in a configured or previously used inventory instead of selecting another file.
-    if (result.broken !== null && round !== byName && round !== others) return result.broken;
-    if (round !== others) scans.push(result);
+    // A configured inventory that enables fleet-role is in use, whatever its name.
+    const isInUse = round === configured && one.clusters.some(({ controller }) => controller === true);
+    if (isInUse || !isExample(one.place.path)) return best.length > 1 ? ambiguousInventories(best) : one;
+    if (examples.length === 0) examples = best;
   }
   // A file with only structure errors is probably not an inventory. It could be a playbook, for example.
   const isInventory = (candidate: Candidate): boolean =>
     candidate.inventory.problems.some(({ code }) => code !== 'bad-structure') ||
     candidate.inventory.groups.named.some(({ name }) => isK3sName(name) || roleName(name) !== null);
+  const [example] = examples;
+  // Do not fall back to an example when a real inventory is invalid or has no recognized cluster.
+  const counts = (candidate: Candidate): boolean =>
+    example === undefined || (!isExample(candidate.place.path) && !configured.includes(example.place));
   for (const { broken, unclear } of scans) {
-    if (broken !== null && isInventory(broken)) return broken;
-    if (unclear !== null) return noClusterProblem(unclear.place.path, unclear);
+    if (broken !== null && counts(broken) && isInventory(broken)) return broken;
+    if (unclear !== null && counts(unclear)) return noClusterProblem(unclear.place.path, unclear);
   }
+  if (missing[0] !== undefined) {
+    const message = `ansible.cfg refers to the inventory ${missing[0]}, which is not in this commit. Add the file (with git add --force if it is ignored), or set the inventory input.`;
+    return { code: 'no-inventory', message, file: null };
+  }
+  if (example !== undefined) return examples.length > 1 ? ambiguousInventories(examples) : withExampleWarning(example);
   const message =
-    'No inventory with a k3s cluster was found in this commit. Expected server and agent groups (such as master and node), hosts with k3s_control_node, or the group github_runner_cluster. Set the inventory, server-groups and agent-groups inputs.';
+    'No inventory with a k3s cluster was found in this commit. Expected server and agent groups (such as master and node), hosts with k3s_control_node, or the group github_runner_cluster. Set the inventory, server-groups and agent-groups inputs. Files that .gitignore excludes are not searched.';
   return { code: 'no-inventory', message, file: null };
 }
 
 /** Several provisioning tools ship an example inventory and list the real one in .gitignore. */
-function warnIfExample(found: Candidate): Candidate {
+function withExampleWarning(found: Candidate): Candidate {
   const file = found.place.path;
-  if (!isExample(file)) return found;
   const message = `${file} looks like an example, but it is the only inventory in this commit. If git ignores your inventory, add it with git add --force.`;
   const warning: Warning = { code: 'example-inventory', message, file, line: null, hosts: [] };
   return { ...found, clusters: found.clusters.map((each) => ({ ...each, warnings: [warning, ...each.warnings] })) };
@@ -159,6 +225,8 @@ interface ScanResult {
   readonly found: readonly Candidate[];
   readonly broken: Candidate | null;
   readonly unclear: Candidate | null;
+  /** The files of everything that looks like an inventory. */
+  readonly paths: readonly string[];
 }
 
 /** Reads inventories and their variables files. With `areGuesses`, skips files that do not look like inventories. */
@@ -171,7 +239,8 @@ async function scan(
   const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
   const paths = filesToRead(files.entries, places, playbookDir);
   const contents = await files.read(paths);
-  const reader = new CommitReader(contents, inputs.vaultPassword, paths);
+  const reader = new CommitReader(contents, inputs.vaultPassword, paths, inputs.sops);
+  const plausible: InventorySource[] = [];
   const found: Candidate[] = [];
   let broken: Candidate | null = null;
   let unclear: Candidate | null = null;
@@ -186,12 +255,18 @@ async function scan(
         place.files.includes(place.path) ? folderOf(place.path) : place.path,
       );
     }
+    if (!areGuesses || inventory.groups.hosts.size > 0) plausible.push(place);
     const declared = declareClusters(inventory, inputs);
     const links = linkedVariables(files.entries, place.files, playbookDir).map((file): Warning => {
       const message = `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`;
       return { code: 'not-followed', message, file, line: null, hosts: [] };
     });
-    const clusters = declared.clusters.map((each) => ({ ...each, warnings: [...each.warnings, ...links] }));
+    const own = declared.clusters.length === 0 ? [] : filesToRead(files.entries, [place], playbookDir);
+    const ignored = own.filter(hasUpperCaseExtension).map((file): Warning => {
+      const message = `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`;
+      return { code: 'unread-variables', message, file, line: null, hosts: [] };
+    });
+    const clusters = declared.clusters.map((each) => ({ ...each, warnings: [...each.warnings, ...links, ...ignored] }));
     const candidate: Candidate = { place, inventory, paths, ...declared, clusters };
     if (candidate.clusters.length > 0) found.push(candidate);
     else if (inventory.problems.length > 0) broken ??= candidate;
@@ -202,7 +277,7 @@ async function scan(
       unclear = candidate;
     }
   }
-  return { found, broken, unclear };
+  return { found, broken, unclear, paths: filesToRead(files.entries, plausible, playbookDir) };
 }
 
 function hasK3sGroup({ inventory }: Candidate): boolean {
@@ -259,5 +334,8 @@ function noClusterProblem(path: string, candidate: Candidate | null): NotFound {
     return { code: 'no-cluster', message, file: path };
   }
   const message = `No server group with hosts was found in ${path}. Groups and host counts: ${shown.join(', ')}. Set the server-groups and agent-groups inputs, or set k3s_control_node: true on each server.`;
-  return { code: 'no-cluster', message, file: path };
+  const locked = [...(candidate?.inventory.locked ?? [])].join(', ');
+  const hint =
+    locked === '' ? '' : ` The roles may be in ${locked}, which cannot be read without the vault-password input.`;
+  return { code: 'no-cluster', message: message + hint, file: path };
 }

@@ -2,6 +2,8 @@ import { Vault } from 'ansible-vault';
 import { isMap } from 'yaml';
 import type { Problem } from '../problem.js';
 import { addVariables } from './inventory-files.js';
+import { hasCiphertext, isSopsFile, lockValues, type SopsDecrypter } from './sops.js';
+import { withLineFeeds } from './text.js';
 import { Budget, ReadingError, type Value, type Variables } from './value.js';
 import { Yaml } from './yaml.js';
 
@@ -12,18 +14,30 @@ export interface Layer {
   readonly problem: Problem | null;
 }
 
+/** An encrypted variables file that could not be read. */
+export interface LockedFile {
+  readonly file: string;
+  /** The cause and the fix. It completes a sentence about the file. */
+  readonly why: string;
+  /** The encrypted variables; null if their names are encrypted too. */
+  readonly names: readonly string[] | null;
+}
+
+const NO_SOPS: SopsDecrypter = () => ({ failure: 'sops is not available. Store the value unencrypted' });
+
 /** The limit for all files together. Parsing this much takes several seconds. */
 const MAX_TOTAL_BYTES = 4 * 1024 * 1024;
 
 /** Reads and decrypts one commit's files. Variables files are cached across candidate inventories. */
 export class CommitReader {
-  /** Encrypted variables files that were skipped because no password was given. */
-  readonly locked = new Set<string>();
+  /** By path. */
+  readonly locked = new Map<string, LockedFile>();
   /** Decrypted strings, which callers must mask in all output. */
   readonly secrets = new Set<string>();
   readonly paths: readonly string[];
   readonly #files: ReadonlyMap<string, Uint8Array>;
   readonly #password: string | null;
+  readonly #sops: SopsDecrypter;
   readonly #layers = new Map<string, Layer>();
   readonly #budget = new Budget();
   #bytes = 0;
@@ -32,7 +46,13 @@ export class CommitReader {
    * `password` is the Ansible Vault password. `paths` lists all requested files, including symbolic links, which have
    * no entry in `files`.
    */
-  constructor(files: ReadonlyMap<string, Uint8Array>, password: string | null, paths = [...files.keys()]) {
+  constructor(
+    files: ReadonlyMap<string, Uint8Array>,
+    password: string | null,
+    paths = [...files.keys()],
+    sops = NO_SOPS,
+  ) {
+    this.#sops = sops;
     this.#files = files;
     this.#password = password === '' ? null : password;
     this.paths = paths;
@@ -76,19 +96,42 @@ export class CommitReader {
     const problem = this.read(path, (written, budget) => {
       const isLocked = isEncrypted(written);
       if (isLocked && this.#password === null) {
-        this.locked.add(path);
+        const why = 'is encrypted with Ansible Vault and was not read. Set the vault-password input';
+        this.locked.set(path, { file: path, why, names: null });
         return;
       }
-      const yaml = new Yaml(isLocked ? this.open(written) : written, budget);
+      const yaml = new Yaml(isLocked ? withLineFeeds(this.open(written)) : written, budget);
       if (yaml.root === null) return;
       if (!isMap(yaml.root))
         throw new ReadingError('bad-structure', 'variables must be a mapping. Use `name: value` lines', 1);
       addVariables(variables, yaml, yaml.root, path);
       if (isLocked) this.keepSecrets(variables);
+      if (isSopsFile(variables)) this.#openSops(path, written, variables);
     });
     const layer: Layer = { source: path, variables, problem };
     this.#layers.set(path, layer);
     return layer;
+  }
+
+  /** Replaces the encrypted values. Line numbers still refer to the encrypted file. */
+  #openSops(file: string, text: string, variables: Variables): void {
+    variables.delete('sops');
+    const encrypted = [...variables].filter(([, { value }]) => hasCiphertext(value));
+    const result = this.#sops(text);
+    if ('failure' in result) {
+      const why = `is encrypted with SOPS, and ${result.failure}`;
+      this.locked.set(file, { file, why, names: encrypted.map(([name]) => name) });
+      for (const [name, entry] of encrypted) variables.set(name, { ...entry, value: lockValues(entry.value, why) });
+      return;
+    }
+    const yaml = new Yaml(result.text, this.#budget);
+    const decrypted: Variables = new Map();
+    if (isMap(yaml.root)) addVariables(decrypted, yaml, yaml.root, file);
+    for (const [name, entry] of encrypted) {
+      const value = decrypted.get(name)?.value ?? null;
+      this.#keepSecret(value);
+      variables.set(name, { ...entry, value });
+    }
   }
 
   /** Decrypts a value and records it as a secret. Throws a ReadingError (`vault-locked`) without the right password. */
@@ -141,7 +184,7 @@ const FORBIDDEN_PATTERNS: readonly (readonly [RegExp, string])[] = [
 function decodeText(bytes: Uint8Array): string {
   let text: string;
   try {
-    text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    text = withLineFeeds(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
   } catch {
     throw new ReadingError('bad-syntax', 'the file is not valid UTF-8. Save it as UTF-8', null);
   }

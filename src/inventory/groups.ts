@@ -17,6 +17,8 @@ const MAX_GROUPS = 2000;
 const MAX_LINKS = 10_000;
 const MAX_HOSTS = 10_000;
 const MAX_DEPTH = 50;
+/** Bounds memory when many groups each contain every host. */
+const MAX_CACHED_GROUPS = 16;
 
 /** The groups and hosts of all inventory files, merged as Ansible merges them. */
 export class Groups {
@@ -24,6 +26,7 @@ export class Groups {
   readonly #parents = new Map<string, Set<string>>();
   readonly #listed = new Map<string, Set<string>>();
   readonly #names = new Map<string, readonly string[]>();
+  readonly #members = new Map<string, ReadonlyMap<string, SourceLocation>>();
   #links = 0;
   /** Each group's depth, set by `finish`. Groups in a cycle have no entry. */
   #depths: ReadonlyMap<string, number> = new Map();
@@ -80,12 +83,16 @@ export class Groups {
     return [...(this.#listed.get(host) ?? [])];
   }
 
-  /** The hosts of a group and its descendants, in Ansible's breadth-first order. */
+  /** The hosts of a group and its descendants, in Ansible's breadth-first order. Call it after all files are read. */
   hostsOf(name: string): ReadonlyMap<string, SourceLocation> {
+    const known = this.#members.get(name);
+    if (known !== undefined) return known;
     const hosts = new Map<string, SourceLocation>();
     for (const member of this.#traverse(name, (each) => this.#childrenOf(each))) {
       for (const [host, place] of this.#groups.get(member)?.hosts ?? []) if (!hosts.has(host)) hosts.set(host, place);
     }
+    if (this.#members.size >= MAX_CACHED_GROUPS) this.#members.clear();
+    this.#members.set(name, hosts);
     return hosts;
   }
 

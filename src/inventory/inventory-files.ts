@@ -3,6 +3,7 @@ import { isMap, isSeq, type YAMLMap } from 'yaml';
 import type { SourceLocation } from '../problem.js';
 import type { Group, Groups } from './groups.js';
 import { expandHostPattern } from './host-names.js';
+import { hasCiphertext } from './sops.js';
 import { type Budget, ReadingError, show, type Value, type Variables } from './value.js';
 import { type Pair, Yaml, type YamlNode } from './yaml.js';
 
@@ -15,8 +16,8 @@ export interface InventoryFile {
 }
 
 /**
- * Adds one file's groups and hosts. YAML and JSON are detected by extension or content, and anything else is parsed as
- * INI. Throws a ReadingError for an invalid or dynamic inventory.
+ * Adds one file's groups and hosts. As in Ansible, YAML and JSON need their own extension or none, and INI may have
+ * any. Throws a ReadingError for an invalid or dynamic inventory.
  */
 export function addInventoryFile(file: InventoryFile): void {
   const { path, text } = file;
@@ -27,15 +28,22 @@ export function addInventoryFile(file: InventoryFile): void {
       1,
     );
   }
-  if (/\.(?:ya?ml|json)$/i.test(path) || looksLikeYaml(text)) new YamlInventory(file).read();
+  const first = /^[ \t]*[^\s#;].*/m.exec(text)?.[0] ?? '';
+  const extension = /(?<=[^/])\.[^./]*$/.exec(path)?.[0] ?? '';
+  const hasYamlExtension = ['.yml', '.yaml', '.json'].includes(extension);
+  const isYaml = hasYamlExtension ? !INI_START.test(first) : YAML_START.test(first);
+  if (isYaml && !hasYamlExtension && extension !== '') {
+    const message = `Ansible does not read YAML from a file with the extension ${extension}. Rename it to end in .yml`;
+    throw new ReadingError('bad-syntax', message, null);
+  }
+  if (isYaml) new YamlInventory(file).read();
   else new IniInventory(file).read();
 }
 
-/** Whether the first significant line is `---`, a brace or a bare key. None of these occurs in INI. */
-function looksLikeYaml(text: string): boolean {
-  const first = text.split(/\r?\n/).find((line) => /^\s*[^\s#;]/.test(line)) ?? '';
-  return /^(?:---|\s*\{|[^[\s][^=\s]*:\s*(?:#.*)?$)/.test(first);
-}
+/** `---`, a brace or a bare key. None of these occurs in INI. */
+const YAML_START = /^(?:---|\s*\{|[^[\s][^=\s]*:\s*(?:#.*)?$)/;
+/** A section header, or a host with a variable. */
+const INI_START = /^\s*(?:\[[\w.:-]+\]\s*(?:#.*)?$|[\w.-]+\s+\w+=)/;
 
 class YamlInventory {
   readonly #file: InventoryFile;
@@ -56,6 +64,11 @@ class YamlInventory {
       const message =
         'inventory plugins are not supported. Use the output of ansible-inventory --list as the inventory';
       throw new ReadingError('not-read', message, plugin.line);
+    }
+    if (pairs.some(({ key, node }) => key === 'sops' && hasCiphertext(this.#yaml.value(node)))) {
+      const message =
+        'Ansible cannot read an inventory that is encrypted with SOPS. Encrypt only files in group_vars and host_vars';
+      throw new ReadingError('not-read', message, null);
     }
     const meta = pairs.find(({ key }) => key === '_meta');
     for (const pair of pairs) if (pair !== meta) this.#group(pair);
@@ -164,7 +177,7 @@ class IniInventory {
     let section = 'hosts';
     const declared = new Set<string>();
     const named = new Map<string, number>();
-    for (const [index, written] of text.split(/\r\n?|\n/).entries()) {
+    for (const [index, written] of text.split('\n').entries()) {
       const line = index + 1;
       const content = written.trim();
       if (content === '' || /^[#;]/.test(content)) continue;

@@ -1,9 +1,11 @@
 import type { Problem, SourceLocation } from '../problem.js';
-import { type CommitReader, isEncrypted, type Layer } from './commit-reader.js';
+import { type CommitReader, isEncrypted, type Layer, type LockedFile } from './commit-reader.js';
 import { type Group, Groups } from './groups.js';
 import { addInventoryFile } from './inventory-files.js';
-import { joinPath, variablesFiles, variablesFolders } from './paths.js';
+import { hasSopsName, joinPath, variablesFiles, variablesFolders } from './paths.js';
+import { SopsValue } from './sops.js';
 import { isTemplate, Missing, resolveTemplate, type TemplateScope, Unresolved } from './templates.js';
+import { withLineFeeds } from './text.js';
 import { ReadingError, type Value, Vaulted } from './value.js';
 
 /** One assignment of a host's variable, with its location. */
@@ -21,6 +23,8 @@ export type Resolved =
   /** `why` is a predicate that completes a sentence about the variable. */
   | (Variable & { readonly kind: 'unresolved'; readonly why: string; readonly code: Problem['code'] });
 
+const NO_VALUES: readonly Variable[] = [];
+
 /**
  * An inventory with Ansible's groups, host order and variable precedence. Invalid repository content never throws. It
  * is reported as a problem with a file and line.
@@ -37,9 +41,11 @@ export class Inventory {
   readonly #layers = new Map<string, readonly Layer[]>();
   /** Resolved values by host and name. `undefined` marks a resolution in progress. */
   readonly #values = new Map<string, Value | undefined>();
+  #defined: ReadonlySet<string> | undefined;
   readonly #scope: TemplateScope = {
     variable: (host, name) => this.#valueOf(host, name),
     group: (name) => (this.groups.get(name) === undefined ? undefined : this.groups.namesOf(name)),
+    decrypt: (value) => this.#resolved(value, ''),
     hasHost: (name) => this.groups.hosts.has(name),
     converted: (from, to) => {
       const { secrets } = this.#reader;
@@ -55,7 +61,7 @@ export class Inventory {
     this.#variablesFiles = variablesFiles(reader.paths);
     const problems = paths.map((path) =>
       reader.read(path, (written, budget) => {
-        const text = isEncrypted(written) ? reader.open(written) : written;
+        const text = isEncrypted(written) ? withLineFeeds(reader.open(written)) : written;
         addInventoryFile({ path, text, groups: this.groups, budget });
         if (text !== written) this.#keepSecrets();
       }),
@@ -78,24 +84,45 @@ export class Inventory {
     return this.#reader.secrets;
   }
 
-  /** Encrypted files that were skipped because no password was given. */
+  /** Ansible Vault files that were skipped because no password was given. */
   get locked(): ReadonlySet<string> {
-    return this.#reader.locked;
+    return new Set([...this.#reader.locked.values()].filter(({ names }) => names === null).map(({ file }) => file));
+  }
+
+  /** The encrypted files that apply to a host and could not be read. */
+  lockedFilesOf(host: string): readonly LockedFile[] {
+    const layers = this.#layersOf(host);
+    const { locked } = this.#reader;
+    return locked.size === 0 ? [] : layers.flatMap(({ source }) => locked.get(source) ?? []);
   }
 
   /** The names of all variables of a host. */
   namesOf(host: string): readonly string[] {
-    return [...new Set(this.#layersOf(host).flatMap(({ variables }) => [...variables.keys()]))];
+    const names = new Set<string>();
+    for (const { variables } of this.#layersOf(host)) for (const name of variables.keys()) names.add(name);
+    return [...names];
+  }
+
+  /** Whether any host has this variable. Most lookups are for variables that none has. */
+  defines(name: string): boolean {
+    this.#defined ??= this.#allNames();
+    return this.#defined.has(name);
+  }
+
+  #allNames(): ReadonlySet<string> {
+    const layers = new Set([...this.groups.hosts.keys()].flatMap((host) => this.#layersOf(host)));
+    return new Set([...layers].flatMap(({ variables }) => [...variables.keys()]));
   }
 
   /** All assignments of a host's variable, highest precedence first. */
   valuesOf(host: string, name: string): readonly Variable[] {
-    return this.#layersOf(host).flatMap(({ source, variables }) => {
-      const assignment = variables.get(name);
-      if (assignment === undefined) return [];
-      const { value, file, line } = assignment;
-      return [{ name, written: value, source, file, line }];
-    });
+    if (!this.defines(name)) return NO_VALUES;
+    const values: Variable[] = [];
+    for (const { source, variables } of this.#layersOf(host)) {
+      const found = variables.get(name);
+      if (found !== undefined) values.push({ name, written: found.value, source, file: found.file, line: found.line });
+    }
+    return values;
   }
 
   /** Resolves a host's variable; null if it is not set. */
@@ -110,7 +137,7 @@ export class Inventory {
       }
       if (!(error instanceof Unresolved || error instanceof RangeError)) throw error;
       const why = error instanceof Unresolved ? error.message : 'is nested too deeply';
-      const [locked] = error instanceof Missing ? this.#reader.locked : [];
+      const [locked] = error instanceof Missing ? this.locked : [];
       const hint = locked === undefined ? '' : ` (it may be in ${locked}, which requires the vault-password input)`;
       return { ...variable, kind: 'unresolved', why: why + hint, code: 'unresolved-template' };
     }
@@ -136,6 +163,7 @@ export class Inventory {
   }
 
   #resolved(value: Value, host: string): Value {
+    if (value instanceof SopsValue) throw new ReadingError('vault-locked', value.why, null);
     if (value instanceof Vaulted) return this.#reader.decrypted(value.envelope);
     if (Array.isArray(value)) return value.map((item) => this.#resolved(item, host));
     return typeof value === 'string' && isTemplate(value) ? resolveTemplate(value, host, this.#scope) : value;
@@ -171,9 +199,12 @@ export class Inventory {
 
   /** The variables files for these groups or hosts, highest precedence first, ordered by directory and then by name. */
   #filesOf(kind: 'group_vars' | 'host_vars', names: readonly string[]): readonly Layer[] {
+    if (this.#variablesFiles.size === 0) return [];
     const paths = this.#folders.flatMap((folder) => {
       const within = joinPath(folder, kind);
-      return names.flatMap((name) => this.#variablesFiles.get(joinPath(within, name)) ?? []);
+      const files = names.flatMap((name) => this.#variablesFiles.get(joinPath(within, name)) ?? []);
+      // The SOPS plugin runs after the built-in one has read the files of all groups.
+      return files.sort((a, b) => Number(hasSopsName(a)) - Number(hasSopsName(b)));
     });
     return paths.reverse().map((path) => this.#reader.variablesIn(path));
   }

@@ -1,3 +1,5 @@
+import { withLineFeeds } from './text.js';
+
 /** The metadata of a file in a commit. */
 export interface FileEntry {
   readonly type: 'file' | 'link' | 'module';
@@ -24,7 +26,7 @@ const EXAMPLE = /(?:^|[/._-])(?:samples?|examples?|templates?|tests|molecule|vag
 const HAS_INVENTORY_NAME = /(?:^|\/)inventor(?:y|ies)\/|(?<!known_)(?:hosts|inventory)[^/]*$/i;
 /** Files that Ansible ignores in an inventory directory. */
 const IGNORED_BY_ANSIBLE =
-  /(?:^|\/)(?:\.[^/]*|(?:group|host)_vars\/.*|[^/]*(?:\.(?:pyc|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry)|~))$/;
+  /(?:^|\/)(?:\.[^/]*|(?:group|host)_vars\/.*|[^/]*(?:\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry)|~))$/;
 
 /** Whether a path looks like an example, which is used only if there is no other inventory. */
 export function isExample(path: string): boolean {
@@ -48,12 +50,16 @@ export interface SearchRounds {
   readonly byName: readonly InventorySource[];
   /** All other files that could be inventories. */
   readonly others: readonly InventorySource[];
+  /** The files that the size and count limits exclude from each round. */
+  readonly skipped: { readonly byName: readonly string[]; readonly others: readonly string[] };
 }
 
 export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint8Array>): SearchRounds {
   const missing: string[] = [];
   const configured = [...configs].flatMap(([path, bytes]) => {
-    const named = inventoriesIn(new TextDecoder().decode(bytes)).map((each) => joinPath(folderOf(path), each));
+    const named = inventoriesIn(withLineFeeds(new TextDecoder().decode(bytes))).map((each) =>
+      joinPath(folderOf(path), each),
+    );
     const places = named.map((each) => inventoryAt(entries, each));
     missing.push(...named.filter((each, index) => places[index] === null && normalizePath(each) !== null));
     const [first, ...more] = places.filter((place) => place !== null);
@@ -62,20 +68,42 @@ export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint
   });
   const possible = [...entries.keys()]
     .filter((path) => /(?:^|\/)[^/.]*$|\.(?:ya?ml|ini|json)$/i.test(path) && !NOT_SEARCHED.test(path))
-    .filter((path) => isSmallFile(entries, path))
+    .filter((path) => entries.get(path)?.type === 'file')
     .sort((a, b) => a.split('/').length - b.split('/').length || (a < b ? -1 : 1));
   const places = (paths: readonly string[]): readonly InventorySource[] =>
-    paths.slice(0, MAX_CANDIDATES).map((path) => ({ path, files: [path] }));
+    paths
+      .filter((path) => isSmallFile(entries, path))
+      .slice(0, MAX_CANDIDATES)
+      .map((path) => ({ path, files: [path] }));
   const called = places(possible.filter((path) => HAS_INVENTORY_NAME.test(path)));
   const folders = [...Map.groupBy(called, ({ path }) => folderOf(path))].flatMap(([folder, { length }]) =>
     folder === '' || length < 2 ? [] : (inventoryAt(entries, folder) ?? []),
   );
+  const others = places(possible.filter((path) => !HAS_INVENTORY_NAME.test(path)));
+  const searched = new Set([...called, ...others].map(({ path }) => path));
+  const skipped = possible.filter((path) => !searched.has(path));
   return {
     configured: [...new Map(configured.map((place) => [place.path, place])).values()],
     missing,
-    byName: [...called, ...folders],
-    others: places(possible.filter((path) => !HAS_INVENTORY_NAME.test(path))),
+    byName: [...called, ...folders.filter(({ files }) => files.every((file) => isSmallFile(entries, file)))],
+    others,
+    skipped: {
+      byName: skipped.filter((path) => HAS_INVENTORY_NAME.test(path)),
+      others: skipped.filter((path) => !HAS_INVENTORY_NAME.test(path)),
+    },
   };
+}
+
+/** Says which files a search did not read. */
+export function describeSkipped(entries: Entries, skipped: readonly string[]): string {
+  const byReason = Map.groupBy(skipped, (path) =>
+    isSmallFile(entries, path) ? `after the first ${MAX_CANDIDATES} candidates` : 'over 1 MiB',
+  );
+  const parts = [...byReason].map(
+    ([reason, paths]) =>
+      `${paths.slice(0, 3).join(', ')}${paths.length > 3 ? ` and ${paths.length - 3} more` : ''} (${reason})`,
+  );
+  return `The search skipped ${parts.join(' and ')}. Set the inventory input to read an inventory without searching.`;
 }
 
 /** A cheap filter that rejects most files: an inventory with a cluster must mention hosts and a server role. */
@@ -92,7 +120,7 @@ export function inventoryAt(entries: Entries, path: string): InventorySource | n
   const within = normal === '' ? '' : `${normal}/`;
   const files = [...entries.keys()].filter((each) => each.startsWith(within)).sort();
   const read = files.filter(
-    (file) => !IGNORED_BY_ANSIBLE.test(file.slice(within.length)) && isSmallFile(entries, file),
+    (file) => !IGNORED_BY_ANSIBLE.test(file.slice(within.length)) && entries.get(file)?.type === 'file',
   );
   return read.length === 0 ? null : { path: normal, files: read };
 }
@@ -152,21 +180,43 @@ export function variablesFolders(
 
 /**
  * Groups variables files by target, such as `prod/group_vars/all`, lowest precedence first. Ansible reads only the
- * first that exists of NAME, NAME.yml, NAME.yaml and NAME.json.
+ * first that exists of NAME, NAME.yml, NAME.yaml and NAME.json. The community.sops plugin then adds NAME.sops.yaml,
+ * NAME.sops.yml or NAME.sops.json, and files with those endings in the directory NAME.
  */
 export function variablesFiles(paths: Iterable<string>): ReadonlyMap<string, readonly string[]> {
-  const found = new Map<string, { readonly rank: number; readonly files: string[] }>();
-  for (const path of [...paths].sort()) {
-    const parts = /^((?:.*?\/)?(?:group|host)_vars\/[^/]+?)(\.ya?ml|\.json)?(\/.*)?$/i.exec(path);
-    if (parts === null || /(?:^|\/)\.|~$/.test(path)) continue;
-    const [, base = '', extension = '', within = ''] = parts;
-    if (within !== '' && !/\/[^/.]+$|\.(?:ya?ml|json)$/i.test(within)) continue;
-    const rank = ['', '.yml', '.yaml', '.json'].indexOf(extension.toLowerCase());
-    const known = found.get(base);
-    if (known?.rank === rank) known.files.push(path);
-    else if (known === undefined || rank < known.rank) found.set(base, { rank, files: [path] });
-  }
-  return new Map([...found].map(([base, { files }]) => [base, files]));
+  const files = [...paths].sort().flatMap((path) => {
+    const [, target, extension = '', within = ''] = VARIABLES_FILE.exec(path) ?? [];
+    return target === undefined || path.endsWith('~') ? [] : [{ path, target, extension, within }];
+  });
+  return new Map(
+    [...Map.groupBy(files, ({ target }) => target)].map(([target, own]) => {
+      const firstOf = (extensions: readonly string[]): readonly string[] => {
+        const first = extensions.find((each) => own.some(({ extension }) => extension === each));
+        return own
+          .filter(({ extension, within }) => extension === first && READ_IN_DIRECTORY.test(within))
+          .map(({ path }) => path);
+      };
+      const plain = firstOf(['', '.yml', '.yaml', '.json']);
+      return [
+        target,
+        [...plain.filter((path) => !hasSopsName(path)), ...firstOf(SOPS_EXTENSIONS), ...plain.filter(hasSopsName)],
+      ];
+    }),
+  );
+}
+
+const VARIABLES_FILE = /^((?:.*?\/)?(?:group|host)_vars\/[^/]+?)((?:\.sops)?\.(?:ya?ml|json))?(\/.*)?$/;
+/** Ansible skips hidden files, other extensions, and subdirectories that have an extension. */
+const READ_IN_DIRECTORY = /^(?:\/[^/.]+)*(?:\/[^/.][^/]*\.(?:ya?ml|json))?$/;
+const SOPS_EXTENSIONS = ['.sops.yaml', '.sops.yml', '.sops.json'];
+
+export function hasSopsName(path: string): boolean {
+  return SOPS_EXTENSIONS.some((extension) => path.endsWith(extension));
+}
+
+/** Whether Ansible ignores a variables file only because its extension is not in lower case. */
+export function hasUpperCaseExtension(path: string): boolean {
+  return VARIABLES_FILE.test(path) && /\.(?:ya?ml|json)$/i.test(path) && !/\.(?:ya?ml|json)$/.test(path);
 }
 
 /** The inventory paths in the `[defaults]` section of an `ansible.cfg`. */

@@ -8,6 +8,8 @@ export interface TemplateScope {
   /** The names of a group's hosts in order; undefined when there is no such group. */
   group(name: string): readonly string[] | undefined;
   hasHost(name: string): boolean;
+  /** Decrypts an item of a mapping. Throws a ReadingError without the key. */
+  decrypt(value: Vaulted): Value;
   /** Called for each conversion, so that a converted secret is masked too. */
   converted?(from: Value, to: Value): void;
 }
@@ -178,7 +180,7 @@ class Expression {
         if (name === null || (name[1] ?? name[2]) === undefined) throw this.#unsupported();
         this.#position += name[0].length;
         result = this.#itemOf(result, name[1] ?? Number(name[2]));
-      } else return result;
+      } else return result instanceof Vaulted ? this.#scope.decrypt(result) : result;
     }
   }
 

@@ -1,12 +1,15 @@
 import {
   type Alias,
+  Composer,
+  type CST,
+  type Document,
   isMap,
   isScalar,
   isSeq,
   Lexer,
   LineCounter,
   type Node,
-  parseDocument,
+  Parser,
   type ScalarTag,
   visit,
   type YAMLMap,
@@ -39,7 +42,6 @@ const ADVICE: Readonly<Record<string, string>> = {
   MISSING_CHAR: "a ':', a comma, a closing bracket or a closing quote is missing",
   MULTILINE_IMPLICIT_KEY: "this line has no ':' where a key is expected. Use `key: value` or `name:`",
   NON_STRING_KEY: 'a key must be a string. A template needs quotes, as in "{{ name }}"',
-  MULTIPLE_DOCS: "the file contains more than one YAML document. Remove this '---'",
   TAB_AS_INDENT: 'YAML does not allow tabs for indentation. Indent with spaces',
 };
 
@@ -53,17 +55,15 @@ export class Yaml {
 
   constructor(text: string, budget: Budget) {
     this.#budget = budget;
-    // Count tokens first with the streaming lexer, because the parser needs about 1 KB of memory per token.
-    for (const _ of new Lexer().lex(text)) budget.spend(1, null);
-    const document = parseDocument(text, {
+    const composer = new Composer({
       schema: 'core',
       customTags: (tags) => [YES_AND_NO, VAULT, UNSAFE, ...tags],
       stringKeys: true,
       // The library's duplicate check takes quadratic time, so `pairs` checks instead.
       uniqueKeys: false,
-      prettyErrors: false,
-      lineCounter: this.#lines,
     });
+    const [first, second] = composer.compose(this.#parse(text), true, text.length);
+    const document = first as Document.Parsed;
     const error = [...document.errors, ...document.warnings][0];
     if (error !== undefined) {
       if (/call stack/.test(error.message)) throw new RangeError(error.message);
@@ -72,6 +72,27 @@ export class Yaml {
       const { line } = this.#lines.linePos(error.code === 'BAD_INDENT' ? end : begin);
       throw new ReadingError('bad-syntax', ADVICE[error.code] ?? error.message, line);
     }
+    if (second !== undefined) {
+      const message = "the file contains more than one YAML document. Remove this '---'";
+      throw new ReadingError('bad-syntax', message, this.#lines.linePos(second.range[0]).line);
+    }
+    if (text.includes('*')) this.#resolveAliases(document);
+    const root = this.#follow(document.contents);
+    this.root = isScalar(root) && root.value === null ? null : root;
+  }
+
+  /** Counts tokens as they are parsed, because each needs about 1 KB of memory. */
+  *#parse(text: string): Generator<CST.Token> {
+    const parser = new Parser(this.#lines.addNewLine);
+    this.#lines.addNewLine(0);
+    for (const token of new Lexer().lex(text)) {
+      this.#budget.spend(1, null);
+      yield* parser.next(token);
+    }
+    yield* parser.end();
+  }
+
+  #resolveAliases(document: Document): void {
     const anchors = new Map<string, Node>();
     visit(document, {
       Value: (_, node) => {
@@ -82,8 +103,6 @@ export class Yaml {
         if (target !== undefined) this.#targets.set(alias, target);
       },
     });
-    const root = this.#follow(document.contents);
-    this.root = isScalar(root) && root.value === null ? null : root;
   }
 
   /** A mapping's pairs in file order, with merged (`<<`) pairs first. */
@@ -105,7 +124,7 @@ export class Yaml {
       if (key !== '<<') own.set(key, { key, line, node });
       else for (const pair of this.#mergedFrom(node)) if (!merged.has(pair.key)) merged.set(pair.key, pair);
     }
-    return [...new Map([...merged, ...own]).values()];
+    return [...(merged.size === 0 ? own : new Map([...merged, ...own])).values()];
   }
 
   /** When several mappings are merged, the first takes precedence. */

@@ -1,5 +1,6 @@
 import { type Host, type Role, withArticle } from '../fleet/fleet.js';
 import type { MemberState, Members } from './members.js';
+import { memoize } from './memoize.js';
 import {
   type NodeObservation,
   type ReachedHost,
@@ -9,6 +10,8 @@ import {
 } from './observation.js';
 import type { ClusterState, DesiredHost } from './state.js';
 import type { ClusterAction } from './step.js';
+
+const stepsByHost = memoize((done: ClusterState['observed']['done']) => Map.groupBy(done, ({ host }) => host));
 
 /** The desired and observed state of one host, with the predicates that the planner derives from them. */
 export class HostFacts {
@@ -157,7 +160,10 @@ export class HostFacts {
 
   /** Whether this run executed `action` on the host, and has not executed `undoneBy` since. */
   did(action: string, undoneBy?: string): boolean {
-    const done = this.#state.observed.done.filter(({ host }) => host === this.name).map((step) => step.action);
+    const done =
+      stepsByHost(this.#state.observed.done)
+        .get(this.name)
+        ?.map((step) => step.action) ?? [];
     return done.lastIndexOf(action) > done.lastIndexOf(undoneBy ?? '-');
   }
 }

@@ -1,4 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
+import { declaredServers, hostsNamed } from './host-index.js';
 import {
   type Member,
   type NodeObservation,
@@ -47,13 +48,13 @@ export class Members {
       return current?.kind === 'reached' && valueOr(current.datastore, 'none') === 'sqlite';
     });
     const rejoined = intent.mode === 'rejoin' ? intent.host : null;
-    const partitions = partitionsOf(desired.hosts, observed.servers);
+    const partitions = partitionsOf(hostsNamed(desired.hosts, observed.servers.keys()), observed.servers);
     const primary = primaryPartition(partitions, countRecordedIdentities(desired.hosts, observed, rejoined), rejoined);
     this.identity = primary?.identity ?? null;
     this.foreignClusters = partitions.filter((partition) => partition !== primary);
     this.#servers = new Map([...observed.servers].filter(([name]) => primary?.hosts.includes(name)));
     const stays = ({ host, leaving }: DesiredHost): boolean => host.role === 'server' && !leaving;
-    const serving = desired.hosts.filter(({ host }) => this.#servers.has(host.name));
+    const serving = hostsNamed(desired.hosts, this.#servers.keys());
     this.apiServers = [...serving.filter(stays), ...serving.filter((entry) => !stays(entry))].map(({ host }) => host);
     const responses = this.apiServers.map(({ name }) => this.#servers.get(name) as ServerObservation);
     this.all = valueOr(responses.find(({ members }) => members.kind === 'known')?.members ?? NOT_QUERIED, []);
@@ -153,9 +154,9 @@ function countRecordedIdentities(
   rejoined: string | null,
 ): ReadonlyMap<string, number> {
   const recorded = new Map<string, number>();
-  for (const { host, leaving } of hosts) {
+  for (const { host } of declaredServers(hosts)) {
     const current = observations.get(host.name);
-    if (leaving || host.role !== 'server' || host.name === rejoined) continue;
+    if (host.name === rejoined) continue;
     if (current?.kind === 'reached' && current.cluster !== null)
       recorded.set(current.cluster, (recorded.get(current.cluster) ?? 0) + 1);
   }

@@ -1,7 +1,10 @@
 import type { Host } from '../fleet/fleet.js';
 import { valueOr } from './observation.js';
 import { assumedNodeName } from './offline.js';
-import type { ClusterState, DesiredHost } from './state.js';
+import type { ClusterState, Desired, DesiredHost } from './state.js';
+
+/** The names in an offline plan depend only on the inventory, so they are the same at every step. */
+const namedStates = new WeakMap<Desired, Desired>();
 
 /**
  * Fills in the node names that the inventory omits. A reachable host reports its own, and an offline plan uses the
@@ -9,6 +12,8 @@ import type { ClusterState, DesiredHost } from './state.js';
  */
 export function withNodeNames(state: ClusterState): ClusterState {
   const { desired, observed } = state;
+  const cached = namedStates.get(desired);
+  if (cached !== undefined && !observed.observed) return { ...state, desired: cached };
   const taken = new Set(desired.hosts.flatMap(({ before }) => (before === null ? [] : assumedNodeName(before))));
   const assumed = ({ host, before }: DesiredHost): string =>
     before !== null ? assumedNodeName(before) : taken.has(host.name) ? `${host.name} (new)` : host.name;
@@ -19,15 +24,15 @@ export function withNodeNames(state: ClusterState): ClusterState {
   const explicitNames = new Set(desired.hosts.map(explicitName));
   const servers = [...observed.servers.values()];
   const members = servers.flatMap((server) => valueOr(server.members, []));
-  const nodes = new Set(servers.flatMap((server) => [...valueOr(server.nodes, new Map()).keys()]));
+  const isNode = (name: string): boolean => servers.some(({ nodes }) => valueOr(nodes, null)?.has(name));
   const inferName = (entry: DesiredHost): string | null => {
     const member = members.find(({ addresses }) => addresses.includes(entry.host.address));
     const assumedName = assumed(entry);
     // k3s lowercases the hostname, and inventory names often include a domain.
     const short = assumedName.toLowerCase().split('.')[0] ?? '';
-    const name = member?.nodeName ?? (nodes.has(assumedName) || !nodes.has(short) ? assumedName : short);
+    const name = member?.nodeName ?? (isNode(assumedName) || !isNode(short) ? assumedName : short);
     // An etcd member that matches no host may belong to this one, so the name is then uncertain.
-    const isKnown = nodes.has(name) || members.every(({ nodeName }) => explicitNames.has(nodeName));
+    const isKnown = isNode(name) || members.every(({ nodeName }) => explicitNames.has(nodeName));
     return isKnown && !explicitNames.has(name) ? name : null;
   };
   const named = (entry: DesiredHost): Host => {
@@ -36,5 +41,7 @@ export function withNodeNames(state: ClusterState): ClusterState {
     return { ...entry.host, nodeName: explicitName(entry) ?? other };
   };
   const hosts = desired.hosts.map((entry) => ({ ...entry, host: named(entry) }));
-  return { ...state, desired: { ...desired, hosts } };
+  const result = { ...desired, hosts };
+  if (!observed.observed) namedStates.set(desired, result);
+  return { ...state, desired: result };
 }

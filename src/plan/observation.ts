@@ -169,6 +169,8 @@ export interface NodeObservation {
   readonly hasServerMetadata: boolean;
   /** kubeletVersion, such as v1.33.4+k3s1. */
   readonly version: string | null;
+  /** The IP addresses and hostnames in the Node's status. */
+  readonly addresses?: readonly string[] | undefined;
 }
 
 /** A Ready Node without server metadata. */

@@ -21,10 +21,8 @@ const ASSUMED = 'the cluster';
  */
 export function assumeBase({ base, hosts }: Desired): Observation {
   // Keep the base commit's order, but use the plan's host names.
-  const all = hosts.flatMap(({ before }) => before ?? []);
-  const baseHosts = (base?.hosts ?? []).flatMap(
-    (host) => all.find(({ connection }) => connection === host.connection) ?? [],
-  );
+  const all = new Map(hosts.map(({ before }) => [before?.connection, before]));
+  const baseHosts = (base?.hosts ?? []).flatMap((host) => all.get(host.connection) ?? []);
   const servers = baseHosts.filter(({ role }) => role === 'server');
   const isEtcd = base?.datastore !== 'sqlite';
   const members = servers.map((host): Member => {

@@ -3,6 +3,7 @@ import { type Comparison, compareClusters, projectOf } from '../fleet/diff/compa
 import { findBaseCluster } from '../fleet/diff/continuity.js';
 import type { Cluster, Fleet, Host } from '../fleet/fleet.js';
 import { asEnabled } from '../fleet/topology/assign-roles.js';
+import { isExample } from '../inventory/paths.js';
 import type { Note } from './refusal.js';
 import { type Desired, desiredState } from './state.js';
 import { validateEdit } from './validate-edit.js';
@@ -88,7 +89,11 @@ export function planInputs(
       const others = identitiesOf(host).flatMap((key) => [removedFrom.get(key), addedTo.get(key)]);
       return others.find((name) => name !== undefined && name !== cluster.name) ?? null;
     };
-    const warned: Cluster = { ...cluster, warnings: [...cluster.warnings, ...comparison.warnings] };
+    // A summary shows only the first warning, and unread files are reported in every run.
+    const warnings = [...cluster.warnings, ...comparison.warnings].sort(
+      (a, b) => Number(a.code === 'encrypted-file') - Number(b.code === 'encrypted-file'),
+    );
+    const warned: Cluster = { ...cluster, warnings };
     const desired: Desired = desiredState(warned, before, comparison.pairs, comparison.leaving, elsewhere);
     return { desired, preview, baseCommit: commit, changes: comparison.changes, notes };
   });
@@ -117,5 +122,7 @@ function clusterIn(fleet: Fleet | null, cluster: Cluster, head: Fleet): Cluster 
   const isOnly = head.clusters.length === 1 && others.length === 0;
   const same = findBaseCluster(cluster, head, fleet) ?? (isOnly ? (only ?? null) : null);
   const isMissing = same?.problems.some(({ code }) => code === 'no-such-group' || code === 'no-inventory') ?? false;
-  return isMissing ? null : same;
+  // The hosts of a sample never existed, so the first real inventory does not remove them.
+  const wasSample = isExample(fleet?.inventory ?? '') && !isExample(head.inventory ?? '') && same?.controller !== true;
+  return isMissing || wasSample ? null : same;
 }

@@ -22,7 +22,7 @@ import type { Step } from './step.js';
 export function predict(step: Step, state: ClusterState): ClusterState {
   const { observed } = state;
   const facts = new Facts(state, SAFETY_RULES);
-  const host = facts.hosts.find(({ name }) => name === step.host);
+  const host = facts.host(step.host);
   const done = [...observed.done, { action: step.action, host: step.host }];
   if (host === undefined) return { ...state, observed: { ...observed, done } };
   const { onHost, servers = observed.servers } = effectOf(step, host, facts);
@@ -43,7 +43,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
   const nodeName = host.host.nodeName ?? host.name;
   const own = members.memberOf(host.host);
   // A SQLite server migrates to etcd if it starts after `prepare-service`.
-  const isPrepared = host.did('prepare-service', 'start-service');
+  const isPrepared = host.isOnSqlite && host.did('prepare-service', 'start-service');
 
   const service = (role: Role, patch: Partial<ServiceObservation>): Partial<ReachedHost> => {
     const services = current === null ? null : valueOr(current.services, null);

@@ -1,3 +1,4 @@
+import { checkEdit } from '../fleet/diff/check-edit.js';
 import { withContinuityProblems, withOrphanedVarsWarnings, withVaultProblems } from '../fleet/diff/continuity.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Fleet } from '../fleet/fleet.js';
@@ -5,6 +6,7 @@ import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.
 import { CommitError, type CommitFiles, type Repository } from '../git/repository.js';
 import { type BaseSpec, fleetHead } from '../github/events.js';
 import type { Inventory } from '../inventory/inventory.js';
+import type { SopsDecrypter } from '../inventory/sops.js';
 import { type Base, NO_BASE } from '../plan/plan-inputs.js';
 import type { ProblemCode } from '../problem.js';
 import type { Settings } from '../settings/settings.js';
@@ -37,7 +39,7 @@ export interface Fleets {
 /**
  * Reads the fleet at the head and the base. An unreadable head throws a UserError. An unreadable base is returned with
  * the reason, never as an empty inventory. Decrypted values are passed to `mask` before any output.
- * @param isTrusted false for a pull request. It applies to every commit, so that the base and the head are read alike.
+ * @param sops is used for every commit, so that the base and the head are read alike.
  */
 export async function readFleets(
   repository: Repository,
@@ -45,7 +47,7 @@ export async function readFleets(
   base: BaseSpec,
   settings: Settings,
   mask: (secret: string) => void,
-  isTrusted = false,
+  sops?: SopsDecrypter,
 ): Promise<Fleets> {
   const headInput = settings.ref === null && settings.branch !== null ? 'branch' : 'ref';
   const { files, ignoredInventory } =
@@ -59,9 +61,9 @@ export async function readFleets(
     files: CommitFiles,
     preferredPath: string | null,
     inputs: FindInputs = settings,
+    isEdited?: (path: string) => boolean,
   ): Promise<FleetAtCommit> => {
-    const withTrust = { ...inputs, isTrusted };
-    const fleet = await readFleet(files, withTrust, preferredPath);
+    const fleet = await readFleet(files, { ...inputs, sops }, preferredPath, isEdited);
     for (const secret of fleet.inventory?.secrets ?? []) if (secret.length >= SHORTEST_SECRET) mask(secret);
     return { ...fleet, files };
   };
@@ -94,8 +96,9 @@ export async function readFleets(
   const found = await resolveBase(repository, base, files.commit, settings.branch);
   const before: Base = found.commit === null ? { ...NO_BASE, unreadable: found.unreadable } : await at(found.commit);
   const atBase = before.commit === null ? null : await readCommit(before.commit);
+  const isEdited = (path: string): boolean => atBase !== null && changedFiles([path], atBase.files, files).length > 0;
   // Try the base's inventory path first, so that a broken inventory does not make discovery pick another file.
-  const atHead = await read(files, atBase?.fleet.inventory ?? null);
+  const atHead = await read(files, atBase?.fleet.inventory ?? null, settings, isEdited);
   const changed = atBase === null ? [] : changedFiles([...atHead.paths, ...atBase.paths], atBase.files, files);
   const isListed = (host: string): boolean => atHead.inventory?.groups.hosts.has(host) === true;
   // Explicitly configured groups are not checked for typos.
@@ -109,8 +112,9 @@ export async function readFleets(
     isGroupOf(atBase?.inventory),
     isGroupOf(atHead.inventory),
   );
+  const fleet = withVaultProblems(warned, before.fleet, atHead.inventory?.locked ?? new Set());
   return {
-    head: withVaultProblems(warned, before.fleet, atHead.inventory?.locked ?? new Set()),
+    head: checkEdit({ ...atHead, fleet }, atBase, changed),
     inventory: atHead.inventory,
     base: before,
     at,

@@ -32,8 +32,9 @@ export function verdictOf(report: RunReport): Verdict {
 function clusterResult(report: RunReport, { cluster, refusals, steps }: RunReport['plan']['clusters'][number]): Result {
   const { mode } = report.plan;
   if (mode === 'explain') return 'unchanged';
-  // An existing inventory error does not fail an unrelated commit, unless the error blocks an apply.
-  const isPreexisting = report.sameInventory && (mode === 'plan' || cluster.controller === false);
+  // An existing inventory error fails neither an unrelated pull request nor an apply to an unmanaged cluster.
+  const isPreexisting =
+    report.sameInventory && (mode === 'plan' ? report.isPullRequest === true : cluster.controller === false);
   if (!cluster.valid) return isPreexisting ? 'unchanged' : 'refused';
   if (refusals.length > 0) return 'refused';
   if (steps.length === 0) return 'unchanged';

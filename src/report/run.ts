@@ -19,6 +19,8 @@ export interface RunReport {
   readonly isWorkTree: boolean;
   /** All inventory files are identical at the base and the head. */
   readonly sameInventory: boolean;
+  /** The run checks a pull request, directly or in a merge queue. */
+  readonly isPullRequest?: boolean;
   /** Hosts of the head's inventory that are in no cluster. */
   readonly outside: readonly string[];
   /** Set if the inventory changed on a pull request's base branch after the merge base. */

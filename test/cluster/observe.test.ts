@@ -36,6 +36,17 @@ describe('observing a server', () => {
     expect(cluster.calls.every((each) => each.startsWith('n2: '))).toBe(true);
   });
 
+  it('reads all addresses of a Node', async () => {
+    const cluster = new FakeCluster(1);
+    const addresses = [
+      { type: 'InternalIP', address: '192.0.2.1' },
+      { type: 'Hostname', address: 'mini' },
+    ];
+    cluster.put('nodes', { metadata: { name: 'mini' }, status: { addresses } });
+    const { nodes } = await cluster.api().observe(N1);
+    expect(valueOr(nodes, null)?.get('mini')?.addresses).toEqual(['192.0.2.1', 'mini']);
+  });
+
   it('reports everything as unknown, with the reason, if the server is unreachable', async () => {
     const cluster = new FakeCluster(1);
     cluster.unreachable.add('n1');

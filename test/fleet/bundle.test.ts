@@ -37,5 +37,5 @@ test.each(moves)('the bundle plans the fleet $id', { timeout: 120_000 }, async (
   expect(plan.inventory).toBe(expected.inventory);
   expect(plan.clusters).toHaveLength(1);
   expect(plan.clusters[0]).toMatchObject({ valid: true, problems: [], refusals: [] });
-  expect(result.summary).toMatch(/^Nothing is written until `fleet_role_enabled` is true\./m);
+  expect(result.summary).toMatch(/^This is a preview: nothing is written until `fleet_role_enabled` is true\./m);
 });

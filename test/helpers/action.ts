@@ -16,6 +16,8 @@ export interface RunActionOptions {
   readonly event?: ActionEvent;
   /** The value of `${{ github.token }}`. Default: full-token. */
   readonly token?: string;
+  /** The step's own `env`. */
+  readonly env?: Readonly<Record<string, string>>;
   readonly serverUrl?: string;
   readonly apiUrl?: string;
   /** Kills the main step once its log satisfies this predicate. The post step still runs. */
@@ -61,6 +63,7 @@ export async function runAction(options: RunActionOptions): Promise<ActionResult
       RUNNER_TEMP: temp,
       GITHUB_WORKSPACE: base,
       ...Object.fromEntries(names.map((name) => [name, file(name)])),
+      ...options.env,
       ...(await inputsOf(options)),
       ...(options.event === undefined ? {} : await eventOf(options, options.event, file('event.json'))),
     };

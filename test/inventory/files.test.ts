@@ -19,6 +19,7 @@ const INVALID: readonly (readonly [path: string, text: string, ProblemCode, line
   ['i.yml', 'all:\n  vars:\n    x: a: b\n', 'bad-syntax', 3, 'in quotes'],
   ['i.yml', 'all:\n  vars: { x: {{ y }} }\n', 'bad-syntax', 2, 'needs quotes'],
   ['i.yml', 'a:\n  hosts:\n    x:\na:\n', 'duplicate-key', 4, 'already defined on line 1'],
+  ['i.yml', 'a:\n---\nb:\n', 'bad-syntax', 2, 'more than one YAML document'],
   ['i.yml', '- hosts: all\n', 'bad-structure', 1, 'groups as keys'],
   ['i.yml', 'a:\n  host:\n    x:\n', 'bad-structure', 2, 'use hosts, children or vars'],
   ['i.yml', 'a: x\n', 'bad-structure', 1, 'with the key hosts'],
@@ -52,6 +53,32 @@ describe('variables files', () => {
     const files = new Map([['hosts', Buffer.from(inventory)]]);
     const linked = new Inventory(['hosts'], new CommitReader(files, null, ['hosts', 'group_vars/k3s.yml']));
     expect([linked.problemsOf('a'), linked.problemsOf('b')]).toMatchObject([[{ code: 'unreadable-file' }], []]);
+  });
+
+  test.each([
+    ['k3s.yaml', true],
+    ['k3s.YAML', false],
+    ['k3s/a.b.yml', true],
+    ['k3s/a.JSON', false],
+    ['k3s/sub/a', true],
+    ['k3s/sub.d/a.yml', false],
+    ['k3s/.a.yml', false],
+  ])('group_vars/%s is read: %s', (name, isRead) => {
+    expect(read({ hosts: inventory, [`group_vars/${name}`]: 'x: 1' }).namesOf('a')).toEqual(isRead ? ['x'] : []);
+  });
+
+  test('an encrypted SOPS value overrides a plain one, and its ciphertext is never a value', () => {
+    const value = 'ENC[AES256_GCM,data:AAAA,type:str]';
+    const parsed = read({
+      hosts: inventory,
+      'group_vars/k3s.yml': 'x: 1\ny: "{{ nested.item }}"\n',
+      'group_vars/k3s.sops.yml': `x: ${value}\nnested:\n  item: ${value}\nz: 2\nsops: {}\n`,
+    });
+    expect(['x', 'y', 'z'].map((name) => parsed.resolve('a', name))).toMatchObject([
+      { code: 'vault-locked' },
+      { code: 'vault-locked' },
+      { value: 2 },
+    ]);
   });
 
   test('empty files are valid', () => {

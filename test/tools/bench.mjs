@@ -1,48 +1,83 @@
-// npm run bench: times an offline plan of 30 hosts, including process start-up. See docs/performance.md.
-import { execFileSync } from 'node:child_process';
+// npm run bench: measures offline plans through the bundle, including process start-up. See docs/performance.md.
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const MAX_SECONDS = 1.5;
 const RUNS = 5;
-
 const bundle = fileURLToPath(new URL('../../dist/index.js', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'fleet-bench-'));
+const env = { PATH: process.env.PATH, HOME: folder, LC_ALL: 'C.UTF-8' };
 const git = (...args) =>
-  execFileSync('git', ['-C', folder, '-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], {
-    encoding: 'utf8',
-  }).trim();
+  execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: folder, env });
 
-function commit(servers) {
-  const group = (name, from, to) =>
-    `    ${name}:\n      hosts:\n${Array.from({ length: to - from }, (_, at) => `        node-${from + at}:\n`).join('')}`;
+/** Commits a cluster of `size` hosts, of which those with the given indexes are servers. */
+function commit(size, servers) {
+  const host = (at) => `        node-${at}:\n          ansible_host: 198.18.${at >> 8}.${at & 255}\n`;
+  const group = (name, hosts) => `    ${name}:\n      hosts:\n${hosts.map(host).join('')}`;
+  const agents = [...Array(size).keys()].filter((at) => !servers.includes(at));
   writeFileSync(
     join(folder, 'hosts.yml'),
-    `k3s_cluster:\n  children:\n${group('server', 0, servers)}${group('agent', servers, 30)}`,
+    `k3s_cluster:\n  vars:\n    fleet_role_enabled: true\n  children:\n${group('server', servers)}${group('agent', agents)}`,
   );
-  git('add', '--all');
-  git('commit', '--quiet', '--message', `${servers} servers`);
-  return git('rev-parse', 'HEAD');
+  git('add', 'hosts.yml');
+  git('commit', '--quiet', '--message', `${size} hosts`);
+}
+
+/** Prints and returns the medians of a command's runs. Each run must print `expected` and exit with `status`. */
+function measure(title, command, expected, status = 0) {
+  const runs = Array.from({ length: RUNS }, () => {
+    const run = spawnSync('time', ['--format=%e %U %S %M', ...command], {
+      cwd: folder,
+      env,
+      encoding: 'utf8',
+      maxBuffer: 2 ** 26,
+    });
+    if (run.error) throw new Error(`The benchmark needs GNU time: ${run.error.message}`);
+    if (run.status !== status || !run.stdout.includes(expected)) {
+      throw new Error(
+        `${title}: unexpected result with exit code ${run.status}\n${run.stdout.slice(0, 1000)}${run.stderr}`,
+      );
+    }
+    const [seconds, user, system, kilobytes] = run.stderr.trim().split('\n').at(-1).split(' ').map(Number);
+    return { seconds, cpu: user + system, megabytes: kilobytes / 1024 };
+  });
+  const median = (key) => runs.map((run) => run[key]).toSorted((a, b) => a - b)[Math.floor(RUNS / 2)];
+  const [seconds, cpu, megabytes] = ['seconds', 'cpu', 'megabytes'].map(median);
+  console.log(`| ${title} | ${seconds.toFixed(2)} s | ${cpu.toFixed(2)} s | ${megabytes.toFixed(0)} MB |`);
+  return { seconds, megabytes };
+}
+
+function plan(title, size, servers, expected = 'Promote node-3', status = 0) {
+  commit(size, [0, 1, 2]);
+  commit(size, servers);
+  return measure(title, [process.execPath, bundle, 'plan', '--base-ref', 'HEAD~1'], expected, status);
+}
+
+function limit(what, value, maximum) {
+  console.log(`${what}: ${value.toFixed(2)} (limit ${maximum})${value > maximum ? ' EXCEEDED' : ''}`);
+  if (value > maximum) process.exitCode = 1;
 }
 
 try {
   git('init', '--quiet');
-  const env = { PATH: process.env.PATH, HOME: folder, 'INPUT_BASE-REF': commit(3), INPUT_REF: commit(5) };
-  const seconds = Array.from({ length: RUNS }, () => {
-    const started = performance.now();
-    execFileSync(process.execPath, [bundle], { cwd: folder, env });
-    return (performance.now() - started) / 1000;
-  }).toSorted((a, b) => a - b);
-  const median = seconds[Math.floor(RUNS / 2)];
-  console.log(
-    `Median time to plan 30 hosts: ${median.toFixed(2)} s (${seconds.map((each) => each.toFixed(2)).join(', ')})`,
+  console.log('| Case | Wall time | CPU time | Peak memory |\n| --- | --- | --- | --- |');
+  const small = plan('Move a server, 30 hosts', 30, [0, 1, 3]);
+  plan('Move a server, 500 hosts', 500, [0, 1, 3]);
+  const large = plan('Move a server, 1,000 hosts', 1000, [0, 1, 3]);
+  const ansible = measure(
+    '`ansible-inventory --list`, 1,000 hosts',
+    ['ansible-inventory', '-i', 'hosts.yml', '--list'],
+    'node-999',
   );
-  if (median > MAX_SECONDS) {
-    console.error(`The median exceeds the limit of ${MAX_SECONDS} s.`);
-    process.exitCode = 1;
-  }
+  plan('Move the bootstrap server, 1,000 hosts', 1000, [1, 2, 3]);
+  const refused = plan('Refuse 10,000 hosts', 10_000, [0, 1, 3], 'has 10000 hosts', 1);
+  console.log();
+  limit('Seconds for 30 hosts', small.seconds, 1.5);
+  limit('Time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.5);
+  limit('Seconds for 10,000 hosts', refused.seconds, 5);
+  limit('Megabytes for 10,000 hosts', refused.megabytes, 512);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -1,6 +1,7 @@
 import type { SourceLocation, Warning } from '../../problem.js';
 import { type Cluster, type Host, withArticle } from '../fleet.js';
-import { parseJoinUrl, sameJoinUrl } from '../join-url.js';
+import { joinUrlOf, parseJoinUrl, sameJoinUrl } from '../join-url.js';
+import { hasNewSshAddress } from '../ssh-address.js';
 import { machineOf } from '../topology/connection.js';
 import { CONNECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
 import { bootstrapUrl, CauseFinder, causeAtHost, findVariableEdit, type HostPairs, roleReason } from './causes.js';
@@ -58,7 +59,28 @@ export function compareClusters(
       joinUrl: { from: host.joinUrl, to: null },
     });
   }
-  return { changes, warnings: editWarnings(base, head, pairs, finder), leaving, pairs };
+  return {
+    changes: withoutKeptJoinUrls(changes, head, pairs),
+    warnings: editWarnings(base, head, pairs, finder),
+    leaving,
+    pairs,
+  };
+}
+
+/** A server's new SSH address does not change the join URLs that point to it. */
+function withoutKeptJoinUrls(changes: readonly Change[], head: Cluster, pairs: HostPairs): readonly Change[] {
+  const urlOf = ({ address }: Host): string => joinUrlOf(address, head.settings?.apiPort ?? 6443);
+  const kept = new Set(
+    head.hosts.flatMap((host) => {
+      const before = pairs.get(host.name);
+      return before !== undefined && hasNewSshAddress(before, host) ? `${urlOf(before)} ${urlOf(host)}` : [];
+    }),
+  );
+  const explicit = new Set(head.hosts.filter(({ serverUrl }) => serverUrl !== null).map(({ name }) => name));
+  return changes.filter(
+    ({ kind, host, joinUrl }) =>
+      kind !== 'join-url' || explicit.has(host) || !kept.has(`${joinUrl.from} ${joinUrl.to}`),
+  );
 }
 
 /** Keys that identify a host across commits, most reliable first. A name can be reused for another machine. */

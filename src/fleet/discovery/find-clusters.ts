@@ -65,7 +65,7 @@ export function findClusters(inventory: Inventory, given: GroupInputs): readonly
   );
   if (byVariable.length > 0) return byVariable;
   const named = scopesOf(inventory).map((scope) => byRoleGroups(inventory, inputs, scope));
-  return byRoleVariables(inventory, named) ?? named;
+  return byRoleVariables(inventory, named);
 }
 
 /**

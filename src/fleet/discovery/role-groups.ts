@@ -13,7 +13,8 @@ export interface RoleName {
 }
 
 /** Other systems that also have servers and agents. */
-const OTHER_SYSTEMS = /(?:^|[_-])(?:rke2?|k0s|microk8s|nomad|consul|swarm)/i;
+const OTHER_SYSTEMS =
+  /(?:^|[_-])(?:rke2?|k0s|kubeadm|kubespray|kubevirt|minikube|talos|openshift|okd|microk8s|nomad|consul|swarm)/i;
 const CLUSTER = /^(?:k3s|k8s|kubernetes|kube)/;
 const WORDS: { readonly [R in Role]: RegExp } = {
   server: /^(?:servers?|masters?|controlplanes?|controll?ers?|control|cp)$/,
@@ -26,6 +27,7 @@ const FIRST = /^(?:first|init|initial|bootstrap|primary)$/;
 
 /** Parses names such as `kube_masters` and `k3sWorkers`; null for unrelated names such as `dns_servers`. */
 export function roleName(group: string): RoleName | null {
+  if (OTHER_SYSTEMS.test(group)) return null;
   const words = group
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .toLowerCase()
@@ -48,7 +50,7 @@ export function roleName(group: string): RoleName | null {
 }
 
 export function isK3sName(group: string): boolean {
-  return /k3s|k8s|kube/i.test(group);
+  return /k3s|k8s|kube/i.test(group) && !OTHER_SYSTEMS.test(group);
 }
 
 /** Whether a group name mentions k3s or Kubernetes but no role. */
@@ -58,12 +60,12 @@ export function isClusterName(group: string): boolean {
 
 /** Whether a group name denotes an entire cluster: `k3s_cluster` or `prod_k3s`, but not `k3s_storage`. */
 export function isWholeCluster(group: string): boolean {
-  return /(?:^|[_-])(?:k3s|k8s|kubernetes|kube)(?:[_-]?cluster)?$/i.test(group);
+  return isK3sName(group) && /(?:^|[_-])(?:k3s|k8s|kubernetes|kube)(?:[_-]?cluster)?$/i.test(group);
 }
 
 /** Supporting machines that are often listed in a cluster's group but do not run k3s. */
 const AUXILIARY =
-  /(?:^|[_-])(?:lb|load_?balancers?|ha_?proxy|proxy|nginx|nfs|nas|storage|databases?|db|postgres(?:ql)?|mysql|bastion|jump|dns)(?:[_-]|$)/i;
+  /(?:^|[_-])(?:lb|load_?balancers?|ha_?proxy|proxy|nginx|nfs|nas|backups?|storage|databases?|db|postgres(?:ql)?|mysql|bastion|jump|dns)(?:[_-]|$)/i;
 
 export function isAuxiliaryGroup(group: string): boolean {
   return AUXILIARY.test(group) && roleName(group) === null;
@@ -129,9 +131,9 @@ export function serverGroupsOf(
   // A host that was added to an agent group but left in its server group has an ambiguous role.
   const overlapsAgents = (name: string): boolean => {
     const alone = hostsOf(name).filter((host) => !agents.has(host));
-    const others = candidates.filter((other) => other !== name).flatMap(hostsOf);
+    const others = new Set(candidates.filter((other) => other !== name).flatMap(hostsOf));
     const isMixed = alone.length > 0 && alone.length < hostsOf(name).length;
-    return isMixed && roleName(name)?.isClear === true && !alone.every((host) => others.includes(host));
+    return isMixed && roleName(name)?.isClear === true && !alone.every((host) => others.has(host));
   };
   if (
     candidates.some((name) => !agentGroups.some((agent) => groups.ancestorsOf(agent).has(name)) && overlapsAgents(name))

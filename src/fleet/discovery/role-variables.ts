@@ -1,5 +1,4 @@
-import type { Group } from '../../inventory/groups.js';
-import type { Inventory } from '../../inventory/inventory.js';
+import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { show } from '../../inventory/value.js';
 import type { Problem } from '../../problem.js';
 import type { Role } from '../fleet.js';
@@ -12,31 +11,34 @@ import {
   NO_LOCATION,
   notFound,
 } from './discovered-cluster.js';
-import { isClusterName, roleName } from './role-groups.js';
+import { isAuxiliaryGroup, isClusterName, isWholeCluster, roleGroups, roleName } from './role-groups.js';
 
 // Discovers clusters whose roles are set by host variables.
 
 /** Disjoint cluster groups that each have a `k3s_control_node` server. `[null]` means a single cluster. */
 export function separateClusters(inventory: Inventory): readonly (string | null)[] {
   const { groups } = inventory;
-  const control = groups.namesOf('all').filter((name) => isControlNode(inventory, name));
+  const control = new Set(groups.namesOf('all').filter((name) => isControlNode(inventory, name)));
   const parents = groups.named.filter(
-    ({ name }) => isClusterName(name) && control.some((host) => groups.hostsOf(name).has(host)),
+    ({ name }) => isClusterName(name) && groups.namesOf(name).some((host) => control.has(host)),
   );
   const outer = parents.filter(({ name }) => !parents.some((other) => groups.ancestorsOf(name).has(other.name)));
-  const held = outer.flatMap(({ name }) => groups.namesOf(name)).filter((host) => control.includes(host));
-  const isDisjoint = held.length === control.length && new Set(held).size === held.length;
+  const held = outer.flatMap(({ name }) => groups.namesOf(name)).filter((host) => control.has(host));
+  const isDisjoint = held.length === control.size && new Set(held).size === held.length;
   return outer.length > 1 && isDisjoint ? outer.map(({ name }) => name) : [null];
 }
 
 /** Disjoint groups that each contain servers and other hosts, and so may be separate clusters. */
-function groupsWithBoth({ groups }: Inventory, control: readonly string[]): readonly string[] {
+function groupsWithBoth({ groups }: Inventory, control: ReadonlySet<string>): readonly string[] {
   const found: string[] = [];
+  const taken = new Set<string>();
   for (const { name } of groups.named) {
     const hosts = groups.namesOf(name);
-    const servers = hosts.filter((host) => control.includes(host)).length;
-    const isDisjoint = !found.some((other) => groups.namesOf(other).some((host) => hosts.includes(host)));
-    if (servers > 0 && servers < hosts.length && isDisjoint && roleName(name) === null) found.push(name);
+    const servers = hosts.filter((host) => control.has(host)).length;
+    if (servers === 0 || servers === hosts.length || roleName(name) !== null || hosts.some((host) => taken.has(host)))
+      continue;
+    found.push(name);
+    for (const host of hosts) taken.add(host);
   }
   return found;
 }
@@ -46,7 +48,7 @@ function isControlNode(inventory: Inventory, host: string): boolean {
 }
 
 /**
- * Discovers a cluster in the PyratLabs layout: hosts with `k3s_control_node: true` are servers and the rest are agents.
+ * Discovers a cluster in the PyratLabs layout: hosts with `k3s_control_node: true` are servers.
  * `scope` is the cluster's group, if known. Returns null if the variable selects no server.
  */
 export function byControlNodes(
@@ -61,9 +63,14 @@ export function byControlNodes(
   const control = readers.filter((reader) => reader.boolean('k3s_control_node', false)).map(({ host }) => host);
   const problems = readers.flatMap((reader) => reader.problems);
   if (control.length === 0 && problems.length === 0) return null;
-  const withVariable = readers.map(({ host }) => host);
-  const parent = scope ?? enclosingGroup(inventory, withVariable);
-  const disjoint = parent === 'all' ? groupsWithBoth(inventory, control) : [];
+  // A default for all hosts says nothing about which of them run k3s.
+  const flagged = readers
+    .map(({ host }) => host)
+    .filter((host) => !isGlobal(inventory.valuesOf(host, 'k3s_control_node')[0]));
+  const parent = scope ?? enclosingGroup(inventory, [...new Set([...control, ...flagged])]);
+  const namedAgents = roleGroups(inventory, 'agent', null);
+  const hasRoleGroups = namedAgents.length === 1 && roleGroups(inventory, 'server', null).length === 1;
+  const disjoint = parent === 'all' && !hasRoleGroups ? groupsWithBoth(inventory, new Set(control)) : [];
   if (disjoint.length > 1) {
     const message = `Groups ${disjoint.join(' and ')} each have hosts with k3s_control_node: true. If they are separate clusters, set the input "cluster-groups: ${disjoint.join(',')}". Otherwise give them a common parent group.`;
     return {
@@ -71,31 +78,46 @@ export function byControlNodes(
       isCertain: false,
     };
   }
-  // Without a common parent group, exclude unrelated machines such as storage and load balancers.
-  const isRelated = ({ name }: Group): boolean =>
-    roleName(name)?.role === 'agent' || groups.namesOf(name).some((host) => withVariable.includes(host));
-  const relatedGroups = parent === 'all' ? groups.named.filter(isRelated).map(({ name }) => name) : [];
-  const relatedHosts = (agentGroups.length > 0 ? agentGroups : relatedGroups).flatMap((name) => groups.namesOf(name));
-  const hasAgents = relatedHosts.some((host) => !control.includes(host));
-  const roles = new Map<string, Role>(
-    (hasAgents ? relatedHosts : groups.namesOf(parent)).map((host) => [host, 'agent']),
-  );
+  const hostsIn = (names: readonly string[]): readonly string[] => names.flatMap((name) => groups.namesOf(name));
+  const isWhole = scope !== null || isClusterGroup(inventory, parent, control);
+  const [agents, others] =
+    agentGroups.length > 0
+      ? [hostsIn(agentGroups), `the other hosts in ${agentGroups.join(', ')}`]
+      : isWhole
+        ? [hostsIn([parent]), 'the other hosts']
+        : [[...flagged, ...hostsIn(namedAgents)], 'hosts that set it to false or are in an agent group'];
+  const roles = new Map<string, Role>(agents.map((host) => [host, 'agent']));
   for (const host of control) roles.set(host, 'server');
-  const others = hasAgents ? 'the other hosts in their groups' : 'the other hosts';
-  return {
-    ...clusterFromRoles(inventory, agentGroups.length > 0 ? 'all' : parent, roles, 'k3s_control_node', others),
-    problems,
-  };
+  const containsAll = agentGroups.length === 0 && agents.every((host) => groups.hostsOf(parent).has(host));
+  return { ...clusterFromRoles(inventory, containsAll ? parent : 'all', roles, 'k3s_control_node', others), problems };
+}
+
+function isGlobal(variable: Variable | undefined): boolean {
+  return /^group all$|(?:^|\/)group_vars\/all(?:[./]|$)/.test(variable?.source ?? '');
+}
+
+/**
+ * Whether being in this group makes a host a node. Its name must say so, or it must be the only group of the servers in
+ * an inventory without agent groups. Any other group could be about hardware, location or backups.
+ */
+function isClusterGroup(inventory: Inventory, name: string, servers: readonly string[]): boolean {
+  const { groups } = inventory;
+  if (name === 'all') return groups.named.length === 0;
+  if (isWholeCluster(name) || name === 'cluster') return true;
+  if (isAuxiliaryGroup(name)) return false;
+  const isOnlyGroup = (host: string): boolean =>
+    groups.directGroupsOf(host).every((each) => each === name || each === 'all');
+  return isClusterName(name) || (roleGroups(inventory, 'agent', null).length === 0 && servers.every(isOnlyGroup));
 }
 
 /**
  * Discovers a cluster from `k3s_role` or `k3s_node_type`. `named` is the result of discovery by group name. If it has
- * both roles, the variables are only checked for conflicts. Returns null if `named` should be used.
+ * both roles, the variables are only checked for conflicts.
  */
 export function byRoleVariables(
   inventory: Inventory,
   named: readonly DiscoveredCluster[],
-): readonly DiscoveredCluster[] | null {
+): readonly DiscoveredCluster[] {
   const roles = new Map<string, Role>();
   for (const [name, place] of inventory.groups.hostsOf('all')) {
     const reader = new VariableReader(inventory, name, place);
@@ -105,20 +127,36 @@ export function byRoleVariables(
     else if (agent !== undefined) roles.set(name, 'agent');
   }
   const hasBoth = ({ members }: DiscoveredCluster): boolean => new Set(members.map(({ role }) => role)).size === 2;
-  if (named.length === 0 || !named.every(hasBoth)) {
-    if (new Set(roles.values()).size < 2) return null;
+  if ((named.length === 0 || !named.every(hasBoth)) && new Set(roles.values()).size === 2) {
     return [clusterFromRoles(inventory, enclosingGroup(inventory, [...roles.keys()]), roles, 'k3s_role')];
   }
-  const conflicting = named
-    .flatMap(({ members }) => members)
-    .find(({ name, role }) => (roles.get(name) ?? role) !== role);
-  if (conflicting === undefined) return null;
-  const variable =
-    inventory.valuesOf(conflicting.name, 'k3s_role')[0] ?? inventory.valuesOf(conflicting.name, 'k3s_node_type')[0];
-  const message = `${conflicting.name} is in ${conflicting.by}, but its ${variable?.name} is ${show(variable?.written ?? null)}. Change the group or the variable so that they agree.`;
-  const { file, line } = variable ?? conflicting.place;
-  const problem: Problem = { code: 'unclear-roles', message, file, line, hosts: [conflicting.name] };
-  return named.map((cluster) => ({ ...cluster, problems: cluster.members.includes(conflicting) ? [problem] : [] }));
+  const conflictOf = ({ name, role, by }: Member): readonly Problem[] => {
+    const variable =
+      (roles.get(name) ?? role) === role
+        ? contradictingFlag(inventory, name, role)
+        : (inventory.valuesOf(name, 'k3s_role')[0] ?? inventory.valuesOf(name, 'k3s_node_type')[0]);
+    if (variable === undefined) return [];
+    const message = `${name} is in ${by}, but its ${variable.name} is ${show(variable.written)}. Make the group and the variable agree, or set the server-groups and agent-groups inputs.`;
+    return [{ code: 'unclear-roles', message, file: variable.file, line: variable.line, hosts: [name] }];
+  };
+  return named.map((cluster) => ({
+    ...cluster,
+    problems: [...cluster.problems, ...cluster.members.flatMap(conflictOf)],
+  }));
+}
+
+const ROLE_FLAG = /^(?:k3s_(?:is_)?|is_k3s_)(?:(master|server|control(?:ler|_?plane)?)|agent|worker)(?:_node)?$/;
+
+/** A boolean such as `k3s_master` that contradicts the host's group. Such flags never assign a role. */
+function contradictingFlag(inventory: Inventory, host: string, role: Role | null): Variable | undefined {
+  const flags = inventory.namesOf(host).filter((name) => ROLE_FLAG.test(name));
+  const serverFlags = flags.filter((name) => ROLE_FLAG.exec(name)?.[1] !== undefined);
+  // A server may also be flagged as a worker, so agent flags count only if there is no server flag.
+  const [names, expected] = serverFlags.length > 0 ? [serverFlags, role === 'server'] : [flags, role === 'agent'];
+  return names
+    .filter((name) => new VariableReader(inventory, host, NO_LOCATION).boolean(name, expected) !== expected)
+    .map((name) => inventory.valuesOf(host, name)[0])
+    .find((variable) => !isGlobal(variable));
 }
 
 function clusterFromRoles(
@@ -152,6 +190,8 @@ function enclosingGroup({ groups }: Inventory, hosts: readonly string[]): string
     .filter((parent) => roleName(parent.name) === null && hosts.every((host) => parent.hosts.has(host)))
     .sort((a, b) => a.hosts.size - b.hosts.size);
   const parent =
-    parents.find(({ name }) => isClusterName(name)) ?? parents.find((each) => each.hosts.size > hosts.length);
+    parents.find(({ name }) => isWholeCluster(name)) ??
+    parents.find(({ name }) => isClusterName(name) && !isAuxiliaryGroup(name)) ??
+    parents.find((each) => each.hosts.size > hosts.length);
   return parent?.name ?? 'all';
 }

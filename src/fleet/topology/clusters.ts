@@ -1,12 +1,15 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem } from '../../problem.js';
-import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
+import { DEFAULT_CLUSTER_NAME, type DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import { findClusters, type GroupInputs } from '../discovery/find-clusters.js';
 import type { Cluster, Fleet } from '../fleet.js';
-import { intendedVariable, PREFIX } from '../variables.js';
+import { PREFIX } from '../variables.js';
 import { declareCluster } from './assign-roles.js';
 import { machineOf } from './connection.js';
 import { type DeclaredHost, declareHost } from './declared-host.js';
+import { encryptedFileWarnings, encryptedRoleProblems } from './encrypted-files.js';
+import { typoProblems, typoWarnings } from './typos.js';
+import { mergeByLocation } from './validate.js';
 
 /** An inventory's clusters, and whether it is certain that they are k3s clusters. */
 export interface Declared {
@@ -14,23 +17,27 @@ export interface Declared {
   readonly isCertain: boolean;
 }
 
-/** Limits planning time, which reaches several seconds at this size. */
+/** Bounds the size of a plan and the number of SSH connections. */
 const MAX_HOSTS = 1000;
 
 /** Builds an inventory's clusters. A missing or empty group is a problem, never a request to remove all hosts. */
 export function declareClusters(inventory: Inventory, inputs: GroupInputs): Declared {
   const found = findClusters(inventory, inputs);
+  const encrypted = mergeByLocation(encryptedRoleProblems(inventory));
+  if (found.length === 0 && encrypted.length > 0) {
+    return { clusters: [unreadableCluster(DEFAULT_CLUSTER_NAME, encrypted)], isCertain: true };
+  }
   const declared = found.map((cluster) => ({
     cluster,
-    hosts: cluster.members.map((member) => declareHost(inventory, member)),
+    hosts: cluster.members.length > MAX_HOSTS ? [] : cluster.members.map((member) => declareHost(inventory, member)),
   }));
   const shared = sharedHostProblems(declared);
   const clusters = declared.map(({ cluster, hosts }): Cluster => {
     const variableProblems = new Set(hosts.flatMap(({ name }) => inventory.problemsOf(name)));
-    const problems = [...inventory.problems, ...variableProblems, ...cluster.problems];
-    if (hosts.length === 0) return unreadableCluster(cluster.name, problems);
-    if (hosts.length > MAX_HOSTS) {
-      const message = `${cluster.name} has ${hosts.length} hosts, but at most ${MAX_HOSTS} are supported. Check its groups and host ranges.`;
+    const problems = [...inventory.problems, ...variableProblems, ...encrypted, ...cluster.problems];
+    if (cluster.members.length === 0) return unreadableCluster(cluster.name, problems);
+    if (cluster.members.length > MAX_HOSTS) {
+      const message = `${cluster.name} has ${cluster.members.length} hosts, but at most ${MAX_HOSTS} are supported. Check its groups and host ranges.`;
       return unreadableCluster(cluster.name, [{ code: 'too-big', message, ...cluster.place, hosts: [] }]);
     }
     const database = hosts.find((host) => host.nodeRole !== 'agent' && host.read.database !== null)?.read.database;
@@ -39,11 +46,16 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
       const message = `${cluster.name} uses an external datastore (${name}), so it has no embedded etcd members for fleet-role to manage. Change roles with your provisioning tool.`;
       return unreadableCluster(cluster.name, [{ code: 'external-database', message, file, line, hosts: [] }]);
     }
-    return declareCluster(cluster, hosts, [
+    const result = declareCluster(cluster, hosts, [
       ...problems,
-      ...misspeltVariables(inventory, hosts),
+      ...typoProblems(inventory, hosts),
       ...(shared.get(cluster.name) ?? []),
     ]);
+    const locked = encryptedFileWarnings(
+      inventory,
+      hosts.map(({ name }) => name),
+    );
+    return { ...result, warnings: [...typoWarnings(inventory, hosts), ...result.warnings, ...locked] };
   });
   return { clusters, isCertain: found.some(({ isCertain }) => isCertain) };
 }
@@ -74,29 +86,6 @@ export function unreadableCluster(name: string, problems: readonly Problem[]): C
     warnings: [],
     hosts: [],
   };
-}
-
-/** A misspelt role variable would be ignored, producing a plan that looks plausible but is wrong. */
-function misspeltVariables(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Problem[] {
-  const problems = new Map<string, Problem>();
-  for (const { name } of hosts) {
-    for (const written of inventory.namesOf(name)) {
-      const intended = intendedVariable(written);
-      const [variable] = intended === null ? [] : inventory.valuesOf(name, written);
-      if (variable === undefined) continue;
-      const { file, line } = variable;
-      const known = problems.get(`${file} ${line}`);
-      const message = `${written} has no effect. Did you mean ${intended}? Correct the name or remove the line.`;
-      problems.set(`${file} ${line}`, {
-        code: 'misspelt-variable',
-        message,
-        file,
-        line,
-        hosts: [...(known?.hosts ?? []), name],
-      });
-    }
-  }
-  return [...problems.values()];
 }
 
 interface Entry {

@@ -6,6 +6,7 @@ import type { ClusterSettings, Host, Role, Source } from '../fleet.js';
 import { isJoinable, parseJoinUrl } from '../join-url.js';
 import { VariableReader } from '../variable-reader.js';
 import {
+  COLLECTION_VARIABLES,
   ENABLED,
   ENDPOINT_VARIABLES,
   FLAG_VARIABLES,
@@ -64,7 +65,9 @@ type HostProperties = Pick<
 
 const DEFAULT_MAX_SERVERS = 5;
 const DEFAULT_API_PORT = 6443;
-const prefixed = (short: string): string => PREFIX + short;
+/** Built once, because every host looks up every name. */
+const FULL_NAMES = new Map(COLLECTION_VARIABLES.map((short) => [short, PREFIX + short]));
+const prefixed = (short: string): string => FULL_NAMES.get(short) ?? PREFIX + short;
 
 /** Reads one host. Problems that affect planning go to `read.reader`, the others to `connectionProblem`. */
 export function declareHost(inventory: Inventory, member: Member): DeclaredHost {

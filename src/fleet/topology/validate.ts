@@ -32,13 +32,8 @@ export function clusterProblems(outcome: Outcome): readonly Problem[] {
 
 /** Merges problems with the same code and line, so that a line affecting many hosts is reported once. */
 export function mergeByLocation(problems: readonly Problem[]): readonly Problem[] {
-  const lines = new Map<string, Problem>();
-  for (const problem of problems) {
-    const key = JSON.stringify([problem.code, problem.file, problem.line]);
-    const known = lines.get(key);
-    lines.set(key, known === undefined ? problem : { ...known, hosts: [...known.hosts, ...problem.hosts] });
-  }
-  return [...lines.values()];
+  const lines = Map.groupBy(problems, ({ code, file, line }) => JSON.stringify([code, file, line]));
+  return [...lines.values()].map((same) => ({ ...(same[0] as Problem), hosts: same.flatMap(({ hosts }) => hosts) }));
 }
 
 const SETTINGS: { readonly [K in keyof ClusterSettings]: readonly string[] } = {
@@ -117,7 +112,10 @@ function joinProblems({ declared, settings, bootstrap, servers, joinUrl }: Outco
   }
   const loopbackServer = servers.find(({ address }) => isLoopback(address));
   const affected = declared.filter(
-    (host) => host !== loopbackServer && isLoopback(parseJoinUrl(joinUrl(host) ?? '')?.host ?? ''),
+    (host) =>
+      loopbackServer !== undefined &&
+      host !== loopbackServer &&
+      isLoopback(parseJoinUrl(joinUrl(host) ?? '')?.host ?? ''),
   );
   if (loopbackServer !== undefined && affected.length > 0) {
     const message = `${affected.map(({ name }) => name).join(', ')} would join through the loopback address ${loopbackServer.address}. Set ${PREFIX}node_address of ${loopbackServer.name} to an address that other nodes can reach.`;

@@ -156,7 +156,8 @@ const checkRename: HostCheck = (_facts, { host, entry: { before, leaving, movedA
 };
 
 /** If the connection leads to a different node than the inventory declares, a step would change the wrong machine. */
-const checkNodeIdentity: HostCheck = ({ hosts, members }, { host, current, name, node, isMember, desiredRole }) => {
+const checkNodeIdentity: HostCheck = (facts, { host, current, name, node, isMember, desiredRole }) => {
+  const { members } = facts;
   if (current === null) return null;
   const [reported, declared] = [current.nodeName, host.nodeName];
   if (reported !== null && declared !== null && reported !== declared && members.nodes?.has(reported)) {
@@ -165,15 +166,7 @@ const checkNodeIdentity: HostCheck = ({ hosts, members }, { host, current, name,
       `The inventory declares ${name} as node ${declared}, but the machine at its address is node ${reported}. Correct its ansible_host or github_runner_cluster_node_name.`,
     ];
   }
-  const instances = Object.values(valueOr(current.services, {})).flatMap(({ instance, state }) =>
-    state === 'running' ? instance : [],
-  );
-  const duplicate = hosts.find((other) => {
-    if (other.host === host || other.current === null || other.current.services.kind === 'unknown') return false;
-    return Object.values(other.current.services.value).some(
-      ({ instance }) => instance !== '' && instances.includes(instance),
-    );
-  });
+  const duplicate = facts.sameMachineAs(host);
   if (duplicate !== undefined) {
     return [
       'unknown-node',
@@ -215,8 +208,7 @@ const checkAdoption: HostCheck = (facts, host) => {
 };
 
 /** A SQLite server can pass its data on only by migrating to etcd and replicating to other servers. */
-const checkSqliteMove: HostCheck = ({ hosts }, host) => {
-  const owner = hosts.find((each) => each.isOnSqlite && each.isUp('server'));
+const checkSqliteMove: HostCheck = ({ sqliteServer: owner }, host) => {
   if (owner === undefined || owner.desiredRole === 'server' || (host !== owner && host.desiredRole !== 'server'))
     return null;
   const fix = `Declare three servers including ${owner.name} and apply, which migrates the cluster to etcd. Then demote or remove ${owner.name}.`;

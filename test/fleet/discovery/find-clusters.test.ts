@@ -98,13 +98,24 @@ describe('roles from group names', () => {
 describe('roles from host variables', () => {
   test.each([
     ['[k3s] a k3s_control_node=true b c', 'a | b c'],
-    ['[control] a k3s_control_node=true [work] b c', 'a | b c'],
+    ['[control] a k3s_control_node=true [workers] b c', 'a | b c'],
+    ['[homelab] a k3s_control_node=true b c', 'a | b c'],
     ['[k3s_cluster] a k3s_control_node=true [managed] a nas', 'a |'],
     ['[k3s] a b c [k3s:vars] k3s_control_node=true', 'a b c |'],
     // Without a cluster group, hosts in unrelated groups are excluded.
     ['[master] a k3s_control_node=true [worker] b k3s_control_node=no [storage] nas', 'a | b'],
     ['[master] a k3s_control_node=true [worker] b [storage] nas', 'a | b'],
-    ['[first] a k3s_control_node=true [rest] b k3s_control_node=no c [storage] nas', 'a | b c'],
+    ['[first] a k3s_control_node=true [rest] b k3s_control_node=no c [storage] nas', 'a | b'],
+    ['[control] a k3s_control_node=true [work] b c', 'a |'],
+    ['[master] a k3s_control_node=true [worker] b [k3s_backup] a x', 'a | b'],
+    ['[master] a k3s_control_node=true [worker] b [arm] a x', 'a | b'],
+    ['[master] a k3s_control_node=true [worker] b [misc] x [all:vars] k3s_control_node=false', 'a | b'],
+    ['[master] a k3s_control_node=true [worker] b [kubeadm_workers] x', 'a | b'],
+    ['[k3s_cluster] a k3s_control_node=true b c [k3s_gpu] a b', 'a | b c'],
+    // Flags must agree with the groups.
+    ['[master] a [worker] b k3s_is_server=yes', 'unclear-roles'],
+    ['[master] a b k3s_role=agent', 'unclear-roles'],
+    ['[master] a k3s_master=true k3s_worker=true [worker] b k3s_master=false', 'a | b'],
     ['[k3s_home] a k3s_control_node=true b [k3s_lab] x k3s_control_node=true', 'a | b / x |'],
     // One cluster in two racks, or two?
     ['[prod] a k3s_control_node=true b [stage] x k3s_control_node=true y', 'unclear-roles'],
@@ -215,6 +226,19 @@ describe('inventory search', () => {
       'no-inventory',
     ],
     ['ignores a backup copy', { 'hosts.ini': ONE, 'hosts-old.ini': OTHER }, 'a | b'],
+    ['an example and an invalid real inventory', { 'sample/hosts': ONE, 'hosts.ini': '[master]\na b\n' }, 'bad-syntax'],
+    [
+      'a configured example',
+      { 'ansible.cfg': '[defaults]\ninventory=sample/hosts', 'sample/hosts': OTHER, hosts: ONE },
+      'a | b',
+    ],
+    [
+      'CRLF in ansible.cfg',
+      { 'ansible.cfg': '[defaults]\r\ninventory=x,\r\n y', x: ini('[master] a'), y: ini('[node] b') },
+      'a | b',
+    ],
+    ['INI in a .yml file', { 'hosts.yml': ONE }, 'a | b'],
+    ['YAML in a .YML file', { 'hosts.YML': 'master:\n  hosts:\n    a:\n' }, 'bad-syntax'],
     ['an example alone', { 'inventory/sample/hosts.ini': ONE }, 'a | b'],
     ['ignores an unrelated inventory', { 'inventory/web.ini': ini('[web] w'), 'inventory/k3s.ini': ONE }, 'a | b'],
     ['two equally good candidates', { 'inventory/prod.ini': ONE, 'inventory/lab.ini': OTHER }, 'several-inventories'],

@@ -1,0 +1,77 @@
+import type { Inventory } from '../../inventory/inventory.js';
+import type { Problem, Warning } from '../../problem.js';
+import { roleName } from '../discovery/role-groups.js';
+import { isMalformedIp } from '../join-url.js';
+import { intendedVariable, isOneTypo, PREFIX } from '../variables.js';
+import { type DeclaredHost, ROLE_SOURCE } from './declared-host.js';
+import { mergeByLocation } from './validate.js';
+
+// Mistakes that Ansible accepts, and that would produce a plausible but wrong plan.
+
+export function typoProblems(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Problem[] {
+  return mergeByLocation([...misspeltVariables(inventory, hosts), ...hosts.flatMap(malformedAddress)]);
+}
+
+export function typoWarnings(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Warning[] {
+  return hosts[0]?.sources.has(ROLE_SOURCE) ? misspeltGroups(inventory) : missingPrefixes(hosts);
+}
+
+function misspeltVariables(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Problem[] {
+  const names = new Set(hosts.flatMap(({ name }) => inventory.namesOf(name)));
+  return [...names].flatMap((written) => {
+    const intended = intendedVariable(written);
+    if (intended === null) return [];
+    const message = `${written} has no effect. Did you mean ${intended}? Correct the name or remove the line.`;
+    return hosts.flatMap(({ name, sources, read }): readonly Problem[] => {
+      const isReferenced = sources.get(intended)?.value.includes(written) === true;
+      if (isReferenced || inventory.valuesOf(name, written).length === 0) return [];
+      return [{ code: 'misspelt-variable', message, ...read.reader.place(written), hosts: [name] }];
+    });
+  });
+}
+
+function malformedAddress({ name, read: { reader } }: DeclaredHost): readonly Problem[] {
+  const variable = reader.nameOf('ansible_ssh_host', 'ansible_host');
+  const address = reader.isSet(variable) ? (reader.textIfKnown(variable) ?? '') : name;
+  if (!/^\d+\.[\d.]+$/.test(address) || !isMalformedIp(address)) return [];
+  const message = `The address of ${name} is ${address}, which is not a valid IP address. Use four numbers from 0 to 255.`;
+  return [{ code: 'bad-value', message, ...reader.place(variable), hosts: [name] }];
+}
+
+const ROLE_WORDS = ['server', 'master', 'agent', 'worker', 'node'].flatMap((word) => [word, `${word}s`]);
+
+function misspeltGroups({ groups }: Inventory): readonly Warning[] {
+  const lettersOf = (word: string): string => [...word].sort().join('');
+  return groups.named.flatMap(({ name, place }) => {
+    const [, prefix = '', written = ''] = /^((?:k3s|k8s|kube)[_-])?(.*)$/.exec(name) ?? [];
+    // Many words are one letter away from `node`, so only a transposition counts there.
+    const word = ROLE_WORDS.find(
+      (each) => isOneTypo(written, each) && (!each.startsWith('node') || lettersOf(each) === lettersOf(written)),
+    );
+    if (word === undefined || roleName(name) !== null) return [];
+    const message = `The group ${name} assigns no role, and your playbook may skip its hosts. Did you mean ${prefix}${word}?`;
+    return [{ code: 'misspelt-group', message, ...place, hosts: groups.namesOf(name) }];
+  });
+}
+
+/** Other Ansible roles may use these names too, so they cause only a warning. */
+const GENERIC_NAMES = [
+  'node_role',
+  'node_mode',
+  'node_name',
+  'node_address',
+  'max_servers',
+  'bootstrap',
+  'datastore',
+  'server_url',
+];
+
+function missingPrefixes(hosts: readonly DeclaredHost[]): readonly Warning[] {
+  return GENERIC_NAMES.flatMap((short) => {
+    const users = hosts.filter(({ read, sources }) => read.reader.isSet(short) && !sources.has(PREFIX + short));
+    const place = users[0]?.read.reader.place(short);
+    if (place === undefined) return [];
+    const message = `fleet-role does not read ${short}. Did you mean ${PREFIX}${short}?`;
+    return [{ code: 'misspelt-variable', message, ...place, hosts: users.map(({ name }) => name) }];
+  });
+}

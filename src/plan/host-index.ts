@@ -1,0 +1,18 @@
+import { memoize } from './memoize.js';
+import type { DesiredHost } from './state.js';
+
+const positionsOf = memoize((hosts: readonly DesiredHost[]) => new Map(hosts.map(({ host }, at) => [host.name, at])));
+
+/** The hosts with these names, in inventory order. The cost does not depend on the number of other hosts. */
+export function hostsNamed(hosts: readonly DesiredHost[], names: Iterable<string>): readonly DesiredHost[] {
+  const positions = positionsOf(hosts);
+  return [...names]
+    .flatMap((name) => positions.get(name) ?? [])
+    .sort((a, b) => a - b)
+    .flatMap((at) => hosts[at] ?? []);
+}
+
+/** The hosts that the head declares as servers. */
+export const declaredServers = memoize((hosts: readonly DesiredHost[]) =>
+  hosts.filter(({ host, leaving }) => host.role === 'server' && !leaving),
+);

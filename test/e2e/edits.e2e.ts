@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { EDITS } from '../fleet/cases/edits.js';
+import { runAction } from '../helpers/action.js';
+import { expectPlan, withEdit } from '../helpers/edits.js';
+import { mergeGroupEvent, pullRequestEvent } from '../helpers/events.js';
+import { validPlan } from '../helpers/plan-schema.js';
+
+// Offline plans through the bundle. No fleet is needed.
+
+test.each(EDITS)('$name', async (edit) => {
+  const { exitCode, outputs, log } = await withEdit(edit, (inputs) => runAction({ inputs }));
+  expectPlan(edit, exitCode, validPlan(outputs.plan), log);
+});
+
+test.each([
+  ['pull request', 'README.md', 0],
+  ['merge group', 'README.md', 0],
+  ['pull request', 'a/hosts', 1],
+  ['pull request', 'b/group_vars/all.yml', 1],
+])('with ambiguous inventories, a %s that edits %s exits with %i', async (kind, path, expected) => {
+  const base: Record<string, string> = { 'a/hosts': '[master]\na\n', 'b/hosts': '[master]\nb\n' };
+  const { exitCode, log } = await withEdit({ base, head: { [path]: `${base[path] ?? ''}# edited\n` } }, (inputs) => {
+    const [headSha, baseSha] = [inputs.ref, inputs['base-ref']];
+    const event = kind === 'merge group' ? mergeGroupEvent(headSha, baseSha) : pullRequestEvent({ headSha, baseSha });
+    return runAction({ inputs: { ...inputs, 'check-run': 'false' }, event });
+  });
+  expect(log).toContain('2 inventories');
+  expect(exitCode).toBe(expected);
+});

@@ -22,7 +22,7 @@ inputs:
     description: "SHA or ref to compare with. Overrides the event's base commit."
     default: ""
   branch:
-    description: "The only branch from which a workflow may change hosts. Defaults to the repository's default branch."
+    description: "Fleet branch: the only branch that is applied, also in another repository. Defaults to the default branch, or to HEAD in the CLI."
     default: ""
   token:
     description: "GitHub token for reading the fleet repository and writing check runs."
@@ -59,6 +59,9 @@ inputs:
     default: ""
   ssh-user:
     description: "SSH user for hosts that have none in the inventory."
+    default: ""
+  become-password:
+    description: "sudo password for hosts that require one and have no ansible_become_password."
     default: ""
   check-run:
     description: "Publish the report as a check run in addition to the job summary."

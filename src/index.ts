@@ -1,15 +1,19 @@
 #!/usr/bin/env node
 import { runAction } from './action/main.js';
 import { runCli } from './cli/main.js';
+import { unsupportedNode } from './cli/node-version.js';
 import { processLogger } from './github/logger.js';
 
 // A lost runner closes these pipes. Ignore the write errors so that a step in progress on a host can finish.
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
 
-if ('groupBy' in Map) {
-  const args = process.argv.slice(2);
-  process.exitCode = await (args.length === 0 ? runAction() : runCli(args));
+const args = process.argv.slice(2);
+const unsupported = unsupportedNode();
+if (args.length > 0) {
+  process.exitCode = await runCli(args);
+} else if (unsupported === null) {
+  process.exitCode = await runAction();
 } else {
-  processLogger().error(`fleet-role requires Node.js 22 or newer, but found ${process.version}.`);
+  processLogger().error(unsupported);
   process.exitCode = 1;
 }

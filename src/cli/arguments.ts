@@ -1,63 +1,99 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
-import { parseArgs } from 'node:util';
-import { messageOf, UserError } from '../errors.js';
-import { declaredInputs, type Input } from './inputs.js';
+import { type Command, CommanderError } from 'commander';
+import { UserError } from '../errors.js';
+import { createProgram } from './program.js';
+
+/** Values by long option name, plus `mode` and `host`. A switch is `true` or `false`. */
+export type Options = Readonly<Record<string, string>>;
 
 /**
- * Parses arguments into values keyed by input name. Returns null for `--help`.
- * @throws UserError for an unknown option or an extra argument.
+ * Parses the arguments. Returns null after printing help or the version.
+ * @throws UserError for an unknown command or option, a missing value or an extra argument.
  */
-export function readCommandLine(args: readonly string[]): Readonly<Record<string, string>> | null {
-  const inputs = Object.entries(declaredInputs());
-  const isSwitch = ({ default: defaultValue }: Input): boolean => defaultValue === 'true' || defaultValue === 'false';
-  const options = Object.fromEntries(
-    inputs.map(([name, input]) => [name, { type: isSwitch(input) ? 'boolean' : 'string' } as const]),
-  );
-  try {
-    const help = { type: 'boolean', short: 'h' } as const;
-    const { rest, rollout } = takeRolloutValue(args);
-    const { values, positionals } = parseArgs({
-      args: normalizeSwitches(rest, (name) => options[name]?.type === 'boolean'),
-      options: { ...options, help },
-      allowPositionals: true,
-      allowNegative: true,
-    });
-    const [mode = 'plan', host, ...more] = positionals;
-    if (values.help === true) return null;
-    if (more.length > 0) throw new Error(`Unexpected arguments: ${more.join(' ')}`);
-    const given = Object.entries(values).map(([name, value]) => [name, String(value)] as const);
-    const known = join(homedir(), '.ssh', 'known_hosts');
-    return {
-      ...(existsSync(known) && { 'ssh-known-hosts': readFileSync(known, 'utf8') }),
-      ...Object.fromEntries(given),
-      ...(rollout !== undefined && { rollout }),
-      mode,
-      ...(host !== undefined && { host }),
-    };
-  } catch (error) {
-    throw new UserError(`${messageOf(error)}. Run "fleet-role --help" for usage.`);
-  }
-}
-
-/** `--rollout` is a switch that also takes a named value, which parseArgs cannot express. */
-function takeRolloutValue(args: readonly string[]): { readonly rest: readonly string[]; readonly rollout?: string } {
-  for (const [index, arg] of args.entries()) {
-    const isSeparate = arg === '--rollout';
-    const [, rollout] = /^--rollout=(all|servers|changed)$/.exec(isSeparate ? `${arg}=${args[index + 1]}` : arg) ?? [];
-    if (rollout !== undefined) return { rest: args.toSpliced(index, isSeparate ? 2 : 1), rollout };
-  }
-  return { rest: args };
-}
-
-/** Rewrites `--measure true` to `--measure` and `--measure=false` to `--no-measure`, as parseArgs requires. */
-function normalizeSwitches(args: readonly string[], isSwitch: (name: string) => boolean): string[] {
-  return args.flatMap((arg, index) => {
-    const [, name = '', inlineValue] = /^--([a-z-]+)(?:=(true|false))?$/.exec(arg) ?? [];
-    const [, before = ''] = /^--([a-z-]+)$/.exec(args[index - 1] ?? '') ?? [];
-    if (/^(?:true|false)$/.test(arg) && isSwitch(before)) return [];
-    if (!isSwitch(name)) return [arg];
-    return [(inlineValue ?? args[index + 1]) === 'false' ? `--no-${name}` : `--${name}`];
+export function readCommandLine(args: readonly string[]): Options | null {
+  let operands: Options = {};
+  const program = createProgram((mode, words) => {
+    operands = { mode, ...readHost(mode, words) };
   });
+  const { words, rollout, hasCommand } = normalize(args, program);
+  const needsDefault = !hasCommand && !words.includes('--help') && !words.includes('-h');
+  try {
+    program.parse(needsDefault ? ['plan', ...words] : words, { from: 'user' });
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    if (error.exitCode === 0) return null;
+    throw new UserError(explain(error));
+  }
+  const given = program.options.flatMap((option) => {
+    const value: unknown = program.getOptionValue(option.attributeName());
+    return option.negate || value === undefined ? [] : [[option.name(), String(value)] as const];
+  });
+  return { ...Object.fromEntries(given), ...(rollout !== null && { rollout }), ...operands };
+}
+
+function readHost(mode: string, [host, ...more]: readonly string[]): Options {
+  if (host === undefined) return {};
+  if (mode !== 'rejoin' && mode !== 'explain') {
+    throw new UserError(`The ${mode} command takes no argument. To select an inventory, use -i ${host}.`);
+  }
+  if (more.length > 0) throw new UserError(`The ${mode} command takes one host. Remove ${more.join(' ')}.`);
+  return { host };
+}
+
+interface Normalized {
+  readonly words: readonly string[];
+  /** The named value of `--rollout`, which is otherwise a switch. */
+  readonly rollout: string | null;
+  readonly hasCommand: boolean;
+}
+
+/** Rewrites switches with values, such as `--measure false`, which commander cannot tell from `--measure plan`. */
+function normalize(args: readonly string[], { options }: Command): Normalized {
+  const find = (flag: string) => options.find(({ long, short }) => flag === long || flag === short);
+  const rest = [...args];
+  const words: string[] = [];
+  let rollout: string | null = null;
+  let hasCommand = false;
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    const [, flag = word, inline] = /^(--[a-z-]+)=(.*)$/s.exec(word) ?? [];
+    const value = inline ?? rest[0] ?? '';
+    if (find(word)?.required) {
+      // With an empty shell variable, commander would take `--dry-run` as the value in `--token $TOKEN --dry-run`.
+      if (rest.length === 0 || /^--?[a-z]/i.test(value)) throw new UserError(`The option ${word} requires a value.`);
+      if (word === '-i' && words.includes(word)) {
+        throw new UserError('The option -i was given twice. To merge inventories, pass their directory.');
+      }
+      words.push(word, ...rest.splice(0, 1));
+    } else if (flag === '--rollout' && /^(?:all|servers|changed)$/.test(value)) {
+      rollout = value;
+      if (inline === undefined) rest.shift();
+    } else if (flag.startsWith('--') && find(`--no-${flag.slice(2)}`) && /^(?:true|false)$/.test(value)) {
+      words.push(value === 'true' ? flag : `--no-${flag.slice(2)}`);
+      if (inline === undefined) rest.shift();
+    } else if (inline !== undefined && find(flag)?.required === false) {
+      throw new UserError(`The option ${flag} does not accept the value ${JSON.stringify(inline)}. Omit the value.`);
+    } else {
+      hasCommand ||= !word.startsWith('-');
+      // The value of a mistyped option may be a secret, and must not be repeated in the error.
+      words.push(find(flag) === undefined ? flag : word);
+    }
+  }
+  return { words, rollout, hasCommand };
+}
+
+/** Options that users of Ansible and Terraform may try. */
+const HINTS: Readonly<Record<string, string>> = {
+  '--limit': 'A cluster is always planned as a whole. Use --cluster-groups to select clusters.',
+  '--check': 'Use --dry-run.',
+  '--auto-approve': 'Use --yes.',
+  '--private-key': 'Use --ssh-private-key.',
+  '--become-password': 'Use -K, --become-password-file or FLEET_ROLE_BECOME_PASSWORD.',
+};
+
+function explain({ code, message }: CommanderError): string {
+  if (code === 'commander.help') return 'Unknown command. Use one of those listed above.';
+  const [cause = '', suggestion] = message
+    .replace(/^error: (.)/, (_, first: string) => first.toUpperCase())
+    .split('\n');
+  const hint = HINTS[/'(--.*)'/.exec(cause)?.[1] ?? ''] ?? suggestion?.slice(1, -1);
+  return `${cause}. ${hint ?? 'Run "fleet-role --help" for usage.'}`;
 }

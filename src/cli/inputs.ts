@@ -6,7 +6,11 @@ export interface Input {
   readonly default: string;
 }
 
-/** The inputs in action.yml. Each one is also a command-line option. */
+/** The inputs in action.yml. */
 export function declaredInputs(): Readonly<Record<string, Input>> {
   return (parse(asset('../action.yml')) as { readonly inputs: Record<string, Input> }).inputs;
+}
+
+export function isSwitch(input: Input): boolean {
+  return input.default === 'true' || input.default === 'false';
 }

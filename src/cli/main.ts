@@ -1,23 +1,75 @@
-import { invoke } from '../commands/invoke.js';
-import { messageOf } from '../errors.js';
-import { processLogger, terminalOptions } from '../github/logger.js';
-import { readCommandLine } from './arguments.js';
-import { helpText } from './help.js';
+import { type FrontEnd, invoke } from '../commands/invoke.js';
+import { messageOf, UserError } from '../errors.js';
+import { processLogger } from '../github/logger.js';
+import type { Logger } from '../log.js';
+import { planToJson } from '../report/plan-json.js';
+import { readAnsibleConfig } from './ansible-config.js';
+import { type Options, readCommandLine } from './arguments.js';
+import { runDemo } from './demo.js';
+import { unsupportedNode } from './node-version.js';
+import { confirm, repeatSummary, reserveStdout } from './output.js';
+import { readPassword } from './passwords.js';
+import { absolutePath, resolvePaths } from './paths.js';
+import { readSshSettings, type SshSettings } from './ssh-settings.js';
 
-/** Runs a command line and returns the exit code. Options take precedence over `INPUT_*` environment variables. */
+/** Runs a command line and returns the exit code. */
 export async function runCli(args: readonly string[]): Promise<number> {
   const logger = processLogger();
   try {
     const options = readCommandLine(args);
-    if (options === null) {
-      logger.info(helpText(terminalOptions().columns));
-      return 0;
+    if (options === null) return 0;
+    const unsupported = unsupportedNode();
+    if (unsupported !== null) throw new UserError(unsupported);
+    const finish = createFinish(options);
+    if (options.mode === 'demo') {
+      return await runDemo((inputs) => invoke({ readInput: (name) => inputs[name] ?? '', finish }), logger);
     }
-    const readInput = (name: string): string =>
-      (options[name] ?? process.env[`INPUT_${name.toUpperCase()}`] ?? '').trim();
-    return await invoke({ readInput });
+    const usesShortOption = args.some((arg) => arg.startsWith('-i'));
+    return await invoke({ ...(await prepare(options, usesShortOption, logger)), finish });
   } catch (error) {
     logger.error(messageOf(error));
     return 1;
   }
+}
+
+/** Shells cannot export a name such as INPUT_VAULT-PASSWORD, so secrets also have variables of their own. */
+const SECRET_VARIABLES: Options = {
+  token: 'FLEET_ROLE_TOKEN',
+  'vault-password': 'FLEET_ROLE_VAULT_PASSWORD',
+  'become-password': 'FLEET_ROLE_BECOME_PASSWORD',
+};
+
+/** Resolves paths and credentials. Options take precedence over environment variables. */
+async function prepare(options: Options, usesShortOption: boolean, logger: Logger): Promise<FrontEnd> {
+  const { env } = process;
+  const inputs: Record<string, string> = { ...options };
+  for (const [name, variable] of Object.entries(SECRET_VARIABLES)) {
+    const value = env[variable];
+    if (value) inputs[name] ??= value;
+    // Child processes must not inherit it.
+    delete env[variable];
+  }
+  const readInput = (name: string): string => (inputs[name] ?? env[`INPUT_${name.toUpperCase()}`] ?? '').trim();
+  Object.assign(inputs, resolvePaths(options, readInput('repository'), usesShortOption, logger));
+  const isLocal = !env.GITHUB_EVENT_NAME;
+  const starts = ['.', options.inventory ?? '.', readInput('repository')].map((path) => absolutePath(path));
+  // A workflow's checkout may be a pull request.
+  const config = isLocal ? readAnsibleConfig(starts, logger) : () => null;
+  const isOffline = options.mode === 'explain' || (options.mode === 'plan' && !/^true$/i.test(readInput('observe')));
+  const { inputs: files, ...ssh }: SshSettings = isOffline ? { inputs: {} } : readSshSettings(readInput, config);
+  Object.assign(inputs, files);
+  inputs['vault-password'] = await readPassword('vault', options, readInput, config, logger);
+  if (!isOffline) inputs['become-password'] = await readPassword('become', options, readInput, config, logger);
+  const isInteractive = isLocal && process.stdin.isTTY === true;
+  return { readInput, operator: { ...ssh, isInteractive, ...(isInteractive && !options.yes && { confirm }) } };
+}
+
+function createFinish(options: Options): NonNullable<FrontEnd['finish']> {
+  const writeJson = options.json ? reserveStdout() : null;
+  return (report, { result, exitCode }) => {
+    if (writeJson === null) repeatSummary(report, process.stdout);
+    else writeJson(`${JSON.stringify(planToJson(report.plan), null, 2)}\n`);
+    const hasChanges = result === 'planned' || result === 'applied' || result === 'drifted';
+    return options['detailed-exitcode'] && hasChanges ? 2 : exitCode;
+  };
 }

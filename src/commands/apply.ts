@@ -4,7 +4,9 @@ import type { Review } from '../plan/state.js';
 import { applyCluster, type StepFailure } from '../reconcile/execute.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { withClients } from './clients.js';
+import { confirmPlans, limitTo } from './confirmation.js';
 import { type CommandContext, createReport } from './context.js';
+import { checkSource } from './source.js';
 
 /** Changes the hosts to match the inventory. */
 export async function apply(context: CommandContext): Promise<RunReport> {
@@ -13,18 +15,21 @@ export async function apply(context: CommandContext): Promise<RunReport> {
 }
 
 /** Observes and plans every cluster, then executes the plans unless this is a dry run. */
-export function reconcileFleet(context: CommandContext): Promise<RunReport> {
+export async function reconcileFleet(context: CommandContext): Promise<RunReport> {
   const { settings, io } = context;
+  await checkSource(context);
   return withClients(context, async (access) => {
     const assessments = await access.assessAll();
     const plans = assessments.map(({ input, intent, observed }) => makePlan(input, intent, observed));
     const failures: StepFailure[] = [];
     const report = (): RunReport => ({ ...createReport(context, plans), failures: failures.map(toFailure) });
+    const proceeds = !settings.dryRun && (await confirmPlans(context, assessments, plans));
     // Clusters are changed in sequence, so a bad edit becomes visible before it reaches all of them.
-    for (const [index, assessment] of settings.dryRun ? [] : assessments.entries()) {
+    for (const [index, assessment] of proceeds ? assessments.entries() : []) {
       const clients = access.clients((waitsFor) => io.progress({ ...report(), waitsFor }));
       const applied = await applyCluster(assessment, {
         ...clients,
+        ...(io.confirm !== undefined && { checkSteps: limitTo(plans[index]?.steps ?? []) }),
         signal: io.signal,
         retryTimeoutSeconds: settings.stepTimeout,
         assess: (input) => access.assess(input, clients),

@@ -29,6 +29,9 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
     privateKeys: readPrivateKeys(settings.sshPrivateKey ?? ''),
     knownHosts: settings.sshKnownHosts,
     sshUser: settings.sshUser,
+    becomePassword: settings.becomePassword,
+    workstation: io.workstation,
+    mask: io.mask,
     useInventoryKeyFiles: event.trustsInventory,
     logger: io.logger,
     onSecretFiles: io.onSecretFiles,
@@ -71,10 +74,10 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
   }
 }
 
-function checkConnections({ inputs, settings, event }: CommandContext): void {
+function checkConnections({ inputs, settings, event, io }: CommandContext): void {
   const hosts = inputs.flatMap(({ desired }) => hostsToContact(desired).map(({ host }) => host));
   const ssh = hosts.find(({ connection }) => connection.type === 'ssh');
-  if (ssh !== undefined && settings.sshKnownHosts === null) {
+  if (ssh !== undefined && settings.sshKnownHosts === null && io.workstation === undefined) {
     throw new UserError(
       `The input ssh-known-hosts is empty, but ${ssh.name} uses SSH. Set it to the hosts' public keys: run ssh-keyscan and verify the fingerprints on the hosts.`,
     );

@@ -30,7 +30,10 @@ export async function createContext(
 ): Promise<CommandContext> {
   const sops = createSops({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
   const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops);
-  const inputs = planInputs(fleets.head, fleets.base, { preview: !event.contactsHosts });
+  // An observed plan also previews a disabled cluster, so that its hosts can be checked before opting in.
+  const canConnect = event.trustsInventory && (io.workstation !== undefined || settings.sshKnownHosts !== null);
+  const preview = !event.contactsHosts || (event.mode === 'plan' && canConnect);
+  const inputs = planInputs(fleets.head, fleets.base, { preview });
   const skipGuards = settings.installGuards === 'never';
   const intent: Intent = {
     skipGuards,

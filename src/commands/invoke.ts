@@ -7,9 +7,11 @@ import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../githu
 import { checkRunOutput, type Destinations, publishFailure, publishReport, publishSkipped } from '../github/publish.js';
 import { connectWorkflow, docsUrl } from '../github/workflow.js';
 import type { Logger } from '../log.js';
-import type { Failure } from '../report/run.js';
+import type { Verdict } from '../report/result.js';
+import type { Failure, RunReport } from '../report/run.js';
 import { deprecationNotices } from '../settings/deprecated-inputs.js';
 import { readSettings, secretsOf } from '../settings/settings.js';
+import type { Operator } from './io.js';
 import { createProgressLog } from './progress.js';
 import { run } from './run.js';
 
@@ -21,10 +23,14 @@ export interface FrontEnd {
   readonly onSecretFiles?: (paths: readonly string[]) => void;
   /** Receives the check run when it opens, and null when it closes. */
   readonly onCheckRun?: (open: OpenCheckRun | null) => void;
+  readonly operator?: Operator;
+  /** Called after the report is published. Returns the exit code. */
+  readonly finish?: (report: RunReport, verdict: Verdict) => number;
 }
 
 /** Validates the inputs, runs the command and publishes its report. Returns the exit code. */
-export async function invoke({ readInput, onSecretFiles = () => {}, onCheckRun }: FrontEnd): Promise<number> {
+export async function invoke(frontEnd: FrontEnd): Promise<number> {
+  const { readInput, onSecretFiles = () => {}, onCheckRun, operator, finish } = frontEnd;
   for (const secret of secretsOf(readInput)) maskSecret(secret);
   const logger = processLogger();
   const signal = handleInterrupts(logger);
@@ -53,6 +59,7 @@ export async function invoke({ readInput, onSecretFiles = () => {}, onCheckRun }
     }
     const logProgress = createProgressLog(logger);
     const report = await run(settings, event, {
+      ...operator,
       env: process.env,
       logger,
       signal,
@@ -68,7 +75,7 @@ export async function invoke({ readInput, onSecretFiles = () => {}, onCheckRun }
     logger.group(null);
     const verdict = await publishReport(report, event.isOwnRepository, destinations());
     if (settings.driftIssue && event.mode === 'drift') await workflow?.updateDriftIssue(report, verdict);
-    return verdict.exitCode;
+    return finish?.(report, verdict) ?? verdict.exitCode;
   } catch (error) {
     logger.group(null);
     await publishFailure(toFailure(error, logger), destinations());

@@ -1,9 +1,19 @@
+import type { Workstation } from '../hosts/ssh/options.js';
 import type { Logger } from '../log.js';
 import type { Review } from '../plan/state.js';
 import type { RunReport } from '../report/run.js';
 
+/** What a user at a command line adds to a run. */
+export interface Operator {
+  readonly workstation?: Workstation;
+  /** The command was started from a terminal. */
+  readonly isInteractive?: boolean;
+  /** Shows the plan and asks whether to apply it. Absent if no confirmation is needed. */
+  readonly confirm?: (report: RunReport, question: string, signal: AbortSignal) => Promise<boolean>;
+}
+
 /** The process environment and callbacks available to a command. */
-export interface Io {
+export interface Io extends Operator {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly logger: Logger;
   /** Aborted by SIGINT and SIGTERM. */

@@ -112,6 +112,10 @@ export interface HostConnection {
   /** Null: the ssh client's own default. */
   readonly user: string | null;
   readonly become: boolean;
+  /** Set if the inventory gives the port, which then overrides the user's SSH configuration. */
+  readonly hasExplicitPort?: boolean;
+  /** Resolves the inventory's sudo password, or returns null if it cannot. As a function, it is never serialized. */
+  readonly becomePassword?: () => string | null;
   /** The path of a private key on the runner. Never used for a pull request. */
   readonly keyFile: string | null;
   /** The inventory's SSH options that fleet-role copies to its own SSH configuration. */

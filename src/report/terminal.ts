@@ -32,6 +32,12 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
         const widest = widths.indexOf(Math.max(...widths));
         const others = widths.reduce((sum, width) => sum + width + 2, 0) - (widths[widest] ?? 0);
         widths[widest] = Math.max(20, Math.min(widths[widest] ?? 0, columns - others));
+        const width = widths.reduce((sum, each) => sum + each + 2, -2);
+        const hasLongWord = block.rows.some((row) =>
+          row[widest]?.split(/\s+/).some(({ length }) => length > (widths[widest] ?? 0)),
+        );
+        if (width > columns || hasLongWord)
+          return [bold(block.title), ...block.rows.flatMap((row) => stackedRow(block.head, row, columns))];
         return [
           bold(block.title),
           ...[block.head, ...block.rows]
@@ -42,6 +48,18 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
     }
   };
   return blocks.map((block, index) => lines(block, index === 0).join('\n')).join('\n\n');
+}
+
+/** A row of a table that is too wide for the terminal, with one labelled cell per line. */
+function stackedRow(
+  head: readonly string[],
+  [first = '', ...cells]: readonly string[],
+  columns: number,
+): readonly string[] {
+  const details = cells.flatMap((cell, index) =>
+    cell === '' ? [] : wrap(`${head[index + 1]}: ${cell}`, columns - 2, '  '),
+  );
+  return [...wrap(first, columns, ''), ...details.map((line) => `  ${line}`)];
 }
 
 function tableRow(cells: readonly string[], widths: readonly number[]): readonly string[] {

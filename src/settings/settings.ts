@@ -28,6 +28,7 @@ export interface Settings {
   readonly sshPrivateKey: string | null;
   readonly sshKnownHosts: string | null;
   readonly sshUser: string | null;
+  readonly becomePassword: string | null;
   readonly checkRun: boolean;
   readonly checkName: string | null;
   readonly rollout: 'none' | 'servers' | 'all';
@@ -99,6 +100,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     sshPrivateKey: text('ssh-private-key'),
     sshKnownHosts: text('ssh-known-hosts'),
     sshUser: userName(line('ssh-user')),
+    becomePassword: becomePassword(text('become-password')),
     checkRun: boolean('check-run', true),
     checkName: line('check-name'),
     rollout: text('rollout') === 'all' ? 'all' : boolean('rollout', false, 'true, false or all') ? 'servers' : 'none',
@@ -133,6 +135,11 @@ export function readSettings(readInput: (name: string) => string): Settings {
 function parallelism(value: string): number {
   if (/^\d+$/.test(value) && Number(value) >= 1 && Number(value) <= 200) return Number(value);
   throw new UserError(`The input parallelism is ${quote(value)}. Use a whole number from 1 to 200.`);
+}
+
+function becomePassword(value: string | null): string | null {
+  if (value === null || !/[\r\n]/.test(value)) return value;
+  throw new UserError('The sudo password (become-password) has several lines. Provide only the password.');
 }
 
 function userName(value: string | null): string | null {
@@ -171,7 +178,9 @@ function quote(value: string): string {
 
 /** The values to mask before anything is logged: each secret input and its individual lines. */
 export function secretsOf(read: (name: string) => string): readonly string[] {
-  const secrets = ['token', 'vault-password', 'ssh-private-key'].map(read).filter((secret) => secret.trim() !== '');
+  const secrets = ['token', 'vault-password', 'become-password', 'ssh-private-key']
+    .map(read)
+    .filter((secret) => secret.trim() !== '');
   const lines = secrets.flatMap((secret) => secret.split(/\r?\n/)).map((line) => line.trim());
   // PEM boundary lines are not secret, and masking them would hide harmless text.
   return [...new Set([...secrets, ...lines.filter((line) => line.length >= 8 && !line.startsWith('-----'))])];

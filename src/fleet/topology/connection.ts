@@ -47,16 +47,27 @@ export function readConnection(reader: VariableReader): HostConnection {
   const parsed = readArguments(reader);
   const portVariable = name('ansible_ssh_port', 'ansible_port');
   const port = reader.integer(portVariable, parsed.port ?? 22, 1, 65_535);
+  const password = name('ansible_sudo_pass', 'ansible_become_pass', 'ansible_become_password');
   return {
     type: reader.text('ansible_connection') === 'local' ? 'local' : 'ssh',
     host: withoutBrackets(address ?? reader.host),
     port,
     user: user ?? parsed.user,
     become: reader.boolean('ansible_become', false),
+    ...((reader.isSet(portVariable) || parsed.port !== null) && { hasExplicitPort: true }),
+    ...(reader.isSet(password) && { becomePassword: () => readPassword(reader, password) }),
     // An unresolvable key path is not an error, because an input may supply the key.
     keyFile: reader.textIfKnown(name('ansible_ssh_private_key_file', 'ansible_private_key_file')),
     options: parsed.options,
   };
+}
+
+/** Runs only when sudo asks for a password, so an unresolvable value does not block other hosts. */
+function readPassword(reader: VariableReader, name: string): string | null {
+  const value = reader.value(name);
+  if (typeof value !== 'string' && typeof value !== 'number') return null;
+  // Encrypted values often end with a newline.
+  return /^([^\r\n]+)\r?\n?$/.exec(String(value))?.[1] ?? null;
 }
 
 /** Identifies a machine. Jump hosts are included because private addresses can repeat across networks. */

@@ -3,32 +3,21 @@ import { join, resolve } from 'node:path';
 import type { HostConnection } from '../../fleet/fleet.js';
 import type { Unreachable } from '../../plan/observation.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
+import { sshConfig } from './config.js';
 import { hostKeyFailure, loginFailure } from './failures.js';
 import type { ConnectorOptions } from './options.js';
 import { isKeyFor } from './private-key.js';
 import { execute } from './shell.js';
 
 /**
- * Writes the only configuration that ssh reads (`ssh -F`), for hosts and jump hosts. It requires known host keys, never
- * prompts, forwards nothing and detects dead connections. ssh runs in `directory`, so that paths need no quoting and
- * fit in a socket address.
+ * Writes the configuration (`ssh -F`), host keys and private keys. ssh runs in `directory`, so that paths need no
+ * quoting and fit in a socket address.
  */
 export function writeSshFiles(directory: string, options: ConnectorOptions): void {
   const keys = options.privateKeys.map((key, index) => [keyName(index), key] as const);
-  const config = [
-    'BatchMode yes',
-    'ConnectTimeout 15',
-    'ServerAliveInterval 15',
-    'StrictHostKeyChecking yes',
-    'UserKnownHostsFile known_hosts',
-    // An idle shared connection must expire, because a killed run cannot close it.
-    'ControlPersist 120',
-    ...(options.sshUser === null ? [] : [`User ${options.sshUser}`]),
-    ...(keys.length === 0 ? [] : ['IdentitiesOnly yes']),
-    ...keys.map(([name]) => `IdentityFile ${name}`),
-  ];
+  const keyFiles = keys.map(([name]) => name);
   const files = [
-    ['config', `${config.join('\n')}\n`],
+    ['config', sshConfig(options, keyFiles)],
     ['known_hosts', `${options.knownHosts ?? ''}\n`],
     ...keys,
   ] as const;
@@ -42,7 +31,11 @@ function keyName(index: number): string {
 
 /** The ssh arguments, ending with the host. Names and options were validated when the inventory was read. */
 export function sshArguments(name: string, connection: HostConnection, options: ConnectorOptions): string[] {
-  const { host, port, user, keyFile } = connection;
+  const { workstation } = options;
+  const { host } = connection;
+  const port = workstation === undefined || connection.hasExplicitPort ? connection.port : workstation.defaultPort;
+  const user = connection.user ?? workstation?.defaultUser ?? null;
+  const keyFile = workstation?.keyFile ?? connection.keyFile ?? workstation?.defaultKeyFile ?? null;
   const settings = connection.options.map(({ keyword, value }) => `-o${keyword}=${value}`);
   // sshd allows only a few attempts (MaxAuthTries), so keys whose comment names the host are tried first.
   const named = options.privateKeys.flatMap((key, index) =>
@@ -52,8 +45,7 @@ export function sshArguments(name: string, connection: HostConnection, options: 
   return [
     '-F',
     'config',
-    '-p',
-    String(port),
+    ...(port === null ? [] : ['-p', String(port)]),
     ...(user === null ? [] : ['-l', user]),
     ...(ownFile === null ? [] : ['-i', ownFile.startsWith('~') ? ownFile : resolve(ownFile)]),
     ...settings,
@@ -78,26 +70,41 @@ export interface SshLogin {
  * Shares one login through a background ssh process (ControlMaster). `socket` is the name of the control socket in
  * `directory`, and `args` come from `sshArguments`. `signal` aborts a login in progress.
  */
-export function sshLogin(directory: string, socket: string, args: readonly string[], signal: AbortSignal): SshLogin {
+export function sshLogin(
+  directory: string,
+  socket: string,
+  args: readonly string[],
+  signal: AbortSignal,
+  isWorkstation: boolean,
+): SshLogin {
   const isOpen = (): boolean => existsSync(join(directory, socket));
   /** A failure's reason is the ssh log. It goes to a file, because the background process would keep a pipe open. */
   const ssh = async (flags: readonly string[], until: AbortSignal): Promise<StepResult> => {
     const command = ['sh', '-c', 'exec ssh "$@" >"$0" 2>&1', `${socket}.log`, ...flags, '-S', socket, ...args];
-    const { code } = await execute(command, { input: '', seconds: LOGIN_SECONDS, signal: until, cwd: directory });
+    const { code } = await execute(command, {
+      input: '',
+      seconds: LOGIN_SECONDS,
+      signal: until,
+      cwd: directory,
+      detached: true,
+      inheritsEnvironment: isWorkstation,
+    });
     return code === 0 ? OK : failed(readFileSync(join(directory, `${socket}.log`), 'utf8'));
   };
   const logIn = async (): Promise<Unreachable | null> => {
     const result = await ssh(['-vfNM'], signal);
     if (result.ok) return null;
     const log = result.reason;
-    if (!log.includes('Host key verification failed')) return loginFailure(log);
+    if (!log.includes('Host key verification failed')) return loginFailure(log, isWorkstation);
     // ssh does not print an unknown host key, so record it in a scratch file. This connection offers no credentials and
     // changes nothing on the host.
     const scannedKeys = `${socket}.seen`;
     const acceptNewKey = ['-oStrictHostKeyChecking=accept-new', `-oUserKnownHostsFile=${scannedKeys}`];
     await ssh([...acceptNewKey, '-oPreferredAuthentications=none', '-oRemoteCommand=exit'], signal);
     const path = join(directory, scannedKeys);
-    return existsSync(path) ? hostKeyFailure(log, readFileSync(path, 'utf8').trim()) : loginFailure(log);
+    return existsSync(path)
+      ? hostKeyFailure(log, readFileSync(path, 'utf8').trim(), isWorkstation)
+      : loginFailure(log, isWorkstation);
   };
   let opening: Promise<Unreachable | null> | null = null;
   return {

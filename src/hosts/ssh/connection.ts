@@ -8,6 +8,14 @@ import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.j
 import { loginFailure, oneLine, unreachable } from './failures.js';
 import type { ConnectorOptions } from './options.js';
 import { execute, frame, type ProcessResult } from './shell.js';
+import {
+  CHECK_PASSWORD,
+  missingPassword,
+  ROOT_SHELL,
+  ROOT_SHELL_WITH_PASSWORD,
+  rejectedPassword,
+  USER_SHELL,
+} from './sudo.js';
 
 /** The outcome of a script. Failures are returned, never thrown. */
 export type Result =
@@ -39,13 +47,15 @@ export function createConnector(options: ConnectorOptions): Connector {
   const logins: SshLogin[] = [];
   const shutdown = new AbortController();
   const { signal } = shutdown;
+  const isWorkstation = options.workstation !== undefined;
 
   const loginTo = (name: string, connection: HostConnection): SshLogin => {
     if (logins.length === 0) {
       options.onSecretFiles?.([directory]);
       writeSshFiles(directory, options);
     }
-    const login = sshLogin(directory, `host${logins.length + 1}`, sshArguments(name, connection, options), signal);
+    const args = sshArguments(name, connection, options);
+    const login = sshLogin(directory, `host${logins.length + 1}`, args, signal, isWorkstation);
     logins.push(login);
     return login;
   };
@@ -53,19 +63,12 @@ export function createConnector(options: ConnectorOptions): Connector {
   return {
     connect(name, connection) {
       const login = connection.type === 'ssh' ? loginTo(name, connection) : null;
-      // This syntax works in bash, dash, zsh, fish and csh. Root skips sudo, which may not be installed.
-      const shell = connection.become
-        ? `exec sh -c '[ "$(id -u)" = 0 ] || exec sudo -H -n sh -s "$0"; exec sh -s "$0"' "$HOME"`
-        : 'exec sh -s "$HOME"';
-      const command = [...(login?.command ?? ['sh', '-c']), shell];
-      const cwd = login === null ? undefined : directory;
-      const attempt = async (script: string, stdin: string, seconds: number): Promise<Result> => {
-        const failure = (await login?.open()) ?? null;
-        if (failure !== null) return failure;
-        const mark = `fleet-role-${randomUUID()}`;
-        const result = await execute(command, { input: frame(script, stdin, seconds, mark), seconds, signal, cwd });
-        return result.timedOut ? { kind: 'timed-out', seconds } : resultOf(result, mark);
-      };
+      const place =
+        login === null ? { cwd: undefined } : { cwd: directory, detached: true, inheritsEnvironment: isWorkstation };
+      const runCommand: RunCommand = (command, input, seconds) =>
+        execute([...(login?.command ?? ['sh', '-c']), command], { input, seconds, signal, ...place });
+      const runScript = scriptRunner(runCommand, connection, options);
+      const attempt: Connection['run'] = async (...args) => (await login?.open()) ?? runScript(...args);
       return {
         async run(script, stdin, seconds) {
           const result = signal.aborted ? SHUTTING_DOWN : await attempt(script, stdin, seconds);
@@ -90,16 +93,72 @@ export function createConnector(options: ConnectorOptions): Connector {
 const SHUTTING_DOWN = unreachable('The command was cancelled because the run is shutting down.');
 const LOST = unreachable('The connection was lost while a script was running. Check that the host is up, then retry.');
 
+/** Runs a command in the host's login shell. */
+type RunCommand = (command: string, input: string, seconds: number) => Promise<ProcessResult>;
+
+/** sudo exited before the script started. */
+interface SudoFailure {
+  readonly kind: 'sudo-failed';
+  readonly output: string;
+}
+
+const PASSWORD_CHECK_SECONDS = 60;
+
+/** Runs scripts as the user or as root. A password is sent only if sudo needs it, and never again once rejected. */
+function scriptRunner(
+  runCommand: RunCommand,
+  connection: HostConnection,
+  options: ConnectorOptions,
+): Connection['run'] {
+  let verified: Promise<string | Unreachable> | null = null;
+  let isFromInventory = false;
+  const verify = async (password: string): Promise<string | Unreachable> => {
+    options.mask?.(password);
+    const { code, stderr } = await runCommand(CHECK_PASSWORD, `${password}\n`, PASSWORD_CHECK_SECONDS);
+    if (code === 0) return password;
+    if (code !== null && code !== 255) return rejectedPassword(oneLine(stderr), isFromInventory);
+    verified = null;
+    return LOST;
+  };
+  return async (script, stdin, seconds) => {
+    const runIn = async (shell: string, prefix = ''): Promise<Result | SudoFailure> => {
+      const mark = `fleet-role-${randomUUID()}`;
+      const result = await runCommand(shell, prefix + frame(script, stdin, seconds, mark), seconds);
+      return result.timedOut ? { kind: 'timed-out', seconds } : resultOf(result, mark);
+    };
+    if (verified === null) {
+      const result = await runIn(connection.become ? ROOT_SHELL : USER_SHELL);
+      if (result.kind !== 'sudo-failed') return result;
+      if (!connection.become) return shellFailure(result.output);
+      const own = connection.becomePassword?.() ?? null;
+      const candidate = own ?? options.becomePassword ?? null;
+      if (candidate === null) return missingPassword(result.output, connection.becomePassword !== undefined);
+      isFromInventory = own !== null;
+      // A concurrent script may have started the check.
+      verified ??= verify(candidate);
+    }
+    const password = await verified;
+    if (typeof password !== 'string') return password;
+    const result = await runIn(ROOT_SHELL_WITH_PASSWORD, `${password}\n\n`);
+    if (result.kind !== 'sudo-failed') return result;
+    const rejection = rejectedPassword(result.output, isFromInventory);
+    verified = Promise.resolve(rejection);
+    return rejection;
+  };
+}
+
 /** Parses the output of a framed script. Anything before the mark comes from the login shell. */
-function resultOf({ code, ...output }: ProcessResult, mark: string): Result {
+function resultOf({ code, ...output }: ProcessResult, mark: string): Result | SudoFailure {
   const [before = '', stdout] = output.stdout.split(`\n${mark}\n`);
   const [errorsBefore = '', stderr = ''] = output.stderr.split(`\n${mark}\n`);
   if (code === null || code === 255) return stdout === undefined ? loginFailure(errorsBefore) : LOST;
   if (stdout !== undefined) return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr };
   const detail = oneLine(errorsBefore) || oneLine(before) || `exit status ${code}`;
-  return /sudo/i.test(detail)
-    ? unreachable(`sudo failed. Allow passwordless sudo (NOPASSWD), or remove ansible_become. Output: ${detail}`)
-    : unreachable(
-        `The login shell could not run \`sh\`. Log in as the same user to check the shell. Output: ${detail}`,
-      );
+  return /sudo/i.test(detail) ? { kind: 'sudo-failed', output: detail } : shellFailure(detail);
+}
+
+function shellFailure(output: string): Unreachable {
+  return unreachable(
+    `The login shell could not run \`sh\`. Log in as the same user to check the shell. Output: ${output}`,
+  );
 }

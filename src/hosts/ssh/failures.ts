@@ -33,9 +33,22 @@ const CAUSES: readonly (readonly [pattern: RegExp, message: string])[] = [
   [/^/, 'The SSH connection failed. Check that the host is up and that ansible_host and ansible_port are correct.'],
 ];
 
+/** These take precedence if the user's own SSH configuration applies. */
+const WORKSTATION_CAUSES: typeof CAUSES = [
+  [
+    /Bad configuration option|bad configuration options|Bad owner or permissions/,
+    'ssh rejected its configuration. Correct the file, or pass --ssh-config none.',
+  ],
+  [
+    /Permission denied \((?!tailscale)/,
+    'SSH authentication failed. Check the user and the key in the inventory, ansible.cfg and ~/.ssh/config. Load a key that has a passphrase with ssh-add.',
+  ],
+];
+
 /** Explains a failed login from the output of `ssh -v`, and appends that output, including any banner. */
-export function loginFailure(log: string): Unreachable {
-  const [, message = ''] = CAUSES.find(([pattern]) => pattern.test(log)) ?? [];
+export function loginFailure(log: string, isWorkstation = false): Unreachable {
+  const causes = isWorkstation ? [...WORKSTATION_CAUSES, ...CAUSES] : CAUSES;
+  const [, message = ''] = causes.find(([pattern]) => pattern.test(log)) ?? [];
   // Skip the output of successful jump host logins.
   const login = log.split(/^Authenticated to .*$/m).at(-1) ?? '';
   const tried = login.match(/^debug1: Offering public key/gm)?.length ?? 0;
@@ -45,12 +58,13 @@ export function loginFailure(log: string): Unreachable {
 }
 
 /** Explains an unknown or changed host key. `line` is its known_hosts entry. */
-export function hostKeyFailure(log: string, line: string): Unreachable {
+export function hostKeyFailure(log: string, line: string, isWorkstation: boolean): Unreachable {
+  const file = isWorkstation ? 'your known_hosts file' : 'ssh-known-hosts';
   const key = Buffer.from(line.split(' ')[2] ?? '', 'base64');
   const fingerprint = createHash('sha256').update(key).digest('base64').replace(/=+$/, '');
   const problem = log.includes('IDENTIFICATION HAS CHANGED') ? 'does not match' : 'is not in';
   return unreachable(
-    `The host key SHA256:${fingerprint} ${problem} ssh-known-hosts. If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the host prints the same fingerprint, use this line in ssh-known-hosts: ${line}`,
+    `The host key SHA256:${fingerprint} ${problem} ${file}. If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the host prints the same fingerprint, use this line in ${file}: ${line}`,
   );
 }
 

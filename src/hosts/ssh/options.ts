@@ -1,16 +1,35 @@
 import type { Logger } from '../../log.js';
 
+/** The SSH and Ansible settings of a user who runs the CLI outside a workflow. All paths are absolute. */
+export interface Workstation {
+  /** SSH configuration files, highest precedence first. Missing files are skipped. */
+  readonly configFiles: readonly string[];
+  /** Used unless ssh-known-hosts or the SSH configuration sets other host keys. */
+  readonly knownHostsFile: string;
+  /** Overrides the inventory's key file. */
+  readonly keyFile: string | null;
+  /** The defaults rank below the inventory and above the SSH configuration. They do not apply to jump hosts. */
+  readonly defaultKeyFile: string | null;
+  readonly defaultUser: string | null;
+  readonly defaultPort: number | null;
+}
+
 export interface ConnectorOptions {
   /** The runner's temporary directory; it must exist. */
   readonly temp: string;
   /** Keys from `readPrivateKeys`. If empty, ssh uses the agent, permitted inventory key files and its defaults. */
   readonly privateKeys: readonly string[];
-  /** The content of ssh-known-hosts. If null, no host key is trusted and SSH connections fail. */
+  /** The content of ssh-known-hosts. If null, only the workstation's host keys are trusted. */
   readonly knownHosts: string | null;
   /** The default user for hosts without one in the inventory. */
   readonly sshUser: string | null;
   /** Whether to use `ansible_ssh_private_key_file`. Must be false for an untrusted inventory. */
   readonly useInventoryKeyFiles: boolean;
+  readonly workstation?: Workstation | undefined;
+  /** The sudo password for hosts without one in the inventory. */
+  readonly becomePassword?: string | null;
+  /** Receives each password before it is used. */
+  readonly mask?: (secret: string) => void;
   readonly logger: Logger;
   /** Called before the directory of secret files is created, so that it can be removed even after a crash. */
   readonly onSecretFiles?: (paths: readonly string[]) => void;

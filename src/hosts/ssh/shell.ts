@@ -1,7 +1,7 @@
 // @actions/exec is not used because it has no timeout and cannot kill a process.
-import { execFile } from 'node:child_process';
+import { spawn } from 'node:child_process';
 
-/** The only environment variables that ssh and local scripts inherit. Others may hold secrets. */
+/** The environment variables that ssh and local scripts inherit by default. Others may hold secrets. */
 const INHERITED_VARIABLES = /^(?:PATH|HOME|USER|LOGNAME|TMPDIR|SSH_AUTH_SOCK|XDG_RUNTIME_DIR|DOCKER_.*)$/;
 
 export interface ProcessResult {
@@ -12,30 +12,46 @@ export interface ProcessResult {
   readonly timedOut: boolean;
 }
 
+interface ProcessOptions {
+  readonly input: string;
+  readonly seconds: number;
+  readonly signal: AbortSignal;
+  readonly cwd: string | undefined;
+  /** Detaches the process from the terminal, so that Ctrl-C does not kill a step halfway. */
+  readonly detached?: boolean;
+  /** Passes on every variable except the inputs. A user's ProxyCommand may need any of them. */
+  readonly inheritsEnvironment?: boolean;
+}
+
 /** Runs a program until it exits, times out or is aborted. Its standard input stays open, as `frame` requires. */
 export function execute(
   [program = '', ...args]: readonly string[],
-  { input, ...options }: { input: string; seconds: number; signal: AbortSignal; cwd: string | undefined },
+  { input, seconds, signal, cwd, detached, inheritsEnvironment }: ProcessOptions,
 ): Promise<ProcessResult> {
-  const environment = Object.entries(process.env).filter(([name]) => INHERITED_VARIABLES.test(name));
+  const environment = Object.entries(process.env).filter(([name]) =>
+    inheritsEnvironment ? !name.startsWith('INPUT_') : INHERITED_VARIABLES.test(name),
+  );
+  // ssh's messages are parsed, so they must not be translated.
+  const env = { ...Object.fromEntries(environment), LC_ALL: 'C' };
   return new Promise((resolve) => {
-    const child = execFile(
-      program,
-      args,
-      {
-        cwd: options.cwd,
-        signal: options.signal,
-        timeout: options.seconds * 1000,
-        killSignal: 'SIGKILL',
-        maxBuffer: Number.POSITIVE_INFINITY,
-        // ssh's messages are parsed, so they must not be translated.
-        env: { ...Object.fromEntries(environment), LC_ALL: 'C' },
-      },
-      (error, stdout, stderr) => {
-        const code = error === null ? 0 : typeof error.code === 'number' ? error.code : null;
-        resolve({ code, stdout, stderr, timedOut: error?.killed === true });
-      },
-    );
+    const child = spawn(program, args, { cwd, env, detached, signal, killSignal: 'SIGKILL' });
+    const output = { stdout: '', stderr: '' };
+    const finish = (code: number | null, timedOut: boolean): void => {
+      clearTimeout(timer);
+      // The shared connection or a local script can hold the pipes open after the process is killed.
+      for (const stream of child.stdio ?? []) stream?.destroy();
+      resolve({ code, ...output, timedOut });
+    };
+    const timer = setTimeout(() => {
+      finish(null, true);
+      child.kill('SIGKILL');
+    }, seconds * 1000);
+    child.on('error', () => finish(null, false)).on('close', (code) => finish(code, false));
+    for (const name of ['stdout', 'stderr'] as const) {
+      child[name]?.setEncoding('utf8').on('data', (text: string) => {
+        output[name] += text;
+      });
+    }
     // The process may exit before reading all input. Its exit status reports the failure.
     child.stdin?.on('error', () => undefined).write(input);
   });

@@ -1,0 +1,58 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, statSync } from 'node:fs';
+import { messageOf, UserError } from '../errors.js';
+import type { Logger } from '../log.js';
+import { type AnsibleConfig, isFile } from './ansible-config.js';
+import type { Options } from './arguments.js';
+import { absolutePath } from './paths.js';
+import { askPassword } from './prompt.js';
+
+const KINDS = {
+  vault: { label: 'Vault password', askKey: 'ask_vault_pass', askSection: 'defaults' },
+  become: { label: 'sudo password', askKey: 'become_ask_pass', askSection: 'privilege_escalation' },
+};
+
+/** Takes a password from the options, the environment or Ansible's configuration, in that order. Empty if it is unset. */
+export async function readPassword(
+  kind: keyof typeof KINDS,
+  options: Options,
+  readInput: (name: string) => string,
+  config: AnsibleConfig,
+  logger: Logger,
+): Promise<string> {
+  const { label, askKey, askSection } = KINDS[kind];
+  const fileOption = `--${kind}-password-file`;
+  if (options[`ask-${kind}-pass`]) return askPassword(label, fileOption);
+  const file = options[`${kind}-password-file`];
+  if (file !== undefined) return readPasswordFile(absolutePath(file), fileOption);
+  const given = readInput(`${kind}-password`);
+  if (given !== '') return given;
+  const configured = config(`${kind}_password_file`);
+  if (configured !== null) {
+    const { path, source, isTrusted } = configured;
+    // A project's ansible.cfg must not run a program, or choose a local file to send to the hosts.
+    if (isFile(path) && (isTrusted || (kind === 'vault' && !isProgram(path)))) return readPasswordFile(path, source);
+    const reason = isFile(path) ? `If you trust it, pass ${fileOption} ${path}` : `There is no file ${path}`;
+    logger.warning(`${source} is ignored. ${reason}.`);
+  }
+  const asks = /^(?:true|yes|on|1)$/i.test(config(askKey, askSection)?.value ?? '');
+  return asks && process.stdin.isTTY ? askPassword(label, fileOption) : '';
+}
+
+function isProgram(path: string): boolean {
+  return isFile(path) && (statSync(path).mode & 0o111) !== 0;
+}
+
+function readPasswordFile(path: string, source: string): string {
+  let text: string;
+  try {
+    const content = readFileSync(path, 'utf8');
+    // Some file systems mark every file as executable. A shell would run a plain password, and print it in its error.
+    const isRunnable = isProgram(path) && (content.startsWith('#!') || content.includes('\0'));
+    text = isRunnable ? execFileSync(path, { encoding: 'utf8', stdio: ['inherit', 'pipe', 'inherit'] }) : content;
+  } catch (error) {
+    throw new UserError(`Cannot read a password from ${path}: ${messageOf(error)}. Check ${source}.`);
+  }
+  if (text.trim() === '') throw new UserError(`The password from ${path} is empty. Check ${source}.`);
+  return text.trim();
+}

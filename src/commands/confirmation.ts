@@ -1,0 +1,74 @@
+import { UserError } from '../errors.js';
+import type { ClusterPlan } from '../plan/plan.js';
+import type { Action, Step } from '../plan/step.js';
+import { failed, OK, type StepResult } from '../plan/step-result.js';
+import type { Assessment } from '../reconcile/assess.js';
+import { describeStep } from '../report/text.js';
+import { type CommandContext, createReport } from './context.js';
+import { describeSource, recordWarning } from './source.js';
+
+/**
+ * Asks for confirmation if there is an operator to ask. Returns false if the plans would write nothing.
+ * @throws UserError if the operator declines.
+ */
+export async function confirmPlans(
+  context: CommandContext,
+  assessments: readonly Assessment[],
+  plans: readonly ClusterPlan[],
+): Promise<boolean> {
+  const { confirm, signal } = context.io;
+  if (confirm === undefined) return true;
+  const hasSteps = plans.some(({ steps }) => steps.length > 0);
+  const changesRecord = plans.some(({ cluster, refusals }, index) => {
+    const upToDate = cluster.controller ? 'same' : 'none';
+    return cluster.valid && refusals.length === 0 && assessments[index]?.intent.relation !== upToDate;
+  });
+  if (signal.aborted || !(hasSteps || changesRecord)) return false;
+  const source = await describeSource(context);
+  const warning = await recordWarning(context);
+  const action = hasSteps ? `Apply this plan for ${source}?` : `Record ${source} as applied?`;
+  const question = warning === null ? action : `Warning: ${warning} ${action}`;
+  if (await confirm({ ...createReport(context, plans), dryRun: true, isFinished: true }, question, signal)) return true;
+  throw new UserError('The plan was not confirmed. Nothing was changed.');
+}
+
+const INTERRUPTS = 1;
+const CHANGES_ROLE = 2;
+const IMPACT: Readonly<Partial<Record<Action, number>>> = {
+  drain: INTERRUPTS,
+  'stop-service': INTERRUPTS,
+  'restart-service': INTERRUPTS,
+  'prepare-service': CHANGES_ROLE,
+  'remove-member': CHANGES_ROLE,
+  'set-datastore-aside': CHANGES_ROLE,
+  'delete-node': CHANGES_ROLE,
+};
+
+/**
+ * Holds an apply, which replans after every batch, to the confirmed steps. It starts only if all of its steps were
+ * confirmed. From then on, a host may need an unforeseen step to finish its change, so a step is rejected only if its
+ * impact exceeds what was confirmed for that host.
+ */
+export function limitTo(
+  confirmed: readonly Step[],
+): (batch: readonly Step[], remaining: readonly Step[]) => StepResult {
+  const keyOf = (step: Step): string => `${step.host} ${describeStep(step)}`;
+  const impactOf = ({ action }: Step): number => IMPACT[action] ?? 0;
+  const shown = new Set(confirmed.map(keyOf));
+  const allowed = new Map<string, number>();
+  for (const step of confirmed) allowed.set(step.host, Math.max(allowed.get(step.host) ?? 0, impactOf(step)));
+  let hasStarted = false;
+  return (batch, remaining) => {
+    const hosts = new Set(batch.map(({ host }) => host));
+    const unconfirmed = [...batch, ...remaining].find((step) =>
+      hasStarted ? hosts.has(step.host) && impactOf(step) > (allowed.get(step.host) ?? 0) : !shown.has(keyOf(step)),
+    );
+    if (unconfirmed !== undefined) {
+      return failed(
+        `The cluster changed after the plan was confirmed, and now needs the step "${describeStep(unconfirmed)}".`,
+      );
+    }
+    hasStarted = true;
+    return OK;
+  };
+}

@@ -1,0 +1,30 @@
+import type { Unreachable } from '../../plan/observation.js';
+import { unreachable } from './failures.js';
+
+// The login shell parses these commands. Their syntax works in bash, dash, zsh, fish and csh.
+
+export const USER_SHELL = 'exec sh -s "$HOME"';
+
+/** Root skips sudo, which may not be installed. */
+export const ROOT_SHELL = `exec sh -c '[ "$(id -u)" = 0 ] || exec sudo -H -n sh -s "$0"; exec sh -s "$0"' "$HOME"`;
+
+/**
+ * Reads the password and an empty line before the script. sudo does not read the password if it has cached credentials,
+ * so the loop discards everything up to the empty line.
+ */
+export const ROOT_SHELL_WITH_PASSWORD = `exec sudo -H -S -p '' sh -c 'while IFS= read -r line && [ -n "$line" ]; do :; done; exec sh -s "$0"' "$HOME"`;
+
+/** Gives sudo exactly one line. After a wrong password it would try further lines, which can lock the account. */
+export const CHECK_PASSWORD = `exec sh -c 'head -n 1 | sudo -k -S -p "" sh -c :'`;
+
+export function missingPassword(output: string, isInInventory: boolean): Unreachable {
+  const fix = isInInventory
+    ? 'ansible_become_password could not be resolved to one line of text. Provide the Vault password, or pass the sudo password with -K or the input become-password'
+    : 'Provide the sudo password with -K, ansible_become_password or the input become-password, or allow passwordless sudo (NOPASSWD)';
+  return unreachable(`Root access is required, but sudo failed. ${fix}. Output: ${output}`);
+}
+
+export function rejectedPassword(output: string, isFromInventory: boolean): Unreachable {
+  const source = isFromInventory ? 'ansible_become_password' : 'the given password';
+  return unreachable(`sudo failed with ${source}. Check the password and the user's sudo rules. Output: ${output}`);
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { limitTo } from '../../src/commands/confirmation.js';
+import type { Step } from '../../src/plan/step.js';
+
+const drain = (host: string): Step => ({ action: 'drain', waits: true, host, why: '' });
+const restart = (host: string): Step => ({ action: 'restart-service', role: 'server', host, why: '' });
+const remove = (host: string): Step => ({ action: 'remove-member', member: host, host, why: '' });
+const uncordon = (host: string): Step => ({ action: 'uncordon', host, why: '' });
+
+test('an apply starts with fewer steps than were confirmed, but not with others', () => {
+  const confirmed = [drain('n1'), restart('n1')];
+  expect(limitTo(confirmed)([restart('n1')], [restart('n1')]).ok).toBe(true);
+  expect(limitTo(confirmed)([drain('n1')], [...confirmed, uncordon('n2')]).ok).toBe(false);
+  expect(limitTo([])([uncordon('n1')], []).ok).toBe(false);
+});
+
+test.each<[string, boolean, Step[], Step[]]>([
+  ['an extra restart of a host whose removal was confirmed', true, [restart('n1')], []],
+  ['a harmless step on another host', true, [uncordon('n3')], []],
+  ['the confirmed change while another host has drifted', true, [remove('n1')], [remove('n3')]],
+  ['a drain of another host', false, [drain('n3')], []],
+  ['the start of a removal where only a restart was confirmed', false, [drain('n2')], [remove('n2')]],
+])('a running apply allows %s: %s', (_title, ok, batch, remaining) => {
+  const check = limitTo([drain('n1'), remove('n1'), drain('n2'), restart('n2')]);
+  expect(check([drain('n1')], []).ok).toBe(true);
+  expect(check(batch, remaining).ok).toBe(ok);
+});

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Vault } from 'ansible-vault';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { runAction } from '../helpers/action.js';
-import { command } from '../helpers/command.js';
+import { command, until } from '../helpers/command.js';
 import { plainEvent } from '../helpers/events.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { Sshd } from '../helpers/sshd.js';
@@ -204,8 +204,6 @@ describe('connections', () => {
   beforeAll(async () => {
     account = await TestUser.create({ root: false, sudo: 'password' });
     await command('chpasswd', [], { input: `${account.name}:${PASSWORD}\n` });
-    // After real sudo has checked the password, stop before the scripts that would inspect this machine.
-    await account.enter(`case $2 in 'exec sudo -H -S'*) echo password-accepted >&2; exit 1 ;; esac`);
     sshd = await Sshd.start({ users: [account], addresses: [ADDRESS] });
   });
   afterAll(async () => {
@@ -214,6 +212,8 @@ describe('connections', () => {
   });
   beforeEach(async () => {
     await sshd.forget();
+    // After real sudo has checked the password, stop before the scripts that would inspect this machine.
+    await account.enter(`case $2 in 'exec sudo -H -S'*) echo password-accepted >&2; exit 1 ;; esac`);
     await user.write('../.ssh/known_hosts', sshd.knownHosts);
   });
 
@@ -295,6 +295,22 @@ describe('connections', () => {
       /the given password.* 1 incorrect password/,
     );
     expect((await sshd.commands()).filter((each) => each.command.includes(' -S '))).toHaveLength(1);
+  });
+
+  test('Ctrl-C does not kill a command that is running on a host', async () => {
+    await configure();
+    await declare();
+    await account.enter('until [ -e "$HOME/resume" ]; do sleep 0.1; done; echo ran-to-the-end >&2; exit 1');
+    const started = () => until('a command runs', async () => (await sshd.commands()).length > 0);
+    const { output } = await user.terminal(
+      ['plan', '--observe', '-K'],
+      [
+        ['sudo password: ', '\r'],
+        ['\n', () => started().then(() => '\x03')],
+        ['SIGINT', () => user.write(join(account.home, 'resume'), '').then(() => '')],
+      ],
+    );
+    expect(output).toContain('ran-to-the-end');
   });
 
   test('the Action masks and uses become-password', async () => {

@@ -1,5 +1,6 @@
 // Builds dist/: tsc compiles, ncc bundles, and the files that src/assets.ts reads are copied. tsc runs separately
 // because ncc's TypeScript loader does not support TypeScript 7 (vercel/ncc#1336).
+// The npm script must not be named `build`: npm would then leave a dead link after a global install from git.
 import { execFileSync } from 'node:child_process';
 import { cpSync, globSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

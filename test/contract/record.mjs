@@ -91,9 +91,12 @@ function names() {
     return { commands: [], flags: [], codes: [...new Set(codes.flat())], actions: literals(steps, 'const ACTIONS =') };
   }
   const help = execFileSync(process.execPath, [bundle, '--help'], { encoding: 'utf8' });
+  const commandLine = help.includes('\nCommands:')
+    ? /^ {2}(?!help|demo)([a-z]+(?: HOST)?)/gm
+    : /^fleet-role ([a-z]+(?: HOST)?)/gm;
   return {
-    commands: matches(help, /^fleet-role ([a-z]+(?: HOST)?)/gm),
-    flags: matches(help, /^ {2}--([a-z-]+)/gm),
+    commands: matches(help, commandLine),
+    flags: Object.keys(inputs).filter((name) => !['mode', 'host', 'become-password'].includes(name)),
     codes: matches(read('docs/messages.md'), /^### (\S+)$/gm),
     actions: matches(matches(steps, /action: ([^;}]+)/g).join(), /'([a-z-]+)'/g),
   };

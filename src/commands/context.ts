@@ -42,6 +42,7 @@ export async function createContext(
     mode: event.mode,
     host: settings.host,
     drain: settings.drain,
+    ignorePreflight: settings.ignorePreflight,
     forceUnreachable: settings.forceUnreachable,
     allowRollback: settings.allowRollback,
     head: fleets.head.commit,

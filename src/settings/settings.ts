@@ -1,6 +1,7 @@
 import { UserError } from '../errors.js';
 import { isUserName } from '../fleet/topology/connection.js';
 import { hasControlCharacter } from '../fleet/variable-reader.js';
+import { IGNORABLE_CHECKS } from '../plan/preflight/check.js';
 import type { Mode } from '../plan/state.js';
 import { translateInputs } from './deprecated-inputs.js';
 
@@ -115,7 +116,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     requireReviewedPlan: boolean('require-reviewed-plan', false),
     forceUnreachable: boolean('force-unreachable', false),
     allowRollback: boolean('allow-rollback', false),
-    ignorePreflight: readList('ignore-preflight', text('ignore-preflight')),
+    ignorePreflight: readIgnoredChecks(text('ignore-preflight')),
     driftIssue: boolean('drift-issue', false),
     dryRun: boolean('dry-run', false),
   };
@@ -156,6 +157,15 @@ function readList(input: string, value: string | null): readonly string[] {
   if (duplicate !== undefined)
     throw new UserError(`The input ${input} lists ${quote(duplicate)} twice. Remove the duplicate.`);
   return names;
+}
+
+function readIgnoredChecks(value: string | null): readonly string[] {
+  const codes = readList('ignore-preflight', value);
+  const invalid = codes.find((code) => !IGNORABLE_CHECKS.some((each) => each === code));
+  if (invalid === undefined) return codes;
+  throw new UserError(
+    `The input ignore-preflight lists ${quote(invalid)}, which is not a check that can be ignored. Quorum and fencing rules always apply. Use any of ${IGNORABLE_CHECKS.join(', ')}.`,
+  );
 }
 
 /** Parses `90`, `90s`, `5m` or `1h` into seconds. */

@@ -12,6 +12,8 @@ describe('errors name the invalid input and its accepted values', () => {
     ['a duration that is too short', { 'step-timeout': '30s' }, /at least 300s/],
     ['zero parallelism', { parallelism: '0' }, /parallelism is "0"\. Use a whole number from 1 to 200/],
     ['an unknown rollout', { rollout: 'agents' }, /rollout is "agents"\. Use true, false or all/],
+    ['a mistyped preflight code', { 'ignore-preflight': 'jobs, bare-pod' }, /lists "bare-pod".*bare-pods/],
+    ['a sudo password with a line break', { 'become-password': 'a\nb' }, /has several lines/],
     ['rejoin without a host', { mode: 'rejoin' }, /rejoin command requires a host/],
     ['a host in a mode that accepts none', { host: 'n1' }, /Only rejoin and explain accept a host/],
     ['a line break in a selector', { 'runner-selector': 'a=b\nc=d' }, /runner-selector is "a=b\\nc=d"\. Use one line/],

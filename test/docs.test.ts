@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
+import { CHECK_CODES } from '../src/plan/preflight/check.js';
 import { NOTE_CODES, REFUSAL_CODES } from '../src/plan/refusal.js';
 import { PROBLEM_CODES } from '../src/problem.js';
 import { readSettings } from '../src/settings/settings.js';
@@ -60,12 +61,17 @@ test.each(blocks('yaml').filter((text) => /^jobs:/m.test(text)))(
 test('docs/messages.md explains every code, and no other', () => {
   const explained = [...read('docs/messages.md').matchAll(/^### (\S+)$/gm)].map(([, code = '']) => code);
   const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts'))
+    .filter((path) => path.endsWith('.ts') && !path.startsWith('plan/preflight/'))
     .map((path) => read(`src/${path}`))
     .join('');
   const warnings = [...sources.matchAll(/code: '([a-z-]+)'/g)].map(([, code = '']) => code);
   const codes = new Set<string>([...PROBLEM_CODES, ...REFUSAL_CODES, ...NOTE_CODES, ...warnings]);
   expect(explained.toSorted()).toEqual([...codes].sort());
+});
+
+test('docs/preflight.md lists every check, in order', () => {
+  const [, checks = ''] = read('docs/preflight.md').split(/^## /m);
+  expect([...checks.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, code]) => code)).toEqual(CHECK_CODES);
 });
 
 test.each(pages)('the links and npm scripts in %s exist', (page) => {

@@ -1,4 +1,5 @@
 import type { Host, Role } from '../fleet/fleet.js';
+import type { ConfigProblem } from '../plan/config-problem.js';
 import {
   type HostObservation,
   type Known,
@@ -6,12 +7,14 @@ import {
   type ServiceObservation,
   valueOr,
 } from '../plan/observation.js';
+import type { HostEvidence } from '../plan/preflight/evidence.js';
 import type { StepResult } from '../plan/step-result.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
 import { readLog } from './logs.js';
 import { readMetrics } from './metrics.js';
-import type { HostStep, Runtime } from './runtime.js';
+import { type ProbeRequest, probeHost } from './preflight.js';
+import type { HostStep, Peer, PrepareStep, Runtime } from './runtime.js';
 import type { Connection, Connector } from './ssh/connection.js';
 import { systemd } from './systemd/runtime.js';
 
@@ -23,6 +26,10 @@ export interface Hosts {
    * `template` is the peer from which the host derives its configuration.
    */
   executeStep(host: Host, step: HostStep, observed: ReachedHost, template: Host | null): Promise<StepResult>;
+  /** What would go wrong in this step. Writes nothing. */
+  checkConfig(host: Host, step: PrepareStep, template: Host | null): Promise<Known<readonly ConfigProblem[]>>;
+  /** Measures a host for the preflight checks. Writes nothing. */
+  probe(host: Host, request: ProbeRequest): Promise<Known<HostEvidence>>;
   connection(host: Host): Connection;
   /** How to run kubectl and k3s on a server, according to its last observation. */
   commands(host: Host): K3sCommands;
@@ -63,6 +70,8 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
   };
   const execPrefixOf = (host: Host, role: Role): readonly string[] =>
     runtimeOf(host).execPrefix(host, serviceOf(host, role)?.name ?? '');
+  const peerOf = (host: Host | null): Peer | null =>
+    host === null ? null : { host: withDetected(host), connection: connection(host) };
   return {
     connection,
     async observe(host) {
@@ -79,8 +88,20 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
       return observed;
     },
     executeStep(host, step, observed, template) {
-      const peer = template === null ? null : { host: withDetected(template), connection: connection(template) };
-      return runtimeOf(host).executeStep(connection(host), withDetected(host), step, observed, peer);
+      return runtimeOf(host).executeStep(connection(host), withDetected(host), step, observed, peerOf(template));
+    },
+    checkConfig: (host, step, template) =>
+      runtimeOf(host).checkConfig(connection(host), withDetected(host), step, peerOf(template)),
+    probe(host, request) {
+      const [role = 'server'] = ['running', 'held', 'starting', 'stopped'].flatMap((state) =>
+        (['server', 'agent'] as const).filter((each) => serviceOf(host, each)?.state === state),
+      );
+      const { dataDir } = withDetected(host);
+      const program = serviceOf(host, role)?.program ?? 'k3s';
+      return probeHost(
+        { connection: connection(host), execPrefix: execPrefixOf(host, role), program, dataDir },
+        request,
+      );
     },
     commands(host) {
       const { runtime, dataDir } = withDetected(host);

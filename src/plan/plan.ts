@@ -5,6 +5,7 @@ import { quorumOf } from './members.js';
 import { nextSteps } from './next-steps.js';
 import { valueOr } from './observation.js';
 import { predict } from './predict.js';
+import type { Preflight } from './preflight/check.js';
 import type { Note, Refusal } from './refusal.js';
 import { SAFETY_RULES } from './rules/membership.js';
 import type { ClusterState, Mode } from './state.js';
@@ -44,6 +45,7 @@ export interface ClusterPlan {
   readonly steps: readonly PlannedStep[];
   readonly refusals: readonly Refusal[];
   readonly notes: readonly Note[];
+  readonly preflight: Preflight;
 }
 
 export interface Plan {

@@ -21,6 +21,7 @@ export const REFUSAL_CODES = [
   'unsupported-server',
   'swapped',
   'hosts-headscale',
+  'preflight',
   // Host blockers
   'unreachable',
   'obstacle',

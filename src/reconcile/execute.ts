@@ -5,11 +5,14 @@ import type { HostStep } from '../hosts/runtime.js';
 import { Facts } from '../plan/facts.js';
 import type { HostFacts } from '../plan/host-facts.js';
 import { makePlan } from '../plan/make-plan.js';
-import { isConverged, nextSteps } from '../plan/next-steps.js';
+import { isConverged, type NextSteps, nextSteps } from '../plan/next-steps.js';
 import { nodeStateNote } from '../plan/node-state.js';
 import type { DoneStep, HostObservation } from '../plan/observation.js';
 import { type ClusterPlan, type PlannedStep, simulateStep, unguardedServers } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
+import { isBlocked, type Preflight } from '../plan/preflight/check.js';
+import { withPreflight } from '../plan/preflight/evaluate.js';
+import { Scope } from '../plan/preflight/scope.js';
 import type { Note, Refusal } from '../plan/refusal.js';
 import { needsRollback, withRollback } from '../plan/rollback.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
@@ -18,6 +21,8 @@ import type { Step } from '../plan/step.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit, observe } from './observe.js';
+import { runPreflight } from './preflight.js';
+import { PreflightGate } from './preflight-gate.js';
 
 export interface ApplyOptions extends Clients {
   /** Once aborted, no new step starts. */
@@ -28,6 +33,8 @@ export interface ApplyOptions extends Clients {
   readonly retryTimeoutSeconds: number;
   /** Observes the cluster again and re-evaluates the head, the base and the last-applied record. */
   readonly assess: (input: PlanInput) => Promise<Assessment>;
+  /** Defaults to `runPreflight` with these clients. */
+  readonly preflight?: (scope: Scope) => Promise<Preflight>;
   /** Receives the updated plan as the run progresses. */
   readonly progress: (plan: ClusterPlan) => void;
 }
@@ -68,6 +75,9 @@ class ClusterRun {
   #assessment: Assessment;
   /** The plan from the latest observation. A step moves to `#steps` when it starts. */
   #remaining: ClusterPlan;
+  /** The changes as observed before the first step. */
+  #changes: ClusterPlan['changes'];
+  readonly #gate: PreflightGate;
   #lock: ClusterLock | null = null;
   readonly #options: ApplyOptions;
   readonly #steps: PlannedStep[] = [];
@@ -80,12 +90,15 @@ class ClusterRun {
   constructor(first: Assessment, options: ApplyOptions) {
     this.#assessment = first;
     this.#remaining = planOf(first);
+    this.#changes = this.#remaining.changes;
+    this.#gate = new PreflightGate(options.preflight ?? ((scope) => runPreflight(scope, options)));
     this.#options = options;
   }
 
   #replan(assessment: Assessment): void {
     this.#assessment = assessment;
     this.#remaining = planOf(assessment);
+    if (this.#steps.length === 0) this.#changes = this.#remaining.changes;
   }
 
   async release(): Promise<void> {
@@ -121,7 +134,7 @@ class ClusterRun {
     let next = nextSteps(this.#state);
     let retryDeadline: number | null = null;
     while (!signal.aborted && !this.#hasFatalFailure) {
-      next = nextSteps(this.#state);
+      next = await this.#admit(nextSteps(this.#state));
       const current = next.steps.filter(({ host }) => !this.#skipped.has(host));
       if (current.length > 0) {
         retryDeadline = null;
@@ -140,6 +153,22 @@ class ClusterRun {
       await this.#observe(new Map());
     }
     return next.refused;
+  }
+
+  /** Applies the preflight checks once the lock is held. They never delay a rollback, or steps that restore the API. */
+  async #admit(next: NextSteps): Promise<NextSteps> {
+    if (this.#lock === null || this.#rollback !== null || next.steps.length === 0) return next;
+    const scope = new Scope(this.#state, this.#remaining);
+    if (scope.facts.members.identity === null) return next;
+    const steps = await this.#gate.admit(scope, next.steps);
+    return { steps, refused: isBlocked(this.#gate.latest) ? this.#remaining.refusals : next.refused };
+  }
+
+  /** etcd rejects the lock's write during an alarm. The failed check then explains more than the lock's error. */
+  async #reportLockFailure(reason: string): Promise<void> {
+    await this.#gate.check(new Scope(this.#state, this.#remaining));
+    const alarms = this.#gate.latest.results.find(({ code }) => code === 'etcd-alarms');
+    if (alarms?.status !== 'failure' || alarms.effect !== 'blocks') this.#failures.push({ step: null, reason });
   }
 
   async #rollBack(formerAgents: readonly string[]): Promise<void> {
@@ -219,7 +248,8 @@ class ClusterRun {
   async #acquireLock(): Promise<boolean> {
     const acquired = await this.#options.cluster.acquire(() => this.#apiServersFor(null));
     if (acquired.kind !== 'held') {
-      if (acquired.kind !== 'cancelled') this.#failures.push({ step: null, reason: acquired.message });
+      if (acquired.kind === 'busy') this.#failures.push({ step: null, reason: acquired.message });
+      else if (acquired.kind !== 'cancelled') await this.#reportLockFailure(acquired.message);
       return false;
     }
     this.#lock = acquired.lock;
@@ -367,7 +397,8 @@ class ClusterRun {
   /** The executed steps, followed by the remaining ones. */
   #plan(refusals: readonly Refusal[]): ClusterPlan {
     const steps = [...this.#steps, ...this.#remaining.steps].map((step, index) => ({ ...step, number: index + 1 }));
-    return { ...this.#remaining, steps, refusals, notes: [...this.#remaining.notes, ...this.#notes] };
+    const notes = [...this.#remaining.notes, ...this.#notes];
+    return withPreflight({ ...this.#remaining, changes: this.#changes, steps, refusals, notes }, this.#gate.latest);
   }
 
   #result(refused: readonly Refusal[]): ApplyResult {

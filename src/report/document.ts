@@ -4,6 +4,7 @@ import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js
 import { type Block, type Item, lineText } from './block.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
+import { preflightBlocks } from './preflight.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { summaryOf } from './summary.js';
@@ -81,6 +82,7 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
     ),
     ...list('Warnings', groupFindings(cluster.warnings, cluster)),
     ...list('Notes', groupFindings(notes, cluster)),
+    ...preflightBlocks(plan.preflight, summaryText),
     ...fitnessBlocks(plan, report.fitness.get(cluster.name) ?? []),
     ...(steps.length === 0 ? [] : [stepTable(report, steps)]),
   ];

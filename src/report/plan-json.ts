@@ -2,6 +2,7 @@ import type { Change } from '../fleet/diff/change.js';
 import type { Host, Service } from '../fleet/fleet.js';
 import { quorumOf } from '../plan/members.js';
 import { type ClusterPlan, type Plan, type PlannedStep, toleranceOf } from '../plan/plan.js';
+import type { CheckOutcome } from '../plan/preflight/check.js';
 import type { Note, Refusal } from '../plan/refusal.js';
 import type { Problem, Warning } from '../problem.js';
 import { describeStep } from './text.js';
@@ -23,7 +24,7 @@ export function planToJson({ mode, base, head, inventory, observed, clusters }: 
 }
 
 function clusterToJson(
-  { cluster, preview, base, changes, steps, refusals, notes }: ClusterPlan,
+  { cluster, preview, base, changes, steps, refusals, notes, preflight }: ClusterPlan,
   observed: boolean,
 ): object {
   const { name, valid, controller, datastore, bootstrap, servers, problems, warnings, hosts } = cluster;
@@ -43,6 +44,7 @@ function clusterToJson(
     steps: steps.map((step) => stepToJson(step, observed)),
     refusals: refusals.map(reasonToJson),
     notes: notes.map(reasonToJson),
+    preflight: { ran: preflight.ran, results: preflight.results.map(checkToJson) },
   };
 }
 
@@ -120,6 +122,10 @@ function stepValue(step: PlannedStep, observed: boolean): string | null {
   if (!observed) return null;
   if ('identity' in step) return step.identity;
   return 'member' in step ? step.member : null;
+}
+
+function checkToJson({ code, status, effect, hosts, evidence, fix }: CheckOutcome): object {
+  return { code, status, effect, hosts, evidence, fix };
 }
 
 function reasonToJson({ code, message, hosts }: Refusal | Note): object {

@@ -1,9 +1,11 @@
 import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
+import { isBlocked } from '../plan/preflight/check.js';
 import type { Action } from '../plan/step.js';
 import type { Line } from './block.js';
 import { groupFindings } from './findings.js';
+import { preflightSummary } from './preflight.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { count, describeStep, formatList, secondsOf, sentence } from './text.js';
@@ -26,6 +28,7 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
   }
   const failed = report.failures.length > 0 || report.cancelled;
   const warnings = warningOf(plan);
+  if (isBlocked(plan.preflight) && report.isFinished && !failed) return [...warnings, describeBlocked(report, plan)];
   const rest = withoutRefused(plan);
   // Show only the refusals, unless another change starts or restarts k3s.
   if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(({ action }) => RESTARTS.includes(action)))) {
@@ -51,8 +54,22 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
     disruption(plan),
     ...(isDisabling ? [] : availability(plan)),
     ...warnings,
+    ...preflightSummary(plan.preflight),
+    ...(report.plan.observed || hostsOf(steps, ['drain', 'stop-service', ...RESTARTS]).length === 0 ? [] : [OFFLINE]),
     next(report, plan),
   ];
+}
+
+const OFFLINE =
+  'Offline plan: preflight checks have not run, so the effect on pods is unknown. The apply runs them first.';
+
+function describeBlocked(report: RunReport, plan: ClusterPlan): string {
+  const blocked = `Blocked: ${describeChanges(plan)}`;
+  if (!executesSteps(report)) return blocked;
+  const done = plan.steps.filter(({ state }) => state === 'done').length;
+  return done === 0
+    ? `${blocked} Nothing was changed.`
+    : `Completed ${done} of ${count(plan.steps.length, 'step')}. The others are blocked.`;
 }
 
 /** The plan without the changes to refused hosts. */

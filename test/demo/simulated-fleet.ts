@@ -1,6 +1,8 @@
 import type { ClusterApi } from '../../src/cluster/cluster.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
 import { known, type Observation, type RecordObservation } from '../../src/plan/observation.js';
+import { type Endpoint, formatEndpoint, type HostEvidence } from '../../src/plan/preflight/evidence.js';
+import { NO_WORKLOADS } from '../../src/plan/preflight/workloads.js';
 import type { Step } from '../../src/plan/step.js';
 import { failed, OK, type StepResult } from '../../src/plan/step-result.js';
 import type { Clients } from '../../src/reconcile/observe.js';
@@ -36,6 +38,8 @@ export class SimulatedFleet {
     const hosts: Hosts = {
       observe: async ({ name }) => this.#observe().hosts.get(name) ?? notSimulated(`The host ${name}`),
       executeStep: async (_host, step) => this.#execute(step),
+      checkConfig: async () => known([]),
+      probe: async (_host, { endpoints }) => known(this.#probe(endpoints)),
       connection: () => notSimulated('SSH'),
       commands: () => notSimulated('kubectl'),
       metrics: () => notSimulated('Disk latency'),
@@ -58,7 +62,14 @@ export class SimulatedFleet {
         return OK;
       },
       acquire: async () => ({ kind: 'held', lock: { verify: async () => OK, release: async () => OK } }),
+      probe: async () => ({
+        addresses: known(new Map(Object.keys(this.#state.nodes).map((name) => [name, name]))),
+        apiPort: known(6443),
+        upgrades: known([]),
+      }),
+      observeWorkloads: async () => NO_WORKLOADS,
       lockState: () => notSimulated('The Lease'),
+      ownNodes: async () => [],
       ownNode: async () => null,
       publishedFitness: async () => null,
     };
@@ -71,6 +82,20 @@ export class SimulatedFleet {
 
   #observe(): Observation {
     return clusterStateOf(this.#state, desiredOf(ROLES), INTENT, []).observed;
+  }
+
+  /** A healthy machine without a firewall. */
+  #probe(endpoints: readonly Endpoint[]): HostEvidence {
+    const stateOf = ({ host }: Endpoint) =>
+      (this.#state.machines[host]?.server ?? 'runs') === 'runs' ? 'open' : 'refused';
+    return {
+      ports: new Map(endpoints.map((endpoint) => [formatEndpoint(endpoint), known(stateOf(endpoint))])),
+      disk: known({ path: '/var/lib/rancher/k3s', freeBytes: 20 * 2 ** 30 }),
+      datastoreBytes: 32 * 2 ** 20,
+      version: known('v1.33.6+k3s1'),
+      clockOffset: known({ min: -500, max: 500 }),
+      etcd: known('healthy'),
+    };
   }
 
   #execute(step: Step): StepResult {

@@ -3,6 +3,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import type { Change } from '../../src/fleet/diff/change.js';
 import type { Cluster, Host } from '../../src/fleet/fleet.js';
 import type { PlannedStep } from '../../src/plan/plan.js';
+import type { Preflight } from '../../src/plan/preflight/check.js';
 import type { Note, Refusal } from '../../src/plan/refusal.js';
 
 // The published schema allows future fields. Tests do not, so that every field gets documented.
@@ -33,6 +34,7 @@ export interface ClusterJson
   })[];
   readonly refusals: readonly Refusal[];
   readonly notes: readonly Note[];
+  readonly preflight: Preflight;
 }
 
 /** Returns the `plan` output after validating it against docs/plan.schema.json. */

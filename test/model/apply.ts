@@ -1,5 +1,6 @@
 import type { Host } from '../../src/fleet/fleet.js';
 import type { Observation } from '../../src/plan/observation.js';
+import { NOT_RUN } from '../../src/plan/preflight/check.js';
 import type { Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
 import { failed, OK } from '../../src/plan/step-result.js';
@@ -16,6 +17,8 @@ interface Scenario {
   readonly onWait?: (state: State) => State;
   /** Changes what the run observes, given the number of steps done. */
   readonly distort?: (observed: Observation, steps: number) => Observation;
+  /** Replaces options of the executor. */
+  readonly options?: Partial<ApplyOptions>;
   /** The action that fails. */
   readonly failing?: Step['action'];
   /** Called with the number of each attempted step, from 0. `lost` executes the step but reports a failure. */
@@ -56,6 +59,7 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
     signal: scenario.signal ?? new AbortController().signal,
     retryTimeoutSeconds: 20,
     progress() {},
+    preflight: async () => NOT_RUN,
     clock: () => now,
     async sleep(milliseconds: number) {
       now += milliseconds;
@@ -87,6 +91,6 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
   } as unknown as ApplyOptions;
   const input = { desired, preview: false, baseCommit: 'base', changes: [], notes: [] };
   const assess = async () => ({ input, intent, observed: await observe(desired, options) });
-  const result = await applyCluster(await assess(), { ...options, assess });
+  const result = await applyCluster(await assess(), { ...options, assess, ...scenario.options });
   return { ...result, log, trace, state };
 }

@@ -88,6 +88,7 @@ export function clusterPlanOf(overrides: Partial<ClusterPlan> = {}): ClusterPlan
     steps: [],
     refusals: [],
     notes: [],
+    preflight: { ran: false, results: [] },
     ...overrides,
   };
 }

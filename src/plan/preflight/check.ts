@@ -51,3 +51,30 @@ export interface DisruptedNode {
   /** The plan deletes the Node. */
   readonly isRemoved: boolean;
 }
+
+export interface CheckOutcome extends CheckResult {
+  /**
+   * What the result means for the run. A result that would block is `ignored` if `ignore-preflight` names its check,
+   * and `waived` if it concerns a recovery.
+   */
+  readonly effect: 'none' | 'blocks' | 'ignored' | 'waived';
+}
+
+export interface Preflight {
+  /** False for an offline plan, and for a plan that drains, stops and starts nothing. */
+  readonly ran: boolean;
+  readonly results: readonly CheckOutcome[];
+}
+
+export const NOT_RUN: Preflight = { ran: false, results: [] };
+
+export function isBlocked({ results }: Preflight): boolean {
+  return results.some(({ effect }) => effect === 'blocks');
+}
+
+/** Creates the results of one check. */
+export function resultsOf(
+  code: CheckCode,
+): (status: CheckStatus, hosts: readonly string[], evidence: string, fix?: string) => CheckResult {
+  return (status, hosts, evidence, fix) => ({ code, status, hosts, evidence, fix: fix ?? null });
+}

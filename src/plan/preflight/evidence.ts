@@ -1,4 +1,4 @@
-import type { Known } from '../observation.js';
+import { type Known, unknown } from '../observation.js';
 
 export interface Endpoint {
   /** A name or an IP address, without brackets. */
@@ -53,4 +53,13 @@ export interface ClusterEvidence {
   /** The port on which the servers listen. A load balancer may use another. */
   readonly apiPort: Known<number>;
   readonly upgrades: Known<readonly UpgradePlan[]>;
+}
+
+/** By inventory name. */
+export type HostProbes = ReadonlyMap<string, Known<HostEvidence>>;
+
+/** One measurement of a host. It is unknown if the whole probe failed. */
+export function measured<T>(probes: HostProbes, host: string, select: (evidence: HostEvidence) => Known<T>): Known<T> {
+  const probe = probes.get(host) ?? unknown('the host was not probed');
+  return probe.kind === 'known' ? select(probe.value) : probe;
 }

@@ -1,0 +1,51 @@
+import { causeAtHost } from '../fleet/diff/causes.js';
+import type { Change } from '../fleet/diff/change.js';
+import { type Role, withArticle } from '../fleet/fleet.js';
+import type { HostFacts } from './host-facts.js';
+import type { Scope } from './preflight/scope.js';
+
+/**
+ * Corrects the changes between two commits by what the hosts run. The base commit does not describe the hosts if an
+ * apply was interrupted or could not be recorded.
+ */
+export function observedChanges(declared: readonly Change[], scope: Scope): readonly Change[] {
+  const { hosts } = scope.facts;
+  const settled = new Set(hosts.filter((host) => isSettled(host, scope)).map(({ name }) => name));
+  const pending = declared.filter(
+    ({ kind, host }) => !(['promotion', 'demotion', 'added', 'removed'].includes(kind) && settled.has(host)),
+  );
+  const byHost = Map.groupBy(pending, ({ host }) => host);
+  const movesServer = hosts.some((host) => scope.has(host, 'await-voter', 'confirm-removed'));
+  const undeclared = hosts.flatMap((facts): readonly Change[] => {
+    const { host, name } = facts;
+    const kinds = (byHost.get(name) ?? []).map(({ kind }) => kind);
+    const steps = scope.stepsOf(facts).filter(({ action }) => action !== 'snapshot');
+    if (steps.length === 0 || kinds.some((kind) => kind !== 'join-url' && kind !== 'connection')) return [];
+    const from = observedRole(facts) ?? host.role;
+    const change = (kind: Change['kind'], reason: string, joinUrl = { from: host.joinUrl, to: host.joinUrl }) => [
+      { host: name, kind, cause: causeAtHost(host, reason), role: { from, to: host.role }, joinUrl },
+    ];
+    if (from !== host.role && scope.has(facts, 'start-service', 'confirm-removed')) {
+      const reason = `the host is ${withArticle(from)}, but is declared as ${withArticle(host.role)}`;
+      return change(host.role === 'server' ? 'promotion' : 'demotion', reason);
+    }
+    if (kinds.length > 0) return [];
+    if (!movesServer || !steps.every((step) => step.action === 'write-join-url'))
+      return change('repaired', 'the host has drifted from the inventory');
+    const joinUrl = { from: facts.current?.joinUrl || null, to: steps.at(-1)?.url || null };
+    return change('join-url', 'the join URL follows the change of servers', joinUrl);
+  });
+  return [...pending, ...undeclared];
+}
+
+function observedRole(host: HostFacts): Role | null {
+  return host.isMember ? 'server' : host.runningRole;
+}
+
+/** An earlier run has completed the host's change. */
+function isSettled(host: HostFacts, scope: Scope): boolean {
+  if (host.current === null || host.unknownState !== null || scope.facts.members.nodes === null) return false;
+  if (scope.stepsOf(host).some(({ action }) => action !== 'snapshot' && action !== 'write-join-url')) return false;
+  if (host.desiredRole === 'nobody') return observedRole(host) === null && host.node === null;
+  return observedRole(host) === host.desiredRole;
+}

@@ -1,0 +1,85 @@
+import { makePlan } from '../plan/make-plan.js';
+import type { ClusterPlan } from '../plan/plan.js';
+import { type CheckResult, NOT_RUN, type Preflight } from '../plan/preflight/check.js';
+import { checkClientEndpoints } from '../plan/preflight/clients.js';
+import { checkEtcdAlarms, checkMembership, checkUpgrades } from '../plan/preflight/cluster.js';
+import { evaluate, withPreflight } from '../plan/preflight/evaluate.js';
+import type { HostProbes } from '../plan/preflight/evidence.js';
+import {
+  type ConfigEvidence,
+  checkClockSkew,
+  checkConfiguration,
+  checkDiskSpace,
+  checkVersionSkew,
+} from '../plan/preflight/hosts.js';
+import { checkPorts, type Route, routesOf } from '../plan/preflight/ports.js';
+import { canProbe, Scope } from '../plan/preflight/scope.js';
+import { checkWorkloads } from '../plan/preflight/workloads.js';
+import type { Assessment } from './assess.js';
+import { type Clients, hostLimit } from './observe.js';
+
+/** Plans an observed cluster and checks the plan, without the lock. Drift mode proposes no change, so it has no checks. */
+export async function planWithPreflight(
+  { input, intent, observed }: Assessment,
+  clients: Clients,
+): Promise<ClusterPlan> {
+  const plan = makePlan(input, intent, observed);
+  if (intent.mode === 'drift' || !plan.cluster.valid) return plan;
+  return withPreflight(
+    plan,
+    await runPreflight(new Scope({ desired: input.desired, intent, observed }, plan), clients),
+  );
+}
+
+/** Gathers the evidence for a plan and runs every check that applies to it. Nothing is written. */
+export async function runPreflight(scope: Scope, clients: Clients): Promise<Preflight> {
+  // While the API is down, the plan only has steps that restore it.
+  if (scope.facts.members.identity === null) return NOT_RUN;
+  const probed =
+    scope.changing.length === 0 ? [] : await Promise.all([checkHosts(scope, clients), checkPods(scope, clients)]);
+  const results = evaluate(scope, [...checkMembership(scope), ...probed.flat(), ...checkClientEndpoints(scope)]);
+  return { ran: results.length > 0, results };
+}
+
+async function checkHosts(scope: Scope, clients: Clients): Promise<readonly CheckResult[]> {
+  const [cluster, configs] = await Promise.all([
+    clients.cluster.probe(scope.facts.members.apiServers),
+    readConfigs(scope, clients),
+  ]);
+  const probes = await probeHosts(scope, routesOf(scope, cluster), clients);
+  return [
+    ...checkEtcdAlarms(scope, probes),
+    ...checkUpgrades(scope, cluster),
+    ...checkPorts(scope, cluster, probes),
+    ...checkDiskSpace(scope, probes),
+    ...checkVersionSkew(scope, probes),
+    ...checkClockSkew(scope, probes),
+    ...checkConfiguration(configs),
+  ];
+}
+
+async function checkPods(scope: Scope, { cluster }: Clients): Promise<readonly CheckResult[]> {
+  const { disruptedNodes, facts } = scope;
+  if (disruptedNodes.length === 0) return [];
+  const evidence = await cluster.observeWorkloads(facts.members.apiServers, disruptedNodes);
+  return checkWorkloads(evidence, disruptedNodes, facts.state.intent.drain);
+}
+
+async function probeHosts(scope: Scope, routes: readonly Route[], clients: Clients): Promise<HostProbes> {
+  const configured = scope.facts.hosts.filter((host) => scope.has(host, 'prepare-service', 'snapshot'));
+  const hosts = [...new Set([...scope.servers, ...scope.joining, ...configured])].filter(canProbe);
+  const probes = await hostLimit(clients).map(hosts, async ({ name, host, isHealthyVoter }) => {
+    const endpoints = routes.filter(({ from }) => from === name).map(({ endpoint }) => endpoint);
+    return [name, await clients.hosts.probe(host, { endpoints, etcd: isHealthyVoter, clock: clients.clock })] as const;
+  });
+  return new Map(probes);
+}
+
+async function readConfigs(scope: Scope, clients: Clients): Promise<ConfigEvidence> {
+  const configs = await hostLimit(clients).map(scope.changing, async (host) => {
+    const step = scope.stepsOf(host).find((each) => each.action === 'prepare-service');
+    if (step === undefined) return [];
+    return [[host.name, await clients.hosts.checkConfig(host.host, step, scope.templateOf(step))] as const];
+  });
+  return new Map(configs.flat());
+}

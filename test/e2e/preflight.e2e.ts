@@ -1,0 +1,158 @@
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { CheckCode, CheckOutcome } from '../../src/plan/preflight/check.js';
+import type { Fleet, Roles, ToolName } from '../ground/fleet.js';
+import { TOOL_NAMES } from '../ground/fleet.js';
+import type { ActionResult } from '../helpers/action.js';
+import { command } from '../helpers/command.js';
+import { docker } from '../helpers/docker.js';
+import { plainEvent } from '../helpers/events.js';
+import { validPlan } from '../helpers/plan-schema.js';
+import { fileTimes } from './host-state.js';
+import { expectResult } from './scenario.js';
+import { Steered } from './steered.js';
+
+const DRY_RUN = { 'dry-run': 'true' };
+
+function resultsOf(run: ActionResult): readonly CheckOutcome[] {
+  return validPlan(run.outputs.plan).clusters[0]?.preflight.results ?? [];
+}
+
+/** Asserts that exactly these checks blocked the run, and returns their evidence. */
+function expectBlocked(run: ActionResult, codes: readonly CheckCode[]): string {
+  expect([run.exitCode, run.outputs.result], run.log).toEqual([1, 'refused']);
+  const blocking = resultsOf(run).filter(({ effect }) => effect === 'blocks');
+  expect([...new Set(blocking.map(({ code }) => code))], run.log).toEqual(codes);
+  return blocking.map(({ evidence }) => evidence).join('\n');
+}
+
+function expectPassed(run: ActionResult, more: readonly CheckCode[] = []): void {
+  expectResult(run, 'planned');
+  const passed = resultsOf(run).flatMap(({ code, status }) => (status === 'pass' ? code : []));
+  const always = [
+    'membership',
+    'upgrade-running',
+    'ports',
+    'disk-space',
+    'version-skew',
+    'clock-skew',
+    'configuration',
+  ];
+  expect(passed, run.log).toEqual(expect.arrayContaining([...always, ...more]));
+}
+
+/** Adds a firewall rule in a machine's network namespace until the test ends. */
+async function addRule(fleet: Fleet, name: string, rule: string): Promise<void> {
+  const pid = (await docker(['inspect', '-f', '{{.State.Pid}}', fleet.machine(name).container])).trim();
+  const iptables = async (action: string): Promise<void> => {
+    await command('nsenter', ['-t', pid, '-n', 'iptables', action, ...rule.split(' ')]);
+  };
+  await iptables('-A');
+  onTestFinished(() => iptables('-D'));
+}
+
+describe('a server move under systemd', () => {
+  const MOVED: Roles = { 'mini-2': 'agent', 'mini-4': 'server' };
+  let steered: Steered;
+  let fleet: Fleet;
+  beforeAll(async () => {
+    steered = await Steered.start({ tool: 'k3s-ansible', servers: 3, agents: 1 });
+    fleet = steered.fleet;
+    expectResult(await steered.dispatch({}), 'applied');
+  });
+  afterAll(() => steered?.close());
+
+  async function untilTestEnds(name: string, change: string, undo: string): Promise<void> {
+    await fleet.machine(name).run(change);
+    onTestFinished(async () => void (await fleet.machine(name).run(undo)));
+  }
+
+  async function startUpgrade(): Promise<void> {
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    await fleet.create('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+      metadata: { name: 'plans.upgrade.cattle.io' },
+      spec: {
+        group: 'upgrade.cattle.io',
+        scope: 'Namespaced',
+        names: { plural: 'plans', kind: 'Plan' },
+        versions: [{ name: 'v1', served: true, storage: true, schema }],
+      },
+    });
+    const path = '/apis/upgrade.cattle.io/v1/namespaces/default/plans';
+    const plan = { metadata: { name: 'servers' }, status: { applying: ['mini-3'] } };
+    await fleet.create(path, { apiVersion: 'upgrade.cattle.io/v1', kind: 'Plan', ...plan });
+    onTestFinished(async () => void (await fleet.kubectl(`delete --raw ${path}/servers`)));
+  }
+
+  test('an apply reports every fault at once and changes nothing, unless the checks are ignored', async () => {
+    await addRule(fleet, 'mini-4', 'OUTPUT -p tcp --dport 2380 -j REJECT --reject-with tcp-reset');
+    await addRule(fleet, 'mini-4', 'INPUT -p tcp --dport 2379 -j DROP');
+    await addRule(fleet, 'mini-4', 'INPUT -p tcp --dport 2380 -j REJECT');
+    const data = '/var/lib/rancher/k3s/server';
+    await untilTestEnds('mini-4', `mkdir -p ${data}; mount -t tmpfs -o size=8m tmpfs ${data}`, `umount ${data}`);
+    await untilTestEnds('mini-4', 'echo old >/opt/stand-in/release', 'rm /opt/stand-in/release');
+    // Containers share the kernel's clock, so only `date` is set ahead.
+    const date = '/usr/local/bin/date';
+    const ahead = `printf '#!/bin/sh\\nexec /bin/date -d "10 minutes" "$@"\\n' >${date}; chmod +x ${date}`;
+    await untilTestEnds('mini-4', ahead, `rm ${date}`);
+    const audit = '/etc/rancher/k3s/config.yaml.d/audit.yaml';
+    for (const name of ['mini-1', 'mini-2', 'mini-3']) {
+      const setting = 'kube-apiserver-arg: [audit-policy-file=/etc/audit-policy.yaml]';
+      await untilTestEnds(name, `mkdir -p $(dirname ${audit}); echo '${setting}' >${audit}`, `rm ${audit}`);
+    }
+    await startUpgrade();
+    const before = await fileTimes(fleet);
+
+    const codes = ['upgrade-running', 'ports', 'disk-space', 'version-skew', 'clock-skew', 'configuration'] as const;
+    const evidence = expectBlocked(await steered.dispatch(MOVED), codes);
+    expect(evidence).toMatch(/refused.*from mini-4 to mini-1 \(\S+:2380\)/);
+    expect(evidence).toMatch(/filtered.*from mini-1 to mini-4 \(\S+:2379\)/);
+    expect(evidence).toMatch(/rejected.*from mini-1 to mini-4 \(\S+:2380\)/);
+    for (const fact of ['8 MiB free', 'v1.32.9', '/etc/audit-policy.yaml', 'default/servers'])
+      expect(evidence).toContain(fact);
+    expect(await fileTimes(fleet)).toEqual(before);
+    expect(await fleet.kubectl('get nodes')).not.toMatch(/SchedulingDisabled|NotReady/);
+
+    expectResult(await steered.dispatch(MOVED, { ...DRY_RUN, 'ignore-preflight': codes.join() }), 'planned');
+  });
+
+  test('an etcd alarm is reported although it prevents taking the lock', async () => {
+    const alarm = (action: string): string => {
+      const body = JSON.stringify({ action, memberID: '1', alarm: 'NOSPACE' });
+      const request = 'fetch("http://127.0.0.1:2379/v3/maintenance/alarm", { method: "POST", body: process.argv[1] })';
+      return `/opt/stand-in/bin/node -e '${request}' '${body}'`;
+    };
+    await untilTestEnds('mini-1', alarm('ACTIVATE'), alarm('DEACTIVATE'));
+    expect(expectBlocked(await steered.dispatch(MOVED), ['etcd-alarms'])).toContain('NOSPACE');
+  });
+
+  test('a rule that would refuse the demotion also prevents the promotion', async () => {
+    // The run appears to be a pod on the server that leaves.
+    const spec = { nodeName: 'mini-2', containers: [{ name: 'runner', image: 'runner' }] };
+    await fleet.create('/api/v1/namespaces/default/pods', { metadata: { name: 'runner' }, spec });
+    onTestFinished(async () => void (await fleet.kubectl('delete pod runner --force')));
+    const event = plainEvent('workflow_dispatch', await steered.commit(MOVED));
+    const run = await steered.run(event, { inputs: { mode: 'apply' }, env: { RUNNER_NAME: 'runner' } });
+    expect(expectBlocked(run, ['membership'])).toContain('runs-on-node');
+    expect(run.outputs.changed).toBe('false');
+  });
+
+  test('every check passes without the faults', async () => {
+    await fleet.until('all nodes are Ready', async () => (await fleet.ready()).length === 4);
+    expectPassed(await steered.dispatch(MOVED, { mode: 'plan', observe: 'true' }), ['etcd-alarms', 'client-endpoints']);
+  });
+});
+
+const selected = process.env.FLEET_ROLE_TOOLS?.split(',') ?? [];
+const layouts: readonly ToolName[] = TOOL_NAMES.filter((tool) => selected.includes('all') || selected.includes(tool));
+
+test.for(layouts)('%s: growing from one server passes, unless a firewall closes an etcd port', async (tool) => {
+  const steered = await Steered.create({ tool, servers: 1, agents: 2 });
+  const grown: Roles = { 'mini-2': 'server', 'mini-3': 'server' };
+  expectResult(await steered.dispatch({}, { rollout: 'true' }), 'applied');
+  expectPassed(await steered.dispatch(grown, DRY_RUN));
+  await addRule(steered.fleet, 'mini-1', `INPUT -p tcp --dport 2380 -j DROP`);
+  await addRule(steered.fleet, 'mini-3', 'INPUT -p tcp --dport 2380 -j REJECT');
+  const evidence = expectBlocked(await steered.dispatch(grown, DRY_RUN), ['ports']);
+  expect(evidence).toMatch(/filtered.*:2380/);
+  expect(evidence).toMatch(/rejected.*:2380/);
+});

@@ -2,6 +2,7 @@ import { unreviewed } from '../github/reviewed-plan.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { Review } from '../plan/state.js';
 import { applyCluster, type StepFailure } from '../reconcile/execute.js';
+import { planWithPreflight } from '../reconcile/preflight.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { withClients } from './clients.js';
 import { confirmPlans, limitTo } from './confirmation.js';
@@ -21,6 +22,9 @@ export async function reconcileFleet(context: CommandContext): Promise<RunReport
   return withClients(context, async (access) => {
     const assessments = await access.assessAll();
     const plans = assessments.map(({ input, intent, observed }) => makePlan(input, intent, observed));
+    // An apply runs the checks under the lock. A plan that is shown beforehand needs them too.
+    for (const [index, assessment] of settings.dryRun || io.confirm !== undefined ? assessments.entries() : [])
+      plans[index] = await planWithPreflight(assessment, access.clients());
     const failures: StepFailure[] = [];
     const report = (): RunReport => ({ ...createReport(context, plans), failures: failures.map(toFailure) });
     const proceeds = !settings.dryRun && (await confirmPlans(context, assessments, plans));

@@ -2,6 +2,7 @@ import type { Fitness } from '../fitness/fitness.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { measure } from '../reconcile/measure.js';
+import { planWithPreflight } from '../reconcile/preflight.js';
 import { withFitness } from '../report/fitness.js';
 import type { RunReport } from '../report/run.js';
 import { type FleetAccess, withClients } from './clients.js';
@@ -27,9 +28,9 @@ export function planObserved(
     const plans: ClusterPlan[] = [];
     const fitness = new Map<string, readonly Fitness[]>();
     for (const assessment of await assessAll(access)) {
-      const { input, intent, observed } = assessment;
+      const { input } = assessment;
       const ratings = await measure(assessment, access.clients(), context.settings.measure);
-      plans.push(withFitness(makePlan(input, intent, observed), ratings));
+      plans.push(withFitness(await planWithPreflight(assessment, access.clients()), ratings));
       fitness.set(input.desired.cluster.name, ratings);
     }
     return { ...createReport(context, plans), fitness, isFinished: true, cancelled: context.io.signal.aborted };

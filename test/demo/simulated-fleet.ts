@@ -43,6 +43,7 @@ export class SimulatedFleet {
       connection: () => notSimulated('SSH'),
       commands: () => notSimulated('kubectl'),
       metrics: () => notSimulated('Disk latency'),
+      log: async () => [],
       close: async () => {},
     };
     const cluster: ClusterApi = {

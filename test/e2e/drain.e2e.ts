@@ -1,0 +1,223 @@
+import { setTimeout } from 'node:timers/promises';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
+import { kubectlOn } from '../../src/cluster/kubectl.js';
+import type { ClusterOptions } from '../../src/cluster/options.js';
+import type { Host } from '../../src/fleet/fleet.js';
+import type { Connection } from '../../src/hosts/ssh/connection.js';
+import { checkWorkloads } from '../../src/plan/preflight/workloads.js';
+import { failed, OK } from '../../src/plan/step-result.js';
+import { createFleet, type Fleet } from '../ground/fleet.js';
+import { busyRunner, DEFINITIONS, PODS, RUNNER_DEFINITION, RUNNERS, WORKLOAD_IMAGE } from '../ground/workloads.js';
+
+// Workload checks and drains of the agent mini-2, with a real scheduler, kubelet and pods.
+
+const SERVERS = [{ name: 'mini-1' } as Host];
+const NODE = 'mini-2';
+const TARGET = { host: NODE, why: '' };
+const HOSTNAME = 'kubernetes.io/hostname';
+
+let fleet: Fleet;
+beforeAll(async () => {
+  fleet = await createFleet({ tool: 'k3s-ansible', servers: 1, agents: 1, workloads: true });
+});
+afterEach(async () => {
+  await kubectl('delete deployments,replicasets,pdb,pods --all --force --wait=false');
+  await kubectl(`uncordon ${NODE}`);
+});
+afterAll(() => fleet?.close());
+
+async function kubectl(words: string): Promise<void> {
+  await fleet.machine('mini-1').run(`k3s kubectl ${words}`);
+}
+
+function api(options: Partial<ClusterOptions> = {}): ClusterApi {
+  const connection: Connection = {
+    async run(script, stdin) {
+      const { code, stdout, stderr } = await fleet.machine('mini-1').try(script, stdin);
+      return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code: code ?? 1, stdout, stderr };
+    },
+  };
+  const commands = { kubectl: ['k3s', 'kubectl'], k3s: ['k3s'], dataDir: '/var/lib/rancher/k3s' };
+  return createClusterApi(({ name }) => kubectlOn(name, connection, commands), {
+    run: 'run 1',
+    record: { commit: 'a'.repeat(40), repository: 'o/fleet' },
+    runner: [],
+    runnerSelector: 'actions-ephemeral-runner=True',
+    drainSeconds: 180,
+    stepSeconds: 120,
+    lockSeconds: 10,
+    clock: Date.now,
+    sleep: setTimeout,
+    signal: new AbortController().signal,
+    progress: () => {},
+    ...options,
+  });
+}
+
+function startDrain(options: Partial<ClusterOptions> = {}) {
+  const abort = new AbortController();
+  const log: string[] = [];
+  const cluster = api({ signal: abort.signal, progress: (text) => log.push(text), ...options });
+  return {
+    result: cluster.executeStep(SERVERS, { ...TARGET, action: 'drain', waits: true }, NODE, []),
+    cancel: () => abort.abort(),
+    reports: (text: string) => expect.poll(() => log.join('\n'), { timeout: 90_000 }).toContain(text),
+  };
+}
+
+const uncordon = () => api().executeStep(SERVERS, { ...TARGET, action: 'uncordon' }, NODE, []);
+const nodeSpec = async () => (await fleet.get<{ spec: object }>(`/api/v1/nodes/${NODE}`))?.spec;
+const isRunning = async (name: string, node = NODE): Promise<boolean> =>
+  (await fleet.pods(name)).some((pod) => pod.node === node && pod.phase === 'Running' && !pod.isTerminating);
+
+async function startPod(
+  name: string,
+  metadata: Record<string, object> = {},
+  spec: object = { nodeName: NODE },
+): Promise<void> {
+  const containers = [
+    { name: 'main', image: WORKLOAD_IMAGE, imagePullPolicy: 'Never', resources: { requests: { cpu: '10m' } } },
+  ];
+  await fleet.create(PODS, {
+    metadata: { ...metadata, name, labels: { app: name, ...metadata.labels } },
+    spec: { containers, terminationGracePeriodSeconds: 1, ...spec },
+  });
+  await fleet.until(`${name} runs`, () => isRunning(name));
+}
+
+async function startProtectedDeployment(name: string): Promise<void> {
+  await fleet.deploy(name, NODE);
+  await kubectl(`create pdb ${name} --selector=app=${name} --min-available=1`);
+  await kubectl(`wait pdb/${name} --for=jsonpath={.status.currentHealthy}=1`);
+}
+
+/** The test fleet has no volume controller, so the claim is bound here. */
+async function createLocalClaim(name: string): Promise<void> {
+  const accessModes = ['ReadWriteOnce'];
+  const capacity = { storage: '1Mi' };
+  const claims = '/api/v1/namespaces/default/persistentvolumeclaims';
+  await fleet.create(claims, {
+    metadata: { name },
+    spec: { accessModes, resources: { requests: capacity }, volumeName: name },
+  });
+  const claim = await fleet.get<{ metadata: { uid: string } }>(`${claims}/${name}`);
+  const nodeSelectorTerms = [{ matchExpressions: [{ key: HOSTNAME, operator: 'In', values: [NODE] }] }];
+  await fleet.create('/api/v1/persistentvolumes', {
+    metadata: { name },
+    spec: {
+      accessModes,
+      capacity,
+      hostPath: { path: '/srv' },
+      claimRef: { namespace: 'default', name, uid: claim?.metadata.uid },
+      nodeAffinity: { required: { nodeSelectorTerms } },
+    },
+  });
+  await kubectl(`patch pv,pvc ${name} --subresource=status --type=merge -p '{"status":{"phase":"Bound"}}'`);
+}
+
+it('each workload check names its cause, and passes once the cause is removed', async () => {
+  const check = async (isRemoved: boolean, options: Partial<ClusterOptions> = {}) => {
+    const nodes = [{ host: NODE, node: NODE, isDrained: true, isRemoved }];
+    const results = checkWorkloads(await api(options).observeWorkloads(SERVERS, nodes), nodes, 'wait');
+    return results.map(({ code, status, evidence }) => `${code} ${status}: ${evidence}`);
+  };
+  await createLocalClaim('data');
+  await Promise.all([
+    startProtectedDeployment('web'),
+    startPod('bare', {}, { nodeName: NODE, volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] }),
+    startPod('backup-1', {
+      ownerReferences: [{ apiVersion: 'batch/v1', kind: 'Job', name: 'backup', uid: '1', controller: true }],
+    }),
+  ]);
+  await kubectl('taint node mini-1 dedicated=server:NoSchedule');
+  expect(await check(true, { runnerSelector: 'app: runner' })).toEqual(
+    [
+      /^runner-selector failure: .*app: runner/,
+      /^disruption-budgets warning: .*default\/web-\S+ \(default\/web allows no/,
+      /^bare-pods warning: .*: default\/bare\.$/,
+      /^jobs warning: .*default\/backup-1 \(Job backup\)/,
+      /^pod-placement warning: .*default\/web-\S+ \(other nodes are tainted with dedicated/,
+      /^local-volumes failure: .*data \(claim default\/data, pod default\/bare\)/,
+    ].map((pattern) => expect.stringMatching(pattern)),
+  );
+
+  await kubectl('taint node mini-1 dedicated-');
+  expect((await check(false)).slice(4)).toEqual([
+    expect.stringMatching(/^pod-placement warning: .*no replica.*default\/web/),
+    expect.stringMatching(/^local-volumes warning/),
+  ]);
+
+  await kubectl(`cordon ${NODE}`);
+  await kubectl('scale deployment web --replicas=2');
+  await kubectl('delete pod bare backup-1');
+  await kubectl(`patch pv data --subresource=status --type=merge -p '{"status":{"phase":"Released"}}'`);
+  await kubectl('wait pdb/web --for=jsonpath={.status.disruptionsAllowed}=1 --timeout=90s');
+  expect(await check(true)).toEqual(Array(6).fill(expect.stringMatching(/^\S+ pass/)));
+});
+
+it('a blocked drain names the budget, can be cancelled, and finishes once the budget is gone', async () => {
+  await Promise.all([
+    startProtectedDeployment('db'),
+    startPod('debug'),
+    startPod('held', { finalizers: ['example.org/hold'] }),
+  ]);
+  const cause = '(blocked by PodDisruptionBudget default/db)';
+  const cancelled = startDrain();
+  await cancelled.reports(cause);
+  expect(await nodeSpec()).toHaveProperty('unschedulable');
+  cancelled.cancel();
+  expect(await cancelled.result).toEqual(failed(expect.stringMatching(/cancelled.*was uncordoned/)));
+  expect(await nodeSpec()).not.toHaveProperty('unschedulable');
+  expect(await isRunning('debug')).toBe(true);
+
+  const drain = startDrain();
+  await drain.reports(cause);
+  await kubectl('delete pdb db');
+  expect(await drain.result).toEqual(OK);
+  expect(await fleet.pods('debug')).toEqual([]);
+  expect(await fleet.pods('held')).toMatchObject([{ phase: expect.stringMatching(/Succeeded|Failed/) }]);
+  await fleet.until('db runs on the server', () => isRunning('db', 'mini-1'));
+});
+
+it('a drain waits for workflow pods, and lets a pinned one start on the cordoned node', async () => {
+  await Promise.all([
+    fleet.startRunner('near', NODE),
+    fleet.startRunner('far', 'mini-1'),
+    startPod('far-workflow', { labels: { 'runner-pod': 'far' } }),
+  ]);
+  expect(await api({ runner: ['far'] }).ownNodes(SERVERS)).toEqual(['mini-1', NODE]);
+  const drain = startDrain();
+  await drain.reports('default/near (running a job)');
+  await startPod('near-workflow', { labels: { 'runner-pod': 'near' } }, { nodeSelector: { [HOSTNAME]: NODE } });
+  await drain.reports('Pending: default/near-workflow');
+  await kubectl('delete pod near-workflow');
+  await fleet.finishRunner('near');
+  await drain.reports('Waiting for 1 runner pod');
+  expect(await isRunning('far-workflow')).toBe(true);
+  await kubectl('delete pod far-workflow');
+  expect(await drain.result).toEqual(OK);
+});
+
+it('a runner that is still deregistering is not evicted', async () => {
+  const metadata = { name: 'idle', finalizers: ['ephemeralrunner.actions.github.com/runner-registration-finalizer'] };
+  await fleet.create(DEFINITIONS, RUNNER_DEFINITION);
+  await fleet.create(RUNNERS, { ...busyRunner('idle'), metadata, status: { runnerId: 1 } });
+  await startPod('idle', { labels: { 'actions-ephemeral-runner': 'True' } });
+  let now = Date.now();
+  const sleep = async (): Promise<void> => {
+    now += 100_000;
+  };
+  expect(await startDrain({ clock: () => now, sleep }).result).toEqual(
+    failed(expect.stringMatching(/default\/idle \(deregistering.*was uncordoned/)),
+  );
+  expect(await isRunning('idle')).toBe(true);
+});
+
+it("an operator's later cordon is not mistaken for fleet-role's", async () => {
+  expect(await startDrain().result).toEqual(OK);
+  await kubectl(`uncordon ${NODE}`);
+  await kubectl(`cordon ${NODE}`);
+  expect(await uncordon()).toEqual(OK);
+  expect(await nodeSpec()).toHaveProperty('unschedulable');
+});

@@ -190,8 +190,11 @@ async function select(
     if (isInUse || !isExample(one.place.path)) return best.length > 1 ? ambiguousInventories(best) : one;
     if (examples.length === 0) examples = best;
   }
-  // A file with only structure errors is probably not an inventory. It could be a playbook, for example.
+  // A file with only structure errors is probably not an inventory. It could be a playbook, for example, which
+  // is rejected at line 1.
   const isInventory = (candidate: Candidate): boolean =>
+    (/(?:^|\/)(?:hosts|inventory)(?:\.\w+)?$/.test(candidate.place.path) &&
+      candidate.inventory.problems.some(({ line }) => line !== 1)) ||
     candidate.inventory.problems.some(({ code }) => code !== 'bad-structure') ||
     candidate.inventory.groups.named.some(({ name }) => isK3sName(name) || roleName(name) !== null);
   const [example] = examples;

@@ -111,6 +111,8 @@ const ABBREVIATIONS: Readonly<Record<string, string>> = {
  */
 export function intendedVariable(name: string): string | null {
   if (isKnownVariable(name)) return null;
+  if (/^(?:fleet_role|github_runner|ansible)_/i.test(name) && isKnownVariable(name.toLowerCase()))
+    return name.toLowerCase();
   if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name)) return PREFIX + name;
   if (/^fleet[_-]?role[_-](?:enabled|controller)$/.test(name)) return ENABLED;
   const short = name.startsWith('github_runner_') ? name.replace(/^github_runner_(?:cluster_)?/, '') : null;

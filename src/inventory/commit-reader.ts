@@ -83,7 +83,8 @@ export class CommitReader {
           : error;
       if (!(known instanceof ReadingError)) throw error;
       const { code, line } = known;
-      const message = `${path}${line === null ? '' : `, line ${line}`}: ${known.message}.`;
+      const hint = code === 'bad-syntax' || code === 'bad-structure' ? noBreakSpaceHint(this.#files.get(path)) : '';
+      const message = `${path}${line === null ? '' : `, line ${line}`}: ${known.message}.${hint}`;
       return { code, message, file: path, line, hosts: [] };
     }
   }
@@ -194,4 +195,13 @@ function decodeText(bytes: Uint8Array): string {
     throw new ReadingError('bad-syntax', message, text.slice(0, found.index).split('\n').length);
   }
   return text;
+}
+
+/** Text that was copied from a web page often has no-break spaces, which look like indentation or separators. */
+function noBreakSpaceHint(bytes: Uint8Array | undefined): string {
+  const index = new TextDecoder()
+    .decode(bytes)
+    .split('\n')
+    .findIndex((line) => line.includes('\u00a0'));
+  return index < 0 ? '' : ` Line ${index + 1} contains a no-break space. Replace it with an ordinary space.`;
 }

@@ -5,7 +5,7 @@ import { expectPlan, withEdit } from '../helpers/edits.js';
 import { mergeGroupEvent, pullRequestEvent } from '../helpers/events.js';
 import { validPlan } from '../helpers/plan-schema.js';
 
-// Offline plans through the bundle. No fleet is needed.
+// Runs of the bundle that contact no host.
 
 test.each(EDITS)('$name', async (edit) => {
   const { exitCode, outputs, log } = await withEdit(edit, (inputs) => runAction({ inputs }));
@@ -26,4 +26,11 @@ test.each([
   });
   expect(log).toContain('2 inventories');
   expect(exitCode).toBe(expected);
+});
+
+test.each([{ mode: 'apply' }, { observe: 'true' }])('%j says that fleet-role is disabled', async (mode) => {
+  const edit = { base: { hosts: '[master]\na ansible_connection=local\n' }, head: { 'README.md': 'Lab\n' } };
+  const { exitCode, log } = await withEdit(edit, (inputs) => runAction({ inputs: { ...inputs, ...mode } }));
+  expect(log).toContain('fleet_role_enabled is not true');
+  expect(exitCode).toBe(0);
 });

@@ -123,6 +123,7 @@ const VALUES: readonly (readonly [path: string, text: string, value: unknown])[]
   ['i', 'h x=yes', 'yes'],
   ['i', 'h x=True', true],
   ['i', 'h x="a b" # the rest is a comment', 'a b'],
+  ['i', '[a]\nh\n[a:vars]\nx=True # a comment', true],
   ['i', 'h x=007', '007'],
   ['i', '[a]\nh\n[a:vars]\nx = a b # no comment', 'a b # no comment'],
   ['i', "[a]\nh\n[a:vars]\nx=['a', 'b']", ['a', 'b']],

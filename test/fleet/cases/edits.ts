@@ -188,6 +188,20 @@ export const EDITS: readonly Edit[] = [
     says: ['Did you mean github_runner_cluster_role_controller?'],
   },
   {
+    name: 'a variable in upper case is refused',
+    base: FLEET,
+    head: ini(`${HOSTS}e ANSIBLE_HOST=192.0.2.5\n`),
+    exitCode: 1,
+    says: ['Did you mean ansible_host?'],
+  },
+  {
+    name: 'a no-break space is named',
+    base: UNRELATED,
+    head: { 'hosts.yml': `all:\n  vars:\n    x:\u00a01\n${YAML}` },
+    exitCode: 1,
+    says: ['Line 3 contains a no-break space'],
+  },
+  {
     name: 'a move on an old k3s release is reported',
     base: { ...FLEET, 'group_vars/server.yml': 'k3s_version: v1.28.5+k3s1\n' },
     head: MOVE,

@@ -40,6 +40,7 @@ export const ENV_NAMES: readonly string[] = [
   'K3S_AGENT_CONTAINER_NAME',
   'COMPOSE_PROFILES',
   'COMPOSE_FILE',
+  'COMPOSE_PATH_SEPARATOR',
 ];
 
 /** The variable from which Compose gives this role its join URL; undefined if `.env` does not have it. */

@@ -20,14 +20,19 @@ export function writeRoleFiles(files: Readonly<Record<string, string | null>>): 
 export function editEnv(edits: readonly EnvEdit[]): string {
   if (edits.length === 0) return '';
   const lines = edits.filter((edit) => edit.line !== null);
+  // A replacement starts at the variable's name, so that a leading `export` stays.
   const changes = lines.map(({ line, text }) =>
-    quote(text === null ? `${line}d` : `${line}s|.*|${text.replace(/[\\|&]/g, '\\$&')}|`),
+    quote(text === null ? `${line}d` : `${line}s|[A-Z].*|${text.replace(/[\\|&]/g, '\\$&')}|`),
   );
   const added = edits.filter((edit) => edit.line === null).map((edit) => quote(edit.text ?? ''));
   const add = `[ -z "$(tail -c 1 .env)" ] || echo; printf '%s\\n' ${added.join(' ')}`;
   return `[ -e .env ] || (umask 077; : >.env) || exit 1
 cp -p .env .env.new && { sed ${["''", ...changes].map((each) => `-e ${each}`).join(' ')} .env${added.length === 0 ? '' : `; ${add}`}; } >.env.new && mv -f .env.new .env || exit 1
 `;
+}
+
+function separatorIn(env: Project['env']): string {
+  return env.findLast(({ name }) => name === 'COMPOSE_PATH_SEPARATOR')?.value || ':';
 }
 
 /**
@@ -42,9 +47,9 @@ export function listOverride({ containers, definitions, env }: Project): string 
     .map(({ service }) => `  ${service}:\n    ${mount}\n`)
     .join('')}`;
   const list = env.findLast(({ name }) => name === 'COMPOSE_FILE');
-  const files = list?.value.split(':') ?? (containers.server ?? containers.agent)?.files ?? [];
+  const files = list?.value.split(separatorIn(env)) ?? (containers.server ?? containers.agent)?.files ?? [];
   const first = files[0] ?? 'docker-compose.yml';
-  const value = [...(files.length === 0 ? [first] : files), first.replace(/[^/]*$/, OVERRIDE)].join(':');
+  const value = [...(files.length === 0 ? [first] : files), first.replace(/[^/]*$/, OVERRIDE)].join(separatorIn(env));
   return `mkdir -p fleet-role.d && { [ -e ${OVERRIDE} ] || { printf '%s' ${quote(text)} >.${OVERRIDE}.new && mv -f .${OVERRIDE}.new ${OVERRIDE}; }; } || exit 1
 mounts=$(COMPOSE_FILE=${quote(value)} compose --profile '*' config --no-interpolate) || exit 1
 case $mounts in *${ROLE_MOUNT}*) ;; *) echo '${OVERRIDE} exists but does not mount ${ROLE_MOUNT}. Remove the file, then retry' >&2; exit 1 ;; esac
@@ -70,10 +75,10 @@ function removableRoleFiles(host: Host, { files }: Project): readonly string[] {
 
 function editsToUnlistOverride({ env }: Project): readonly EnvEdit[] {
   return env.flatMap(({ name, value, line }) => {
-    const files = name === 'COMPOSE_FILE' ? value.split(':') : [];
+    const files = name === 'COMPOSE_FILE' ? value.split(separatorIn(env)) : [];
     if (!files.some(isOverride)) return [];
     const others = files.filter((path) => !isOverride(path));
-    return { line, text: others.length === 0 ? null : `COMPOSE_FILE=${others.join(':')}` };
+    return { line, text: others.length === 0 ? null : `COMPOSE_FILE=${others.join(separatorIn(env))}` };
   });
 }
 

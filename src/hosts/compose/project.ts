@@ -71,7 +71,7 @@ export function projectPreamble(host: Host, onMissingDirectory = 'exit 1'): stri
 project=${quote(host.composeProject)}
 compose() { docker compose --project-name "$project" "$@"; }
 cd ${directory} || ${onMissingDirectory}
-${host.composeFiles.length === 0 ? '' : `grep -qs '^COMPOSE_FILE=' .env || export COMPOSE_FILE=${files}`}
+${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE=' .env || export COMPOSE_FILE=${files}`}
 `;
 }
 
@@ -99,7 +99,7 @@ for file in ${ROLE_FILES.join(' ')}; do
 done
 [ ! -e ${OVERRIDE} ] || printf 'override %s\\n' "$(head -n 1 ${OVERRIDE})"
 ${INSPECT_FORMAT_1}
-grep -nsE '^(${ENV_NAMES.join('|')})=' .env | sed 's/^/env /'
+grep -nsE '^ *(export +)?(${ENV_NAMES.join('|')})=' .env | sed 's/^/env /'
 found=$(docker ps -aq --no-trunc ${label} 2>&1) || { printf 'docker %s\\n' "$found"; exit 0; }
 docker inspect --type container --format ${quote(CONTAINER)} ${names} $found 2>/dev/null
 docker volume ls --format 'volume {{.Label "com.docker.compose.volume"}}' ${label}
@@ -132,7 +132,7 @@ export function parseProject(result: Result & { readonly kind: 'done' }): Projec
       valuesOf('override').map((header) => (header.startsWith('# Written by fleet-role') ? 'own' : 'foreign'))[0] ??
       null,
     env: valuesOf('env').flatMap((line) => {
-      const [, number = '', name = '', value = ''] = /^(\d+):([^=]+)=(.*)$/.exec(line) ?? [];
+      const [, number = '', name = '', value = ''] = /^(\d+): *(?:export +)?([^=]+)=(.*)$/.exec(line) ?? [];
       return name === '' ? [] : { line: Number(number), name, value: value.trim().replace(/^(["'])(.*)\1$/, '$2') };
     }),
     containers: byRole(containers),

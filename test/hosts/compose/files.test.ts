@@ -11,7 +11,7 @@ import { temporaryFolder } from '../../helpers/temporary.js';
 const ENV = 'K3S_TOKEN=secret\nCOMPOSE_FILE=/project/docker-compose.yml:/project/extra.yml\n';
 
 /** A project directory after adoption. The scripts run in a real shell, where any call of docker fails. */
-async function adoptedProject(variables = {}) {
+async function adoptedProject(variables = {}, env = ENV) {
   const dir = await temporaryFolder('compose-files');
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const host = fleetOf('commit', { hosts: { n1: { dir, ...variables } } }).clusters[0]?.hosts[0];
@@ -20,7 +20,7 @@ async function adoptedProject(variables = {}) {
     execFileSync('sh', ['-c', `docker() { exit 9; }\n${script}`], { cwd: dir, encoding: 'utf8' });
   const inspect = () => parseProject({ kind: 'done', stdout: sh(inspectScript(host)) });
   const read = (name: string) => readFileSync(join(dir, name), 'utf8');
-  writeFileSync(join(dir, '.env'), ENV, { mode: 0o600 });
+  writeFileSync(join(dir, '.env'), env, { mode: 0o600 });
   const service = (name: string) => ({ service: name, entrypoint: '', volumes: [] });
   const definitions = { server: service('k3s'), agent: service('k3s-agent') };
   sh(`compose() { cat ${OVERRIDE}; }\n${listOverride({ ...inspect(), definitions })}`);
@@ -59,4 +59,12 @@ test.each([
   expect(existsSync(join(dir, OVERRIDE))).toBe(keepsOverride);
   expect(readdirSync(join(dir, 'fleet-role.d')).sort()).toEqual(files);
   expect(managedFilesOf(host, inspect())).toBe('none');
+});
+
+test('an exported COMPOSE_FILE with another separator is edited in place', async () => {
+  const env = 'COMPOSE_PATH_SEPARATOR=,\nexport COMPOSE_FILE=docker-compose.yml,extra.yml\n';
+  const { host, sh, inspect, read } = await adoptedProject({}, env);
+  expect(read('.env')).toBe(`${env.trim()},${OVERRIDE}\n`);
+  sh(removeManagedFiles(host, inspect()));
+  expect(read('.env')).toBe(env);
 });

@@ -1,9 +1,10 @@
-// npm run bench: measures offline plans through the bundle, including process start-up. See docs/performance.md.
+// npm run bench: measures plans and an apply through the bundle, including process start-up. See docs/performance.md.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { benchFleet } from './bench-fleet.mjs';
 
 const RUNS = 5;
 const bundle = fileURLToPath(new URL('../../dist/index.js', import.meta.url));
@@ -78,6 +79,13 @@ try {
   limit('Time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.5);
   limit('Seconds for 10,000 hosts', refused.seconds, 5);
   limit('Megabytes for 10,000 hosts', refused.megabytes, 512);
+  if (spawnSync('docker', ['info']).status === 0) {
+    const { preflight, waits } = await benchFleet();
+    limit('Seconds added by preflight', preflight, 10);
+    limit('Seconds of fixed waits in a move', waits, 20);
+  } else {
+    console.log('The fleet cases were skipped because Docker is not running. Run .ci/install.sh first.');
+  }
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

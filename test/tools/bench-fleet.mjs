@@ -1,0 +1,42 @@
+// The fleet part of npm run bench: preflight and a server move on five test hosts. See docs/performance.md.
+import { Steered } from '../e2e/steered.js';
+
+const SWAP = { 'mini-3': 'agent', 'mini-4': 'server' };
+const RUNS = 3;
+
+/** Prints the measurements, and returns the seconds that preflight adds and that the move spends in fixed waits. */
+export async function benchFleet() {
+  const steered = await Steered.start({ tool: 'k3s-ansible', servers: 3, agents: 2 });
+  const apply = async (roles, inputs, expected) => {
+    const started = performance.now();
+    const { outputs, log } = await steered.dispatch(roles, inputs);
+    if (outputs.result !== expected) throw new Error(`Expected the result ${expected}:\n${log}`);
+    return { seconds: (performance.now() - started) / 1000, plan: JSON.parse(outputs.plan).clusters[0] };
+  };
+  const dryRun = async (roles, expected) => {
+    const times = [];
+    while (times.length < RUNS) times.push((await apply(roles, { 'dry-run': 'true' }, expected)).seconds);
+    return times.toSorted((a, b) => a - b)[Math.floor(RUNS / 2)];
+  };
+  try {
+    await apply({}, {}, 'applied');
+    // A plan without changes observes the same hosts, but has nothing to check.
+    const withoutChecks = await dryRun({}, 'unchanged');
+    const preflight = (await dryRun(SWAP, 'planned')) - withoutChecks;
+    const move = await apply(SWAP, {}, 'applied');
+    const waits = move.plan.steps
+      .filter(({ action }) => action === 'settle')
+      .reduce((sum, { words }) => sum + Number(/(\d+) seconds/.exec(words)[1]), 0);
+    const rows = {
+      'Dry run without changes': withoutChecks,
+      'Added by preflight': preflight,
+      'Move a server': move.seconds,
+      'Fixed waits in that move': waits,
+    };
+    console.log('\n| Case | Wall time |\n| --- | --- |');
+    for (const [title, seconds] of Object.entries(rows)) console.log(`| ${title} | ${seconds.toFixed(1)} s |`);
+    return { preflight, waits };
+  } finally {
+    await steered.close();
+  }
+}

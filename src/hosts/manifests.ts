@@ -55,7 +55,10 @@ const RECORD_AGENT_PODS = `mkdir -p agent
 /** The arguments are the static pods to keep. Every server has a manifests directory, so that is moved last. */
 const SET_ASIDE = `[ -e ${AGENT_PODS} ] || [ -e ${MANIFESTS} ] || exit 0
 is_supplied ${STATIC_PODS} || pods | while IFS= read -r name; do
-  if is_listed "$name" "$@" || grep -qsxF -e "$name" ${AGENT_PODS}; then continue; fi
+  if is_listed "$name" "$@" || grep -qsxF -e "$name" ${AGENT_PODS}; then
+    # A kube-vip for the control plane never belongs on an agent.
+    grep -A 1 cp_enable "${STATIC_PODS}/$name" | grep -q true || continue
+  fi
   set_aside "${STATIC_PODS}/$name" "${STATIC_PODS}.demoted/$name"
 done
 is_supplied ${MANIFESTS} && exit 0

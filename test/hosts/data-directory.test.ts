@@ -70,6 +70,13 @@ describe.each(shells())('under $name', ({ command: shell }) => {
     });
   });
 
+  test('a demotion sets kube-vip aside even if an agent has a leftover copy', async () => {
+    const pod = { [`${PODS}/vip`]: '- name: cp_enable\n  value: "true"\n' };
+    const own = await directory({ [`${MANIFESTS}/a`]: '', ...pod });
+    await setManifestsAside(own, await directory(pod));
+    expect(contentOf(own)).toHaveProperty([`${PODS}.demoted/vip`]);
+  });
+
   test('a static pod that names the peer is reported, and never copied', async () => {
     const peer = await directory({ [`${PODS}/bgp`]: 'value: "10.0.0.2"', [`${PODS}/vip`]: 'value: 10.0.0.200' });
     expect(await checkDataDirectory(PROMOTION, await directory({}), peer)).toMatchObject([{ reason: 'peer-identity' }]);

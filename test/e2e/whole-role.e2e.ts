@@ -1,0 +1,110 @@
+import { afterAll, beforeAll, expect } from 'vitest';
+import { stringify } from 'yaml';
+import type { Fleet, Roles } from '../ground/fleet.js';
+import { file } from '../ground/tools/tool.js';
+import { WORKLOAD_IMAGE } from '../ground/workloads.js';
+import { expectResult, stages, stepsOf } from './scenario.js';
+import { Steered } from './steered.js';
+
+// What moves with the server role besides k3s itself, on a fleet with tainted servers and real pods.
+
+const DATA = '/var/lib/rancher/k3s';
+const TAINT = 'node-role.kubernetes.io/master';
+const VIRTUAL_ADDRESS = '192.0.2.10';
+const MOVED: Roles = { 'mini-2': 'agent', 'mini-3': 'server' };
+const stage = stages();
+
+let steered: Steered;
+let fleet: Fleet;
+beforeAll(async () => {
+  steered = await Steered.start({ tool: 'techno-tim', servers: 2, agents: 1, workloads: true });
+  fleet = steered.fleet;
+});
+afterAll(() => steered?.close());
+
+/** A static pod whose process has the pod's name as its last argument. */
+function staticPod(name: string, variables: Readonly<Record<string, string>> = {}) {
+  const command = ['/busybox', 'sh', '-c', 'trap exit TERM; /busybox sleep 86400 & wait', name];
+  const env = Object.entries(variables).map(([variable, value]) => ({ name: variable, value }));
+  const containers = [{ name, image: WORKLOAD_IMAGE, imagePullPolicy: 'Never', command, env }];
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers } };
+  return { [`${DATA}/agent/pod-manifests/${name}.yaml`]: file(stringify(pod)) };
+}
+
+const processOf = async (host: string, pod: string): Promise<string> =>
+  (await fleet.machine(host).try(`pgrep -f '^/busybox sh .* ${pod}$'`)).stdout;
+const untilRunning = (host: string, pod: string): Promise<void> =>
+  fleet.until(`${pod} runs on ${host}`, async () => (await processOf(host, pod)) !== '');
+
+async function taintsOf(name: string): Promise<readonly string[]> {
+  const node = await fleet.get<{ spec: { taints?: { key: string }[] } }>(`/api/v1/nodes/${name}`);
+  return (node?.spec.taints ?? []).map(({ key }) => key).filter((key) => !key.startsWith('node.kubernetes.io/'));
+}
+
+async function passwordSecret(name: string): Promise<string | undefined> {
+  const path = `/api/v1/namespaces/kube-system/secrets/${name}.node-password.k3s`;
+  return (await fleet.get<{ metadata: { uid: string } }>(path))?.metadata.uid;
+}
+
+stage('taints, manifests, static pods and named files move with the role', async () => {
+  const [demoted, promoted] = [fleet.machine('mini-2'), fleet.machine('mini-3')];
+  const siteFiles = (text: string) => ({
+    [`${DATA}/server/manifests/app.yaml`]: file(text),
+    [`${DATA}/server/audit.yaml`]: file(text),
+    ...staticPod('logger'),
+  });
+  await promoted.put(siteFiles('# old\n'));
+  for (const server of [fleet.machine('mini-1'), demoted]) {
+    const args = [`audit-policy-file=${DATA}/server/audit.yaml`, `advertise-address=${server.address}`];
+    await server.put({
+      ...siteFiles('# new\n'),
+      ...staticPod('kube-vip', { cp_enable: 'true', address: VIRTUAL_ADDRESS }),
+      [`${DATA}/server/manifests/traefik.yaml.skip`]: file(''),
+      '/etc/rancher/k3s/config.yaml': file(stringify({ 'kube-apiserver-arg': args })),
+    });
+  }
+  await fleet.kubectl('taint node mini-3 disk=slow:PreferNoSchedule');
+  expectResult(await steered.dispatch({}), 'applied');
+  await Promise.all([untilRunning('mini-2', 'kube-vip'), untilRunning('mini-2', 'logger')]);
+  await demoted.run(`ip addr add ${VIRTUAL_ADDRESS}/32 dev eth0`);
+  const secrets = () => Promise.all(['mini-2', 'mini-3'].map(passwordSecret));
+  const [before, logger] = [await secrets(), await processOf('mini-2', 'logger')];
+
+  expectResult(await steered.dispatch(MOVED), 'applied');
+
+  expect.soft([await taintsOf('mini-2'), await taintsOf('mini-3')]).toEqual([[], ['disk', TAINT]]);
+  expect
+    .soft(await promoted.run(`cd ${DATA}/server; cat manifests/traefik.yaml.skip manifests/app.yaml audit.yaml`))
+    .toBe('# new\n# new\n');
+  expect
+    .soft(await promoted.run(`cd ${DATA}/server; cat manifests.demoted/app.yaml audit.yaml.replaced`))
+    .toBe('# old\n# old\n');
+  expect.soft(await promoted.read('/etc/rancher/k3s/config.yaml')).toContain(`advertise-address=${promoted.address}`);
+  await untilRunning('mini-3', 'kube-vip');
+  expect.soft(await demoted.read(`${DATA}/server/manifests/app.yaml`)).toBeNull();
+  expect.soft([await processOf('mini-2', 'kube-vip'), await processOf('mini-2', 'logger')]).toEqual(['', logger]);
+  expect.soft(await demoted.run('ip -o addr')).not.toContain(VIRTUAL_ADDRESS);
+  expect.soft(await secrets()).toEqual(before);
+});
+
+stage('drift sees a server taint on an agent and a replaced machine, and an apply repairs both', async () => {
+  const before = await passwordSecret('mini-2');
+  await fleet.kubectl(`taint node mini-2 ${TAINT}=true:NoSchedule`);
+  await fleet.machine('mini-2').run('rm /etc/rancher/node/password; systemctl restart --no-block k3s-node');
+  await fleet.until('mini-2 is rejected', async () => String(await fleet.ready()) === 'mini-1,mini-3');
+  const repairs = ['reset-node-password', 'await-ready', 'sync-taints'].map(
+    (action) => `${action} ${fleet.calls('mini-2')}`,
+  );
+  expect.soft(stepsOf(await steered.dispatch(MOVED, { mode: 'drift' }))).toEqual(repairs);
+
+  expectResult(await steered.dispatch(MOVED), 'applied');
+  expect(await fleet.ready()).toContain('mini-2');
+  expect(await taintsOf('mini-2')).toEqual([]);
+  expect([before, undefined]).not.toContain(await passwordSecret('mini-2'));
+});
+
+stage('no pod keeps running on a removed host', async () => {
+  await untilRunning('mini-2', 'logger');
+  expectResult(await steered.dispatch({ ...MOVED, 'mini-2': 'gone' }), 'applied');
+  expect(await fleet.machine('mini-2').run('ps -e -o comm')).not.toMatch(/busybox|containerd/);
+});

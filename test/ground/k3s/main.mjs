@@ -1,12 +1,12 @@
 // Dispatches k3s's subcommands.
 
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { runAgent } from './agent.mjs';
 import { startHollowNode } from './hollow-node.mjs';
 import { startKubelet } from './kubelet.mjs';
 import { shutDown } from './processes.mjs';
 import { runServer } from './server.mjs';
-import { args, command, fatal, HAS_WORKLOADS, log, program, RELEASE } from './settings.mjs';
+import { args, command, fatal, HAS_WORKLOADS, HOME, log, program, RELEASE } from './settings.mjs';
 import { runSnapshotCommand } from './snapshot-command.mjs';
 
 async function runNode(run) {
@@ -17,8 +17,14 @@ async function runNode(run) {
   if (process.env.NOTIFY_SOCKET) spawn('systemd-notify', ['--ready'], { stdio: 'inherit' });
 }
 
+/** k3s has the version that its Node reports, which with workloads is that of the real kubelet. */
+function version() {
+  if (!HAS_WORKLOADS) return RELEASE.version;
+  return execFileSync(`${HOME}/bin/kubelet`, ['--version'], { encoding: 'utf8' }).trim().split(' ').at(-1);
+}
+
 const commands = {
-  version: async () => console.log(`k3s version ${RELEASE.version} (stand-in)`),
+  version: async () => console.log(`k3s version ${version()} (stand-in)`),
   'etcd-snapshot': runSnapshotCommand,
   server: () => runNode(runServer),
   agent: () => runNode(runAgent),

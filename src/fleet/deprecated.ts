@@ -64,7 +64,11 @@ export function impliedRoles(hosts: readonly Candidate[], controller: boolean): 
 
 /** The deprecated pin has no effect unless the deprecated controller variable is on. */
 export function isPinActive({ pinned, sources }: Candidate, controller: boolean): boolean {
-  return pinned && (sources.has('github_runner_cluster_voter_pinned') || (controller && sources.has(CONTROLLER)));
+  return (
+    pinned &&
+    (sources.has('github_runner_cluster_voter_pinned') ||
+      (controller && (sources.has(CONTROLLER) || sources.has('fleet_role_enabled'))))
+  );
 }
 
 /** Whether the inventory was written for the release that found files and groups by fixed names. */

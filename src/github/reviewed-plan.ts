@@ -61,7 +61,7 @@ export async function findReview(github: GitHub, query: ReviewQuery): Promise<Re
     const shown = new Set(byName.flatMap(([latest]) => latest?.changes.split(',') ?? []));
     return {
       includes: (cluster, host, role) => shown.has(digest(cluster, host, role)),
-      reason: `The plan of pull request ${pull.number} did not show this.`,
+      reason: `The plan of pull request ${pull.number} did not show this change.`,
     };
   } catch (error) {
     return unreviewed(`The reviewed plan could not be read. ${describeApiError(error, permission)}`);

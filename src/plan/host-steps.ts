@@ -249,7 +249,7 @@ function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   const { rollout } = facts.state.intent;
   if (rollout && desiredRole === 'server' && !host.service('server')?.guarded) return planGuardActivation(facts, host);
   if (needsAgentRollout(facts, host)) return restartAgent(host);
-  return host.isCordonedByUs ? proceed([step(host, { action: 'uncordon' }, 'The change is complete.')]) : NO_STEPS;
+  return host.isCordonedByUs ? proceed([step(host, { action: 'uncordon' }, 'The node can run pods again.')]) : NO_STEPS;
 }
 
 /** A running agent that must restart to activate its guards or its new join URL. */
@@ -297,7 +297,7 @@ export function planFiles(facts: Facts, host: HostFacts): readonly Step[] {
     const peer = changesBootstrap
       ? peersOf(facts, host).find((other) => wasBootstrap(other) === host.host.bootstrap)
       : undefined;
-    const why = url === '' ? 'The host is the only server.' : 'The join URL must lead to a current server.';
+    const why = url === '' ? 'The host is the only server.' : 'The join URL must point to a current server.';
     steps.push(step(host, { action: 'write-join-url', url, like: peer?.name ?? null }, why));
   }
   return steps;

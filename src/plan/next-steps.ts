@@ -27,7 +27,10 @@ export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
   if (cluster.controller !== true) {
     const removals = hosts.map((host) => planFileRemoval(facts, host));
-    return { steps: removals.flatMap(({ steps }) => steps), refused: removals.flatMap(({ refused }) => refused ?? []) };
+    const refused = removals.flatMap((removal) => removal.refused ?? []);
+    // A pending role change still needs the guards on every host.
+    const isBlocked = refused.some(({ code }) => code === 'running-role');
+    return { steps: isBlocked ? [] : removals.flatMap(({ steps }) => steps), refused };
   }
   const blockers = clusterBlockers(facts);
   const mayRestore = blockers.every(
@@ -53,8 +56,11 @@ export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES
 
   const runnable: Step[] = [];
   const refused = [...blocked.values()];
+  // The migration to etcd cannot be undone, so it waits until a host can be promoted.
+  const promotions = hosts.filter((host) => host.desiredRole === 'server' && !host.isOnSqlite);
+  const defersMigration = promotions.every(({ name }) => blocked.has(name));
   const pending = unblocked
-    .filter(isTargeted)
+    .filter((host) => isTargeted(host) && !(defersMigration && needsEtcdMigration(facts, host)))
     .map((host) => ({ host, next: planHost(facts, host) }))
     .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
   const queue = pending.map(({ host }) => host).filter((host) => mustRunSerially(facts, host));

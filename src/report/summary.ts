@@ -158,7 +158,7 @@ function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, cha
   }
   if (plan.observed && cluster.controller === true) return because('every host matches the inventory');
   if (sameInventory) {
-    const before = base === plan.head ? ' since the last commit (use base-ref HEAD~1 to plan that commit)' : '';
+    const before = base === plan.head ? ' since the last commit (use --base-ref HEAD~1 to plan that commit)' : '';
     return because(`${plan.inventory ?? 'the inventory'} and its variable files have not changed${before}`);
   }
   if (base === null && notes.some(({ code }) => code === 'base-unreadable')) {
@@ -224,8 +224,13 @@ function availability({ steps }: ClusterPlan): readonly string[] {
   });
   const names = [...new Set(outages.map(({ step }) => step.host))];
   const restart = names.length === 1 ? 'restarts' : 'restart';
+  const migration = steps.some((step) => 'toEtcd' in step)
+    ? ' Back up its SQLite datastore first: the migration to etcd cannot be undone.'
+    : '';
   const outage =
-    names.length === 0 ? [] : [`The API is unavailable for about a minute while ${formatList(names)} ${restart}.`];
+    names.length === 0
+      ? []
+      : [`The API is unavailable for about a minute while ${formatList(names)} ${restart}.${migration}`];
   const sizes = numbers.filter((number, index) => number !== numbers[index - 1]);
   if (sizes.length < 2) return outage;
   const withoutTolerance = counted.filter(({ voters }) => toleranceOf(voters) < 1).map(({ step }) => step);

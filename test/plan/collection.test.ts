@@ -137,3 +137,27 @@ describe('turning the controller off', () => {
     });
   });
 });
+
+test('turning the controller off with a pending role change removes no guards', () => {
+  expect(planOf(fleet(ON), fleet({}, SWAP))).toMatchObject({
+    steps: [],
+    refusals: [{ code: 'running-role' }, { code: 'running-role' }],
+  });
+});
+
+test('SQLite is not migrated while every promotion is refused', () => {
+  const plan = planOf(fleet({ datastore: 'sqlite' }), fleet(ON));
+  expect(plan.refusals.map(({ code }) => code)).toEqual(['adoption', 'adoption']);
+  expect(stepsOf(plan)).not.toContain('stop-service n1');
+});
+
+test('renaming the deprecated switch does not demote a host with a deprecated pin', () => {
+  const { problems } = fleet({ fleet_role_enabled: true }, { n4: { server_pinned: true } }).clusters[0];
+  expect(problems).toMatchObject([{ code: 'pinned-agent' }]);
+});
+
+test('at max_servers, a displaced server is kept by its node_role', () => {
+  const limited = { fleet_role_enabled: true, max_servers: 3 };
+  const { cluster } = planOf(fleet(limited), fleet(limited, { n4: SWAP.n4 }));
+  expect(cluster.warnings[0]?.message).toContain('set github_runner_cluster_node_role: server for it');
+});

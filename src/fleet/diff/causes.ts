@@ -95,7 +95,7 @@ export class CauseFinder {
     return (
       (now && before && findVariableEdit(before, now, BOOTSTRAP_VARIABLES)) ??
       this.#find(({ bootstrap }) => bootstrap?.name === (after ?? previous)?.name) ??
-      causeAtHost(now ?? affected, `${now?.name ?? 'no host'} now bootstraps the cluster`)
+      causeAtHost(now ?? affected, `${now?.name ?? 'no host'} is now the bootstrap server`)
     );
   }
 

@@ -286,7 +286,8 @@ function roleWarning(head: Cluster, before: Host | undefined, host: Host, finder
   const cause = finder.ofRole(before, host);
   const append = finder.appended.roles.get(host.name) === before.role ? 'list new hosts last, or ' : '';
   // Role assignment keeps the server count odd, so forcing this host to stay a server would demote another.
-  const isEven = before.role === 'server' && head.servers.length % 2 === 1 && append === '';
+  const hasRoom = head.servers.length + 2 <= (head.settings?.maxServers ?? 0);
+  const isEven = hasRoom && before.role === 'server' && head.servers.length % 2 === 1 && append === '';
   const fix = isEven
     ? 'add another host that can be a server'
     : `${append}set ${PREFIX}node_role: ${before.role} for it`;

@@ -20,7 +20,7 @@ export function collectionWarnings(hosts: readonly DeclaredHost[], settings: Clu
   }
   const active = hosts.find(({ read }) => !read.lenientReader.boolean(DRY_RUN, true));
   if (active !== undefined && eligible.length > 0) {
-    const message = `${DRY_RUN} is false, so the collection's role controller may swap servers at any time. fleet-role applies nothing after a swap until the inventory accepts it. Set the variable to true to let the inventory alone decide.`;
+    const message = `${DRY_RUN} is false, so the collection's role controller may swap servers at any time. fleet-role applies nothing after a swap until you update the inventory to match. Set the variable to true to disable automatic swaps.`;
     warnings.push({ code: 'collection-swaps', message, ...active.read.reader.place(DRY_RUN), hosts: eligible });
   }
   return warnings;

@@ -131,7 +131,7 @@ function checkRoutes(subject: string, routes: readonly Route[], probes: HostProb
     if (first === undefined) return [];
     if (first.state.kind === 'unknown') {
       const evidence = `The connection ${first.text} could not be tested: ${first.state.why}.`;
-      return result('unknown', [subject], evidence, 'The test needs bash or BusyBox wget where k3s runs.');
+      return result('unknown', [subject], evidence, 'Install bash on the host, or BusyBox wget in the k3s container.');
     }
     const { cause, fix } = FAULTS[first.state.value];
     return result('failure', [subject], `${cause}: ${group.map(({ text }) => text).join(', ')}.`, fix);

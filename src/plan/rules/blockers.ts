@@ -214,7 +214,7 @@ const checkSqliteMove: HostCheck = ({ sqliteServer: owner }, host) => {
   const fix = `Declare three servers including ${owner.name} and apply, which migrates the cluster to etcd. Then demote or remove ${owner.name}.`;
   return [
     'sqlite-moves',
-    `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server. ${fix}`,
+    `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server. ${fix} An offline plan assumes SQLite for a single server; if it runs etcd, set github_runner_cluster_datastore: etcd.`,
   ];
 };
 

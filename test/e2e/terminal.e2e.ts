@@ -63,7 +63,7 @@ stage('the confirmed move is applied, although the branch moves at the prompt', 
   const { code, output } = await user.terminal(['apply', '-K'], [SUDO, [PROMPT, revert]]);
   expect(code, output).toBe(0);
   const screen = output.slice(0, output.indexOf(PROMPT)).split('\n').slice(-24);
-  expect(screen).toContain('Promote mini-4 to server and demote mini-2 to agent.');
+  expect.soft(screen, screen.join('\n')).toContain('Promote mini-4 to server and demote mini-2 to agent.');
   expect(output).not.toContain('$ecret');
   expect(await fleet.voters()).toEqual(['mini-1', 'mini-3', 'mini-4']);
   expect(await fleet.ready()).toEqual([...fleet.machines.keys()]);

@@ -2,7 +2,7 @@ import { unreviewed } from '../github/reviewed-plan.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { Review } from '../plan/state.js';
 import { applyCluster, type StepFailure } from '../reconcile/execute.js';
-import { planWithPreflight } from '../reconcile/preflight.js';
+import { isFullyBlocked, planWithPreflight } from '../reconcile/preflight.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { withClients } from './clients.js';
 import { confirmPlans, limitTo } from './confirmation.js';
@@ -27,7 +27,8 @@ export async function reconcileFleet(context: CommandContext): Promise<RunReport
       plans[index] = await planWithPreflight(assessment, access.clients());
     const failures: StepFailure[] = [];
     const report = (): RunReport => ({ ...createReport(context, plans), failures: failures.map(toFailure) });
-    const proceeds = !settings.dryRun && (await confirmPlans(context, assessments, plans));
+    const isBlocked = assessments.every((each, index) => plans[index] && isFullyBlocked(each, plans[index]));
+    const proceeds = !settings.dryRun && !isBlocked && (await confirmPlans(context, assessments, plans));
     // Clusters are changed in sequence, so a bad edit becomes visible before it reaches all of them.
     for (const [index, assessment] of proceeds ? assessments.entries() : []) {
       const clients = access.clients((waitsFor) => io.progress({ ...report(), waitsFor }));

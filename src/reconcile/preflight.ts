@@ -1,6 +1,6 @@
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
-import { type CheckResult, NOT_RUN, type Preflight } from '../plan/preflight/check.js';
+import { type CheckResult, isBlocked, NOT_RUN, type Preflight } from '../plan/preflight/check.js';
 import { checkClientEndpoints } from '../plan/preflight/clients.js';
 import { checkEtcdAlarms, checkMembership, checkUpgrades } from '../plan/preflight/cluster.js';
 import { evaluate, withPreflight } from '../plan/preflight/evaluate.js';
@@ -29,6 +29,12 @@ export async function planWithPreflight(
     plan,
     await runPreflight(new Scope({ desired: input.desired, intent, observed }, plan), clients),
   );
+}
+
+/** Whether a check blocks the plan, and the plan has no recovery that would run regardless. */
+export function isFullyBlocked({ input, intent, observed }: Assessment, plan: ClusterPlan): boolean {
+  if (!isBlocked(plan.preflight)) return false;
+  return new Scope({ desired: input.desired, intent, observed }, plan).recoverySteps(plan.steps).length === 0;
 }
 
 /** Gathers the evidence for a plan and runs every check that applies to it. Nothing is written. */

@@ -1,0 +1,83 @@
+import { rm } from 'node:fs/promises';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import * as clusterModule from '../../src/cluster/cluster.js';
+import type { Io } from '../../src/commands/io.js';
+import { run } from '../../src/commands/run.js';
+import { type RunContext, readEvent } from '../../src/github/events.js';
+import * as hostsModule from '../../src/hosts/hosts.js';
+import { known, unknown } from '../../src/plan/observation.js';
+import { documentOf } from '../../src/report/document.js';
+import { planToJson } from '../../src/report/plan-json.js';
+import { verdictOf } from '../../src/report/result.js';
+import { readSettings } from '../../src/settings/settings.js';
+import { SimulatedFleet } from '../demo/simulated-fleet.js';
+import { GitRepository } from '../helpers/git-server.js';
+import { validPlan } from '../helpers/plan-schema.js';
+import { RecordingLogger } from '../helpers/recording-logger.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+import { KNOWN_HOSTS } from '../helpers/unreachable-fleet.js';
+
+let folder: string;
+let base: string;
+let head: string;
+beforeAll(async () => {
+  folder = await temporaryFolder('preflight');
+  const repository = await GitRepository.create(folder);
+  const commit = (groups: string): Promise<string> =>
+    repository.commit({ 'hosts.ini': `${groups} [all:vars] fleet_role_enabled=true`.replaceAll(' ', '\n') });
+  base = await commit('[server] n1 n2 n3 [agent] n4 n5');
+  head = await commit('[server] n1 n3 n4 [agent] n2 n5');
+});
+afterEach(() => void vi.restoreAllMocks());
+afterAll(() => rm(folder, { recursive: true }));
+
+/** Moves a server of the simulated fleet while an upgrade is in progress. */
+async function moveDuringUpgrade(inputs: Readonly<Record<string, string>>, io: Pick<Io, 'confirm'> = {}) {
+  const fleet = new SimulatedFleet({ commit: base, repository: '' });
+  const { hosts, cluster } = fleet.clients({ commit: head, repository: '' });
+  const upgrades = known([{ name: 'system/k3s', applying: ['n5'] }]);
+  vi.spyOn(hostsModule, 'createHosts').mockReturnValue({ ...hosts, metrics: async () => unknown('not simulated') });
+  vi.spyOn(clusterModule, 'createClusterApi').mockReturnValue({
+    ...cluster,
+    probe: async (servers) => ({ ...(await cluster.probe(servers)), upgrades }),
+  });
+  const given: Record<string, string> = { mode: 'apply', repository: folder, ref: head, ...KNOWN_HOSTS, ...inputs };
+  const settings = readSettings((name) => given[name] ?? '');
+  const report = await run(settings, readEvent({}, {}, settings) as RunContext, {
+    env: process.env,
+    logger: new RecordingLogger(),
+    signal: new AbortController().signal,
+    temp: folder,
+    mask() {},
+    onSecretFiles() {},
+    progress() {},
+    ...io,
+  });
+  const { results = [] } = validPlan(planToJson(report.plan)).clusters[0]?.preflight ?? {};
+  const check = results.find(({ code }) => code === 'upgrade-running');
+  return { result: verdictOf(report).result, effect: check?.effect, text: JSON.stringify(documentOf(report)) };
+}
+
+test.each<Record<string, string>>([{}, { 'dry-run': 'true' }, { mode: 'plan', observe: 'true' }])(
+  'a failed check refuses a run with %j',
+  async (inputs) => {
+    const { text, ...outcome } = await moveDuringUpgrade(inputs);
+    expect(outcome).toEqual({ result: 'refused', effect: 'blocks' });
+    expect(text).toContain('Blocked: Promote n4 to server and demote n2 to agent.');
+    expect(text).not.toMatch(/Merge to apply|can be applied|Applied/);
+  },
+);
+
+test('an ignored failure stays in the report', async () => {
+  expect(await moveDuringUpgrade({ 'ignore-preflight': 'upgrade-running' })).toEqual({
+    result: 'applied',
+    effect: 'ignored',
+    text: expect.stringContaining('upgrade-running (failure, ignored)'),
+  });
+});
+
+test('the operator is not asked to confirm a blocked plan', async () => {
+  const confirm = vi.fn(async () => true);
+  expect((await moveDuringUpgrade({}, { confirm })).result).toBe('refused');
+  expect(confirm).not.toHaveBeenCalled();
+});

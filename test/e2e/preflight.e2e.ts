@@ -5,12 +5,13 @@ import { TOOL_NAMES } from '../ground/fleet.js';
 import type { ActionResult } from '../helpers/action.js';
 import { command } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
-import { plainEvent } from '../helpers/events.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { fileTimes } from './host-state.js';
 import { expectResult } from './scenario.js';
 import { Steered } from './steered.js';
 
+const selected = process.env.FLEET_ROLE_TOOLS?.split(',') ?? [];
+const layouts: readonly ToolName[] = TOOL_NAMES.filter((tool) => selected.includes('all') || selected.includes(tool));
 const DRY_RUN = { 'dry-run': 'true' };
 
 function resultsOf(run: ActionResult): readonly CheckOutcome[] {
@@ -115,23 +116,24 @@ describe('a server move under systemd', () => {
     expectResult(await steered.dispatch(MOVED, { ...DRY_RUN, 'ignore-preflight': codes.join() }), 'planned');
   });
 
-  test('an etcd alarm is reported although it prevents taking the lock', async () => {
+  test('an etcd alarm is reported by name', async () => {
     const alarm = (action: string): string => {
       const body = JSON.stringify({ action, memberID: '1', alarm: 'NOSPACE' });
       const request = 'fetch("http://127.0.0.1:2379/v3/maintenance/alarm", { method: "POST", body: process.argv[1] })';
       return `/opt/stand-in/bin/node -e '${request}' '${body}'`;
     };
     await untilTestEnds('mini-1', alarm('ACTIVATE'), alarm('DEACTIVATE'));
-    expect(expectBlocked(await steered.dispatch(MOVED), ['etcd-alarms'])).toContain('NOSPACE');
+    expect(expectBlocked(await steered.dispatch(MOVED, DRY_RUN), ['etcd-alarms'])).toContain('NOSPACE');
+    // An apply first spends a minute trying to write its lock.
+    if (layouts.includes('k3s-ansible')) expectBlocked(await steered.dispatch(MOVED), ['etcd-alarms']);
   });
 
   test('a rule that would refuse the demotion also prevents the promotion', async () => {
-    // The run appears to be a pod on the server that leaves.
+    // A pod with the runner's name places this run on the server that leaves.
     const spec = { nodeName: 'mini-2', containers: [{ name: 'runner', image: 'runner' }] };
-    await fleet.create('/api/v1/namespaces/default/pods', { metadata: { name: 'runner' }, spec });
-    onTestFinished(async () => void (await fleet.kubectl('delete pod runner --force')));
-    const event = plainEvent('workflow_dispatch', await steered.commit(MOVED));
-    const run = await steered.run(event, { inputs: { mode: 'apply' }, env: { RUNNER_NAME: 'runner' } });
+    await fleet.create('/api/v1/namespaces/default/pods', { metadata: { name: 'runner-of-the-test' }, spec });
+    onTestFinished(async () => void (await fleet.kubectl('delete pod runner-of-the-test --force')));
+    const run = await steered.dispatch(MOVED);
     expect(expectBlocked(run, ['membership'])).toContain('runs-on-node');
     expect(run.outputs.changed).toBe('false');
   });
@@ -141,9 +143,6 @@ describe('a server move under systemd', () => {
     expectPassed(await steered.dispatch(MOVED, { mode: 'plan', observe: 'true' }), ['etcd-alarms', 'client-endpoints']);
   });
 });
-
-const selected = process.env.FLEET_ROLE_TOOLS?.split(',') ?? [];
-const layouts: readonly ToolName[] = TOOL_NAMES.filter((tool) => selected.includes('all') || selected.includes(tool));
 
 test.for(layouts)('%s: growing from one server passes, unless a firewall closes an etcd port', async (tool) => {
   const steered = await Steered.create({ tool, servers: 1, agents: 2 });

@@ -55,7 +55,7 @@ export interface ClusterApi {
 export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: ClusterOptions): ClusterApi {
   return {
     observe: (server) => observeServer(kubectlOf(server)),
-    snapshot: (server, node) => saveSnapshot(kubectlOf(server), node, options.stepSeconds),
+    snapshot: (server, node) => saveSnapshot(kubectlOf(server), node, options.stepTimeoutSeconds),
     executeStep: (through, step, node, voters) =>
       executeStep({ through: through.map(kubectlOf), step, node, voters: voters.map(kubectlOf) }, options),
     record: (through, isManaged) => record(new Servers(() => through.map(kubectlOf)), isManaged, options),
@@ -74,7 +74,7 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
       const status = ['configmap', 'fleet-role-status', '--namespace=github-runner-platform', '--ignore-not-found'];
       const call = { args: ['get', ...status, '--output=jsonpath={.data.status\\.json}'] };
       const [result] = await new Servers(() => through.map(kubectlOf)).run([call]);
-      return result?.kind === 'answered' && result.text.trim() !== '' ? result.text : null;
+      return result?.kind === 'ok' && result.text.trim() !== '' ? result.text : null;
     },
   };
 }

@@ -150,7 +150,7 @@ class NodeDrain {
         `Another client uncordoned ${this.#node} during the drain. Retry when no other maintenance is in progress.`,
       );
     }
-    const mayRegister = this.#since(this.#startedAt) < Math.min(REGISTER_SECONDS, this.#options.drainSeconds);
+    const mayRegister = this.#since(this.#startedAt) < Math.min(REGISTER_SECONDS, this.#options.drainTimeoutSeconds);
     const awaited = runners.filter((runner) => mayRegister || runner.state !== 'unregistered');
     if (awaited.length === 0) return this.#evict(pods, state);
     this.#eviction = null;
@@ -158,7 +158,7 @@ class NodeDrain {
   }
 
   async #awaitRunners(runners: readonly Runner[], state: NodeState): Promise<StepResult | null> {
-    const { drainSeconds, signal, sleep } = this.#options;
+    const { drainTimeoutSeconds, signal, sleep } = this.#options;
     const waited = this.#since(this.#startedAt);
     const pending = await findCordonedOut(this.#servers, runners);
     if (signal.aborted) return CANCELLED;
@@ -170,9 +170,9 @@ class NodeDrain {
         : [`The cordon keeps these workflow pods Pending: ${abbreviate(pending.map(keyOf))}.`]),
       ...(state.ready ? [] : ['The Node is not Ready, so the status of its pods may be outdated.']),
     ].join(' ');
-    if (waited >= drainSeconds) {
+    if (waited >= drainTimeoutSeconds) {
       return failed(
-        `${this.#node} still had ${count} after ${minutes(drainSeconds)}: ${details} Retry when the node is idle, or increase drain-timeout.`,
+        `${this.#node} still had ${count} after ${minutes(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase drain-timeout.`,
       );
     }
     this.#report(`Waiting for ${count} on ${this.#node} (${minutes(waited)}): ${details}`);
@@ -183,16 +183,16 @@ class NodeDrain {
   }
 
   async #evict(pods: readonly Pod[], { ready }: NodeState): Promise<StepResult | null> {
-    const { clock, signal, sleep, stepSeconds } = this.#options;
+    const { clock, signal, sleep, stepTimeoutSeconds } = this.#options;
     this.#eviction ??= new Eviction(this.#servers, pods, clock());
     const eviction = this.#eviction;
     const remaining = eviction.remaining(pods);
     if (remaining.length === 0) return OK;
     const obstacles = (): readonly Obstacle[] => eviction.obstacles(remaining, ready, clock());
     const causes = (): string => abbreviate(obstacles().map(({ pod, cause }) => `${keyOf(pod)} (${cause})`));
-    if (this.#since(eviction.startedAt) >= stepSeconds) {
+    if (this.#since(eviction.startedAt) >= stepTimeoutSeconds) {
       const fixes = new Set(obstacles().flatMap(({ fix }) => fix || []));
-      const summary = `Could not evict all pods from ${this.#node} within ${stepSeconds} seconds (step-timeout)`;
+      const summary = `Could not evict all pods from ${this.#node} within ${stepTimeoutSeconds} seconds (step-timeout)`;
       return failed([`${summary}: ${causes()}.`, ...fixes].join(' '));
     }
     const report = (): void => this.#report(`Waiting for pods to leave ${this.#node}: ${causes()}.`);

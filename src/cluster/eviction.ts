@@ -68,7 +68,7 @@ export class Eviction {
       const errorsBefore = this.#errors.size;
       for (const [index, { uid }] of batch.entries()) {
         const result = results[index];
-        if (result?.kind === 'answered') this.#accepted.add(uid);
+        if (result?.kind === 'ok') this.#accepted.add(uid);
         else this.#errors.set(uid, result?.why ?? 'the request was not sent');
       }
       if (this.#errors.size > errorsBefore) onError();

@@ -20,7 +20,7 @@ export interface KubectlCall {
  * - `timed-out`: the call may still have taken effect.
  */
 export type KubectlResult =
-  | { readonly kind: 'answered'; readonly text: string }
+  | { readonly kind: 'ok'; readonly text: string }
   | { readonly kind: 'refused' | 'unreachable' | 'timed-out'; readonly why: string };
 
 /** kubectl on one server, connected to that server's own API. */
@@ -106,7 +106,7 @@ function withLoopbackRetry(server: Kubectl): Kubectl {
 export async function readApiUrl(server: Kubectl): Promise<Known<string>> {
   const args = ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}'];
   const [result] = await server.run([{ args }]);
-  if (result?.kind !== 'answered') return unknown(result?.why ?? `${server.host}: kubectl did not run`);
+  if (result?.kind !== 'ok') return unknown(result?.why ?? `${server.host}: kubectl did not run`);
   const url = result.text.trim();
   return parseJoinUrl(url) === null ? unknown(`${server.host}: the kubeconfig names no https server`) : known(url);
 }
@@ -116,7 +116,7 @@ function parseResults(stdout: string, mark: string, host: string): readonly Kube
   const each = new RegExp(`([^]*?)\\n${mark} (\\d+) (.*)\\n`, 'g');
   return [...stdout.matchAll(each)].map(([, text = '', status, stderr = '']) =>
     status === '0'
-      ? { kind: 'answered', text }
+      ? { kind: 'ok', text }
       : callFailure('refused', `${host}: ${stderr.trim() || `exit status ${status}`}`),
   );
 }

@@ -25,7 +25,7 @@ export interface LockOptions {
   /** The run's URL, including the attempt. */
   readonly run: string;
   /** How long to wait for another holder to release the lock. */
-  readonly lockSeconds: number;
+  readonly lockTimeoutSeconds: number;
   /** Milliseconds since 1970. */
   readonly clock: () => number;
   /** Returns early when `signal` is aborted. */
@@ -102,7 +102,7 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
     });
     if (other !== undefined) {
       const owner = `${runOf(other.holder)} (Lease kube-system/${other.name})`;
-      if (waited >= options.lockSeconds) {
+      if (waited >= options.lockTimeoutSeconds) {
         const message = `The cluster is locked by ${owner}. This run waited ${minutes(waited)}. Retry when the lock is released, or increase lock-timeout. If its holder is no longer running, run "kubectl --namespace kube-system delete lease ${other.name}".`;
         return { kind: 'busy', message };
       }
@@ -252,7 +252,7 @@ async function write(servers: Servers, leases: readonly Lease[], spec: object): 
     return { args: ['patch', ...args, '--type=merge', `--patch=${patch}`] };
   });
   const results = await servers.run(calls, REQUEST_SECONDS);
-  const failure = results.find((result) => result.kind !== 'answered');
+  const failure = results.find((result) => result.kind !== 'ok');
   return failure === undefined ? OK : failed(failure.why);
 }
 

@@ -1,9 +1,9 @@
 import {
   type Known,
   known,
+  type LastAppliedRecord,
   type Member,
   type NodeObservation,
-  type RecordObservation,
   type ServerObservation,
   unknown,
   valueOr,
@@ -109,8 +109,7 @@ export async function queryServer(
   return {
     identity: objects.kind === 'unknown' ? objects : identityIn(objects.value),
     members: parseMembers(resultFor('members')),
-    ready:
-      ready?.kind === 'answered' ? known(ready.text.trim() === 'ok') : unknown(ready?.why ?? 'the query was not sent'),
+    ready: ready?.kind === 'ok' ? known(ready.text.trim() === 'ok') : unknown(ready?.why ?? 'the query was not sent'),
     nodes: nodes.kind === 'unknown' ? nodes : known(new Map(nodes.value.map((row) => nodeOf(row, hashes)))),
     record: objects.kind === 'unknown' ? objects : recordIn(objects.value),
   };
@@ -153,7 +152,7 @@ function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly
  * members.
  */
 function parseMembers(result: KubectlResult | undefined): Known<readonly Member[]> {
-  if (result?.kind !== 'answered') return unknown(result?.why ?? 'the query was not sent');
+  if (result?.kind !== 'ok') return unknown(result?.why ?? 'the query was not sent');
   let listed: unknown;
   try {
     listed = JSON.parse(result.text)?.members;
@@ -182,7 +181,7 @@ function identityIn(objects: readonly Row[]): Known<string> {
 }
 
 /** A ConfigMap without a commit counts as no record. */
-function recordIn(objects: readonly Row[]): Known<RecordObservation | null> {
+function recordIn(objects: readonly Row[]): Known<LastAppliedRecord | null> {
   const identity = identityIn(objects);
   if (identity.kind === 'unknown') return identity;
   const row = objects.find((each) => each.get('.kind') === 'ConfigMap');

@@ -1,4 +1,4 @@
-import type { RecordObservation } from '../plan/observation.js';
+import type { LastAppliedRecord } from '../plan/observation.js';
 import type { ClusterAction, Step } from '../plan/step.js';
 import type { LockOptions } from './lock.js';
 
@@ -7,12 +7,12 @@ export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction
 
 export interface ClusterOptions extends LockOptions {
   /** The record to store when the apply is complete. */
-  readonly record: RecordObservation;
+  readonly record: LastAppliedRecord;
   /** Possible names of this runner's pod. */
   readonly runner: readonly string[];
   /** Label selector of the pods that may run jobs. */
   readonly runnerSelector: string;
   /** Timeouts for runner jobs to finish, and for any other step. */
-  readonly drainSeconds: number;
-  readonly stepSeconds: number;
+  readonly drainTimeoutSeconds: number;
+  readonly stepTimeoutSeconds: number;
 }

@@ -33,7 +33,7 @@ async function readUpgrades(kubectl: Kubectl): Promise<Known<readonly UpgradePla
   // A raw request needs no API discovery, and returns NotFound if the controller is not installed.
   const [result] = await kubectl.run([{ args: ['get', '--raw', '/apis/upgrade.cattle.io/v1/plans'] }]);
   if (result?.kind === 'refused' && result.why.includes('(NotFound)')) return known([]);
-  if (result?.kind !== 'answered') return unknown(result?.why ?? 'the query was not sent');
+  if (result?.kind !== 'ok') return unknown(result?.why ?? 'the query was not sent');
   try {
     const plans: readonly PlanObject[] = JSON.parse(result.text).items;
     return known(

@@ -25,7 +25,7 @@ export class Servers implements Kubectl {
     const all = this.#all();
     for (const server of [...all.filter((each) => !isUnresponsive(each)), ...all.filter(isUnresponsive)]) {
       const results = await server.run(calls, seconds);
-      const failure = results.find((result) => result.kind !== 'answered');
+      const failure = results.find((result) => result.kind !== 'ok');
       this.#unresponsive.delete(server.host);
       if (failure === undefined || (failure.kind === 'refused' && (await isLive(server)))) return results;
       this.#unresponsive.add(server.host);
@@ -48,11 +48,11 @@ export class Servers implements Kubectl {
   /** Runs one call and discards its output. */
   async execute(args: readonly string[], seconds?: number): Promise<StepResult> {
     const [result] = await this.run([{ args }], seconds);
-    return result === undefined || result.kind === 'answered' ? OK : failed(result.why);
+    return result === undefined || result.kind === 'ok' ? OK : failed(result.why);
   }
 }
 
 async function isLive(server: Kubectl): Promise<boolean> {
   const [result] = await server.run([{ args: ['get', '--raw', '/livez'] }]);
-  return result?.kind === 'answered';
+  return result?.kind === 'ok';
 }

@@ -24,14 +24,14 @@ export async function saveSnapshot(server: Kubectl, node: string, seconds: numbe
     return result ?? { kind: 'refused', why: 'k3s did not run' };
   };
   const saved = await run('save', `--name=${NAME}`);
-  if (saved.kind !== 'answered') return failure(saved.why);
+  if (saved.kind !== 'ok') return failure(saved.why);
   const listed = await run('list');
-  if (listed.kind !== 'answered') return { kind: 'saved', location: null, pruneError: listed.why };
+  if (listed.kind !== 'ok') return { kind: 'saved', location: null, pruneError: listed.why };
   const own = ownSnapshots(listed.text, node);
   const expired = own.slice(RETENTION).map(({ name }) => name);
   // `etcd-snapshot prune` matches by prefix, and would also delete an operator's "fleet-role-before-upgrade".
   const deleted = expired.length === 0 ? null : await run('delete', ...expired);
-  const pruneError = deleted === null || deleted.kind === 'answered' ? null : deleted.why;
+  const pruneError = deleted === null || deleted.kind === 'ok' ? null : deleted.why;
   return { kind: 'saved', location: own[0]?.path ?? null, pruneError };
 }
 

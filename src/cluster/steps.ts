@@ -102,7 +102,7 @@ async function removeMember(servers: Servers, node: string, name: string): Promi
 /** Waits until no responding server lists the member. */
 async function confirmRemoved(context: StepContext, name: string, options: ClusterOptions): Promise<StepResult> {
   let isRefused = false;
-  const result = await poll(options.stepSeconds, options, async () => {
+  const result = await poll(options.stepTimeoutSeconds, options, async () => {
     const observed = await queryAllServers(context, ['nodes', 'members']);
     const isListed = (server: ServerObservation): boolean =>
       valueOr(server.members, []).some((member) => member.name === name);
@@ -123,7 +123,7 @@ async function confirmRemoved(context: StepContext, name: string, options: Clust
 
 /** Waits until every responding server of the cluster lists the node as a voter, and EtcdIsVoter is not false. */
 function awaitVoter(context: StepContext, identity: string, options: ClusterOptions): Promise<StepResult> {
-  return poll(options.stepSeconds, options, async () => {
+  return poll(options.stepTimeoutSeconds, options, async () => {
     const observed = (await queryAllServers(context, ['nodes', 'members', 'objects'])).filter(
       (server) => valueOr(server.identity, null) === identity && server.members.kind === 'known',
     );
@@ -147,7 +147,7 @@ function awaitReady(
 ): Promise<StepResult> {
   const lease = ['leases.coordination.k8s.io', '--namespace=kube-node-lease'];
   const renewals = new Set<string>();
-  return poll(options.stepSeconds, options, async () => {
+  return poll(options.stepTimeoutSeconds, options, async () => {
     const node = nodeIn(await queryServer(servers, ['nodes'], context.node), context);
     const rows = await list(servers, [...lease, `--field-selector=metadata.name=${context.node}`], ['.spec.renewTime']);
     for (const row of valueOr(rows, [])) renewals.add(row.get('.spec.renewTime') ?? '');
@@ -162,7 +162,7 @@ function awaitReady(
 /** Waits until all voters have been continuously healthy for `seconds`. */
 function settle(voters: readonly Kubectl[], seconds: number, options: ClusterOptions): Promise<StepResult> {
   let since: number | null = null;
-  return poll(options.stepSeconds, options, async () => {
+  return poll(options.stepTimeoutSeconds, options, async () => {
     const isHealthy = await Promise.all(
       voters.map(async (each) => valueOr((await queryServer(each, ['ready'])).ready, false)),
     );

@@ -14,7 +14,7 @@ export type Row = ReadonlyMap<string, string>;
 
 /** Parses the output of a call that used `table(fields)`. */
 export function rowsIn(result: KubectlResult | undefined, fields: readonly string[]): Known<readonly Row[]> {
-  if (result?.kind !== 'answered') return unknown(result?.why ?? 'the query was not sent');
+  if (result?.kind !== 'ok') return unknown(result?.why ?? 'the query was not sent');
   const lines = result.text.split('\n').filter((line) => line !== '');
   const rows = lines.map((line) => line.split('\t'));
   if (rows.some((row) => row.length !== fields.length)) return unknown('the kubectl output has an unexpected format');

@@ -47,18 +47,18 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
       sleep,
       signal: io.signal,
       progress,
-      lockSeconds: settings.lockTimeout,
+      lockTimeoutSeconds: settings.lockTimeout,
       run: runUrl(io.env) ?? 'a run outside GitHub',
       record: { commit: intent.head, repository: intent.repository },
       runner: [io.env.RUNNER_NAME, io.env.HOSTNAME].flatMap((each) => each?.toLowerCase() ?? []),
       runnerSelector: settings.runnerSelector,
-      drainSeconds: settings.drainTimeout,
-      stepSeconds: settings.stepTimeout,
+      drainTimeoutSeconds: settings.drainTimeout,
+      stepTimeoutSeconds: settings.stepTimeout,
     });
-  const followsRecord = event.base.kind === 'record';
+  const usesLastAppliedBase = event.base.kind === 'record';
   const access: FleetAccess = {
     clients: (onWait = io.logger.debug) => ({ hosts, cluster: clusterApi(onWait), clock, sleep, parallelism }),
-    assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, followsRecord }),
+    assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),
     async assessAll() {
       const clients = access.clients();
       const assessments: Assessment[] = [];

@@ -26,7 +26,7 @@ async function assessBetweenApplies(
     },
     sleep: clients.sleep,
     signal: io.signal,
-    lockSeconds: settings.lockTimeout,
+    lockTimeoutSeconds: settings.lockTimeout,
     onWait: io.logger.info,
   };
   const assessments: Assessment[] = [];

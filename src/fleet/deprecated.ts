@@ -62,7 +62,7 @@ export function impliedRoles(hosts: readonly Candidate[], controller: boolean): 
   };
 }
 
-/** The deprecated pin has no effect unless the deprecated controller variable is on. */
+/** The deprecated pin has no effect unless the deprecated controller variable or fleet_role_enabled is on. */
 export function isPinActive({ pinned, sources }: Candidate, controller: boolean): boolean {
   return (
     pinned &&

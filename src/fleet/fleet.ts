@@ -27,7 +27,7 @@ export interface Cluster {
   /** True when there is no problem. An invalid cluster is never applied. */
   readonly valid: boolean;
   /** A one-line summary of how servers and agents were detected; empty if the cluster is unreadable. */
-  readonly how: string;
+  readonly discoverySummary: string;
   /** Cluster-wide settings; null if the cluster is unreadable. */
   readonly settings: ClusterSettings | null;
   readonly controller: boolean | null;
@@ -90,7 +90,7 @@ export interface Host {
   /** The desired content of the join-url file; null if fleet-role is disabled or there is no server to join. */
   readonly joinUrlFile: string | null;
   /** Where the host is first listed in its cluster's group. */
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
   /** The origin of each variable that fleet-role reads for this host. */
   readonly sources: ReadonlyMap<string, Source>;
 }

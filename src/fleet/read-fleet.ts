@@ -52,7 +52,7 @@ export interface ReadFleet {
 
 /** A parsed inventory and its clusters. */
 interface Candidate {
-  readonly place: InventorySource;
+  readonly location: InventorySource;
   readonly inventory: Inventory;
   readonly clusters: readonly Cluster[];
   readonly isCertain: boolean;
@@ -82,11 +82,11 @@ export async function readFleet(
     const problems = [{ ...problem, line: null, hosts: [] }];
     return { fleet: unreadableFleet(commit, found.file, inputs.clusterGroups, problems), inventory: null, paths };
   }
-  const { place, inventory, clusters, paths } = found;
+  const { location, inventory, clusters, paths } = found;
   const fleet =
     clusters.length > 0
-      ? { commit, inventory: place.path, clusters }
-      : unreadableFleet(commit, place.path, inputs.clusterGroups, inventory.problems);
+      ? { commit, inventory: location.path, clusters }
+      : unreadableFleet(commit, location.path, inputs.clusterGroups, inventory.problems);
   return { fleet, inventory, paths };
 }
 
@@ -101,13 +101,13 @@ function checkPlaybookDir({ entries }: CommitFiles, { playbookDir }: FindInputs)
 
 /** Reads the inventory at the path in the `inventory` input. */
 async function readNamed(files: CommitFiles, inputs: FindInputs): Promise<Candidate | NotFound> {
-  const place = inventoryAt(files.entries, inputs.inventory ?? '');
-  if (place === null) {
+  const location = inventoryAt(files.entries, inputs.inventory ?? '');
+  if (location === null) {
     const message = `The inventory ${inputs.inventory} is not in this commit. Correct the inventory input, or add the file (with git add --force if .gitignore excludes it).`;
     return { code: 'no-inventory', message, file: null };
   }
-  const { found, broken, unclear, paths } = await scan(files, inputs, [place]);
-  return found[0] ?? broken ?? { ...noClusterProblem(place.path, unclear), paths };
+  const { found, broken, unclear, paths } = await scan(files, inputs, [location]);
+  return found[0] ?? broken ?? { ...noClusterProblem(location.path, unclear), paths };
 }
 
 /** Searches for the inventory, and reports the other inventories and the files that the search skipped. */
@@ -129,12 +129,12 @@ async function find(
     const read = [...scanned.values()].flatMap(({ paths }) => paths);
     return { ...selected, message, paths: [...configs, ...read, ...rounds.skipped.byName] };
   }
-  const { place } = selected;
-  const isConfigured = rounds.configured.includes(place);
+  const { location } = selected;
+  const isConfigured = rounds.configured.includes(location);
   const unread = (round: readonly InventorySource[]): readonly InventorySource[] =>
     round.filter(
       ({ path, files }) =>
-        !isExample(path) && !files.some((file) => place.files.includes(file)) && files.some(isEdited),
+        !isExample(path) && !files.some((file) => location.files.includes(file)) && files.some(isEdited),
     );
   const seconds = [
     ...(await scan(files, inputs, unread(rounds.byName))).found,
@@ -142,8 +142,8 @@ async function find(
   ];
   const warnings = bestCandidates(seconds)
     .filter(({ clusters }) => clusters.some(({ readable }) => readable))
-    .map(({ place: { path } }): Warning => {
-      const message = `${path} also contains a k3s cluster, but this run covers only ${place.path}. Set the inventory input, with one run for each inventory.`;
+    .map(({ location: { path } }): Warning => {
+      const message = `${path} also contains a k3s cluster, but this run covers only ${location.path}. Set the inventory input, with one run for each inventory.`;
       return { code: 'second-inventory', message, file: path, line: null, hosts: [] };
     });
   if (skipped.length > 0 && !isConfigured) {
@@ -187,23 +187,23 @@ async function select(
     }
     // A configured inventory that enables fleet-role is in use, whatever its name.
     const isInUse = round === configured && one.clusters.some(({ controller }) => controller === true);
-    if (isInUse || !isExample(one.place.path)) return best.length > 1 ? ambiguousInventories(best) : one;
+    if (isInUse || !isExample(one.location.path)) return best.length > 1 ? ambiguousInventories(best) : one;
     if (examples.length === 0) examples = best;
   }
   // A file with only structure errors is probably not an inventory. It could be a playbook, for example, which
   // is rejected at line 1.
   const isInventory = (candidate: Candidate): boolean =>
-    (/(?:^|\/)(?:hosts|inventory)(?:\.\w+)?$/.test(candidate.place.path) &&
+    (/(?:^|\/)(?:hosts|inventory)(?:\.\w+)?$/.test(candidate.location.path) &&
       candidate.inventory.problems.some(({ line }) => line !== 1)) ||
     candidate.inventory.problems.some(({ code }) => code !== 'bad-structure') ||
     candidate.inventory.groups.named.some(({ name }) => isK3sName(name) || roleName(name) !== null);
   const [example] = examples;
   // Do not fall back to an example when a real inventory is invalid or has no recognized cluster.
   const counts = (candidate: Candidate): boolean =>
-    example === undefined || (!isExample(candidate.place.path) && !configured.includes(example.place));
+    example === undefined || (!isExample(candidate.location.path) && !configured.includes(example.location));
   for (const { broken, unclear } of scans) {
     if (broken !== null && counts(broken) && isInventory(broken)) return broken;
-    if (unclear !== null && counts(unclear)) return noClusterProblem(unclear.place.path, unclear);
+    if (unclear !== null && counts(unclear)) return noClusterProblem(unclear.location.path, unclear);
   }
   if (missing[0] !== undefined) {
     const message = `ansible.cfg refers to the inventory ${missing[0]}, which is not in this commit. Add the file (with git add --force if it is ignored), or set the inventory input.`;
@@ -217,7 +217,7 @@ async function select(
 
 /** Several provisioning tools ship an example inventory and list the real one in .gitignore. */
 function withExampleWarning(found: Candidate): Candidate {
-  const file = found.place.path;
+  const file = found.location.path;
   const message = `${file} looks like an example, but it is the only inventory in this commit. If git ignores your inventory, add it with git add --force.`;
   const warning: Warning = { code: 'example-inventory', message, file, line: null, hosts: [] };
   return { ...found, clusters: found.clusters.map((each) => ({ ...each, warnings: [warning, ...each.warnings] })) };
@@ -247,30 +247,30 @@ async function scan(
   const found: Candidate[] = [];
   let broken: Candidate | null = null;
   let unclear: Candidate | null = null;
-  for (const place of places) {
-    if (areGuesses && !mayBeInventory(contents.get(place.path))) continue;
-    let inventory = new Inventory(place.files, reader, playbookDir);
+  for (const location of places) {
+    if (areGuesses && !mayBeInventory(contents.get(location.path))) continue;
+    let inventory = new Inventory(location.files, reader, playbookDir);
     if (playbookDir === null && usesDeprecatedController(inventory)) {
       // It predates playbook directory detection, and additional variables could change its roles.
       inventory = new Inventory(
-        place.files,
+        location.files,
         reader,
-        place.files.includes(place.path) ? folderOf(place.path) : place.path,
+        location.files.includes(location.path) ? folderOf(location.path) : location.path,
       );
     }
-    if (!areGuesses || inventory.groups.hosts.size > 0) plausible.push(place);
+    if (!areGuesses || inventory.groups.hosts.size > 0) plausible.push(location);
     const declared = declareClusters(inventory, inputs);
-    const links = linkedVariables(files.entries, place.files, playbookDir).map((file): Warning => {
+    const links = linkedVariables(files.entries, location.files, playbookDir).map((file): Warning => {
       const message = `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`;
       return { code: 'not-followed', message, file, line: null, hosts: [] };
     });
-    const own = declared.clusters.length === 0 ? [] : filesToRead(files.entries, [place], playbookDir);
+    const own = declared.clusters.length === 0 ? [] : filesToRead(files.entries, [location], playbookDir);
     const ignored = own.filter(hasUpperCaseExtension).map((file): Warning => {
       const message = `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`;
       return { code: 'unread-variables', message, file, line: null, hosts: [] };
     });
     const clusters = declared.clusters.map((each) => ({ ...each, warnings: [...each.warnings, ...links, ...ignored] }));
-    const candidate: Candidate = { place, inventory, paths, ...declared, clusters };
+    const candidate: Candidate = { location, inventory, paths, ...declared, clusters };
     if (candidate.clusters.length > 0) found.push(candidate);
     else if (inventory.problems.length > 0) broken ??= candidate;
     else if (
@@ -298,21 +298,21 @@ function bestCandidates(candidates: readonly Candidate[]): readonly Candidate[] 
   const all = whole.length > 0 ? whole : candidates;
   const hasAgents = ({ clusters, isCertain }: Candidate): boolean =>
     isCertain && clusters.some(({ hosts }) => hosts.some(({ role }) => role === 'agent'));
-  const within = ({ place }: Candidate): readonly Candidate[] =>
-    all.filter((one) => one.place !== place && place.files.includes(one.place.path));
+  const within = ({ location }: Candidate): readonly Candidate[] =>
+    all.filter((one) => one.location !== location && location.files.includes(one.location.path));
   const isNeeded = (folder: Candidate): boolean => hasAgents(folder) && !within(folder).some(hasAgents);
   const parts = new Set(all.filter(isNeeded).flatMap(within));
   const found = all.filter((each) => !parts.has(each) && (within(each).length === 0 || isNeeded(each)));
-  const own = found.filter(({ place }) => !isExample(place.path));
+  const own = found.filter(({ location }) => !isExample(location.path));
   const left = own.length > 0 ? own : found;
   const sure = left.filter(({ isCertain }) => isCertain);
   return sure.length > 0 ? sure : left;
 }
 
 function ambiguousInventories(candidates: readonly Candidate[]): NotFound {
-  const lines = candidates.map(({ place, clusters }) => {
+  const lines = candidates.map(({ location, clusters }) => {
     const servers = clusters.flatMap((cluster) => cluster.servers).join(', ');
-    return `"inventory: ${place.path}" (servers: ${servers === '' ? 'not readable' : servers})`;
+    return `"inventory: ${location.path}" (servers: ${servers === '' ? 'not readable' : servers})`;
   });
   const message = `${candidates.length} inventories in this commit contain a k3s cluster. Choose one with the input ${lines.join(', or ')}.`;
   // No file is reported, because it would become `previousPath` and bias the search in the head commit.

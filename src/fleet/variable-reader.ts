@@ -34,7 +34,7 @@ export class VariableReader {
     return written !== undefined && written !== null && written !== '';
   }
 
-  place(name: string): SourceLocation {
+  location(name: string): SourceLocation {
     const variable = this.#inventory.valuesOf(this.host, name)[0];
     return variable === undefined ? this.#fallback : { file: variable.file, line: variable.line };
   }
@@ -111,7 +111,7 @@ export class VariableReader {
   }
 
   problem(code: ProblemCode, name: string, message: string): void {
-    this.problems.push({ code, message, ...this.place(name), hosts: [this.host] });
+    this.problems.push({ code, message, ...this.location(name), hosts: [this.host] });
   }
 
   #reportInvalid(name: string, value: Value, accepted: string, code: ProblemCode = 'bad-value'): void {

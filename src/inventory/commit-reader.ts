@@ -4,7 +4,7 @@ import type { Problem } from '../problem.js';
 import { addVariables } from './inventory-files.js';
 import { hasCiphertext, isSopsFile, lockValues, type SopsDecrypter } from './sops.js';
 import { withLineFeeds } from './text.js';
-import { Budget, ReadingError, type Value, type Variables } from './value.js';
+import { Budget, InventoryParseError, type Value, type Variables } from './value.js';
 import { Yaml } from './yaml.js';
 
 /** The variables from one source, with any problem found while reading it. */
@@ -63,7 +63,7 @@ export class CommitReader {
     try {
       const bytes = this.#files.get(path);
       if (bytes === undefined)
-        throw new ReadingError(
+        throw new InventoryParseError(
           'unreadable-file',
           'symbolic links are not followed. Replace the link with a regular file',
           null,
@@ -72,16 +72,16 @@ export class CommitReader {
       if (this.#bytes > MAX_TOTAL_BYTES) {
         const message =
           'the inventory and variables files exceed 4 MB in total. Select a smaller inventory with the inventory input';
-        throw new ReadingError('too-big', message, null);
+        throw new InventoryParseError('too-big', message, null);
       }
       read(decodeText(bytes), this.#budget);
       return null;
     } catch (error) {
       const known =
         error instanceof RangeError
-          ? new ReadingError('too-big', 'the file is nested too deeply. Reduce the nesting', null)
+          ? new InventoryParseError('too-big', 'the file is nested too deeply. Reduce the nesting', null)
           : error;
-      if (!(known instanceof ReadingError)) throw error;
+      if (!(known instanceof InventoryParseError)) throw error;
       const { code, line } = known;
       const hint = code === 'bad-syntax' || code === 'bad-structure' ? noBreakSpaceHint(this.#files.get(path)) : '';
       const message = `${path}${line === null ? '' : `, line ${line}`}: ${known.message}.${hint}`;
@@ -104,7 +104,7 @@ export class CommitReader {
       const yaml = new Yaml(isLocked ? withLineFeeds(this.open(written)) : written, budget);
       if (yaml.root === null) return;
       if (!isMap(yaml.root))
-        throw new ReadingError('bad-structure', 'variables must be a mapping. Use `name: value` lines', 1);
+        throw new InventoryParseError('bad-structure', 'variables must be a mapping. Use `name: value` lines', 1);
       addVariables(variables, yaml, yaml.root, path);
       if (isLocked) this.keepSecrets(variables);
       if (isSopsFile(variables)) this.#openSops(path, written, variables);
@@ -135,7 +135,7 @@ export class CommitReader {
     }
   }
 
-  /** Decrypts a value and records it as a secret. Throws a ReadingError (`vault-locked`) without the right password. */
+  /** Decrypts a value and records it as a secret. Throws a InventoryParseError (`vault-locked`) without the right password. */
   decrypted(envelope: string): string {
     const text = this.open(envelope);
     this.secrets.add(text);
@@ -146,12 +146,12 @@ export class CommitReader {
   open(envelope: string): string {
     if (this.#password === null) {
       const message = 'is encrypted with Ansible Vault. Set the vault-password input, or store the value unencrypted';
-      throw new ReadingError('vault-locked', message, null);
+      throw new InventoryParseError('vault-locked', message, null);
     }
     try {
       return new Vault({ password: this.#password }).decryptSync(envelope, undefined) ?? '';
     } catch {
-      throw new ReadingError('vault-locked', 'cannot be decrypted. Check the vault-password input', null);
+      throw new InventoryParseError('vault-locked', 'cannot be decrypted. Check the vault-password input', null);
     }
   }
 
@@ -187,12 +187,12 @@ function decodeText(bytes: Uint8Array): string {
   try {
     text = withLineFeeds(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
   } catch {
-    throw new ReadingError('bad-syntax', 'the file is not valid UTF-8. Save it as UTF-8', null);
+    throw new InventoryParseError('bad-syntax', 'the file is not valid UTF-8. Save it as UTF-8', null);
   }
   for (const [pattern, message] of FORBIDDEN_PATTERNS) {
     const found = pattern.exec(text);
     if (found === null) continue;
-    throw new ReadingError('bad-syntax', message, text.slice(0, found.index).split('\n').length);
+    throw new InventoryParseError('bad-syntax', message, text.slice(0, found.index).split('\n').length);
   }
   return text;
 }

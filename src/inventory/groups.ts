@@ -1,10 +1,10 @@
 import type { Problem, SourceLocation } from '../problem.js';
-import { ReadingError, type Variables } from './value.js';
+import { InventoryParseError, type Variables } from './value.js';
 
 export interface Group {
   readonly name: string;
   /** Where the group first appears. */
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
   /** Direct hosts and their locations, in inventory order. */
   readonly hosts: Map<string, SourceLocation>;
   /** Direct child groups. */
@@ -38,32 +38,36 @@ export class Groups {
     for (const name of ['all', 'ungrouped']) this.add(name, { file: null, line: null });
   }
 
-  /** Throws a ReadingError (`too-big`) above the size limit, as do `addChild` and `addHost`. */
-  add(name: string, place: SourceLocation): Group {
+  /** Throws a InventoryParseError (`too-big`) above the size limit, as do `addChild` and `addHost`. */
+  add(name: string, location: SourceLocation): Group {
     const known = this.#groups.get(name);
     if (known !== undefined) return known;
-    checkLimit(MAX_GROUPS, this.#groups.size, 'groups', place);
-    const group: Group = { name, place, hosts: new Map(), children: new Map(), variables: new Map() };
+    checkLimit(MAX_GROUPS, this.#groups.size, 'groups', location);
+    const group: Group = { name, location, hosts: new Map(), children: new Map(), variables: new Map() };
     this.#groups.set(name, group);
     return group;
   }
 
-  addChild(group: Group, child: string, place: SourceLocation): void {
+  addChild(group: Group, child: string, location: SourceLocation): void {
     if (child === 'all')
-      throw new ReadingError('group-loop', 'the group "all" cannot be a child group. Remove this entry', place.line);
-    checkLimit(MAX_LINKS, this.#links++, 'child group entries', place);
-    if (!group.children.has(child)) group.children.set(child, place);
+      throw new InventoryParseError(
+        'group-loop',
+        'the group "all" cannot be a child group. Remove this entry',
+        location.line,
+      );
+    checkLimit(MAX_LINKS, this.#links++, 'child group entries', location);
+    if (!group.children.has(child)) group.children.set(child, location);
     // Every group is below `all` anyway.
     if (group.name !== 'all') addTo(this.#parents, child, group.name);
   }
 
   /** Adds a host to a group and returns its inline variables. */
-  addHost(group: Group, name: string, place: SourceLocation): Variables {
-    if (!group.hosts.has(name)) group.hosts.set(name, place);
+  addHost(group: Group, name: string, location: SourceLocation): Variables {
+    if (!group.hosts.has(name)) group.hosts.set(name, location);
     addTo(this.#listed, name, group.name);
     const known = this.hosts.get(name);
     if (known !== undefined) return known;
-    checkLimit(MAX_HOSTS, this.hosts.size, 'hosts', place);
+    checkLimit(MAX_HOSTS, this.hosts.size, 'hosts', location);
     const variables: Variables = new Map();
     this.hosts.set(name, variables);
     return variables;
@@ -89,7 +93,8 @@ export class Groups {
     if (known !== undefined) return known;
     const hosts = new Map<string, SourceLocation>();
     for (const member of this.#traverse(name, (each) => this.#childrenOf(each))) {
-      for (const [host, place] of this.#groups.get(member)?.hosts ?? []) if (!hosts.has(host)) hosts.set(host, place);
+      for (const [host, location] of this.#groups.get(member)?.hosts ?? [])
+        if (!hosts.has(host)) hosts.set(host, location);
     }
     if (this.#members.size >= MAX_CACHED_GROUPS) this.#members.clear();
     this.#members.set(name, hosts);
@@ -139,7 +144,7 @@ export class Groups {
     const [deep] = level;
     if (deep !== undefined) {
       const message = `The group ${deep} is nested more than ${MAX_DEPTH} levels deep. Reduce the nesting.`;
-      return [{ code: 'too-big', message, ...(this.#groups.get(deep) as Group).place, hosts: [] }];
+      return [{ code: 'too-big', message, ...(this.#groups.get(deep) as Group).location, hosts: [] }];
     }
     return depths.size === this.#groups.size ? [] : [this.#cycleProblem(depths)];
   }
@@ -151,12 +156,12 @@ export class Groups {
     let child = [...this.#groups.keys()].find((name) => !depths.has(name)) as string;
     for (const _ of this.#groups) child = above(child);
     const parent = above(child);
-    const place = this.#groups.get(parent)?.children.get(child) as SourceLocation;
+    const location = this.#groups.get(parent)?.children.get(child) as SourceLocation;
     const message =
       child === parent
         ? `The group ${child} is its own child. Remove it from its children.`
         : `The groups ${parent} and ${child} contain each other. Remove one of the two links.`;
-    return { code: 'group-loop', message, ...place, hosts: [] };
+    return { code: 'group-loop', message, ...location, hosts: [] };
   }
 
   #childrenOf(name: string): Iterable<string> {
@@ -177,7 +182,7 @@ export class Groups {
 
 function checkLimit(limit: number, count: number, what: string, { line }: SourceLocation): void {
   if (count < limit) return;
-  throw new ReadingError(
+  throw new InventoryParseError(
     'too-big',
     `the inventory has more than ${limit.toLocaleString('en')} ${what}. Split it into smaller inventories`,
     line,

@@ -1,4 +1,4 @@
-import { ReadingError, show } from './value.js';
+import { InventoryParseError, show } from './value.js';
 
 /** The hosts that one inventory entry expands to. */
 export interface ExpandedHosts {
@@ -14,7 +14,7 @@ const RANGE = /\[([0-9]+|[A-Za-z]):([0-9]+|[A-Za-z])(?::([0-9]+))?\]/;
 
 /**
  * Expands a host pattern with ranges (`node[01:12]`, `rack-[a:c]`, `n[1:9:2]`) and an optional port, in Ansible's
- * order. Throws a ReadingError for an invalid range or host name.
+ * order. Throws a InventoryParseError for an invalid range or host name.
  */
 export function expandHostPattern(pattern: string, line: number): ExpandedHosts {
   const { name, port } = splitPort(pattern);
@@ -22,7 +22,7 @@ export function expandHostPattern(pattern: string, line: number): ExpandedHosts 
   const invalid = names.find((each) => each.length > 253 || /[\p{Cc}\p{Cf}\s{}[\],/]|^-|^\.*$/u.test(each));
   if (invalid !== undefined) {
     const message = `${show(invalid)} is not a valid host name. Write one name or address per line, without spaces, braces or slashes`;
-    throw new ReadingError('bad-host-name', message, line);
+    throw new InventoryParseError('bad-host-name', message, line);
   }
   return { names, port };
 }
@@ -43,9 +43,9 @@ function expand(name: string, line: number): readonly string[] {
   const range = RANGE.exec(name);
   if (range === null) return [name];
   const [written, from = '', to = '', step = '1'] = range;
-  const items = itemsOf(from, to, Number(step));
+  const items = expandRange(from, to, Number(step));
   if (items === null) {
-    throw new ReadingError(
+    throw new InventoryParseError(
       'bad-range',
       `${written} is not a valid range. Use a form such as [1:9], [01:12] or [a:f]`,
       line,
@@ -54,12 +54,16 @@ function expand(name: string, line: number): readonly string[] {
   const before = name.slice(0, range.index);
   const rest = expand(name.slice(range.index + written.length), line);
   if (items.length * rest.length > MAX_HOSTS) {
-    throw new ReadingError('too-big', `${show(name)} expands to more than 10,000 hosts. Use a smaller range`, line);
+    throw new InventoryParseError(
+      'too-big',
+      `${show(name)} expands to more than 10,000 hosts. Use a smaller range`,
+      line,
+    );
   }
   return items.flatMap((item) => rest.map((end) => before + item + end));
 }
 
-function itemsOf(from: string, to: string, step: number): readonly string[] | null {
+function expandRange(from: string, to: string, step: number): readonly string[] | null {
   const isNumber = /^[0-9]/.test(from);
   if (isNumber !== /^[0-9]/.test(to) || step < 1) return null;
   const [first, last] = isNumber ? [Number(from), Number(to)] : [from.charCodeAt(0), to.charCodeAt(0)];

@@ -4,7 +4,7 @@ import type { SourceLocation } from '../problem.js';
 import type { Group, Groups } from './groups.js';
 import { expandHostPattern } from './host-names.js';
 import { hasCiphertext } from './sops.js';
-import { type Budget, ReadingError, show, type Value, type Variables } from './value.js';
+import { type Budget, InventoryParseError, show, type Value, type Variables } from './value.js';
 import { type Pair, Yaml, type YamlNode } from './yaml.js';
 
 /** An inventory file and the state that its parser updates. */
@@ -17,12 +17,12 @@ export interface InventoryFile {
 
 /**
  * Adds one file's groups and hosts. As in Ansible, YAML and JSON need their own extension or none, and INI may have
- * any. Throws a ReadingError for an invalid or dynamic inventory.
+ * any. Throws a InventoryParseError for an invalid or dynamic inventory.
  */
 export function addInventoryFile(file: InventoryFile): void {
   const { path, text } = file;
   if (text.startsWith('#!')) {
-    throw new ReadingError(
+    throw new InventoryParseError(
       'not-read',
       'inventory scripts are not supported, because repository code is never run. Use the output of ansible-inventory --list as the inventory',
       1,
@@ -34,7 +34,7 @@ export function addInventoryFile(file: InventoryFile): void {
   const isYaml = hasYamlExtension ? !INI_START.test(first) : YAML_START.test(first);
   if (isYaml && !hasYamlExtension && extension !== '') {
     const message = `Ansible does not read YAML from a file with the extension ${extension}. Rename it to end in .yml`;
-    throw new ReadingError('bad-syntax', message, null);
+    throw new InventoryParseError('bad-syntax', message, null);
   }
   if (isYaml) new YamlInventory(file).read();
   else new IniInventory(file).read();
@@ -57,18 +57,19 @@ class YamlInventory {
   read(): void {
     const root = this.#yaml.root;
     if (root === null) return;
-    if (!isMap(root)) throw new ReadingError('bad-structure', 'an inventory must be a mapping with groups as keys', 1);
+    if (!isMap(root))
+      throw new InventoryParseError('bad-structure', 'an inventory must be a mapping with groups as keys', 1);
     const pairs = this.#yaml.pairs(root);
     const plugin = pairs.find(({ key }) => key === 'plugin');
     if (plugin !== undefined) {
       const message =
         'inventory plugins are not supported. Use the output of ansible-inventory --list as the inventory';
-      throw new ReadingError('not-read', message, plugin.line);
+      throw new InventoryParseError('not-read', message, plugin.line);
     }
     if (pairs.some(({ key, node }) => key === 'sops' && hasCiphertext(this.#yaml.value(node)))) {
       const message =
         'Ansible cannot read an inventory that is encrypted with SOPS. Encrypt only files in group_vars and host_vars';
-      throw new ReadingError('not-read', message, null);
+      throw new InventoryParseError('not-read', message, null);
     }
     const meta = pairs.find(({ key }) => key === '_meta');
     for (const pair of pairs) if (pair !== meta) this.#group(pair);
@@ -86,7 +87,7 @@ class YamlInventory {
     else if (isMap(node)) {
       for (const section of this.#yaml.pairs(node)) this.#section(group, section);
     } else if (this.#yaml.value(node) !== null) {
-      throw new ReadingError(
+      throw new InventoryParseError(
         'bad-structure',
         `the group ${key} has a scalar value. Use a mapping with the key hosts, children or vars`,
         line,
@@ -105,7 +106,7 @@ class YamlInventory {
       }
     } else {
       const message = `the group ${group.name} has the key ${key}, which Ansible ignores. Correct its indentation, or use hosts, children or vars`;
-      throw new ReadingError('bad-structure', message, line);
+      throw new InventoryParseError('bad-structure', message, line);
     }
   }
 
@@ -113,14 +114,14 @@ class YamlInventory {
     for (const host of this.#entries(node, line)) {
       if (host.node !== null && !isMap(host.node) && this.#yaml.value(host.node) !== null) {
         const message = `${host.key} is listed as a host but has a value. If it is a variable, indent it below its host`;
-        throw new ReadingError('bad-structure', message, host.line);
+        throw new InventoryParseError('bad-structure', message, host.line);
       }
       const { names, port } = expandHostPattern(host.key, host.line);
       this.#file.budget.spend(names.length, host.line);
       for (const name of names) {
-        const place = this.#place(host.line);
-        const variables = this.#file.groups.addHost(group, name, place);
-        if (port !== null) variables.set('ansible_port', { value: port, ...place });
+        const location = this.#place(host.line);
+        const variables = this.#file.groups.addHost(group, name, location);
+        if (port !== null) variables.set('ansible_port', { value: port, ...location });
         this.#variables(variables, host.node, host.line);
       }
     }
@@ -141,7 +142,7 @@ class YamlInventory {
   #variables(into: Variables, node: YamlNode, line: number): void {
     if (isMap(node)) addVariables(into, this.#yaml, node, this.#file.path);
     else if (this.#yaml.value(node) !== null) {
-      throw new ReadingError('bad-structure', 'variables must be a mapping. Use `name: value` lines', line);
+      throw new InventoryParseError('bad-structure', 'variables must be a mapping. Use `name: value` lines', line);
     }
   }
 
@@ -183,48 +184,52 @@ class IniInventory {
       if (content === '' || /^[#;]/.test(content)) continue;
       budget.spend(1, line);
       if (content.length > MAX_LINE_LENGTH) {
-        throw new ReadingError('too-big', 'the line has more than 65,536 characters. Use a variables file', line);
+        throw new InventoryParseError(
+          'too-big',
+          'the line has more than 65,536 characters. Use a variables file',
+          line,
+        );
       }
-      const place: SourceLocation = { file: path, line };
+      const location: SourceLocation = { file: path, line };
       const header = /^\[([^:\]\s]+)(?::(hosts|children|vars))?\]\s*(?:#.*)?$/.exec(content);
       if (header !== null) {
         const name = header[1] as string;
         section = header[2] ?? 'hosts';
         if (section !== 'vars') declared.add(name);
         else if (groups.get(name) === undefined) named.set(name, line);
-        group = groups.add(name, place);
+        group = groups.add(name, location);
       } else if (content.startsWith('[') && content.endsWith(']')) {
         const message = `${show(content)} is not a valid section header. Use [group], [group:children] or [group:vars]`;
-        throw new ReadingError('bad-syntax', message, line);
+        throw new InventoryParseError('bad-syntax', message, line);
       } else if (section === 'children' && group !== null) {
         const child = content.replace(/\s*#.*$/, '');
         // A group from an earlier inventory file counts as declared.
         if (groups.get(child) === undefined) named.set(child, line);
-        groups.addChild(group, child, place);
-        groups.add(child, place);
+        groups.addChild(group, child, location);
+        groups.add(child, location);
       } else if (section === 'vars' && group !== null) {
         const [name, value] = this.#assignment(content, line);
-        group.variables.set(name, { value: literal(value), ...place });
-      } else this.#host(group ?? groups.add('ungrouped', place), content, place);
+        group.variables.set(name, { value: literal(value), ...location });
+      } else this.#host(group ?? groups.add('ungrouped', location), content, location);
     }
     const undeclared = [...named].find(([name]) => !declared.has(name) && name !== 'all' && name !== 'ungrouped');
     if (undeclared !== undefined) {
       const [name, line] = undeclared;
       const message = `the group ${name} is referenced but never declared. Add [${name}] or correct the name`;
-      throw new ReadingError('undefined-group', message, line);
+      throw new InventoryParseError('undefined-group', message, line);
     }
   }
 
-  #host(group: Group, content: string, place: SourceLocation): void {
-    const line = place.line ?? 0;
+  #host(group: Group, content: string, location: SourceLocation): void {
+    const line = location.line ?? 0;
     const [pattern = '', ...rest] = this.#words(content, line);
     const { names, port } = expandHostPattern(pattern, line);
     const assignments = rest.map((word) => this.#assignment(word, line));
     this.#file.budget.spend(names.length * (1 + rest.length), line);
     for (const name of names) {
-      const variables = this.#file.groups.addHost(group, name, place);
-      if (port !== null) variables.set('ansible_port', { value: port, ...place });
-      for (const [variable, value] of assignments) variables.set(variable, { value: literal(value), ...place });
+      const variables = this.#file.groups.addHost(group, name, location);
+      if (port !== null) variables.set('ansible_port', { value: port, ...location });
+      for (const [variable, value] of assignments) variables.set(variable, { value: literal(value), ...location });
     }
   }
 
@@ -234,7 +239,7 @@ class IniInventory {
     try {
       return split(content[code.length] === '#' ? code : content);
     } catch {
-      throw new ReadingError(
+      throw new InventoryParseError(
         'bad-syntax',
         'the line has an unclosed quote or a trailing backslash. Close the quote or remove the backslash',
         line,
@@ -246,7 +251,7 @@ class IniInventory {
     const equals = word.indexOf('=');
     if (equals > 0) return [word.slice(0, equals).trim(), word.slice(equals + 1).trim()];
     const message = `${show(word)} is not a variable assignment. Use name=value, and quote values that contain spaces`;
-    throw new ReadingError('bad-syntax', message, line);
+    throw new InventoryParseError('bad-syntax', message, line);
   }
 }
 

@@ -6,7 +6,7 @@ import { hasSopsName, joinPath, variablesFiles, variablesFolders } from './paths
 import { SopsValue } from './sops.js';
 import { isTemplate, Missing, resolveTemplate, type TemplateScope, Unresolved } from './templates.js';
 import { withLineFeeds } from './text.js';
-import { ReadingError, type Value, Vaulted } from './value.js';
+import { InventoryParseError, type Value, Vaulted } from './value.js';
 
 /** One assignment of a host's variable, with its location. */
 export interface Variable extends SourceLocation {
@@ -132,7 +132,7 @@ export class Inventory {
     try {
       return { ...variable, kind: 'known', value: this.#resolved(variable.written, host) };
     } catch (error) {
-      if (error instanceof ReadingError) {
+      if (error instanceof InventoryParseError) {
         return { ...variable, kind: 'unresolved', why: error.message, code: error.code };
       }
       if (!(error instanceof Unresolved || error instanceof RangeError)) throw error;
@@ -163,7 +163,7 @@ export class Inventory {
   }
 
   #resolved(value: Value, host: string): Value {
-    if (value instanceof SopsValue) throw new ReadingError('vault-locked', value.why, null);
+    if (value instanceof SopsValue) throw new InventoryParseError('vault-locked', value.why, null);
     if (value instanceof Vaulted) return this.#reader.decrypted(value.envelope);
     if (Array.isArray(value)) return value.map((item) => this.#resolved(item, host));
     return typeof value === 'string' && isTemplate(value) ? resolveTemplate(value, host, this.#scope) : value;

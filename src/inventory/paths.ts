@@ -62,7 +62,7 @@ export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint
     );
     const places = named.map((each) => inventoryAt(entries, each));
     missing.push(...named.filter((each, index) => places[index] === null && normalizePath(each) !== null));
-    const [first, ...more] = places.filter((place) => place !== null);
+    const [first, ...more] = places.filter((location) => location !== null);
     // Several sources in one line are one inventory.
     return first === undefined ? [] : [{ path: first.path, files: [first, ...more].flatMap(({ files }) => files) }];
   });
@@ -83,7 +83,7 @@ export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint
   const searched = new Set([...called, ...others].map(({ path }) => path));
   const skipped = possible.filter((path) => !searched.has(path));
   return {
-    configured: [...new Map(configured.map((place) => [place.path, place])).values()],
+    configured: [...new Map(configured.map((location) => [location.path, location])).values()],
     missing,
     byName: [...called, ...folders.filter(({ files }) => files.every((file) => isSmallFile(entries, file)))],
     others,

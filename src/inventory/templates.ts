@@ -8,7 +8,7 @@ export interface TemplateScope {
   /** The names of a group's hosts in order; undefined when there is no such group. */
   group(name: string): readonly string[] | undefined;
   hasHost(name: string): boolean;
-  /** Decrypts an item of a mapping. Throws a ReadingError without the key. */
+  /** Decrypts an item of a mapping. Throws a InventoryParseError without the key. */
   decrypt(value: Vaulted): Value;
   /** Called for each conversion, so that a converted secret is masked too. */
   converted?(from: Value, to: Value): void;

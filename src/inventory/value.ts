@@ -40,7 +40,7 @@ export interface Assignment extends SourceLocation {
 export type Variables = Map<string, Assignment>;
 
 /** A fatal error in one file. `CommitReader` adds the path and converts it to a problem. */
-export class ReadingError extends Error {
+export class InventoryParseError extends Error {
   readonly code: ProblemCode;
   /** 1-based; null if no single line applies. */
   readonly line: number | null;
@@ -59,11 +59,11 @@ export class ReadingError extends Error {
 export class Budget {
   #remaining = 600_000;
 
-  /** Throws a ReadingError (`too-big`) when the budget is exhausted. */
+  /** Throws a InventoryParseError (`too-big`) when the budget is exhausted. */
   spend(tokens: number, line: number | null): void {
     this.#remaining -= tokens;
     if (this.#remaining >= 0) return;
-    throw new ReadingError(
+    throw new InventoryParseError(
       'too-big',
       'the inventory and variables files exceed 600,000 tokens after expanding aliases and ranges. Select a smaller inventory with the inventory input',
       line,

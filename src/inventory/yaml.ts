@@ -14,7 +14,7 @@ import {
   visit,
   type YAMLMap,
 } from 'yaml';
-import { type Budget, ReadingError, show, type Value, Vaulted } from './value.js';
+import { type Budget, InventoryParseError, show, type Value, Vaulted } from './value.js';
 
 /** A YAML node with aliases resolved; null if it is empty. */
 export type YamlNode = Exclude<Node, Alias> | null;
@@ -45,7 +45,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   TAB_AS_INDENT: 'YAML does not allow tabs for indentation. Indent with spaces',
 };
 
-/** A parsed YAML or JSON document. Methods throw a ReadingError for invalid content. */
+/** A parsed YAML or JSON document. Methods throw a InventoryParseError for invalid content. */
 export class Yaml {
   /** Null for an empty document, such as `---` alone. */
   readonly root: YamlNode;
@@ -70,11 +70,11 @@ export class Yaml {
       // The range of an indentation error starts at the end of the previous line.
       const [begin, end] = error.pos;
       const { line } = this.#lines.linePos(error.code === 'BAD_INDENT' ? end : begin);
-      throw new ReadingError('bad-syntax', ADVICE[error.code] ?? error.message, line);
+      throw new InventoryParseError('bad-syntax', ADVICE[error.code] ?? error.message, line);
     }
     if (second !== undefined) {
       const message = "the file contains more than one YAML document. Remove this '---'";
-      throw new ReadingError('bad-syntax', message, this.#lines.linePos(second.range[0]).line);
+      throw new InventoryParseError('bad-syntax', message, this.#lines.linePos(second.range[0]).line);
     }
     if (text.includes('*')) this.#resolveAliases(document);
     const root = this.#follow(document.contents);
@@ -113,13 +113,14 @@ export class Yaml {
     for (const item of mapping.items) {
       const written = this.#follow(item.key as Node);
       const line = this.lineOf(item.key as Node);
-      if (!isScalar(written)) throw new ReadingError('bad-syntax', 'a key must be a string. Put it in quotes', line);
+      if (!isScalar(written))
+        throw new InventoryParseError('bad-syntax', 'a key must be a string. Put it in quotes', line);
       const key = String(written.value);
       const node = this.#follow(item.value as Node | null);
       const first = own.get(key);
       if (first !== undefined) {
         const message = `the key ${show(key)} is already defined on line ${first.line}. Remove one definition or merge the two`;
-        throw new ReadingError('duplicate-key', message, line);
+        throw new InventoryParseError('duplicate-key', message, line);
       }
       if (key !== '<<') own.set(key, { key, line, node });
       else for (const pair of this.#mergedFrom(node)) if (!merged.has(pair.key)) merged.set(pair.key, pair);

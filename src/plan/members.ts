@@ -1,9 +1,9 @@
 import type { Host } from '../fleet/fleet.js';
 import { declaredServers, hostsNamed } from './host-index.js';
 import {
+  type LastAppliedRecord,
   type Member,
   type NodeObservation,
-  type RecordObservation,
   type ServerObservation,
   valueOr,
 } from './observation.js';
@@ -35,7 +35,7 @@ export class Members {
   readonly all: readonly Member[];
   /** By node name; null if no server returned the list. */
   readonly nodes: ReadonlyMap<string, NodeObservation> | null;
-  readonly record: RecordObservation | null;
+  readonly record: LastAppliedRecord | null;
   /** A SQLite cluster has one server and no etcd members. */
   readonly isSqlite: boolean;
   readonly #hosts: readonly DesiredHost[];

@@ -144,7 +144,7 @@ export interface ServerObservation {
   /** The cluster's Nodes by node name. */
   readonly nodes: Known<ReadonlyMap<string, NodeObservation>>;
   /** The ConfigMap kube-system/fleet-role; `known(null)` if it does not exist. */
-  readonly record: Known<RecordObservation | null>;
+  readonly record: Known<LastAppliedRecord | null>;
   /** Why kubectl cannot be used on this server. Nothing is known about its API or etcd in that case. */
   readonly kubectlError?: string;
 }
@@ -186,7 +186,7 @@ export const PLAIN_NODE: NodeObservation = {
 };
 
 /** The last complete apply of a cluster. */
-export interface RecordObservation {
+export interface LastAppliedRecord {
   readonly commit: string;
   readonly repository: string;
 }

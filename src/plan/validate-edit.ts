@@ -27,7 +27,7 @@ function rejectEvenServers(before: Cluster, cluster: Cluster, { changes }: Compa
     ({ role }) => role.from !== role.to && (newCount > oldCount ? role.to : role.from) === 'server',
   );
   const lastServer = cluster.hosts.findLast(({ role }) => role === 'server');
-  const place = edit?.cause.commit === 'head' ? edit.cause : (lastServer?.place ?? { file: null, line: null });
+  const location = edit?.cause.commit === 'head' ? edit.cause : (lastServer?.location ?? { file: null, line: null });
   const fix =
     newCount < oldCount
       ? `Promote another host in the same edit`
@@ -35,8 +35,8 @@ function rejectEvenServers(before: Cluster, cluster: Cluster, { changes }: Compa
   const problem: Problem = {
     code: 'even-servers',
     message: `This edit changes the number of servers from ${oldCount} to ${newCount} (${cluster.servers.join(', ')}). With ${newCount} members, etcd tolerates no more failures than with ${newCount - 1}. ${fix}.`,
-    file: place.file,
-    line: place.line,
+    file: location.file,
+    line: location.line,
     hosts: cluster.servers,
   };
   const warnings = cluster.warnings.filter(({ code }) => code !== 'even-servers');
@@ -62,7 +62,7 @@ function rejectNewBootstrapServer(before: Cluster, cluster: Cluster, { pairs }: 
         ? `Set ${PREFIX}bootstrap: true for ${stays.name} instead`
         : `List ${first.name} after ${stays.name}`;
   const message = `${first.name} is a new host and would be the first server, so your provisioning tool would bootstrap a second cluster on it. ${fix}.`;
-  const problem: Problem = { code: 'new-first-server', message, ...first.place, hosts: [first.name] };
+  const problem: Problem = { code: 'new-first-server', message, ...first.location, hosts: [first.name] };
   return { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
 }
 
@@ -70,7 +70,7 @@ function rejectNewBootstrapServer(before: Cluster, cluster: Cluster, { pairs }: 
 function rejectRuntimeChange(_: Cluster, cluster: Cluster, { pairs }: Comparison): Cluster {
   const host = cluster.hosts.find(({ name, runtime }) => (pairs.get(name)?.runtime ?? runtime) !== runtime);
   if (!cluster.valid || host === undefined) return cluster;
-  const { file, line } = host.sources.get(`${PREFIX}node_mode`) ?? host.place;
+  const { file, line } = host.sources.get(`${PREFIX}node_mode`) ?? host.location;
   const message = `This edit changes ${PREFIX}node_mode for ${host.name}, so your provisioning tool would start a second k3s there. Remove ${host.name} from the inventory and apply, then add it again in a separate commit.`;
   const problem: Problem = { code: 'other-runtime', message, file, line, hosts: [host.name] };
   return { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
@@ -91,7 +91,7 @@ function rejectRemovalWhileDisabling(before: Cluster, cluster: Cluster, { leavin
   if (!cluster.valid || names.length === 0 || before.controller !== true || cluster.controller !== false)
     return cluster;
   const message = `${names.join(', ')} would remain in etcd because this edit also disables fleet-role. Apply the removal first, then disable fleet-role in a separate commit.`;
-  const { file, line } = cluster.hosts[0]?.place ?? { file: null, line: null };
+  const { file, line } = cluster.hosts[0]?.location ?? { file: null, line: null };
   const problem: Problem = { code: 'servers-stay', message, file, line, hosts: names };
   return { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
 }

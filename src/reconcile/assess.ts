@@ -1,6 +1,6 @@
 import type { Repository } from '../git/repository.js';
 import { Facts } from '../plan/facts.js';
-import type { Observation, RecordObservation } from '../plan/observation.js';
+import type { LastAppliedRecord, Observation } from '../plan/observation.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { Intent, Relation } from '../plan/state.js';
@@ -18,7 +18,7 @@ export interface AssessOptions extends Clients {
   readonly repository: Pick<Repository, 'isAncestor'>;
   readonly fleets: Fleets;
   /** Use the last applied commit as the base, instead of the commit from the event. */
-  readonly followsRecord: boolean;
+  readonly usesLastAppliedBase: boolean;
   readonly intent: Intent;
 }
 
@@ -34,22 +34,22 @@ export async function assess(declared: PlanInput, options: AssessOptions): Promi
   const { members } = factsOf(declared, first);
   const record =
     members.record ??
-    (first.hosts.size === 0 && options.followsRecord ? await readLastApplied(declared.desired, options) : null);
+    (first.hosts.size === 0 && options.usesLastAppliedBase ? await readLastApplied(declared.desired, options) : null);
   const input = record === null ? declared : await withRecordedBase(declared, record, options);
   const observed = input === declared ? first : await observe(input.desired, options, [], first.hosts);
   const { apiServers } = factsOf(input, observed).members;
   const isRecordKnown =
     record !== null || !apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');
   const head = intent.mode === 'drift' && record !== null ? record.commit : intent.head;
-  const relation = isRecordKnown ? await relationOf(repository, head, record) : 'unknown';
+  const relation = isRecordKnown ? await compareWithLastApplied(repository, head, record) : 'unknown';
   return { input, observed, intent: { ...intent, relation, runsOn: await options.cluster.ownNode(apiServers) } };
 }
 
 /** Uses the recorded commit as the base if it is an ancestor of the head. */
 async function withRecordedBase(
   declared: PlanInput,
-  { commit }: RecordObservation,
-  { repository, fleets, followsRecord, intent }: AssessOptions,
+  { commit }: LastAppliedRecord,
+  { repository, fleets, usesLastAppliedBase, intent }: AssessOptions,
 ): Promise<PlanInput> {
   const { name } = declared.desired.cluster;
   const selectCluster = (inputs: readonly PlanInput[]): PlanInput =>
@@ -61,7 +61,7 @@ async function withRecordedBase(
     return { ...declared, notes: [...declared.notes, { code: 'base-unreadable', message, hosts: [] }] };
   }
   if (
-    !followsRecord ||
+    !usesLastAppliedBase ||
     commit === declared.baseCommit ||
     (await repository.isAncestor(commit, intent.head)) !== 'yes'
   ) {
@@ -73,10 +73,10 @@ async function withRecordedBase(
 }
 
 /** The head's position in git history relative to the last applied commit. */
-async function relationOf(
+async function compareWithLastApplied(
   repository: Pick<Repository, 'isAncestor'>,
   head: string,
-  record: RecordObservation | null,
+  record: LastAppliedRecord | null,
 ): Promise<Relation> {
   if (record === null) return 'none';
   if (record.commit === head) return 'same';

@@ -9,7 +9,7 @@ export interface ConfirmOptions<T> {
   readonly observe: () => Promise<T>;
   readonly sleep: (milliseconds: number) => Promise<void>;
   readonly signal: AbortSignal;
-  readonly lockSeconds: number;
+  readonly lockTimeoutSeconds: number;
   readonly onWait: (text: string) => void;
 }
 
@@ -19,7 +19,7 @@ export interface ConfirmOptions<T> {
  * @throws UserError if the cluster is still being changed after `lockSeconds`.
  */
 export async function confirmDrift<T>(first: T, options: ConfirmOptions<T>): Promise<T> {
-  const { readLock, observe, sleep, signal, lockSeconds, onWait } = options;
+  const { readLock, observe, sleep, signal, lockTimeoutSeconds, onWait } = options;
   let observation = first;
   let previous: LockState | null = null;
   let renewedAt = 0;
@@ -36,7 +36,7 @@ export async function confirmDrift<T>(first: T, options: ConfirmOptions<T>): Pro
       observation = await observe();
       if ((await readLock(observation))?.version === lock?.version) break;
     }
-    if (waited >= lockSeconds) {
+    if (waited >= lockTimeoutSeconds) {
       throw new UserError(
         `Cannot check drift while ${holder ?? 'another run'} is changing the cluster. Retry when it has finished, or increase lock-timeout.`,
       );

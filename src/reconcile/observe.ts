@@ -2,7 +2,7 @@ import pLimit, { type LimitFunction } from 'p-limit';
 import type { ClusterApi } from '../cluster/cluster.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
-import type { DoneStep, HostObservation, Observation, RecordObservation } from '../plan/observation.js';
+import type { DoneStep, HostObservation, LastAppliedRecord, Observation } from '../plan/observation.js';
 import { valueOr } from '../plan/observation.js';
 import { type Desired, hostsToContact } from '../plan/state.js';
 
@@ -82,7 +82,7 @@ function memberListsDiffer(servers: Observation['servers']): boolean {
 export async function readLastApplied(
   { cluster, hosts }: Desired,
   clients: Clients,
-): Promise<RecordObservation | null> {
+): Promise<LastAppliedRecord | null> {
   if (!cluster.valid) return null;
   for (const { host } of hosts.filter((entry) => entry.host.role === 'server')) {
     if ((await clients.hosts.observe(host)).kind !== 'reached') continue;

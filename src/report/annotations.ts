@@ -40,7 +40,7 @@ function findings({ cluster, refusals }: ClusterPlan): readonly Annotation[] {
     ...cluster.problems.flatMap((problem) => annotate(problem, 'failure', problem.code, problem.message)),
     ...refusals.flatMap(({ code, message, hosts }) => {
       const host = cluster.hosts.find(({ name }) => hosts.includes(name));
-      return host === undefined ? [] : annotate(host.place, 'failure', code, message);
+      return host === undefined ? [] : annotate(host.location, 'failure', code, message);
     }),
     ...cluster.warnings.flatMap((warning) => annotate(warning, 'warning', warning.code, warning.message)),
   ];

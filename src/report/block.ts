@@ -6,7 +6,7 @@ export type Block =
   | { readonly kind: 'heading'; readonly text: string }
   | { readonly kind: 'text'; readonly lines: readonly Line[] }
   /** Preformatted text in a monospace font. */
-  | { readonly kind: 'picture'; readonly lines: readonly string[] }
+  | { readonly kind: 'preformatted'; readonly lines: readonly string[] }
   | { readonly kind: 'list'; readonly title: string; readonly items: readonly Item[] }
   /** Details, which are collapsed in Markdown. */
   | {

@@ -32,7 +32,9 @@ export function documentOf(report: RunReport): readonly Block[] {
       `${formatList(files)} changed on ${branch} after this branch diverged. Update this branch to see what the merge will do.`,
     );
   }
-  const found = plan.clusters.flatMap(({ cluster }) => (cluster.how === '' || !cluster.valid ? [] : [cluster.how]));
+  const found = plan.clusters.flatMap(({ cluster }) =>
+    cluster.discoverySummary === '' || !cluster.valid ? [] : [cluster.discoverySummary],
+  );
   footer.push(...found);
   if (found.length > 0 && outside.length > 0) footer.push(`Other hosts: ${formatList(outside)}.`);
   footer.push(comparedWith(report));
@@ -71,7 +73,7 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
   const picture = timelineOf(plan);
   return [
     { kind: 'text', lines: summary },
-    ...(picture.length === 0 ? [] : [{ kind: 'picture', lines: picture } as const]),
+    ...(picture.length === 0 ? [] : [{ kind: 'preformatted', lines: picture } as const]),
     ...list('Inventory errors', groupFindings(cluster.problems, cluster)),
     ...list('Refused', groupFindings(refusals, cluster)),
     ...list(
@@ -96,8 +98,8 @@ function causes(changes: readonly Change[]): readonly Item[] {
   return [...groups.values()].map((group) => {
     const [first] = group as [Change, ...Change[]];
     const { commit, reason } = first.cause;
-    const place = locationOf(first.cause);
-    const at = place === null ? '' : ` (${place}${commit === 'base' ? ', before the edit' : ''})`;
+    const location = locationOf(first.cause);
+    const at = location === null ? '' : ` (${location}${commit === 'base' ? ', before the edit' : ''})`;
     const hosts = [...new Set(group.map(({ host }) => host))];
     const prefix = hosts.length === 1 && reason.includes(first.host) ? '' : `${formatList(hosts)}: `;
     const likewise = hosts.length > 1 && reason.includes(first.host) ? '; the same applies to the others' : '';
@@ -151,16 +153,16 @@ function comparedWith({ plan, isWorkTree }: RunReport): string {
 const HIDDEN = '(set, not shown)';
 
 function roleLines({ host, cluster, role }: Explanation): readonly string[] {
-  const place = locationOf(host.place);
-  return [...role, `${host.name} is listed in ${cluster.name}${place === null ? '' : ` (${place})`}.`];
+  const location = locationOf(host.location);
+  return [...role, `${host.name} is listed in ${cluster.name}${location === null ? '' : ` (${location})`}.`];
 }
 
 function explanationBlocks(explanation: Explanation): readonly Block[] {
   const { variables, cluster } = explanation;
-  const rows = variables.map(({ name, shown, source, overrides, ...place }) => [
+  const rows = variables.map(({ name, shown, source, overrides, ...location }) => [
     name,
     shown ?? HIDDEN,
-    [source, locationOf(place)].filter((part) => part !== null && part !== '').join(', '),
+    [source, locationOf(location)].filter((part) => part !== null && part !== '').join(', '),
     overrides
       .map((overridden) => `${overridden.shown ?? HIDDEN} from ${locationOf(overridden) ?? overridden.source}`)
       .join('; '),
@@ -174,8 +176,8 @@ function explanationBlocks(explanation: Explanation): readonly Block[] {
     head,
     rows: rows.map((row) => row.slice(0, width)),
   } as const;
-  const items = [...cluster.problems, ...cluster.warnings].map(({ code, message, ...place }) => {
-    return { code, text: `${locationOf(place) ?? cluster.name}: ${message}` };
+  const items = [...cluster.problems, ...cluster.warnings].map(({ code, message, ...location }) => {
+    return { code, text: `${locationOf(location) ?? cluster.name}: ${message}` };
   });
   return [
     { kind: 'text', lines: roleLines(explanation) },

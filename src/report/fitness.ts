@@ -15,7 +15,7 @@ export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): Cluster
     const instead =
       better?.leaves === fitness && better.joins !== null ? ` Consider promoting ${better.joins.host} instead.` : '';
     const message = `${host.name} is unfit as a server: ${fitness.reasons.join('; ')}.${instead}`;
-    return [{ code: 'unfit-server', message, ...host.place, hosts: [host.name] }];
+    return [{ code: 'unfit-server', message, ...host.location, hosts: [host.name] }];
   });
   return { ...plan, cluster: { ...cluster, warnings: [...cluster.warnings, ...warnings] } };
 }
@@ -52,6 +52,6 @@ function editBlocks(cluster: ClusterPlan['cluster'], all: readonly Fitness[]): r
   const lines = edits.map((edit) => `${locationOf(edit) ?? ''}  ${edit.host}  ${edit.text}`);
   return [
     { kind: 'text', lines: [`This edit promotes ${joins.host} and demotes ${leaves.host}:`] },
-    { kind: 'picture', lines },
+    { kind: 'preformatted', lines },
   ];
 }

@@ -48,7 +48,7 @@ function render(block: Block, maxRows: number, docs: string | null): string {
       return block.lines
         .map((line) => (typeof line === 'string' ? prose(line) : `${link(line, docs)}${prose(line.text)}`))
         .join('  \n');
-    case 'picture':
+    case 'preformatted':
       return ['```text', ...block.lines.map((line) => line.replaceAll('`', "'")), '```'].join('\n');
     case 'list': {
       const items = block.items.slice(0, maxRows).map((item) => `- ${link(item, docs)}${prose(item.text)}`);

@@ -69,8 +69,8 @@ function hostToJson(host: Host, controller: boolean): object {
     // The key file and SSH options are omitted because they describe the runner, not the fleet.
     connection: { type, host: to, port, user, become },
     directory,
-    file: host.place.file,
-    line: host.place.line,
+    file: host.location.file,
+    line: host.location.line,
     composeProject: host.composeProject,
     publishesLabels: controller || eligible === true || pinned,
     roleFile: controller ? role : null,

@@ -18,7 +18,7 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
         const [first = [], ...others] = block.lines.map((line) => wrap(lineText(line), columns, ''));
         return [...(isFirst ? first.map(bold) : first), ...others.flat()];
       }
-      case 'picture':
+      case 'preformatted':
         return block.lines.map((line) => `  ${logText(line)}`);
       case 'list': {
         const items = block.items.flatMap((item) => wrap(`- ${lineText(item)}`, columns, '  '));

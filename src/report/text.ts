@@ -27,9 +27,9 @@ export function locationOf({
 /** Prefixes a message with its location, unless the message already names the file. */
 export function withLocation({
   message,
-  ...place
+  ...location
 }: { readonly message: string } & Parameters<typeof locationOf>[0]): string {
-  return place.file === null || message.includes(place.file) ? message : `${locationOf(place)}: ${message}`;
+  return location.file === null || message.includes(location.file) ? message : `${locationOf(location)}: ${message}`;
 }
 
 /** Adds a full stop if the text has no closing punctuation. */

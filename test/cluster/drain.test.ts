@@ -81,7 +81,7 @@ describe('a drain', () => {
 
   it('never evicts a runner that is still deregistering', async () => {
     runner('idle', { runnerId: 3 });
-    expect(await until(drain({ drainSeconds: 120 }))).toEqual(failure(/arc\/idle \(deregistering/));
+    expect(await until(drain({ drainTimeoutSeconds: 120 }))).toEqual(failure(/arc\/idle \(deregistering/));
     expect(cluster.get('pods', 'idle', 'arc')).not.toBeNull();
   });
 
@@ -93,13 +93,13 @@ describe('a drain', () => {
 
   it('waits for a workflow pod whose runner is on another node', async () => {
     putPod(cluster, 'r1-workflow', { owner: null, metadata: { labels: { 'runner-pod': 'r1' } } });
-    expect(await until(drain({ drainSeconds: 120 }))).toEqual(failure(/apps\/r1-workflow \(workflow pod/));
+    expect(await until(drain({ drainTimeoutSeconds: 120 }))).toEqual(failure(/apps\/r1-workflow \(workflow pod/));
     expect(pod('r1-workflow')).not.toBeNull();
   });
 
   it('waits for a runner that appears during the eviction', async () => {
     putPod(cluster, 'web', { spec: { terminationGracePeriodSeconds: 30 } });
-    const result = await until(drain({ drainSeconds: 60 }), (second) => {
+    const result = await until(drain({ drainTimeoutSeconds: 60 }), (second) => {
       if (second !== 3) return;
       cluster.delete('pods', 'web', 'apps');
       runner('late', { runnerId: 1, jobId: 'a-job' });
@@ -117,7 +117,7 @@ describe('a drain', () => {
         spec: { nodeName: undefined, tolerations: [{ key: 'gpu' }] },
         status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', message: '1 node(s) were unschedulable' }] },
       });
-      await until(drain({ drainSeconds: 20 }));
+      await until(drain({ drainTimeoutSeconds: 20 }));
       expect(cluster.progress[0]).toContain('Pending: arc/busy-workflow');
       expect(cluster.get('pods', 'busy-workflow', 'arc').spec.tolerations).toHaveLength(other === null ? 2 : 1);
     },
@@ -135,7 +135,7 @@ describe('a drain', () => {
 
   it('uncordons the node after a timeout or a cancellation', async () => {
     runner('busy', { runnerId: 1, jobId: 'a-job' });
-    expect(await until(drain({ drainSeconds: 600 }))).toEqual(
+    expect(await until(drain({ drainTimeoutSeconds: 600 }))).toEqual(
       failed(expect.stringMatching(/^mini still had 1 runner pod after 10 min.*was uncordoned/)),
     );
     expect(node()).toEqual([false, null]);
@@ -151,7 +151,9 @@ describe('a drain', () => {
     putPod(cluster, 'web');
     cluster.intercept = (command) =>
       command.includes('/eviction') ? { kind: 'refused', why: 'webhook denied' } : null;
-    expect(await until(drain({ stepSeconds: 10 }))).toEqual(failure(/apps\/web \(eviction failed: webhook denied/));
+    expect(await until(drain({ stepTimeoutSeconds: 10 }))).toEqual(
+      failure(/apps\/web \(eviction failed: webhook denied/),
+    );
     expect(cluster.calls.filter((each) => each.startsWith('n2'))).toEqual([]);
   });
 
@@ -182,7 +184,7 @@ describe('an eviction', () => {
     putBudget(cluster, 'db', 0);
     const left = () => ['web', 'bare', 'job'].filter(pod);
     const blocked = /(apps\/db-\d \(blocked by PodDisruptionBudget apps\/db-budget\), ){3}/;
-    expect(await until(drain({ stepSeconds: 60 }), () => expect(cluster.progress[0]).toMatch(blocked))).toEqual(
+    expect(await until(drain({ stepTimeoutSeconds: 60 }), () => expect(cluster.progress[0]).toMatch(blocked))).toEqual(
       failure(blocked),
     );
     expect(cluster.progress).toEqual([...new Set(cluster.progress)]);
@@ -207,7 +209,7 @@ describe('an eviction', () => {
     putPod(cluster, 'web', { metadata: { finalizers }, spec: { terminationGracePeriodSeconds } });
     const updateNode = () =>
       cluster.put('nodes', { ...cluster.get('nodes', 'mini'), status: { conditions: [{ type: 'Ready', status }] } });
-    expect(await until(drain({ stepSeconds: 90 }), updateNode)).toEqual(failure(cause));
+    expect(await until(drain({ stepTimeoutSeconds: 90 }), updateNode)).toEqual(failure(cause));
   });
 
   it('leaves DaemonSet, static and long-stuck pods, and replacements that tolerate the cordon', async () => {
@@ -278,7 +280,9 @@ describe('a cordon', () => {
     cluster.node('mini', {}, { unschedulable: true });
     expect(await drain()).toEqual(OK);
     runner('busy', { runnerId: 1, jobId: 'a-job' });
-    expect(await until(drain({ drainSeconds: 60 }))).toEqual(failed(expect.stringContaining('still had 1 runner pod')));
+    expect(await until(drain({ drainTimeoutSeconds: 60 }))).toEqual(
+      failed(expect.stringContaining('still had 1 runner pod')),
+    );
     expect(await uncordon()).toEqual(OK);
     expect(node()).toEqual([true, null]);
   });

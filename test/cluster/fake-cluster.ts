@@ -73,7 +73,7 @@ export class FakeCluster extends MemoryCluster {
     if (this.down.has(host)) return { kind: 'refused', why: `${host}: The connection to the server was refused` };
     const respond = (): KubectlResult => {
       try {
-        return { kind: 'answered', text: args[1] === '--raw' ? this.#raw(host, args[2]) : this.kubectl(args, input) };
+        return { kind: 'ok', text: args[1] === '--raw' ? this.#raw(host, args[2]) : this.kubectl(args, input) };
       } catch (error) {
         return { kind: 'refused', why: `${host}: ${(error as Error).message}` };
       }
@@ -93,9 +93,9 @@ export class FakeCluster extends MemoryCluster {
       record: { commit: 'a'.repeat(40), repository: 'o/fleet' },
       runner: [],
       runnerSelector: 'actions-ephemeral-runner=True',
-      drainSeconds: 3600,
-      stepSeconds: 600,
-      lockSeconds: 1800,
+      drainTimeoutSeconds: 3600,
+      stepTimeoutSeconds: 600,
+      lockTimeoutSeconds: 1800,
       clock: Date.now,
       sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
       signal: this.abort.signal,

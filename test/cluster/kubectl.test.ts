@@ -29,9 +29,9 @@ describe('kubectl on a host', () => {
         5,
       ),
     ).toEqual([
-      { kind: 'answered', text: `<0><${specialCharacters}><><${LIMIT}>\n` },
+      { kind: 'ok', text: `<0><${specialCharacters}><><${LIMIT}>\n` },
       { kind: 'refused', why: 'n1: a warning' },
-      { kind: 'answered', text: `<0><${LIMIT}>{"a":1}\n` },
+      { kind: 'ok', text: `<0><${LIMIT}>{"a":1}\n` },
     ]);
   });
 
@@ -42,7 +42,7 @@ describe('kubectl on a host', () => {
       *) echo Forbidden >&2; exit 1 ;; esac`.replaceAll('\n', ' ');
     const kubectl = kubectlOn('n1', localShell, { kubectl: ['sh', '-c', script, 'kubectl'], k3s: [], dataDir: '' });
     expect(await kubectl.run([{ args: ['get'], needsLoopback: true }, { args: ['get'] }])).toEqual([
-      { kind: 'answered', text: 'members' },
+      { kind: 'ok', text: 'members' },
       { kind: 'refused', why: 'n1: Forbidden' },
     ]);
   });

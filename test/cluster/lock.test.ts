@@ -56,7 +56,7 @@ describe('the cluster lock', () => {
   });
 
   it('is granted to exactly one of several concurrent runs', async () => {
-    const all = Promise.all(['a', 'b', 'c', 'd'].map((run) => acquire(run, { lockSeconds: 30 })));
+    const all = Promise.all(['a', 'b', 'c', 'd'].map((run) => acquire(run, { lockTimeoutSeconds: 30 })));
     const kinds = (await until(all)).map((acquired) => acquired.kind);
     expect(kinds.sort()).toEqual(['busy', 'busy', 'busy', 'held']);
   });
@@ -69,7 +69,7 @@ describe('the cluster lock', () => {
       cluster.put('leases.coordination.k8s.io', { metadata, spec: { holderIdentity: 'competitor' } });
       return null;
     };
-    expect(await until(acquire('run 2', { lockSeconds: 20 }))).toMatchObject({ kind: 'busy' });
+    expect(await until(acquire('run 2', { lockTimeoutSeconds: 20 }))).toMatchObject({ kind: 'busy' });
     expect(holder()).toBe('competitor');
   });
 
@@ -136,7 +136,7 @@ describe('the cluster lock', () => {
     await seconds(5);
     expect(await until(lock.verify(), (second) => second === 150 && cluster.down.clear())).toEqual(OK);
     // The check above also renewed the lock.
-    const other = acquire('run 2', { lockSeconds: 40 });
+    const other = acquire('run 2', { lockTimeoutSeconds: 40 });
     expect(await until(other)).toMatchObject({ kind: 'busy' });
 
     cluster.down.add('n1').add('n2');
@@ -187,14 +187,14 @@ describe("the collection's Lease", () => {
   it('is taken over after a minute only if it expired over a day ago', async () => {
     const hoursAgo = (hours: number): string => new Date(Date.now() - hours * 3_600_000).toISOString();
     regrade('n2', 3600, hoursAgo(14));
-    expect(await until(acquire('run 1', { lockSeconds: 90 }))).toEqual({
+    expect(await until(acquire('run 1', { lockTimeoutSeconds: 90 }))).toEqual({
       kind: 'busy',
       message: expect.stringContaining('delete lease fleet-regrade'),
     });
     expect(cluster.progress).toHaveLength(2);
     regrade('n2', 3600, hoursAgo(26));
-    expect(await until(acquire('run 1', { lockSeconds: 50 }))).toMatchObject({ kind: 'busy' });
-    expect(await until(acquire('run 1', { lockSeconds: 90 }))).toMatchObject({ kind: 'held' });
+    expect(await until(acquire('run 1', { lockTimeoutSeconds: 50 }))).toMatchObject({ kind: 'busy' });
+    expect(await until(acquire('run 1', { lockTimeoutSeconds: 90 }))).toMatchObject({ kind: 'held' });
   });
 
   it('is respected for its full duration without renewals', async () => {

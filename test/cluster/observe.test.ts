@@ -79,7 +79,7 @@ describe('observing a server', () => {
     'treats the member list %o as unknown',
     async (text) => {
       const cluster = new FakeCluster(1);
-      cluster.intercept = (command) => (command.includes('/db/info') ? { kind: 'answered', text } : null);
+      cluster.intercept = (command) => (command.includes('/db/info') ? { kind: 'ok', text } : null);
       expect((await cluster.api().observe(N1)).members.kind).toBe('unknown');
     },
   );
@@ -87,7 +87,7 @@ describe('observing a server', () => {
   it('distinguishes members whose IDs round to the same JavaScript number', async () => {
     const cluster = new FakeCluster(1);
     const text = `{"members":[${[1, 2].map((n) => `{"ID":1844674407370955161${n},${JSON.stringify(memberOf(n)).slice(1)}`)}]}`;
-    cluster.intercept = (command) => (command.includes('/db/info') ? { kind: 'answered', text } : null);
+    cluster.intercept = (command) => (command.includes('/db/info') ? { kind: 'ok', text } : null);
     expect(valueOr((await cluster.api().observe(N1)).members, []).map((each) => each.nodeName)).toEqual(['n1', 'n2']);
   });
 });

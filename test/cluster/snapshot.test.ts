@@ -17,7 +17,7 @@ async function snapshot(failing = '') {
     if (args[0] === 'etcd-snapshot') commands.push(args.slice(1).join(' '));
     return args[1] === failing
       ? { kind: 'refused', why: 'disk full' }
-      : { kind: 'answered', text: output[args[1] ?? ''] ?? '' };
+      : { kind: 'ok', text: output[args[1] ?? ''] ?? '' };
   };
   const result = await saveSnapshot({ host: 'n1', run: async (calls) => calls.map(respond) }, 'n1', 60);
   return { result, commands };

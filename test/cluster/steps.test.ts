@@ -14,9 +14,9 @@ afterEach(() => {
 
 type Action = ClusterStep extends infer Each ? (Each extends ClusterStep ? Omit<Each, 'host' | 'why'> : never) : never;
 /** Executes a step for n3 through the other two servers. */
-const executeStep = (action: Action, stepSeconds = 600): Promise<StepResult> => {
+const executeStep = (action: Action, stepTimeoutSeconds = 600): Promise<StepResult> => {
   const step = { ...action, host: 'n3', why: '' } as ClusterStep;
-  return cluster.api({ stepSeconds }).executeStep([N1, N2], step, 'n3', [N1, N2]);
+  return cluster.api({ stepTimeoutSeconds }).executeStep([N1, N2], step, 'n3', [N1, N2]);
 };
 const member = 'n3-0a1b2c33';
 const PREFIX = 'etcd.k3s.cattle.io/';
@@ -52,7 +52,7 @@ describe('etcd member removal', () => {
       if (second === 30) cluster.members.pop();
       if (second === 60) cluster.unreachable.clear();
       cluster.intercept = (command, _, host) =>
-        second < 90 && host === 'n2' && command.includes('/db/info') ? { kind: 'answered', text } : null;
+        second < 90 && host === 'n2' && command.includes('/db/info') ? { kind: 'ok', text } : null;
     });
     expect(await done).toEqual(OK);
     expect(Date.now() - startedAt).toBeGreaterThanOrEqual(90_000);

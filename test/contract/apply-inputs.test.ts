@@ -227,7 +227,7 @@ test('lock-timeout and install-guards: always configure the clients', async () =
   await apply(base, { 'lock-timeout': '2m', 'install-guards': 'always' });
   expect(clusterModule.createClusterApi).toHaveBeenLastCalledWith(
     expect.anything(),
-    expect.objectContaining({ lockSeconds: 120 }),
+    expect.objectContaining({ lockTimeoutSeconds: 120 }),
   );
   expect(hostsModule.createHosts).toHaveBeenCalledWith(expect.anything(), { replaceEntrypoint: true });
 });

@@ -69,7 +69,8 @@ async function apply(fleet: SimulatedFleet, head: string): Promise<void> {
   const fleets = await readFleets(repository, head, { kind: 'record', before: null }, settings, () => {});
   const intent: Intent = { ...INTENT, mode: 'apply', drain: settings.drain, head, repository: repository.name };
   const clients = fleet.clients({ commit: head, repository: repository.name });
-  const reassess = (input: PlanInput) => assess(input, { ...clients, repository, fleets, intent, followsRecord: true });
+  const reassess = (input: PlanInput) =>
+    assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase: true });
   for (const input of planInputs(fleets.head, fleets.base)) {
     const applied = await applyCluster(await reassess(input), {
       ...clients,

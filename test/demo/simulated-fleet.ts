@@ -1,6 +1,6 @@
 import type { ClusterApi } from '../../src/cluster/cluster.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
-import { known, type Observation, type RecordObservation } from '../../src/plan/observation.js';
+import { known, type LastAppliedRecord, type Observation } from '../../src/plan/observation.js';
 import { type Endpoint, formatEndpoint, type HostEvidence } from '../../src/plan/preflight/evidence.js';
 import { NO_WORKLOADS } from '../../src/plan/preflight/workloads.js';
 import type { Step } from '../../src/plan/step.js';
@@ -16,10 +16,10 @@ const ROLES = ['SS', 'SS', 'SS', 'AA', 'AA'];
 /** The model's in-memory k3s cluster, behind the interfaces that the executor uses for SSH and the Kubernetes API. */
 export class SimulatedFleet {
   #state: State;
-  #lastApplied: RecordObservation | null;
+  #lastApplied: LastAppliedRecord | null;
   #milliseconds = 0;
 
-  constructor(lastApplied: RecordObservation, setUp = (state: State): State => state) {
+  constructor(lastApplied: LastAppliedRecord, setUp = (state: State): State => state) {
     this.#state = setUp(fleetOf(ROLES));
     this.#lastApplied = lastApplied;
   }
@@ -34,7 +34,7 @@ export class SimulatedFleet {
   }
 
   /** The clients for a run that applies `target`. */
-  clients(target: RecordObservation): Clients {
+  clients(target: LastAppliedRecord): Clients {
     const hosts: Hosts = {
       observe: async ({ name }) => this.#observe().hosts.get(name) ?? notSimulated(`The host ${name}`),
       executeStep: async (_host, step) => this.#execute(step),

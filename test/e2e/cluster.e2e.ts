@@ -39,7 +39,7 @@ function apiOf(run: string): ClusterApi {
     record: { commit: 'a'.repeat(40), repository: 'o/fleet' },
     runner: [],
     runnerSelector: 'actions-ephemeral-runner=True',
-    ...{ drainSeconds: 120, stepSeconds: 180, lockSeconds: 10 },
+    ...{ drainTimeoutSeconds: 120, stepTimeoutSeconds: 180, lockTimeoutSeconds: 10 },
     clock: Date.now,
     sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
     signal: new AbortController().signal,
@@ -95,7 +95,7 @@ it('a server leaves and comes back', async () => {
   await machine.run('systemctl daemon-reload && systemctl start --no-block k3s');
   expect(await executeStep({ action: 'await-voter', identity: valueOr(identity, '') })).toEqual({ ok: true });
   expect(await executeStep({ action: 'await-ready', role: 'server' })).toEqual({ ok: true });
-  expect(await executeStep({ action: 'settle' }, [MINI1, MINI2, MINI3])).toEqual({ ok: true });
+  expect(await executeStep({ action: 'settle', seconds: 10 }, [MINI1, MINI2, MINI3])).toEqual({ ok: true });
   expect(await executeStep({ action: 'uncordon' })).toEqual({ ok: true });
   expect(await api.record(OTHERS, true)).toEqual({ ok: true });
   const seen = await api.observe(MINI3);

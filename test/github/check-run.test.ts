@@ -34,8 +34,8 @@ afterEach(() => {
 });
 
 function checkRun(token = 'full-token'): CheckRun {
-  const place = { owner: 'acme', repo: 'fleet', name: 'fleet-role apply', headSha: SHA, detailsUrl: PAGE };
-  return new CheckRun(connectGitHub(token, { baseUrl: server.url, throttle: false }), place, logger, (state) => {
+  const location = { owner: 'acme', repo: 'fleet', name: 'fleet-role apply', headSha: SHA, detailsUrl: PAGE };
+  return new CheckRun(connectGitHub(token, { baseUrl: server.url, throttle: false }), location, logger, (state) => {
     open = state;
   });
 }

@@ -85,9 +85,9 @@ describe('annotations without a check run', () => {
 
   test('include the file and line', () => {
     annotateLines(runnerLogger, [annotation, { ...annotation, level: 'warning' }, { ...annotation, level: 'notice' }]);
-    const place = 'title=even-servers,file=hosts/a%2Cb.yml,line=7';
+    const location = 'title=even-servers,file=hosts/a%2Cb.yml,line=7';
     expect(out.join('').trimEnd().split('\n')).toEqual(
-      ['error', 'warning', 'notice'].map((command) => `::${command} ${place}::two%0Aservers`),
+      ['error', 'warning', 'notice'].map((command) => `::${command} ${location}::two%0Aservers`),
     );
   });
 

@@ -24,9 +24,17 @@ beforeEach(() => {
 
 /** A null token disables the check run. */
 function destinations(token: string | null = 'full-token'): Destinations {
-  const place = { owner: 'acme', repo: 'fleet', name: 'fleet-role apply', headSha: '3'.repeat(40), detailsUrl: null };
+  const location = {
+    owner: 'acme',
+    repo: 'fleet',
+    name: 'fleet-role apply',
+    headSha: '3'.repeat(40),
+    detailsUrl: null,
+  };
   const checkRun =
-    token === null ? null : new CheckRun(connectGitHub(token, { baseUrl: server.url, throttle: false }), place, logger);
+    token === null
+      ? null
+      : new CheckRun(connectGitHub(token, { baseUrl: server.url, throttle: false }), location, logger);
   return { checkRun, logger, terminal: { columns: 100, colours: false }, docs: null };
 }
 

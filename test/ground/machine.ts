@@ -74,13 +74,13 @@ export class Machine {
   /** Writes a tool's files and links, and enables its units. */
   async provision({ files, enabled, links = {} }: Left): Promise<void> {
     const folder = await temporaryFolder('files');
-    const place = async (path: string) => {
+    const location = async (path: string) => {
       await mkdir(join(folder, dirname(path)), { recursive: true });
       return join(folder, path);
     };
     try {
       for (const [path, { text, mode }] of Object.entries(files)) {
-        const to = await place(path);
+        const to = await location(path);
         await writeFile(to, text);
         await chmod(to, mode);
         if (path.startsWith('/home/fleet/')) await chown(to, FLEET, FLEET);
@@ -89,7 +89,7 @@ export class Machine {
         (unit) => [`${SYSTEMD}/multi-user.target.wants/${unit}`, `${SYSTEMD}/${unit}`] as const,
       );
       for (const [path, target] of Object.entries({ ...links, ...Object.fromEntries(wants) })) {
-        await symlink(target, await place(path));
+        await symlink(target, await location(path));
       }
       const script = 'find . ! -type d -print0 | tar --null -T - --numeric-owner -cf - | docker cp - "$0:/"';
       await command('sh', ['-c', script, this.container], { cwd: folder });

@@ -61,7 +61,7 @@ function hostOf(name: string, role: Role, servers: readonly string[]): Host {
     dataDir: '',
     connection: { type: 'ssh', host: name, port: 22, user: null, become: false, keyFile: null, options: [] },
     joinUrlFile: joinUrl,
-    place: { file: null, line: null },
+    location: { file: null, line: null },
     sources: new Map(),
   };
 }
@@ -75,7 +75,7 @@ function clusterOf(change: Change, at: 0 | 1): Cluster {
     name: 'fleet',
     readable: true,
     valid: true,
-    how: '',
+    discoverySummary: '',
     settings,
     controller: true,
     datastore: 'etcd',

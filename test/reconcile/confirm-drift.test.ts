@@ -29,14 +29,14 @@ function confirm(options: Partial<ConfirmOptions<string>> = {}): Promise<string>
     observe: async () => hosts,
     sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
     signal: new AbortController().signal,
-    lockSeconds: 300,
+    lockTimeoutSeconds: 300,
     onWait: () => {},
     ...options,
   }).catch(String);
 }
 
 test('drift in an unlocked cluster is confirmed without creating a Lease', async () => {
-  expect(await until(confirm({ lockSeconds: 0 }))).toBe('drifted');
+  expect(await until(confirm({ lockTimeoutSeconds: 0 }))).toBe('drifted');
   expect(cluster.get('leases.coordination.k8s.io', 'fleet-role', 'kube-system')).toBeNull();
 });
 

@@ -34,7 +34,7 @@ test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('a report escapes %j
   const finding = { message: text, file: text, line: 3, hosts: [text] };
   const cluster = clusterOf({
     name: text,
-    how: text,
+    discoverySummary: text,
     servers: [text],
     hosts: [hostOf(text, 'server')],
     warnings: [{ ...finding, code: 'bootstrap-moved' }],

@@ -26,7 +26,7 @@ describe.each([1, 2] as const)('cluster objects of format %i', (format) => {
 
   test('a held Lease blocks this run until it expires', async () => {
     world.put(LEASES, { ...lease, spec: { ...lease.spec, holderIdentity: holder } });
-    const acquire = (lockSeconds: number) => until(world.api({ lockSeconds }).acquire(() => [N1]));
+    const acquire = (lockTimeoutSeconds: number) => until(world.api({ lockTimeoutSeconds }).acquire(() => [N1]));
     expect(await acquire(30)).toMatchObject({ kind: 'busy', message: expect.stringContaining('actions/runs/1') });
     expect(await acquire(90)).toMatchObject({ kind: 'held' });
   });

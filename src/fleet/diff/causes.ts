@@ -130,7 +130,7 @@ export class CauseFinder {
     }
     const kept = new Set(this.#pairs.values());
     for (const removed of this.#base.hosts.filter((host) => !kept.has(host))) {
-      const cause: Cause = { commit: 'base', ...removed.place, reason: `${removed.name} was removed` };
+      const cause: Cause = { commit: 'base', ...removed.location, reason: `${removed.name} was removed` };
       edits.push({ cause, without: () => this.#rolesOf(this.#reinsert(removed)) });
     }
     // Restore the base order, with new hosts last.
@@ -205,7 +205,7 @@ function namesOf(short: string, before: Host, after: Host): readonly string[] {
 
 /** A cause located at the host's entry in the head commit. */
 export function causeAtHost(host: Host, reason: string): Cause {
-  return { commit: 'head', file: host.place.file, line: host.place.line, reason };
+  return { commit: 'head', file: host.location.file, line: host.location.line, reason };
 }
 
 /** The role reason of a host that has no explicit role. */

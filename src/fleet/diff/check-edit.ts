@@ -36,14 +36,14 @@ function lostMembership({ before, after, baseInventory, inventory }: Edit): read
     if (members.has(name) || !sources.has('k3s_control_node')) return [];
     const groups = inventory.groups.directGroupsOf(name);
     if (!baseInventory.groups.directGroupsOf(name).every((group) => groups.includes(group))) return [];
-    const place = inventory.groups.hostsOf('all').get(name);
+    const location = inventory.groups.hostsOf('all').get(name);
     if (
-      place === undefined ||
+      location === undefined ||
       inventory.valuesOf(name, 'k3s_control_node')[0]?.source === sources.get('k3s_control_node')?.source
     )
       return [];
     const message = `Without k3s_control_node, nothing makes ${name} a member of ${after.name}. Set it to false to make the host an agent, or remove the host from its group.`;
-    return [{ code: 'unclear-roles', message, ...place, hosts: [name] }];
+    return [{ code: 'unclear-roles', message, ...location, hosts: [name] }];
   });
 }
 
@@ -90,7 +90,7 @@ function sshAddresses({ before, after, inventory }: Edit): readonly Warning[] {
       .find((name) => inventory.valuesOf(host.name, name)[0]?.written === old.address);
     const hint = variable === undefined ? '' : `, but ${variable} is still ${old.address}`;
     const message = `The SSH address of ${host.name} changed${hint}. Join URLs with ${old.address} are kept unless the cluster reports that the node no longer has that address. To choose the join address, set ${PREFIX}node_address.`;
-    const { file, line } = host.sources.get('ansible_host') ?? host.place;
+    const { file, line } = host.sources.get('ansible_host') ?? host.location;
     return [{ code: 'ssh-address', message, file, line, hosts: [host.name] }];
   });
 }

@@ -48,7 +48,7 @@ export function compareClusters(
   for (const host of leaving) {
     const cause: Cause = {
       commit: 'base',
-      ...host.place,
+      ...host.location,
       reason: `${host.name} was removed from ${head.name}`,
     };
     changes.push({
@@ -255,7 +255,7 @@ function editWarnings(base: Cluster, head: Cluster, pairs: HostPairs, finder: Ca
 
 /** Warnings must point into the head commit, so a cause in the base falls back to the host's entry. */
 function locationOf(cause: Cause, about: Host): SourceLocation {
-  return cause.commit === 'head' ? { file: cause.file, line: cause.line } : about.place;
+  return cause.commit === 'head' ? { file: cause.file, line: cause.line } : about.location;
 }
 
 /** Warns when the bootstrap host changes and other nodes join through it. */
@@ -300,19 +300,19 @@ function toleranceWarning(base: Cluster, head: Cluster, pairs: HostPairs, finder
   if (base.datastore !== 'etcd' || now >= previous || head.servers.length === 0) return [];
   const demoted = head.hosts.find((host) => pairs.get(host.name)?.role === 'server' && host.role === 'agent');
   const before = demoted === undefined ? undefined : pairs.get(demoted.name);
-  const place =
+  const location =
     demoted === undefined || before === undefined
-      ? { file: head.hosts[0]?.place.file ?? null, line: null }
+      ? { file: head.hosts[0]?.location.file ?? null, line: null }
       : locationOf(finder.ofRole(before, demoted), demoted);
   const message = `Going from ${base.servers.length} to ${head.servers.length} servers lowers etcd's failure tolerance from ${previous} to ${now}. Keep ${2 * previous + 1} servers to preserve it.`;
-  return [{ code: 'tolerance-lowered', message, ...place, hosts: head.servers }];
+  return [{ code: 'tolerance-lowered', message, ...location, hosts: head.servers }];
 }
 
 /** etcd records each member's peer address, and k3s does not start if that address changes. */
 function addressWarning(head: Cluster, pairs: HostPairs, host: Host): readonly Warning[] {
   const before = pairs.get(host.name);
   if (before === undefined || !hasNewServerAddress(before, host) || head.servers.length < 2) return [];
-  const { file, line } = findVariableEdit(before, host, CONNECTION_VARIABLES) ?? host.place;
+  const { file, line } = findVariableEdit(before, host, CONNECTION_VARIABLES) ?? host.location;
   const keeps = (other: Host): boolean => {
     const previous = pairs.get(other.name);
     return other.role === 'server' && previous?.role === 'server' && !hasNewServerAddress(previous, other);

@@ -50,8 +50,8 @@ function missingCluster({ inventory }: Fleet, gone: Cluster): Cluster {
 }
 
 /** The server and agent parts of the discovery summary, without host counts. */
-function groupsOf({ how }: Cluster): readonly string[] {
-  return how.replace(/ \(\d+\)/g, '').split(/(?<=\.) (?=Agents)/);
+function groupsOf({ discoverySummary }: Cluster): readonly string[] {
+  return discoverySummary.replace(/ \(\d+\)/g, '').split(/(?<=\.) (?=Agents)/);
 }
 
 function regroupingProblem(before: Cluster, now: Cluster, isListed: (host: string) => boolean): Problem | null {
@@ -63,8 +63,8 @@ function regroupingProblem(before: Cluster, now: Cluster, isListed: (host: strin
   const hosts = before.hosts.filter(isAffected).map(({ name }) => name);
   if (hosts.length === 0) return null;
   const message = `${hosts.join(', ')} would be removed from ${now.name} or change role only because different groups were detected. Before: ${previous.join(' ')} Now: ${current.join(' ')} Correct the group names, or set the server-groups and agent-groups inputs. To remove a host, delete it from the inventory.`;
-  const place = now.hosts[0]?.place ?? { file: null, line: null };
-  return { code: 'other-groups', message, ...place, hosts };
+  const location = now.hosts[0]?.location ?? { file: null, line: null };
+  return { code: 'other-groups', message, ...location, hosts };
 }
 
 /**

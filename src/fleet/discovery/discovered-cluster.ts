@@ -4,7 +4,7 @@ import type { Role } from '../fleet.js';
 
 export interface Member {
   readonly name: string;
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
   /** The role from its group or a variable such as `k3s_control_node`; null if host order decides. */
   readonly role: Role | null;
   /** The group or variable that set the role, for display. */
@@ -15,10 +15,10 @@ export interface Member {
 export interface DiscoveredCluster {
   /** The name of the cluster's group. */
   readonly name: string;
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
   readonly members: readonly Member[];
   /** A one-line summary of how servers and agents were detected; empty if discovery failed. */
-  readonly how: string;
+  readonly discoverySummary: string;
   /** False if only generic group names matched. An inventory with stronger evidence is then preferred. */
   readonly isCertain: boolean;
   readonly problems: readonly Problem[];
@@ -31,10 +31,22 @@ export const NO_LOCATION: SourceLocation = { file: null, line: null };
 
 /** Where a group first appears. */
 export function locationOf({ groups }: Inventory, name: string): SourceLocation {
-  return groups.get(name)?.place ?? NO_LOCATION;
+  return groups.get(name)?.location ?? NO_LOCATION;
 }
 
 /** The result of a failed discovery. */
-export function notFound(name: string, code: ProblemCode, message: string, place: SourceLocation): DiscoveredCluster {
-  return { name, place, members: [], how: '', isCertain: true, problems: [{ code, message, ...place, hosts: [] }] };
+export function notFound(
+  name: string,
+  code: ProblemCode,
+  message: string,
+  location: SourceLocation,
+): DiscoveredCluster {
+  return {
+    name,
+    location,
+    members: [],
+    discoverySummary: '',
+    isCertain: true,
+    problems: [{ code, message, ...location, hosts: [] }],
+  };
 }

@@ -92,7 +92,7 @@ function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly Disc
   const name = sharedParent(inventory, [...serverGroups, ...agentGroups]) ?? names[0] ?? COLLECTION_GROUP;
   if (agentGroups.length > 0) return [{ ...found, name }];
   const members = found.members.filter(({ role }) => role === 'server');
-  return [{ ...found, name, members, how: found.how.replace(/Agents: .*/, 'Agents: none.') }];
+  return [{ ...found, name, members, discoverySummary: found.discoverySummary.replace(/Agents: .*/, 'Agents: none.') }];
 }
 
 /**
@@ -147,20 +147,20 @@ function collectionGroups(inventory: Inventory): readonly string[] {
 }
 
 function byHostOrder(inventory: Inventory, name: string): DiscoveredCluster {
-  const place = locationOf(inventory, name);
+  const location = locationOf(inventory, name);
   const hosts = [...inventory.groups.hostsOf(name)];
   if (hosts.length === 0)
     return notFound(
       name,
       'no-hosts',
       `The group ${name} has no hosts. Add the cluster's hosts to it. ${DISABLE_HINT}`,
-      place,
+      location,
     );
   return {
     name,
-    place,
-    members: hosts.map(([host, at]) => ({ name: host, place: at, role: null, by: null })),
-    how: `Roles follow the host order of group ${name}, as in the exadev.github_runner collection.`,
+    location,
+    members: hosts.map(([host, at]) => ({ name: host, location: at, role: null, by: null })),
+    discoverySummary: `Roles follow the host order of group ${name}, as in the exadev.github_runner collection.`,
     isCertain: true,
     problems: [],
   };
@@ -200,17 +200,17 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
   const chosen = isNamed ? candidates : serverGroupsOf(inventory, candidates, agentGroups, scope);
   const parent = scope ?? sharedParent(inventory, [...candidates, ...agentGroups]);
   const name = parent ?? DEFAULT_CLUSTER_NAME;
-  const place = locationOf(inventory, scope ?? candidates[0] ?? 'all');
+  const location = locationOf(inventory, scope ?? candidates[0] ?? 'all');
   const [other] = isNamed ? [] : clustersWithout(inventory, candidates);
   if (other !== undefined) {
     const list = [...(groups.get(other)?.children.keys() ?? [])].join(', ') || other;
     const message = `Group ${other} looks like the cluster, but none of its hosts is in ${candidates.join(', ')}. Set the server-groups and agent-groups inputs. Available groups: ${list}.`;
     return { ...notFound(other, 'unclear-roles', message, locationOf(inventory, other)), isCertain: false };
   }
-  if (candidates.length === 0) return unclear(inventory, name, candidates, agentGroups, place);
+  if (candidates.length === 0) return unclear(inventory, name, candidates, agentGroups, location);
   if (candidates.every((group) => groups.hostsOf(group).size === 0)) {
     const message = `The group ${candidates.join(', ')} has no hosts. Add the cluster's servers to it. ${DISABLE_HINT}`;
-    return notFound(name, 'no-hosts', message, place);
+    return notFound(name, 'no-hosts', message, location);
   }
   const servers = membersOf(inventory, chosen ?? [], 'server');
   // In an explicit cluster group without agent groups, every host that is not a server is an agent.
@@ -237,14 +237,14 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
   // `servers` often means all machines. An agent group, even an empty one, shows that it means k3s servers.
   const hasAgentGroup = roleGroups(inventory, 'agent', scope).length > 0;
   const isGuess = !isNamed && !hasAgentGroup && !isK3sSpecific && !chosen?.some((group) => roleName(group)?.isClear);
-  if (chosen === null || isGuess) return unclear(inventory, name, candidates, agentGroups, place);
+  if (chosen === null || isGuess) return unclear(inventory, name, candidates, agentGroups, location);
   const rest = [...agents.values()].some(({ by }) => by === `the group ${whole}`) ? `the other hosts in ${whole}` : [];
   const count = (names: readonly string[], hosts: number): string => `${names.join(', ')} (${hosts})`;
   return {
     name,
-    place,
+    location,
     members: [...servers.values(), ...agents.values()],
-    how: `Servers: ${count(chosen, servers.size)}. Agents: ${agents.size === 0 ? 'none' : count(agentGroups.concat(rest), agents.size)}.`,
+    discoverySummary: `Servers: ${count(chosen, servers.size)}. Agents: ${agents.size === 0 ? 'none' : count(agentGroups.concat(rest), agents.size)}.`,
     isCertain: isNamed || agents.size > 0 || isK3sSpecific,
     problems: [],
   };
@@ -273,8 +273,8 @@ function wholeCluster({ groups }: Inventory, servers: readonly string[]): string
 function membersOf(inventory: Inventory, groups: readonly string[], role: Role): Map<string, Member> {
   const members = new Map<string, Member>();
   for (const group of groups) {
-    for (const [name, place] of inventory.groups.hostsOf(group)) {
-      if (!members.has(name)) members.set(name, { name, place, role, by: `the group ${group}` });
+    for (const [name, location] of inventory.groups.hostsOf(group)) {
+      if (!members.has(name)) members.set(name, { name, location, role, by: `the group ${group}` });
     }
   }
   return members;
@@ -309,7 +309,7 @@ function unclear(
   name: string,
   candidates: readonly string[],
   agentGroups: readonly string[],
-  place: SourceLocation,
+  location: SourceLocation,
 ): DiscoveredCluster {
   const list = candidates.map((group) => `${group} (${[...groups.hostsOf(group).keys()].join(', ')})`).join('; ');
   const agents = new Set(agentGroups.flatMap((group) => groups.namesOf(group)));
@@ -323,5 +323,5 @@ function unclear(
       ? 'Set the server-groups input, or set k3s_control_node: true on each server.'
       : `${reason} the server-groups and agent-groups inputs.`;
   const message = `Cannot determine the servers of ${name}. ${details}`;
-  return { ...notFound(name, 'unclear-roles', message, place), isCertain: false };
+  return { ...notFound(name, 'unclear-roles', message, location), isCertain: false };
 }

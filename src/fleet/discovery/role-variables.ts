@@ -59,7 +59,7 @@ export function byControlNodes(
   const { groups } = inventory;
   const readers = [...groups.hostsOf(scope ?? 'all')]
     .filter(([name]) => inventory.valuesOf(name, 'k3s_control_node').length > 0)
-    .map(([name, place]) => new VariableReader(inventory, name, place));
+    .map(([name, location]) => new VariableReader(inventory, name, location));
   const control = readers.filter((reader) => reader.boolean('k3s_control_node', false)).map(({ host }) => host);
   const problems = readers.flatMap((reader) => reader.problems);
   if (control.length === 0 && problems.length === 0) return null;
@@ -119,8 +119,8 @@ export function byRoleVariables(
   named: readonly DiscoveredCluster[],
 ): readonly DiscoveredCluster[] {
   const roles = new Map<string, Role>();
-  for (const [name, place] of inventory.groups.hostsOf('all')) {
-    const reader = new VariableReader(inventory, name, place);
+  for (const [name, location] of inventory.groups.hostsOf('all')) {
+    const reader = new VariableReader(inventory, name, location);
     const word = reader.textIfKnown('k3s_role') ?? reader.textIfKnown('k3s_node_type') ?? '';
     const [, server, agent] = /^(?:(server|master|control)|(agent|worker|node))/i.exec(word) ?? [];
     if (server !== undefined) roles.set(name, 'server');
@@ -166,18 +166,18 @@ function clusterFromRoles(
   variable: string,
   others = 'the other hosts',
 ): DiscoveredCluster {
-  const members = [...inventory.groups.hostsOf(parent)].flatMap(([name, place]): readonly Member[] => {
+  const members = [...inventory.groups.hostsOf(parent)].flatMap(([name, location]): readonly Member[] => {
     const role = roles.get(name);
-    return role === undefined ? [] : [{ name, place, role, by: variable }];
+    return role === undefined ? [] : [{ name, location, role, by: variable }];
   });
   const servers = members.filter(({ role }) => role === 'server');
   const agents = members.filter(({ role }) => role === 'agent');
   const hosts = parent === 'all' ? 'hosts' : `hosts in ${parent}`;
   return {
     name: parent === 'all' ? DEFAULT_CLUSTER_NAME : parent,
-    place: locationOf(inventory, parent),
+    location: locationOf(inventory, parent),
     members: [...servers, ...agents],
-    how: `Servers: ${hosts} with ${variable} (${servers.length}). Agents: ${others} (${agents.length}).`,
+    discoverySummary: `Servers: ${hosts} with ${variable} (${servers.length}). Agents: ${others} (${agents.length}).`,
     isCertain: true,
     problems: [],
   };

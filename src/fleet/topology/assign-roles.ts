@@ -88,7 +88,7 @@ export function declareCluster(
     name: found.name,
     readable: true,
     valid: all.length === 0,
-    how: found.how,
+    discoverySummary: found.discoverySummary,
     settings,
     controller: settings.controller,
     datastore: settings.datastore,
@@ -131,7 +131,7 @@ function evenServers(found: DiscoveredCluster, servers: readonly DeclaredHost[])
   const last = servers.at(-1);
   if (last === undefined || servers.length % 2 !== 0) return [];
   const message = `${found.name} has ${servers.length} servers, which gives the same failure tolerance (${servers.length / 2 - 1}) as ${servers.length - 1}. Use an odd number of servers.`;
-  return [{ code: 'even-servers', message, ...last.place, hosts: servers.map(({ name }) => name) }];
+  return [{ code: 'even-servers', message, ...last.location, hosts: servers.map(({ name }) => name) }];
 }
 
 /** Invalid connection settings are only warnings here, because an offline plan does not need them. */

@@ -12,7 +12,7 @@ import { typoProblems, typoWarnings } from './typos.js';
 import { mergeByLocation } from './validate.js';
 
 /** An inventory's clusters, and whether it is certain that they are k3s clusters. */
-export interface Declared {
+export interface DeclaredClusters {
   readonly clusters: readonly Cluster[];
   readonly isCertain: boolean;
 }
@@ -21,7 +21,7 @@ export interface Declared {
 const MAX_HOSTS = 1000;
 
 /** Builds an inventory's clusters. A missing or empty group is a problem, never a request to remove all hosts. */
-export function declareClusters(inventory: Inventory, inputs: GroupInputs): Declared {
+export function declareClusters(inventory: Inventory, inputs: GroupInputs): DeclaredClusters {
   const found = findClusters(inventory, inputs);
   const encrypted = mergeByLocation(encryptedRoleProblems(inventory));
   if (found.length === 0 && encrypted.length > 0) {
@@ -38,7 +38,7 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
     if (cluster.members.length === 0) return unreadableCluster(cluster.name, problems);
     if (cluster.members.length > MAX_HOSTS) {
       const message = `${cluster.name} has ${cluster.members.length} hosts, but at most ${MAX_HOSTS} are supported. Check its groups and host ranges.`;
-      return unreadableCluster(cluster.name, [{ code: 'too-big', message, ...cluster.place, hosts: [] }]);
+      return unreadableCluster(cluster.name, [{ code: 'too-big', message, ...cluster.location, hosts: [] }]);
     }
     const database = hosts.find((host) => host.nodeRole !== 'agent' && host.read.database !== null)?.read.database;
     if (database) {
@@ -76,7 +76,7 @@ export function unreadableCluster(name: string, problems: readonly Problem[]): C
     name,
     readable: false,
     valid: false,
-    how: '',
+    discoverySummary: '',
     settings: null,
     controller: null,
     datastore: null,
@@ -109,8 +109,8 @@ function sharedHostProblems(entries: readonly Entry[]): ReadonlyMap<string, read
             code === 'host-in-two-clusters'
               ? `${host.name} is in both ${other.cluster} and ${cluster.name}, but a node can belong to only one cluster. Remove it from one of them.`
               : `${other.host.name} and ${host.name} share a machine (${host.connection.host}) and a ${resource}, so their changes would overwrite each other. Correct the address or remove one host.`;
-          const place = code === 'same-machine' ? host.read.reader.place('ansible_host') : host.place;
-          const problem: Problem = { code, message, ...place, hosts: [...new Set([other.host.name, host.name])] };
+          const location = code === 'same-machine' ? host.read.reader.location('ansible_host') : host.location;
+          const problem: Problem = { code, message, ...location, hosts: [...new Set([other.host.name, host.name])] };
           for (const name of new Set([other.cluster, cluster.name])) {
             const known = problems.get(name) ?? [];
             if (!known.some(({ hosts: same }) => String(same) === String(problem.hosts))) {

@@ -16,12 +16,12 @@ export function collectionWarnings(hosts: readonly DeclaredHost[], settings: Clu
   const rejected = rejectedSetting(settings, reader.integer(`${PREFIX}voters`, 3, 0, 99), eligible.length);
   if (rejected !== null) {
     const message = `${SWITCH} also turns on the collection's own role controller, and its playbook then fails because ${rejected}. To enable only fleet-role, replace this variable with ${ENABLED}: true.`;
-    warnings.push({ code: 'collection-rejects', message, ...reader.place(SWITCH), hosts: [] });
+    warnings.push({ code: 'collection-rejects', message, ...reader.location(SWITCH), hosts: [] });
   }
   const active = hosts.find(({ read }) => !read.lenientReader.boolean(DRY_RUN, true));
   if (active !== undefined && eligible.length > 0) {
     const message = `${DRY_RUN} is false, so the collection's role controller may swap servers at any time. fleet-role applies nothing after a swap until you update the inventory to match. Set the variable to true to disable automatic swaps.`;
-    warnings.push({ code: 'collection-swaps', message, ...active.read.reader.place(DRY_RUN), hosts: eligible });
+    warnings.push({ code: 'collection-swaps', message, ...active.read.reader.location(DRY_RUN), hosts: eligible });
   }
   return warnings;
 }

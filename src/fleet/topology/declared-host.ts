@@ -59,7 +59,7 @@ type HostProperties = Pick<
   | 'containers'
   | 'dockerContext'
   | 'dataDir'
-  | 'place'
+  | 'location'
   | 'sources'
 >;
 
@@ -71,10 +71,10 @@ const prefixed = (short: string): string => FULL_NAMES.get(short) ?? PREFIX + sh
 
 /** Reads one host. Problems that affect planning go to `read.reader`, the others to `connectionProblem`. */
 export function declareHost(inventory: Inventory, member: Member): DeclaredHost {
-  const { name, place } = member;
-  const reader = new VariableReader(inventory, name, place);
+  const { name, location } = member;
+  const reader = new VariableReader(inventory, name, location);
   // Reads the variables that are needed only to connect to the host.
-  const connectionReader = new VariableReader(inventory, name, place);
+  const connectionReader = new VariableReader(inventory, name, location);
   const byGroup = member.role !== null;
   const text = (short: string): string | undefined => reader.text(prefixed(short));
   const flag = (short: string): boolean | null =>
@@ -96,7 +96,7 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
   const collectionController = reader.boolean(prefixed('role_controller'), false);
   return {
     name,
-    place,
+    location,
     collectionController,
     nodeRole: reader.choice(prefixed('node_role'), ['server', 'agent'], 'unknown-role') ?? member.role,
     declaredBootstrap: reader.boolean(prefixed('bootstrap'), null),
@@ -140,7 +140,7 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
       declaresDatastore: datastore !== null || hasEtcd || !byGroup,
       database: databaseOf(inventory, reader),
       reader,
-      lenientReader: new VariableReader(inventory, name, place),
+      lenientReader: new VariableReader(inventory, name, location),
     },
   };
 }
@@ -201,13 +201,13 @@ function readDirectory(reader: VariableReader): string {
 /** The key in `Host.sources` for the group that sets the role. It is not a variable name. */
 export const ROLE_SOURCE = 'the group';
 
-function sourcesOf(inventory: Inventory, { name, place, role, by }: Member): ReadonlyMap<string, Source> {
+function sourcesOf(inventory: Inventory, { name, location, role, by }: Member): ReadonlyMap<string, Source> {
   const sources = new Map<string, Source>();
   for (const variable of inventory.namesOf(name)) {
     const [winner] = isKnownVariable(variable) ? inventory.valuesOf(name, variable) : [];
     if (winner === undefined) continue;
     sources.set(variable, sourceOf(inventory, winner));
   }
-  if (role !== null && by !== null) sources.set(ROLE_SOURCE, { ...place, value: by, shown: by, source: `${role}s` });
+  if (role !== null && by !== null) sources.set(ROLE_SOURCE, { ...location, value: by, shown: by, source: `${role}s` });
   return sources;
 }

@@ -13,7 +13,7 @@ export interface RoleEdit extends SourceLocation {
 export function roleEdit({ hosts }: Cluster, host: Host, role: Role): RoleEdit {
   const variable = (name: string, value: string | boolean): RoleEdit => {
     const own = host.sources.get(name);
-    const { file, line } = own?.source === `host ${host.name}` ? own : host.place;
+    const { file, line } = own?.source === `host ${host.name}` ? own : host.location;
     return { host: host.name, file, line, text: `${name}${/\.(?:ya?ml|json)$/.test(file ?? '') ? ': ' : '='}${value}` };
   };
   const group = host.sources.get(ROLE_SOURCE);
@@ -21,5 +21,5 @@ export function roleEdit({ hosts }: Cluster, host: Host, role: Role): RoleEdit {
   if (!group.value.startsWith('the group '))
     return variable(group.value, group.value === 'k3s_control_node' ? role === 'server' : role);
   const other = hosts.find((each) => each.role === role)?.sources.get(ROLE_SOURCE)?.value;
-  return { host: host.name, ...host.place, text: `belongs in ${other ?? `a group of ${role}s`}` };
+  return { host: host.name, ...host.location, text: `belongs in ${other ?? `a group of ${role}s`}` };
 }

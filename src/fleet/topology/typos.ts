@@ -25,7 +25,7 @@ function misspeltVariables(inventory: Inventory, hosts: readonly DeclaredHost[])
     return hosts.flatMap(({ name, sources, read }): readonly Problem[] => {
       const isReferenced = sources.get(intended)?.value.includes(written) === true;
       if (isReferenced || inventory.valuesOf(name, written).length === 0) return [];
-      return [{ code: 'misspelt-variable', message, ...read.reader.place(written), hosts: [name] }];
+      return [{ code: 'misspelt-variable', message, ...read.reader.location(written), hosts: [name] }];
     });
   });
 }
@@ -35,14 +35,14 @@ function malformedAddress({ name, read: { reader } }: DeclaredHost): readonly Pr
   const address = reader.isSet(variable) ? (reader.textIfKnown(variable) ?? '') : name;
   if (!/^\d+\.[\d.]+$/.test(address) || !isMalformedIp(address)) return [];
   const message = `The address of ${name} is ${address}, which is not a valid IP address. Use four numbers from 0 to 255.`;
-  return [{ code: 'bad-value', message, ...reader.place(variable), hosts: [name] }];
+  return [{ code: 'bad-value', message, ...reader.location(variable), hosts: [name] }];
 }
 
 const ROLE_WORDS = ['server', 'master', 'agent', 'worker', 'node'].flatMap((word) => [word, `${word}s`]);
 
 function misspeltGroups({ groups }: Inventory): readonly Warning[] {
   const lettersOf = (word: string): string => [...word].sort().join('');
-  return groups.named.flatMap(({ name, place }) => {
+  return groups.named.flatMap(({ name, location }) => {
     const [, prefix = '', written = ''] = /^((?:k3s|k8s|kube)[_-])?(.*)$/.exec(name) ?? [];
     // Many words are one letter away from `node`, so only a transposition counts there.
     const word = ROLE_WORDS.find(
@@ -50,7 +50,7 @@ function misspeltGroups({ groups }: Inventory): readonly Warning[] {
     );
     if (word === undefined || roleName(name) !== null) return [];
     const message = `The group ${name} assigns no role, and your playbook may skip its hosts. Did you mean ${prefix}${word}?`;
-    return [{ code: 'misspelt-group', message, ...place, hosts: groups.namesOf(name) }];
+    return [{ code: 'misspelt-group', message, ...location, hosts: groups.namesOf(name) }];
   });
 }
 
@@ -69,9 +69,9 @@ const GENERIC_NAMES = [
 function missingPrefixes(hosts: readonly DeclaredHost[]): readonly Warning[] {
   return GENERIC_NAMES.flatMap((short) => {
     const users = hosts.filter(({ read, sources }) => read.reader.isSet(short) && !sources.has(PREFIX + short));
-    const place = users[0]?.read.reader.place(short);
-    if (place === undefined) return [];
+    const location = users[0]?.read.reader.location(short);
+    if (location === undefined) return [];
     const message = `fleet-role does not read ${short}. Did you mean ${PREFIX}${short}?`;
-    return [{ code: 'misspelt-variable', message, ...place, hosts: users.map(({ name }) => name) }];
+    return [{ code: 'misspelt-variable', message, ...location, hosts: users.map(({ name }) => name) }];
   });
 }

@@ -55,9 +55,9 @@ function settingProblems({ declared }: Outcome): readonly Problem[] {
     // If the differing hosts use the default, point to the line that sets the first host's value.
     const { reader } = (isSet(culprit) ? culprit : first).read;
     const variable = reader.nameOf(...names);
-    const place = reader.place(variable);
+    const location = reader.location(variable);
     const message = `${variable} is ${settingOf(first)} for ${first.name} and ${settingOf(culprit)} for ${culprit.name}. This setting must be the same on all hosts. Set it in a group that contains the whole cluster.`;
-    return [{ code: 'setting-differs', message, ...place, hosts: differing.map((host) => host.name) }];
+    return [{ code: 'setting-differs', message, ...location, hosts: differing.map((host) => host.name) }];
   });
 }
 
@@ -93,7 +93,7 @@ function serverProblems({ found, declared, settings, roles, servers }: Outcome):
   const last = servers.at(-1);
   if (last === undefined && !declared.every((host) => host.serverUrl !== null)) {
     const message = `${found.name} has no servers. Make one host a server, or set ${PREFIX}server_url on every host.`;
-    problems.push({ code: 'no-servers', message, ...found.place, hosts: [] });
+    problems.push({ code: 'no-servers', message, ...found.location, hosts: [] });
   } else if (last !== undefined && settings.datastore === 'sqlite' && servers.length !== 1) {
     const names = servers.map((host) => host.name);
     const message = `SQLite supports only one server, but the inventory declares ${servers.length} (${names.join(', ')}). Keep one server, or set ${PREFIX}datastore: etcd.`;
@@ -108,7 +108,7 @@ function joinProblems({ declared, settings, bootstrap, servers, joinUrl }: Outco
   if (stranded[0] !== undefined) {
     const hosts = stranded.map((host) => host.name);
     const message = `There is no join URL for ${hosts.join(', ')}, because no server bootstraps the cluster. Remove ${PREFIX}bootstrap: false or ${PREFIX}server_url from one server, or set ${PREFIX}server_url on these hosts.`;
-    problems.push({ code: 'nothing-to-join', message, ...stranded[0].place, hosts });
+    problems.push({ code: 'nothing-to-join', message, ...stranded[0].location, hosts });
   }
   const loopbackServer = servers.find(({ address }) => isLoopback(address));
   const affected = declared.filter(
@@ -122,7 +122,7 @@ function joinProblems({ declared, settings, bootstrap, servers, joinUrl }: Outco
     problems.push({
       code: 'joins-itself',
       message,
-      ...loopbackServer.read.reader.place('ansible_host'),
+      ...loopbackServer.read.reader.location('ansible_host'),
       hosts: [loopbackServer.name],
     });
   }
@@ -172,5 +172,5 @@ function problemOf(
   message: string,
   hosts: readonly string[] = [host.name],
 ): Problem {
-  return { code, message, ...host.read.reader.place(PREFIX + short), hosts };
+  return { code, message, ...host.read.reader.location(PREFIX + short), hosts };
 }

@@ -75,7 +75,7 @@ export function sshLogin(
   socket: string,
   args: readonly string[],
   signal: AbortSignal,
-  isWorkstation: boolean,
+  usesUserSshConfig: boolean,
 ): SshLogin {
   const isOpen = (): boolean => existsSync(join(directory, socket));
   /** A failure's reason is the ssh log. It goes to a file, because the background process would keep a pipe open. */
@@ -87,7 +87,7 @@ export function sshLogin(
       signal: until,
       cwd: directory,
       detached: true,
-      inheritsEnvironment: isWorkstation,
+      inheritsEnvironment: usesUserSshConfig,
     });
     return code === 0 ? OK : failed(readFileSync(join(directory, `${socket}.log`), 'utf8'));
   };
@@ -95,7 +95,7 @@ export function sshLogin(
     const result = await ssh(['-vfNM'], signal);
     if (result.ok) return null;
     const log = result.reason;
-    if (!log.includes('Host key verification failed')) return loginFailure(log, isWorkstation);
+    if (!log.includes('Host key verification failed')) return loginFailure(log, usesUserSshConfig);
     // ssh does not print an unknown host key, so record it in a scratch file. This connection offers no credentials and
     // changes nothing on the host.
     const scannedKeys = `${socket}.seen`;
@@ -103,8 +103,8 @@ export function sshLogin(
     await ssh([...acceptNewKey, '-oPreferredAuthentications=none', '-oRemoteCommand=exit'], signal);
     const path = join(directory, scannedKeys);
     return existsSync(path)
-      ? hostKeyFailure(log, readFileSync(path, 'utf8').trim(), isWorkstation)
-      : loginFailure(log, isWorkstation);
+      ? hostKeyFailure(log, readFileSync(path, 'utf8').trim(), usesUserSshConfig)
+      : loginFailure(log, usesUserSshConfig);
   };
   let opening: Promise<Unreachable | null> | null = null;
   return {

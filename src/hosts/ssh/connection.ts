@@ -47,7 +47,7 @@ export function createConnector(options: ConnectorOptions): Connector {
   const logins: SshLogin[] = [];
   const shutdown = new AbortController();
   const { signal } = shutdown;
-  const isWorkstation = options.workstation !== undefined;
+  const usesUserSshConfig = options.workstation !== undefined;
 
   const loginTo = (name: string, connection: HostConnection): SshLogin => {
     if (logins.length === 0) {
@@ -55,7 +55,7 @@ export function createConnector(options: ConnectorOptions): Connector {
       writeSshFiles(directory, options);
     }
     const args = sshArguments(name, connection, options);
-    const login = sshLogin(directory, `host${logins.length + 1}`, args, signal, isWorkstation);
+    const login = sshLogin(directory, `host${logins.length + 1}`, args, signal, usesUserSshConfig);
     logins.push(login);
     return login;
   };
@@ -63,10 +63,12 @@ export function createConnector(options: ConnectorOptions): Connector {
   return {
     connect(name, connection) {
       const login = connection.type === 'ssh' ? loginTo(name, connection) : null;
-      const place =
-        login === null ? { cwd: undefined } : { cwd: directory, detached: true, inheritsEnvironment: isWorkstation };
+      const location =
+        login === null
+          ? { cwd: undefined }
+          : { cwd: directory, detached: true, inheritsEnvironment: usesUserSshConfig };
       const runCommand: RunCommand = (command, input, seconds) =>
-        execute([...(login?.command ?? ['sh', '-c']), command], { input, seconds, signal, ...place });
+        execute([...(login?.command ?? ['sh', '-c']), command], { input, seconds, signal, ...location });
       const runScript = scriptRunner(runCommand, connection, options);
       const attempt: Connection['run'] = async (...args) => (await login?.open()) ?? runScript(...args);
       return {

@@ -46,8 +46,8 @@ const WORKSTATION_CAUSES: typeof CAUSES = [
 ];
 
 /** Explains a failed login from the output of `ssh -v`, and appends that output, including any banner. */
-export function loginFailure(log: string, isWorkstation = false): Unreachable {
-  const causes = isWorkstation ? [...WORKSTATION_CAUSES, ...CAUSES] : CAUSES;
+export function loginFailure(log: string, usesUserSshConfig = false): Unreachable {
+  const causes = usesUserSshConfig ? [...WORKSTATION_CAUSES, ...CAUSES] : CAUSES;
   const [, message = ''] = causes.find(([pattern]) => pattern.test(log)) ?? [];
   // Skip the output of successful jump host logins.
   const login = log.split(/^Authenticated to .*$/m).at(-1) ?? '';
@@ -58,8 +58,8 @@ export function loginFailure(log: string, isWorkstation = false): Unreachable {
 }
 
 /** Explains an unknown or changed host key. `line` is its known_hosts entry. */
-export function hostKeyFailure(log: string, line: string, isWorkstation: boolean): Unreachable {
-  const file = isWorkstation ? 'your known_hosts file' : 'ssh-known-hosts';
+export function hostKeyFailure(log: string, line: string, usesUserSshConfig: boolean): Unreachable {
+  const file = usesUserSshConfig ? 'your known_hosts file' : 'ssh-known-hosts';
   const key = Buffer.from(line.split(' ')[2] ?? '', 'base64');
   const fingerprint = createHash('sha256').update(key).digest('base64').replace(/=+$/, '');
   const problem = log.includes('IDENTIFICATION HAS CHANGED') ? 'does not match' : 'is not in';

@@ -18,14 +18,25 @@ function selectedTools(value: string): readonly ToolName[] | null {
 /** The files that run once per layout, with their layouts in the default suite and in the full suite. */
 const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolName[]>>> = {
   lifecycle: { default: ['collection-compose', 'k3s-ansible'], full: TOOL_NAMES },
-  // One layout for each implementation of the start guards.
-  recovery: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-native', 'collection-compose', 'example'] },
+  recovery: { default: ['k3s-ansible'], full: TOOL_NAMES },
   rollback: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
   resize: { default: ['k3s-ansible'], full: TOOL_NAMES },
   native: { default: [], full: TOOL_NAMES.filter(isNative) },
 };
-const FULL_SUITE_ONLY = ['cluster', 'fitness', 'ground'];
-const SLOWEST_FIRST = ['lifecycle', 'recovery', 'fitness', 'resize', 'upgrade', 'compose'];
+const FULL_SUITE_ONLY = ['cluster', 'fitness', 'test-fleet'];
+const SLOWEST_FIRST = [
+  'lifecycle',
+  'recovery',
+  'fitness',
+  'rollback',
+  'resize',
+  'upgrade',
+  'whole-role',
+  'preflight',
+  'terminal',
+  'drain',
+  'compose',
+];
 
 /** Keeps a long scenario from running alone at the end. */
 class SlowestFirst extends BaseSequencer {

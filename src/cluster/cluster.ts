@@ -41,8 +41,6 @@ export interface ClusterApi {
   lockState(through: readonly Host[]): Promise<Known<LockState>>;
   /** The nodes that run this job's runner pod and workflow pods. Empty if no such pod is found. */
   ownNodes(through: readonly Host[]): Promise<readonly string[]>;
-  /** The first of `ownNodes`. */
-  ownNode(through: readonly Host[]): Promise<string | null>;
   /** Reads the evidence for the workload checks of `nodes`. */
   observeWorkloads(through: readonly Host[], nodes: readonly DisruptedNode[]): Promise<Workloads>;
   /** Reads the evidence for the other preflight checks. */
@@ -63,9 +61,6 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
     lockState: (through) => readLockState(new Servers(() => through.map(kubectlOf))),
     probe: (through) => probeCluster(new Servers(() => through.map(kubectlOf))),
     ownNodes: (through) => findOwnNodes(new Servers(() => through.map(kubectlOf)), options.runner),
-    async ownNode(through) {
-      return (await this.ownNodes(through))[0] ?? null;
-    },
     observeWorkloads: async (through, nodes) =>
       nodes.length === 0
         ? NO_WORKLOADS

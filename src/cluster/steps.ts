@@ -40,7 +40,8 @@ export async function executeStep(context: StepContext, options: ClusterOptions)
     case 'drain':
       return drain(servers, node, step.waits, options);
     case 'uncordon':
-      return uncordon(servers, node);
+      // A cancelled run has no time to wait for an unresponsive server.
+      return options.signal.aborted ? servers.race((server) => uncordon(server, node)) : uncordon(servers, node);
     case 'remove-member':
       return removeMember(servers, node, step.member);
     case 'cancel-removal':

@@ -48,7 +48,7 @@ export async function createContext(
     head: fleets.head.commit,
     repository: repository.name,
     relation: 'none',
-    runsOn: null,
+    runsOn: [],
   };
   return { settings, event, io, repository, fleets, inputs, intent };
 }

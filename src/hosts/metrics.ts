@@ -13,7 +13,7 @@ grep -E '^Mem(Total|Available):' /proc/meminfo
 grep '^election-timeout:' "$1/server/db/etcd/config"
 # Fallback for hosts without curl or wget.
 by_bash() { timeout 5 bash -c 'exec 3<>/dev/tcp/$0/2381 && printf "GET /metrics HTTP/1.0\\r\\n\\r\\n" >&3 && cat <&3' "$1"; }
-get() { curl -gsf -m 5 "http://$2:2381/metrics" || wget -q -T 5 -O - "http://$2:2381/metrics" || by_bash "$1"; }
+get() { curl -gsf -m 5 "http://$2:2381/metrics" || timeout 5 wget -q -O - "http://$2:2381/metrics" || by_bash "$1"; }
 # etcd listens on ::1 if the first service range is IPv6.
 { get 127.0.0.1 127.0.0.1 || get ::1 '[::1]'; } | grep -E '^(process_start_time|etcd_(disk|network_peer_round|server_leader_ch|server_quota|mvcc_db_total))'
 [ "$2" = yes ] || exit 0

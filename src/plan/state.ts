@@ -51,8 +51,8 @@ export interface Intent {
   readonly repository: string;
   /** The head's ancestry relative to the last applied commit. */
   readonly relation: Relation;
-  /** The node that hosts this run; null if it is unknown or outside the cluster. */
-  readonly runsOn: string | null;
+  /** The nodes of this run's runner and workflow pods; empty if they are unknown or outside the cluster. */
+  readonly runsOn: readonly string[];
 }
 
 /** The role and membership changes that a pull request's plan showed. */

@@ -42,7 +42,7 @@ export async function assess(declared: PlanInput, options: AssessOptions): Promi
     record !== null || !apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');
   const head = intent.mode === 'drift' && record !== null ? record.commit : intent.head;
   const relation = isRecordKnown ? await compareWithLastApplied(repository, head, record) : 'unknown';
-  return { input, observed, intent: { ...intent, relation, runsOn: await options.cluster.ownNode(apiServers) } };
+  return { input, observed, intent: { ...intent, relation, runsOn: await options.cluster.ownNodes(apiServers) } };
 }
 
 /** Uses the recorded commit as the base if it is an ancestor of the head. */

@@ -106,7 +106,8 @@ export function describeChanges({
   changes,
   steps,
 }: Pick<ClusterPlan, 'cluster' | 'base' | 'changes' | 'steps'>): string {
-  if (base === null && steps.length > 0) return `Adopt ${cluster.name} with its current roles.`;
+  const keepsRoles = hostsOf(steps, ['prepare-service', 'confirm-removed']).length === 0;
+  if (base === null && steps.length > 0 && keepsRoles) return `Adopt ${cluster.name} with its current roles.`;
   const kinds = new Set(changes.map(({ kind }) => kind));
   if (kinds.has('controller-off'))
     return `Stop managing ${cluster.name} and remove fleet-role's files from its hosts. k3s keeps running.`;

@@ -166,6 +166,6 @@ it('creates, updates and deletes the last-applied record', async () => {
 
 it("finds the node that runs the runner's own pod", async () => {
   cluster.put('pods', { metadata: { name: 'runner-x', namespace: 'arc' }, spec: { nodeName: 'n2' } });
-  expect(await cluster.api({ runner: ['My Mac', 'other', 'runner-x'] }).ownNode([N1])).toBe('n2');
-  expect(await cluster.api({ runner: ['other'] }).ownNode([N1])).toBeNull();
+  expect(await cluster.api({ runner: ['My Mac', 'other', 'runner-x'] }).ownNodes([N1])).toEqual(['n2']);
+  expect(await cluster.api({ runner: ['other'] }).ownNodes([N1])).toEqual([]);
 });

@@ -71,7 +71,6 @@ export class SimulatedFleet {
       observeWorkloads: async () => NO_WORKLOADS,
       lockState: () => notSimulated('The Lease'),
       ownNodes: async () => [],
-      ownNode: async () => null,
       publishedFitness: async () => null,
     };
     const sleep = async (milliseconds: number): Promise<void> => {

@@ -49,7 +49,7 @@ export const INTENT: Intent = {
   head: 'head',
   repository: 'fleet',
   relation: 'forward',
-  runsOn: null,
+  runsOn: [],
 };
 
 /**

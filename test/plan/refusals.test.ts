@@ -204,7 +204,7 @@ const CASES: readonly Case[] = [
     when: 'the runner is on the host to be changed',
     change: 'SS SS SS AS SA',
     hosts: 'n4',
-    intent: { runsOn: 'n4' },
+    intent: { runsOn: ['elsewhere', 'n4'] },
   },
   {
     code: 'running-role',
@@ -429,6 +429,6 @@ test.each([
   expect(steps).toEqual([]);
 });
 
-test('every refusal code has a case', () => {
-  expect(REFUSAL_CODES.filter((code) => !CASES.some((each) => each.code === code))).toEqual([]);
+test('every refusal code has a case here, except the one in reconcile/preflight.test.ts', () => {
+  expect(REFUSAL_CODES.filter((code) => !CASES.some((each) => each.code === code))).toEqual(['preflight']);
 });

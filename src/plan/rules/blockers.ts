@@ -184,7 +184,7 @@ const checkNodeIdentity: HostCheck = (facts, { host, current, name, node, isMemb
 
 /** A run would terminate itself by stopping the node that hosts it. */
 const checkRunnerNode: HostCheck = ({ state }, { host, name }) =>
-  state.intent.runsOn !== null && state.intent.runsOn === host.nodeName
+  host.nodeName !== null && state.intent.runsOn.includes(host.nodeName)
     ? [
         'runs-on-node',
         `This workflow's runner is on ${name}, where k3s would be stopped. Use a GitHub-hosted runner, or a runner on a host that does not change.`,

@@ -8,7 +8,7 @@ PACKAGES=(docker.io iptables openssh-server openssh-client busybox-static ansibl
   git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins time age)
 CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-client=1.34.3 act=0.2.87 actionlint=1.7.12
   go-sops=3.13.1)
-# test/ground/programs.ts reads the Kubernetes binaries from here.
+# test/test-fleet/programs.ts reads the Kubernetes binaries from here.
 TOOLS=/opt/fleet-role-tools
 # Debian 12 has only Compose 1, which is another program. The plugin binary of the next release runs here as it is.
 COMPOSE_SUITE=trixie

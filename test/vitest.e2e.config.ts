@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { isNative, TOOL_NAMES, type ToolName } from './ground/fleet.js';
+import { isNative, TOOL_NAMES, type ToolName } from './test-fleet/fleet.js';
 
 /** FLEET_ROLE_TOOLS is `all` or a comma-separated list of layouts, and selects the full suite for them. */
 function selectedTools(value: string): readonly ToolName[] | null {

@@ -13,7 +13,7 @@ on:
       - src/cluster/**
       - src/hosts/**
       - src/node/**
-      - test/ground/**
+      - test/test-fleet/**
 permissions: {}
 concurrency:
   group: real-k3s-${{ github.event_name }}-${{ github.event.pull_request.number || github.ref }}

@@ -6,8 +6,8 @@ import type { Host } from '../../src/fleet/fleet.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { valueOr } from '../../src/plan/observation.js';
 import type { StepResult } from '../../src/plan/step-result.js';
-import { createFleet, type Fleet } from '../ground/fleet.js';
-import { file } from '../ground/tools/tool.js';
+import { createFleet, type Fleet } from '../test-fleet/fleet.js';
+import { file } from '../test-fleet/tools/tool.js';
 
 // One server leaves the cluster and comes back, through a real kubectl and a real etcd.
 

@@ -4,9 +4,9 @@ import type { Peer } from '../../src/hosts/runtime.js';
 import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
 import type { HostAction } from '../../src/plan/step.js';
-import type { Fleet } from '../ground/fleet.js';
-import type { Machine } from '../ground/machine.js';
-import { DIRECTORY } from '../ground/tools/collection-compose.js';
+import type { Fleet } from '../test-fleet/fleet.js';
+import type { Machine } from '../test-fleet/machine.js';
+import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
 import { CONTAINERS } from './host-state.js';
 
 /** A machine of a Compose fleet, driven step by step through the Compose runtime. */

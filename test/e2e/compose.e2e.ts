@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Connector } from '../../src/hosts/ssh/connection.js';
 import type { HostAction } from '../../src/plan/step.js';
-import { createFleet, type Fleet, type FleetOptions } from '../ground/fleet.js';
-import { DIRECTORY } from '../ground/tools/collection-compose.js';
-import { DOMAIN, file } from '../ground/tools/tool.js';
+import { createFleet, type Fleet, type FleetOptions } from '../test-fleet/fleet.js';
+import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
+import { DOMAIN, file } from '../test-fleet/tools/tool.js';
 import { ComposeHost } from './compose-host.js';
 import { connectorFor } from './connect.js';
 import { CONTAINERS, composeEnv, expectOverride } from './host-state.js';

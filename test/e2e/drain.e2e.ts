@@ -7,8 +7,8 @@ import type { Host } from '../../src/fleet/fleet.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { checkWorkloads } from '../../src/plan/preflight/workloads.js';
 import { failed, OK } from '../../src/plan/step-result.js';
-import { createFleet, type Fleet } from '../ground/fleet.js';
-import { busyRunner, DEFINITIONS, PODS, RUNNER_DEFINITION, RUNNERS, WORKLOAD_IMAGE } from '../ground/workloads.js';
+import { createFleet, type Fleet } from '../test-fleet/fleet.js';
+import { busyRunner, DEFINITIONS, PODS, RUNNER_DEFINITION, RUNNERS, WORKLOAD_IMAGE } from '../test-fleet/workloads.js';
 
 // Workload checks and drains of the agent mini-2, with a real scheduler, kubelet and pods.
 

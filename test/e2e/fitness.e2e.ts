@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { docker } from '../helpers/docker.js';
-import { Steered } from './steered.js';
+import { Steered } from './managed-fleet.js';
 
 // One real disk is slow: every sync of one real etcd takes longer.
 

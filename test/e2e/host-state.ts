@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { expect } from 'vitest';
-import { type Fleet, isNative, type Roles, type ToolName } from '../ground/fleet.js';
-import type { Machine } from '../ground/machine.js';
-import { DIRECTORY } from '../ground/tools/collection-compose.js';
-import type { Role } from '../ground/tools/tool.js';
+import { type Fleet, isNative, type Roles, type ToolName } from '../test-fleet/fleet.js';
+import type { Machine } from '../test-fleet/machine.js';
+import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
+import type { Role } from '../test-fleet/tools/tool.js';
 
 // Reads the state of a host without any of fleet-role's code.
 

@@ -1,8 +1,8 @@
 import { basename, dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
-import { type Fleet, isNative, type Roles } from '../ground/fleet.js';
-import { DOMAIN, type Role } from '../ground/tools/tool.js';
+import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
+import { DOMAIN, type Role } from '../test-fleet/tools/tool.js';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import {
@@ -18,7 +18,7 @@ import {
   runInNode,
 } from './host-state.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
-import { Steered } from './steered.js';
+import { Steered } from './managed-fleet.js';
 
 // One fleet from adoption to controller off, through the bundle and the events of a workflow.
 

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { CheckCode, CheckOutcome } from '../../src/plan/preflight/check.js';
-import type { Fleet, Roles, ToolName } from '../ground/fleet.js';
-import { TOOL_NAMES } from '../ground/fleet.js';
+import type { Fleet, Roles, ToolName } from '../test-fleet/fleet.js';
+import { TOOL_NAMES } from '../test-fleet/fleet.js';
 import type { ActionResult } from '../helpers/action.js';
 import { command } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { fileTimes } from './host-state.js';
 import { expectResult } from './scenario.js';
-import { Steered } from './steered.js';
+import { Steered } from './managed-fleet.js';
 
 const selected = process.env.FLEET_ROLE_TOOLS?.split(',') ?? [];
 const layouts: readonly ToolName[] = TOOL_NAMES.filter((tool) => selected.includes('all') || selected.includes(tool));

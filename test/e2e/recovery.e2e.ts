@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, inject } from 'vitest';
-import type { Fleet, Roles } from '../ground/fleet.js';
-import type { Node } from '../ground/tools/tool.js';
+import type { Fleet, Roles } from '../test-fleet/fleet.js';
+import type { Node } from '../test-fleet/tools/tool.js';
 import { expectAsProvisioned, fileTimes } from './host-state.js';
 import { SERVER_START, stages } from './scenario.js';
-import { Steered } from './steered.js';
+import { Steered } from './managed-fleet.js';
 
 // One fleet with a renamed server, a lost machine and a killed run.
 

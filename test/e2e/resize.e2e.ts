@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, inject } from 'vitest';
-import type { Fleet, Roles } from '../ground/fleet.js';
+import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { joinUrls } from './host-state.js';
 import { expectResult, SERVER_START, stages } from './scenario.js';
-import { Steered } from './steered.js';
+import { Steered } from './managed-fleet.js';
 
 // From one server, which several layouts run on SQLite, to three, and back to one.
 

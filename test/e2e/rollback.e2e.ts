@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, inject, vi } from 'vitest';
 import type { Step } from '../../src/plan/step.js';
-import { type Fleet, isNative } from '../ground/fleet.js';
+import { type Fleet, isNative } from '../test-fleet/fleet.js';
 import { runHere } from '../helpers/run-here.js';
 import { expectResult, SERVER_START, stages } from './scenario.js';
-import { Steered } from './steered.js';
+import { Steered } from './managed-fleet.js';
 
 // A promotion that fails at each of its steps. The executor runs in this process, so that a step can be made to fail.
 

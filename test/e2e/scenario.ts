@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ToolName } from '../ground/fleet.js';
+import type { ToolName } from '../test-fleet/fleet.js';
 import type { ActionResult } from '../helpers/action.js';
 
 declare module 'vitest' {

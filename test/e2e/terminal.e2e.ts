@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect } from 'vitest';
-import { createFleet, type Fleet, type Roles } from '../ground/fleet.js';
+import { createFleet, type Fleet, type Roles } from '../test-fleet/fleet.js';
 import { type Reply, unwrapped, Workstation } from '../helpers/workstation.js';
 import { stages } from './scenario.js';
 

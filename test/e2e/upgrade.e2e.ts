@@ -1,10 +1,10 @@
 // Starts from what each release leaves behind. The current bundle upgrades it, moves a server and turns the controller off.
 import { expect, test } from 'vitest';
 import { asset } from '../../src/assets.js';
-import type { Fleet, Roles } from '../ground/fleet.js';
+import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { adopt, type Runtime } from '../upgrade/adopt.js';
 import { type Format, PROJECT, ROLE_DIRECTORY } from '../upgrade/releases.js';
-import { Steered } from './steered.js';
+import { Steered } from './managed-fleet.js';
 
 const CASES: readonly (readonly [Format, Runtime])[] = [
   [1, 'systemd'],

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect } from 'vitest';
 import { stringify } from 'yaml';
-import type { Fleet, Roles } from '../ground/fleet.js';
-import { file } from '../ground/tools/tool.js';
-import { WORKLOAD_IMAGE } from '../ground/workloads.js';
+import type { Fleet, Roles } from '../test-fleet/fleet.js';
+import { file } from '../test-fleet/tools/tool.js';
+import { WORKLOAD_IMAGE } from '../test-fleet/workloads.js';
 import { expectResult, stages, stepsOf } from './scenario.js';
-import { Steered } from './steered.js';
+import { Steered } from './managed-fleet.js';
 
 // What moves with the server role besides k3s itself, on a fleet with tainted servers and real pods.
 

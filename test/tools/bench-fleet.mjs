@@ -1,5 +1,5 @@
 // The fleet part of npm run bench: preflight and a server move on five test hosts. See docs/performance.md.
-import { Steered } from '../e2e/steered.js';
+import { Steered } from '../e2e/managed-fleet.js';
 
 const SWAP = { 'mini-3': 'agent', 'mini-4': 'server' };
 const RUNS = 3;

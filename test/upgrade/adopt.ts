@@ -1,8 +1,8 @@
 // Puts a running test fleet into the state in which a release left it.
-import type { Fleet } from '../ground/fleet.js';
-import type { Machine } from '../ground/machine.js';
-import { installed } from '../ground/tools/install-script.js';
-import { file, servers } from '../ground/tools/tool.js';
+import type { Fleet } from '../test-fleet/fleet.js';
+import type { Machine } from '../test-fleet/machine.js';
+import { installed } from '../test-fleet/tools/install-script.js';
+import { file, servers } from '../test-fleet/tools/tool.js';
 import {
   type AdoptedHost,
   clusterObjects,

@@ -1,7 +1,7 @@
 // What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
 // so they never follow a change in src/. The files in format-1/ (f513c13) and format-2/ (86afccf) are verbatim copies.
 import { readFileSync } from 'node:fs';
-import { file, type Left, type Role } from '../ground/tools/tool.js';
+import { file, type Left, type Role } from '../test-fleet/tools/tool.js';
 
 export type Format = 1 | 2;
 

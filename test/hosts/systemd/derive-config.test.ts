@@ -13,11 +13,11 @@ import {
 } from '../../../src/hosts/systemd/derive-config.js';
 import { serviceIn } from '../../../src/hosts/systemd/inspect.js';
 import type { TextFile } from '../../../src/hosts/systemd/settings.js';
-import { installScript } from '../../ground/tools/install-script.js';
-import { k3sAnsible, k3sAnsibleOld } from '../../ground/tools/k3s-ansible.js';
-import { pyratLabs } from '../../ground/tools/pyratlabs.js';
-import { technoTim } from '../../ground/tools/techno-tim.js';
-import type { Cluster, Tool } from '../../ground/tools/tool.js';
+import { installScript } from '../../test-fleet/tools/install-script.js';
+import { k3sAnsible, k3sAnsibleOld } from '../../test-fleet/tools/k3s-ansible.js';
+import { pyratLabs } from '../../test-fleet/tools/pyratlabs.js';
+import { technoTim } from '../../test-fleet/tools/techno-tim.js';
+import type { Cluster, Tool } from '../../test-fleet/tools/tool.js';
 
 const UNITS = '/etc/systemd/system';
 type Texts = Readonly<Record<string, string>>;

@@ -2,7 +2,7 @@ import { appendFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
-import { createFleet, type Fleet, type FleetOptions, type Roles } from '../ground/fleet.js';
+import { createFleet, type Fleet, type FleetOptions, type Roles } from '../test-fleet/fleet.js';
 import { type ActionResult, type RunActionOptions, runAction } from '../helpers/action.js';
 import { command } from '../helpers/command.js';
 import { type ActionEvent, plainEvent } from '../helpers/events.js';

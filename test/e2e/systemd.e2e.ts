@@ -4,8 +4,8 @@ import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
 import type { HostAction } from '../../src/plan/step.js';
-import { createFleet, type Fleet } from '../ground/fleet.js';
-import { DOMAIN } from '../ground/tools/tool.js';
+import { createFleet, type Fleet } from '../test-fleet/fleet.js';
+import { DOMAIN } from '../test-fleet/tools/tool.js';
 import { connectorFor } from './connect.js';
 
 const tool = inject('tool');

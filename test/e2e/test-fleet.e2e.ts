@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { standInNodeImage } from '../ground/engine.js';
-import { createFleet, type Fleet, type FleetOptions, isNative, TOOL_NAMES } from '../ground/fleet.js';
-import { k3sSource } from '../ground/programs.js';
-import { file } from '../ground/tools/tool.js';
+import { standInNodeImage } from '../test-fleet/engine.js';
+import { createFleet, type Fleet, type FleetOptions, isNative, TOOL_NAMES } from '../test-fleet/fleet.js';
+import { k3sSource } from '../test-fleet/programs.js';
+import { file } from '../test-fleet/tools/tool.js';
 
 // Tests of the test fleet itself: its machines must behave like hosts, and the stand-in like k3s.
 
@@ -72,7 +72,7 @@ it('migrates SQLite to etcd, and follows k3s on bind-address, snapshots and Node
 it.each(['k3s-ansible', 'collection-compose'] as const)('uses the supplied k3s on %s', async (tool) => {
   const image = await standInNodeImage();
   onTestFinished(() => void vi.unstubAllEnvs());
-  vi.stubEnv('FLEET_ROLE_K3S_BINARY', 'test/ground/k3s/k3s');
+  vi.stubEnv('FLEET_ROLE_K3S_BINARY', 'test/test-fleet/k3s/k3s');
   vi.stubEnv('FLEET_ROLE_K3S_IMAGE', image);
   vi.stubEnv('FLEET_ROLE_K3S_REHEARSAL', '1');
   const server = (await startFleet({ tool, servers: 1, agents: 0 })).machine('mini-1');

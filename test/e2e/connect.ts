@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { type Connector, createConnector } from '../../src/hosts/ssh/connection.js';
-import type { Fleet } from '../test-fleet/fleet.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
+import type { Fleet } from '../test-fleet/fleet.js';
 
 /** fleet-role's SSH connector, with the fleet's key and host keys. The caller closes it. */
 export async function connectorFor(fleet: Fleet): Promise<Connector> {

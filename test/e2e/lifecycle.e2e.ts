@@ -1,10 +1,10 @@
 import { basename, dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
-import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
-import { DOMAIN, type Role } from '../test-fleet/tools/tool.js';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
+import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
+import { DOMAIN, type Role } from '../test-fleet/tools/tool.js';
 import {
   composeServices,
   expectAsProvisioned,
@@ -17,8 +17,8 @@ import {
   roleFile,
   runInNode,
 } from './host-state.js';
+import { ManagedFleet } from './managed-fleet.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
-import { Steered } from './managed-fleet.js';
 
 // One fleet from adoption to controller off, through the bundle and the events of a workflow.
 
@@ -36,23 +36,23 @@ const WITNESS = 'mini-3';
 /** The ConfigMap that records the last apply. */
 const RECORD = 'fleet-role';
 
-let steered: Steered;
+let managed: ManagedFleet;
 let fleet: Fleet;
 let move: ActionResult;
 let adoptionRecord: unknown;
 beforeAll(async () => {
-  steered = await Steered.start({ tool, servers: 3, agents: 2, workloads });
-  fleet = steered.fleet;
+  managed = await ManagedFleet.start({ tool, servers: 3, agents: 2, workloads });
+  fleet = managed.fleet;
 });
-afterAll(() => steered?.close());
+afterAll(() => managed?.close());
 
 async function push(roles: Roles, inputs: Readonly<Record<string, string>> = {}): Promise<ActionResult> {
-  const before = await steered.git('rev-parse', 'HEAD');
-  return steered.run(pushEvent({ before, after: await steered.commit(roles) }), { inputs });
+  const before = await managed.git('rev-parse', 'HEAD');
+  return managed.run(pushEvent({ before, after: await managed.commit(roles) }), { inputs });
 }
 
 function expectCheckRun(mode: string, headSha: string, hosts: readonly string[]): void {
-  const { checkRuns, violations } = steered.github;
+  const { checkRuns, violations } = managed.github;
   const runs = checkRuns.filter((run) => run.name === `fleet-role ${mode}` && run.headSha === headSha);
   expect.soft(runs).toMatchObject([{ status: 'completed', conclusion: 'success' }]);
   for (const name of hosts) expect.soft(runs[0]?.summary).toContain(fleet.calls(name));
@@ -91,22 +91,22 @@ const configMaps = (): Promise<string | null> =>
 
 stage('a cluster that has never been managed is not written to', async () => {
   const before = await fileTimes(fleet);
-  await steered.setController(false);
-  await steered.commit(MOVED);
+  await managed.setController(false);
+  await managed.commit(MOVED);
   expectResult(await push({}), 'unchanged');
   expect(await fileTimes(fleet)).toEqual(before);
   expect(await configMaps()).not.toContain('fleet-role');
 });
 
 stage('turning the controller on adopts the running cluster', async () => {
-  await steered.setController(true);
+  await managed.setController(true);
   const run = await push({}, { rollout: 'true' });
   expectResult(run, 'applied');
   expect.soft(run.log).toMatch(/\n::group::1\/\d+ +\S.*\n::endgroup::\n/s);
   expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
   for (const { name, role } of fleet.cluster.nodes) expect(await roleFile(fleet.machine(name), tool), name).toBe(role);
   adoptionRecord = (await fleet.get<{ data: unknown }>(`/api/v1/namespaces/kube-system/configmaps/${RECORD}`))?.data;
-  expect(JSON.stringify(adoptionRecord)).toContain(await steered.git('rev-parse', 'HEAD'));
+  expect(JSON.stringify(adoptionRecord)).toContain(await managed.git('rev-parse', 'HEAD'));
 });
 
 // One layout per runtime.
@@ -122,11 +122,11 @@ if (tool === 'k3s-ansible' || tool === 'collection-compose') {
 
 stage('a pull request gets a check run with the plan and changes no host', async () => {
   const before = await fileTimes(fleet);
-  const baseSha = await steered.git('rev-parse', 'HEAD');
-  await steered.git('switch', '--create', 'move');
-  const headSha = await steered.commit(MOVED);
-  await steered.git('switch', 'main');
-  const run = await steered.run(pullRequestEvent({ baseSha, headSha }));
+  const baseSha = await managed.git('rev-parse', 'HEAD');
+  await managed.git('switch', '--create', 'move');
+  const headSha = await managed.commit(MOVED);
+  await managed.git('switch', 'main');
+  const run = await managed.run(pullRequestEvent({ baseSha, headSha }));
   expectResult(run, 'planned');
   expect(stepsOf(run)).toContain(`await-voter ${fleet.calls('mini-4')}`);
   expect(stepsOf(run)).toContain(`remove-member ${fleet.calls('mini-1')}`);
@@ -157,10 +157,10 @@ stage(
       await Promise.all([fleet.startRunner('job-1', 'mini-1'), fleet.deploy('web', 'mini-1')]);
       expect(await fleet.pods('web')).toMatchObject([{ node: 'mini-1' }]);
     }
-    const before = await steered.git('rev-parse', 'HEAD');
-    await steered.git('merge', '--no-ff', '--no-edit', 'move');
-    const after = await steered.git('rev-parse', 'HEAD');
-    const running = steered.run(pushEvent({ before, after }));
+    const before = await managed.git('rev-parse', 'HEAD');
+    await managed.git('merge', '--no-ff', '--no-edit', 'move');
+    const after = await managed.git('rev-parse', 'HEAD');
+    const running = managed.run(pushEvent({ before, after }));
     if (workloads) await expectDrainToWait(running);
     move = await running;
     expectResult(move, 'applied');
@@ -196,7 +196,7 @@ stage('the agents are repointed to the new first server', async () => {
 if (tool === 'collection-compose') {
   stage('a rollout recreates the agent whose container still has the old K3S_URL', async () => {
     expect.soft(move.outputs.plan).toContain('restart-pending');
-    expect.soft(await steered.apply(MOVED, { rollout: 'true' })).toMatch(/exit 0$/);
+    expect.soft(await managed.apply(MOVED, { rollout: 'true' })).toMatch(/exit 0$/);
     const url = await runInNode(fleet.machine('mini-5'), tool, 'agent', 'echo "$K3S_URL"');
     expect.soft(url).toBe(`https://mini-2.${DOMAIN}:6443\n`);
   });
@@ -210,14 +210,14 @@ if (isCollection) {
       await fleet.kubectl(`patch configmap ${RECORD} --namespace=kube-system --patch='${patch}'`, WITNESS),
     ).not.toBeNull();
     const swapped = Object.keys(MOVED);
-    for (const name of swapped) await steered.setHostVariables(name, { github_runner_cluster_voter_eligible: true });
+    for (const name of swapped) await managed.setHostVariables(name, { github_runner_cluster_voter_eligible: true });
     const before = await instances(fleet, tool);
     const run = await push({});
     expectRefusal(run, 'swapped', swapped);
     expect(run.outputs['failure-reason']).toMatch(/mini-4.*hosts\.yml:\d+/);
-    expect(await steered.apply(MOVED)).toMatch(/exit 0$/);
+    expect(await managed.apply(MOVED)).toMatch(/exit 0$/);
     expect(await instances(fleet, tool)).toEqual(before);
-    for (const name of swapped) await steered.setHostVariables(name, {});
+    for (const name of swapped) await managed.setHostVariables(name, {});
   });
 }
 
@@ -235,7 +235,7 @@ stage('the files are as the provisioning tool would leave them, and its next run
     await fleet.until(`${name} is back`, async () => String(await fleet.ready(through)) === String(HOSTS));
     await fleet.until(`${through} is ready`, async () => (await fleet.kubectl('get --raw /readyz', through)) !== null);
   }
-  expectResult(await steered.dispatch(MOVED, { mode: 'drift' }), 'unchanged');
+  expectResult(await managed.dispatch(MOVED, { mode: 'drift' }), 'unchanged');
   expect(await fleet.voters(WITNESS)).toEqual(SERVERS);
 });
 
@@ -245,9 +245,9 @@ stage('a dispatched rejoin returns the first server to the same cluster after it
   const [oldMember, ...others] = await memberNames(WITNESS);
   await fleet.loseDatastore('mini-2');
 
-  const head = await steered.git('rev-parse', 'HEAD');
+  const head = await managed.git('rev-parse', 'HEAD');
   const inputs = { mode: 'rejoin', host: fleet.calls('mini-2') };
-  const running = steered.run(plainEvent('workflow_dispatch', head), { inputs });
+  const running = managed.run(plainEvent('workflow_dispatch', head), { inputs });
   const isRemoved = async (): Promise<boolean> => String(await memberNames(WITNESS).catch(() => [])) === String(others);
   const wasRemoved = await happensDuring(running, isRemoved);
   expectResult(await running, 'applied');
@@ -265,10 +265,10 @@ stage("turning the controller off removes fleet-role's files and restarts nothin
   const before = await instances(fleet, tool);
   const kept = isCollection ? ['mini-2', 'mini-3'] : [];
   if (isCollection) {
-    await steered.setHostVariables('mini-2', { github_runner_cluster_voter_pinned: true });
-    await steered.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
+    await managed.setHostVariables('mini-2', { github_runner_cluster_voter_pinned: true });
+    await managed.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
   }
-  await steered.setController(false);
+  await managed.setController(false);
   const run = await push(MOVED);
   expectResult(run, 'applied');
   expect(await instances(fleet, tool)).toEqual(before);
@@ -302,7 +302,7 @@ stage('the next run reports no change', async () => {
 if (!isNative(tool)) {
   stage('turning the controller on again lists an override that mounts the role directory read-only', async () => {
     const before = await instances(fleet, tool);
-    await steered.setController(true);
+    await managed.setController(true);
     expectResult(await push(MOVED), 'applied');
     expect(await instances(fleet, tool)).toEqual(before);
     for (const machine of fleet.machines.values()) await expectOverride(machine);

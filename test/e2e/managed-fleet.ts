@@ -2,15 +2,15 @@ import { appendFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
-import { createFleet, type Fleet, type FleetOptions, type Roles } from '../test-fleet/fleet.js';
 import { type ActionResult, type RunActionOptions, runAction } from '../helpers/action.js';
 import { command } from '../helpers/command.js';
 import { type ActionEvent, plainEvent } from '../helpers/events.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { temporaryFolder } from '../helpers/temporary.js';
+import { createFleet, type Fleet, type FleetOptions, type Roles } from '../test-fleet/fleet.js';
 
 /** A test fleet, a repository with its inventory, and the bundle, run as a workflow of that repository runs it. */
-export class Steered {
+export class ManagedFleet {
   readonly fleet: Fleet;
   readonly github: GitHubServer;
   /** The folder that holds the repository `octo/fleet`. */
@@ -27,22 +27,22 @@ export class Steered {
   }
 
   /** For one test: closed when the test ends. */
-  static async create(options: FleetOptions): Promise<Steered> {
-    const steered = await Steered.start(options);
-    onTestFinished(() => steered.close());
-    return steered;
+  static async create(options: FleetOptions): Promise<ManagedFleet> {
+    const managed = await ManagedFleet.start(options);
+    onTestFinished(() => managed.close());
+    return managed;
   }
 
   /** For several tests: the caller closes it. */
-  static async start(options: FleetOptions): Promise<Steered> {
-    const steered = new Steered(
+  static async start(options: FleetOptions): Promise<ManagedFleet> {
+    const managed = new ManagedFleet(
       await createFleet(options),
       await GitHubServer.start(),
-      await temporaryFolder('steered'),
+      await temporaryFolder('managed'),
     );
-    await command('git', ['init', '--quiet', '--initial-branch=main', steered.#folder]);
-    await steered.setController(true);
-    return steered;
+    await command('git', ['init', '--quiet', '--initial-branch=main', managed.#folder]);
+    await managed.setController(true);
+    return managed;
   }
 
   async close(): Promise<void> {

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { CheckCode, CheckOutcome } from '../../src/plan/preflight/check.js';
-import type { Fleet, Roles, ToolName } from '../test-fleet/fleet.js';
-import { TOOL_NAMES } from '../test-fleet/fleet.js';
 import type { ActionResult } from '../helpers/action.js';
 import { command } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { validPlan } from '../helpers/plan-schema.js';
+import type { Fleet, Roles, ToolName } from '../test-fleet/fleet.js';
+import { TOOL_NAMES } from '../test-fleet/fleet.js';
 import { fileTimes } from './host-state.js';
+import { ManagedFleet } from './managed-fleet.js';
 import { expectResult } from './scenario.js';
-import { Steered } from './managed-fleet.js';
 
 const selected = process.env.FLEET_ROLE_TOOLS?.split(',') ?? [];
 const layouts: readonly ToolName[] = TOOL_NAMES.filter((tool) => selected.includes('all') || selected.includes(tool));
@@ -53,14 +53,14 @@ async function addRule(fleet: Fleet, name: string, rule: string): Promise<void> 
 
 describe('a server move under systemd', () => {
   const MOVED: Roles = { 'mini-2': 'agent', 'mini-4': 'server' };
-  let steered: Steered;
+  let managed: ManagedFleet;
   let fleet: Fleet;
   beforeAll(async () => {
-    steered = await Steered.start({ tool: 'k3s-ansible', servers: 3, agents: 1 });
-    fleet = steered.fleet;
-    expectResult(await steered.dispatch({}), 'applied');
+    managed = await ManagedFleet.start({ tool: 'k3s-ansible', servers: 3, agents: 1 });
+    fleet = managed.fleet;
+    expectResult(await managed.dispatch({}), 'applied');
   });
-  afterAll(() => steered?.close());
+  afterAll(() => managed?.close());
 
   async function untilTestEnds(name: string, change: string, undo: string): Promise<void> {
     await fleet.machine(name).run(change);
@@ -104,7 +104,7 @@ describe('a server move under systemd', () => {
     const before = await fileTimes(fleet);
 
     const codes = ['upgrade-running', 'ports', 'disk-space', 'version-skew', 'clock-skew', 'configuration'] as const;
-    const evidence = expectBlocked(await steered.dispatch(MOVED), codes);
+    const evidence = expectBlocked(await managed.dispatch(MOVED), codes);
     expect(evidence).toMatch(/refused.*from mini-4 to mini-1 \(\S+:2380\)/);
     expect(evidence).toMatch(/filtered.*from mini-1 to mini-4 \(\S+:2379\)/);
     expect(evidence).toMatch(/rejected.*from mini-1 to mini-4 \(\S+:2380\)/);
@@ -113,7 +113,7 @@ describe('a server move under systemd', () => {
     expect(await fileTimes(fleet)).toEqual(before);
     expect(await fleet.kubectl('get nodes')).not.toMatch(/SchedulingDisabled|NotReady/);
 
-    expectResult(await steered.dispatch(MOVED, { ...DRY_RUN, 'ignore-preflight': codes.join() }), 'planned');
+    expectResult(await managed.dispatch(MOVED, { ...DRY_RUN, 'ignore-preflight': codes.join() }), 'planned');
   });
 
   test('an etcd alarm is reported by name', async () => {
@@ -123,9 +123,9 @@ describe('a server move under systemd', () => {
       return `/opt/stand-in/bin/node -e '${request}' '${body}'`;
     };
     await untilTestEnds('mini-1', alarm('ACTIVATE'), alarm('DEACTIVATE'));
-    expect(expectBlocked(await steered.dispatch(MOVED, DRY_RUN), ['etcd-alarms'])).toContain('NOSPACE');
+    expect(expectBlocked(await managed.dispatch(MOVED, DRY_RUN), ['etcd-alarms'])).toContain('NOSPACE');
     // An apply first spends a minute trying to write its lock.
-    if (layouts.includes('k3s-ansible')) expectBlocked(await steered.dispatch(MOVED), ['etcd-alarms']);
+    if (layouts.includes('k3s-ansible')) expectBlocked(await managed.dispatch(MOVED), ['etcd-alarms']);
   });
 
   test('a rule that would refuse the demotion also prevents the promotion', async () => {
@@ -133,25 +133,25 @@ describe('a server move under systemd', () => {
     const spec = { nodeName: 'mini-2', containers: [{ name: 'runner', image: 'runner' }] };
     await fleet.create('/api/v1/namespaces/default/pods', { metadata: { name: 'runner-of-the-test' }, spec });
     onTestFinished(async () => void (await fleet.kubectl('delete pod runner-of-the-test --force')));
-    const run = await steered.dispatch(MOVED);
+    const run = await managed.dispatch(MOVED);
     expect(expectBlocked(run, ['membership'])).toContain('runs-on-node');
     expect(run.outputs.changed).toBe('false');
   });
 
   test('every check passes without the faults', async () => {
     await fleet.until('all nodes are Ready', async () => (await fleet.ready()).length === 4);
-    expectPassed(await steered.dispatch(MOVED, { mode: 'plan', observe: 'true' }), ['etcd-alarms', 'client-endpoints']);
+    expectPassed(await managed.dispatch(MOVED, { mode: 'plan', observe: 'true' }), ['etcd-alarms', 'client-endpoints']);
   });
 });
 
 test.for(layouts)('%s: growing from one server passes, unless a firewall closes an etcd port', async (tool) => {
-  const steered = await Steered.create({ tool, servers: 1, agents: 2 });
+  const managed = await ManagedFleet.create({ tool, servers: 1, agents: 2 });
   const grown: Roles = { 'mini-2': 'server', 'mini-3': 'server' };
-  expectResult(await steered.dispatch({}, { rollout: 'true' }), 'applied');
-  expectPassed(await steered.dispatch(grown, DRY_RUN));
-  await addRule(steered.fleet, 'mini-1', `INPUT -p tcp --dport 2380 -j DROP`);
-  await addRule(steered.fleet, 'mini-3', 'INPUT -p tcp --dport 2380 -j REJECT');
-  const evidence = expectBlocked(await steered.dispatch(grown, DRY_RUN), ['ports']);
+  expectResult(await managed.dispatch({}, { rollout: 'true' }), 'applied');
+  expectPassed(await managed.dispatch(grown, DRY_RUN));
+  await addRule(managed.fleet, 'mini-1', `INPUT -p tcp --dport 2380 -j DROP`);
+  await addRule(managed.fleet, 'mini-3', 'INPUT -p tcp --dport 2380 -j REJECT');
+  const evidence = expectBlocked(await managed.dispatch(grown, DRY_RUN), ['ports']);
   expect(evidence).toMatch(/filtered.*:2380/);
   expect(evidence).toMatch(/rejected.*:2380/);
 });

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import type { Node } from '../test-fleet/tools/tool.js';
 import { expectAsProvisioned, fileTimes } from './host-state.js';
+import { ManagedFleet } from './managed-fleet.js';
 import { SERVER_START, stages } from './scenario.js';
-import { Steered } from './managed-fleet.js';
 
 // One fleet with a renamed server, a lost machine and a killed run.
 
@@ -13,19 +13,19 @@ const stage = stages();
 const HOSTS = ['mini-1', 'mini-2', 'mini-3', 'mini-4'];
 const REPLACED = ['mini-1', 'mini-3', 'mini-4'];
 
-let steered: Steered;
+let managed: ManagedFleet;
 let fleet: Fleet;
 beforeAll(async () => {
   const k3sConfig = ({ role, address }: Node) => (role === 'server' ? { 'bind-address': address } : {});
-  steered = await Steered.start({ tool, servers: 3, agents: 1, ...(hasBindAddress ? { k3sConfig } : {}) });
-  fleet = steered.fleet;
+  managed = await ManagedFleet.start({ tool, servers: 3, agents: 1, ...(hasBindAddress ? { k3sConfig } : {}) });
+  fleet = managed.fleet;
 });
-afterAll(() => steered?.close());
+afterAll(() => managed?.close());
 
 stage(
   `adoption${hasBindAddress ? ' of servers with bind-address' : ''} preserves the hosts' configuration`,
   async () => {
-    expect(await steered.apply()).toMatch(/exit 0$/);
+    expect(await managed.apply()).toMatch(/exit 0$/);
     for (const name of HOSTS) await expectAsProvisioned(fleet, name);
   },
 );
@@ -35,7 +35,7 @@ if (tool === 'k3s-ansible') {
   stage("a change of one server's hostname leaves every join URL in place", async () => {
     const before = await fileTimes(fleet);
     await fleet.machine('mini-3').run('hostname rack-3');
-    const log = await steered.apply();
+    const log = await managed.apply();
     expect(await fileTimes(fleet), log).toEqual(before);
     expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
     // The unit has Type=notify, so the restart returns once the agent has registered.
@@ -49,8 +49,8 @@ stage('an unreachable server is replaced only with force-unreachable', async () 
   await fleet.machine('mini-2').kill();
   await fleet.until('mini-2 is NotReady', async () => String(await fleet.ready()) === String(REPLACED));
   const replaced: Roles = { 'mini-2': 'gone', 'mini-4': 'server' };
-  expect(await steered.apply(replaced)).toMatch(/force-unreachable: true.*exit 1$/s);
-  expect(await steered.apply(replaced, { 'force-unreachable': 'true' })).toMatch(/exit 0$/);
+  expect(await managed.apply(replaced)).toMatch(/force-unreachable: true.*exit 1$/s);
+  expect(await managed.apply(replaced, { 'force-unreachable': 'true' })).toMatch(/exit 0$/);
   for (const name of REPLACED) expect(await fleet.voters(name)).toEqual(REPLACED);
 });
 
@@ -59,7 +59,7 @@ stage('the replaced server returns as an agent', async () => {
   await machine.start();
   const isUp = 'systemctl is-active ssh && { ! systemctl is-enabled docker || systemctl is-active docker; }';
   await fleet.until('mini-2 has booted', async () => (await machine.try(isUp)).code === 0);
-  expect(await steered.apply({ 'mini-2': 'agent', 'mini-4': 'server' })).toMatch(/exit 0$/);
+  expect(await managed.apply({ 'mini-2': 'agent', 'mini-4': 'server' })).toMatch(/exit 0$/);
   expect(await fleet.voters()).toEqual(REPLACED);
   expect(await fleet.ready()).toEqual(HOSTS);
 });
@@ -69,8 +69,8 @@ if (inject('isFullSuite')) {
 
   stage('a former server replaces one that leaves the inventory, although the first run is killed', async () => {
     const roles: Roles = { 'mini-3': 'gone', 'mini-4': 'server' };
-    expect(await steered.apply(roles, {}, SERVER_START)).toMatch(/exit null$/);
-    expect(await steered.apply(roles)).toMatch(/exit 0$/);
+    expect(await managed.apply(roles, {}, SERVER_START)).toMatch(/exit null$/);
+    expect(await managed.apply(roles)).toMatch(/exit 0$/);
     expect(await fleet.voters()).toEqual(servers);
     expect(await fleet.ready()).toEqual(servers);
   });
@@ -78,21 +78,21 @@ if (inject('isFullSuite')) {
   stage('the host that left is added again as an agent', async () => {
     const roles: Roles = { 'mini-3': 'agent', 'mini-4': 'server' };
     await fleet.provision('mini-3', roles);
-    expect(await steered.apply(roles)).toMatch(/exit 0$/);
+    expect(await managed.apply(roles)).toMatch(/exit 0$/);
     await fleet.until('mini-3 is Ready', async () => String(await fleet.ready()) === String(HOSTS));
     expect(await fleet.voters()).toEqual(servers);
   });
 
   stage('the original inventory restores the original roles', async () => {
-    expect(await steered.apply()).toMatch(/exit 0$/);
+    expect(await managed.apply()).toMatch(/exit 0$/);
     expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
     expect(await fleet.ready()).toEqual(HOSTS);
   });
 }
 
 stage('turning the controller off removes the record from the cluster', async () => {
-  await steered.setController(false);
+  await managed.setController(false);
   const roles: Roles = inject('isFullSuite') ? {} : { 'mini-2': 'agent', 'mini-4': 'server' };
-  expect(await steered.apply(roles)).toMatch(/exit 0$/);
+  expect(await managed.apply(roles)).toMatch(/exit 0$/);
   expect(await fleet.kubectl('get configmap --namespace=kube-system --output=name')).not.toContain('fleet-role');
 });

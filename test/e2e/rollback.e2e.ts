@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, inject, vi } from 'vitest';
 import type { Step } from '../../src/plan/step.js';
-import { type Fleet, isNative } from '../test-fleet/fleet.js';
 import { runHere } from '../helpers/run-here.js';
+import { type Fleet, isNative } from '../test-fleet/fleet.js';
+import { ManagedFleet } from './managed-fleet.js';
 import { expectResult, SERVER_START, stages } from './scenario.js';
-import { Steered } from './managed-fleet.js';
 
 // A promotion that fails at each of its steps. The executor runs in this process, so that a step can be made to fail.
 
@@ -31,14 +31,14 @@ const stage = stages();
 const PROMOTED = { 'mini-3': 'server' } as const;
 const SERVERS = ['mini-1', 'mini-2'];
 
-let steered: Steered;
+let managed: ManagedFleet;
 let fleet: Fleet;
 beforeAll(async () => {
-  steered = await Steered.start({ tool, servers: 2, agents: 1 });
-  fleet = steered.fleet;
-  expectResult(await steered.dispatch({}), 'applied');
+  managed = await ManagedFleet.start({ tool, servers: 2, agents: 1 });
+  fleet = managed.fleet;
+  expectResult(await managed.dispatch({}), 'applied');
 });
-afterAll(() => steered?.close());
+afterAll(() => managed?.close());
 
 /** The node is schedulable, and its kubelet is still renewing its Lease. */
 async function expectInService(): Promise<void> {
@@ -59,8 +59,8 @@ async function expectAgentRestored(): Promise<void> {
 
 async function failAt(step: string): Promise<void> {
   fault.step = step;
-  await steered.commit(PROMOTED);
-  const { report, verdict } = await runHere({ mode: 'apply', ...(await steered.localInputs()) });
+  await managed.commit(PROMOTED);
+  const { report, verdict } = await runHere({ mode: 'apply', ...(await managed.localInputs()) });
   expect(
     [verdict.exitCode, report.failures.map(({ reason }) => reason)],
     JSON.stringify(report.plan.clusters[0]?.refusals),
@@ -84,17 +84,17 @@ for (const step of inject('isFullSuite') ? BEFORE_JOIN : []) {
 }
 
 stage('reverting the commit restores the agent after the run was killed', async () => {
-  expect(await steered.apply(PROMOTED, {}, SERVER_START)).toMatch(/exit null$/);
+  expect(await managed.apply(PROMOTED, {}, SERVER_START)).toMatch(/exit null$/);
   // Saves waiting a minute for the killed run's lock to expire.
   await fleet.kubectl('delete lease fleet-role -n kube-system');
-  expectResult(await steered.dispatch({}), 'applied');
+  expectResult(await managed.dispatch({}), 'applied');
   await expectAgentRestored();
 });
 
 if (isNative(tool)) {
   stage('a server whose etcd cannot start is rolled back, and the report quotes its log', async () => {
     await fleet.machine('mini-3').run('mount --bind /bin/false /opt/stand-in/bin/etcd');
-    const { exitCode, outputs, log } = await steered.dispatch(PROMOTED);
+    const { exitCode, outputs, log } = await managed.dispatch(PROMOTED);
     await fleet.machine('mini-3').run('umount /opt/stand-in/bin/etcd');
     expect([exitCode, outputs['failed-step']], log).toEqual([1, 'start-service mini-3']);
     expect(log).toMatch(/mini-3 runs as an agent. Its Node is Ready and schedulable.*on mini-3 logged: /s);
@@ -108,7 +108,7 @@ for (const step of inject('isFullSuite') ? ['await-voter', 'settle', 'write-iden
     await fleet.machine('mini-3').run('rm -f /home/fleet/.github-runner/fleet-role.d/cluster');
     await failAt(step);
     await expectInService();
-    expect(await steered.apply()).toMatch(/exit 0$/);
+    expect(await managed.apply()).toMatch(/exit 0$/);
     expect(await fleet.voters()).toEqual(SERVERS);
   });
 }

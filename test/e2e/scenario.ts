@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ToolName } from '../test-fleet/fleet.js';
 import type { ActionResult } from '../helpers/action.js';
+import type { ToolName } from '../test-fleet/fleet.js';
 
 declare module 'vitest' {
   /** Provided by vitest.e2e.config.ts to the files that run once per layout. */

@@ -52,8 +52,12 @@ afterEach(async () => {
 
 function connect(overrides: Partial<HostConnection> = {}, options: Partial<ConnectorOptions> = {}): Connection {
   const connector = createConnector({
-    ...{ temp, privateKeys: readPrivateKeys(sshd.privateKey), knownHosts: sshd.knownHosts, sshUser: root.name },
-    ...{ useInventoryKeyFiles: false, logger: { warning: (text: string) => expect.fail(text) } as never },
+    temp,
+    privateKeys: readPrivateKeys(sshd.privateKey),
+    knownHosts: sshd.knownHosts,
+    sshUser: root.name,
+    useInventoryKeyFiles: false,
+    logger: { warning: (text: string) => expect.fail(text) } as never,
     ...options,
   });
   connectors.push(connector);

@@ -23,11 +23,11 @@ afterEach(async () => {
   await fleet?.close();
 });
 
-async function reach(ground: Fleet): Promise<(name: string) => Reached> {
-  const made = await connectorFor(ground);
+async function reach(testFleet: Fleet): Promise<(name: string) => Reached> {
+  const made = await connectorFor(testFleet);
   connector = made;
   const hosts = new Map(
-    ground.cluster.nodes.map(({ name, address }) => {
+    testFleet.cluster.nodes.map(({ name, address }) => {
       const connection = {
         type: 'ssh',
         host: address,
@@ -80,17 +80,17 @@ async function execute(reached: Reached, steps: readonly HostAction[], like: Rea
 }
 
 /** The tool's own files on a host are what it would write there. */
-async function compare(ground: Fleet, name: string, roles: Readonly<Record<string, Role>> = {}): Promise<void> {
-  const { found, wanted } = await ground.files(name, roles);
+async function compare(testFleet: Fleet, name: string, roles: Readonly<Record<string, Role>> = {}): Promise<void> {
+  const { found, wanted } = await testFleet.files(name, roles);
   expect(found, name).toEqual(wanted);
 }
 
 describe('systemd hosts', () => {
   test('a server and an agent change places and back, and have what the tool would write', async () => {
-    const ground = await createFleet({ tool, servers: 2, agents: 2 });
-    fleet = ground;
-    const host = await reach(ground);
-    const agentFiles = Object.values(ground.leaves('mini-4').files).map(({ text }) => text);
+    const testFleet = await createFleet({ tool, servers: 2, agents: 2 });
+    fleet = testFleet;
+    const host = await reach(testFleet);
+    const agentFiles = Object.values(testFleet.leaves('mini-4').files).map(({ text }) => text);
     const joinUrl = /https:\/\/[^"'\s]+:6443/.exec(agentFiles.join(''))?.[0] ?? '';
     const become = async (name: string, role: Role, like: string, servers: readonly string[]) => {
       const tlsSans = servers.map((each) => `${each}.${DOMAIN}`);
@@ -104,12 +104,12 @@ describe('systemd hosts', () => {
         { action: 'start-service', role },
       ];
       await execute(host(name), steps, host(like));
-      await ground.untilVoters(servers);
+      await testFleet.untilVoters(servers);
     };
     const demote = async (name: string, servers: readonly string[]) => {
       await execute(host(name), [{ action: 'install-guards' }, { action: 'write-role', role: 'nobody' }]);
-      await ground.kubectl(`annotate node ${name} etcd.k3s.cattle.io/remove=true`);
-      await ground.untilVoters(servers);
+      await testFleet.kubectl(`annotate node ${name} etcd.k3s.cattle.io/remove=true`);
+      await testFleet.untilVoters(servers);
       await become(name, 'agent', 'mini-4', servers);
     };
     expect([(await states(host('mini-2'))).server, (await states(host('mini-3'))).agent]).toEqual([
@@ -118,38 +118,38 @@ describe('systemd hosts', () => {
     ]);
 
     await become('mini-3', 'server', 'mini-2', ['mini-1', 'mini-2', 'mini-3']);
-    await compare(ground, 'mini-3', { 'mini-3': 'server' });
+    await compare(testFleet, 'mini-3', { 'mini-3': 'server' });
     await execute(host('mini-3'), [{ action: 'write-identity', identity: 'x' }]);
     await demote('mini-2', ['mini-1', 'mini-3']);
-    await compare(ground, 'mini-2', { 'mini-2': 'agent', 'mini-3': 'server' });
+    await compare(testFleet, 'mini-2', { 'mini-2': 'agent', 'mini-3': 'server' });
 
     // A reboot brings back the agent alone.
-    await ground.machine('mini-2').reboot();
+    await testFleet.machine('mini-2').reboot();
     const left = () => states(host('mini-2')).catch(() => ({ server: '', agent: '' }));
-    await ground.until('the agent is back', async () => (await left()).agent === 'running');
+    await testFleet.until('the agent is back', async () => (await left()).agent === 'running');
     expect((await left()).server).toMatch(/absent|stopped/);
 
     // Somebody runs the playbook of yesterday, which makes it a server. The collection's leaves a role that is written.
-    const { files, enabled } = ground.leaves('mini-2');
+    const { files, enabled } = testFleet.leaves('mini-2');
     const yesterday = Object.entries(files).filter(([path]) => !path.endsWith('/fleet-role'));
-    await ground.machine('mini-2').provision({ files: Object.fromEntries(yesterday), enabled });
-    await ground.machine('mini-2').try('systemctl daemon-reload; systemctl restart k3s');
+    await testFleet.machine('mini-2').provision({ files: Object.fromEntries(yesterday), enabled });
+    await testFleet.machine('mini-2').try('systemctl daemon-reload; systemctl restart k3s');
     expect((await left()).server).toBe('held');
-    expect(await ground.voters()).toEqual(['mini-1', 'mini-3']);
+    expect(await testFleet.voters()).toEqual(['mini-1', 'mini-3']);
 
     await become('mini-2', 'server', 'mini-3', ['mini-1', 'mini-2', 'mini-3']);
     await demote('mini-3', ['mini-1', 'mini-2']);
-    await compare(ground, 'mini-3');
+    await compare(testFleet, 'mini-3');
   }, 1_800_000);
 });
 
 // These failures do not depend on the layout.
 if (tool === 'install-script')
   test('a step that cannot be executed reports why and loses no data', async () => {
-    const ground = await createFleet({ tool, servers: 1, agents: 0 });
-    fleet = ground;
-    const machine = ground.machine('mini-1');
-    const server = (await reach(ground))('mini-1');
+    const testFleet = await createFleet({ tool, servers: 1, agents: 0 });
+    fleet = testFleet;
+    const machine = testFleet.machine('mini-1');
+    const server = (await reach(testFleet))('mini-1');
     const fails = (action: HostAction) =>
       execute(server, [action]).then(
         () => 'done',

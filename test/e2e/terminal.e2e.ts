@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect } from 'vitest';
-import { createFleet, type Fleet, type Roles } from '../test-fleet/fleet.js';
 import { type Reply, unwrapped, Workstation } from '../helpers/workstation.js';
+import { createFleet, type Fleet, type Roles } from '../test-fleet/fleet.js';
 import { stages } from './scenario.js';
 
 // An installed copy moves a server from a terminal, with only ~/.ssh/config and a sudo password.

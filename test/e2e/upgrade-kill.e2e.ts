@@ -4,11 +4,11 @@ import type { Host } from '../../src/fleet/fleet.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import type { ReachedHost } from '../../src/plan/observation.js';
+import { fleetOf } from '../helpers/inventory.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import type { Machine } from '../test-fleet/machine.js';
 import { installed } from '../test-fleet/tools/install-script.js';
 import { file, type Role } from '../test-fleet/tools/tool.js';
-import { fleetOf } from '../helpers/inventory.js';
 import { killBeforeChange } from '../upgrade/kill.js';
 import { type Format, ROLE_DIRECTORY, systemdFiles } from '../upgrade/releases.js';
 

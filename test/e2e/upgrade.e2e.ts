@@ -4,7 +4,7 @@ import { asset } from '../../src/assets.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { adopt, type Runtime } from '../upgrade/adopt.js';
 import { type Format, PROJECT, ROLE_DIRECTORY } from '../upgrade/releases.js';
-import { Steered } from './managed-fleet.js';
+import { ManagedFleet } from './managed-fleet.js';
 
 const CASES: readonly (readonly [Format, Runtime])[] = [
   [1, 'systemd'],
@@ -44,29 +44,29 @@ test.each(process.env.FLEET_ROLE_TOOLS === 'all' ? CASES : CASES.slice(0, 1))(
   'format %i on %s is upgraded in place, then a server moves and the controller is turned off',
   async (format, runtime) => {
     const layout = LAYOUTS[runtime];
-    const steered = await Steered.create({ tool: layout.tool, servers: 3, agents: 1 });
-    const { fleet } = steered;
+    const managed = await ManagedFleet.create({ tool: layout.tool, servers: 3, agents: 1 });
+    const { fleet } = managed;
     const records = async () =>
       (await fleet.get<{ items: { data: object }[] }>(RECORD, 'mini-2'))?.items.map(({ data }) => data);
-    await adopt(fleet, format, runtime, await steered.commit());
+    await adopt(fleet, format, runtime, await managed.commit());
 
     const adopted = await onAll(fleet, layout.instances);
     for (const instance of adopted) expect(instance).toMatch(/[0-9a-f]{32}/);
-    expect(await steered.apply()).toMatch(/exit 0$/);
+    expect(await managed.apply()).toMatch(/exit 0$/);
     expect(await onAll(fleet, layout.instances)).toEqual(adopted);
     const condition = format === 2 && runtime === 'compose' ? '' : asset('node/fleet-role-is.sh');
     expect(await onAll(fleet, `cat ${layout.roleDirectory}/fleet-role-is.sh`)).toEqual(Array(4).fill(condition));
     expect(await fleet.kubectl('get node mini-4 -o jsonpath={.spec.unschedulable}')).toBe('');
 
-    expect(await steered.apply(MOVED)).toMatch(/exit 0$/);
+    expect(await managed.apply(MOVED)).toMatch(/exit 0$/);
     expect(await fleet.voters('mini-2')).toEqual(SERVERS);
     expect(await fleet.ready('mini-2')).toEqual(['mini-1', ...SERVERS]);
-    const commit = await steered.git('rev-parse', 'HEAD');
+    const commit = await managed.git('rev-parse', 'HEAD');
     expect(await records()).toEqual([{ commit, repository: expect.any(String), run: expect.any(String) }]);
 
     const moved = await onAll(fleet, layout.instances);
-    await steered.setController(false);
-    expect(await steered.apply(MOVED)).toMatch(/exit 0$/);
+    await managed.setController(false);
+    expect(await managed.apply(MOVED)).toMatch(/exit 0$/);
     expect(await onAll(fleet, layout.instances)).toEqual(moved);
     expect(await onAll(fleet, layout.leftovers)).toEqual(['', '', '', '']);
     expect(await records()).toEqual([]);

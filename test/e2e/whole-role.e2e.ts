@@ -3,8 +3,8 @@ import { stringify } from 'yaml';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { file } from '../test-fleet/tools/tool.js';
 import { WORKLOAD_IMAGE } from '../test-fleet/workloads.js';
+import { ManagedFleet } from './managed-fleet.js';
 import { expectResult, stages, stepsOf } from './scenario.js';
-import { Steered } from './managed-fleet.js';
 
 // What moves with the server role besides k3s itself, on a fleet with tainted servers and real pods.
 
@@ -14,13 +14,13 @@ const VIRTUAL_ADDRESS = '192.0.2.10';
 const MOVED: Roles = { 'mini-2': 'agent', 'mini-3': 'server' };
 const stage = stages();
 
-let steered: Steered;
+let managed: ManagedFleet;
 let fleet: Fleet;
 beforeAll(async () => {
-  steered = await Steered.start({ tool: 'techno-tim', servers: 2, agents: 1, workloads: true });
-  fleet = steered.fleet;
+  managed = await ManagedFleet.start({ tool: 'techno-tim', servers: 2, agents: 1, workloads: true });
+  fleet = managed.fleet;
 });
-afterAll(() => steered?.close());
+afterAll(() => managed?.close());
 
 /** A static pod whose process has the pod's name as its last argument. */
 function staticPod(name: string, variables: Readonly<Record<string, string>> = {}) {
@@ -64,13 +64,13 @@ stage('taints, manifests, static pods and named files move with the role', async
     });
   }
   await fleet.kubectl('taint node mini-3 disk=slow:PreferNoSchedule');
-  expectResult(await steered.dispatch({}), 'applied');
+  expectResult(await managed.dispatch({}), 'applied');
   await Promise.all([untilRunning('mini-2', 'kube-vip'), untilRunning('mini-2', 'logger')]);
   await demoted.run(`ip addr add ${VIRTUAL_ADDRESS}/32 dev eth0`);
   const secrets = () => Promise.all(['mini-2', 'mini-3'].map(passwordSecret));
   const [before, logger] = [await secrets(), await processOf('mini-2', 'logger')];
 
-  expectResult(await steered.dispatch(MOVED), 'applied');
+  expectResult(await managed.dispatch(MOVED), 'applied');
 
   expect.soft([await taintsOf('mini-2'), await taintsOf('mini-3')]).toEqual([[], ['disk', TAINT]]);
   expect
@@ -95,9 +95,9 @@ stage('drift sees a server taint on an agent and a replaced machine, and an appl
   const repairs = ['reset-node-password', 'await-ready', 'sync-taints'].map(
     (action) => `${action} ${fleet.calls('mini-2')}`,
   );
-  expect.soft(stepsOf(await steered.dispatch(MOVED, { mode: 'drift' }))).toEqual(repairs);
+  expect.soft(stepsOf(await managed.dispatch(MOVED, { mode: 'drift' }))).toEqual(repairs);
 
-  expectResult(await steered.dispatch(MOVED), 'applied');
+  expectResult(await managed.dispatch(MOVED), 'applied');
   expect(await fleet.ready()).toContain('mini-2');
   expect(await taintsOf('mini-2')).toEqual([]);
   expect([before, undefined]).not.toContain(await passwordSecret('mini-2'));
@@ -105,6 +105,6 @@ stage('drift sees a server taint on an agent and a replaced machine, and an appl
 
 stage('no pod keeps running on a removed host', async () => {
   await untilRunning('mini-2', 'logger');
-  expectResult(await steered.dispatch({ ...MOVED, 'mini-2': 'gone' }), 'applied');
+  expectResult(await managed.dispatch({ ...MOVED, 'mini-2': 'gone' }), 'applied');
   expect(await fleet.machine('mini-2').run('ps -e -o comm')).not.toMatch(/busybox|containerd/);
 });

@@ -25,7 +25,12 @@ export async function mayRunDocker(): Promise<readonly string[]> {
   composePlugin ??= docker(['info', '--format', format]);
   return [
     ...CAPABILITIES.split(' ').flatMap((name) => ['--cap-add', name]),
-    ...['--security-opt', 'seccomp=unconfined', '--device-cgroup-rule', 'a *:* rwm', '--volume', '/var/lib/docker'],
+    '--security-opt',
+    'seccomp=unconfined',
+    '--device-cgroup-rule',
+    'a *:* rwm',
+    '--volume',
+    '/var/lib/docker',
     `--volume=${(await composePlugin).trim()}:${PLUGINS}/docker-compose:ro`,
     ...programs.flatMap((path) => ['--volume', `${path}:${path}:ro`]),
   ];

@@ -69,7 +69,7 @@ export interface FleetOptions {
 }
 
 /** The label of every container and network. Its value is the ID of the owning process. */
-const LABEL = 'fleet-role.ground';
+const LABEL = 'fleet-role.test-fleet';
 
 /** In milliseconds. Several fleets may share the CPU. */
 const WAIT_TIMEOUT = 300_000;
@@ -117,7 +117,7 @@ export class Fleet {
     }
     const k3s = k3sSource(!isNative(options.tool));
     await sweep();
-    const folder = await temporaryFolder('ground');
+    const folder = await temporaryFolder('test-fleet');
     await command('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', 'fleet', '-f', join(folder, 'key')]);
     const [network, prefix] = await makeNetwork();
     const nodes = Array.from({ length: servers + agents }, (_, index) => {
@@ -230,9 +230,21 @@ export class Fleet {
   async #addVirtualAddress(): Promise<void> {
     const addresses = this.cluster.nodes.map((node) => node.address);
     await docker([
-      ...['run', '-d', '--label', `${LABEL}=${process.pid}`, '--name', `${this.#network}-virtual`],
-      ...['--network', this.#network, '--ip', this.cluster.virtual, ...scriptMounts(), await hostImage()],
-      ...['/opt/stand-in/bin/node', '/opt/stand-in/k3s/virtual.mjs', ...addresses],
+      'run',
+      '-d',
+      '--label',
+      `${LABEL}=${process.pid}`,
+      '--name',
+      `${this.#network}-virtual`,
+      '--network',
+      this.#network,
+      '--ip',
+      this.cluster.virtual,
+      ...scriptMounts(),
+      await hostImage(),
+      '/opt/stand-in/bin/node',
+      '/opt/stand-in/k3s/virtual.mjs',
+      ...addresses,
     ]);
   }
 
@@ -464,7 +476,7 @@ export class Fleet {
 async function makeNetwork(): Promise<readonly [string, string]> {
   for (let attempt = 0; ; attempt++) {
     const prefix = `10.${randomInt(90, 250)}.${randomInt(1, 250)}`;
-    const name = `ground-${prefix}`;
+    const name = `test-fleet-${prefix}`;
     const options = ['--label', `${LABEL}=${process.pid}`, '--subnet', `${prefix}.0/24`, '--gateway', `${prefix}.254`];
     const made = await tryCommand('docker', ['network', 'create', ...options, name]);
     if (made.code === 0) return [name, prefix];

@@ -31,7 +31,9 @@ export function hostImage(): Promise<string> {
 
 async function build(): Promise<string> {
   const options = [
-    ...['--variant=essential', `--include=${PACKAGES.join(',')}`, '--dpkgopt=force-unsafe-io'],
+    '--variant=essential',
+    `--include=${PACKAGES.join(',')}`,
+    '--dpkgopt=force-unsafe-io',
     ...['man', 'doc', 'locale'].map((folder) => `--dpkgopt=path-exclude=/usr/share/${folder}/*`),
     ...HOOKS.map((hook) => `--customize-hook=${hook}`),
   ];

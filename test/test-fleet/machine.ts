@@ -45,23 +45,36 @@ export class Machine {
   /** Creates a stopped machine. */
   static async create(options: MachineOptions): Promise<Machine> {
     await docker([
-      ...['create', '--name', options.container, '--hostname', options.name, '--stop-signal', 'SIGRTMIN+3'],
-      ...['--network', options.network, '--ip', options.address],
-      ...['--network-alias', options.name, '--network-alias', `${options.name}.${DOMAIN}`],
-      ...[
-        '--cap-add',
-        'SYS_ADMIN',
-        '--cgroupns',
-        'private',
-        '--tmpfs',
-        '/run',
-        '--tmpfs',
-        '/run/lock',
-        '--tmpfs',
-        '/tmp',
-      ],
+      'create',
+      '--name',
+      options.container,
+      '--hostname',
+      options.name,
+      '--stop-signal',
+      'SIGRTMIN+3',
+      '--network',
+      options.network,
+      '--ip',
+      options.address,
+      '--network-alias',
+      options.name,
+      '--network-alias',
+      `${options.name}.${DOMAIN}`,
+      '--cap-add',
+      'SYS_ADMIN',
+      '--cgroupns',
+      'private',
+      '--tmpfs',
+      '/run',
+      '--tmpfs',
+      '/run/lock',
+      '--tmpfs',
+      '/tmp',
       ...(options.create ?? []),
-      ...[await hostImage(), '/bin/sh', '-c', options.sharesMounts ? `mount --make-rshared /; ${INIT}` : INIT],
+      await hostImage(),
+      '/bin/sh',
+      '-c',
+      options.sharesMounts ? `mount --make-rshared /; ${INIT}` : INIT,
     ]);
     return new Machine(options);
   }
@@ -129,7 +142,15 @@ export class Machine {
   disconnect = () => docker(['network', 'disconnect', this.#options.network, this.container]);
   connect = () =>
     docker([
-      ...['network', 'connect', '--ip', this.address, '--alias', this.name, '--alias', `${this.name}.${DOMAIN}`],
-      ...[this.#options.network, this.container],
+      'network',
+      'connect',
+      '--ip',
+      this.address,
+      '--alias',
+      this.name,
+      '--alias',
+      `${this.name}.${DOMAIN}`,
+      this.#options.network,
+      this.container,
     ]);
 }

@@ -1,15 +1,15 @@
 // The fleet part of npm run bench: preflight and a server move on five test hosts. See docs/performance.md.
-import { Steered } from '../e2e/managed-fleet.js';
+import { ManagedFleet } from '../e2e/managed-fleet.js';
 
 const SWAP = { 'mini-3': 'agent', 'mini-4': 'server' };
 const RUNS = 3;
 
 /** Prints the measurements, and returns the seconds that preflight adds and that the move spends in fixed waits. */
 export async function benchFleet() {
-  const steered = await Steered.start({ tool: 'k3s-ansible', servers: 3, agents: 2 });
+  const managed = await ManagedFleet.start({ tool: 'k3s-ansible', servers: 3, agents: 2 });
   const apply = async (roles, inputs, expected) => {
     const started = performance.now();
-    const { outputs, log } = await steered.dispatch(roles, inputs);
+    const { outputs, log } = await managed.dispatch(roles, inputs);
     if (outputs.result !== expected) throw new Error(`Expected the result ${expected}:\n${log}`);
     return { seconds: (performance.now() - started) / 1000, plan: JSON.parse(outputs.plan).clusters[0] };
   };
@@ -37,6 +37,6 @@ export async function benchFleet() {
     for (const [title, seconds] of Object.entries(rows)) console.log(`| ${title} | ${seconds.toFixed(1)} s |`);
     return { preflight, waits };
   } finally {
-    await steered.close();
+    await managed.close();
   }
 }

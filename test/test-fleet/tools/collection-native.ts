@@ -50,7 +50,10 @@ function left(cluster: Cluster, node: Node, isNew: boolean): Left {
   const url = `https://${joinHost(cluster, node)}:6443`;
   const own = { 'token-file': `${CONFIG}/token`, 'node-name': node.name, 'vpn-auth-file': `${CONFIG}/vpn-auth` };
   const server = {
-    ...{ ...own, disable: ['traefik'], 'disable-network-policy': true, 'write-kubeconfig-mode': '0600' },
+    ...own,
+    disable: ['traefik'],
+    'disable-network-policy': true,
+    'write-kubeconfig-mode': '0600',
     'tls-san': servers(cluster).map((each) => `${each.name}.${DOMAIN}`),
   };
   // A host that was a member joins, the first one too; only a new cluster is begun.

@@ -1,10 +1,12 @@
 #!/bin/sh
+# fleet-role-guards 1
+#
 # node-entrypoint.sh server|agent [K3S_ARGUMENT]...
 #
-# Starts Tailscale in the node's own container, then k3s, unless a guard says that this node must not start. The role
-# directory decides: `role` holds server or agent, `join-url` the server that this node joins through, `servers` whom to
-# ask whether there is a cluster already. Without `role` both services start; the other guards hold whatever it says.
-# POSIX sh, with only what the image rancher/k3s has.
+# Starts Tailscale and then k3s in the node's container, unless a guard prevents it. The guards read the role directory:
+# `role` (server or agent), `join-url` (the server to join), `servers` (addresses to probe before a first bootstrap) and
+# `cluster` (the cluster this server belongs to). Without `role`, both services may start; the other guards always
+# apply. POSIX sh, limited to the tools in the rancher/k3s image.
 
 set -fu
 
@@ -25,62 +27,75 @@ say() {
   printf 'node-entrypoint: %s\n' "$1" >&2
 }
 
-# Waits $1 seconds. In the background, because a shell runs its traps only between commands and `wait` ends at once.
+# Sleeps $1 seconds in the background: a signal interrupts `wait`, but not a foreground command.
 pause() {
   sleep "$1" &
   wait $!
 }
 
-# Asked to stop: k3s gets its time. Everything else ends with the first process of the container.
+# Signal handler: waits for k3s to shut down. All other processes end with PID 1.
 stop() {
   [ -z "$k3s_pid" ] || kill "$k3s_pid" 2>/dev/null
   [ -z "$k3s_pid" ] || wait "$k3s_pid"
   exit 0
 }
 
-# Says why and stays up without k3s and Tailscale, so that no restart policy brings this service back. Never `exec
-# sleep`: PID 1 gets only the signals that it handles, so `docker stop` would run into its timeout and kill it.
+# Logs the reason and keeps running without k3s and Tailscale, so the restart policy has nothing to restart. Do not use
+# `exec sleep`: PID 1 ignores signals that it has no handler for, so `docker stop` would time out.
 idle() {
-  say "$1; idle until that changes and the service is restarted"
+  say "$1; idle until this is resolved and the service is restarted"
   [ -z "$mesh_pid" ] || kill "$mesh_pid" 2>/dev/null
   while :; do
     pause 3600
   done
 }
 
-# Says why and ends: the restart policy tries again, which reads the files again.
+# Logs the reason and exits. The restart policy retries, which reads the files again.
 refuse() {
   say "$1"
   exit 1
 }
 
-# Sets `words` to those of file $1 with one space between them, to nothing without a file. Fails when it cannot be read.
-read_words() {
-  words=$(cat "$1" 2>/dev/null) || [ ! -e "$1" ] || return 1
-  # shellcheck disable=SC2046 # splitting is what it is for
-  set -- $(printf '%s\n' "$words" | sed 's/[[:space:]]/ /g')
-  words=$*
+# Prints $1 with its whitespace trimmed and collapsed.
+trim() {
+  # shellcheck disable=SC2046 # word splitting is intended
+  set -- $(printf '%s\n' "$1" | sed 's/[[:space:]]/ /g')
+  printf '%s' "$*"
 }
 
-# What k3s would start from. The directories around it prove nothing: k3s makes db/etcd for SQLite too.
+# Sets `words` to the trimmed content of file $1, empty if it does not exist. Fails if it exists but cannot be read.
+read_words() {
+  words=$(cat "$1" 2>/dev/null) || { [ ! -e "$1" ] && [ ! -L "$1" ]; } || return 1
+  words=$(trim "$words")
+}
+
+# The parent directories prove nothing: k3s creates db/etcd for SQLite too.
 has_datastore() {
   [ -d "$server_dir/db/etcd/member/wal" ] || [ -f "$server_dir/db/state.db" ]
 }
 
-# Whether this server was a member: a datastore was set aside, or fleet-role wrote down the cluster that it saw it in.
+# Whether this server has been an etcd member: it has an archived datastore or a recorded cluster ID.
 was_member() {
   find "$server_dir" -maxdepth 1 -name 'db.demoted*' 2>/dev/null | grep -q . && return 0
   ! read_words "$role_dir/cluster" || [ -n "$words" ]
 }
 
-# Whether k3s would find a token. An empty one is none.
+# Prints the last value of the top-level key $1 in the k3s configuration files.
+config_value() (
+  set +f
+  for file in "$config_dir/config.yaml" "$config_dir"/config.yaml.d/*.yaml "$config_dir"/config.yaml.d/*.yml; do
+    sed -n "s/[[:space:]]#.*//; s/^[\"']\{0,1\}$1[\"']\{0,1\}[[:space:]]*://p" "$file" 2>/dev/null && echo
+  done | sed "s/[[:space:]\"']//g; /^~\{0,1\}\$/d; /^null\$/d" | sed -n '$p'
+)
+
+# Whether k3s would find a non-empty token in its environment or its configuration.
 has_token() {
-  [ -z "${K3S_TOKEN:-}" ] || return 0
-  [ ! -s "${K3S_TOKEN_FILE:-}" ] || return 0
-  grep -rqsE "^[\"']?token(-file)?[\"']?:[[:space:]]*[\"']?[^\"'#[:space:]]" "$config_dir/config.yaml" "$config_dir/config.yaml.d"
+  [ -z "$(trim "${K3S_TOKEN:-}")" ] || return 0
+  [ -z "$(config_value token)" ] || return 0
+  grep -qs '[^[:space:]]' "${K3S_TOKEN_FILE:-/dev/null}" || grep -qs '[^[:space:]]' "$(config_value token-file)"
 }
 
-# Sets `join_url`, empty for none. A bad one is never taken as none: this node has one to join.
+# Sets `join_url`, empty if there is none. An invalid URL never counts as empty, which could bootstrap a new cluster.
 choose_join_url() {
   read_words "$role_dir/join-url" || idle "$role_dir/join-url cannot be read"
   join_url=$words
@@ -89,41 +104,44 @@ choose_join_url() {
   elif [ -z "$join_url" ]; then
     join_url=${K3S_URL:-}
   fi
+  join_url=$(trim "$join_url")
   [ -n "$join_url" ] || return 0
-  printf '%s\n' "$join_url" | grep -qxE 'https://([A-Za-z0-9][A-Za-z0-9._-]*|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?/?' ||
-    idle "the join URL '$join_url' is no https URL"
+  pattern='https://([A-Za-z0-9_][A-Za-z0-9._-]*|\[[0-9A-Fa-f:.]+\])(:[1-9][0-9]{0,4})?([/?#][^ ]*)?'
+  printf '%s\n' "$join_url" | grep -qxE "$pattern" ||
+    idle "the join URL '$join_url' is not an https URL"
 }
 
-# Returns only when this service may start. Nothing is remembered between two calls: the files may change in between.
+# Returns only if this service may start. Every call reads the files again, because they can change at any time.
 guards() {
+  [ -e "$role_dir/role" ] || [ ! -L "$role_dir/role" ] || idle "$role_dir/role is a dangling symbolic link"
   if [ -e "$role_dir/role" ]; then
     read_words "$role_dir/role" || words=
-    [ "$words" = "$service" ] || idle "role names '$words', not $service"
+    [ "$words" = "$service" ] || idle "the role file contains '$words', not $service"
   fi
   if [ "$service" = server ] && [ -e "$server_dir/db/etcd/tombstone" ]; then
-    idle "tombstone says this server's etcd member was removed"
+    idle "a tombstone shows that this server's etcd member was removed"
   fi
   choose_join_url
   if [ "$service" = agent ] || has_datastore; then
     return 0
   fi
   if [ -z "$join_url" ] && was_member; then
-    refuse "this server was a member and has no server to join: k3s would start a second cluster. Write the URL of a \
+    refuse "this former etcd member has no datastore and no server to join: k3s would start a second cluster. Write the URL of a \
 server of its cluster to $role_dir/join-url or set K3S_JOIN_SERVER_URL"
   fi
   if [ -n "$join_url" ] && ! has_token; then
-    refuse "this server is to join $join_url and has no token: k3s would start a cluster of its own. Set K3S_TOKEN"
+    refuse "this server has no token to join $join_url: k3s would start a second cluster. Set K3S_TOKEN"
   fi
 }
 
-# kubectl as a plain HTTP client, for the image has no other that speaks https: asks server $1 for path $2.
+# Requests path $2 from server $1. kubectl is the only HTTPS client in the image.
 get_raw() {
   KUBECONFIG=/dev/null kubectl --server="$1" --insecure-skip-tls-verify --token=none --request-timeout=5s \
     get --raw "$2" </dev/null 2>&1
 }
 
-# A server that would bootstrap asks the others first whether there is a cluster. Its own address does not answer yet.
-# A refusal (401 and the like) is an answer; only what kubectl calls no connection is none.
+# Before bootstrapping, probes the other servers for an existing cluster. Any response counts, including 401; only a
+# connection failure does not. This server is not listening yet, so its own address may be in the list.
 ask_before_first_bootstrap() {
   if [ "$service" = agent ] || [ -n "$join_url" ] || has_datastore || ! command -v kubectl >/dev/null; then
     return 0
@@ -136,13 +154,13 @@ ask_before_first_bootstrap() {
     answer=$(get_raw "https://$address:${K3S_API_PORT:-6443}" /ping) || case $answer in
       *'nable to connect to the server'* | *'he connection to the server'*) continue ;;
     esac
-    refuse "a cluster answers at $address and this server has no server to join: k3s would start a second cluster. \
+    refuse "a cluster responds at $address and this server has no server to join: k3s would start a second cluster. \
 Write the URL of a server of that cluster to $role_dir/join-url or set K3S_JOIN_SERVER_URL"
   done
 }
 
-# k3s gives up at once where the name of the server that it joins has no address, and a tailnet's names come a while
-# after the address of this node. An agent asks again by itself, and a server with a datastore is a member already.
+# A joining server exits if the join host does not resolve, and tailnet DNS becomes available some time after the node
+# gets its address. Agents retry by themselves, and a server with a datastore does not need the join host.
 await_join_host() {
   for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15; do
     guards
@@ -150,7 +168,7 @@ await_join_host() {
       return 0
     fi
     host=${join_url#https://}
-    host=${host%%[:/]*}
+    host=${host%%[:/?#]*}
     case $host in
       \[*) return 0 ;;
       *[!0-9.]*) ! nslookup "$host" 2>/dev/null | grep -q '^Name:' || return 0 ;;
@@ -160,15 +178,15 @@ await_join_host() {
   done
 }
 
-# Starts tailscaled and waits for an address. Logs in only when the state on disk does not: a join key may be for one
-# use. `--reset`: the login fails when it does not name every setting that k3s has made.
+# Starts tailscaled and waits for an address. Logs in only if the saved state requires it, because a join key may be
+# single-use. Without `--reset`, the login fails unless it repeats every setting that k3s has made.
 join_mesh() {
   tailscaled --state="$mesh_state" >&2 &
   mesh_pid=$!
   while :; do
     case $(tailscale status --json 2>/dev/null) in
       *'"BackendState": "Running"'*)
-        # shellcheck disable=SC2046 # the first of the addresses, one a line
+        # shellcheck disable=SC2046 # one address per line; the first is used
         set -- $(tailscale ip 2>/dev/null)
         mesh_address=${1:-}
         [ -z "$mesh_address" ] || return 0
@@ -179,20 +197,20 @@ join_mesh() {
         wait $!
         ;;
     esac
-    kill -0 "$mesh_pid" 2>/dev/null || refuse "tailscaled has ended and left this node without an address"
+    kill -0 "$mesh_pid" 2>/dev/null || refuse "tailscaled exited before this node got an address"
     pause 1
     guards
   done
 }
 
-# Whoever waits for the kubeconfig must not be given the one of the last start.
+# Removes the previous kubeconfig, so that a tool waiting for the file does not read a stale one.
 announce() {
   rm -f "${K3S_KUBECONFIG_OUTPUT:-$config_dir/k3s.yaml}" 2>/dev/null
   echo 'Starting k3s'
 }
 
-# Starts k3s on the mesh with the user's arguments and then ours, which win. This process becomes k3s, except where it
-# has to stay: see `start_off_mesh`.
+# Starts k3s on the mesh. The arguments added here follow the user's and take precedence. k3s replaces this shell,
+# except with self-hosted Headscale: see `start_off_mesh`.
 start_on_mesh() {
   printf 'nameserver 100.100.100.100\n' >"$resolv_conf" || refuse "$resolv_conf cannot be written"
   set -- "$@" --node-ip "$mesh_address" --resolv-conf "$resolv_conf"
@@ -209,11 +227,11 @@ start_on_mesh() {
   k3s "$service" "$@" &
   k3s_pid=$!
   wait "$k3s_pid"
-  say "k3s has ended with status $?"
+  say "k3s exited with status $?"
   k3s_pid=
 }
 
-# Whether the mesh can be joined: a key is there and Headscale answers. wget has no https in this image, kubectl has.
+# Whether there is a join key and Headscale responds. The image's wget lacks HTTPS, so kubectl is the fallback.
 mesh_is_ready() {
   [ -n "$join_key" ] || return 1
   wget -q -T 5 -O /dev/null "$health_url" 2>/dev/null && return 0
@@ -223,7 +241,7 @@ mesh_is_ready() {
   get_raw "${health_url%%://*}://$address" "${path:-/}" >/dev/null
 }
 
-# With cgroup v2 a group that has processes of its own cannot hand out controllers. k3s sees to that only as PID 1.
+# With cgroup v2, a group that contains processes cannot delegate controllers. k3s handles this only as PID 1.
 leave_root_cgroup() {
   if [ "$$" -ne 1 ] || ! [ -f /sys/fs/cgroup/cgroup.subtree_control ]; then
     return 0
@@ -238,9 +256,8 @@ leave_root_cgroup() {
   done 2>/dev/null
 }
 
-# The bootstrap server of a cluster that runs its own Headscale starts k3s off the mesh, on SQLite where there is no
-# datastore yet, until Headscale answers. The container stays up with it, so this shell does too. A server that is to
-# join others starts nothing of its own before.
+# With self-hosted Headscale, the bootstrap server runs k3s off the mesh (on SQLite if it has no datastore) until
+# Headscale responds. This shell stays to restart k3s on the mesh. A joining server only waits.
 start_off_mesh() {
   leave_root_cgroup
   until mesh_is_ready; do
@@ -259,9 +276,9 @@ start_off_mesh() {
     done
     kill "$k3s_pid" 2>/dev/null
     wait "$k3s_pid"
-    say "k3s has ended with status $?"
+    say "k3s exited with status $?"
     k3s_pid=
-    # Headscale may have been served by the k3s that has just ended.
+    # Headscale may have been served by the k3s process that just exited.
     [ -z "$ready" ] || return 0
   done
 }
@@ -270,6 +287,8 @@ case $service in
   server | agent) shift ;;
   *) refuse "usage: node-entrypoint.sh server|agent [K3S_ARGUMENT]..." ;;
 esac
+# An override that replaces `entrypoint` keeps the `command` of the service, which may repeat the role.
+[ "${1:-}" != "$service" ] || shift
 trap stop TERM INT
 
 guards

@@ -7,8 +7,9 @@ import type { Host } from '../../src/fleet/fleet.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { checkWorkloads } from '../../src/plan/preflight/workloads.js';
 import { failed, OK } from '../../src/plan/step-result.js';
-import { createFleet, type Fleet } from '../test-fleet/fleet.js';
+import type { Fleet } from '../test-fleet/fleet.js';
 import { busyRunner, DEFINITIONS, PODS, RUNNER_DEFINITION, RUNNERS, WORKLOAD_IMAGE } from '../test-fleet/workloads.js';
+import { ManagedFleet } from './managed-fleet.js';
 
 // Workload checks and drains of the agent mini-2, with a real scheduler, kubelet and pods.
 
@@ -17,15 +18,17 @@ const NODE = 'mini-2';
 const TARGET = { host: NODE, why: '' };
 const HOSTNAME = 'kubernetes.io/hostname';
 
+let managed: ManagedFleet;
 let fleet: Fleet;
 beforeAll(async () => {
-  fleet = await createFleet({ tool: 'k3s-ansible', servers: 1, agents: 1, workloads: true });
+  managed = await ManagedFleet.start({ tool: 'k3s-ansible', servers: 1, agents: 1, workloads: true });
+  fleet = managed.fleet;
 });
 afterEach(async () => {
   await kubectl('delete deployments,replicasets,pdb,pods --all --force --wait=false');
-  await kubectl(`uncordon ${NODE}`);
+  await kubectl(`uncordon --selector=${HOSTNAME}`);
 });
-afterAll(() => fleet?.close());
+afterAll(() => managed?.close());
 
 async function kubectl(words: string): Promise<void> {
   await fleet.machine('mini-1').run(`k3s kubectl ${words}`);
@@ -220,4 +223,17 @@ it("an operator's later cordon is not mistaken for fleet-role's", async () => {
   await kubectl(`cordon ${NODE}`);
   expect(await uncordon()).toEqual(OK);
   expect(await nodeSpec()).toHaveProperty('unschedulable');
+});
+
+it('an apply removes a host with a local volume only if the check is ignored', async () => {
+  expect(await managed.apply()).toMatch(/exit 0$/);
+  await createLocalClaim('files');
+  await fleet.deploy('site', NODE);
+  expect(await managed.apply({ [NODE]: 'gone' })).toMatch(/default\/files.*exit 1$/s);
+  expect(await nodeSpec()).not.toHaveProperty('unschedulable');
+  expect(await isRunning('site')).toBe(true);
+
+  expect(await managed.apply({ [NODE]: 'gone' }, { 'ignore-preflight': 'local-volumes' })).toMatch(/exit 0$/);
+  expect(await fleet.ready()).toEqual(['mini-1']);
+  await fleet.until('site runs on the server', () => isRunning('site', 'mini-1'));
 });

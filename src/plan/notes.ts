@@ -4,6 +4,15 @@ import type { Note } from './refusal.js';
 import { SAFETY_RULES } from './rules/membership.js';
 import { type ClusterState, hostsToContact } from './state.js';
 
+/** By minor version, the k3s patch release of March 2025. */
+const MARCH_2025_PATCH: Readonly<Record<string, number>> = { 30: 11, 31: 7, 32: 3 };
+
+/** Earlier releases compare a restarting server's keys with the files on the server it joins (k3s pull request 11844). */
+function comparesKeysOnDisk(version: string): boolean {
+  const [, minor, patch] = /^v1\.(\d+)\.(\d+)/.exec(version) ?? [];
+  return minor !== undefined && (Number(minor) < 30 || Number(patch) < (MARCH_2025_PATCH[minor] ?? 0));
+}
+
 export function notesOf(state: ClusterState): readonly Note[] {
   const { cluster } = state.desired;
   if (!cluster.valid || !state.observed.observed) return [];
@@ -48,6 +57,17 @@ export function notesOf(state: ClusterState): readonly Note[] {
     (host) => cluster.controller === true && host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true,
     (names) =>
       `The new join URL is in .env on ${names}, but a running agent container keeps the old one until it is recreated. Run fleet-role with rollout: true to drain and recreate these agents one at a time, or run your playbook.`,
+  );
+  addNote(
+    'key-rotation',
+    ({ host, node }) =>
+      cluster.controller === true &&
+      host.bootstrap &&
+      host.runtime === 'native' &&
+      cluster.servers.length > 1 &&
+      comparesKeysOnDisk(node?.version ?? ''),
+    (names) =>
+      `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`,
   );
   const unmatched = facts.members.all.filter((member) => member.name !== '' && facts.members.hostOf(member) === null);
   if (unmatched.length > 0) {

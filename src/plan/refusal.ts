@@ -53,6 +53,7 @@ export const NOTE_CODES = [
   'ghost-member',
   'restart-pending',
   'snapshot-saved',
+  'key-rotation',
   'node-state',
   'k3s-log',
 ] as const;

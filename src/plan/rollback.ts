@@ -1,7 +1,45 @@
 import { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
+import type { PlannedStep } from './plan.js';
 import { SAFETY_RULES } from './rules/membership.js';
 import type { ClusterState, DesiredHost } from './state.js';
+import type { Action } from './step.js';
+
+/** Steps that precede a role change. If one of them fails, there is nothing to roll back. */
+const PREPARATORY_ACTIONS: readonly Action[] = ['install-guards', 'write-join-url', 'drain'];
+
+/** The hosts whose role change this run started and, because a step failed on any host, did not finish. */
+export function hostsToRollBack(
+  { hosts, state }: Facts,
+  executed: readonly PlannedStep[],
+  formerAgents: readonly string[],
+): readonly string[] {
+  const failed = executed.filter((step) => step.state === 'failed').map(({ host }) => host);
+  if (failed.length === 0 || state.intent.mode !== 'apply' || state.desired.cluster.controller !== true) return [];
+  return hosts
+    .filter(({ name }) => executed.some(({ host, action }) => host === name && !PREPARATORY_ACTIONS.includes(action)))
+    .filter((host) => failed.includes(host.name) || host.current?.roleFile === 'nobody' || host.isCordonedByUs)
+    .filter((host) => needsRollback(host, formerAgents.includes(host.name)))
+    .map(({ name }) => name);
+}
+
+/** The nodes that this run drained and should uncordon before it ends. */
+export function abandonedDrains(
+  { hosts }: Facts,
+  executed: readonly PlannedStep[],
+  isCancelled: boolean,
+): readonly HostFacts[] {
+  // A drain that failed may have left its cordon behind. A cancelled one has lifted it.
+  const effective = executed.filter(({ state, action }) => state === 'done' || (action === 'drain' && !isCancelled));
+  return hosts.filter(({ name, runningRole, current, isCordonedByUs }) => {
+    const last = effective.findLast(
+      ({ host, action }) => host === name && ['drain', 'uncordon', 'delete-node'].includes(action),
+    );
+    // A fenced or stopped node stays cordoned after a failure, so that the next run resumes with it.
+    const isWorking = runningRole !== null && current?.roleFile !== 'nobody';
+    return last?.action === 'drain' && (isCancelled || (isWorking && isCordonedByUs));
+  });
+}
 
 /** Whether a failed step on this host interrupted a role change. `wasAgent` is its role when the run started. */
 export function needsRollback(host: HostFacts, wasAgent: boolean): boolean {

@@ -3,7 +3,6 @@ import type { ClusterStep } from '../cluster/options.js';
 import type { Host } from '../fleet/fleet.js';
 import type { HostStep } from '../hosts/runtime.js';
 import { Facts } from '../plan/facts.js';
-import type { HostFacts } from '../plan/host-facts.js';
 import { makePlan } from '../plan/make-plan.js';
 import { isConverged, type NextSteps, nextSteps } from '../plan/next-steps.js';
 import { nodeStateNote } from '../plan/node-state.js';
@@ -14,12 +13,13 @@ import { isBlocked, type Preflight } from '../plan/preflight/check.js';
 import { withPreflight } from '../plan/preflight/evaluate.js';
 import { Scope } from '../plan/preflight/scope.js';
 import type { Note, Refusal } from '../plan/refusal.js';
-import { needsRollback, withRollback } from '../plan/rollback.js';
+import { abandonedDrains, hostsToRollBack, withRollback } from '../plan/rollback.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { ClusterState } from '../plan/state.js';
 import type { Step } from '../plan/step.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
 import type { Assessment } from './assess.js';
+import { readFailureLogs } from './failure-logs.js';
 import { type Clients, hostLimit, observe } from './observe.js';
 import { runPreflight } from './preflight.js';
 import { PreflightGate } from './preflight-gate.js';
@@ -54,8 +54,6 @@ export interface ApplyResult {
 const POLL_MILLISECONDS = 5000;
 /** Ends the loop when a step keeps succeeding without having any effect. */
 const MAX_REPEATS = 10;
-/** Steps that precede a role change. If one of them fails, there is nothing to roll back. */
-const PREPARATORY_ACTIONS: readonly Step['action'][] = ['install-guards', 'write-join-url', 'drain'];
 
 /**
  * Applies one cluster. Acquires the lock and reassesses, then plans, executes and observes in a loop until no permitted
@@ -120,7 +118,8 @@ class ClusterRun {
     const { signal } = this.#options;
     const agents = this.#facts().hosts.flatMap(({ name, runningRole }) => (runningRole === 'agent' ? name : []));
     const refused = await this.#converge();
-    if (!signal.aborted) await this.#collectLogs();
+    // The rollback may delete the unit that failed.
+    if (!signal.aborted) this.#notes.push(...(await readFailureLogs(this.#facts(), this.#steps, this.#options.hosts)));
     if (!signal.aborted && !this.#hasFatalFailure) await this.#rollBack(agents);
     await this.#uncordonAbandoned();
     if (this.#failures.length === 0 && !signal.aborted) await this.#record();
@@ -140,7 +139,7 @@ class ClusterRun {
         retryDeadline = null;
         // The lock needs the API. While the API is down, the plan only has steps that restore it.
         const isApiDown = this.#facts().members.identity === null;
-        if (this.#lock !== null || isApiDown) await this.#executeBatch(current);
+        if (this.#lock !== null || isApiDown) await this.#executeBatch(current, isApiDown);
         else if (!(await this.#acquireLock())) break;
         continue;
       }
@@ -172,18 +171,8 @@ class ClusterRun {
   }
 
   async #rollBack(formerAgents: readonly string[]): Promise<void> {
-    const isTouched = (name: string): boolean =>
-      this.#steps.some(({ host, action }) => host === name && !PREPARATORY_ACTIONS.includes(action));
-    if (this.#failures.length === 0) return;
-    // A failure on one host can also interrupt the change of another.
-    const isUnfinished = (host: HostFacts): boolean =>
-      this.#hasFailed(host.name) || host.current?.roleFile === 'nobody' || host.isCordonedByUs;
-    const names = this.#facts()
-      .hosts.filter((host) => isUnfinished(host) && needsRollback(host, formerAgents.includes(host.name)))
-      .map(({ name }) => name)
-      .filter(isTouched);
-    const { intent, desired } = this.#state;
-    if (names.length === 0 || intent.mode !== 'apply' || desired.cluster.controller !== true) return;
+    const names = hostsToRollBack(this.#facts(), this.#steps, formerAgents);
+    if (names.length === 0) return;
     this.#rollback = names;
     this.#skipped.clear();
     const earlier = this.#failures.length;
@@ -198,23 +187,6 @@ class ClusterRun {
         message: `The rollback did not finish. ${reason}`,
         hosts: names,
       });
-    }
-  }
-
-  /** Runs before the rollback, which may delete the failed unit. */
-  async #collectLogs(): Promise<void> {
-    for (const { step } of this.#failures) {
-      if (step === null || !/^(?:await-|(?:re)?start-service)/.test(step.action)) continue;
-      const host = this.#facts().hosts.find(({ name }) => name === step.host);
-      const service = host?.service(roleOf(step) === 'agent' ? 'agent' : 'server')?.name;
-      if (host === undefined || !service) continue;
-      for (const line of await this.#options.hosts.log(host.host, service)) {
-        this.#notes.push({
-          code: 'k3s-log',
-          message: `${service} on ${host.name} logged: ${line}`,
-          hosts: [host.name],
-        });
-      }
     }
   }
 
@@ -258,7 +230,7 @@ class ClusterRun {
   }
 
   /** Executes each host's steps in order, with hosts in parallel, then observes those hosts again. */
-  async #executeBatch(steps: readonly Step[]): Promise<void> {
+  async #executeBatch(steps: readonly Step[], isApiDown: boolean): Promise<void> {
     const checked = this.#rollback === null ? this.#options.checkSteps?.(steps, this.#remaining.steps) : OK;
     if (checked?.ok === false) {
       this.#failures.push({ step: null, reason: checked.reason });
@@ -274,7 +246,8 @@ class ClusterRun {
         // If this run just stopped the only server, the lock cannot be verified until that server starts again.
         const isRestart =
           step.action === 'start-service' && done.findLast(({ host }) => host === name)?.action === 'stop-service';
-        if (!isRestart && (this.#options.signal.aborted || !(await this.#verifyLock()).ok)) return;
+        if (!isRestart && this.#options.signal.aborted) return;
+        if (!isRestart && !isApiDown && !(await this.#verifyLock()).ok) return;
         const planned = this.#remaining.steps.find((each) => isSame(each, step));
         this.#remaining = { ...this.#remaining, steps: this.#remaining.steps.filter((each) => each !== planned) };
         const { after, voters } = simulateStep(step, simulated);
@@ -354,16 +327,7 @@ class ClusterRun {
     // After the lock is lost, the cordons may belong to another run.
     const { aborted } = this.#options.signal;
     if (!aborted && this.#failures.some(({ step }) => step === null)) return;
-    const abandoned = this.#facts().hosts.filter((host) => {
-      // A drain that failed may have left its cordon behind. A cancelled one has lifted it.
-      const done = this.#steps.filter(
-        (step) => step.host === host.name && (step.state === 'done' || (step.action === 'drain' && !aborted)),
-      );
-      const last = done.findLast(({ action }) => ['drain', 'uncordon', 'delete-node'].includes(action));
-      // A fenced or stopped node stays cordoned after a failure, so that the next run resumes with it.
-      const isWorking = host.runningRole !== null && host.current?.roleFile !== 'nobody';
-      return last?.action === 'drain' && (aborted || (isWorking && host.isCordonedByUs));
-    });
+    const abandoned = abandonedDrains(this.#facts(), this.#steps, aborted);
     await hostLimit(this.#options).map(abandoned, async ({ name }) => {
       const step = { action: 'uncordon', host: name, why: 'The role change was abandoned.' } as const;
       const result = await this.#executeStep(step, new Map());

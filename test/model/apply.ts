@@ -7,7 +7,7 @@ import { failed, OK } from '../../src/plan/step-result.js';
 import { type ApplyOptions, applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { INTENT } from './explore.js';
-import { type State, transitions } from './fleet.js';
+import { hasQuorum, type State, transitions } from './fleet.js';
 import { applyStep, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 
 interface Scenario {
@@ -23,6 +23,8 @@ interface Scenario {
   readonly failing?: Step['action'];
   /** Called with the number of each attempted step, from 0. `lost` executes the step but reports a failure. */
   readonly inject?: (step: Step, index: number) => 'fail' | 'lost' | undefined;
+  /** Changes the fleet between the observation and a step. */
+  readonly beforeStep?: (state: State, step: Step) => State;
   readonly signal?: AbortSignal;
 }
 
@@ -40,6 +42,7 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
   const executeStep = async (_: unknown, step: Step) => {
     // A snapshot is slow, so any step that runs concurrently finishes first.
     if (step.action === 'snapshot') await new Promise((resolve) => setImmediate(resolve));
+    state = scenario.beforeStep?.(state, step) ?? state;
     const fault = scenario.inject?.(step, attempts++);
     if (step.action === failing || fault === 'fail') return failed('injected failure');
     for (let tries = 0; tries < 20; tries++) {
@@ -85,7 +88,10 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
       },
       async acquire() {
         log.push('lock');
-        return { kind: 'held', lock: { verify: async () => OK, release: async () => OK } };
+        return {
+          kind: 'held',
+          lock: { verify: async () => (hasQuorum(state, 0) ? OK : failed('the API is down')), release: async () => OK },
+        };
       },
     },
   } as unknown as ApplyOptions;

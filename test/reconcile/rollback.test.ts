@@ -77,3 +77,10 @@ test('a cancellation after the drain lifts the cordon and starts nothing else', 
     'uncordon n4',
   ]);
 });
+
+test('a second server that becomes a voter just before the rollback stops it is started again', async () => {
+  const beforeStep = (state, { action, role }) =>
+    action === 'stop-service' && role === 'server' ? onWait(onWait(state)) : state;
+  const { state, log } = await applyToModel(['SS', 'AS', 'AS'], { failing: 'await-voter', beforeStep });
+  expect(workingRoles(state), String(log)).toBe('SSA');
+});

@@ -143,7 +143,7 @@ async function expectDrainToWait(run: Promise<ActionResult>): Promise<void> {
   expect.soft(await fleet.pods('job-1')).toMatchObject([{ node: 'mini-1', phase: 'Running', isTerminating: false }]);
   expect.soft(await fleet.voters(WITNESS)).toContain('mini-1');
   await fleet.finishRunner('job-1');
-  expect.soft((await run).log).toMatch(/1 (runner )?job\b.* mini-1/);
+  expect.soft((await run).log).toMatch(/1 runner pod on mini-1.*default\/job-1/);
   expect
     .soft(await fleet.pods('web'))
     .toMatchObject([{ node: expect.stringMatching(/^mini-[2-5]$/), phase: 'Running' }]);

@@ -43867,8 +43867,8 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 10 modules
 var core = __nccwpck_require__(7264);
-// EXTERNAL MODULE: ./lib/commands/invoke.js + 140 modules
-var invoke = __nccwpck_require__(1804);
+// EXTERNAL MODULE: ./lib/commands/invoke.js + 141 modules
+var invoke = __nccwpck_require__(9702);
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __nccwpck_require__(3024);
 // EXTERNAL MODULE: ./lib/errors.js
@@ -43972,8 +43972,8 @@ __nccwpck_require__.d(__webpack_exports__, {
   a: () => (/* binding */ runCli)
 });
 
-// EXTERNAL MODULE: ./lib/commands/invoke.js + 140 modules
-var invoke = __nccwpck_require__(1804);
+// EXTERNAL MODULE: ./lib/commands/invoke.js + 141 modules
+var invoke = __nccwpck_require__(9702);
 // EXTERNAL MODULE: ./lib/errors.js
 var errors = __nccwpck_require__(452);
 // EXTERNAL MODULE: ./lib/github/logger.js
@@ -44666,7 +44666,7 @@ function unsupportedNode() {
 
 /***/ }),
 
-/***/ 1804:
+/***/ 9702:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -45764,6 +45764,13 @@ var plan_state = __nccwpck_require__(1994);
 
 
 
+/** By minor version, the k3s patch release of March 2025. */
+const MARCH_2025_PATCH = { 30: 11, 31: 7, 32: 3 };
+/** Earlier releases compare a restarting server's keys with the files on the server it joins (k3s pull request 11844). */
+function comparesKeysOnDisk(version) {
+    const [, minor, patch] = /^v1\.(\d+)\.(\d+)/.exec(version) ?? [];
+    return minor !== undefined && (Number(minor) < 30 || Number(patch) < (MARCH_2025_PATCH[minor] ?? 0));
+}
 function notesOf(state) {
     const { cluster } = state.desired;
     if (!cluster.valid || !state.observed.observed)
@@ -45788,6 +45795,11 @@ function notesOf(state) {
     }
     addNote('guards-not-in-force', (host) => cluster.controller === true && host.desiredRole === 'server' && host.service('server')?.guarded === false, (names) => `The guards are not active on ${names}, so the k3s server can start there regardless of the inventory. Run fleet-role once with rollout: true to restart these servers one at a time.`);
     addNote('restart-pending', (host) => cluster.controller === true && host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true, (names) => `The new join URL is in .env on ${names}, but a running agent container keeps the old one until it is recreated. Run fleet-role with rollout: true to drain and recreate these agents one at a time, or run your playbook.`);
+    addNote('key-rotation', ({ host, node }) => cluster.controller === true &&
+        host.bootstrap &&
+        host.runtime === 'native' &&
+        cluster.servers.length > 1 &&
+        comparesKeysOnDisk(node?.version ?? ''), (names) => `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`);
     const unmatched = facts.members.all.filter((member) => member.name !== '' && facts.members.hostOf(member) === null);
     if (unmatched.length > 0) {
         const names = unmatched.map(({ nodeName, name }) => nodeName ?? name).join(', ');
@@ -46118,6 +46130,30 @@ function nodeStateNote(host) {
 ;// CONCATENATED MODULE: ./lib/plan/rollback.js
 
 
+/** Steps that precede a role change. If one of them fails, there is nothing to roll back. */
+const PREPARATORY_ACTIONS = ['install-guards', 'write-join-url', 'drain'];
+/** The hosts whose role change this run started and, because a step failed on any host, did not finish. */
+function hostsToRollBack({ hosts, state }, executed, formerAgents) {
+    const failed = executed.filter((step) => step.state === 'failed').map(({ host }) => host);
+    if (failed.length === 0 || state.intent.mode !== 'apply' || state.desired.cluster.controller !== true)
+        return [];
+    return hosts
+        .filter(({ name }) => executed.some(({ host, action }) => host === name && !PREPARATORY_ACTIONS.includes(action)))
+        .filter((host) => failed.includes(host.name) || host.current?.roleFile === 'nobody' || host.isCordonedByUs)
+        .filter((host) => needsRollback(host, formerAgents.includes(host.name)))
+        .map(({ name }) => name);
+}
+/** The nodes that this run drained and should uncordon before it ends. */
+function abandonedDrains({ hosts }, executed, isCancelled) {
+    // A drain that failed may have left its cordon behind. A cancelled one has lifted it.
+    const effective = executed.filter(({ state, action }) => state === 'done' || (action === 'drain' && !isCancelled));
+    return hosts.filter(({ name, runningRole, current, isCordonedByUs }) => {
+        const last = effective.findLast(({ host, action }) => host === name && ['drain', 'uncordon', 'delete-node'].includes(action));
+        // A fenced or stopped node stays cordoned after a failure, so that the next run resumes with it.
+        const isWorking = runningRole !== null && current?.roleFile !== 'nobody';
+        return last?.action === 'drain' && (isCancelled || (isWorking && isCordonedByUs));
+    });
+}
 /** Whether a failed step on this host interrupted a role change. `wasAgent` is its role when the run started. */
 function needsRollback(host, wasAgent) {
     const { desiredRole, entry, member, current } = host;
@@ -46162,6 +46198,23 @@ function withRollback(state, names) {
 const OK = { ok: true };
 function failed(reason) {
     return { ok: false, reason };
+}
+
+;// CONCATENATED MODULE: ./lib/reconcile/failure-logs.js
+const START_ACTIONS = ['start-service', 'restart-service', 'await-voter', 'await-ready'];
+/** Quotes the log of each k3s service that failed to start or to join. */
+async function readFailureLogs(facts, executed, hosts) {
+    const notes = [];
+    for (const step of executed.filter(({ state, action }) => state === 'failed' && START_ACTIONS.includes(action))) {
+        const host = facts.hosts.find(({ name }) => name === step.host);
+        const service = host?.service('role' in step && step.role === 'agent' ? 'agent' : 'server')?.name;
+        if (host === undefined || !service)
+            continue;
+        for (const line of await hosts.log(host.host, service)) {
+            notes.push({ code: 'k3s-log', message: `${service} on ${host.name} logged: ${line}`, hosts: [host.name] });
+        }
+    }
+    return notes;
 }
 
 ;// CONCATENATED MODULE: ./node_modules/yocto-queue/index.js
@@ -47161,11 +47214,10 @@ class PreflightGate {
 
 
 
+
 const POLL_MILLISECONDS = 5000;
 /** Ends the loop when a step keeps succeeding without having any effect. */
 const MAX_REPEATS = 10;
-/** Steps that precede a role change. If one of them fails, there is nothing to roll back. */
-const PREPARATORY_ACTIONS = ['install-guards', 'write-join-url', 'drain'];
 /**
  * Applies one cluster. Acquires the lock and reassesses, then plans, executes and observes in a loop until no permitted
  * step remains. A host whose step fails is skipped from then on, and the other hosts continue. Failed role
@@ -47225,8 +47277,9 @@ class ClusterRun {
         const { signal } = this.#options;
         const agents = this.#facts().hosts.flatMap(({ name, runningRole }) => (runningRole === 'agent' ? name : []));
         const refused = await this.#converge();
+        // The rollback may delete the unit that failed.
         if (!signal.aborted)
-            await this.#collectLogs();
+            this.#notes.push(...(await readFailureLogs(this.#facts(), this.#steps, this.#options.hosts)));
         if (!signal.aborted && !this.#hasFatalFailure)
             await this.#rollBack(agents);
         await this.#uncordonAbandoned();
@@ -47249,7 +47302,7 @@ class ClusterRun {
                 // The lock needs the API. While the API is down, the plan only has steps that restore it.
                 const isApiDown = this.#facts().members.identity === null;
                 if (this.#lock !== null || isApiDown)
-                    await this.#executeBatch(current);
+                    await this.#executeBatch(current, isApiDown);
                 else if (!(await this.#acquireLock()))
                     break;
                 continue;
@@ -47284,17 +47337,8 @@ class ClusterRun {
             this.#failures.push({ step: null, reason });
     }
     async #rollBack(formerAgents) {
-        const isTouched = (name) => this.#steps.some(({ host, action }) => host === name && !PREPARATORY_ACTIONS.includes(action));
-        if (this.#failures.length === 0)
-            return;
-        // A failure on one host can also interrupt the change of another.
-        const isUnfinished = (host) => this.#hasFailed(host.name) || host.current?.roleFile === 'nobody' || host.isCordonedByUs;
-        const names = this.#facts()
-            .hosts.filter((host) => isUnfinished(host) && needsRollback(host, formerAgents.includes(host.name)))
-            .map(({ name }) => name)
-            .filter(isTouched);
-        const { intent, desired } = this.#state;
-        if (names.length === 0 || intent.mode !== 'apply' || desired.cluster.controller !== true)
+        const names = hostsToRollBack(this.#facts(), this.#steps, formerAgents);
+        if (names.length === 0)
             return;
         this.#rollback = names;
         this.#skipped.clear();
@@ -47310,24 +47354,6 @@ class ClusterRun {
                 message: `The rollback did not finish. ${reason}`,
                 hosts: names,
             });
-        }
-    }
-    /** Runs before the rollback, which may delete the failed unit. */
-    async #collectLogs() {
-        for (const { step } of this.#failures) {
-            if (step === null || !/^(?:await-|(?:re)?start-service)/.test(step.action))
-                continue;
-            const host = this.#facts().hosts.find(({ name }) => name === step.host);
-            const service = host?.service(roleOf(step) === 'agent' ? 'agent' : 'server')?.name;
-            if (host === undefined || !service)
-                continue;
-            for (const line of await this.#options.hosts.log(host.host, service)) {
-                this.#notes.push({
-                    code: 'k3s-log',
-                    message: `${service} on ${host.name} logged: ${line}`,
-                    hosts: [host.name],
-                });
-            }
         }
     }
     #noteNodeStates() {
@@ -47364,7 +47390,7 @@ class ClusterRun {
         return true;
     }
     /** Executes each host's steps in order, with hosts in parallel, then observes those hosts again. */
-    async #executeBatch(steps) {
+    async #executeBatch(steps, isApiDown) {
         const checked = this.#rollback === null ? this.#options.checkSteps?.(steps, this.#remaining.steps) : OK;
         if (checked?.ok === false) {
             this.#failures.push({ step: null, reason: checked.reason });
@@ -47379,7 +47405,9 @@ class ClusterRun {
             for (const step of batch) {
                 // If this run just stopped the only server, the lock cannot be verified until that server starts again.
                 const isRestart = step.action === 'start-service' && done.findLast(({ host }) => host === name)?.action === 'stop-service';
-                if (!isRestart && (this.#options.signal.aborted || !(await this.#verifyLock()).ok))
+                if (!isRestart && this.#options.signal.aborted)
+                    return;
+                if (!isRestart && !isApiDown && !(await this.#verifyLock()).ok)
                     return;
                 const planned = this.#remaining.steps.find((each) => isSame(each, step));
                 this.#remaining = { ...this.#remaining, steps: this.#remaining.steps.filter((each) => each !== planned) };
@@ -47459,14 +47487,7 @@ class ClusterRun {
         const { aborted } = this.#options.signal;
         if (!aborted && this.#failures.some(({ step }) => step === null))
             return;
-        const abandoned = this.#facts().hosts.filter((host) => {
-            // A drain that failed may have left its cordon behind. A cancelled one has lifted it.
-            const done = this.#steps.filter((step) => step.host === host.name && (step.state === 'done' || (step.action === 'drain' && !aborted)));
-            const last = done.findLast(({ action }) => ['drain', 'uncordon', 'delete-node'].includes(action));
-            // A fenced or stopped node stays cordoned after a failure, so that the next run resumes with it.
-            const isWorking = host.runningRole !== null && host.current?.roleFile !== 'nobody';
-            return last?.action === 'drain' && (aborted || (isWorking && host.isCordonedByUs));
-        });
+        const abandoned = abandonedDrains(this.#facts(), this.#steps, aborted);
         await hostLimit(this.#options).map(abandoned, async ({ name }) => {
             const step = { action: 'uncordon', host: name, why: 'The role change was abandoned.' };
             const result = await this.#executeStep(step, new Map());

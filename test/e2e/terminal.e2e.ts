@@ -66,5 +66,5 @@ stage('the confirmed move is applied, although the branch moves at the prompt', 
   expect.soft(screen, screen.join('\n')).toContain('Promote mini-4 to server and demote mini-2 to agent.');
   expect(output).not.toContain('$ecret');
   expect(await fleet.voters()).toEqual(['mini-1', 'mini-3', 'mini-4']);
-  expect(await fleet.ready()).toEqual([...fleet.machines.keys()]);
+  expect(await fleet.ready()).toEqual([...fleet.machines.keys()].sort());
 });

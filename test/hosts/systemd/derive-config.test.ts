@@ -238,3 +238,12 @@ test('global systemd drop-ins do not count as files of the unit', () => {
     `${unit}.d/http_proxy.conf`,
   ]);
 });
+
+test("the collection's join host follows the join URL, before or after ExecStart", () => {
+  const unit = (host: string) => {
+    const variable = `Environment="GITHUB_RUNNER_JOIN_HOST=${host}"\n`;
+    const command = `ExecStart=/usr/local/bin/k3s agent --server https://${host}:6443\n`;
+    return { [`${UNITS}/k3s-agent.service`]: `[Service]\n${variable}${command}${variable}` };
+  };
+  expect(written(withJoinUrl(serviceOf(unit('old'), 'agent'), 'https://new:6443', false))).toEqual(unit('new'));
+});

@@ -51053,8 +51053,8 @@ function withJoinSetting(service, url, isNew) {
         if (file === target && fileWith(old) === undefined && url !== '')
             settings.push(newSetting(file, 'server', url));
         // The collection's Tailscale wrapper waits for this host.
-        const head = file.head.replace(/(GITHUB_RUNNER_JOIN_HOST=)[^"\s]*/, (_, name) => `${name}${host}`);
-        return { ...file, head, settings };
+        const repoint = (text) => text.replace(/(GITHUB_RUNNER_JOIN_HOST=)[^"\s]*/, (_, name) => `${name}${host}`);
+        return { ...file, head: repoint(file.head), settings, tail: repoint(file.tail) };
     });
     return { ...service, files };
 }

@@ -114,7 +114,8 @@ function planFencing(facts: Facts, host: HostFacts): HostPlan {
     if (!host.isHealthyVoter) return proceed([...snapshotFirst(facts), fence(host), restart]);
     return proceed([restart, step(host, { action: 'await-ready', role: 'server' })]);
   }
-  if (host.current?.roleFile !== 'nobody') return proceed([...snapshotFirst(facts), fence(host)]);
+  if (host.current?.roleFile !== 'nobody')
+    return proceed([...snapshotFirst(facts), ...recordIdentity(facts, host), fence(host)]);
   // A running server without a datastore would join again as soon as its old member is removed.
   return proceed([step(host, { action: 'stop-service', role: 'server' })]);
 }
@@ -150,11 +151,9 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
   const steps: Step[] = joins ? [...snapshotFirst(facts)] : [];
   if (current.roleFile !== 'nobody') steps.push(fence(host));
   if (!joins && host.isUp('server') && !host.isOnSqlite) {
-    // A joining server can become a voter just before it stops, so membership is observed again before its data moves.
-    // The identity lets `restoreQuorum` start it again if quorum then depends on it.
-    const { identity } = facts.members;
-    if (!host.hasServerData && identity !== null) steps.push(step(host, { action: 'write-identity', identity }));
-    return proceed([...steps, ...stopped]);
+    // A joining server can become a voter at any moment, so membership is observed right before and after the stop.
+    const preparation = [...(host.hasServerData ? [] : recordIdentity(facts, host)), ...steps];
+    return proceed(preparation.length > 0 ? preparation : stopped);
   }
   steps.push(...stopped);
   if (hasStaleData) {
@@ -314,6 +313,12 @@ function snapshotFirst({ hosts }: Facts): readonly Step[] {
   return server === undefined || isSaved
     ? []
     : [step(server, { action: 'snapshot' }, 'The etcd membership is about to change.')];
+}
+
+/** Lets `restoreQuorum` start the server of an unfinished promotion again, should quorum come to depend on it. */
+function recordIdentity({ members: { identity } }: Facts, host: HostFacts): readonly Step[] {
+  const isMissing = identity !== null && host.current?.cluster === null && !host.needsRejoin;
+  return isMissing ? [step(host, { action: 'write-identity', identity })] : [];
 }
 
 function fence(host: HostFacts): Step {

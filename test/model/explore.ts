@@ -112,7 +112,18 @@ export function explore({
             steps: others,
             done: [...run.done, { action: step.action, host: step.host }],
           };
-          if (harm !== null) return violation(harm, { run: to, from: trace, label: `${step.action} ${step.host}` });
+          // Nothing can stop a joining server atomically. If it became a voter after the stop was planned, and another
+          // server failed too, quorum is lost, and the very next batch must restore it.
+          const isRace =
+            harm === 'quorum is lost' && run.rollback === step.host && steps === run.steps && others.length === 0;
+          const isRestored =
+            isRace &&
+            hasQuorum(
+              decide(to).steps.reduce((state, each) => applyStep(state, each) as State, outcome),
+              0,
+            );
+          if (harm !== null && !isRestored)
+            return violation(harm, { run: to, from: trace, label: `${step.action} ${step.host}` });
           enqueue(`${step.action} ${step.host}`, to);
         }
       }

@@ -98,8 +98,8 @@ async function executeAction(
     case 'write-identity': {
       // The server has joined, so k3s now stores the token itself.
       const joins = joinFile(joinFileOf(machine).url, null);
-      // A fenced server is about to become an agent again, and needs its backup.
-      const backup = observed.roleFile === 'nobody' ? [] : [NO_AGENT_BACKUP];
+      // A promotion that is being undone still needs its backup.
+      const backup = machine.host.role === 'agent' ? [] : [NO_AGENT_BACKUP];
       return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${step.identity}\n` }, joins, ...backup]);
     }
     case 'write-join-url':

@@ -129,6 +129,9 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
   const joins = desiredRole === 'server' && !host.isMember;
   // A running server that is not yet a member may still be joining.
   if (joins && host.isUp('server') && !host.hasServerData) return proceed(awaitMember(facts, host));
+  const isLearner = host.member === 'learner' || host.member === 'unstarted';
+  if (isLearner && host.isUp('server') && !host.isUp('agent'))
+    return proceed([...ensureRoleFile(host), ...awaitMember(facts, host)]);
   const hasStaleData = host.hasServerData && (joins || desiredRole !== 'server');
   const rolesToStop = ROLES.filter((role) => {
     const state = host.service(role)?.state ?? 'absent';

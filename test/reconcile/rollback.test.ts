@@ -84,3 +84,10 @@ test('a second server that becomes a voter just before the rollback stops it is 
   const { state, log } = await applyToModel(['SS', 'AS', 'AS'], { failing: 'await-voter', beforeStep });
   expect(workingRoles(state), String(log)).toBe('SSA');
 });
+
+test('a resumed run waits for a learner instead of recording the commit', async () => {
+  const change = ['SS', 'SS', 'AS'];
+  const started = (await applyToModel(change)).trace.find(({ step }) => step.action === 'start-service');
+  const { state, log } = await applyToModel(change, { start: onWait(started.after) });
+  expect([workingRoles(state), log.at(-1)]).toEqual(['SSS', 'record']);
+});

@@ -52066,8 +52066,8 @@ async function executeAction(machine, step, observed, templateFor) {
         case 'write-identity': {
             // The server has joined, so k3s now stores the token itself.
             const joins = joinFile(joinFileOf(machine).url, null);
-            // A fenced server is about to become an agent again, and needs its backup.
-            const backup = observed.roleFile === 'nobody' ? [] : [NO_AGENT_BACKUP];
+            // A promotion that is being undone still needs its backup.
+            const backup = machine.host.role === 'agent' ? [] : [NO_AGENT_BACKUP];
             return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${step.identity}\n` }, joins, ...backup]);
         }
         case 'write-join-url':
@@ -60449,7 +60449,7 @@ function planFencing(facts, host) {
         return proceed([restart, step(host, { action: 'await-ready', role: 'server' })]);
     }
     if (host.current?.roleFile !== 'nobody')
-        return proceed([...snapshotFirst(facts), fence(host)]);
+        return proceed([...snapshotFirst(facts), ...recordIdentity(facts, host), fence(host)]);
     // A running server without a datastore would join again as soon as its old member is removed.
     return proceed([step(host, { action: 'stop-service', role: 'server' })]);
 }
@@ -60463,6 +60463,9 @@ function planRoleChange(facts, host) {
     // A running server that is not yet a member may still be joining.
     if (joins && host.isUp('server') && !host.hasServerData)
         return proceed(awaitMember(facts, host));
+    const isLearner = host.member === 'learner' || host.member === 'unstarted';
+    if (isLearner && host.isUp('server') && !host.isUp('agent'))
+        return proceed([...ensureRoleFile(host), ...awaitMember(facts, host)]);
     const hasStaleData = host.hasServerData && (joins || desiredRole !== 'server');
     const rolesToStop = ROLES.filter((role) => {
         const state = host.service(role)?.state ?? 'absent';
@@ -60484,12 +60487,9 @@ function planRoleChange(facts, host) {
     if (current.roleFile !== 'nobody')
         steps.push(fence(host));
     if (!joins && host.isUp('server') && !host.isOnSqlite) {
-        // A joining server can become a voter just before it stops, so membership is observed again before its data moves.
-        // The identity lets `restoreQuorum` start it again if quorum then depends on it.
-        const { identity } = facts.members;
-        if (!host.hasServerData && identity !== null)
-            steps.push(step(host, { action: 'write-identity', identity }));
-        return proceed([...steps, ...stopped]);
+        // A joining server can become a voter at any moment, so membership is observed right before and after the stop.
+        const preparation = [...(host.hasServerData ? [] : recordIdentity(facts, host)), ...steps];
+        return proceed(preparation.length > 0 ? preparation : stopped);
     }
     steps.push(...stopped);
     if (hasStaleData) {
@@ -60646,6 +60646,11 @@ function snapshotFirst({ hosts }) {
     return server === undefined || isSaved
         ? []
         : [step(server, { action: 'snapshot' }, 'The etcd membership is about to change.')];
+}
+/** Lets `restoreQuorum` start the server of an unfinished promotion again, should quorum come to depend on it. */
+function recordIdentity({ members: { identity } }, host) {
+    const isMissing = identity !== null && host.current?.cluster === null && !host.needsRejoin;
+    return isMissing ? [step(host, { action: 'write-identity', identity })] : [];
 }
 function fence(host) {
     return step(host, { action: 'write-role', role: 'nobody' });

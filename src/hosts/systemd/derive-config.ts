@@ -270,23 +270,36 @@ function withJoinSetting(service: K3sService, url: string, isNew: boolean): K3sS
   const own = service.files.find(({ path }) => path.endsWith('/10-join.yaml'));
   const target = fileWith(old) ?? own ?? (service.role === 'agent' ? service.files.at(-1) : undefined);
   if (target === undefined) return null;
-  const hostOf = (address: string): string => (URL.canParse(address) ? new URL(address).hostname : '');
   const [former, host] = [hostOf(valueOfFlag(service, 'server') ?? ''), hostOf(url)];
   // k3s-io/k3s-ansible adds the join host to every server's TLS SANs.
   const files = replaceTlsSan(service, former, host).files.map((file) => {
     const settings = file.settings.flatMap((each) => {
       if (each.flag !== old) return [each];
+      if (url === '' && file.path === own?.path) return [CLUSTER_INIT];
       const value = old === 'server' ? each.values[0] : undefined;
       if (!value || url === '') return url === '' ? [] : [newSetting(file, 'server', url, each)];
       return [withValue(each, url)];
     });
     if (file === target && fileWith(old) === undefined && url !== '') settings.push(newSetting(file, 'server', url));
-    // The collection's Tailscale wrapper waits for this host.
-    const repoint = (text: string): string =>
-      text.replace(/(GITHUB_RUNNER_JOIN_HOST=)[^"\s]*/, (_, name) => `${name}${host}`);
-    return { ...file, head: repoint(file.head), settings, tail: repoint(file.tail) };
+    return { ...file, settings };
   });
-  return { ...service, files };
+  return withJoinHost({ ...service, files }, url);
+}
+
+/** The content of the collection's join file on an only server. */
+const CLUSTER_INIT: Setting = { flag: 'cluster-init', values: ['true'], text: 'cluster-init: true\n' };
+
+function hostOf(url: string): string {
+  return URL.canParse(url) ? new URL(url).hostname : '';
+}
+
+/** Updates the host that the collection's Tailscale wrapper waits for. */
+export function withJoinHost(service: K3sService, url: string): K3sService {
+  const repoint = (text: string): string => text.replace(/(?<=GITHUB_RUNNER_JOIN_HOST=)[^"\s]*/, () => hostOf(url));
+  return {
+    ...service,
+    files: service.files.map((file) => ({ ...file, head: repoint(file.head), tail: repoint(file.tail) })),
+  };
 }
 
 /**

@@ -1,4 +1,4 @@
-import { filesOf, withJoinUrl } from './derive-config.js';
+import { filesOf, withJoinHost, withJoinUrl } from './derive-config.js';
 import { ensureFiles } from './files.js';
 import type { Machine } from './machine.js';
 import { namedFiles } from './named-files.js';
@@ -12,7 +12,8 @@ export async function writeJoinUrl(machine: Machine, url: string, template: Mach
     const mayReplacePeer = unit.role === 'server' && !machine.hasOwnGuards;
     const derived = mayReplacePeer ? deriveFromPeer(machine, unit, 'server', template) : null;
     const joining = withJoinUrl(derived ?? unit, url, false) ?? derived;
-    if (joining === null) return [];
+    // The collection also installs a server unit on agents, without a configuration.
+    if (joining === null) return machine.hasOwnGuards ? withJoinHost(unit, url) : [];
     return machine.hasOwnGuards ? withSans(joining, machine.host.tlsSans) : joining;
   });
   const referenced =

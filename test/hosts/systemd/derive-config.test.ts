@@ -247,3 +247,16 @@ test("the collection's join host follows the join URL, before or after ExecStart
   };
   expect(written(withJoinUrl(serviceOf(unit('old'), 'agent'), 'https://new:6443', false))).toEqual(unit('new'));
 });
+
+test("the collection's only server keeps its join file, so that it can get a URL again", () => {
+  const join = '/etc/rancher/k3s/config.yaml.d/10-join.yaml';
+  const files = {
+    [`${UNITS}/k3s.service`]: '[Service]\nExecStart=/usr/local/bin/k3s server\n',
+    [join]: 'server: "https://old:6443"\n',
+  };
+  const alone = written(withJoinUrl(serviceOf(files, 'server'), '', false));
+  expect(alone[join]).toBe('cluster-init: true\n');
+  expect(valueOfFlag(withJoinUrl(serviceOf(alone, 'server'), 'https://new:6443', false), 'server')).toBe(
+    'https://new:6443',
+  );
+});

@@ -51038,13 +51038,14 @@ function withJoinSetting(service, url, isNew) {
     const target = fileWith(old) ?? own ?? (service.role === 'agent' ? service.files.at(-1) : undefined);
     if (target === undefined)
         return null;
-    const hostOf = (address) => (URL.canParse(address) ? new URL(address).hostname : '');
     const [former, host] = [hostOf(valueOfFlag(service, 'server') ?? ''), hostOf(url)];
     // k3s-io/k3s-ansible adds the join host to every server's TLS SANs.
     const files = replaceTlsSan(service, former, host).files.map((file) => {
         const settings = file.settings.flatMap((each) => {
             if (each.flag !== old)
                 return [each];
+            if (url === '' && file.path === own?.path)
+                return [CLUSTER_INIT];
             const value = old === 'server' ? each.values[0] : undefined;
             if (!value || url === '')
                 return url === '' ? [] : [newSetting(file, 'server', url, each)];
@@ -51052,11 +51053,22 @@ function withJoinSetting(service, url, isNew) {
         });
         if (file === target && fileWith(old) === undefined && url !== '')
             settings.push(newSetting(file, 'server', url));
-        // The collection's Tailscale wrapper waits for this host.
-        const repoint = (text) => text.replace(/(GITHUB_RUNNER_JOIN_HOST=)[^"\s]*/, (_, name) => `${name}${host}`);
-        return { ...file, head: repoint(file.head), settings, tail: repoint(file.tail) };
+        return { ...file, settings };
     });
-    return { ...service, files };
+    return withJoinHost({ ...service, files }, url);
+}
+/** The content of the collection's join file on an only server. */
+const CLUSTER_INIT = { flag: 'cluster-init', values: ['true'], text: 'cluster-init: true\n' };
+function hostOf(url) {
+    return URL.canParse(url) ? new URL(url).hostname : '';
+}
+/** Updates the host that the collection's Tailscale wrapper waits for. */
+function withJoinHost(service, url) {
+    const repoint = (text) => text.replace(/(?<=GITHUB_RUNNER_JOIN_HOST=)[^"\s]*/, () => hostOf(url));
+    return {
+        ...service,
+        files: service.files.map((file) => ({ ...file, head: repoint(file.head), tail: repoint(file.tail) })),
+    };
 }
 /**
  * Builds an agent template for a cluster without agents. The unit is named as the server's provisioning tool would name
@@ -51776,8 +51788,9 @@ async function writeJoinUrl(machine, url, template) {
         const mayReplacePeer = unit.role === 'server' && !machine.hasOwnGuards;
         const derived = mayReplacePeer ? deriveFromPeer(machine, unit, 'server', template) : null;
         const joining = withJoinUrl(derived ?? unit, url, false) ?? derived;
+        // The collection also installs a server unit on agents, without a configuration.
         if (joining === null)
-            return [];
+            return machine.hasOwnGuards ? withJoinHost(unit, url) : [];
         return machine.hasOwnGuards ? withSans(joining, machine.host.tlsSans) : joining;
     });
     const referenced = template === null ? [] : await Promise.all(changed.map((unit) => namedFiles(unit, machine, template, false)));

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { standInNodeImage } from '../test-fleet/engine.js';
 import { createFleet, type Fleet, type FleetOptions, isNative, TOOL_NAMES } from '../test-fleet/fleet.js';
@@ -67,6 +68,85 @@ it('migrates SQLite to etcd, and follows k3s on bind-address, snapshots and Node
   expect(await secrets()).toContain('mini-2.node-password.k3s');
   await server.run('kubectl delete node mini-2');
   expect(await secrets()).not.toContain('mini-2.node-password.k3s');
+});
+
+it('resets the etcd membership and restores snapshots', async () => {
+  const fleet = await startFleet({ tool: 'install-script', servers: 2, agents: 1 });
+  const [lost, survivor] = [fleet.machine('mini-1'), fleet.machine('mini-2')];
+  const directory = '/var/lib/rancher/k3s/server';
+  const agentCa = '/var/lib/rancher/k3s/agent/server-ca.crt';
+  const etcdctl = '/opt/stand-in/bin/etcdctl';
+  const reset = 'k3s server --cluster-reset --server=';
+  const restore = `${reset} --cluster-reset-restore-path`;
+  const done = 'membership has been reset';
+  const expectExit = async (script: string, code: number, message: string, machine = survivor): Promise<void> =>
+    expect(await machine.try(script), script).toMatchObject({ code, stderr: expect.stringContaining(message) });
+  const clusterId = (machine = survivor) => machine.run(`${etcdctl} endpoint status -w fields | grep ClusterID`);
+  const password = () =>
+    survivor.run('kubectl get secret -n kube-system mini-2.node-password.k3s -o jsonpath={.metadata.uid}');
+  const name = () => survivor.read(`${DATABASE}/etcd/name`);
+
+  const ca = await lost.run(`cat ${directory}/tls/server-ca.crt`);
+  for (const machine of fleet.machines.values()) expect(await machine.read(agentCa)).toBe(ca);
+  const hash = createHash('sha256').update(fleet.cluster.token).digest('hex').slice(0, 12);
+  expect(await survivor.run(`${etcdctl} get --prefix --keys-only /bootstrap`)).toBe(`/bootstrap/${hash}\n\n`);
+  const before = { id: await clusterId(), password: await password(), name: await name() };
+  await lost.run(`k3s etcd-snapshot save && mv ${DATABASE}/snapshots/* ${directory}/saved`);
+  await survivor.run('kubectl create namespace later');
+  await expectExit(reset, 1, 'address already in use');
+  await Promise.all([lost, survivor].map((machine) => machine.run('systemctl stop k3s')));
+
+  await expectExit('k3s server --cluster-reset', 1, 'server URL is set');
+  await expectExit(`${reset} --server=https://mini-1:6443`, 1, 'server URL is set');
+  await expectExit('K3S_URL=https://mini-2:6443 k3s server --cluster-reset', 1, 'server URL is set', lost);
+  await expectExit(`${reset} -s=`, 1, 'two forms of the same flag');
+  await expectExit('k3s server --cluster-reset-restore-path=saved', 1, '--cluster-reset required');
+
+  // Neither the exit status nor the flag proves that a reset has finished.
+  const interrupted = await survivor.try(
+    `${reset} & until [ -e ${DATABASE}/reset-flag ]; do sleep 0.05; done; kill $!; wait $!`,
+  );
+  expect(interrupted).toMatchObject({ code: 0, stderr: expect.not.stringContaining(done) });
+  await expectExit(reset, 1, 'was previously reset');
+
+  // etcd listens only on loopback, so the reset succeeds with an address that the machine does not have.
+  await expectExit(`rm ${DATABASE}/reset-flag; ${reset} --node-ip=${fleet.cluster.virtual}`, 0, done);
+  await survivor.run('systemctl start --no-block k3s');
+  await fleet.until('the membership test fails', async () =>
+    (await survivor.run('journalctl -u k3s')).includes(`=http://${fleet.cluster.virtual}:2380], expect`),
+  );
+  await expectExit(`systemctl stop k3s; K3S_URL=https://mini-1:6443 ${reset}`, 0, done);
+  await survivor.run('systemctl start k3s && kubectl get namespace later');
+  expect(await fleet.voters('mini-2')).toEqual(['mini-2']);
+  expect(await clusterId()).toBe(before.id);
+  expect(await name()).not.toBe(before.name);
+  expect(await password()).not.toBe(before.password);
+  expect(await survivor.read(`${DATABASE}/reset-flag`)).toBeNull();
+
+  // The old member learns of its removal. A reset then discards its data.
+  await expectExit('k3s server', 1, 'has been removed from the cluster', lost);
+  await survivor.run('systemctl stop k3s');
+  await expectExit(reset, 0, done, lost);
+  expect(await lost.run(`ls ${DATABASE}/etcd-backup-*`)).toContain('tombstone');
+
+  await expectExit(`${restore}=saved --etcd-s3`, 1, 'from S3', lost);
+  await expectExit(`cd /etc; ${restore}=hostname`, 1, 'snapshot path does not exist', lost);
+  await lost.run(`cd ${directory}; { head -c -32 saved; head -c 32 /dev/zero; } >corrupt`);
+  await expectExit(`${restore}=corrupt`, 1, 'expected sha256', lost);
+  expect(await lost.run(`ls -d ${DATABASE}/*/member/wal`)).toMatch(/^\S+etcd-backup-\S+\n\S+etcd-old-\d+\S+\n$/);
+
+  await lost.run(`cd ${directory}; rm -r db tls cred ${agentCa}; mv token /root/token`);
+  await expectExit(`${restore}=saved --token= --token-file=/root/token`, 1, 'please pass --token', lost);
+  await expectExit(`cp /root/token ${directory}; ${restore}=saved --token=`, 1, 'encrypted with different token', lost);
+  expect(await lost.read(`${directory}/token`)).not.toContain(fleet.cluster.token);
+  await expectExit(`${restore}=saved --token=wrong --token-file=/root/token`, 0, done, lost);
+  expect(await lost.run('systemctl start k3s && kubectl get namespaces')).not.toContain('later');
+  expect(await fleet.kubectl('get nodes')).toContain('mini-2');
+  expect(await lost.read(agentCa)).toBe(ca);
+  expect(await clusterId(lost)).not.toBe(before.id);
+
+  await survivor.run(`mv ${DATABASE} ${DATABASE}.old && systemctl start k3s`);
+  expect(await fleet.voters()).toEqual(['mini-1', 'mini-2']);
 });
 
 it.each(['k3s-ansible', 'collection-compose'] as const)('uses the supplied k3s on %s', async (tool) => {

@@ -54,6 +54,7 @@ export async function standInOptions(hasWorkloads: boolean): Promise<readonly st
   const mounts = [
     ...scriptMounts(),
     mount('/usr/bin/etcd', 'bin/etcd'),
+    mount('/usr/bin/etcdctl', 'bin/etcdctl'),
     ...KUBERNETES_PROGRAMS.map((name) => mount(`${KUBERNETES}/${name}`, `bin/${name}`)),
   ];
   if (!hasWorkloads) return mounts;

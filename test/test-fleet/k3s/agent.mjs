@@ -1,9 +1,10 @@
 // `k3s agent`: presents its node password, and reaches the API through a local load balancer.
 
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { dirname } from 'node:path';
 import { pipeline } from 'node:stream';
+import { writeAgentCa } from './bootstrap.mjs';
 import { callSupervisor } from './client.mjs';
 import { useApiToken } from './kubernetes.mjs';
 import { every, retry } from './loops.mjs';
@@ -12,6 +13,7 @@ import { DATA, fatal, LOCAL_API_PORT, NODE, option, TIMES, token } from './setti
 
 /** The server addresses that the agent has learned. They apply only while its join URL stays the same. */
 const STATE = `${DATA}/agent/etc/k3s-agent-load-balancer.json`;
+export const forgetServers = () => rmSync(STATE, { force: true });
 
 /** Resolves once the agent is up. Even a rejected node password is retried indefinitely. */
 export async function runAgent(startNode) {
@@ -19,7 +21,8 @@ export async function runAgent(startNode) {
   if (token() === '') fatal('--token is required');
   const balancer = new LoadBalancer(option('server'));
   const node = { name: NODE, password: nodePassword() };
-  const { apiToken } = await retry('a server', () => balancer.call('/v1-k3s/node', node));
+  const { apiToken, serverCa } = await retry('a server', () => balancer.call('/v1-k3s/node', node));
+  writeAgentCa(serverCa);
   useApiToken(apiToken);
   balancer.listen();
   every(TIMES.heartbeat, () => balancer.refresh());

@@ -1,9 +1,10 @@
 // Chooses and starts a server's datastore from its disk, join URL, token and flags.
 
+import { reconcileFiles } from './bootstrap.mjs';
 import { callSupervisor } from './client.mjs';
 import * as member from './etcd-member.mjs';
 import { retry } from './loops.mjs';
-import { criticalOptions, fatal, isOn, log, NODE, option, RELEASE, token } from './settings.mjs';
+import { criticalOptions, fatal, IS_RESET, isOn, log, NODE, option, RELEASE, token } from './settings.mjs';
 import { hasSqlite, migrateToEtcd, startKine } from './sqlite.mjs';
 
 /** Returns 'etcd' or 'sqlite'. etcd data on disk comes first, then a join URL with a token, then `cluster-init`. */
@@ -25,9 +26,10 @@ export async function startDatastore() {
   return 'etcd';
 }
 
-async function discardRemovedMember(url) {
+export async function discardRemovedMember(url) {
   if (url !== '') await requireServer(url);
-  else if (RELEASE.removedFirst === 'crash') fatal('panic: removed member cannot be started from its data');
+  else if (RELEASE.removedFirst === 'crash' && !IS_RESET)
+    fatal('panic: removed member cannot be started from its data');
   else if (RELEASE.removedFirst === 'refuse') {
     fatal('tombstone file has been detected but --server is empty: backup and delete server/db to start a new cluster');
   }
@@ -53,6 +55,7 @@ async function join(url) {
     });
   const peers = await retry(`admission by ${url}`, async () => {
     const { members } = JSON.parse(await call('/db/info'));
+    reconcileFiles(JSON.parse(await call('/v1-k3s/server-bootstrap')));
     if (members.some((each) => each.name !== name && each.name?.replace(/-[0-9a-f]{8}$/, '') === NODE)) {
       member.forgetName();
       fatal('duplicate node name found, please use a unique name for this node');

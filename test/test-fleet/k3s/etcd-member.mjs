@@ -1,15 +1,24 @@
 // This server's etcd process and its data directory.
 
+import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { LOCAL_ETCD } from './etcd.mjs';
+import { LOCAL_ETCD, members } from './etcd.mjs';
 import { startProgram } from './processes.mjs';
-import { ADDRESS, fatal, HAS_FAST_DISK, log, NODE, optionList, SERVER } from './settings.mjs';
+import { ADDRESS, fatal, HAS_FAST_DISK, HOME, IS_RESET, log, NODE, optionList, SERVER, unixTime } from './settings.mjs';
 
 const DIRECTORY = `${SERVER}/db/etcd`;
 const NAME = `${DIRECTORY}/name`;
 const TOMBSTONE = `${DIRECTORY}/tombstone`;
 export const PEER_URL = `http://${ADDRESS}:2380`;
+
+/** No other server can connect during a reset. */
+const RESET_FLAGS = {
+  'force-new-cluster': true,
+  'listen-client-urls': LOCAL_ETCD,
+  'advertise-client-urls': LOCAL_ETCD,
+  'listen-peer-urls': 'http://127.0.0.1:2380',
+};
 
 /** What etcd logs when it learns that it was removed. */
 const REMOVED = /permanently removed from the cluster|data-dir used by this member must be removed/;
@@ -31,9 +40,39 @@ export const forgetName = () => rmSync(NAME, { force: true });
 
 /** Moves a removed member's data aside, and keeps at most six such backups. */
 export function backUp() {
-  renameSync(DIRECTORY, `${SERVER}/db/etcd-backup-${Math.floor(Date.now() / 1000)}`);
+  renameSync(DIRECTORY, `${SERVER}/db/etcd-backup-${unixTime()}`);
   const old = readdirSync(`${SERVER}/db`).filter((name) => name.startsWith('etcd-backup-'));
   for (const name of old.sort().slice(0, -6)) rmSync(`${SERVER}/db/${name}`, { recursive: true });
+}
+
+/** Replaces the data with a snapshot's. As in k3s, the old data is moved before the snapshot's hash is checked. */
+export function restore(snapshot) {
+  // This also creates the directory on a host that has none.
+  const name = memberName();
+  const old = `${DIRECTORY}-old-${unixTime()}`;
+  renameSync(DIRECTORY, old);
+  log(`Pre-restore etcd database moved to ${old}`);
+  const flags = [
+    `--name=${name}`,
+    `--data-dir=${DIRECTORY}`,
+    `--initial-advertise-peer-urls=${PEER_URL}`,
+    `--initial-cluster=${name}=${PEER_URL}`,
+    // k3s passes no token here, whereas a new cluster has etcd's default. The cluster IDs therefore differ.
+    '--initial-cluster-token=',
+  ];
+  const result = spawnSync(`${HOME}/bin/etcdctl`, ['snapshot', 'restore', snapshot, ...flags], {
+    encoding: 'utf8',
+    env: {},
+  });
+  if (result.status !== 0) fatal(result.error?.message ?? result.stderr.trim().split('\n').at(-1));
+}
+
+/** Throws unless a member has both this server's name and its address. */
+export async function checkMembership() {
+  const self = `${memberName()}=${PEER_URL}`;
+  const found = (await members()).flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`));
+  if (found.includes(self)) return;
+  throw new Error(`this server is not a member of the etcd cluster. Found [${found.join(' ')}], expect: ${self}`);
 }
 
 /**
@@ -59,6 +98,7 @@ export function startEtcd(peers = []) {
     'election-timeout': 3000,
     'pre-vote': true,
     'unsafe-no-fsync': !HAS_FAST_DISK,
+    ...(IS_RESET && RESET_FLAGS),
     ...Object.fromEntries(optionList('etcd-arg').map((each) => each.split('='))),
   });
   let isRemoved = false;

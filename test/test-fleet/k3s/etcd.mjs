@@ -13,6 +13,7 @@ export const status = (url) => call('maintenance/status', {}, url);
 /** `url` must be the current leader's. */
 export const moveLeader = (url, id) => call('maintenance/transfer-leadership', { targetID: id }, url);
 export const addLearner = (peerUrl) => call('cluster/member/add', { peerURLs: [peerUrl], isLearner: true });
+export const setPeerUrl = (id, peerUrl) => call('cluster/member/update', { ID: id, peerURLs: [peerUrl] });
 export const promote = (id) => call('cluster/member/promote', { ID: id });
 export const remove = (id) => call('cluster/member/remove', { ID: id }, LOCAL_ETCD, 10_000);
 

@@ -40,6 +40,7 @@ const VARIABLES = {
   'data-dir': 'K3S_DATA_DIR',
   'node-name': 'K3S_NODE_NAME',
   'cluster-init': 'K3S_CLUSTER_INIT',
+  'cluster-reset': 'K3S_CLUSTER_RESET',
   'write-kubeconfig': 'K3S_KUBECONFIG_OUTPUT',
   'write-kubeconfig-mode': 'K3S_KUBECONFIG_MODE',
 };
@@ -48,8 +49,13 @@ const VARIABLES = {
 export function readOptions(command, args) {
   const flags = new Set([...NODE_FLAGS, ...(command === 'server' ? SERVER_FLAGS : [])]);
   const known = new Set([...flags].map((flag) => flag.replace('!', '')));
-  const { given } = readArguments(args, flags, SHORT);
+  const { given, spellings } = readArguments(args, flags, SHORT);
   const configured = readFiles(given);
+  for (const [short, name] of Object.entries(SHORT)) {
+    if (spellings.has(short) && (spellings.has(name) || configured.has(name))) {
+      throw new Error(`Cannot use two forms of the same flag: ${short} ${name}`);
+    }
+  }
   for (const key of configured.keys()) {
     if (known.has(key)) continue;
     // Only a server skips unknown keys.
@@ -97,18 +103,20 @@ export function readSnapshotOptions(operation, args) {
 
 function readArguments(args, flags, short) {
   const given = new Map();
+  const spellings = new Set();
   let i = 0;
   for (; i < args.length; i++) {
     const match = /^--?([^=]+)(?:=(.*))?$/s.exec(args[i]);
     // Go stops parsing flags at the first operand.
     if (match === null) break;
+    spellings.add(match[1]);
     const name = short[match[1]] ?? match[1];
     if (!flags.has(name) && !flags.has(`${name}!`)) throw new Error(`flag provided but not defined: -${name}`);
     const value = match[2] ?? (flags.has(`${name}!`) ? 'true' : args[++i]);
     if (value === undefined) throw new Error(`flag needs an argument: -${name}`);
     given.set(name, [...(given.get(name) ?? []), value]);
   }
-  return { given, operands: args.slice(i) };
+  return { given, spellings, operands: args.slice(i) };
 }
 
 function readFiles(given) {

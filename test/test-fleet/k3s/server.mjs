@@ -1,18 +1,20 @@
 // `k3s server`: starts the supervisor, the datastore, the control plane and the node, in that order.
 
 import { createHash, randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname } from 'node:path';
+import * as bootstrap from './bootstrap.mjs';
 import { startControlPlane } from './control-plane.mjs';
 import { startControllers } from './controller.mjs';
 import { startDatastore } from './datastore.mjs';
 import { checkQuorum, LOCAL_ETCD } from './etcd.mjs';
 import { manageLearners, updateVoterConditions } from './etcd-leader.mjs';
-import { memberName } from './etcd-member.mjs';
+import { checkMembership, memberName } from './etcd-member.mjs';
 import { useApiToken, writeKubeconfig } from './kubernetes.mjs';
 import { every, retry } from './loops.mjs';
-import { nodePassword, verifyPassword } from './node-password.mjs';
-import { log, NODE, option, PORT, SERVER, secretOf, TIMES, token } from './settings.mjs';
+import { deletePassword, nodePassword, verifyPassword } from './node-password.mjs';
+import { checkResetOptions, clearResetFlag, resetCluster } from './reset.mjs';
+import { IS_RESET, log, NODE, option, PORT, SERVER, TIMES, token } from './settings.mjs';
 import { KINE_URL } from './sqlite.mjs';
 import { startSupervisor } from './supervisor.mjs';
 
@@ -20,20 +22,30 @@ const KUBECONFIG = '/etc/rancher/k3s/k3s.yaml';
 
 /** Resolves once the server is up. */
 export async function runServer(startNode) {
+  checkResetOptions();
   for (const folder of ['db', 'tls', 'cred', 'manifests']) mkdirSync(`${SERVER}/${folder}`, { recursive: true });
   const server = { ...loadTokens(), datastore: null, isApiReady: false };
-  startSupervisor(server);
+  if (IS_RESET) bootstrap.generateFiles(server.token);
+  await startSupervisor(server);
+  if (IS_RESET) return resetCluster(server.token);
+  if (!existsSync(bootstrap.TOKEN_FILE)) bootstrap.writeTokenFiles(server.token);
   useApiToken(server.apiToken);
 
   server.datastore = await startDatastore();
   writeAdminKubeconfig();
   const hasEtcd = server.datastore === 'etcd';
+  const wasReset = hasEtcd && clearResetFlag();
   const datastoreUrl = hasEtcd ? LOCAL_ETCD : KINE_URL;
   await retry('the datastore', () => checkQuorum(datastoreUrl));
+  await retry('the bootstrap data', () => bootstrap.syncBootstrap(server.token, datastoreUrl));
+  bootstrap.writeTokenFiles(server.token);
+  bootstrap.writeAgentCa(bootstrap.serverCa());
+  if (hasEtcd) await retry('etcd', checkMembership);
   if (hasEtcd) every(TIMES.learnerTick, manageLearners);
 
   await startControlPlane(datastoreUrl, server.apiToken);
   server.isApiReady = true;
+  if (wasReset) await retry('the deletion of the node password', () => deletePassword(NODE));
   // Unlike an agent, a server starts even with a wrong node password.
   const isVerified = await retry('the node password', () => verifyPassword(NODE, nodePassword()));
   if (!isVerified) log('event NodePasswordValidationFailed', 'warning');
@@ -44,11 +56,9 @@ export async function runServer(startNode) {
 
 /** `apiToken` replaces k3s's client certificates, and is the same on all servers of a cluster. */
 function loadTokens() {
-  const stored = existsSync(`${SERVER}/token`) ? secretOf(readFileSync(`${SERVER}/token`, 'utf8')) : '';
+  // A reset overwrites the token file before it reads it.
+  const stored = IS_RESET ? bootstrap.secretInPasswdFile() : bootstrap.secretInTokenFile();
   const secret = token() || stored || randomBytes(16).toString('hex');
-  for (const name of ['token', 'node-token']) {
-    writeFileSync(`${SERVER}/${name}`, `K10stand-in::server:${secret}\n`, { mode: 0o600 });
-  }
   const apiToken = createHash('sha256').update(secret).digest('hex');
   return { token: secret, agentToken: token('agent-token') || secret, apiToken };
 }

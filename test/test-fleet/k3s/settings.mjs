@@ -21,8 +21,9 @@ export const isOn = (name) => /^(true|1|t)$/i.test(option(name));
 
 /** The secret in a token file, in `K10…::server:SECRET` as in a plain one. */
 export const secretOf = (token) => token.trim().replace(/^K10[^:]*::[^:]*:/, '');
+/** The file takes precedence over the value. */
 export const token = (name = 'token') =>
-  secretOf(option(name) || (option(`${name}-file`) === '' ? '' : readFileSync(option(`${name}-file`), 'utf8')));
+  secretOf(option(`${name}-file`) === '' ? option(name) : readFileSync(option(`${name}-file`), 'utf8'));
 
 /** The default node IP: the address of the machine's own interface. */
 const ownAddress = () =>
@@ -31,8 +32,12 @@ const ownAddress = () =>
     .flatMap(([, addresses]) => addresses)
     .find((each) => each.family === 'IPv4')?.address;
 
+const flannelAddress = () =>
+  networkInterfaces()[option('flannel-iface')]?.find((each) => each.family === 'IPv4')?.address;
+
+export const IS_RESET = isOn('cluster-reset');
 export const NODE = (option('node-name') || hostname()).toLowerCase();
-export const ADDRESS = optionList('node-ip')[0] ?? ownAddress() ?? '127.0.0.1';
+export const ADDRESS = optionList('node-ip')[0] ?? flannelAddress() ?? ownAddress() ?? '127.0.0.1';
 export const PORT = Number(option('https-listen-port') || 6443);
 export const DATA = option('data-dir') || '/var/lib/rancher/k3s';
 export const SERVER = `${DATA}/server`;
@@ -82,9 +87,13 @@ export const TIMES = {
   /** How often a node renews its Lease (10 s), and how long it stays Ready without a renewal (50 s). */
   heartbeat: 4000,
   heartbeatGrace: 30_000,
+  /** How long a reset waits before it first checks the membership (5 s). */
+  resetCheck: 1000,
   retry: 500,
   shutdown: 4000,
 };
+
+export const unixTime = () => Math.floor(Date.now() / 1000);
 
 /** Writes a line in k3s's log format. */
 export function log(text, level = 'info') {

@@ -1,8 +1,10 @@
 // A server's port 6443: k3s's own endpoints, and a proxy to the API server for everything else.
 
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import https from 'node:https';
 import { json } from 'node:stream/consumers';
+import { loadBootstrap, serverCa } from './bootstrap.mjs';
 import { HttpError } from './client.mjs';
 import * as etcd from './etcd.mjs';
 import * as api from './kubernetes.mjs';
@@ -16,18 +18,19 @@ const REASONS = { 400: 'BadRequest', 401: 'Unauthorized', 403: 'Forbidden', 503:
 const ROUTES = {
   '/db/info': { roles: ['server', 'loopback'], needsEtcd: true, handle: listMembers },
   '/db/snapshot': { roles: ['server'], needsEtcd: true, handle: handleSnapshot },
+  '/v1-k3s/server-bootstrap': { roles: ['server'], needsEtcd: true, handle: serveBootstrap },
   '/v1-k3s/member': { roles: ['server'], needsEtcd: true, handle: addMember },
   '/v1-k3s/node': { roles: ['server', 'agent'], handle: admitAgent },
   '/v1-k3s/apiservers': { roles: ['server', 'agent'], handle: listApiServers },
 };
 
 /** With `bind-address`, k3s listens on that address and on loopback. `server` is the state that server.mjs keeps. */
-export function startSupervisor(server) {
+export async function startSupervisor(server) {
   const bound = option('bind-address');
   const hosts = ['', '0.0.0.0', '::'].includes(bound) ? [undefined] : new Set([bound, '127.0.0.1']);
   const options = { cert: readFileSync(TLS.cert), key: readFileSync(TLS.key), keepAliveTimeout: 120_000 };
   const listener = (request, response) => serve(server, request, response).catch((error) => sendError(response, error));
-  for (const host of hosts) https.createServer(options, listener).listen(PORT, host);
+  for (const host of hosts) await once(https.createServer(options, listener).listen(PORT, host), 'listening');
 }
 
 async function serve(server, request, response) {
@@ -84,6 +87,12 @@ async function listMembers() {
   return JSON.stringify({ members }).replace(/"ID":"(\d+)"/g, '"ID":$1');
 }
 
+async function serveBootstrap(_body, { token }) {
+  const data = await loadBootstrap(token).catch(() => null);
+  if (data === null) throw new HttpError(503, 'bootstrap data is not available');
+  return data;
+}
+
 function addMember({ peer, critical }) {
   const own = criticalOptions();
   const different = Object.keys(own).filter((name) => own[name] !== critical[name]);
@@ -95,7 +104,7 @@ function addMember({ peer, critical }) {
 }
 
 async function admitAgent({ name, password }, { apiToken }) {
-  if (await verifyPassword(name, password)) return { apiToken };
+  if (await verifyPassword(name, password)) return { apiToken, serverCa: serverCa() };
   const hint = "duplicate hostname or contents of '/etc/rancher/node/password' may not match server node-passwd entry";
   throw new HttpError(403, `Node password rejected, ${hint}`);
 }

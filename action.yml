@@ -7,7 +7,7 @@ branding:
 
 inputs:
   mode:
-    description: "Command to run: plan, apply, rejoin, drift or explain. With auto, the event selects the command."
+    description: "Command to run: plan, apply, rejoin, drift, status or explain. With auto, the event selects the command."
     default: auto
   host:
     description: "Inventory name of the host to rejoin or explain."
@@ -127,11 +127,13 @@ inputs:
 
 outputs:
   result:
-    description: "Outcome of the run: unchanged, planned, applied, drifted, refused or failed."
+    description: "Outcome of the run: unchanged, planned, applied, drifted, refused or failed. In status mode: healthy, unhealthy or failed."
   changed:
     description: "Whether the plan contains changes or the apply made changes: true or false."
   plan:
-    description: "The plan as JSON, version 1."
+    description: "The plan as JSON, version 1. Empty in status mode."
+  status:
+    description: "In status mode, the health of each cluster as JSON, version 1; empty otherwise."
   summary:
     description: "The report as Markdown."
   check-run-url:
@@ -139,7 +141,7 @@ outputs:
   failed-step:
     description: "The failed step as ACTION HOST, or empty if no step failed."
   failure-reason:
-    description: "Why the run failed or was refused, in one line; empty otherwise."
+    description: "Why the run failed or was refused, or the first error of a status, in one line; empty otherwise."
 
 runs:
   using: node24

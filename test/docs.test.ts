@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { CHECK_CODES } from '../src/plan/preflight/check.js';
 import { NOTE_CODES, REFUSAL_CODES } from '../src/plan/refusal.js';
+import { STATUS_CODES } from '../src/plan/status/status.js';
 import { PROBLEM_CODES } from '../src/problem.js';
 import { readSettings } from '../src/settings/settings.js';
 import { command, tryCommand } from './helpers/command.js';
@@ -65,7 +66,7 @@ test('docs/messages.md explains every code, and no other', () => {
     .map((path) => read(`src/${path}`))
     .join('');
   const warnings = [...sources.matchAll(/code: '([a-z-]+)'/g)].map(([, code = '']) => code);
-  const codes = new Set<string>([...PROBLEM_CODES, ...REFUSAL_CODES, ...NOTE_CODES, ...warnings]);
+  const codes = new Set<string>([...PROBLEM_CODES, ...REFUSAL_CODES, ...NOTE_CODES, ...STATUS_CODES, ...warnings]);
   expect(explained.toSorted()).toEqual([...codes].sort());
 });
 

@@ -21,6 +21,7 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   recovery: { default: ['k3s-ansible'], full: TOOL_NAMES },
   rollback: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
   resize: { default: ['k3s-ansible'], full: TOOL_NAMES },
+  status: { default: [], full: ['k3s-ansible', 'collection-compose'] },
   systemd: { default: [], full: TOOL_NAMES.filter(isNative) },
 };
 const FULL_SUITE_ONLY = ['cluster', 'fitness', 'test-fleet'];

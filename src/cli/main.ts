@@ -68,8 +68,8 @@ function createFinish(options: Options): NonNullable<FrontEnd['finish']> {
   const writeJson = options.json ? reserveStdout() : null;
   return (report, { result, exitCode }) => {
     if (writeJson === null) repeatSummary(report, process.stdout);
-    else writeJson(`${JSON.stringify(planToJson(report.plan), null, 2)}\n`);
+    else writeJson(`${JSON.stringify(report.status ?? planToJson(report.plan), null, 2)}\n`);
     const hasChanges = result === 'planned' || result === 'applied' || result === 'drifted';
-    return options['detailed-exitcode'] && hasChanges ? 2 : exitCode;
+    return options['detailed-exitcode'] && (hasChanges || result === 'unhealthy') ? 2 : exitCode;
   };
 }

@@ -17,7 +17,7 @@ const RESERVED_ROWS = 8;
 
 /** Repeats the summary if the report has scrolled it off the screen. */
 export function repeatSummary(report: RunReport, stream: NodeJS.WriteStream): void {
-  if (!stream.isTTY) return;
+  if (!stream.isTTY || report.status !== undefined) return;
   const options = terminalOptions();
   const fits = (text: string): boolean => text.split('\n').length <= (stream.rows || 24) - RESERVED_ROWS;
   if (fits(toTerminal(documentOf(report), options))) return;

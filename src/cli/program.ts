@@ -19,6 +19,11 @@ const COMMANDS: readonly (readonly [usage: string, description: string, options:
   ['apply', 'Change the hosts to match the committed inventory', WRITES],
   ['rejoin HOST', 'Rejoin a server to its cluster as a new etcd member', WRITES],
   ['drift', 'Compare the hosts with the last applied commit', `${CONNECTS} measure`],
+  [
+    'status',
+    'Show the health of each cluster and its hosts',
+    `${CONNECTS.replace(' base-ref branch', '')} drain runner-selector ignore-preflight`,
+  ],
   ['explain HOST', 'Show why a host has its role', READS],
   ['demo', 'Plan a server move in an example inventory', ''],
 ];
@@ -26,7 +31,7 @@ const COMMANDS: readonly (readonly [usage: string, description: string, options:
 /** The options that the Action does not have, or that mean more on a command line. */
 const OPTIONS: Readonly<Record<string, string>> = {
   '-i, --inventory <path>': 'Inventory file or directory. By default, it is taken from ansible.cfg or searched for.',
-  '--ref <commit>': 'Commit to read instead of the working tree (plan, explain) or HEAD.',
+  '--ref <commit>': 'Commit to read instead of the working tree (plan, status, explain) or HEAD.',
   '--base-ref <commit>': 'Commit to compare with. An offline plan defaults to the merge base with the fleet branch.',
   '--vault-password-file <path>': 'File that contains the Ansible Vault password, or a program that prints it.',
   '-J, --ask-vault-pass': 'Ask for the Ansible Vault password.',
@@ -37,8 +42,9 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '-K, --ask-become-pass': 'Ask for the sudo password.',
   '--become-password-file <path>': 'File that contains the sudo password, or a program that prints it.',
   '-y, --yes': 'Do not ask for confirmation.',
-  '--json': 'Print the plan as JSON, and everything else to standard error.',
-  '--detailed-exitcode': 'Exit with 0 for no changes, 1 for an error or a refusal, and 2 for changes or drift.',
+  '--json': 'Print the plan or status as JSON, and everything else to standard error.',
+  '--detailed-exitcode':
+    'Exit with 0 for no changes, 1 for an error or a refusal, and 2 for changes, drift or an unhealthy status.',
 };
 
 /** Builds the parser. It prints help and the version itself, and throws a CommanderError instead of exiting. */

@@ -208,6 +208,8 @@ export interface LockState {
   readonly holder: string | null;
   /** The lock has expired if its version stays the same for this long. */
   readonly seconds: number;
+  /** When a held lock expires unless it is renewed, by its holder's clock; NaN if the Lease does not say. */
+  readonly expiresAt: number;
 }
 
 export async function readLockState(servers: Servers): Promise<Known<LockState>> {
@@ -218,6 +220,7 @@ export async function readLockState(servers: Servers): Promise<Known<LockState>>
     version: leases.value.map(({ version }) => version).join(),
     holder: held[0] === undefined ? null : runOf(held[0].holder),
     seconds: Math.max(0, ...held.map(({ seconds }) => seconds)),
+    expiresAt: Math.max(0, ...held.map(({ renewTime, seconds }) => renewTime + seconds * 1000)),
   });
 }
 

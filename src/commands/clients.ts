@@ -55,7 +55,7 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
       drainTimeoutSeconds: settings.drainTimeout,
       stepTimeoutSeconds: settings.stepTimeout,
     });
-  const usesLastAppliedBase = event.base.kind === 'record';
+  const usesLastAppliedBase = event.base.kind === 'record' && event.mode !== 'status';
   const access: FleetAccess = {
     clients: (onWait = io.logger.debug) => ({ hosts, cluster: clusterApi(onWait), clock, sleep, parallelism }),
     assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),

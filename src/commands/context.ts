@@ -33,7 +33,11 @@ export async function createContext(
   // An observed plan also previews a disabled cluster, so that its hosts can be checked before opting in.
   const canConnect = event.trustsInventory && (io.workstation !== undefined || settings.sshKnownHosts !== null);
   const preview = !event.contactsHosts || (event.mode === 'plan' && canConnect);
-  const inputs = planInputs(fleets.head, fleets.base, { preview });
+  // A status concerns no edit, and covers disabled clusters too.
+  const inputs =
+    event.mode === 'status'
+      ? planInputs(fleets.head, { commit: fleets.head.commit, fleet: fleets.head, unreadable: null }, { preview: true })
+      : planInputs(fleets.head, fleets.base, { preview });
   const skipGuards = settings.installGuards === 'never';
   const intent: Intent = {
     skipGuards,

@@ -12,12 +12,14 @@ import { explain } from './explain.js';
 import type { Io } from './io.js';
 import { plan } from './plan.js';
 import { rejoin } from './rejoin.js';
+import { status } from './status.js';
 
 const COMMANDS: Readonly<Record<Mode, (context: CommandContext) => RunReport | Promise<RunReport>>> = {
   plan,
   apply,
   rejoin,
   drift,
+  status,
   explain,
 };
 

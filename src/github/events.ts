@@ -106,7 +106,7 @@ function localRun(inputs: EventInputs): RunContext {
   const mode = inputs.mode === 'auto' ? 'plan' : inputs.mode;
   const contactsHosts = needsHosts(mode, inputs);
   // Uncommitted changes can be planned but not applied, because later runs must be able to read the applied commit.
-  const head = mode === 'plan' || mode === 'explain' ? null : fleetHead(inputs);
+  const head = mode === 'plan' || mode === 'explain' || mode === 'status' ? null : fleetHead(inputs);
   const base = contactsHosts ? RECORD : ({ kind: 'fork' } as const);
   return {
     kind: 'run',
@@ -137,7 +137,7 @@ function defaultMode(event: string, isFleetBranch: boolean): Mode {
       return isFleetBranch ? 'apply' : 'plan';
     default:
       throw new UserError(
-        `The ${event} event has no default mode. Set the input mode to plan, apply, rejoin, drift or explain.`,
+        `The ${event} event has no default mode. Set the input mode to plan, apply, rejoin, drift, status or explain.`,
       );
   }
 }
@@ -170,14 +170,15 @@ function pullRequestContactsHosts(
 ): boolean {
   const isFork = head.repo?.full_name.toLowerCase() !== base.repo.full_name.toLowerCase();
   const allowed = observe && !isFork;
-  if (mode === 'drift' && !allowed) {
+  const requiresHosts = mode === 'drift' || mode === 'status';
+  if (requiresHosts && !allowed) {
     throw new UserError(
       isFork
-        ? 'Cannot check drift because a pull request from a fork may not contact hosts. Run drift on schedule or workflow_dispatch.'
-        : 'Checking drift on a pull request requires observe: true. Set that input, or run drift on a schedule.',
+        ? `Cannot check ${mode} because a pull request from a fork may not contact hosts. Run ${mode} on schedule or workflow_dispatch.`
+        : `Checking ${mode} on a pull request requires observe: true. Set that input, or run ${mode} on a schedule.`,
     );
   }
-  return allowed && (mode === 'plan' || mode === 'drift');
+  return allowed && (mode === 'plan' || requiresHosts);
 }
 
 function baseOf({ pull_request: pull, merge_group: group, before }: Payload, mode: Mode): BaseSpec {

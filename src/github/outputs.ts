@@ -20,6 +20,8 @@ export interface Outputs {
   readonly changed: boolean;
   /** Null if the run ended without a plan. */
   readonly plan: object | null;
+  /** Only in status mode. */
+  readonly status?: object | undefined;
   /** Markdown. */
   readonly summary: string;
   readonly checkRunUrl: string | null;
@@ -35,6 +37,7 @@ export function writeOutputs(outputs: Outputs): void {
   core.setOutput('result', outputs.result);
   core.setOutput('changed', outputs.changed);
   core.setOutput('plan', outputs.plan ?? '');
+  core.setOutput('status', outputs.status ?? '');
   core.setOutput('summary', outputs.summary);
   core.setOutput('check-run-url', outputs.checkRunUrl ?? '');
   core.setOutput('failed-step', outputs.failedStep);
@@ -42,10 +45,10 @@ export function writeOutputs(outputs: Outputs): void {
 }
 
 /** The plan is never shortened: a partial plan would mislead its consumer, and later steps can read any size. */
-export function checkOutputSize({ plan, summary }: Outputs, logger: Logger): void {
-  if (JSON.stringify(plan).length + summary.length <= JOB_OUTPUT_CHARACTERS) return;
+export function checkOutputSize({ plan, status, summary }: Outputs, logger: Logger): void {
+  if (JSON.stringify(status ?? plan).length + summary.length <= JOB_OUTPUT_CHARACTERS) return;
   logger.notice(
-    "The plan and summary outputs exceed GitHub's limit of 1 MB for job outputs. Use them in this job, or pass on single fields with fromJSON().",
+    `The ${status === undefined ? 'plan' : 'status'} and summary outputs exceed GitHub's limit of 1 MB for job outputs. Use them in this job, or pass on single fields with fromJSON().`,
   );
 }
 

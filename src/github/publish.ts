@@ -7,6 +7,8 @@ import { LIMITS, toMarkdown, truncate } from '../report/markdown.js';
 import { planToJson } from '../report/plan-json.js';
 import { type Verdict, verdictOf } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
+import { firstError } from '../report/status.js';
+import { statusToTerminal } from '../report/status-terminal.js';
 import { type TerminalOptions, toTerminal } from '../report/terminal.js';
 import type { CheckRun, CheckRunOutput } from './check-run.js';
 import { isOnRunner } from './logger.js';
@@ -54,16 +56,19 @@ export async function publishReport(
   const blocks = documentOf(report);
   const [failure] = report.failures;
   const [reason] = clusters.flatMap(({ cluster, refusals }) => [...cluster.problems, ...refusals]);
+  const { status } = report;
+  const cause = status === undefined ? reason?.message : firstError(status);
   const failed = verdict.exitCode === 1;
   await write(blocks, mode, docs, logger, {
     result: verdict.result,
     changed: verdict.changed,
-    plan: planToJson(report.plan),
+    plan: status === undefined ? planToJson(report.plan) : null,
+    status,
     checkRunUrl: url,
     failedStep: failure?.step ?? '',
-    failureReason: failed ? visible(failure?.reason ?? reason?.message ?? titleOf(report)) : '',
+    failureReason: failed ? visible(failure?.reason ?? cause ?? titleOf(report)) : '',
   });
-  const text = toTerminal(blocks, terminal);
+  const text = status === undefined ? toTerminal(blocks, terminal) : statusToTerminal(blocks, terminal);
   // The text is already sanitized, and the logger would escape its colour codes.
   if (terminal.colours) process.stdout.write(`${text}\n`);
   else logger.info(text);

@@ -8,13 +8,16 @@ import {
   valueOr,
 } from '../plan/observation.js';
 import type { HostEvidence } from '../plan/preflight/evidence.js';
+import type { DatastoreEvidence } from '../plan/status/evidence.js';
 import type { StepResult } from '../plan/step-result.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
+import { readEtcdStatus } from './etcd-status.js';
 import { readLog } from './logs.js';
 import { readMetrics } from './metrics.js';
 import { type ProbeRequest, probeHost } from './preflight.js';
 import type { HostStep, Peer, PrepareStep, Runtime } from './runtime.js';
+import { listSnapshotFiles } from './snapshot-files.js';
 import type { Connection, Connector } from './ssh/connection.js';
 import { systemd } from './systemd/runtime.js';
 
@@ -30,6 +33,8 @@ export interface Hosts {
   checkConfig(host: Host, step: PrepareStep, template: Host | null): Promise<Known<readonly ConfigProblem[]>>;
   /** Measures a host for the preflight checks. Writes nothing. */
   probe(host: Host, request: ProbeRequest): Promise<Known<HostEvidence>>;
+  /** Reads the etcd state and the snapshots of an observed server, without the API. Writes nothing. */
+  probeDatastore(host: Host): Promise<DatastoreEvidence>;
   connection(host: Host): Connection;
   /** How to run kubectl and k3s on a server, according to its last observation. */
   commands(host: Host): K3sCommands;
@@ -102,6 +107,14 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
         { connection: connection(host), execPrefix: execPrefixOf(host, role), program, dataDir },
         request,
       );
+    },
+    async probeDatastore(host) {
+      const { dataDir } = withDetected(host);
+      const [etcd, snapshots] = await Promise.all([
+        readEtcdStatus({ connection: connection(host), execPrefix: execPrefixOf(host, 'server'), dataDir }),
+        listSnapshotFiles(connection(host), withDetected(host), serviceOf(host, 'server')),
+      ]);
+      return { ...etcd, snapshots };
     },
     commands(host) {
       const { runtime, dataDir } = withDetected(host);

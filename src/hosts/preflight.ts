@@ -31,7 +31,7 @@ const CONNECT_SECONDS = 5;
 const PROBE_SECONDS = 90;
 
 /** Hosts have bash but may lack wget. The rancher/k3s image has BusyBox's wget, but no bash, nc or timeout. */
-const FUNCTIONS = String.raw`unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
+export const REQUEST_FUNCTIONS = String.raw`unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
 export LC_ALL=C
 limited() {
   "$@" 2>&1 &
@@ -42,16 +42,17 @@ limited() {
   kill -9 $! 2>/dev/null
   wait $! 2>/dev/null
 }
-# HOST PORT [PATH]: connects, and prints the outcome on one line.
-request() {
+# HOST PORT [PATH]: connects, and prints the response and the outcome.
+send() {
   if command -v bash >/dev/null; then
     limited bash -c 'exec 3<>"/dev/tcp/$0/$1" || exit; [ -n "$2" ] || exit 0
       printf "GET %s HTTP/1.0\r\n\r\n" "$2" >&3; exec cat <&3' "$@"
   else
     case $1 in *:*) set -- "[$1]" "$2" "$3" ;; esac
     limited wget -q -O - "http://$1:$2$3"
-  fi | tr '\r\n' '  ' | cut -c 1-1000
+  fi
 }
+request() { send "$@" | tr '\r\n' '  ' | cut -c 1-1000; }
 icmp_errors() {
   { grep '^Icmp: [0-9]' /proc/net/snmp | cut -d ' ' -f 5; grep '^Icmp6InDestUnreachs' /proc/net/snmp6; } 2>/dev/null
 }
@@ -80,12 +81,16 @@ printf 'disk %s\n' "$(df -Pk "$path" 2>&1 | tail -n 1)"
 du -k "$1/server/db/etcd/member/snap/db" "$1/server/db/state.db" 2>/dev/null | sed 's/^/datastore /; q'
 printf 'version %s\n' "$("$2" --version 2>&1 | head -n 1)"`;
 
-/** The metrics listener needs no certificate. wget hides the body of an error, so an alarm is named by excluding it. */
-const ETCD_HEALTH = String.raw`listener=$(sed -n 's|^listen-metrics-urls:.*http://\([][0-9A-Za-z.:-]*\).*|\1|p' "$1/server/db/etcd/config" 2>/dev/null)
+/**
+ * Sets `listener` to the host and port of the metrics listener, which needs no certificate. wget hides the body of an
+ * error, so an alarm is named by excluding it.
+ */
+export const ETCD_HEALTH = String.raw`listener=$(sed -n 's|^listen-metrics-urls:.*http://\([][0-9A-Za-z.:-]*\).*|\1|p' "$1/server/db/etcd/config" 2>/dev/null)
 [ -n "$listener" ] || listener=127.0.0.1:2381
+listener=$(echo "$listener" | sed 's/[][]//g; s/:\([0-9]*\)$/ \1/')
 for alarm in healthy NOSPACE CORRUPT; do
   case $alarm in healthy) query= ;; *) query="?exclude=$alarm" ;; esac
-  response=$(request $(echo "$listener" | sed 's/[][]//g; s/:\([0-9]*\)$/ \1/') "/health$query")
+  response=$(request $listener "/health$query")
   printf 'etcd-%s %s\n' "$alarm" "$response"
   case $response in *' 503 '*) ;; *) break ;; esac
 done`;
@@ -94,7 +99,7 @@ function scriptFor({ endpoints, etcd }: ProbeRequest): string {
   const targets = endpoints.map(({ host, port }, index) => `${index} ${quote(host)} ${port}`);
   return [
     'echo "started $(date +%s)"',
-    FUNCTIONS,
+    REQUEST_FUNCTIONS,
     `ports=$(${targets.map((target) => `port ${target} & `).join('')}wait)`,
     `printf '%s\\n' "$ports"`,
     // One at a time, because all attempts share the counter.
@@ -152,7 +157,7 @@ function portState(output: string): Known<PortState> {
   return state === undefined ? unexpected(output) : known(state);
 }
 
-function etcdHealth(field: (key: string) => string): Known<EtcdHealth> {
+export function etcdHealth(field: (key: string) => string): Known<EtcdHealth> {
   const health = (['healthy', 'NOSPACE', 'CORRUPT'] as const).find((each) =>
     field(`etcd-${each}`).includes('"health":"true"'),
   );

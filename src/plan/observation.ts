@@ -58,6 +58,8 @@ export interface ServiceObservation {
   readonly instance: string;
   /** The k3s binary that a systemd unit starts. It need not be on the PATH. */
   readonly program?: string | undefined;
+  /** The `etcd-snapshot-dir` of a systemd unit, if it has one. */
+  readonly snapshotDir?: string | undefined;
   /** The flag, such as `disable-etcd`, that makes this server run only a part of the server role. */
   readonly splitFlag?: SplitFlag | undefined;
   /** The role taints in the service's `node-taint`; undefined if its configuration was not read. */

@@ -2,7 +2,7 @@ import type { HostPairs } from '../fleet/diff/causes.js';
 import type { Cluster, Host, Role } from '../fleet/fleet.js';
 import type { Observation } from './observation.js';
 
-export type Mode = 'plan' | 'apply' | 'rejoin' | 'drift' | 'explain';
+export type Mode = 'plan' | 'apply' | 'rejoin' | 'drift' | 'status' | 'explain';
 
 /** A host that is declared at the head commit, or one that is leaving (declared only at the base). */
 export interface DesiredHost {

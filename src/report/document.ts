@@ -7,6 +7,7 @@ import { fitnessBlocks } from './fitness.js';
 import { preflightBlocks } from './preflight.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
+import { statusBlocks, statusTitle } from './status.js';
 import { summaryOf } from './summary.js';
 import { count, describeStep, formatList, locationOf } from './text.js';
 import { timelineOf } from './timeline.js';
@@ -14,6 +15,7 @@ import { timelineOf } from './timeline.js';
 /** The whole report, with the summary first and the details last. */
 export function documentOf(report: RunReport): readonly Block[] {
   const { plan, movedBase, outside, explanation } = report;
+  if (report.status !== undefined) return statusBlocks(report.status);
   if (explanation !== null) return explanationBlocks(explanation);
   const isSingleCluster = plan.clusters.length === 1;
   const unchanged = isSingleCluster ? [] : plan.clusters.filter(isUnchanged);
@@ -44,6 +46,7 @@ export function documentOf(report: RunReport): readonly Block[] {
 /** A one-line summary for the check run's title and the end of the log. */
 export function titleOf(report: RunReport): string {
   const { plan, failures, explanation } = report;
+  if (report.status !== undefined) return statusTitle(report.status);
   if (explanation !== null) return roleLines(explanation)[0] ?? '';
   const [failure] = failures;
   if (failure !== undefined) return `Failed${failure.step === null ? '' : ` at ${failure.step}`}: ${failure.reason}`;

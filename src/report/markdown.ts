@@ -1,5 +1,5 @@
 import type { Block, Item } from './block.js';
-import { code, prose } from './escape.js';
+import { code, prose, visible } from './escape.js';
 
 /** Size limits in UTF-8 bytes, which is also safe for the limits that GitHub counts in characters. */
 export const LIMITS = {
@@ -51,7 +51,9 @@ function render(block: Block, maxRows: number, docs: string | null): string {
     case 'preformatted':
       return ['```text', ...block.lines.map((line) => line.replaceAll('`', "'")), '```'].join('\n');
     case 'list': {
-      const items = block.items.slice(0, maxRows).map((item) => `- ${link(item, docs)}${prose(item.text)}`);
+      const items = block.items
+        .slice(0, maxRows)
+        .map((item) => `- ${link(item, docs)}${prose(item.text)}${commandsOf(item)}`);
       return [`**${block.title}**`, '', ...items, ...missing(block.items.length - maxRows)].join('\n');
     }
     case 'table': {
@@ -64,9 +66,21 @@ function render(block: Block, maxRows: number, docs: string | null): string {
         '',
         ...missing(block.rows.length - maxRows),
       ];
-      return ['<details>', `<summary>${block.title}</summary>`, '', ...table, '</details>'].join('\n');
+      return [
+        block.isExpanded ? '<details open>' : '<details>',
+        `<summary>${block.title}</summary>`,
+        '',
+        ...table,
+        '</details>',
+      ].join('\n');
     }
   }
+}
+
+/** No line can close the fence, because each starts with a comment sign or a program. */
+function commandsOf({ commands = [] }: Item): string {
+  const lines = commands.flatMap(({ host, command }) => (host === null ? [command] : [`# on ${host}`, command]));
+  return lines.length === 0 ? '' : ['', '```sh', ...lines.map((line) => visible(line)), '```'].join('\n  ');
 }
 
 function missing(rows: number): readonly string[] {

@@ -3,7 +3,7 @@ import type { RunReport } from './run.js';
 const RESULTS = ['failed', 'refused', 'drifted', 'applied', 'planned', 'unchanged'] as const;
 
 /** The outcome of a run. With several clusters, the earliest result in `RESULTS` takes precedence. */
-export type Result = (typeof RESULTS)[number];
+export type Result = (typeof RESULTS)[number] | 'healthy' | 'unhealthy';
 
 export interface Verdict {
   readonly result: Result;
@@ -15,7 +15,12 @@ export interface Verdict {
 
 /** The verdict of a finished run. */
 export function verdictOf(report: RunReport): Verdict {
-  const { plan, failures, cancelled } = report;
+  const { plan, failures, cancelled, status } = report;
+  if (status !== undefined) {
+    return status.healthy
+      ? { result: 'healthy', changed: false, exitCode: 0, conclusion: 'success' }
+      : { result: 'unhealthy', changed: false, exitCode: 1, conclusion: 'failure' };
+  }
   const results = new Set(plan.clusters.map((cluster) => clusterResult(report, cluster)));
   if (failures.length > 0 || cancelled) results.add('failed');
   const result = RESULTS.find((one) => results.has(one)) ?? 'unchanged';

@@ -2,6 +2,7 @@ import type { Fitness } from '../fitness/fitness.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Explanation } from '../fleet/explain.js';
 import type { Plan } from '../plan/plan.js';
+import type { FleetStatus } from '../plan/status/status.js';
 
 /** The only input for the check run, job summary, terminal report and outputs. */
 export interface RunReport {
@@ -29,6 +30,8 @@ export interface RunReport {
   readonly fitness: ReadonlyMap<string, readonly Fitness[]>;
   /** The result of explain mode, which is shown instead of the plan. */
   readonly explanation: Explanation | null;
+  /** The result of status mode, whose plan has no clusters. */
+  readonly status?: FleetStatus;
 }
 
 export interface Failure {

@@ -49,7 +49,7 @@ export interface Settings {
   readonly dryRun: boolean;
 }
 
-const MODES = ['auto', 'plan', 'apply', 'rejoin', 'drift', 'explain'] as const;
+const MODES = ['auto', 'plan', 'apply', 'rejoin', 'drift', 'status', 'explain'] as const;
 
 /**
  * Validates all inputs. `readInput` returns an empty string for an unset input.

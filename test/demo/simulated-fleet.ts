@@ -40,6 +40,7 @@ export class SimulatedFleet {
       executeStep: async (_host, step) => this.#execute(step),
       checkConfig: async () => known([]),
       probe: async (_host, { endpoints }) => known(this.#probe(endpoints)),
+      probeDatastore: () => notSimulated("etcd's metrics listener"),
       connection: () => notSimulated('SSH'),
       commands: () => notSimulated('kubectl'),
       metrics: () => notSimulated('Disk latency'),

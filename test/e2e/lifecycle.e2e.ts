@@ -109,6 +109,17 @@ stage('turning the controller on adopts the running cluster', async () => {
   expect(JSON.stringify(adoptionRecord)).toContain(await managed.git('rev-parse', 'HEAD'));
 });
 
+stage('status reports a healthy cluster whose agents could be promoted', async () => {
+  const commit = await managed.git('rev-parse', 'HEAD');
+  const run = await managed.run(plainEvent('workflow_dispatch', commit), { inputs: { mode: 'status' } });
+  expect.soft([run.exitCode, run.outputs.result], run.log).toEqual([0, 'healthy']);
+  expect
+    .soft(JSON.parse(run.outputs.status || '{}').clusters, run.log)
+    .toMatchObject([
+      { faultTolerance: 1, lastApplied: { commit }, candidates: [{ verdict: 'pass' }, { verdict: 'pass' }] },
+    ]);
+});
+
 // One layout per runtime.
 if (tool === 'k3s-ansible' || tool === 'collection-compose') {
   stage('a server with disable-etcd is refused by name', async () => {

@@ -158,10 +158,10 @@ describe('a pull request', () => {
     expect(run(name, { mode: 'plan', observe })).toMatchObject({ contactsHosts, trustsInventory: false });
   });
 
-  test('allows drift only if hosts may be contacted', () => {
-    expect(() => run('opened', { mode: 'drift' })).toThrow('observe: true');
-    expect(() => run('fromFork', { mode: 'drift', observe: true })).toThrow('fork');
-    expect(run('opened', { mode: 'drift', observe: true }).contactsHosts).toBe(true);
+  test.each(['drift', 'status'] as const)('allows %s only if hosts may be contacted', (mode) => {
+    expect(() => run('opened', { mode })).toThrow('observe: true');
+    expect(() => run('fromFork', { mode, observe: true })).toThrow('fork');
+    expect(run('opened', { mode, observe: true }).contactsHosts).toBe(true);
   });
 });
 

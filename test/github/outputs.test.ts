@@ -47,6 +47,7 @@ describe('the outputs', () => {
     expect(others).toEqual({
       result: outputs.result,
       changed: String(outputs.changed),
+      status: '',
       summary: outputs.summary,
       'check-run-url': outputs.checkRunUrl ?? '',
       'failed-step': outputs.failedStep,

@@ -80,7 +80,8 @@ try {
   limit('Seconds for 10,000 hosts', refused.seconds, 5);
   limit('Megabytes for 10,000 hosts', refused.megabytes, 512);
   if (spawnSync('docker', ['info']).status === 0) {
-    const { preflight, waits } = await benchFleet();
+    const { status, preflight, waits } = await benchFleet();
+    limit('Seconds for the status of five hosts', status, 5);
     limit('Seconds added by preflight', preflight, 10);
     limit('Seconds of fixed waits in a move', waits, 20);
   } else {

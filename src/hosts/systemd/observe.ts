@@ -97,6 +97,7 @@ function serviceOf(machine: Machine, role: Role): ServiceObservation {
     restarts,
     instance: properties.get('InvocationID') ?? '',
     program: unit.files.filter(({ kind }) => kind === 'command').map(programOf)[0],
+    snapshotDir: valueOfFlag(unit, 'etcd-snapshot-dir') ?? undefined,
     taints: valuesOfFlag(unit, 'node-taint').filter(hasRoleKey),
     splitFlag: SPLIT_FLAGS.find((flag) => isFlagOn(unit, flag)),
   };

@@ -1,0 +1,37 @@
+import { UserError } from '../errors.js';
+import type { ClusterStatus } from '../plan/status/status.js';
+import { readStatus } from '../reconcile/status.js';
+import type { RunReport } from '../report/run.js';
+import { withClients } from './clients.js';
+import { type CommandContext, createReport } from './context.js';
+
+/** Reports the health of every cluster, whether or not fleet-role manages it. */
+export function status(context: CommandContext): Promise<RunReport> {
+  const { inputs, fleets, io } = context;
+  return withClients(context, async (access) => {
+    const clients = access.clients();
+    const observedAt = new Date(clients.clock()).toISOString();
+    const clusters: ClusterStatus[] = [];
+    for (const input of inputs) {
+      const reading = readStatus((probing) => access.assess(input, probing), clients);
+      clusters.push(await unlessCancelled(reading, io.signal));
+    }
+    const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
+    const { inventory, commit: head } = fleets.head;
+    return {
+      ...createReport(context, []),
+      isFinished: true,
+      status: { version: 1, healthy, observedAt, inventory, head, clusters },
+    };
+  });
+}
+
+/** A status changes nothing, so a cancelled run need not wait for unresponsive hosts. */
+function unlessCancelled<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const cancel = (): void => reject(new UserError('The run was cancelled.'));
+    if (signal.aborted) cancel();
+    signal.addEventListener('abort', cancel);
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', cancel));
+  });
+}

@@ -1,0 +1,69 @@
+import type { Facts } from '../plan/facts.js';
+import { routesOf } from '../plan/preflight/ports.js';
+import type { Scope } from '../plan/preflight/scope.js';
+import {
+  agentsOf,
+  agentsToCheck,
+  checkedCandidate,
+  planPromotion,
+  refusedCandidate,
+} from '../plan/status/candidates.js';
+import type { Candidate } from '../plan/status/status.js';
+import { type Clients, hostLimit } from './observe.js';
+import { runPreflight } from './preflight.js';
+
+/** Each candidate opens a session on the same server, next to five queries. sshd allows ten per connection. */
+const BATCH_SIZE = 4;
+
+/** Runs the preflight checks for the promotion of each agent. Nothing is written. */
+export async function checkCandidates(facts: Facts, clients: Clients): Promise<readonly Candidate[]> {
+  const agents = agentsToCheck(facts);
+  const shared = withSharedQueries(clients);
+  const size = Math.min(BATCH_SIZE, clients.parallelism ?? BATCH_SIZE);
+  const checked = new Map<string, Candidate>();
+  for (let start = 0; start < agents.length; start += size) {
+    const batch = new Map(agents.slice(start, start + size).map((agent) => [agent.name, planPromotion(facts, agent)]));
+    const batchClients = withSharedProbes(shared, facts, [...batch.values()]);
+    await Promise.all(
+      [...batch].map(async ([name, scope]) => {
+        checked.set(
+          name,
+          refusedCandidate(name, scope) ?? checkedCandidate(name, await runPreflight(scope, batchClients)),
+        );
+      }),
+    );
+  }
+  return agentsOf(facts).map(({ name }) => checked.get(name) ?? { host: name, verdict: 'unknown', findings: [] });
+}
+
+/** Both queries cover the whole cluster, so one response serves every candidate. */
+function withSharedQueries(clients: Clients): Clients {
+  const { cluster } = clients;
+  const probe = once(cluster.probe);
+  return { ...clients, cluster: { ...cluster, probe, observeWorkloads: once(cluster.observeWorkloads) } };
+}
+
+/** Probes each host once for all plans. Concurrent probes on one host would disturb each other's ICMP counts. */
+function withSharedProbes(clients: Clients, { members }: Facts, scopes: readonly Scope[]): Clients {
+  const limit = hostLimit(clients);
+  const probe: Clients['hosts']['probe'] = async (host, request) => {
+    const cluster = await clients.cluster.probe(members.apiServers);
+    const routes = scopes.flatMap((scope) => routesOf(scope, cluster)).filter(({ from }) => from === host.name);
+    return limit(() => clients.hosts.probe(host, { ...request, endpoints: routes.map(({ endpoint }) => endpoint) }));
+  };
+  return { ...clients, hosts: { ...clients.hosts, probe: once(probe, ({ name }) => name) } };
+}
+
+/** Calls `work` once for each key. */
+function once<A extends readonly unknown[], R>(
+  work: (...args: A) => R,
+  keyOf: (first: NoInfer<A[0]>) => string = () => '',
+): (...args: A) => R {
+  const results = new Map<string, R>();
+  return (...args) => {
+    const key = keyOf(args[0]);
+    const result = results.get(key) ?? work(...args);
+    results.set(key, result);
+    return result;
+  };
+}

@@ -1,0 +1,79 @@
+import type { Host } from '../fleet/fleet.js';
+import type { Facts } from '../plan/facts.js';
+import { type HostObservation, type ServerObservation, unknown, valueOr } from '../plan/observation.js';
+import { canProbe } from '../plan/preflight/scope.js';
+import { evaluateStatus, statusFacts } from '../plan/status/evaluate.js';
+import { type DatastoreEvidence, isInQuorum, type StatusEvidence } from '../plan/status/evidence.js';
+import type { ClusterStatus } from '../plan/status/status.js';
+import type { Assessment } from './assess.js';
+import { checkCandidates } from './candidates.js';
+import { type Clients, hostLimit } from './observe.js';
+
+/** k3s's election timeout. A member without quorum is probed again after it, in case the leader is changing. */
+const ELECTION_MILLISECONDS = 5000;
+
+const NO_LEADER = unknown('its etcd member has no leader');
+const LEADERLESS: ServerObservation = {
+  identity: NO_LEADER,
+  members: NO_LEADER,
+  ready: NO_LEADER,
+  nodes: NO_LEADER,
+  record: NO_LEADER,
+};
+
+/** Observes one cluster through `assess` and evaluates its health. It writes nothing and never waits for the lock. */
+export async function readStatus(
+  assess: (clients: Clients) => Promise<Assessment>,
+  clients: Clients,
+): Promise<ClusterStatus> {
+  const datastores = new Map<string, DatastoreEvidence>();
+  const { input, intent, observed } = await assess(withDatastoreProbes(clients, datastores));
+  const facts = statusFacts({ desired: input.desired, intent, observed });
+  const [lockAndTime, versions, candidates] = await Promise.all([
+    // The Lease's expiry is judged at the time of reading, however long the other probes take.
+    clients.cluster.lockState(facts.members.apiServers).then((lock) => ({ lock, now: clients.clock() })),
+    readVersions(facts, clients),
+    checkCandidates(facts, clients),
+  ]);
+  const enabled = input.desired.cluster.controller === true && !input.preview;
+  return evaluateStatus(facts, { datastores, versions, ...lockAndTime }, candidates, enabled);
+}
+
+/**
+ * Clients that add each server's datastore to `datastores` when they observe the host. They skip the API of a server
+ * whose etcd member has no leader, because every query would run into its timeout.
+ */
+function withDatastoreProbes(clients: Clients, datastores: Map<string, DatastoreEvidence>): Clients {
+  const { hosts, cluster } = clients;
+  const isLeaderless = ({ name }: Host): boolean => isInQuorum(datastores.get(name)) === false;
+  const observe = async (host: Host): Promise<HostObservation> => {
+    const observation = await hosts.observe(host);
+    if (mayBeServer(host, observation)) datastores.set(host.name, await hosts.probeDatastore(host));
+    const first = datastores.get(host.name);
+    if (first?.metrics.kind === 'known' && !isInQuorum(first)) {
+      await clients.sleep(ELECTION_MILLISECONDS);
+      datastores.set(host.name, await hosts.probeDatastore(host));
+    }
+    return observation;
+  };
+  return {
+    ...clients,
+    hosts: { ...hosts, observe },
+    cluster: { ...cluster, observe: async (host) => (isLeaderless(host) ? LEADERLESS : cluster.observe(host)) },
+  };
+}
+
+function mayBeServer({ role }: Host, observation: HostObservation): boolean {
+  if (observation.kind !== 'reached' || observation.services.kind === 'unknown') return false;
+  const isRunning = observation.services.value.server.state === 'running';
+  return role === 'server' || isRunning || valueOr(observation.datastore, 'none') !== 'none';
+}
+
+async function readVersions({ hosts }: Facts, clients: Clients): Promise<StatusEvidence['versions']> {
+  const withoutNode = hosts.filter((host) => host.node === null && canProbe(host));
+  const entries = await hostLimit(clients).map(withoutNode, async ({ host }) => {
+    const probe = await clients.hosts.probe(host, { endpoints: [], etcd: false, clock: clients.clock });
+    return [host.name, probe.kind === 'known' ? valueOr(probe.value.version, null) : null] as const;
+  });
+  return new Map(entries);
+}

@@ -2,7 +2,14 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
 import type { ProbeRequest } from '../../src/hosts/preflight.js';
-import { known, type ReachedHost, type ServerObservation, unknown, valueOr } from '../../src/plan/observation.js';
+import {
+  known,
+  PLAIN_NODE,
+  type ReachedHost,
+  type ServerObservation,
+  unknown,
+  valueOr,
+} from '../../src/plan/observation.js';
 import { formatEndpoint, type HostEvidence } from '../../src/plan/preflight/evidence.js';
 import { NO_WORKLOADS } from '../../src/plan/preflight/workloads.js';
 import type { DatastoreEvidence, StatusEvidence } from '../../src/plan/status/evidence.js';
@@ -172,6 +179,18 @@ describe('health', () => {
     ['a stopped agent', { machines: { n4: { agent: 'off' } } }, 'not-running', [`n4: ${START}`]],
     ['a stopped SQLite server', { ...SQLITE, machines: { n1: OFF } }, 'not-running', [`n1: ${START}`]],
     ['a lost datastore', { machines: { n2: WIPED } }, 'needs-rejoin', ['.: fleet-role rejoin n2']],
+    [
+      'a stopped server of another cluster',
+      { machines: { n2: { ...OFF, written: 1 } } },
+      'two-identities',
+      ['.: fleet-role rejoin n2'],
+    ],
+    [
+      'a Node that is not Ready',
+      { change: ['SS'], servers: { n1: { nodes: known(new Map([['n1', { ...PLAIN_NODE, ready: false }]])) } } },
+      'not-ready',
+      [`n1: ${LOG}`],
+    ],
     ['a fenced server', { machines: { n2: { roleFile: 'nobody' } } }, 'pending-change', ['.: fleet-role apply']],
     ['another role', { change: [...FIVE, 'AS'] }, 'role-differs', ['.: fleet-role apply']],
     [

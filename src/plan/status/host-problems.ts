@@ -34,6 +34,13 @@ const checkAccess: Check = (host, facts) => {
   return error('not-provisioned', [name], message);
 };
 
+const checkIdentity: Check = (host, facts, readings) => {
+  if (!isForeign(facts, host)) return null;
+  const message = `${host.name} has the datastore of another cluster. To move that aside, ${run(readings)}`;
+  const fix = host.desiredRole === 'server' ? fleetRole('rejoin', host.name) : fleetRole('apply');
+  return error('two-identities', [host.name], message, fix);
+};
+
 const checkRole: Check = (host, facts, readings) => {
   const { name } = host;
   const declared = host.host.role;
@@ -114,6 +121,7 @@ const checkObstacle: Check = ({ name, current }) =>
 
 const CHECKS: readonly Check[] = [
   checkAccess,
+  checkIdentity,
   checkRole,
   checkDatastore,
   checkService,
@@ -127,7 +135,7 @@ const CHECKS: readonly Check[] = [
 export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostFacts): StatusProblem | null {
   // A problem of the whole cluster says what to do with these servers, and other advice could contradict it.
   const awaitsQuorum = readings.quorum !== true && !host.isOnSqlite && isPresumedVoter(host);
-  for (const check of awaitsQuorum || isForeign(facts, host) ? [checkAccess] : CHECKS) {
+  for (const check of awaitsQuorum ? [checkAccess] : CHECKS) {
     const problem = check(host, facts, readings);
     if (problem !== null) return problem;
   }

@@ -6,11 +6,13 @@ import { isInQuorum, metricsOf, newestSnapshot, type StatusEvidence } from './ev
 import { fleetRole, listOf, logCommand, namesOf, startCommand } from './fixes.js';
 import { error, type FixCommand, type StatusProblem } from './status.js';
 
-/** Whether the host serves another cluster, or has recorded another identity than most hosts. */
+/** Whether the host serves another cluster, or has a datastore with another recorded identity. */
 export function isForeign({ members, hosts }: Facts, host: HostFacts): boolean {
   if (members.foreignClusters.some((partition) => partition.hosts.includes(host.name))) return true;
   const recorded = host.current?.cluster ?? null;
-  if (recorded === null || members.identity !== null) return false;
+  if (recorded === null || !host.hasDatastore || !isPresumedVoter(host)) return false;
+  if (members.identity !== null)
+    return recorded !== members.identity && !members.apiServers.some(({ name }) => name === host.name);
   const counts = Map.groupBy(
     hosts.flatMap(({ current }) => current?.cluster ?? []),
     (identity) => identity,

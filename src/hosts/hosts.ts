@@ -9,6 +9,7 @@ import {
 } from '../plan/observation.js';
 import type { HostEvidence } from '../plan/preflight/evidence.js';
 import type { DatastoreEvidence } from '../plan/status/evidence.js';
+import type { SourceEvidence } from '../plan/recovery/request.js';
 import type { StepResult } from '../plan/step-result.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
@@ -16,6 +17,7 @@ import { readEtcdStatus } from './etcd-status.js';
 import { readLog } from './logs.js';
 import { readMetrics } from './metrics.js';
 import { type ProbeRequest, probeHost } from './preflight.js';
+import { type DatastoreQuery, readAuthority } from './recovery/datastore.js';
 import type { HostStep, Peer, PrepareStep, Runtime } from './runtime.js';
 import { listSnapshotFiles } from './snapshot-files.js';
 import type { Connection, Connector } from './ssh/connection.js';
@@ -42,6 +44,10 @@ export interface Hosts {
   metrics(host: Host, role: Role, runDiskTest: boolean): Promise<Known<string>>;
   /** The relevant recent log lines of a unit or container, with secrets masked. */
   log(host: Host, service: string): Promise<readonly string[]>;
+  /** Checks the data that a recovery would start from. Writes nothing. */
+  inspectDatastore(host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
+  /** The hash of the cluster CA that a running agent trusts; null if it cannot be read. */
+  authority(host: Host): Promise<string | null>;
   close(): Promise<void>;
 }
 
@@ -126,6 +132,8 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
     metrics: (host, role, runDiskTest) =>
       readMetrics(connection(host), withDetected(host), execPrefixOf(host, role), runDiskTest),
     log: (host, service) => readLog(connection(host), withDetected(host), service),
+    inspectDatastore: (host, query) => runtimeOf(host).inspectDatastore(connection(host), withDetected(host), query),
+    authority: (host) => readAuthority(connection(host), execPrefixOf(host, 'agent'), withDetected(host).dataDir),
     close: () => connector.close(),
   };
 }

@@ -1,8 +1,10 @@
 import type { Host } from '../fleet/fleet.js';
 import type { ConfigProblem } from '../plan/config-problem.js';
 import type { HostObservation, Known, ReachedHost } from '../plan/observation.js';
+import type { SourceEvidence } from '../plan/recovery/request.js';
 import type { HostAction, Step } from '../plan/step.js';
 import type { StepResult } from '../plan/step-result.js';
+import type { DatastoreQuery } from './recovery/datastore.js';
 import type { Connection } from './ssh/connection.js';
 
 export type HostStep = Step & HostAction;
@@ -30,6 +32,8 @@ export interface Runtime {
     step: PrepareStep,
     template: Peer | null,
   ): Promise<Known<readonly ConfigProblem[]>>;
+  /** Checks the data that a recovery would start from. Changes nothing, and works while the server is stopped. */
+  inspectDatastore(connection: Connection, host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
   /** The arguments that run a command in the service's container. Empty if the service runs directly on the host. */
   execPrefix(host: Host, service: string): readonly string[];
 }

@@ -4,10 +4,12 @@ import { memoize } from './memoize.js';
 import {
   type NodeObservation,
   type ReachedHost,
+  type RecoveryFiles,
   type ServiceObservation,
   type Unreachable,
   valueOr,
 } from './observation.js';
+import { recoveryFilesOf } from './recovery/history.js';
 import type { ClusterState, DesiredHost } from './state.js';
 import type { ClusterAction } from './step.js';
 
@@ -71,7 +73,12 @@ export class HostFacts {
   }
 
   get isMember(): boolean {
-    return this.member === 'voter' || this.member === 'learner' || this.member === 'unstarted';
+    return this.member === 'voter' || this.isLearner;
+  }
+
+  /** The host's etcd member was added, but does not vote yet. */
+  get isLearner(): boolean {
+    return this.member === 'learner' || this.member === 'unstarted';
   }
 
   get isHealthyVoter(): boolean {
@@ -89,7 +96,7 @@ export class HostFacts {
     const { mode, host } = this.#state.intent;
     if (mode !== 'rejoin' || host !== this.name || this.did('start-service')) return false;
     // A healthy voter needs no repair, and a joining server only needs time.
-    const isJoining = this.isUp('server') && (this.member === 'learner' || this.member === 'unstarted');
+    const isJoining = this.isUp('server') && this.isLearner;
     return !this.isHealthyVoter && !isJoining;
   }
 
@@ -115,6 +122,18 @@ export class HostFacts {
       this.current !== null &&
       (valueOr(this.current.datastore, 'none') !== 'none' || valueOr(this.current.tombstone, false))
     );
+  }
+
+  /** The host has a datastore that the latest recovery left behind, or one that cannot be told from it. */
+  get isSuperseded(): boolean {
+    const { recoveries, foreignClusters } = this.#members;
+    if (recoveries.isCurrent(this.name) && !recoveries.oldServers.has(this.name)) return false;
+    const isForeign = foreignClusters.some(({ hosts }) => hosts.includes(this.name));
+    return this.hasServerData && !this.isMember && this.runningRole !== 'agent' && !isForeign;
+  }
+
+  get recovery(): RecoveryFiles {
+    return recoveryFilesOf(this.current);
   }
 
   get isOnSqlite(): boolean {

@@ -7,6 +7,13 @@ import { nextTaintAction } from './role-taints.js';
 import { checkMemberJoin, checkMemberRemoval, checkServerRestart } from './rules/membership.js';
 import type { ClusterAction, HostAction, Step } from './step.js';
 
+/** The steps that can run now, and the refused changes. Both are empty if the cluster matches the inventory. */
+export interface NextSteps {
+  /** Steps for one host run in this order. Steps for different hosts are independent. */
+  readonly steps: readonly Step[];
+  readonly refused: readonly Refusal[];
+}
+
 /**
  * The next steps for a host, or the reason why they are refused. The steps run in order, and the host is then observed
  * again. If there are no steps and no refusal, the host matches the inventory.
@@ -129,8 +136,7 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
   const joins = desiredRole === 'server' && !host.isMember;
   // A running server that is not yet a member may still be joining.
   if (joins && host.isUp('server') && !host.hasServerData) return proceed(awaitMember(facts, host));
-  const isLearner = host.member === 'learner' || host.member === 'unstarted';
-  if (isLearner && host.isUp('server') && !host.isUp('agent'))
+  if (host.isLearner && host.isUp('server') && !host.isUp('agent'))
     return proceed([...ensureRoleFile(host), ...awaitMember(facts, host)]);
   const hasStaleData = host.hasServerData && (joins || desiredRole !== 'server');
   const rolesToStop = ROLES.filter((role) => {

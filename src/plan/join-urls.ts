@@ -116,7 +116,12 @@ export class JoinUrls {
     const written = host.current?.joinUrl ?? '';
     const [declaredTarget, currentTarget] = [this.#hostAt(declared), this.#joinTarget(host)];
     // An explicit server URL or a shared endpoint is used as declared.
-    if (host.host.serverUrl !== null || (declared !== '' && declaredTarget === undefined)) return declared;
+    const isFixed = host.host.serverUrl !== null || (declared !== '' && declaredTarget === undefined);
+    // During a recovery, such a URL may lead to a lost server or to the old cluster.
+    const isSuspect =
+      this.#members.recoveries.pending.length > 0 &&
+      (declaredTarget === undefined ? host.desiredRole === 'server' && !host.isMember : !declaredTarget.isMember);
+    if (isFixed && !isSuspect) return declared;
     // The server's address may be the setting that could not be read.
     if (declaredTarget?.current === null && declaredTarget.host.connectionProblem !== null && written !== '')
       return written;

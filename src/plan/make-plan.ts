@@ -38,7 +38,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     cluster,
     preview: input.preview && steps.length > 0,
     base,
-    changes: observed === null ? declared : observedChanges(declared, scope),
+    changes: intent.recovery !== undefined ? [] : observed === null ? declared : observedChanges(declared, scope),
     steps,
     refusals: refused,
     notes: [...input.notes, ...notesOf(state)],

@@ -7,6 +7,7 @@ import {
   type ServerObservation,
   valueOr,
 } from './observation.js';
+import { RecoveryHistory } from './recovery/history.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
 /** A host's etcd membership; `unknown` if there is no trusted member list. */
@@ -21,7 +22,8 @@ interface Partition {
 
 /**
  * The members, Nodes and apply record of the managed cluster. Responses from a foreign cluster, such as one that was
- * bootstrapped by accident or restored from an old snapshot, are ignored.
+ * bootstrapped by accident or restored from an old snapshot, are ignored. So are those from the servers that a recovery
+ * left behind.
  */
 export class Members {
   /** Null if no server responds, or if it is unclear which cluster is the managed one. */
@@ -38,6 +40,7 @@ export class Members {
   readonly record: LastAppliedRecord | null;
   /** A SQLite cluster has one server and no etcd members. */
   readonly isSqlite: boolean;
+  readonly recoveries: RecoveryHistory;
   readonly #hosts: readonly DesiredHost[];
   readonly #servers: ReadonlyMap<string, ServerObservation>;
 
@@ -48,7 +51,9 @@ export class Members {
       return current?.kind === 'reached' && valueOr(current.datastore, 'none') === 'sqlite';
     });
     const rejoined = intent.mode === 'rejoin' ? intent.host : null;
-    const partitions = partitionsOf(hostsNamed(desired.hosts, observed.servers.keys()), observed.servers);
+    this.recoveries = new RecoveryHistory({ desired, observed });
+    const servers = new Map([...observed.servers].filter(([name]) => !this.recoveries.oldServers.has(name)));
+    const partitions = partitionsOf(hostsNamed(desired.hosts, servers.keys()), servers);
     const primary = primaryPartition(partitions, countRecordedIdentities(desired.hosts, observed, rejoined), rejoined);
     this.identity = primary?.identity ?? null;
     this.foreignClusters = partitions.filter((partition) => partition !== primary);

@@ -1,6 +1,8 @@
 import { Facts, type SafetyRules } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { needsAgentRollout, needsEtcdMigration, planFiles, planHost, step } from './host-steps.js';
+import { type NextSteps, needsAgentRollout, needsEtcdMigration, planFiles, planHost, step } from './host-steps.js';
+import { planRecovery } from './recovery/steps.js';
+import { checkRecoveries, planRecoveryFiles, planSuperseded } from './recovery/superseded.js';
 import type { Refusal } from './refusal.js';
 import { clusterBlockers, disruptionBlocker, hostBlocker } from './rules/blockers.js';
 import { SAFETY_RULES } from './rules/membership.js';
@@ -8,12 +10,7 @@ import { type ClusterState, hostsToContact } from './state.js';
 import type { Step } from './step.js';
 import { planFileRemoval } from './stop-managing.js';
 
-/** The steps that can run now, and the refused changes. Both are empty if the cluster matches the inventory. */
-export interface NextSteps {
-  /** Steps for one host run in this order. Steps for different hosts are independent. */
-  readonly steps: readonly Step[];
-  readonly refused: readonly Refusal[];
-}
+export type { NextSteps };
 
 /**
  * Checks the cluster's blockers, then each host's, and returns the steps of the hosts that may change now. The function
@@ -24,6 +21,12 @@ export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES
   const contacted = new Set(hostsToContact(state.desired).map(({ host }) => host.name));
   if (contacted.size === 0) return { steps: [], refused: [] };
   const facts = new Facts(state, rules);
+  if (state.intent.recovery !== undefined) return planRecovery(facts, state.intent.recovery);
+  const unfinished = checkRecoveries(facts);
+  if (unfinished.length > 0) {
+    const mayRestore = cluster.controller === true && unfinished.every(({ code }) => code === 'superseded');
+    return { steps: mayRestore ? restoreQuorum(facts) : [], refused: unfinished };
+  }
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
   if (cluster.controller !== true) {
     const removals = hosts.map((host) => planFileRemoval(facts, host));
@@ -32,6 +35,9 @@ export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES
     const isBlocked = refused.some(({ code }) => code === 'running-role');
     return { steps: isBlocked ? [] : removals.flatMap(({ steps }) => steps), refused };
   }
+  // A second cluster is stopped whatever else blocks this run.
+  const fencing = state.intent.rollsBack ? [] : planSuperseded(facts);
+  if (fencing.length > 0) return { steps: fencing, refused: [] };
   const blockers = clusterBlockers(facts);
   const mayRestore = blockers.every(
     ({ code }) => code === 'no-majority' || code === 'unreachable' || code === 'obstacle',
@@ -51,7 +57,9 @@ export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES
   const needed =
     state.intent.rollsBack &&
     hosts.filter(isTargeted).flatMap((host) => [host, ...(host.isMember ? facts.joinUrls.joiningThrough(host) : [])]);
-  const files = unblocked.filter((host) => needed?.includes(host) ?? true).flatMap((host) => planFiles(facts, host));
+  const files = unblocked
+    .filter((host) => needed?.includes(host) ?? true)
+    .flatMap((host) => [...planFiles(facts, host), ...(needed ? [] : planRecoveryFiles(facts, host))]);
   if (files.length > 0) return { steps: files, refused: [...blocked.values()] };
 
   const runnable: Step[] = [];
@@ -117,7 +125,7 @@ function mustRunSerially(facts: Facts, host: HostFacts): boolean {
  */
 function rank(facts: Facts, host: HostFacts): number {
   if (needsEtcdMigration(facts, host)) return 0;
-  if (host.desiredRole === 'server' && (host.member === 'learner' || host.member === 'unstarted')) return 1;
+  if (host.desiredRole === 'server' && host.isLearner) return 1;
   if (host.needsMemberRemoval && !host.isHealthyVoter) return 2;
   if (host.desiredRole === 'server' && host.isUp('server') && !host.isMember) return 3;
   if (host.isCordonedByUs || host.current?.roleFile === 'nobody') return 4;
@@ -134,7 +142,8 @@ function restoreQuorum(facts: Facts): readonly Step[] {
   if (facts.members.foreignClusters.length > 0 || facts.members.identity !== null) return [];
   return facts.hosts
     .filter((host) => {
-      const isRestartable = host.hasDatastore && host.current?.cluster != null && host.current.roleFile !== null;
+      const wasMember = host.current?.cluster != null || host.recovery.record !== null;
+      const isRestartable = host.hasDatastore && !host.isSuperseded && wasMember && host.current?.roleFile !== null;
       return (isRestartable || isOnlySqliteServer(facts, host)) && host.unknownState === null && !host.isUp('server');
     })
     .flatMap((host) => {

@@ -1,5 +1,6 @@
 import { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
+import { recoveryNotes, supersededNotes } from './recovery/notes.js';
 import type { Note } from './refusal.js';
 import { SAFETY_RULES } from './rules/membership.js';
 import { type ClusterState, hostsToContact } from './state.js';
@@ -16,8 +17,9 @@ function comparesKeysOnDisk(version: string): boolean {
 export function notesOf(state: ClusterState): readonly Note[] {
   const { cluster } = state.desired;
   if (!cluster.valid || !state.observed.observed) return [];
-  const notes: Note[] = [];
   const facts = new Facts(state, SAFETY_RULES);
+  if (state.intent.recovery !== undefined) return recoveryNotes(facts, state.intent.recovery);
+  const notes = [...supersededNotes(facts)];
   const contacted = new Set(hostsToContact(state.desired).map(({ host }) => host.name));
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
   const addNote = (

@@ -72,6 +72,29 @@ export type DatastoreObservation = 'none' | 'sqlite' | 'etcd';
 /** The role that the guards allow to start. `nobody` allows neither; null (no role file) allows both. */
 export type RoleFile = Role | 'nobody' | null;
 
+/** Marks a recovery in progress. It replaces the cluster lock while there is no API. */
+export interface RecoveryMarker {
+  /** The start of the recovery in seconds since 1970. A later recovery always has a greater ID. */
+  readonly id: number;
+  /** The inventory name of the server that the cluster is recovered from. */
+  readonly host: string;
+  readonly snapshot: string | null;
+  /** The cluster identity; null if no host had recorded it. */
+  readonly identity: string | null;
+  /** That server's etcd member name before the reset. Only the old cluster still lists it. */
+  readonly formerMember: string | null;
+  /** The run that may take the next step. */
+  readonly run: string;
+}
+
+/** Records a finished reset. A host gets it only once it has no datastore from before that reset. */
+export type RecoveryRecord = Omit<RecoveryMarker, 'run'>;
+
+export interface RecoveryFiles {
+  readonly marker: RecoveryMarker | null;
+  readonly record: RecoveryRecord | null;
+}
+
 export interface ReachedHost {
   readonly kind: 'reached';
   /** Unknown if systemd or Docker did not respond. */
@@ -103,6 +126,8 @@ export interface ReachedHost {
   readonly joinUrl: string;
   /** The cluster identity (the UID of kube-system) recorded on this host; null if there is none. */
   readonly cluster: string | null;
+  /** Undefined if the host has neither file; unknown if one is damaged. */
+  readonly recovery?: Known<RecoveryFiles> | undefined;
   /** The node name that k3s uses; null if it cannot be determined. */
   readonly nodeName: string | null;
   /** The configured k3s data directory. */

@@ -29,6 +29,8 @@ export function observedChanges(declared: readonly Change[], scope: Scope): read
       const reason = `the host is ${withArticle(from)}, but is declared as ${withArticle(host.role)}`;
       return change(host.role === 'server' ? 'promotion' : 'demotion', reason);
     }
+    if (facts.isSuperseded && host.role === 'server')
+      return change('rejoin', 'its datastore is from before a recovery');
     if (kinds.length > 0) return [];
     if (!movesServer || !steps.every((step) => step.action === 'write-join-url'))
       return change('repaired', 'the host has drifted from the inventory');

@@ -59,11 +59,11 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
   };
   // Keep the only server's observation, because that server restarts with the same cluster state.
   const withoutHost = (from: Observation['servers']): Observation['servers'] =>
-    from.size === 1 ? from : new Map([...from].filter(([name]) => name !== host.name));
+    from.size === 1 && members.identity !== null ? from : new Map([...from].filter(([name]) => name !== host.name));
   /** The observations once this host serves the API with the given members. */
   const serving = (all: readonly Member[]): Observation['servers'] => {
     const response = { members: known(all), ...node({ ready: true, isVoter: true, hasServerMetadata: true }) };
-    const [peer] = state.observed.servers.values();
+    const peer = state.observed.servers.get(members.apiServers[0]?.name ?? '');
     const same = { identity: known(members.identity ?? ''), ready: known(true), record: peer?.record ?? known(null) };
     return new Map(updateServers(response)).set(host.name, { ...same, ...response });
   };
@@ -83,6 +83,14 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     }
     case 'remove-guards':
       return { onHost: { hasGuards: false, roleFile: null, managedFiles: 'none' } };
+    case 'mark-recovery':
+      return { onHost: { recovery: known({ ...host.recovery, marker: step.marker }) } };
+    case 'unmark-recovery':
+      return { onHost: { recovery: known({ ...host.recovery, marker: null }) } };
+    case 'record-recovery':
+      return { onHost: { recovery: known({ ...host.recovery, record: step.record }) } };
+    case 'reset-cluster':
+      return { onHost: { datastore: known('etcd') } };
     case 'write-role':
       return { onHost: { roleFile: step.role, appliedRole: step.role ?? undefined } };
     case 'write-join-url':
@@ -121,6 +129,8 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       const started = service(step.role, { state: 'running', guarded: true });
       if (step.role === 'agent')
         return { onHost: { ...started, hasStaleJoinUrl: false }, servers: updateServers(node({ ready: true })) };
+      if (isOnlyRecoveredServer(facts, host))
+        return { onHost: started, servers: new Map([[host.name, afterReset(facts, joined(false))]]) };
       const datastore = known<DatastoreObservation>(host.isOnSqlite && !isPrepared ? 'sqlite' : 'etcd');
       const joins = { members: known([...members.all, joined(true)]), ...node({ hasServerMetadata: true }) };
       return {
@@ -171,6 +181,8 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
           nodes: known(new Map([...(members.nodes ?? [])].filter(([name]) => name !== nodeName))),
         }),
       };
+    case 'back-up-datastore':
+    case 'undo-reset':
     case 'snapshot':
     case 'settle':
     case 'await-ready':
@@ -178,4 +190,20 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     default:
       return assertNever(step);
   }
+}
+
+function isOnlyRecoveredServer({ state: { intent }, members, hosts }: Facts, host: HostFacts): boolean {
+  if (intent.recovery === undefined || intent.host !== host.name || members.identity !== null) return false;
+  return !hosts.some((other) => other !== host && other.hasDatastore && members.recoveries.isCurrent(other.name));
+}
+
+/** The Nodes in a datastore cannot be read beforehand, so every host is assumed to have one. */
+function afterReset({ hosts, members }: Facts, member: Member): ServerObservation {
+  return {
+    identity: known(members.recoveries.record?.identity ?? ''),
+    members: known([member]),
+    ready: known(true),
+    nodes: known(new Map(hosts.map(({ host }) => [host.nodeName ?? host.name, PLAIN_NODE]))),
+    record: known(null),
+  };
 }

@@ -22,6 +22,16 @@ export const REFUSAL_CODES = [
   'swapped',
   'hosts-headscale',
   'preflight',
+  'recovery-pending',
+  'superseded',
+  // Recovery
+  'has-quorum',
+  'quorum-restorable',
+  'unusable-survivor',
+  'unusable-snapshot',
+  'unusable-token',
+  'no-space',
+  'unconfirmed',
   // Host blockers
   'unreachable',
   'obstacle',
@@ -56,6 +66,10 @@ export const NOTE_CODES = [
   'key-rotation',
   'node-state',
   'k3s-log',
+  'superseded',
+  'data-loss',
+  'unfenced',
+  'datastore-copy',
 ] as const;
 
 export type NoteCode = (typeof NOTE_CODES)[number];

@@ -1,6 +1,7 @@
 import type { HostPairs } from '../fleet/diff/causes.js';
 import type { Cluster, Host, Role } from '../fleet/fleet.js';
 import type { Observation } from './observation.js';
+import type { RecoveryRequest } from './recovery/request.js';
 
 export type Mode = 'plan' | 'apply' | 'rejoin' | 'drift' | 'status' | 'explain';
 
@@ -27,8 +28,10 @@ export interface Desired {
 /** The options and context of a run that do not come from the inventory. */
 export interface Intent {
   readonly mode: Mode;
-  /** The inventory name of the host to rejoin. */
+  /** The inventory name of the host to rejoin, or to recover from. */
   readonly host: string | null;
+  /** Set in recover mode. */
+  readonly recovery?: RecoveryRequest;
   /** Restart servers one at a time to activate their guards. */
   readonly rollout: boolean;
   /** Also restart agents whose guards are not active. */

@@ -1,5 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
-import type { RoleFile } from './observation.js';
+import type { RecoveryMarker, RecoveryRecord, RoleFile } from './observation.js';
 
 /** One action for one host, executed on the host or through the Kubernetes API. */
 export type Step = StepBase & (HostAction | ClusterAction);
@@ -40,7 +40,22 @@ export type HostAction =
   /** Moves server/db to server/db.demoted and sets the certificates aside. An older copy gets a numeric suffix. */
   | { readonly action: 'set-datastore-aside' }
   /** Removes fleet-role's files, including the guards, without a restart. */
-  | { readonly action: 'remove-guards' };
+  | { readonly action: 'remove-guards' }
+  | RecoveryFileAction
+  | DatastoreAction;
+
+export type RecoveryFileAction =
+  | { readonly action: 'mark-recovery'; readonly marker: RecoveryMarker }
+  | { readonly action: 'unmark-recovery' }
+  | { readonly action: 'record-recovery'; readonly record: RecoveryRecord };
+
+/** Works on the datastore of a fenced and stopped server. For one recovery `id`, each takes effect at most once. */
+export interface DatastoreAction {
+  readonly action: 'back-up-datastore' | 'reset-cluster' | 'undo-reset';
+  readonly id: number;
+  readonly snapshot: string | null;
+  readonly timeoutSeconds: number;
+}
 
 /** Actions that use the Kubernetes API. */
 export type ClusterAction =

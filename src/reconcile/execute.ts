@@ -12,6 +12,7 @@ import type { PlanInput } from '../plan/plan-inputs.js';
 import { isBlocked, type Preflight } from '../plan/preflight/check.js';
 import { withPreflight } from '../plan/preflight/evaluate.js';
 import { Scope } from '../plan/preflight/scope.js';
+import { recoveryFilesOf } from '../plan/recovery/history.js';
 import type { Note, Refusal } from '../plan/refusal.js';
 import { abandonedDrains, hostsToRollBack, withRollback } from '../plan/rollback.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
@@ -123,7 +124,7 @@ class ClusterRun {
     if (!signal.aborted && !this.#hasFatalFailure) await this.#rollBack(agents);
     await this.#uncordonAbandoned();
     if (this.#failures.length === 0 && !signal.aborted) await this.#record();
-    else if (!signal.aborted) this.#noteNodeStates();
+    else if (!signal.aborted && this.#state.intent.recovery === undefined) this.#noteNodeStates();
     return this.#result(refused);
   }
 
@@ -154,9 +155,10 @@ class ClusterRun {
     return next.refused;
   }
 
-  /** Applies the preflight checks once the lock is held. They never delay a rollback, or steps that restore the API. */
+  /** Applies the preflight checks once the lock is held. They never delay a rollback or a recovery. */
   async #admit(next: NextSteps): Promise<NextSteps> {
-    if (this.#lock === null || this.#rollback !== null || next.steps.length === 0) return next;
+    const isRepair = this.#rollback !== null || this.#state.intent.recovery !== undefined;
+    if (this.#lock === null || isRepair || next.steps.length === 0) return next;
     const scope = new Scope(this.#state, this.#remaining);
     if (scope.facts.members.identity === null) return next;
     const steps = await this.#gate.admit(scope, next.steps);
@@ -299,8 +301,13 @@ class ClusterRun {
       return this.#options.cluster.executeStep(this.#apiServersFor(step.host), step, host.host.nodeName, voters);
     }
     const { hosts } = this.#options;
-    const current = observations.get(step.host) ?? (await hosts.observe(host.host));
+    // Without the lock, only the marker on the host shows that another run has begun.
+    const cached = this.#lock === null ? undefined : observations.get(step.host);
+    const current = cached ?? (await hosts.observe(host.host));
     if (current.kind !== 'reached') return failed(current.message);
+    if (current.services.kind === 'known' && recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run)
+      return failed(`Another run has begun, taken over or ended a recovery on ${step.host}.`);
+    if (current.services.kind === 'unknown' && this.#lock === null) return failed(current.services.why);
     const like = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
     observations.delete(step.host);
     return hosts.executeStep(host.host, step, current, like?.host ?? null);
@@ -340,7 +347,7 @@ class ClusterRun {
   /** Records the commit once the cluster has converged, so that the next run can use it as its base. */
   async #record(): Promise<void> {
     const { members, state } = this.#facts();
-    if (!isConverged(this.#state)) return;
+    if (state.intent.recovery !== undefined || !isConverged(this.#state)) return;
     const isManaged = state.desired.cluster.controller === true;
     if (members.apiServers.length === 0 || (isManaged && unguardedServers(state).length > 0)) return;
     if (isManaged ? members.record?.commit === state.intent.head : members.record === null) return;
@@ -400,6 +407,12 @@ const HOST_ACTIONS: { readonly [A in HostStep['action']]: true } = {
   'restart-service': true,
   'set-datastore-aside': true,
   'remove-guards': true,
+  'mark-recovery': true,
+  'unmark-recovery': true,
+  'record-recovery': true,
+  'back-up-datastore': true,
+  'reset-cluster': true,
+  'undo-reset': true,
 };
 
 function isClusterStep(step: HostStep | ClusterStep): step is ClusterStep {

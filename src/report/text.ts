@@ -71,6 +71,16 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
   'restart-service': { describe: ({ host, role }) => `Restart the k3s ${role} on ${host}`, seconds: 30 },
   'set-datastore-aside': { describe: ({ host }) => `Move the datastore on ${host} to server/db.demoted`, seconds: 2 },
   'remove-guards': { describe: ({ host }) => `Remove fleet-role's files from ${host}`, seconds: 2 },
+  'mark-recovery': { describe: ({ host }) => `Mark the recovery as in progress on ${host}`, seconds: 1 },
+  'unmark-recovery': { describe: ({ host }) => `Remove the recovery marker from ${host}`, seconds: 1 },
+  'record-recovery': { describe: ({ host }) => `Record the recovery on ${host}`, seconds: 1 },
+  'back-up-datastore': { describe: ({ host }) => `Copy the datastore on ${host}`, seconds: 10 },
+  'reset-cluster': {
+    describe: ({ host, snapshot }) =>
+      snapshot === null ? `Reset etcd on ${host} to a single member` : `Restore etcd on ${host} from ${snapshot}`,
+    seconds: 30,
+  },
+  'undo-reset': { describe: ({ host }) => `Undo any unfinished reset on ${host}`, seconds: 10 },
   drain: {
     describe: ({ host, waits }) =>
       waits ? `Cordon ${host}, wait for its runner jobs and drain it` : `Cordon and drain ${host}`,

@@ -10,6 +10,7 @@ import {
   type Unreachable,
   unknown,
 } from '../../plan/observation.js';
+import { parseRecoveryFiles } from '../recovery/files.js';
 import type { Peer } from '../runtime.js';
 import { describeFailure } from '../scripts.js';
 import type { Connection, Result } from '../ssh/connection.js';
@@ -129,6 +130,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
       ? { joinUrl: files.get('join-url') ?? '' }
       : joinUrlOf(project, current, probe[current.role])),
     cluster: files.get('cluster') || null,
+    recovery: parseRecoveryFiles('fleet-role.d', (name) => files.get(name)),
     nodeName: current?.nodeName ?? null,
     datastore: data.datastore,
     tombstone: data.tombstone,

@@ -1,5 +1,6 @@
 import type { Host, Role } from '../../fleet/fleet.js';
 import { firstLine } from '../output.js';
+import { RECOVERY_FILES } from '../recovery/files.js';
 import { quote } from '../scripts.js';
 import type { Result } from '../ssh/connection.js';
 import { type Format1, INSPECT_FORMAT_1, readFormat1 } from '../upgrade/compose.js';
@@ -10,7 +11,14 @@ export const ROLE_MOUNT = '/etc/github-runner';
 export const DATA = '/var/lib/rancher/k3s';
 export const OVERRIDE = 'docker-compose.fleet-role.yml';
 /** The state files in the role directory, fleet-role.d. */
-export const ROLE_FILES: readonly string[] = ['role', 'join-url', 'applied-role', 'servers', 'cluster'];
+export const ROLE_FILES: readonly string[] = [
+  'role',
+  'join-url',
+  'applied-role',
+  'servers',
+  'cluster',
+  ...RECOVERY_FILES,
+];
 
 /** A k3s container. */
 export interface Container {

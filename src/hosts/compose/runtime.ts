@@ -1,8 +1,10 @@
 import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import { type ReachedHost, type ServiceObservation, valueOr } from '../../plan/observation.js';
+import type { DatastoreAction, RecoveryFileAction } from '../../plan/step.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
 import { K3S_CONTAINERD, releaseVirtualAddressScript } from '../pod-processes.js';
+import { recoveryFileOf } from '../recovery/files.js';
 import type { HostStep, Runtime } from '../runtime.js';
 import { describeFailure, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
 import { upgradeScript } from '../upgrade/compose.js';
@@ -11,6 +13,7 @@ import { editEnv, listOverride, removeManagedFiles, writeRoleFiles } from './fil
 import { checkProject, moveManifests } from './manifests.js';
 import { currentContainer, inspectProject, instanceOf, isUp, observe, otherRole } from './observe.js';
 import { type Container, DATA, type Project, projectPreamble } from './project.js';
+import { changeDatastore, inspectDatastore } from './recovery.js';
 
 /** k3s stops etcd first and the rest five seconds later. Pods on a busy node can take longer. */
 const STOP = 'docker stop -t 60';
@@ -22,6 +25,8 @@ export const compose: Runtime = {
   observe,
 
   checkConfig: (connection, host, step, template) => checkProject({ connection, host }, step, template),
+
+  inspectDatastore: (connection, host, query) => inspectDatastore({ connection, host }, query),
 
   async executeStep(connection, host, step, observed, template) {
     const run = async (script: string, seconds = 60): Promise<StepResult> => {
@@ -37,6 +42,18 @@ export const compose: Runtime = {
       }
       case 'write-identity':
         return run(writeRoleFiles({ cluster: step.identity }));
+      case 'mark-recovery':
+      case 'unmark-recovery':
+      case 'record-recovery': {
+        const { name, text } = recoveryFileOf(step);
+        return run(
+          `${writeRoleFiles({ [name]: text })}sync fleet-role.d${text === null ? '' : ` fleet-role.d/${name}`}`,
+        );
+      }
+      case 'back-up-datastore':
+      case 'reset-cluster':
+      case 'undo-reset':
+        return changeDatastore({ connection, host }, step);
       default: {
         const found = await inspectProject({ connection, host });
         if ('kind' in found) return failed(found.message);
@@ -107,7 +124,7 @@ const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
 
 function workFor(
   host: Host,
-  step: HostStep,
+  step: Exclude<HostStep, RecoveryFileAction | DatastoreAction>,
   observed: ReachedHost,
   project: Project,
   peer: readonly EnvVariable[],

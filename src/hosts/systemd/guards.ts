@@ -1,4 +1,5 @@
 import { asset } from '../../assets.js';
+import { RECOVERY_FILES } from '../recovery/files.js';
 import { needsUpgrade, upgrade } from '../upgrade/systemd.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { HostError, run } from './commands.js';
@@ -60,7 +61,8 @@ export async function installGuards(found: Machine): Promise<void> {
 /** The files to remove when a host is no longer managed. Excludes the collection's guards and role file. */
 export function managedPaths(machine: Machine): readonly string[] {
   const guards = machine.hasOwnGuards ? [] : [...guardsOf(machine).map(({ path }) => path), machine.roleFile];
-  return [...guards, JOIN_FILE, AGENT_BACKUP, APPLIED_ROLE_FILE, IDENTITY_FILE];
+  const recovery = RECOVERY_FILES.map((name) => `${ROLE_DIRECTORY}/${name}`);
+  return [...guards, ...recovery, JOIN_FILE, AGENT_BACKUP, APPLIED_ROLE_FILE, IDENTITY_FILE];
 }
 
 export async function removeGuards(machine: Machine): Promise<void> {

@@ -1,6 +1,7 @@
 import { messageOf } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import { podFunctions } from '../pod-processes.js';
+import { RESET_JOB } from '../recovery/datastore.js';
 import { NODE_PASSWORD } from '../scripts.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
@@ -26,7 +27,7 @@ ls -d ${ROLE_DIRECTORY}/* ${NODE_PASSWORD} /etc/systemd/system/*.service.d/fleet
 ls -d ${CONFIG_DIRECTORY}/*.yaml ${CONFIG_DIRECTORY}/*.yaml.d/*.y*ml | grep -vE '/(k3s[^/]*|registries)\\.yaml$' | texts
 for directory in /etc/systemd /run/systemd /usr/local/lib/systemd /usr/lib/systemd /lib/systemd; do
   grep -ls '^ExecStart=.*k3s' "$directory"/system/*.service "$directory"/transient/*.service
-done | sed 's,.*/,,' | sort -u | while IFS= read -r unit; do
+done | sed 's,.*/,,' | grep -vxF ${RESET_JOB}.service | sort -u | while IFS= read -r unit; do
   systemctl show "$unit" | grep -E '^(${PROPERTIES})=' | print_entry "unit $unit"
   tr '\\0' ' ' <"/proc/$(systemctl show -p MainPID --value "$unit")/cmdline" | print_entry "runs $unit"
   systemctl show -p FragmentPath -p DropInPaths -p EnvironmentFiles "$unit" |

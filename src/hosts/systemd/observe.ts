@@ -2,12 +2,13 @@ import type { Role } from '../../fleet/fleet.js';
 import type { ServiceObservation, ServiceState } from '../../plan/observation.js';
 import { known, type ReachedHost, type RoleFile, SPLIT_FLAGS, unknown } from '../../plan/observation.js';
 import { hasRoleKey } from '../../plan/taint.js';
+import { parseRecoveryFiles } from '../recovery/files.js';
 import { NODE_PASSWORD } from '../scripts.js';
 import { needsUpgrade } from '../upgrade/systemd.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { isFlagOn, valueOfFlag, valuesOfFlag } from './derive-config.js';
 import { APPLIED_ROLE_FILE, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';
-import type { Machine, Unit } from './machine.js';
+import { type Machine, ROLE_DIRECTORY, type Unit } from './machine.js';
 import { isComplete, joinFileOf, persistentUnits } from './prepare.js';
 import { programOf } from './settings.js';
 
@@ -37,6 +38,7 @@ export function observationOf(machine: Machine): ReachedHost {
     needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && isComplete(each)),
     joinUrl: flag('server') ?? join.url,
     cluster: files.get(IDENTITY_FILE)?.text?.trim() || null,
+    recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),
     nodeName: hasNodeIdSuffix ? null : (flag('node-name') ?? hostname).toLowerCase(),
     dataDir,
     datastore: knownIfRoot(exists('db/etcd/member/wal') ? 'etcd' : exists('db/state.db') ? 'sqlite' : 'none'),

@@ -2,8 +2,11 @@ import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { ConfigProblem } from '../../plan/config-problem.js';
 import { type HostObservation, type Known, known, type ReachedHost, unknown } from '../../plan/observation.js';
+import type { SourceEvidence } from '../../plan/recovery/request.js';
 import type { HostAction, Step } from '../../plan/step.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
+import type { DatastoreQuery } from '../recovery/datastore.js';
+import { recoveryFileOf } from '../recovery/files.js';
 import type { Peer, PrepareStep } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
 import { NO_AGENT_BACKUP } from './agent-backup.js';
@@ -12,9 +15,10 @@ import { ensureFiles } from './files.js';
 import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgraded } from './guards.js';
 import { inspectMachine } from './inspect.js';
 import { writeJoinUrl } from './join-url.js';
-import type { Machine } from './machine.js';
+import { type Machine, ROLE_DIRECTORY } from './machine.js';
 import { observationOf, obstacleOf, unknownObservation } from './observe.js';
 import { checkPreparation, joinFile, joinFileOf, prepare } from './prepare.js';
+import { changeDatastore, inspectDatastore } from './recovery.js';
 import { setDatastoreAside, startService, stopPods, stopService } from './service.js';
 
 /** Each host's last observed configuration per role, so that it can serve as a template after its role changes. */
@@ -66,6 +70,15 @@ export const systemd = {
     }
   },
 
+  async inspectDatastore(connection: Connection, host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
+    try {
+      return await inspectDatastore(await inspectMachine(connection, host), query);
+    } catch (error) {
+      if (!(error instanceof HostError)) throw error;
+      return unknown(error.message.replace(/\.$/, ''));
+    }
+  },
+
   execPrefix: (): readonly string[] => [],
 };
 
@@ -113,6 +126,16 @@ async function executeAction(
       return step.stopsPods ? stopPods(machine) : undefined;
     case 'set-datastore-aside':
       return setDatastoreAside(machine);
+    case 'mark-recovery':
+    case 'unmark-recovery':
+    case 'record-recovery': {
+      const { name, text } = recoveryFileOf(step);
+      return ensureFiles(machine, [{ path: `${ROLE_DIRECTORY}/${name}`, mode: '644', text: text && `${text}\n` }]);
+    }
+    case 'back-up-datastore':
+    case 'reset-cluster':
+    case 'undo-reset':
+      return changeDatastore(machine, step);
     case 'remove-guards':
       return removeGuards(await upgraded(machine));
     default:

@@ -9,7 +9,13 @@ import type { DisruptedNode } from './check.js';
 
 const DISRUPTIONS: readonly Action[] = ['drain', 'stop-service', 'restart-service', 'delete-node'];
 /** The planner takes these steps before any other, so a recovery depends on them. */
-const PREREQUISITES: readonly Action[] = ['install-guards', 'write-join-url', 'snapshot'];
+const PREREQUISITES: readonly Action[] = [
+  'install-guards',
+  'write-join-url',
+  'record-recovery',
+  'unmark-recovery',
+  'snapshot',
+];
 
 /** The hosts that a plan affects, grouped as the preflight checks need them. */
 export class Scope {
@@ -77,6 +83,7 @@ export class Scope {
   isRecovering(host: HostFacts): boolean {
     const { current, node, member, desiredRole } = host;
     if (current === null) return this.facts.state.intent.forceUnreachable;
+    if (host.isSuperseded) return true;
     if (current.roleFile === 'nobody' && (node !== null || host.isMember)) return true;
     if (host.needsRejoin) return false;
     if (host.isMember && !host.isHealthyVoter) return true;

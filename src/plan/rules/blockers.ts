@@ -78,7 +78,7 @@ function explainUnavailableApi(
   // Quorum is reported as lost only if a server's API was queried, or every server was observed.
   const isUnproven = state.observed.servers.size === 0 && servers.some((host) => unobserved.includes(host));
   if (isUnproven && unreached.length > 0) return unreached;
-  const withData = hosts.filter((host) => host.hasDatastore).map(({ name }) => name);
+  const withData = hosts.filter((host) => host.hasDatastore && !host.isSuperseded).map(({ name }) => name);
   const isNew = hosts.every((host) => host.current !== null && !host.isProvisioned);
   // The provisioning tool bootstraps a new cluster; fleet-role never does.
   if (isNew) return [];
@@ -86,7 +86,7 @@ function explainUnavailableApi(
     identity.kind === 'unknown' ? [identity.why] : [],
   );
   const detail = apiError === undefined ? '' : ` (${apiError})`;
-  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, start the servers that still have their datastore${withData.length === 0 ? '' : ` (${withData.join(', ')})`}. Only if a majority is permanently lost, run k3s server --cluster-reset on one remaining server, start it, and run mode: rejoin for each of the others.`;
+  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, start the servers that still have their datastore${withData.length === 0 ? '' : ` (${withData.join(', ')})`}. Only if a majority is permanently lost, run fleet-role recover ${withData[0] ?? 'HOST --snapshot FILE'}.`;
   const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
   return [...unreached, ...refuse('no-majority', message).map((each) => ({ ...each, ...retryable }))];
 }
@@ -156,7 +156,7 @@ const checkRename: HostCheck = (_facts, { host, entry: { before, leaving, movedA
 };
 
 /** If the connection leads to a different node than the inventory declares, a step would change the wrong machine. */
-const checkNodeIdentity: HostCheck = (facts, { host, current, name, node, isMember, desiredRole }) => {
+const checkNodeIdentity: HostCheck = (facts, { host, current, name }) => {
   const { members } = facts;
   if (current === null) return null;
   const [reported, declared] = [current.nodeName, host.nodeName];
@@ -173,6 +173,12 @@ const checkNodeIdentity: HostCheck = (facts, { host, current, name, node, isMemb
       `${name} and ${duplicate.name} are the same machine. Correct the wrong ansible_host, or remove the duplicate host.`,
     ];
   }
+  return null;
+};
+
+const checkNodeRegistered: HostCheck = ({ members }, { host, current, name, node, isMember, desiredRole }) => {
+  if (current === null) return null;
+  const declared = host.nodeName;
   const runs = Object.values(valueOr(current.services, {})).some(({ state }) => state === 'running');
   if (!runs || node !== null || isMember || members.nodes === null || desiredRole === 'nobody') return null;
   const names = [...members.nodes.keys()].slice(0, 20).join(', ');
@@ -193,7 +199,10 @@ const checkRunnerNode: HostCheck = ({ state }, { host, name }) =>
 
 /** Roles cannot change until an inventory that matches the running cluster has been applied once. */
 const checkAdoption: HostCheck = (facts, host) => {
-  if (facts.isAdopted || facts.state.intent.mode === 'rejoin' || !host.isProvisioned) return null;
+  const isRepair = facts.state.intent.mode === 'rejoin' || facts.state.intent.recovery !== undefined;
+  // A recovery leaves servers fenced, also in a cluster that was never adopted.
+  const isLeftFenced = facts.members.recoveries.record !== null && host.current?.roleFile === 'nobody';
+  if (facts.isAdopted || isRepair || isLeftFenced || !host.isProvisioned) return null;
   const runs = host.runningRole;
   if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;
   const status = runs === null ? 'is not running k3s' : `runs as ${withArticle(runs)}`;
@@ -240,6 +249,7 @@ const HOST_CHECKS: readonly HostCheck[] = [
   checkServices,
   checkRename,
   checkNodeIdentity,
+  checkNodeRegistered,
   checkDatastoreKnown,
   checkNodeNameKnown,
   checkAdoption,
@@ -256,6 +266,11 @@ export function hostBlocker(facts: Facts, host: HostFacts): Refusal | null {
 /** Why this host cannot be observed or written to; null if it can. */
 export function accessBlocker(facts: Facts, host: HostFacts): Refusal | null {
   return firstBlocker([checkReachable, checkServices], facts, host);
+}
+
+/** Why the machine at this host's address may be another node; null if there is no sign of that. */
+export function identityBlocker(facts: Facts, host: HostFacts): Refusal | null {
+  return firstBlocker([checkNodeIdentity], facts, host);
 }
 
 /** Why this host may not be drained, stopped or restarted; null if it may. */

@@ -1,0 +1,114 @@
+import { asset } from '../../assets.js';
+import { type Known, unknown } from '../../plan/observation.js';
+import { backupName, type SourceEvidence } from '../../plan/recovery/request.js';
+import type { DatastoreAction } from '../../plan/step.js';
+import { failed, type StepResult } from '../../plan/step-result.js';
+import {
+  copyArguments,
+  DATASTORE_SCRIPT,
+  type DatastoreQuery,
+  datastoreResult,
+  GRACE_SECONDS,
+  inspectArguments,
+  parseInspection,
+  RESET_JOB,
+} from '../recovery/datastore.js';
+import type { Peer } from '../runtime.js';
+import { quote } from '../scripts.js';
+import type { Result } from '../ssh/connection.js';
+import { inspectProject, isUp } from './observe.js';
+import { type Container, DATA, projectPreamble, ROLE_MOUNT } from './project.js';
+
+// Every operation runs in a one-off container of the server service, which has its volumes, network and environment.
+
+const WRAPPER = 'reset-container.sh';
+const CONTAINER = `"$project-${RESET_JOB}"`;
+/** The role directory of the reset container. It allows the server role and has no join URL. */
+const DIRECTORY = 'fleet-role.d/reset';
+const REMOVE_CONTAINER = `! docker inspect ${CONTAINER} >/dev/null 2>&1 || docker rm --force --volumes ${CONTAINER} >/dev/null || exit 1`;
+
+interface Server {
+  readonly service: string;
+  readonly container: Container;
+}
+
+async function findServer(peer: Peer): Promise<Known<Server>> {
+  const project = await inspectProject(peer);
+  if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
+  const [definition, container] = [project.definitions.server, project.containers.server];
+  if (definition === null || container === null)
+    return unknown(project.dockerError ?? project.composeError ?? 'the Compose project has no server container');
+  // A one-off container would get an empty volume of its own.
+  if (!definition.volumes.some(({ source, target }) => source && `${DATA}/server/`.startsWith(`${target}/`)))
+    return unknown(`the service ${definition.service} has no named volume or bind mount for ${DATA}`);
+  return { kind: 'known', value: { service: quote(definition.service), container } };
+}
+
+function runScript({ connection, host }: Peer, script: string, seconds: number): Promise<Result> {
+  return connection.run(projectPreamble(host) + script, '', seconds);
+}
+
+function shellIn({ service }: Server, options = '--rm'): string {
+  return `compose run ${options} --no-deps -T --entrypoint /bin/sh ${service}`;
+}
+
+export async function inspectDatastore(peer: Peer, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
+  const server = await findServer(peer);
+  if (server.kind === 'unknown') return server;
+  return parseInspection(
+    await runScript(peer, `${shellIn(server.value)} ${inspectArguments(DATA, query)}`, query.timeoutSeconds),
+  );
+}
+
+export async function changeDatastore(peer: Peer, step: DatastoreAction): Promise<StepResult> {
+  const found = await findServer(peer);
+  if (found.kind === 'unknown') return failed(`The datastore cannot be reached: ${found.why}.`);
+  const server = found.value;
+  const run = async (script: string): Promise<StepResult> =>
+    datastoreResult(await runScript(peer, script, step.timeoutSeconds + GRACE_SECONDS));
+  if (isUp(server.container))
+    return failed(`The container ${server.container.name} is still running. Stop it, then retry.`);
+  if (step.action !== 'reset-cluster') {
+    // A container outlives a killed run, and two copies must not write to the same directory.
+    const copy = `"$project-fleet-role-copy"`;
+    const endReset = step.action === 'undo-reset' ? `${REMOVE_CONTAINER}\nrm -rf ${DIRECTORY}\n` : '';
+    const remove = `docker rm --force --volumes ${copy} >/dev/null 2>&1`;
+    return run(
+      `${endReset}${remove}\n${shellIn(server, `--name ${copy}`)} ${copyArguments(DATA, step)}\nstatus=$?\n${remove}\nexit $status`,
+    );
+  }
+  const format = '[{{json .Config.Entrypoint}},{{json .Config.Cmd}}]';
+  const inspected = await runScript(peer, `docker inspect --format '${format}' ${server.container.id}`, 60);
+  if (inspected.kind !== 'done') return datastoreResult(inspected);
+  const command: readonly (readonly string[] | null)[] = JSON.parse(inspected.stdout);
+  return run(
+    resetScript(
+      server,
+      command.flatMap((words) => words ?? []),
+      step,
+    ),
+  );
+}
+
+/** Starts the reset, unless that of a killed run is still going on, and waits for it. */
+function resetScript(server: Server, command: readonly string[], { id, timeoutSeconds }: DatastoreAction): string {
+  const files = [WRAPPER, DATASTORE_SCRIPT].map(
+    (name) => `printf '%s' ${quote(asset(`node/${name}`))} >${DIRECTORY}/${name} || exit 1`,
+  );
+  const options = `--detach --name ${CONTAINER} --volume "$PWD/${DIRECTORY}:${ROLE_MOUNT}:ro" -e K3S_JOIN_SERVER_URL= -e K3S_URL=`;
+  const args = [`${ROLE_MOUNT}/${WRAPPER}`, String(timeoutSeconds), `${DATA}/server`, backupName(id), ...command];
+  return `case $(docker inspect --format '{{.State.Running}} {{.Args}}' ${CONTAINER} 2>/dev/null) in
+  true*${backupName(id)}*) ;;
+  *)
+    ${REMOVE_CONTAINER}
+    mkdir -p ${DIRECTORY} && echo server >${DIRECTORY}/role || exit 1
+    for script in fleet-role.d/*.sh; do [ ! -f "$script" ] || cp -p "$script" ${DIRECTORY}/ || exit 1; done
+    ${files.join('\n')}
+    ${shellIn(server, options)} ${args.map(quote).join(' ')} >/dev/null || exit 1
+    ;;
+esac
+status=$(docker wait ${CONTAINER}) || exit 1
+if [ "$status" != 0 ]; then docker logs --tail 100 ${CONTAINER} >&2; exit 1; fi
+${REMOVE_CONTAINER}
+rm -rf ${DIRECTORY}`;
+}

@@ -1,0 +1,95 @@
+import { asset } from '../../assets.js';
+import { type Known, known, unknown } from '../../plan/observation.js';
+import { backupName, type SourceEvidence } from '../../plan/recovery/request.js';
+import type { DatastoreAction } from '../../plan/step.js';
+import { failed, OK, type StepResult } from '../../plan/step-result.js';
+import { relevantLines } from '../logs.js';
+import { describeFailure, quote } from '../scripts.js';
+import type { Connection, Result } from '../ssh/connection.js';
+
+// Calls node/recover-datastore.sh and reads its output, for both runtimes.
+
+export interface DatastoreQuery {
+  readonly snapshot: string | null;
+  /** The cluster identity that the data must have, if it is known. */
+  readonly identity: string | null;
+  readonly timeoutSeconds: number;
+}
+
+export const DATASTORE_SCRIPT = 'recover-datastore.sh';
+/** The name of the unit, and the suffix of the container, in which a reset outlives its SSH connection. */
+export const RESET_JOB = 'fleet-role-reset';
+/** Lets the time limit on the host expire first. */
+export const GRACE_SECONDS = 120;
+
+/** The quoted arguments of `sh` that run the script. */
+function scriptArguments(...args: readonly string[]): string {
+  return ['-c', asset(`node/${DATASTORE_SCRIPT}`), 'sh', ...args].map(quote).join(' ');
+}
+
+export function inspectArguments(dataDir: string, { snapshot, identity }: DatastoreQuery): string {
+  return scriptArguments('inspect', `${dataDir}/server`, snapshot ?? '', identity ?? '');
+}
+
+/** For the actions that do not run k3s. */
+export function copyArguments(dataDir: string, { action, id, snapshot }: DatastoreAction): string {
+  return scriptArguments(
+    action === 'undo-reset' ? 'undo' : 'back-up',
+    `${dataDir}/server`,
+    backupName(id),
+    snapshot ?? '',
+  );
+}
+
+/** etcd preallocates two segments of its write-ahead log. */
+const WAL_BYTES = 128_000_000;
+
+export function parseInspection(result: Result): Known<SourceEvidence> {
+  if (result.kind !== 'done') return unknown(describeFailure(result));
+  const all = (key: string): readonly string[] =>
+    result.stdout.split('\n').flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length + 1) : []));
+  const field = (key: string): string => all(key)[0] ?? '';
+  const source = (['intact', 'missing', 'damaged'] as const).find((each) => each === field('source'));
+  const token = (['matches', 'differs', 'missing'] as const).find((each) => each === field('token'));
+  const freeBytes = Math.min(...all('disk').map((line) => Number(/ (-?\d+) +\d+% /.exec(line)?.[1]) * 1024));
+  const usedBytes = all('used').reduce((sum, line) => sum + Number.parseInt(line, 10) * 1024, 0);
+  // The datastore is copied and defragmented. A snapshot is copied, restored and defragmented.
+  const neededBytes = 2 * usedBytes + 3 * Number(field('snapshot-bytes')) + WAL_BYTES;
+  if (source === undefined || token === undefined || !Number.isFinite(freeBytes + neededBytes))
+    return unknown('its size and the free space could not be read');
+  // k3s puts the time into a snapshot's name. That time stays right when the file is copied.
+  const modified = Number(/-(\d{10})(?:\.zip)?$/.exec(field('path'))?.[1] ?? /^\d{1,11}$/.exec(field('modified'))?.[0]);
+  return known({
+    path: field('path'),
+    source,
+    token,
+    modified: modified || null,
+    isForeign: field('foreign') !== '',
+    member: field('member').trim() || null,
+    authority: hashIn(field('authority')),
+    neededBytes,
+    freeBytes,
+  });
+}
+
+function hashIn(output: string): string | null {
+  return /^[0-9a-f]{64}/.exec(output)?.[0] ?? null;
+}
+
+/** The hash of the cluster CA that a node trusts; null if it cannot be read. */
+export async function readAuthority(
+  connection: Connection,
+  execPrefix: readonly string[],
+  dataDir: string,
+): Promise<string | null> {
+  const command = [...execPrefix, 'sha256sum', `${dataDir}/agent/server-ca.crt`];
+  const result = await connection.run(command.map(quote).join(' '), '', 30);
+  return result.kind === 'done' ? hashIn(result.stdout) : null;
+}
+
+/** A failed script prints k3s's log to standard error. */
+export function datastoreResult(result: Result): StepResult {
+  if (result.kind === 'done') return OK;
+  const lines = result.kind === 'exited' ? relevantLines(result.stderr).slice(-3) : [];
+  return failed(`${lines.map((line) => line.replace('fleet-role: ', '')).join('; ') || describeFailure(result)}.`);
+}

@@ -1,0 +1,48 @@
+import { type Known, known, type RecoveryFiles, type RecoveryMarker, unknown } from '../../plan/observation.js';
+import type { RecoveryFileAction } from '../../plan/step.js';
+
+// The marker and the record of a recovery: one line of JSON each, in the role directory.
+
+const MARKER = 'recovering';
+const RECORD = 'recovered';
+export const RECOVERY_FILES: readonly string[] = [MARKER, RECORD];
+
+/** The file that a step writes, or removes if `text` is null. */
+export function recoveryFileOf(step: RecoveryFileAction): { readonly name: string; readonly text: string | null } {
+  if (step.action === 'unmark-recovery') return { name: MARKER, text: null };
+  const [name, value] = step.action === 'mark-recovery' ? [MARKER, step.marker] : [RECORD, step.record];
+  // The role files of a Compose host are read with their whitespace collapsed.
+  return { name, text: JSON.stringify(value).replace(/(?<= ) /g, '\\u0020') };
+}
+
+/** `read` returns the text of a file in `directory`, or undefined if it does not exist. */
+export function parseRecoveryFiles(
+  directory: string,
+  read: (name: string) => string | undefined,
+): Known<RecoveryFiles> | undefined {
+  const [marker, record] = [parse(read(MARKER)), parse(read(RECORD))];
+  if (marker === 'damaged' || marker?.run === '') return unknown(`${directory}/${MARKER} is damaged`);
+  if (record === 'damaged') return unknown(`${directory}/${RECORD} is damaged`);
+  if (record === null) return marker === null ? undefined : known({ marker, record });
+  const { run: _run, ...fields } = record;
+  return known({ marker, record: fields });
+}
+
+/** The year 5138. Later values would not format as dates. */
+const MAX_ID = 1e11;
+
+function parse(text: string | undefined): RecoveryMarker | 'damaged' | null {
+  if (text === undefined) return null;
+  try {
+    const { id, host, snapshot, identity, formerMember, run = '' } = JSON.parse(text);
+    const isValid =
+      Number.isInteger(id) &&
+      id > 0 &&
+      id < MAX_ID &&
+      [host, run].every((value) => typeof value === 'string') &&
+      [snapshot, identity, formerMember].every((value) => value === null || typeof value === 'string');
+    return isValid ? { id, host, snapshot, identity, formerMember, run } : 'damaged';
+  } catch {
+    return 'damaged';
+  }
+}

@@ -1,0 +1,80 @@
+import { asset } from '../../assets.js';
+import type { Known } from '../../plan/observation.js';
+import { backupName, type SourceEvidence } from '../../plan/recovery/request.js';
+import type { DatastoreAction } from '../../plan/step.js';
+import {
+  copyArguments,
+  DATASTORE_SCRIPT,
+  type DatastoreQuery,
+  datastoreResult,
+  GRACE_SECONDS,
+  inspectArguments,
+  parseInspection,
+  RESET_JOB,
+} from '../recovery/datastore.js';
+import { quote } from '../scripts.js';
+import { HostError } from './commands.js';
+import { valueOfFlag } from './derive-config.js';
+import { ensureFiles } from './files.js';
+import type { Machine } from './machine.js';
+import { persistentUnits } from './prepare.js';
+import { type K3sService, unitWord } from './settings.js';
+import { unitVariables } from './unit-variables.js';
+
+const UNIT_FILE = `/run/systemd/system/${RESET_JOB}.service`;
+const SCRIPT_FILE = `/run/${RESET_JOB}.sh`;
+const REMOVE_UNIT = `rm -f ${UNIT_FILE} ${SCRIPT_FILE}; systemctl reset-failed ${RESET_JOB} 2>/dev/null; systemctl daemon-reload`;
+
+/** If the reset of a killed run is still going on, `systemctl start` waits for it. */
+const RUN_UNIT = `systemctl start ${RESET_JOB} 2>/dev/null
+status=$?
+if [ $status != 0 ]; then
+  journalctl --quiet --no-pager --output=cat --lines=100 "_SYSTEMD_INVOCATION_ID=$(systemctl show -p InvocationID --value ${RESET_JOB})" >&2
+  echo "fleet-role: the reset ended with $(systemctl show -p Result --value ${RESET_JOB}). Run \\"journalctl -u ${RESET_JOB}\\" for details" >&2
+fi
+${REMOVE_UNIT}
+exit $status`;
+
+function serverOf(machine: Machine): K3sService {
+  const service = persistentUnits(machine).findLast(({ role }) => role === 'server');
+  if (service === undefined) throw new HostError(`${machine.host.name} has no unit that starts k3s server.`);
+  return service;
+}
+
+export async function inspectDatastore(machine: Machine, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
+  const service = serverOf(machine);
+  // Only systemd can expand a variable. The script then uses the token that k3s stored.
+  const setting = (flag: string): string =>
+    quote((valueOfFlag(service, flag) ?? '').replace(/^\$(?:\w+|\{\w+\})$/, ''));
+  const script = `K3S_TOKEN=${setting('token')} K3S_TOKEN_FILE=${setting('token-file')} sh ${inspectArguments(machine.dataDir, query)}`;
+  return parseInspection(await machine.connection.run(script, '', query.timeoutSeconds));
+}
+
+export async function changeDatastore(machine: Machine, step: DatastoreAction): Promise<void> {
+  const running = machine.units.find(({ runs }) => runs !== null)?.unit;
+  if (running !== undefined) throw new HostError(`${running} is still running. Stop it, then retry.`);
+  let script = `sh ${copyArguments(machine.dataDir, step)}`;
+  if (step.action === 'undo-reset')
+    script = `if [ -e ${UNIT_FILE} ]; then systemctl stop ${RESET_JOB} || exit 1; ${REMOVE_UNIT}; fi\n${script}`;
+  if (step.action === 'reset-cluster') {
+    await ensureFiles(machine, [
+      { path: SCRIPT_FILE, mode: '600', text: asset(`node/${DATASTORE_SCRIPT}`) },
+      { path: UNIT_FILE, mode: '600', text: resetUnit(serverOf(machine), machine.dataDir, step) },
+    ]);
+    script = RUN_UNIT;
+  }
+  const result = datastoreResult(await machine.connection.run(script, '', step.timeoutSeconds + GRACE_SECONDS));
+  if (!result.ok) throw new HostError(result.reason);
+}
+
+/** A unit with the server's command line and environment, so that systemd expands both as it does for the server. */
+export function resetUnit(service: K3sService, dataDir: string, { id, timeoutSeconds }: DatastoreAction): string {
+  const wrapper = ['/bin/sh', SCRIPT_FILE, 'reset', `${dataDir}/server`, backupName(id)].map(unitWord).join(' ');
+  const lines = service.files.flatMap(({ kind, path, head, settings }) => {
+    if (kind !== 'command') return kind === 'environment' ? `EnvironmentFile=-${path.replaceAll('%', '%%')}` : [];
+    const program = head.slice(head.lastIndexOf('ExecStart=')).replace(/^ExecStart=\s*[-+!]*/, '');
+    return `ExecStart=${wrapper} ${program}${settings.map(({ text }) => text).join('')}`;
+  });
+  const variables = unitVariables(service).map(({ text }) => `Environment=${text}`);
+  return ['[Service]', 'Type=oneshot', `TimeoutStartSec=${timeoutSeconds}`, ...variables, ...lines, ''].join('\n');
+}

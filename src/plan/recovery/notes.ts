@@ -1,0 +1,76 @@
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
+import { quorumOf } from '../members.js';
+import { valueOr } from '../observation.js';
+import type { Note } from '../refusal.js';
+import { mayBeMember, namesOf } from './checks.js';
+import { formatTime } from './history.js';
+import { backupName, type RecoveryRequest } from './request.js';
+import { describeSuperseded, isWritable } from './superseded.js';
+
+function noteOn(code: Note['code'], hosts: readonly HostFacts[], message: string): readonly Note[] {
+  return hosts.length === 0 ? [] : [{ code, message, hosts: hosts.map(({ name }) => name) }];
+}
+
+/** Reports the servers that an earlier recovery left behind. */
+export function supersededNotes(facts: Facts): readonly Note[] {
+  if (facts.members.recoveries.pending.length > 0) return [];
+  const hosts = facts.hosts.filter((host) => host.isSuperseded && host.member === 'none');
+  const cause = describeSuperseded(
+    facts,
+    hosts.map(({ name }) => name),
+  );
+  return noteOn(
+    'superseded',
+    hosts,
+    `${cause} To fence such servers and set their datastores aside, run fleet-role apply.`,
+  );
+}
+
+/** What a recovery may lose, what it keeps, and which hosts it leaves out. */
+export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly Note[] {
+  const { hosts, members, state } = facts;
+  const survivor = facts.host(state.intent.host ?? '');
+  if (survivor?.current == null || request.abandons) return [];
+  const isReset = members.recoveries.record?.id === request.id;
+  const unfenced = hosts.filter((host) => host.current === null && mayBeMember(host));
+  const skipped = hosts.filter((host) => !isWritable(host) && !unfenced.includes(host));
+  return [
+    ...(isReset ? [] : noteOn('data-loss', [survivor], describeLoss(facts, survivor, request))),
+    ...noteOn(
+      'unfenced',
+      unfenced,
+      `${namesOf(unfenced)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run fleet-role apply right after they boot.`,
+    ),
+    ...noteOn(
+      'unreachable',
+      skipped,
+      `The recovery leaves out ${namesOf(skipped)}, where k3s cannot be reached or changed. Fix that, then run fleet-role apply.`,
+    ),
+    ...noteOn(
+      'datastore-copy',
+      [survivor],
+      `Nothing is deleted. ${survivor.name} keeps a copy of its datastore in ${survivor.current.dataDir}/server/${backupName(request.id)}, and other servers keep theirs in server/db.demoted.`,
+    ),
+  ];
+}
+
+function describeLoss({ hosts }: Facts, survivor: HostFacts, { snapshot, evidence }: RecoveryRequest): string {
+  const timeOf = ({ name }: HostFacts): string => {
+    const found = evidence.datastores.get(name);
+    const modified = found && valueOr(found, null)?.modified;
+    return modified == null ? 'an unknown time' : formatTime(modified);
+  };
+  const members = hosts.filter(mayBeMember);
+  const others = members.filter((host) => host !== survivor && host.hasDatastore && !host.isSuperseded);
+  const running = members.filter((host) => host.hasDatastore && host.isUp('server'));
+  return [
+    snapshot === null
+      ? `Every write that did not reach ${survivor.name} will be lost. Its etcd log was last written at ${timeOf(survivor)}.`
+      : `Every change since the snapshot will be lost. It dates from ${timeOf(survivor)}.`,
+    ...others.map((host) => `The etcd log on ${host.name} was last written at ${timeOf(host)}.`),
+    ...(running.length > 1 && running.length >= quorumOf(members.length)
+      ? [`${namesOf(running)} are a majority and are running: first check that they can reach each other on port 2380.`]
+      : []),
+  ].join(' ');
+}

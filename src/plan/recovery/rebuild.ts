@@ -1,0 +1,83 @@
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
+import { type NextSteps, planFiles, planHost, step } from '../host-steps.js';
+import type { Refusal } from '../refusal.js';
+import { hostBlocker, identityBlocker } from '../rules/blockers.js';
+import { checkClusterLists } from '../rules/unknown-state.js';
+import type { Step } from '../step.js';
+import { checkAccess, mayBeMember } from './checks.js';
+import { isWritable, planSuperseded } from './superseded.js';
+
+/**
+ * Once the survivor responds: repoints every host, rejoins the other servers one at a time, and verifies every node.
+ * Role changes in the inventory are left to the next apply. The result is empty when the recovery is complete.
+ */
+export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
+  const untrusted = [...checkSingleCluster(facts), ...checkClusterLists(facts)];
+  if (untrusted.length > 0) return { steps: [], refused: untrusted };
+  const superseded = planSuperseded(facts);
+  if (superseded.length > 0) return { steps: superseded, refused: [] };
+  const hosts = facts.hosts.filter(
+    (host) => isWritable(host) && host.desiredRole !== 'nobody' && identityBlocker(facts, host) === null,
+  );
+  const files = hosts.flatMap((host) => planFiles(facts, host));
+  if (files.length > 0) return { steps: files, refused: [] };
+
+  const servers = hosts.filter((host) => host.desiredRole === 'server' && !isAgent(host));
+  // A join that has begun blocks all others.
+  const rank = (host: HostFacts): number => (host === survivor ? 0 : host.isMember ? 1 : host.isUp('server') ? 2 : 3);
+  const refused = facts.hosts
+    .filter((host) => host.current !== null && host.isProvisioned && mayBeMember(host))
+    .flatMap((host) => checkAccess(facts, host));
+  for (const host of servers.toSorted((a, b) => rank(a) - rank(b))) {
+    const blocker = hostBlocker(facts, host);
+    const next = blocker === null ? planHost(facts, host) : { steps: [], refused: blocker };
+    const snapshot = next.steps.find(({ action }) => action === 'snapshot');
+    if (next.steps.length > 0) return { steps: snapshot === undefined ? next.steps : [snapshot], refused };
+    if (next.refused !== null) refused.push(next.refused);
+  }
+  if (refused.length > 0) return { steps: [], refused };
+  const steps = [...servers, ...hosts.filter(isAgent)].flatMap(planVerification);
+  return { steps, refused: steps.length > 0 ? [] : checkVoters(facts) };
+}
+
+/** Includes an agent that was stopped, perhaps by a killed run of this recovery. */
+function isAgent(host: HostFacts): boolean {
+  if (host.runningRole !== null) return host.runningRole === 'agent';
+  return (
+    host.desiredRole === 'agent' && host.current?.roleFile !== 'nobody' && host.service('agent')?.state !== 'absent'
+  );
+}
+
+/** An agent finds the survivor by itself if it knew that server. A kubelet registers its Node only when it starts. */
+function planVerification(host: HostFacts): readonly Step[] {
+  if (host.did('await-ready')) return [];
+  const why = 'Every node must work with the recovered cluster.';
+  if (!isAgent(host)) return [step(host, { action: 'await-ready', role: 'server' }, why)];
+  const steps: Step[] = [];
+  // A snapshot may be from a time when the host was a server, or another machine.
+  if (host.node?.hasServerMetadata) steps.push(step(host, { action: 'clean-node', of: 'server' }, why));
+  if (host.isReplacement) steps.push(step(host, { action: 'reset-node-password' }, why));
+  if (!host.node?.ready || host.service('agent')?.state !== 'running') {
+    steps.push(step(host, { action: 'stop-service', role: 'agent' }, why));
+    steps.push(step(host, { action: 'start-service', role: 'agent' }, why));
+  }
+  return [...steps, step(host, { action: 'await-ready', role: 'agent' }, why)];
+}
+
+function checkSingleCluster({ members }: Facts): readonly Refusal[] {
+  const isExpected = (members.recoveries.record?.identity ?? members.identity) === members.identity;
+  const hosts = isExpected
+    ? members.foreignClusters.flatMap((each) => each.hosts)
+    : members.apiServers.map(({ name }) => name);
+  const message = `A cluster other than the recovered one responds on ${hosts.join(', ')}. Stop k3s there, then run this again.`;
+  return hosts.length === 0 ? [] : [{ code: 'two-identities', message, hosts }];
+}
+
+function checkVoters({ members }: Facts): readonly Refusal[] {
+  const hosts = members.all
+    .filter((member) => member.learner || !members.isHealthy(member))
+    .map((member) => members.hostOf(member) ?? member.name);
+  const message = `The recovered cluster has an unhealthy etcd member on ${hosts.join(', ')}. Check the k3s log there, then run this again.`;
+  return hosts.length === 0 ? [] : [{ code: 'unhealthy-voter', message, hosts, retryable: true }];
+}

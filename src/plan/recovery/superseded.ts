@@ -1,0 +1,109 @@
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
+import { step } from '../host-steps.js';
+import type { RecoveryMarker } from '../observation.js';
+import type { Refusal } from '../refusal.js';
+import { identityBlocker } from '../rules/blockers.js';
+import type { Step } from '../step.js';
+import { formatTime, recoverCommand } from './history.js';
+
+// What every run does about a recovery: it stays out of an unfinished one, and fences the servers that one left behind.
+
+/** Whether the host's state is known, and steps can run on it. */
+export function isWritable(host: HostFacts): boolean {
+  return host.current?.obstacle === null && host.unknownState === null && host.isProvisioned;
+}
+
+export function checkRecoveryFiles({ hosts }: Facts): readonly Refusal[] {
+  return hosts.flatMap(({ name, current }): readonly Refusal[] => {
+    if (current?.recovery?.kind !== 'unknown') return [];
+    const message = `The state of a recovery is unknown on ${name}: ${current.recovery.why}. Delete that file there, then run this again.`;
+    return [{ code: 'unknown-state', message, hosts: [name] }];
+  });
+}
+
+export function refusePending(marker: RecoveryMarker): Refusal {
+  const message = `A recovery from ${marker.host} began at ${formatTime(marker.id)} and has not finished. Add --abandon to give it up, or continue it with: ${recoverCommand(marker)}`;
+  return { code: 'recovery-pending', message, hosts: [marker.host] };
+}
+
+/** Why a recovery keeps an ordinary run from changing the cluster. */
+export function checkRecoveries(facts: Facts): readonly Refusal[] {
+  const { members, state, hosts } = facts;
+  const { pending, record, oldServers } = members.recoveries;
+  const damaged = checkRecoveryFiles(facts);
+  if (damaged.length > 0) return damaged;
+  if (pending[0] !== undefined) return [refusePending(pending[0])];
+  if (record === null) return [];
+  const names = hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)).map(({ name }) => name);
+  const refuse = (fix: string): Refusal => ({
+    code: 'superseded',
+    message: `${describeSuperseded(facts, names)} ${fix}`,
+    hosts: names,
+  });
+  if (names.length > 0 && state.desired.cluster.controller !== true)
+    return [refuse('Apply once with fleet_role_enabled: true, which fences these servers, before you turn it off.')];
+  if (oldServers.size === 0 || members.identity !== null) return [];
+  const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
+  const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')} and start the recovered servers, then run fleet-role apply.`;
+  return [{ ...refuse(fix), ...retryable }];
+}
+
+export function describeSuperseded({ members }: Facts, names: readonly string[]): string {
+  const { record, oldServers } = members.recoveries;
+  const [has, runs] = names.length === 1 ? ['has', 'runs'] : ['have', 'run'];
+  const recovery = record === null ? 'the recovery' : `the recovery from ${record.host} at ${formatTime(record.id)}`;
+  const serving = names.some((name) => oldServers.has(name)) ? `, and ${runs} a second cluster` : '';
+  return `${names.join(', ')} ${has} a datastore from before ${recovery}${serving}.`;
+}
+
+/** Fences and stops a server without a drain. The result is empty once it is both. */
+export function planShutdown({ state }: Facts, host: HostFacts, why: string): readonly Step[] {
+  const { current } = host;
+  const server = host.service('server');
+  if (current === null || server === null || server.state === 'absent') return [];
+  const activatesGuards = !server.guarded && !state.intent.skipGuards;
+  const steps: Step[] = [];
+  if (!current.hasGuards && !state.intent.skipGuards) steps.push(step(host, { action: 'install-guards' }, why));
+  if (current.roleFile !== 'nobody') steps.push(step(host, { action: 'write-role', role: 'nobody' }, why));
+  // Whether new guards need a restart is observed after they are installed.
+  if (activatesGuards && !current.hasGuards) return steps;
+  if (activatesGuards) steps.push(step(host, { action: 'restart-service', role: 'server' }, why));
+  if (activatesGuards || server.state !== 'stopped')
+    steps.push(step(host, { action: 'stop-service', role: 'server' }, why));
+  if (host.isUp('agent')) steps.push(step(host, { action: 'stop-service', role: 'agent' }, why));
+  return steps;
+}
+
+/**
+ * Stops all superseded servers at once, and then moves their datastores aside. It takes the member list of the
+ * recovered cluster to prove that they are not needed.
+ */
+export function planSuperseded(facts: Facts): readonly Step[] {
+  const { record } = facts.members.recoveries;
+  if (record === null || (record.identity ?? facts.members.identity) !== facts.members.identity) return [];
+  const why = "The server's datastore is from before the recovery.";
+  const hosts = facts.hosts.filter(
+    (host) => host.isSuperseded && host.member === 'none' && isWritable(host) && identityBlocker(facts, host) === null,
+  );
+  const shutdown = hosts.flatMap((host) => planShutdown(facts, host, why));
+  return shutdown.length > 0 ? shutdown : hosts.map((host) => step(host, { action: 'set-datastore-aside' }, why));
+}
+
+/** Gives the record to a host that has no old datastore, and removes the marker of a recovery that has ended. */
+export function planRecoveryFiles({ members }: Facts, host: HostFacts): readonly Step[] {
+  const { record: latest, pending } = members.recoveries;
+  if (latest === null || !isWritable(host)) return [];
+  const record = { ...latest, identity: latest.identity ?? members.identity };
+  const own = host.recovery.record;
+  const isClean = host.isHealthyVoter || !(host.hasServerData || host.isUp('server'));
+  const belongs = host.desiredRole !== 'nobody' && record.identity === (members.identity ?? record.identity);
+  const steps: Step[] = [];
+  if (isClean && belongs && (own?.id !== record.id || own.identity !== record.identity))
+    steps.push(
+      step(host, { action: 'record-recovery', record }, 'The record tells the recovered cluster from the old one.'),
+    );
+  if (pending.length === 0 && host.recovery.marker !== null)
+    steps.push(step(host, { action: 'unmark-recovery' }, 'The recovery has ended.'));
+  return steps;
+}

@@ -1,0 +1,69 @@
+import { Facts } from '../plan/facts.js';
+import { type Known, valueOr } from '../plan/observation.js';
+import type { EtcdHealth } from '../plan/preflight/evidence.js';
+import { canProbe } from '../plan/preflight/scope.js';
+import { expectedIdentity } from '../plan/recovery/checks.js';
+import {
+  type SourceEvidence,
+  NO_EVIDENCE,
+  type RecoveryEvidence,
+  type RecoveryRequest,
+} from '../plan/recovery/request.js';
+import { recoveryId } from '../plan/recovery/steps.js';
+import { isWritable } from '../plan/recovery/superseded.js';
+import { SAFETY_RULES } from '../plan/rules/membership.js';
+import type { Assessment } from './assess.js';
+import { type Clients, hostLimit } from './observe.js';
+
+/** `id` is set once the run has chosen its recovery. */
+export type RecoveryOptions = Omit<RecoveryRequest, 'id' | 'evidence'> & { readonly id?: number };
+
+export interface RecoveryAssessment extends Assessment {
+  readonly request: RecoveryRequest;
+}
+
+/** Turns an assessment into that of a recovery. Nothing is written. */
+export async function assessRecovery(
+  assessment: Assessment,
+  options: RecoveryOptions,
+  clients: Clients,
+): Promise<RecoveryAssessment> {
+  const { input, intent, observed } = assessment;
+  const facts = new Facts({ desired: input.desired, intent, observed }, SAFETY_RULES);
+  const id = options.id ?? recoveryId(facts, options.snapshot, Math.floor(clients.clock() / 1000));
+  const mayReset = !options.abandons && facts.members.identity === null && facts.members.recoveries.record?.id !== id;
+  const request = { ...options, id, evidence: mayReset ? await gatherEvidence(facts, options, clients) : NO_EVIDENCE };
+  // The pods of a stopped server cannot be evicted, and an outage is no time for optional restarts.
+  return {
+    ...assessment,
+    request,
+    intent: { ...intent, recovery: request, drain: 'none', rollout: false, rolloutAgents: false },
+  };
+}
+
+async function gatherEvidence(facts: Facts, options: RecoveryOptions, clients: Clients): Promise<RecoveryEvidence> {
+  const { hosts, clock } = clients;
+  const datastores = new Map<string, Known<SourceEvidence>>();
+  const etcd = new Map<string, Known<EtcdHealth>>();
+  const authorities = new Map<string, string>();
+  await hostLimit(clients).map(facts.hosts.filter(isWritable), async (each) => {
+    const { name, host } = each;
+    const isSurvivor = name === facts.state.intent.host;
+    let authority = each.runningRole === 'agent' ? await hosts.authority(host) : null;
+    if (each.runningRole !== 'agent' && (isSurvivor || each.hasDatastore)) {
+      const found = await hosts.inspectDatastore(host, {
+        snapshot: isSurvivor ? options.snapshot : null,
+        identity: isSurvivor ? expectedIdentity(facts, each) : null,
+        timeoutSeconds: options.timeoutSeconds,
+      });
+      datastores.set(name, found);
+      authority = valueOr(found, null)?.authority ?? null;
+    }
+    if (authority !== null) authorities.set(name, authority);
+    if (each.isUp('server') && canProbe(each)) {
+      const probe = await hosts.probe(host, { endpoints: [], etcd: true, clock });
+      etcd.set(name, probe.kind === 'known' ? probe.value.etcd : probe);
+    }
+  });
+  return { datastores, etcd, authorities };
+}

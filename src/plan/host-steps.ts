@@ -234,7 +234,12 @@ function ensureRoleFile(host: HostFacts): readonly Step[] {
 
 function awaitMember(facts: Facts, host: HostFacts): readonly Step[] {
   const identity = facts.members.identity ?? '';
-  return [step(host, { action: 'await-voter', identity }), step(host, SETTLE_AFTER_START)];
+  // Stopped voters start one at a time, so only the last can wait for all the others.
+  const isOtherStopped = facts.hosts.some(
+    (other) => other !== host && other.member === 'voter' && other.current !== null && !other.isUp('server'),
+  );
+  const settles = host.member !== 'voter' || !isOtherStopped;
+  return [step(host, { action: 'await-voter', identity }), ...(settles ? [step(host, SETTLE_AFTER_START)] : [])];
 }
 
 /** For a host that already runs its declared role: updates its files, rolls out pending restarts and uncordons it. */

@@ -176,8 +176,17 @@ const checkNodeIdentity: HostCheck = (facts, { host, current, name }) => {
   return null;
 };
 
-const checkNodeRegistered: HostCheck = ({ members }, { host, current, name, node, isMember, desiredRole }) => {
-  if (current === null) return null;
+/** A server that was removed while it was down runs on its old datastore when it boots, until etcd rejects it. */
+function isRemovedServer({ members }: Facts, host: HostFacts): boolean {
+  const wasMember = host.current?.cluster === members.identity && host.hasServerData;
+  // A member that matches no host may be this one under another name.
+  return wasMember && host.isUp('server') && members.all.every((member) => members.hostOf(member) !== null);
+}
+
+const checkNodeRegistered: HostCheck = (facts, subject) => {
+  const { members } = facts;
+  const { host, current, name, node, isMember, desiredRole } = subject;
+  if (current === null || (node === null && isRemovedServer(facts, subject))) return null;
   const declared = host.nodeName;
   const runs = Object.values(valueOr(current.services, {})).some(({ state }) => state === 'running');
   if (!runs || node !== null || isMember || members.nodes === null || desiredRole === 'nobody') return null;

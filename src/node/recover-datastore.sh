@@ -116,7 +116,8 @@ back_up() {
 reset() {
   [ ! -e "$backup/reset-finished" ] || return 0
   [ -d "$backup" ] || fail "$backup does not exist, so the datastore was not reset"
-  # Without either, k3s would create an empty cluster.
+  # In both cases, k3s would create an empty cluster.
+  [ ! -e "$server/db/etcd/tombstone" ] || fail "$server has an etcd tombstone"
   [ -f "$backup/snapshot" ] || [ -d "$server/db/etcd/member/wal" ] || fail "$server has no etcd datastore"
   # The added flags come first, because k3s ignores the flags that follow a stray operand. They override config.yaml.
   position=program
@@ -125,12 +126,12 @@ reset() {
     case $position:$word in
       program:server)
         position=flags
-        set -- "$@" server --cluster-reset --server= --etcd-s3=false
+        set -- "$@" server --cluster-reset --server= --log= --etcd-s3=false
         [ ! -f "$backup/snapshot" ] || set -- "$@" "--cluster-reset-restore-path=$backup/snapshot"
         ;;
-      flags:--server | flags:-server | flags:-s) position=url ;;
-      url:*) position=flags ;;
-      flags:--server=* | flags:-server=* | flags:-s=* | flags:--etcd-s3 | flags:--etcd-s3=*) ;;
+      flags:--server | flags:-server | flags:-s | flags:--log | flags:-l) position=value ;;
+      value:*) position=flags ;;
+      flags:--server=* | flags:-server=* | flags:-s=* | flags:--log=* | flags:-l=* | flags:--etcd-s3 | flags:--etcd-s3=*) ;;
       *) set -- "$@" "$word" ;;
     esac
   done
@@ -139,7 +140,11 @@ reset() {
   # k3s writes this flag before a reset, and refuses to reset while it exists.
   rm -f "$server/db/reset-flag"
   unset K3S_URL
-  "$@" || fail "k3s server --cluster-reset exited with status $?"
+  # A reset overwrites server/token without reading it. A configured token takes precedence over this variable.
+  [ ! -f "$backup/token" ] || export K3S_TOKEN="${K3S_TOKEN:-$(cat "$backup/token")}"
+  # The exit status proves nothing: it is 0 after SIGTERM as well.
+  "$@" 2>&1 | tee "$backup/reset.log"
+  grep -q 'restart without --cluster-reset flag' "$backup/reset.log" || fail "k3s did not finish the reset. See $backup/reset.log"
   [ -e "$server/db/reset-flag" ] || fail "k3s exited without resetting $server. Check the data-dir of the service"
   : >"$backup/reset-finished" && sync "$backup"
 }
@@ -153,6 +158,7 @@ undo() {
     [ ! -d "$server/db/etcd" ] || set_aside "$server/db/etcd"
     [ ! -d "$backup/etcd" ] || mv "$server/db/etcd.partial" "$server/db/etcd" || exit 1
     copy "$backup/tls" "$server/tls" && copy "$backup/cred" "$server/cred" || exit 1
+    [ ! -f "$backup/token" ] || cp -p "$backup/token" "$server/token" || exit 1
   fi
   set_aside "$backup"
 }

@@ -1,16 +1,17 @@
 import type { Host } from '../../src/fleet/fleet.js';
-import type { Observation } from '../../src/plan/observation.js';
+import { known, type Observation } from '../../src/plan/observation.js';
 import { NOT_RUN } from '../../src/plan/preflight/check.js';
 import type { Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
 import { failed, OK } from '../../src/plan/step-result.js';
 import { type ApplyOptions, applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
+import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery.js';
 import { INTENT } from './explore.js';
-import { hasQuorum, type State, transitions } from './fleet.js';
-import { applyStep, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
+import { hasQuorum, machineOf, type State, transitions } from './fleet.js';
+import { applyStep, type Change, clusterStateOf, desiredOf, fleetOf, UNRESPONSIVE } from './run.js';
 
-interface Scenario {
+export interface Scenario {
   readonly start?: State;
   readonly intent?: Partial<Intent>;
   /** Changes the fleet each time that the run waits. */
@@ -25,8 +26,26 @@ interface Scenario {
   readonly inject?: (step: Step, index: number) => 'fail' | 'lost' | undefined;
   /** Changes the fleet between the observation and a step. */
   readonly beforeStep?: (state: State, step: Step) => State;
+  /** Makes the run a recovery from `intent.host`. */
+  readonly recovery?: Partial<RecoveryOptions>;
+  /** Replaces methods of the host client. */
+  readonly hosts?: object;
   readonly signal?: AbortSignal;
 }
+
+export const DATASTORE = {
+  path: '/data',
+  source: 'intact',
+  modified: 1_772_366_400,
+  token: 'matches',
+  isForeign: false,
+  member: null,
+  authority: 'ca',
+  neededBytes: 2 ** 28,
+  freeBytes: 2 ** 30,
+} as const;
+
+let runs = 0;
 
 /** Runs the real executor on the model's fleet. `log` has each finished step, plus `lock` and `record`. */
 export async function applyToModel(change: Change, scenario: Scenario = {}) {
@@ -72,9 +91,17 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
       observe: async ({ name }: Host) => observed().hosts.get(name),
       executeStep,
       log: async () => ['no space left on device'],
+      authority: async () => 'ca',
+      probe: async () => known({ etcd: known('unhealthy') }),
+      inspectDatastore: async ({ name }: Host) =>
+        known({
+          ...DATASTORE,
+          member: machineOf(state, name).data && `${name}-${machineOf(state, name).data?.member}`,
+        }),
+      ...scenario.hosts,
     },
     cluster: {
-      observe: async ({ name }: Host) => observed().servers.get(name),
+      observe: async ({ name }: Host) => observed().servers.get(name) ?? UNRESPONSIVE,
       executeStep,
       async snapshot({ name }: Host) {
         const result = await executeStep(null, { action: 'snapshot', host: name, why: '' });
@@ -90,13 +117,33 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
         log.push('lock');
         return {
           kind: 'held',
-          lock: { verify: async () => (hasQuorum(state, 0) ? OK : failed('the API is down')), release: async () => OK },
+          lock: {
+            verify: async () =>
+              [0, ...(state.former ?? [])].some((cluster) => hasQuorum(state, cluster))
+                ? OK
+                : failed('the API is down'),
+            release: async () => OK,
+          },
         };
       },
     },
   } as unknown as ApplyOptions;
   const input = { desired, preview: false, baseCommit: 'base', changes: [], notes: [] };
-  const assess = async () => ({ input, intent, observed: await observe(desired, options) });
-  const result = await applyCluster(await assess(), { ...options, assess, ...scenario.options });
-  return { ...result, log, trace, state };
+  let recovery = scenario.recovery && {
+    run: `run ${++runs}`,
+    snapshot: null,
+    abandons: false,
+    timeoutSeconds: 300,
+    ...scenario.recovery,
+  };
+  const assess = async () => {
+    const assessment = { input, intent, observed: await observe(desired, options) };
+    if (recovery === undefined) return assessment;
+    const found = await assessRecovery(assessment, recovery, { ...options, clock: () => runs * 1000 });
+    recovery = found.request;
+    return found;
+  };
+  const first = await assess();
+  const result = await applyCluster(first, { ...options, assess, ...scenario.options });
+  return { ...result, log, trace, state, first };
 }

@@ -1,5 +1,5 @@
 import type { Role } from '../../src/fleet/fleet.js';
-import type { RoleFile } from '../../src/plan/observation.js';
+import type { RecoveryMarker, RecoveryRecord, RoleFile } from '../../src/plan/observation.js';
 
 // A model of how k3s and etcd behave in a small fleet. States are immutable, and each transition returns a new one.
 
@@ -19,6 +19,10 @@ export interface Machine {
   readonly data: { readonly cluster: number; readonly member: number } | null;
   readonly tombstone: boolean;
   readonly token: boolean;
+  readonly marker?: RecoveryMarker | null;
+  readonly record?: RecoveryRecord;
+  /** The copy that a recovery made of `data`. */
+  readonly backup?: { readonly id: number; readonly data: Machine['data']; readonly isReset: boolean } | null;
 }
 
 /** `off`: stopped by hand, and not started with the machine. */
@@ -41,6 +45,8 @@ export interface State {
   readonly machines: Readonly<Record<string, Machine>>;
   /** The members of each cluster. The managed cluster has index 0. */
   readonly clusters: readonly (readonly ModelMember[])[];
+  /** The clusters that resets left behind. They have the identity of the managed one. */
+  readonly former?: readonly number[];
   readonly nodes: Readonly<Record<string, ModelNode>>;
   readonly record: boolean;
   readonly nextId: number;
@@ -195,6 +201,31 @@ function processRemoval(state: State, name: string): State {
   const healthy = left.filter((member) => member.votes && isHealthy(state, 0, member)).length;
   if (state.nodes[name]?.previouslyRemoved || healthy <= left.filter(({ votes }) => votes).length / 2) return done;
   return settle(withMembers(done, 0, left));
+}
+
+/** Exchanges the managed cluster with another. */
+function swapClusters(state: State, other: number): State {
+  const swapped = (cluster: number) => (cluster === 0 ? other : cluster === other ? 0 : cluster);
+  const machines = Object.entries(state.machines).map(([name, { data, ...machine }]) => [
+    name,
+    { ...machine, data: data && { ...data, cluster: swapped(data.cluster) } },
+  ]);
+  const clusters = state.clusters.map((_, index) => state.clusters[swapped(index)] ?? []);
+  return { ...state, clusters, machines: Object.fromEntries(machines) };
+}
+
+/** `--cluster-reset`. The other members keep their member list, and never learn of the reset. */
+export function reset(state: State, name: string): State {
+  const [cluster, id] = [state.clusters.length, state.nextId];
+  const clusters = [...state.clusters, [{ host: name, id, votes: true }]];
+  const next = { ...state, clusters, nextId: id + 1, former: [...(state.former ?? []), cluster] };
+  return swapClusters(withMachine(next, name, { data: { cluster, member: id } }), cluster);
+}
+
+export function undoReset(state: State, name: string): State {
+  const { backup, data } = machineOf(state, name);
+  const before = backup?.isReset ? swapClusters(state, state.former?.at(-1) ?? 0) : state;
+  return withMachine(before, name, { data: backup ? backup.data : data, backup: null });
 }
 
 // --- Faults

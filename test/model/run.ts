@@ -15,10 +15,12 @@ import {
   isHealthy,
   type ModelService,
   machineOf,
+  reset,
   type State,
   servedBy,
   settle,
   start,
+  undoReset,
   votersOf,
   withMachine,
   withNode,
@@ -176,6 +178,8 @@ export function clusterStateOf(
       dataDir: '',
       obstacle: null,
       cluster: machine.written === null ? null : `cluster ${machine.written}`,
+      recovery:
+        (machine.marker || machine.record) && known({ marker: machine.marker ?? null, record: machine.record ?? null }),
       tombstone: known(machine.tombstone),
       datastore: known(machine.data === null ? 'none' : 'etcd'),
       token: known(machine.token),
@@ -186,7 +190,7 @@ export function clusterStateOf(
   return { desired, intent, observed: { observed: true, hosts, servers, done } };
 }
 
-const UNRESPONSIVE: ServerObservation = {
+export const UNRESPONSIVE: ServerObservation = {
   identity: unknown('the API did not respond'),
   members: unknown('no response'),
   ready: known(false),
@@ -218,13 +222,14 @@ function serverOf(state: State, cluster: number): ServerObservation {
       },
     ] as const;
   });
+  const isManaged = cluster === 0 || state.former?.includes(cluster);
   const record = { commit: 'base', repository: 'fleet' };
   return {
-    identity: known(`cluster ${cluster}`),
+    identity: known(`cluster ${isManaged ? 0 : cluster}`),
     members: known(members),
     ready: known(true),
-    nodes: known(new Map(cluster === 0 ? nodes : [])),
-    record: known(state.record && cluster === 0 ? record : null),
+    nodes: known(new Map(isManaged ? nodes : [])),
+    record: known(state.record && isManaged ? record : null),
   };
 }
 
@@ -266,6 +271,27 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'set-datastore-aside':
       if (machine.server === 'runs') return { failed: 'k3s is still running' };
       return onHost(() => withMachine(state, name, { data: null, tombstone: false }));
+    case 'mark-recovery':
+      return onHost(() => withMachine(state, name, { marker: step.marker }));
+    case 'unmark-recovery':
+      return onHost(() => withMachine(state, name, { marker: null }));
+    case 'record-recovery':
+      return onHost(() => withMachine(state, name, { record: step.record }));
+    case 'back-up-datastore':
+    case 'reset-cluster':
+    case 'undo-reset': {
+      if (machine.server === 'runs') return { failed: 'k3s is still running' };
+      const backup = machine.backup?.id === step.id ? machine.backup : null;
+      if (step.action === 'undo-reset') return onHost(() => (backup ? undoReset(state, name) : state));
+      if (step.action === 'back-up-datastore')
+        return onHost(() =>
+          withMachine(state, name, { backup: backup ?? { id: step.id, data: machine.data, isReset: false } }),
+        );
+      if (backup === null || (machine.data === null && step.snapshot === null)) return { failed: 'nothing to reset' };
+      return onHost(() =>
+        backup.isReset ? state : withMachine(reset(state, name), name, { backup: { ...backup, isReset: true } }),
+      );
+    }
     case 'drain':
       return byApi(() => (node === undefined ? state : withNode(state, name, { cordoned: true })));
     case 'uncordon':

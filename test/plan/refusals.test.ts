@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
   known,
@@ -429,6 +430,23 @@ test.each([
   expect(steps).toEqual([]);
 });
 
-test('every refusal code has a case here, except the one in reconcile/preflight.test.ts', () => {
-  expect(REFUSAL_CODES.filter((code) => !CASES.some((each) => each.code === code))).toEqual(['preflight']);
+test.each([
+  ['this cluster', 0, []],
+  ['another cluster', 7, ['unknown-node']],
+])(
+  'a running server without a member or a Node is demoted only if it was removed from this cluster: %s',
+  (_, written, codes) => {
+    const fleet = machine('n4', { server: 'runs', roleFile: 'server', written, data: { cluster: 0, member: 9 } });
+    const { steps, refused } = planOf({ change: 'SS SS SS -A', fleet });
+    expect(refused.map(({ code }) => code)).toEqual(codes);
+    expect(steps.some(({ action }) => action === 'set-datastore-aside')).toBe(codes.length === 0);
+  },
+);
+
+test('every refusal code has a case here, or in the tests of preflight and recovery', () => {
+  const others = ['../reconcile/preflight.test.ts', 'recovery.test.ts', '../e2e/recover.e2e.ts']
+    .map((path) => readFileSync(new URL(path, import.meta.url), 'utf8'))
+    .join();
+  const isTested = (code: string) => CASES.some((each) => each.code === code) || others.includes(`'${code}'`);
+  expect(REFUSAL_CODES.filter((code) => !isTested(code))).toEqual([]);
 });

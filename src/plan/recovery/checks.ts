@@ -78,13 +78,20 @@ const checkQuorumKnown: Check = (facts, _survivor, { evidence }) =>
     return health.kind === 'unknown' && !health.why.includes('Connection refused');
   });
 
-const checkNotRestorable: Check = ({ hosts }) => {
+const checkNotRestorable: Check = ({ hosts }, survivor) => {
   const members = hosts.filter((host) => mayBeMember(host) && !host.isSuperseded);
-  const intact = members.filter((host) => host.hasDatastore);
-  // A marked server was stopped by this recovery.
-  const stopped = intact.filter((host) => !host.isUp('server') && host.recovery.marker === null);
-  if (stopped.length === 0 || intact.length < quorumOf(members.length)) return [];
-  const message = `Starting k3s on ${namesOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers. Start k3s there, or run fleet-role apply.`;
+  // An interrupted restore may have given the survivor a datastore that was never part of the old cluster.
+  const wasEmpty = survivor.recovery.marker?.formerMember === null;
+  const intact = members.filter((host) => host.hasDatastore && !(host === survivor && wasEmpty));
+  const stopped = intact.filter((host) => !host.isUp('server'));
+  const unmarked = intact.filter((host) => host.recovery.marker === null);
+  // This recovery may have stopped the servers itself. They count again once a lost server is back.
+  if (stopped.length === 0 || unmarked.length === 0 || intact.length < quorumOf(members.length)) return [];
+  const fix =
+    unmarked.length < intact.length
+      ? `Run fleet-role recover ${survivor.name} --abandon, and then fleet-role apply.`
+      : 'Start k3s there, or run fleet-role apply.';
+  const message = `Starting k3s on ${namesOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers. ${fix}`;
   return refuse('quorum-restorable', stopped, message);
 };
 

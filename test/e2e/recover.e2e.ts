@@ -1,0 +1,215 @@
+import { afterAll, beforeAll, expect, inject } from 'vitest';
+import type { ActionResult } from '../helpers/action.js';
+import { plainEvent } from '../helpers/events.js';
+import { unwrapped, Workstation } from '../helpers/workstation.js';
+import { type Fleet, isNative } from '../test-fleet/fleet.js';
+import { fileTimes, joinUrls, roleFile, runInNode } from './host-state.js';
+import { ManagedFleet } from './managed-fleet.js';
+import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
+
+// One fleet loses two of its three servers. The full suite does so twice, and restores a snapshot the second time.
+
+const tool = inject('tool');
+const stage = stages();
+const SERVERS = ['mini-1', 'mini-2', 'mini-3'];
+const LOST = ['mini-1', 'mini-3'];
+const DATA = '/var/lib/rancher/k3s/server';
+const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
+const OBJECTS = Array.from({ length: 20 }, (_, index) => `object-${index + 10}`);
+
+let managed: ManagedFleet;
+let fleet: Fleet;
+let cluster: string;
+beforeAll(async () => {
+  managed = await ManagedFleet.start({ tool, servers: 3, agents: 1 });
+  fleet = managed.fleet;
+});
+afterAll(() => managed?.close());
+
+const inputsOf = (more = {}) => ({
+  mode: 'recover',
+  host: fleet.calls('mini-2'),
+  'force-unreachable': 'true',
+  confirm: cluster,
+  ...more,
+});
+const recover = (inputs = {}, diesAt?: RegExp) => managed.dispatch({}, inputsOf(inputs), diesAt);
+const onSurvivor = (script: string) => runInNode(fleet.machine('mini-2'), tool, 'server', script);
+const write = (name: string) =>
+  fleet.create(CONFIG_MAPS, { metadata: { name, labels: { written: 'yes' } }, data: { name } });
+const objectsOn = async (name: string) =>
+  (await fleet.get(`${CONFIG_MAPS}?labelSelector=written`, name))?.items.map(({ data }) => data.name);
+
+async function powerOff(): Promise<void> {
+  // The read shows that the survivor has every write.
+  expect(await objectsOn('mini-2')).toEqual(expect.arrayContaining(OBJECTS));
+  await Promise.all(LOST.map((name) => fleet.machine(name).kill()));
+}
+
+async function powerOn(): Promise<void> {
+  const isUp = 'systemctl is-active ssh && { ! systemctl is-enabled docker || systemctl is-active docker; }';
+  await Promise.all(LOST.map((name) => fleet.machine(name).start()));
+  for (const name of LOST)
+    await fleet.until(`${name} has booted`, async () => (await fleet.machine(name).try(isUp)).code === 0);
+}
+
+async function expectOneCluster(): Promise<void> {
+  for (const name of SERVERS) {
+    await fleet.until(`${name} responds`, async () => (await objectsOn(name)) !== undefined);
+    expect([await fleet.voters(name), await objectsOn(name)], name).toEqual([SERVERS, OBJECTS]);
+  }
+}
+
+stage('a cluster with quorum is not recovered', async () => {
+  const adoption = await managed.dispatch({});
+  expectResult(adoption, 'applied');
+  cluster = JSON.parse(adoption.outputs.plan).clusters[0].name;
+  for (const name of OBJECTS) await write(name);
+  const before = await fileTimes(fleet);
+  expectRefusal(
+    await recover(),
+    'has-quorum',
+    SERVERS.map((name) => fleet.calls(name)),
+  );
+  expect(await fileTimes(fleet)).toEqual(before);
+});
+
+stage('without a confirmation, the plan is only shown', async () => {
+  await powerOff();
+  const run = await recover({ confirm: '' });
+  expectRefusal(run, 'unconfirmed', []);
+  expect(unwrapped(run.log)).toMatch(/experimental.*will be lost.*behind a network partition/s);
+  expect(await roleFile(fleet.machine('mini-2'), tool)).toBe('server');
+});
+
+stage('the survivor gets every object back, although the first run is killed after the reset', async () => {
+  const killed = await recover({}, /^::group::.*Record the recovery/m);
+  expect(killed.exitCode, killed.log).toBeNull();
+  expectRefusal(await managed.dispatch({}), 'recovery-pending', [fleet.calls('mini-2')]);
+  const resumed = Math.floor(Date.now() / 1000);
+  expectResult(await recover(), 'applied');
+  expect([await fleet.voters('mini-2'), await objectsOn('mini-2')]).toEqual([['mini-2'], OBJECTS]);
+  // A second reset would have renamed the member again.
+  expect(Number(await onSurvivor(`date -r ${DATA}/db/etcd/name +%s`))).toBeLessThan(resumed);
+  expect(await onSurvivor(`ls ${DATA}/db.before-recovery-*/etcd/member`)).toBe('snap\nwal\n');
+  const [url] = await joinUrls(fleet.machine('mini-4'), tool, 'agent');
+  expect(url).toMatch(new RegExp(`//(mini-2|${fleet.machine('mini-2').address}|${fleet.cluster.virtual})`));
+});
+
+stage('the next apply rejoins the old servers', async () => {
+  await powerOn();
+  expectResult(await managed.dispatch({}), 'applied');
+  await expectOneCluster();
+});
+
+if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool)) {
+  let snapshot: string;
+
+  stage('a damaged snapshot is refused', async () => {
+    await onSurvivor('k3s etcd-snapshot save --name=chosen');
+    snapshot = (await onSurvivor(`cd ${DATA}/db/snapshots && head -c 4128 chosen-* >truncated && ls chosen-*`)).trim();
+    await write('after-the-snapshot');
+    await powerOff();
+    expectRefusal(await recover({ snapshot: 'truncated' }), 'unusable-snapshot', ['mini-2']);
+  });
+
+  stage('an abandoned restore is undone, once the name of the cluster is typed', async () => {
+    const machine = fleet.machine('mini-2');
+    const server = isNative(tool) ? DATA : '/var/lib/docker/volumes/github-runner_k3s-data/_data/server';
+    const member = await machine.read(`${server}/db/etcd/name`);
+    // A directory in place of the temporary file makes the step after the restore fail.
+    const unwritable = isNative(tool)
+      ? '/etc/github-runner/recovered.fleet-role'
+      : '/home/fleet/.github-runner/fleet-role.d/.recovered.new';
+    await machine.run(`mkdir ${unwritable}`);
+    const failed = await recover({ snapshot });
+    await machine.run(`rm -r ${unwritable}`);
+    expect(failed.outputs['failed-step'], failed.log).toBe('record-recovery mini-2');
+    expect(await machine.read(`${server}/db/etcd/name`)).not.toBe(member);
+
+    const user = await Workstation.create();
+    try {
+      await user.install(await user.pack());
+      const { repository, 'ssh-known-hosts': keys } = await managed.localInputs();
+      await user.write('../.ssh/known_hosts', keys);
+      const args = [
+        'recover',
+        'mini-2',
+        '--abandon',
+        '--yes',
+        '--repository',
+        repository,
+        '--ssh-private-key',
+        fleet.privateKeyFile,
+      ];
+      for (const [answer, status] of [
+        ['yes', 1],
+        [cluster, 0],
+      ]) {
+        const { code, output } = await user.terminal(args, [[`Type ${cluster} to continue: `, `${answer}\r`]]);
+        expect([code, output]).toEqual([status, expect.stringContaining('experimental')]);
+      }
+    } finally {
+      await user.close();
+    }
+    expect([await machine.read(`${server}/db/etcd/name`), await roleFile(machine, tool)]).toEqual([member, 'server']);
+  });
+
+  stage('a snapshot is restored once, although a run is killed at each step', async () => {
+    const seen = new Set<string>();
+    const killWhen = (log: string): boolean => {
+      const step = [...log.matchAll(/^::group::\d+\/\d+ +(.*?)(?: on| from)? mini-\d/gm)].find(
+        ([, each]) => !seen.has(each),
+      );
+      return step !== undefined && seen.add(step[1]).size > 0;
+    };
+    const restores = async (): Promise<number> =>
+      Number(
+        await fleet
+          .machine('mini-2')
+          .run("find /var/lib/rancher /var/lib/docker/volumes -name 'etcd-old-*' 2>/dev/null | wc -l"),
+      );
+    const before = await restores();
+    let run: ActionResult;
+    do
+      run = await managed.run(plainEvent('workflow_dispatch', await managed.commit()), {
+        inputs: inputsOf({ snapshot }),
+        killWhen,
+      });
+    while (run.exitCode === null);
+    expectResult(run, 'applied');
+    expect([...seen]).toEqual(
+      expect.arrayContaining(['Copy the datastore', 'Restore etcd', 'Remove the recovery marker']),
+    );
+    expect([await restores(), await objectsOn('mini-2')]).toEqual([before + 1, OBJECTS]);
+  });
+
+  stage('old servers that come back with a quorum of their own are reported, fenced and rejoined', async () => {
+    await powerOn();
+    await fleet.until('the old cluster responds', async () =>
+      (await objectsOn('mini-1'))?.includes('after-the-snapshot'),
+    );
+    const status = await managed.dispatch({}, { mode: 'status' });
+    expect([status.exitCode, unwrapped(status.log)]).toEqual([
+      1,
+      expect.stringMatching(/mini-1, mini-3 have a datastore from before/),
+    ]);
+    const run = await managed.dispatch({});
+    expectResult(run, 'applied');
+    expect(stepsOf(run)).not.toContain('stop-service mini-2');
+    await expectOneCluster();
+  });
+
+  stage('servers that lost their datastores rejoin as part of the recovery', async () => {
+    await Promise.all(LOST.map((name) => fleet.loseDatastore(name)));
+    expectResult(await recover({ 'force-unreachable': 'false' }), 'applied');
+    await expectOneCluster();
+  });
+}
+
+stage('turning the controller off removes the record of the recovery', async () => {
+  expect(String(await fileTimes(fleet)).match(/\/recover(ed|ing) /g)).toEqual(Array(4).fill('/recovered '));
+  await managed.setController(false);
+  expectResult(await managed.dispatch({}), 'applied');
+  expect(String(await fileTimes(fleet))).not.toMatch(/\/recover|\/reset/);
+});

@@ -1,0 +1,236 @@
+import { describe, expect, test } from 'vitest';
+import { makePlan } from '../../src/plan/make-plan.js';
+import { known } from '../../src/plan/observation.js';
+import { applyToModel } from './apply.js';
+import { faults, machineOf, type State, servedBy, votersOf } from './fleet.js';
+import { changeOf, DEAD, FIVE, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from './recover.js';
+import { fleetOf } from './run.js';
+
+type Run = Awaited<ReturnType<typeof applyToModel>>;
+
+const apply = (start: State, scenario = {}) => applyToModel(changeOf(start), { start, ...scenario });
+const codes = (run: Run) => run.plan.refusals.map(({ code }) => code);
+const voters = (state: State) =>
+  votersOf(state, 0)
+    .map(({ host }) => host)
+    .sort()
+    .join(' ');
+const marked = (state: State) => Object.keys(state.machines).filter((name) => machineOf(state, name).marker);
+
+/** What must hold at every step, whether or not the run finishes. */
+function expectSafe({ trace, state }: Run, context = '') {
+  for (const { step, before, after } of trace) {
+    const where = `${context}: ${step.action} ${step.host}`;
+    const { data, record } = machineOf(after, step.host);
+    if (step.action === 'reset-cluster') {
+      const unfenced = Object.values(before.machines).filter(
+        (each) =>
+          each.marker &&
+          each.at === 'up' &&
+          each.data &&
+          (each.server === 'runs' || each.roleFile !== 'nobody' || !each.guarded),
+      );
+      expect(unfenced, where).toEqual([]);
+    }
+    if (step.action === 'set-datastore-aside') {
+      expect(before.former, where).toHaveLength(1);
+      expect(
+        before.clusters[0]?.map(({ host }) => host),
+        where,
+      ).not.toContain(step.host);
+    }
+    if (step.action === 'start-service' || record) expect(data?.cluster ?? 0, where).toBe(0);
+  }
+  expect(state.clusters.length, `${context}: a second reset, or a new cluster`).toBeLessThanOrEqual(2);
+}
+
+function expectFinished(run: Run, servers: string, context = '') {
+  expectSafe(run, context);
+  expect([run.failures, run.plan.refusals, marked(run.state), voters(run.state)], context).toEqual([
+    [],
+    [],
+    [],
+    servers,
+  ]);
+}
+
+const UNADOPTED = { ...fleetOf(FIVE, { guarded: false }), record: false };
+const CASES = [
+  ['two of three servers are dead', outage(), null, 'n2'],
+  ['two of three datastores are lost', withMachines(fleetOf(THREE), { n1: WIPED, n3: WIPED }), null, 'n1 n2 n3'],
+  ['only a snapshot is left', withMachines(fleetOf(THREE), { n1: WIPED, n2: WIPED, n3: DEAD }), 'nightly', 'n1 n2'],
+  ['three of five servers are dead', withMachines(fleetOf(FIVE), { n1: DEAD, n4: DEAD, n5: DEAD }), null, 'n2 n3'],
+  ['the cluster was never adopted', withMachines(UNADOPTED, { n1: DEAD, n4: DEAD, n5: DEAD }), null, 'n2 n3'],
+] as const;
+
+describe.each(CASES)('%s', (_, start, snapshot, servers) => {
+  const recover = (state: State, scenario = {}) => recoverModel(state, { recovery: { snapshot }, ...scenario });
+  const all = voters(start);
+
+  test('the recovery takes the planned steps, repoints the agent and records no commit', async () => {
+    const run = await recover(start);
+    expectFinished(run, servers);
+    const { input, intent, observed } = run.first;
+    const planned = makePlan(input, intent, observed);
+    const essential = (steps: readonly string[]) =>
+      steps.filter((each) => !/^(lock|write-identity|record-recovery)/.test(each)).sort();
+    expect(essential(run.log)).toEqual(essential(planned.steps.map(({ action, host }) => `${action} ${host}`)));
+    expect(planned.refusals).toEqual([]);
+    expect(servers.split(' ')).toContain(Object.values(run.state.machines).at(-1)?.join);
+  });
+
+  test('killed at any step, it keeps other runs out, and the same command finishes it', async () => {
+    const { trace } = await recover(start);
+    for (const [index, { step }] of trace.entries()) {
+      const context = `killed at ${step.action} ${step.host}`;
+      const { state } = await recover(start, killedAt(index));
+      if (index > 0 && step.action !== 'unmark-recovery') {
+        for (const other of [await apply(state), await recover(state, { recovery: { snapshot: 'other' } })])
+          expect([codes(other), other.log], context).toEqual([['recovery-pending'], []]);
+      }
+      expectFinished(await recover(state), servers, context);
+    }
+  });
+
+  test('if the lost servers return at any step, the fleet ends as one cluster', async () => {
+    const { trace } = await recover(start);
+    for (const [index, { step, after }] of trace.entries()) {
+      const context = `back after step ${index}, ${step.action} ${step.host}`;
+      let run = await recover(revive(after));
+      expectSafe(run, context);
+      if (codes(run).includes('has-quorum')) run = await recover(run.state, { recovery: { abandons: true } });
+      // An apply starts no server in a cluster that it has yet to adopt.
+      const { state } = run;
+      const final = await apply(machineOf(state, 'n2').record ? state : { ...state, record: true });
+      expectFinished(final, all, context);
+      expect(
+        all.split(' ').map((name) => servedBy(final.state, name)),
+        context,
+      ).toEqual(all.split(' ').map(() => 0));
+    }
+  });
+
+  // `npm run model` tries every fault. The quick suite tries one per step.
+  test('a fault before any step breaks no safety rule', { timeout: 120_000 }, async () => {
+    const { trace } = await recover(start);
+    for (const [index, { before }] of trace.entries()) {
+      const possible = faults(before).map(([label]) => label);
+      for (const fault of process.env.FLEET_ROLE_FAULTS ? possible : [possible[index % possible.length]]) {
+        let steps = 0;
+        const beforeStep = (state: State) =>
+          (steps++ === index && new Map(faults(state)).get(fault as string)) || state;
+        const run = await recover(start, { beforeStep });
+        expectSafe(run, `${fault} before step ${index}`);
+        expectSafe(
+          await recover(run.state, { recovery: { snapshot, id: run.first.intent.recovery?.id } }),
+          `${fault} before step ${index}, continued`,
+        );
+      }
+    }
+  });
+});
+
+describe('old servers that come back with a quorum of their own', async () => {
+  const split = revive((await recoverModel(outage())).state);
+
+  test('are reported, and both stopped before either rejoins', async () => {
+    expect(['n1', 'n2', 'n3'].map((name) => servedBy(split, name))).toEqual([1, 0, 1]);
+    const run = await apply(split);
+    const { input, intent, observed } = run.first;
+    expect(makePlan(input, intent, observed).notes).toMatchObject([{ code: 'superseded', hosts: ['n1', 'n3'] }]);
+    expect(run.log.slice(0, 5)).toEqual([
+      'lock',
+      'write-role n1',
+      'write-role n3',
+      'stop-service n1',
+      'stop-service n3',
+    ]);
+    expectFinished(run, 'n1 n2 n3');
+  });
+
+  test('are fenced although the commit is refused', async () => {
+    const run = await apply(split, { intent: { relation: 'behind' } });
+    expect([codes(run), servedBy(run.state, 'n1'), servedBy(run.state, 'n3')]).toEqual([['rollback'], null, null]);
+  });
+
+  test('are neither used nor touched while the recovered server is unreachable', async () => {
+    const run = await apply(withMachines(split, { n2: { at: 'cut' } }));
+    expect([codes(run), run.log]).toEqual([['superseded'], []]);
+  });
+
+  test('are not preferred even if one of them has the record', async () => {
+    const state = withMachines(split, { n1: { record: machineOf(split, 'n2').record } });
+    const run = await apply(state);
+    expect([run.log.includes('stop-service n2'), voters(run.state)]).toEqual([false, 'n1 n2 n3']);
+  });
+
+  test.each(['runs', 'off'] as const)(
+    'do not keep an apply from starting the recovered server alone (%s)',
+    async (server) => {
+      const run = await apply(withMachines(split, { n1: { server }, n2: { server: 'off' }, n3: { server } }));
+      expect(run.log.slice(0, 3)).toEqual(['write-role n2', 'start-service n2', 'lock']);
+      expectFinished(run, 'n1 n2 n3');
+    },
+  );
+
+  test('are not confused with a server that joined later and lacks the record', async () => {
+    const run = await apply(withMachines((await apply(split)).state, { n3: { record: undefined } }));
+    expect(run.log).toEqual(['lock', 'record-recovery n3', 'record']);
+  });
+});
+
+test('the record of another cluster on a new agent changes nothing', async () => {
+  const record = { id: 5, host: 'elsewhere', snapshot: null, identity: 'cluster 9', formerMember: null };
+  expect((await apply(withMachines(fleetOf(THREE), { n4: { record } }))).log).toEqual(['lock', 'record']);
+});
+
+test('a run stops at its next step when another takes over', async () => {
+  const beforeStep = (state: State, { action }) =>
+    action === 'back-up-datastore'
+      ? withMachines(state, { n2: { marker: { ...machineOf(state, 'n2').marker, run: 'other' } } })
+      : state;
+  const run = await recoverModel(outage(), { beforeStep });
+  expect([run.log.at(-1), codes(run)]).toEqual(['back-up-datastore n2', ['recovery-pending']]);
+});
+
+test('after a failed reset is abandoned, a snapshot can be restored', async () => {
+  const failed = await recoverModel(outage(), { failing: 'reset-cluster' });
+  const abandoned = await recoverModel(failed.state, { recovery: { abandons: true } });
+  expect(abandoned.log).toEqual(['undo-reset n2', 'write-role n2', 'unmark-recovery n2', 'unmark-recovery n4']);
+  expectFinished(await recoverModel(abandoned.state, { recovery: { snapshot: 'nightly' } }), 'n2');
+});
+
+test('a cluster can be recovered a second time, from another server', async () => {
+  const { state } = await apply(revive((await recoverModel(outage())).state));
+  const second = await recoverModel(withMachines(state, { n1: DEAD, n2: DEAD }), { intent: { host: 'n3' } });
+  const run = await apply(revive(second.state));
+  expect([voters(second.state), voters(run.state), run.log.includes('stop-service n3')]).toEqual([
+    'n3',
+    'n1 n2 n3',
+    false,
+  ]);
+});
+
+test('an agent that the snapshot lacks is restarted, so that it registers', async () => {
+  const { n4: _, ...nodes } = outage().nodes;
+  const run = await recoverModel({ ...outage(), nodes }, { recovery: { snapshot: 'nightly' } });
+  expect(run.log).toContain('start-service n4');
+  expectFinished(run, 'n2');
+});
+
+test('a role change in the inventory is left to the next apply', async () => {
+  const change = ['SA', 'SS', 'SS', 'AS'];
+  const start = withMachines(fleetOf(change), { n1: WIPED, n3: WIPED });
+  const run = await applyToModel(change, { start, recovery: {}, intent: { mode: 'recover', host: 'n2' } });
+  expectFinished(run, 'n2 n3');
+  expectFinished(await applyToModel(change, { start: run.state }), 'n2 n3 n4');
+});
+
+test('the markers stay while a server of the recovered cluster is unhealthy', async () => {
+  const distort = (observed) => ({
+    ...observed,
+    servers: new Map([...observed.servers].map(([name, server]) => [name, { ...server, ready: known(false) }])),
+  });
+  const run = await recoverModel(outage(), { distort });
+  expect([codes(run), marked(run.state)]).toEqual([['unhealthy-voter'], ['n2', 'n4']]);
+});

@@ -1,0 +1,159 @@
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { crc32, deflateRawSync } from 'node:zlib';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { parseInspection } from '../../src/hosts/recovery/datastore.js';
+import { valueOr } from '../../src/plan/observation.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+
+const SCRIPT = fileURLToPath(new URL('../../src/node/recover-datastore.sh', import.meta.url));
+const SHELLS = process.env.FLEET_ROLE_ALL_SHELLS ? ['dash', 'busybox sh', 'bash'] : ['sh'];
+const sha256 = (data) => createHash('sha256').update(data).digest();
+const UID = '0a1b2c3d-0000-4000-8000-000000000001';
+const DATABASE = Buffer.alloc(4096);
+DATABASE.write(`/bootstrap/${sha256('pass:word').toString('hex').slice(0, 12)}\0$${UID}`, 700);
+const SNAPSHOT = Buffer.concat([DATABASE, sha256(DATABASE)]);
+
+/** A zip archive with one deflated file, named `a`. */
+function zip(data: Buffer): Buffer {
+  const words = (...values) => Buffer.from(Uint32Array.from(values).buffer);
+  const packed = deflateRawSync(data);
+  const entry = [Buffer.of(20, 0, 0, 0, 8, 0), words(0, crc32(data), packed.length, data.length, 1)];
+  const local = Buffer.concat([words(0x04034b50), ...entry, Buffer.from('a'), packed]);
+  const central = Buffer.concat([words(0x02014b50), Buffer.of(20, 0), ...entry, Buffer.alloc(14), Buffer.from('a')]);
+  return Buffer.concat([local, central, words(0x06054b50, 0, 0x10001, central.length, local.length), Buffer.alloc(2)]);
+}
+
+const K3S = `printf '%s|' "\${K3S_URL-no URL}" "$@" >>calls
+[ ! -e db/reset-flag ] || exit 3
+[ -n "\${ELSEWHERE-}" ] || { : >db/reset-flag; echo new | tee tls/ca >db/etcd/name; }
+printf %s "\${K3S_TOKEN-random}" >token
+[ -n "\${TERMINATED-}" ] || echo 'restart without --cluster-reset flag now' >&2`;
+
+describe.each(SHELLS)('%s', (shell) => {
+  async function server(files = {}) {
+    const root = await temporaryFolder('recover');
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    const cwd = join(root, "it's data/server");
+    const all = {
+      'db/etcd/member/snap/db': DATABASE,
+      'db/etcd/member/wal/0.wal': 'log',
+      'db/etcd/name': 'n1-0badcafe',
+      'db/snapshots/daily-n1-1772366400': SNAPSHOT,
+      'tls/ca': 'old',
+      token: 'K10abc::server:pass:word\n',
+      k3s: K3S,
+      ...files,
+    };
+    for (const [name, content] of Object.entries(all).filter(([, each]) => each !== null)) {
+      mkdirSync(dirname(join(cwd, name)), { recursive: true });
+      writeFileSync(join(cwd, name), content);
+    }
+    const [program, ...words] = shell.split(' ');
+    const run = (operation, args, env = {}) =>
+      spawnSync(program, [...words, SCRIPT, operation, cwd, ...args], {
+        cwd,
+        encoding: 'utf8',
+        env: { PATH: process.env.PATH, ...env },
+      });
+    return {
+      cwd,
+      run,
+      read: (name) => (existsSync(join(cwd, name)) ? readFileSync(join(cwd, name), 'latin1') : null),
+      inspect: (snapshot = '', identity = UID, env = {}) =>
+        valueOr(parseInspection({ ...run('inspect', [snapshot, identity], env), kind: 'done' }), null),
+      reset: (flags = [], env = {}) => run('reset', ['copy', 'sh', 'k3s', 'server', ...flags], env),
+    };
+  }
+
+  test('inspect reads the datastore, and a snapshot by name or by path', async () => {
+    const { inspect, cwd } = await server({ '$(a) b.zip': zip(SNAPSHOT) });
+    const usable = { source: 'intact', token: 'matches', isForeign: false, member: 'n1-0badcafe' };
+    expect(inspect()).toMatchObject({ ...usable, modified: expect.any(Number) });
+    expect(inspect('daily-n1-1772366400')).toMatchObject({ ...usable, modified: 1772366400 });
+    expect(inspect(`${cwd}/$(a) b.zip`)).toMatchObject(usable);
+    expect(inspect('', UID.replace('0a', 'ff'))).toMatchObject({ isForeign: true });
+    expect(inspect(cwd)).toMatchObject({ source: 'missing' });
+  });
+
+  test.each([
+    ['empty', ''],
+    ['truncated', SNAPSHOT.subarray(0, 2080)],
+    ['altered', Buffer.from(SNAPSHOT).fill(1, 5, 6)],
+    ['plain.zip', SNAPSHOT],
+  ])('the snapshot %s is damaged, and is not backed up', async (name, content) => {
+    const { inspect, run, reset, read } = await server({ [`db/snapshots/${name}`]: content });
+    expect(inspect(name)).toMatchObject({ source: 'damaged' });
+    expect([run('back-up', ['copy', name]).status, reset().status, read('calls')]).toEqual([1, 1, null]);
+  });
+
+  test.each([
+    ['missing', { token: null }, {}],
+    ['differs', { token: 'rotated' }, {}],
+    ['differs', {}, { K3S_TOKEN: 'rotated' }],
+    ['matches', { token: null }, { K3S_TOKEN: 'pass:word' }],
+    ['matches', { secret: 'pass:word\n' }, { K3S_TOKEN: 'rotated', K3S_TOKEN_FILE: 'secret' }],
+  ])('the token %s with %j and %j', async (token, files, env) => {
+    expect((await server(files)).inspect('', '', env)).toMatchObject({ token });
+  });
+
+  test("a reset keeps the service's flags, drops every join URL and runs once", async () => {
+    const { run, reset, read } = await server();
+    const flags = [
+      '--server',
+      'u',
+      '--node-name',
+      'server',
+      '-s=u',
+      '-l',
+      'file',
+      '--etcd-s3',
+      '--node-label=a b',
+      '--server=u',
+    ];
+    for (const _ of [1, 2])
+      expect([run('back-up', ['copy', '']).status, reset(flags, { K3S_URL: 'u' }).status]).toEqual([0, 0]);
+    expect(read('calls')).toBe(
+      'no URL|server|--cluster-reset|--server=|--log=|--etcd-s3=false|--node-name|server|--node-label=a b|',
+    );
+    expect([read('copy/etcd/name'), read('token')]).toEqual(['n1-0badcafe', 'K10abc::server:pass:word']);
+  });
+
+  test('a restore uses an unpacked copy of the snapshot', async () => {
+    const { run, reset, read, cwd } = await server({ 'db/snapshots/a.zip': zip(SNAPSHOT) });
+    expect([run('back-up', ['copy', 'a.zip']).status, reset().status]).toEqual([0, 0]);
+    expect(read('calls')).toContain(`|--cluster-reset-restore-path=${cwd}/copy/snapshot|`);
+    expect(read('copy/snapshot')).toBe(SNAPSHOT.toString('latin1'));
+  });
+
+  test.each([{ TERMINATED: '1' }, { ELSEWHERE: '1' }])(
+    'a reset that did not finish (%j) is tried again',
+    async (env) => {
+      const { run, reset, read } = await server();
+      run('back-up', ['copy', '']);
+      expect([reset([], env).status, reset().status]).toEqual([1, 0]);
+      expect(read('calls').match(/--cluster-reset/g)).toHaveLength(2);
+    },
+  );
+
+  test.each([
+    [{ 'db/etcd/member/wal/0.wal': null }, 'no etcd datastore'],
+    [{ 'db/etcd/tombstone': '' }, 'tombstone'],
+  ])('k3s is not run on %j, from which it would create an empty cluster', async (files, cause) => {
+    const { run, reset, read } = await server(files);
+    run('back-up', ['copy', '']);
+    expect([reset().stderr, read('calls')]).toEqual([expect.stringContaining(cause), null]);
+  });
+
+  test('undo puts the copy back and keeps what the reset wrote', async () => {
+    const { run, reset, read } = await server();
+    run('back-up', ['copy', '']);
+    reset();
+    for (const _ of [1, 2]) expect(run('undo', ['copy']).status).toBe(0);
+    const files = ['db/etcd/name', 'tls/ca', 'db/reset-flag', 'db/etcd.abandoned.1/name', 'copy.abandoned.1/etcd/name'];
+    expect(files.map(read)).toEqual(['n1-0badcafe', 'old', null, 'new\n', 'n1-0badcafe']);
+  });
+});

@@ -1,0 +1,127 @@
+import { expect, test } from 'vitest';
+import { makePlan } from '../../src/plan/make-plan.js';
+import { nextSteps } from '../../src/plan/next-steps.js';
+import { known, unknown } from '../../src/plan/observation.js';
+import { planSteps } from '../../src/plan/plan.js';
+import { recoverCommand } from '../../src/plan/recovery/history.js';
+import { DATASTORE } from '../model/apply.js';
+import { INTENT } from '../model/explore.js';
+import { DEAD, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from '../model/recover.js';
+import { clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
+
+const finds = (patch, snapshot = null) => ({
+  recovery: { snapshot },
+  hosts: { inspectDatastore: async () => known({ ...DATASTORE, ...patch }) },
+});
+const observes = (name, patch, kind = 'hosts') => ({
+  distort: (observed) => ({
+    ...observed,
+    [kind]: new Map(observed[kind]).set(name, { ...observed[kind].get(name), ...patch }),
+  }),
+});
+const etcdIs = (etcd) => ({ hosts: { probe: async () => known({ etcd }) } });
+const NO_KUBECTL = observes('n2', { kubectlError: 'no kubeconfig' }, 'servers');
+const EMPTY = { at: 'up', ...WIPED };
+const recovered = (await recoverModel(outage())).state;
+const interrupted = (await recoverModel(outage(), killedAt('reset-cluster'))).state;
+
+test.each([
+  ['has-quorum', /responds on n2, n3/, withMachines(fleetOf(THREE), { n1: DEAD }), {}],
+  ['has-quorum', /responds on n1, n3/, withMachines(fleetOf(THREE), { n2: { server: 'off' } }), {}],
+  ['has-quorum', /responds on n2/, recovered, {}],
+  ['has-quorum', /--abandon/, revive(interrupted), {}],
+  ['has-quorum', /etcd has quorum on n2/, outage(), etcdIs(known('healthy'))],
+  ['kubectl-failed', /no kubeconfig/, outage(), { ...NO_KUBECTL, ...etcdIs(unknown('no bash')) }],
+  ['quorum-restorable', /on n3 .* 2 of 3/, outage({ n3: { at: 'up' } }), {}],
+  ['quorum-restorable', /on n3/, outage({ n3: { at: 'up' } }), finds({}, 'nightly')],
+  ['quorum-restorable', /--abandon/, withMachines(interrupted, { n3: { at: 'up', server: 'runs' } }), {}],
+  ['unreachable', /n2 is unreachable/, outage({ n2: DEAD }), {}],
+  ['unreachable', /behind a network partition/, outage({ n3: EMPTY }), { intent: { forceUnreachable: false } }],
+  [
+    'unreachable',
+    /cannot be undone/,
+    withMachines(interrupted, { n2: DEAD }),
+    { recovery: { abandons: true }, intent: { forceUnreachable: false } },
+  ],
+  ['unusable-survivor', /tombstone/, outage({ n2: { tombstone: true } }), {}],
+  ['unusable-survivor', /tombstone/, outage({ n2: { tombstone: true } }), finds({}, 'nightly')],
+  ['unusable-survivor', /no etcd datastore/, outage({ n2: WIPED }), {}],
+  ['unusable-survivor', /not set up as a server/, outage({ n2: { server: 'absent', agent: 'runs' } }), {}],
+  ['unusable-survivor', /SQLite/, outage(), observes('n2', { datastore: known('sqlite') })],
+  ['unusable-survivor', /Headscale/, outage(), observes('n2', { hostsHeadscale: true })],
+  ['unusable-survivor', /different identity/, outage({ n2: { written: 7 }, n3: EMPTY }), {}],
+  ['unusable-survivor', /different CA/, outage(), finds({ authority: 'other' })],
+  ['unusable-survivor', /another cluster/, outage(), finds({ isForeign: true })],
+  [
+    'unusable-survivor',
+    /from before the recovery/,
+    withMachines(revive(recovered), { n2: DEAD }),
+    { intent: { host: 'n1' } },
+  ],
+  ['unusable-snapshot', /does not exist/, outage(), finds({ source: 'missing' }, 'nightly')],
+  ['unusable-snapshot', /damaged/, outage(), finds({ source: 'damaged' }, 'nightly')],
+  ['unusable-snapshot', /another cluster/, outage(), finds({ isForeign: true }, 'nightly')],
+  ['unusable-token', /no server token/, outage(), finds({ token: 'missing' })],
+  ['unusable-token', /does not match/, outage(), finds({ token: 'differs' }, 'nightly')],
+  ['no-space', /needs 256 MiB .* 3 MiB/, outage(), finds({ freeBytes: 3 * 2 ** 20 })],
+  ['unknown-state', /timed out/, outage(), { hosts: { inspectDatastore: async () => unknown('timed out') } }],
+  ['unknown-state', /denied/, outage({ n3: EMPTY }), observes('n3', { datastore: unknown('denied') })],
+  ['unknown-state', /damaged/, outage(), observes('n4', { recovery: unknown('it is damaged') })],
+  ['obstacle', /Docker/, outage({ n3: EMPTY }), observes('n3', { services: unknown('Docker is down') })],
+  ['guards', /install-guards/, outage({ n2: { guarded: false } }), { intent: { skipGuards: true } }],
+  ['two-identities', /responds on n2/, outage(), observes('n2', { identity: known('cluster 7') }, 'servers')],
+  ['recovery-pending', /recover n2$/, interrupted, { intent: { host: 'n3' } }],
+  ['recovery-pending', /recover n2$/, interrupted, { intent: { host: 'n3' }, recovery: { abandons: true } }],
+])('%#: a recovery is refused with %s (%s), and writes nothing', async (code, message, start, scenario) => {
+  const { plan, log } = await recoverModel(start, scenario);
+  expect(plan.refusals).toMatchObject([{ code, message: expect.stringMatching(message) }]);
+  expect(log).toEqual([]);
+});
+
+test.each([known('unhealthy'), unknown('Connection refused')])(
+  'a missing kubeconfig is no obstacle if etcd reports %j',
+  async (etcd) => {
+    const { log } = await recoverModel(outage(), { ...NO_KUBECTL, ...etcdIs(etcd) });
+    expect(log).toContain('reset-cluster n2');
+  },
+);
+
+test.each([
+  [null, 'Every write that did not reach n2 will be lost. Its etcd log was last written at 2026-03-01 12:00:00 UTC.'],
+  ['nightly', 'Every change since the snapshot will be lost. It dates from 2026-03-01 12:00:00 UTC.'],
+])('the plan says what is lost with the snapshot %s', async (snapshot, message) => {
+  const { input, intent, observed } = (await recoverModel(outage(), { recovery: { snapshot } })).first;
+  expect(makePlan(input, intent, observed).notes).toMatchObject([
+    { code: 'data-loss', message },
+    { code: 'unfenced', hosts: ['n1', 'n3'] },
+    { code: 'datastore-copy' },
+  ]);
+});
+
+test.each(['https://api.example.org:6443', 'https://n1:6443'])(
+  'a server rejoins through the survivor, not through %s',
+  async (url) => {
+    const { input, intent, observed } = (await recoverModel(outage({ n3: EMPTY }))).first;
+    const hosts = input.desired.hosts.map((entry) => ({
+      ...entry,
+      host: { ...entry.host, serverUrl: url, joinUrlFile: url },
+    }));
+    const { steps } = planSteps({ desired: { ...input.desired, hosts }, intent, observed });
+    expect(steps.filter(({ action }) => action === 'prepare-service')).toMatchObject([{ joinUrl: 'https://n2:6443' }]);
+  },
+);
+
+test.each([
+  ['recovery-pending', interrupted],
+  ['superseded', revive(recovered)],
+])('turning fleet-role off is refused with %s', (code, state) => {
+  const desired = desiredOf(THREE);
+  const off = { ...desired, cluster: { ...desired.cluster, controller: false } };
+  expect(nextSteps(clusterStateOf(state, off, INTENT, []))).toMatchObject({ steps: [], refused: [{ code }] });
+});
+
+test('the suggested command keeps a snapshot name as one word', () => {
+  expect(recoverCommand({ host: 'n2', snapshot: "it's $(x)" })).toBe(
+    `fleet-role recover n2 --snapshot 'it'\\''s $(x)'`,
+  );
+});

@@ -7,11 +7,20 @@ branding:
 
 inputs:
   mode:
-    description: "Command to run: plan, apply, rejoin, drift, status or explain. With auto, the event selects the command."
+    description: "Command to run: plan, apply, rejoin, recover, drift, status or explain. With auto, the event selects the command."
     default: auto
   host:
-    description: "Inventory name of the host to rejoin or explain."
+    description: "Inventory name of the host to rejoin, recover from or explain."
     default: ""
+  snapshot:
+    description: "For recover: the etcd snapshot to restore, as an absolute path on the host or a name in its server/db/snapshots."
+    default: ""
+  confirm:
+    description: "For recover: the name of the cluster. Unless it is given here or typed at the prompt, only the plan is shown."
+    default: ""
+  abandon:
+    description: "For recover: give up an unfinished recovery, and undo its reset if that has not finished."
+    default: "false"
   repository:
     description: "Fleet repository, as owner/name, a git URL without credentials, or a path. Defaults to the current repository."
     default: ""
@@ -91,7 +100,7 @@ inputs:
     description: "Maximum number of hosts to observe or change concurrently, from 1 to 200."
     default: "20"
   force-unreachable:
-    description: "Allow an unreachable server to be removed from its cluster. Do not start k3s on it again until fleet-role has reconfigured it."
+    description: "Allow an unreachable server to be removed from its cluster, or left out of a recovery. Do not start k3s on it again until fleet-role has reconfigured it."
     default: "false"
   ignore-preflight:
     description: "Codes of failed preflight checks to ignore, separated by commas."
@@ -106,7 +115,7 @@ inputs:
     description: "Track drift in a GitHub issue, and close the issue when the drift is resolved."
     default: "false"
   dry-run:
-    description: "Make apply and rejoin observe the hosts and show the plan without changing anything."
+    description: "Make apply, rejoin and recover observe the hosts and show the plan without changing anything."
     default: "false"
   layout:
     description: "Deprecated. How the inventory assigns roles: auto, ordered (by position in one group) or groups."

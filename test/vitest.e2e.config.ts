@@ -18,7 +18,8 @@ function selectedTools(value: string): readonly ToolName[] | null {
 /** The files that run once per layout, with their layouts in the default suite and in the full suite. */
 const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolName[]>>> = {
   lifecycle: { default: ['collection-compose', 'k3s-ansible'], full: TOOL_NAMES },
-  recovery: { default: ['k3s-ansible'], full: TOOL_NAMES },
+  recover: { default: ['k3s-ansible'], full: TOOL_NAMES },
+  'lost-server': { default: ['k3s-ansible'], full: TOOL_NAMES },
   rollback: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
   resize: { default: ['k3s-ansible'], full: TOOL_NAMES },
   status: { default: [], full: ['k3s-ansible', 'collection-compose'] },
@@ -27,7 +28,8 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
 const FULL_SUITE_ONLY = ['cluster', 'fitness', 'test-fleet'];
 const SLOWEST_FIRST = [
   'lifecycle',
-  'recovery',
+  'recover',
+  'lost-server',
   'fitness',
   'rollback',
   'resize',

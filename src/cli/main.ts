@@ -61,7 +61,9 @@ async function prepare(options: Options, usesShortOption: boolean, logger: Logge
   inputs['vault-password'] = await readPassword('vault', options, readInput, config, logger);
   if (!isOffline) inputs['become-password'] = await readPassword('become', options, readInput, config, logger);
   const isInteractive = isLocal && process.stdin.isTTY === true;
-  return { readInput, operator: { ...ssh, isInteractive, ...(isInteractive && !options.yes && { confirm }) } };
+  // A recovery is confirmed by the cluster's name, never by --yes.
+  const asks = isInteractive && (!options.yes || options.mode === 'recover');
+  return { readInput, operator: { ...ssh, isInteractive, ...(asks && { confirm }) } };
 }
 
 function createFinish(options: Options): NonNullable<FrontEnd['finish']> {

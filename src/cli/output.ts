@@ -1,5 +1,6 @@
 import { terminalOptions } from '../github/logger.js';
 import { documentOf, titleOf } from '../report/document.js';
+import { visible } from '../report/escape.js';
 import type { RunReport } from '../report/run.js';
 import { summaryOf } from '../report/summary.js';
 import { toTerminal, wrap } from '../report/terminal.js';
@@ -29,10 +30,18 @@ export function repeatSummary(report: RunReport, stream: NodeJS.WriteStream): vo
 }
 
 /** Shows the plan and asks. Both go to stderr, so that they stay visible if stdout is redirected. */
-export async function confirm(report: RunReport, question: string, signal: AbortSignal): Promise<boolean> {
+export async function confirm(
+  report: RunReport,
+  question: string,
+  signal: AbortSignal,
+  phrase?: string,
+): Promise<boolean> {
   const options = terminalOptions();
   process.stderr.write(`${toTerminal(documentOf(report), options)}\n`);
   repeatSummary(report, process.stderr);
-  const answer = await ask(`\n${wrap(question, options.columns, '').join('\n')}\nType yes to continue: `, { signal });
-  return answer?.trim().toLowerCase() === 'yes';
+  const answer = await ask(
+    `\n${wrap(question, options.columns, '').join('\n')}\nType ${visible(phrase ?? 'yes')} to continue: `,
+    { signal },
+  );
+  return phrase === undefined ? answer?.trim().toLowerCase() === 'yes' : answer?.trim() === phrase;
 }

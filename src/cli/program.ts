@@ -18,6 +18,11 @@ const COMMANDS: readonly (readonly [usage: string, description: string, options:
   ['plan', 'Preview inventory changes, including uncommitted ones', `${PLANS} observe measure`],
   ['apply', 'Change the hosts to match the committed inventory', WRITES],
   ['rejoin HOST', 'Rejoin a server to its cluster as a new etcd member', WRITES],
+  [
+    'recover HOST',
+    'Rebuild a cluster that has lost quorum (experimental)',
+    `${CONNECTS} snapshot confirm force-unreachable abandon dry-run step-timeout lock-timeout`,
+  ],
   ['drift', 'Compare the hosts with the last applied commit', `${CONNECTS} measure`],
   [
     'status',

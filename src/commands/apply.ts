@@ -9,6 +9,9 @@ import { confirmPlans, limitTo } from './confirmation.js';
 import { type CommandContext, createReport } from './context.js';
 import { checkSource } from './source.js';
 
+const ADVICE =
+  'Fix the cause and run the same commit again. The next run observes the hosts and performs only the remaining steps.';
+
 /** Changes the hosts to match the inventory. */
 export async function apply(context: CommandContext): Promise<RunReport> {
   if (!context.settings.requireReviewedPlan) return reconcileFleet(context);
@@ -26,7 +29,10 @@ export async function reconcileFleet(context: CommandContext): Promise<RunReport
     for (const [index, assessment] of settings.dryRun || io.confirm !== undefined ? assessments.entries() : [])
       plans[index] = await planWithPreflight(assessment, access.clients());
     const failures: StepFailure[] = [];
-    const report = (): RunReport => ({ ...createReport(context, plans), failures: failures.map(toFailure) });
+    const report = (): RunReport => ({
+      ...createReport(context, plans),
+      failures: failures.map((each) => toFailure(each, ADVICE)),
+    });
     const isBlocked = assessments.every((each, index) => plans[index] && isFullyBlocked(each, plans[index]));
     const proceeds = !settings.dryRun && !isBlocked && (await confirmPlans(context, assessments, plans));
     // Clusters are changed in sequence, so a bad edit becomes visible before it reaches all of them.
@@ -55,8 +61,6 @@ async function loadReview({ fleets: { head }, io }: CommandContext): Promise<Rev
   return unreviewed('Only a workflow of the fleet repository can look up the reviewed plan.');
 }
 
-function toFailure({ step, reason }: StepFailure): Failure {
-  const advice =
-    'Fix the cause and run the same commit again. The next run observes the hosts and performs only the remaining steps.';
+export function toFailure({ step, reason }: StepFailure, advice: string): Failure {
   return { step: step === null ? null : `${step.action} ${step.host}`, reason, advice };
 }

@@ -7,6 +7,7 @@ import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../githu
 import { checkRunOutput, type Destinations, publishFailure, publishReport, publishSkipped } from '../github/publish.js';
 import { connectWorkflow, docsUrl } from '../github/workflow.js';
 import type { Logger } from '../log.js';
+import { changesHosts } from '../plan/state.js';
 import type { Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { deprecationNotices } from '../settings/deprecated-inputs.js';
@@ -54,7 +55,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     const workflow = connectWorkflow(settings, event, logger, signal, onCheckRun);
     checkRun = workflow?.checkRun ?? null;
     // Only commands that change hosts run long enough to need a check run in progress.
-    if ((event.mode === 'apply' || event.mode === 'rejoin') && !settings.dryRun) {
+    if (changesHosts(event.mode) && !settings.dryRun) {
       await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
     }
     const logProgress = createProgressLog(logger);

@@ -8,8 +8,8 @@ export interface Operator {
   readonly workstation?: Workstation;
   /** The command was started from a terminal. */
   readonly isInteractive?: boolean;
-  /** Shows the plan and asks whether to apply it. Absent if no confirmation is needed. */
-  readonly confirm?: (report: RunReport, question: string, signal: AbortSignal) => Promise<boolean>;
+  /** Shows the plan and asks for `phrase`, or else for yes. Absent if no confirmation is needed. */
+  readonly confirm?: (report: RunReport, question: string, signal: AbortSignal, phrase?: string) => Promise<boolean>;
 }
 
 /** The process environment and callbacks available to a command. */

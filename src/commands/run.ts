@@ -11,6 +11,7 @@ import { drift } from './drift.js';
 import { explain } from './explain.js';
 import type { Io } from './io.js';
 import { plan } from './plan.js';
+import { recover } from './recover.js';
 import { rejoin } from './rejoin.js';
 import { status } from './status.js';
 
@@ -18,6 +19,7 @@ const COMMANDS: Readonly<Record<Mode, (context: CommandContext) => RunReport | P
   plan,
   apply,
   rejoin,
+  recover,
   drift,
   status,
   explain,

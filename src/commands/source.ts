@@ -41,7 +41,8 @@ export async function recordWarning(context: CommandContext): Promise<string | n
 
 async function riskOfRecording({ fleets, repository, settings }: CommandContext): Promise<string | null> {
   const { commit, clusters } = fleets.head;
-  if (!clusters.some(({ controller }) => controller)) return null;
+  // A recovery records no commit.
+  if (settings.mode === 'recover' || !clusters.some(({ controller }) => controller)) return null;
   if ((await repository.isPushed(commit)) === 'no') {
     return 'has not been pushed. Push it to the fleet branch unchanged, or applies from other clones will be refused.';
   }

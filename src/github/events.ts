@@ -1,5 +1,5 @@
 import { UserError } from '../errors.js';
-import type { Mode } from '../plan/state.js';
+import { changesHosts, type Mode } from '../plan/state.js';
 import type { Settings } from '../settings/settings.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -80,7 +80,11 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
   const defaultBranch = payload.repository?.default_branch ?? (event === 'schedule' ? ref : null);
   const fleetRef = fullRef(inputs.branch ?? defaultBranch);
   const mode = inputs.mode === 'auto' ? defaultMode(event, ref === fleetRef) : inputs.mode;
-  const writes = mode === 'apply' || mode === 'rejoin';
+  if (mode === 'recover' && event !== 'workflow_dispatch')
+    throw new UserError(
+      `Cannot run recover on the ${event} event. Start it by hand, with workflow_dispatch or the CLI.`,
+    );
+  const writes = changesHosts(mode);
   if (!writes && isPullRequest && payload.action === 'closed') {
     return { kind: 'nothing', reason: `pull request ${pull?.number} is closed` };
   }
@@ -142,7 +146,7 @@ function defaultMode(event: string, isFleetBranch: boolean): Mode {
   }
 }
 
-/** Restricts apply and rejoin to the fleet branch, so that only merged changes reach the hosts. */
+/** Restricts the modes that change hosts to the fleet branch, so that only merged changes reach the hosts. */
 function checkBranch(mode: Mode, event: string, isPullRequest: boolean, ref: string, fleetRef: string | null): void {
   if (isPullRequest) {
     throw new UserError(

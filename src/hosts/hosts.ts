@@ -8,8 +8,8 @@ import {
   valueOr,
 } from '../plan/observation.js';
 import type { HostEvidence } from '../plan/preflight/evidence.js';
-import type { DatastoreEvidence } from '../plan/status/evidence.js';
 import type { SourceEvidence } from '../plan/recovery/request.js';
+import type { DatastoreEvidence } from '../plan/status/evidence.js';
 import type { StepResult } from '../plan/step-result.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';

@@ -4,10 +4,10 @@ import type { EtcdHealth } from '../plan/preflight/evidence.js';
 import { canProbe } from '../plan/preflight/scope.js';
 import { expectedIdentity } from '../plan/recovery/checks.js';
 import {
-  type SourceEvidence,
   NO_EVIDENCE,
   type RecoveryEvidence,
   type RecoveryRequest,
+  type SourceEvidence,
 } from '../plan/recovery/request.js';
 import { recoveryId } from '../plan/recovery/steps.js';
 import { isWritable } from '../plan/recovery/superseded.js';

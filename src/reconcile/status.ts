@@ -1,25 +1,14 @@
 import type { Host } from '../fleet/fleet.js';
 import type { Facts } from '../plan/facts.js';
-import { type HostObservation, type ServerObservation, unknown, valueOr } from '../plan/observation.js';
+import { type HostObservation, valueOr } from '../plan/observation.js';
 import { canProbe } from '../plan/preflight/scope.js';
 import { evaluateStatus, statusFacts } from '../plan/status/evaluate.js';
 import { type DatastoreEvidence, isInQuorum, type StatusEvidence } from '../plan/status/evidence.js';
 import type { ClusterStatus } from '../plan/status/status.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates } from './candidates.js';
+import { LEADERLESS, probeAfterElection } from './leaderless.js';
 import { type Clients, hostLimit } from './observe.js';
-
-/** k3s's election timeout. A member without quorum is probed again after it, in case the leader is changing. */
-const ELECTION_MILLISECONDS = 5000;
-
-const NO_LEADER = unknown('its etcd member has no leader');
-const LEADERLESS: ServerObservation = {
-  identity: NO_LEADER,
-  members: NO_LEADER,
-  ready: NO_LEADER,
-  nodes: NO_LEADER,
-  record: NO_LEADER,
-};
 
 /** Observes one cluster through `assess` and evaluates its health. It writes nothing and never waits for the lock. */
 export async function readStatus(
@@ -39,21 +28,13 @@ export async function readStatus(
   return evaluateStatus(facts, { datastores, versions, ...lockAndTime }, candidates, enabled);
 }
 
-/**
- * Clients that add each server's datastore to `datastores` when they observe the host. They skip the API of a server
- * whose etcd member has no leader, because every query would run into its timeout.
- */
+/** Clients that add each server's datastore to `datastores` when they observe the host, and skip leaderless servers. */
 function withDatastoreProbes(clients: Clients, datastores: Map<string, DatastoreEvidence>): Clients {
   const { hosts, cluster } = clients;
   const isLeaderless = ({ name }: Host): boolean => isInQuorum(datastores.get(name)) === false;
   const observe = async (host: Host): Promise<HostObservation> => {
     const observation = await hosts.observe(host);
-    if (mayBeServer(host, observation)) datastores.set(host.name, await hosts.probeDatastore(host));
-    const first = datastores.get(host.name);
-    if (first?.metrics.kind === 'known' && !isInQuorum(first)) {
-      await clients.sleep(ELECTION_MILLISECONDS);
-      datastores.set(host.name, await hosts.probeDatastore(host));
-    }
+    if (mayBeServer(host, observation)) datastores.set(host.name, await probeAfterElection(host, clients));
     return observation;
   };
   return {

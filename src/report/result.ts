@@ -1,3 +1,4 @@
+import { changesHosts } from '../plan/state.js';
 import type { RunReport } from './run.js';
 
 const RESULTS = ['failed', 'refused', 'drifted', 'applied', 'planned', 'unchanged'] as const;
@@ -51,5 +52,5 @@ function clusterResult(report: RunReport, { cluster, refusals, steps }: RunRepor
 
 /** Whether the run executes its steps. */
 export function executesSteps({ plan, dryRun }: Pick<RunReport, 'plan' | 'dryRun'>): boolean {
-  return (plan.mode === 'apply' || plan.mode === 'rejoin') && !dryRun;
+  return changesHosts(plan.mode) && !dryRun;
 }

@@ -30,6 +30,8 @@ export interface RunReport {
   readonly fitness: ReadonlyMap<string, readonly Fitness[]>;
   /** The result of explain mode, which is shown instead of the plan. */
   readonly explanation: Explanation | null;
+  /** What a run in recover mode was asked to do. */
+  readonly recovery?: { readonly host: string; readonly snapshot: string | null; readonly abandons: boolean };
   /** The result of status mode, whose plan has no clusters. */
   readonly status?: FleetStatus;
 }

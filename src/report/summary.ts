@@ -6,6 +6,7 @@ import type { Action } from '../plan/step.js';
 import type { Line } from './block.js';
 import { groupFindings } from './findings.js';
 import { preflightSummary } from './preflight.js';
+import { describeRecovery, recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { count, describeStep, formatList, secondsOf, sentence } from './text.js';
@@ -28,6 +29,11 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
   }
   const failed = report.failures.length > 0 || report.cancelled;
   const warnings = warningOf(plan);
+  const { recovery } = report;
+  if (recovery !== undefined) {
+    if (!report.isFinished || failed) return [describeRecovery(recovery, plan), ...progress(report, plan)];
+    return recoverySummary(report, recovery, plan, refusals.length > 0 ? warnings : []);
+  }
   if (isBlocked(plan.preflight) && report.isFinished && !failed) return [...warnings, describeBlocked(report, plan)];
   const rest = withoutRefused(plan);
   // Show only the refusals, unless another change starts or restarts k3s.
@@ -264,13 +270,17 @@ function warningOf({ cluster, refusals }: ClusterPlan): readonly Line[] {
   ];
 }
 
-function progress({ waitsFor, isFinished, failures, cancelled }: RunReport, { steps }: ClusterPlan): readonly string[] {
+function progress(
+  { waitsFor, isFinished, failures, cancelled, recovery }: RunReport,
+  { steps }: ClusterPlan,
+): readonly string[] {
   const done = steps.filter(({ state }) => state === 'done').length;
   const completed = `Completed ${done} of ${count(steps.length, 'step')}.`;
   if (isFinished) {
     const [failure] = failures;
     const why = cancelled ? 'The run was cancelled' : `Failed: ${failure?.reason ?? ''}`;
-    return [sentence(why), `${completed} ${failure?.advice ?? 'Apply the same commit again to resume.'}`];
+    const again = recovery === undefined ? 'Apply the same commit' : 'Run the same command';
+    return [sentence(why), `${completed} ${failure?.advice ?? `${again} again to resume.`}`];
   }
   const now = steps.filter(({ state }) => state === 'running').map(describeStep);
   const next = steps.find(({ state }) => state === 'to-come');

@@ -9,6 +9,10 @@ import { translateInputs } from './deprecated-inputs.js';
 export interface Settings {
   readonly mode: 'auto' | Mode;
   readonly host: string | null;
+  /** These three apply only to recover. */
+  readonly snapshot: string | null;
+  readonly confirm: string | null;
+  readonly abandon: boolean;
   /** `owner/name`, a git URL or a path. Null selects the workflow's repository. */
   readonly repository: string | null;
   readonly ref: string | null;
@@ -49,7 +53,8 @@ export interface Settings {
   readonly dryRun: boolean;
 }
 
-const MODES = ['auto', 'plan', 'apply', 'rejoin', 'drift', 'status', 'explain'] as const;
+const MODES = ['auto', 'plan', 'apply', 'rejoin', 'recover', 'drift', 'status', 'explain'] as const;
+export const MODES_WITH_HOST: readonly string[] = ['rejoin', 'recover', 'explain'];
 
 /**
  * Validates all inputs. `readInput` returns an empty string for an unset input.
@@ -84,6 +89,9 @@ export function readSettings(readInput: (name: string) => string): Settings {
   const settings: Settings = {
     mode: choice('mode', MODES, 'auto'),
     host: line('host'),
+    snapshot: snapshotPath(line('snapshot')),
+    confirm: line('confirm'),
+    abandon: boolean('abandon', false),
     repository: line('repository'),
     ref: line('ref'),
     baseRef: line('base-ref'),
@@ -121,16 +129,28 @@ export function readSettings(readInput: (name: string) => string): Settings {
     dryRun: boolean('dry-run', false),
   };
 
-  const needsHost = settings.mode === 'rejoin' || settings.mode === 'explain';
+  const needsHost = MODES_WITH_HOST.includes(settings.mode);
   if (needsHost && settings.host === null) {
     throw new UserError(
       `The ${settings.mode} command requires a host. Pass its inventory name as the HOST argument or the host input.`,
     );
   }
   if (settings.host !== null && !needsHost) {
-    throw new UserError('Only rejoin and explain accept a host. Remove the HOST argument or the host input.');
+    throw new UserError('Only rejoin, recover and explain accept a host. Remove the HOST argument or the host input.');
   }
+  const misplaced = (['snapshot', 'confirm', 'abandon'] as const).find((name) => settings[name]);
+  if (misplaced !== undefined && settings.mode !== 'recover')
+    throw new UserError(`Only recover accepts the input ${misplaced}. Remove it, or use the recover command.`);
   return settings;
+}
+
+/** Accepts a location from `k3s etcd-snapshot list`. */
+function snapshotPath(value: string | null): string | null {
+  const path = value?.replace(/^file:\/\/(?=\/)/, '') ?? null;
+  if (path === null || path.startsWith('/') || !path.includes('/')) return path;
+  throw new UserError(
+    `The input snapshot is ${quote(path)}. The file must be on the host to recover from: copy it there, and use its absolute path or its name in server/db/snapshots.`,
+  );
 }
 
 function parallelism(value: string): number {

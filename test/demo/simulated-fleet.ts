@@ -41,6 +41,8 @@ export class SimulatedFleet {
       checkConfig: async () => known([]),
       probe: async (_host, { endpoints }) => known(this.#probe(endpoints)),
       probeDatastore: () => notSimulated("etcd's metrics listener"),
+      inspectDatastore: () => notSimulated('Recovery'),
+      authority: async () => null,
       connection: () => notSimulated('SSH'),
       commands: () => notSimulated('kubectl'),
       metrics: () => notSimulated('Disk latency'),

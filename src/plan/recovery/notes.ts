@@ -3,7 +3,7 @@ import type { HostFacts } from '../host-facts.js';
 import { quorumOf } from '../members.js';
 import { valueOr } from '../observation.js';
 import type { Note } from '../refusal.js';
-import { mayBeMember, namesOf } from './checks.js';
+import { checkReset, mayBeMember, namesOf } from './checks.js';
 import { formatTime } from './history.js';
 import { backupName, type RecoveryRequest } from './request.js';
 import { describeSuperseded, isWritable } from './superseded.js';
@@ -33,6 +33,7 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   const survivor = facts.host(state.intent.host ?? '');
   if (survivor?.current == null || request.abandons) return [];
   const isReset = members.recoveries.record?.id === request.id;
+  if (!isReset && checkReset(facts, survivor, request).length > 0) return [];
   const unfenced = hosts.filter((host) => host.current === null && mayBeMember(host));
   const skipped = hosts.filter((host) => !isWritable(host) && !unfenced.includes(host));
   return [

@@ -1,7 +1,9 @@
 import type { Facts } from '../facts.js';
 import { notesOf } from '../notes.js';
 import { valueOr } from '../observation.js';
-import type { RefusalCode } from '../refusal.js';
+import { supersededNotes } from '../recovery/notes.js';
+import { checkRecoveries } from '../recovery/superseded.js';
+import type { NoteCode, RefusalCode } from '../refusal.js';
 import { clusterBlockers } from '../rules/blockers.js';
 import type { StatusEvidence } from './evidence.js';
 import { fleetRole, listOf, logCommand, namesOf, snapshotCommand } from './fixes.js';
@@ -11,14 +13,17 @@ import { type ClusterReadings, error, type StatusProblem, warning } from './stat
 type Check = (facts: Facts, readings: ClusterReadings, evidence: StatusEvidence) => readonly StatusProblem[];
 
 /** A status has its own advice for these refusals. */
-const REPLACED: readonly RefusalCode[] = ['no-majority', 'unreachable', 'obstacle'];
+const REPLACED: readonly (RefusalCode | NoteCode)[] = ['no-majority', 'unreachable', 'obstacle'];
 /** k3s saves a snapshot every twelve hours by default. */
 const SNAPSHOT_MAX_AGE_SECONDS = 25 * 3600;
 const QUOTA_WARNING_RATIO = 0.8;
 
 const checkAvailability: Check = (facts, { quorum, datastore }, evidence) => {
   const { members, hosts } = facts;
-  const blockers = clusterBlockers(facts)
+  // Any other advice would interfere with the recovery.
+  const ofRecovery = checkRecoveries(facts).map(({ code, hosts, message }) => error(code, hosts, message));
+  if (ofRecovery.length > 0) return ofRecovery;
+  const blockers = [...supersededNotes(facts), ...clusterBlockers(facts)]
     .filter(({ code }) => !REPLACED.includes(code))
     .map(({ code, hosts, message }) => error(code, hosts, message));
   if (quorum === true && members.identity !== null) return blockers;

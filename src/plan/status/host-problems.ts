@@ -135,7 +135,8 @@ const CHECKS: readonly Check[] = [
 export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostFacts): StatusProblem | null {
   // A problem of the whole cluster says what to do with these servers, and other advice could contradict it.
   const awaitsQuorum = readings.quorum !== true && !host.isOnSqlite && isPresumedVoter(host);
-  for (const check of awaitsQuorum ? [checkAccess] : CHECKS) {
+  const isRecovering = facts.members.recoveries.pending.length > 0;
+  for (const check of awaitsQuorum || isRecovering || host.isSuperseded ? [checkAccess] : CHECKS) {
     const problem = check(host, facts, readings);
     if (problem !== null) return problem;
   }

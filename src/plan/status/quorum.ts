@@ -6,9 +6,10 @@ import { isInQuorum, metricsOf, newestSnapshot, type StatusEvidence } from './ev
 import { fleetRole, listOf, logCommand, namesOf, startCommand } from './fixes.js';
 import { error, type FixCommand, type StatusProblem } from './status.js';
 
-/** Whether the host serves another cluster, or has a datastore with another recorded identity. */
+/** Whether the host serves another cluster, is superseded, or has a datastore with another recorded identity. */
 export function isForeign({ members, hosts }: Facts, host: HostFacts): boolean {
   if (members.foreignClusters.some((partition) => partition.hosts.includes(host.name))) return true;
+  if (host.isSuperseded) return true;
   const recorded = host.current?.cluster ?? null;
   if (recorded === null || !host.hasDatastore || !isPresumedVoter(host)) return false;
   if (members.identity !== null)
@@ -22,7 +23,7 @@ export function isForeign({ members, hosts }: Facts, host: HostFacts): boolean {
 
 /** Whether the host has an etcd member, judged without the member list. */
 export function isPresumedVoter(host: HostFacts): boolean {
-  return host.runningRole !== 'agent' && (host.desiredRole === 'server' || host.hasDatastore);
+  return host.runningRole !== 'agent' && !host.isSuperseded && (host.desiredRole === 'server' || host.hasDatastore);
 }
 
 export function presumedVoters({ hosts }: Facts): readonly HostFacts[] {

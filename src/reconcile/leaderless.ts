@@ -1,0 +1,37 @@
+import type { Host } from '../fleet/fleet.js';
+import { type ServerObservation, unknown } from '../plan/observation.js';
+import { type DatastoreEvidence, isInQuorum } from '../plan/status/evidence.js';
+import type { Clients } from './observe.js';
+
+// Every API query to a server whose etcd member has no leader would run into its timeout. etcd itself answers at once.
+
+/** k3s's election timeout. A member without quorum is probed again after it, in case the leader is changing. */
+const ELECTION_MILLISECONDS = 5000;
+
+const NO_LEADER = unknown('its etcd member has no leader');
+export const LEADERLESS: ServerObservation = {
+  identity: NO_LEADER,
+  members: NO_LEADER,
+  ready: NO_LEADER,
+  nodes: NO_LEADER,
+  record: NO_LEADER,
+};
+
+export async function probeAfterElection(host: Host, { hosts, sleep }: Clients): Promise<DatastoreEvidence> {
+  const first = await hosts.probeDatastore(host);
+  if (first.metrics.kind === 'unknown' || isInQuorum(first)) return first;
+  await sleep(ELECTION_MILLISECONDS);
+  return hosts.probeDatastore(host);
+}
+
+/** Clients that ask a server's etcd member before its API, unless that API responded the last time. */
+export function skipLeaderless(clients: Clients): Clients {
+  const responds = new Map<string, boolean>();
+  const observe = async (host: Host): Promise<ServerObservation> => {
+    if (!responds.get(host.name) && isInQuorum(await probeAfterElection(host, clients)) === false) return LEADERLESS;
+    const server = await clients.cluster.observe(host);
+    responds.set(host.name, server.identity.kind === 'known');
+    return server;
+  };
+  return { ...clients, cluster: { ...clients.cluster, observe } };
+}

@@ -1,0 +1,40 @@
+import type { ClusterPlan } from '../plan/plan.js';
+import type { Line } from './block.js';
+import { executesSteps } from './result.js';
+import type { RunReport } from './run.js';
+import { formatList } from './text.js';
+
+type Request = NonNullable<RunReport['recovery']>;
+
+export const EXPERIMENTAL = 'Recovery is experimental: it has not been run against real k3s.';
+
+export function describeRecovery({ host, snapshot, abandons }: Request, { cluster, steps }: ClusterPlan): string {
+  if (abandons) return `Abandon the recovery of ${cluster.name} from ${host}.`;
+  const source = `${snapshot === null ? 'the datastore' : `the snapshot ${snapshot}`} on ${host}`;
+  const resets = steps.some(({ action }) => action === 'reset-cluster');
+  return `${resets ? 'Recover' : 'Continue the recovery of'} ${cluster.name} from ${source}.`;
+}
+
+/** The first lines of the report on a recovery that is planned, refused or complete. */
+export function recoverySummary(
+  report: RunReport,
+  request: Request,
+  plan: ClusterPlan,
+  refusals: readonly Line[],
+): readonly Line[] {
+  const { cluster, steps, notes } = plan;
+  if (steps.length === 0)
+    return refusals.length > 0 ? refusals : [`Nothing to do: no recovery of ${cluster.name} is in progress.`];
+  const risks = notes
+    .filter(({ code }) => code === 'data-loss' || code === 'unfenced')
+    .map(({ code, message }) => ({ code, text: message }));
+  const voters = request.abandons ? undefined : steps.at(-1)?.voters?.after;
+  const servers = voters === undefined ? [] : [`etcd members afterwards: ${formatList(voters)}.`];
+  const action = describeRecovery(request, plan);
+  if (!executesSteps(report)) return [...refusals, action, EXPERIMENTAL, ...risks, ...servers];
+  if (refusals.length > 0) return [...refusals, `Unfinished: ${action}`];
+  const next = request.abandons
+    ? 'Stopped servers were not started. Run fleet-role status for the next step.'
+    : 'Next, replace any lost server in the inventory, and run fleet-role apply.';
+  return [`Done: ${action}`, ...servers, ...risks, next];
+}

@@ -25,8 +25,8 @@ const pages = [
   ...readdirSync(join(root, 'docs')).map((name) => `docs/${name}`),
   ...readdirSync(join(root, 'examples')).map((name) => `examples/${name}/README.md`),
 ];
-const blocks = (language: string): readonly string[] =>
-  [...readme.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, 'gm'))].map(([, text = '']) => text);
+const blocks = (language: string, page = readme): readonly string[] =>
+  [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, 'gm'))].map(([, text = '']) => text);
 
 test('docs/inputs.md has the inputs and outputs of action.yml', async () => {
   const script = join(root, 'test/tools/input-reference.mjs');
@@ -38,8 +38,8 @@ interface Step {
   readonly with?: Readonly<Record<string, string>>;
 }
 
-test.each(blocks('yaml').filter((text) => /^jobs:/m.test(text)))(
-  'README workflow %# is valid for GitHub and fleet-role',
+test.each(blocks('yaml', readme + read('docs/recovery.md')).filter((text) => /^jobs:/m.test(text)))(
+  'documented workflow %# is valid for GitHub and fleet-role',
   (text) => {
     expect(workflowProblems(text)).toEqual([]);
     for (const [, uses] of text.matchAll(/uses: *(.*)$/gm)) expect(uses).toMatch(/^[\w.-]+\/[\w.-]+@SHA # vX\.Y\.Z$/);

@@ -1,5 +1,5 @@
 name: Real k3s
-# Runs the lifecycle scenario (adoption, a server move, rejoin, controller off) with k3s in place of the stand-in.
+# Runs end-to-end scenarios with k3s in place of the stand-in.
 on:
   workflow_call:
   workflow_dispatch:
@@ -13,17 +13,19 @@ on:
       - src/cluster/**
       - src/hosts/**
       - src/node/**
+      - src/plan/recovery/**
       - test/test-fleet/**
 permissions: {}
 concurrency:
   group: real-k3s-${{ github.event_name }}-${{ github.event.pull_request.number || github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  lifecycle:
+  scenario:
     strategy:
       fail-fast: false
       matrix:
         layout: [collection-compose, k3s-ansible]
+        scenario: [lifecycle, recover]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -37,6 +39,7 @@ jobs:
       K3S_IMAGE_DIGEST: sha256:5e0707cfd1239b358ef73f3254bc3eadc027dd30cd5ec6ca41e29e47652a1b8c
       FLEET_ROLE_K3S_IMAGE: rancher/k3s:v1.34.1-k3s1
       FLEET_ROLE_K3S_BINARY: /opt/real-k3s/k3s
+      SCENARIO: ${{ matrix.scenario }}
       FLEET_ROLE_TOOLS: ${{ matrix.layout }}
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
@@ -60,5 +63,5 @@ jobs:
         run: |
           "$FLEET_ROLE_K3S_BINARY" --version | grep -F "$K3S_VERSION"
           docker run --rm --network none "$FLEET_ROLE_K3S_IMAGE" --version | grep -F "$K3S_VERSION"
-      - name: Run the lifecycle scenario
-        run: npm run e2e -- lifecycle
+      - name: Run the scenario
+        run: npm run e2e -- "$SCENARIO"

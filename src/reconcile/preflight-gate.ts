@@ -29,6 +29,6 @@ export class PreflightGate {
   /** Those of the `next` steps that may run. */
   async admit(scope: Scope, next: readonly Step[]): Promise<readonly Step[]> {
     await this.check(scope);
-    return isBlocked(this.#latest) ? scope.recoverySteps(next) : next;
+    return isBlocked(this.#latest) ? scope.repairSteps(next) : next;
   }
 }

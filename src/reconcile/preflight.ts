@@ -31,10 +31,10 @@ export async function planWithPreflight(
   );
 }
 
-/** Whether a check blocks the plan, and the plan has no recovery that would run regardless. */
+/** Whether a check blocks the plan, and the plan has no repair that would run regardless. */
 export function isFullyBlocked({ input, intent, observed }: Assessment, plan: ClusterPlan): boolean {
   if (!isBlocked(plan.preflight)) return false;
-  return new Scope({ desired: input.desired, intent, observed }, plan).recoverySteps(plan.steps).length === 0;
+  return new Scope({ desired: input.desired, intent, observed }, plan).repairSteps(plan.steps).length === 0;
 }
 
 /** Gathers the evidence for a plan and runs every check that applies to it. Nothing is written. */

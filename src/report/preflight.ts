@@ -6,7 +6,7 @@ const SUFFIXES: Readonly<Record<CheckOutcome['effect'], string>> = {
   none: '',
   blocks: '',
   ignored: ', ignored',
-  waived: ', waived for a recovery',
+  waived: ', waived for a repair',
 };
 
 /** The results that need attention. Those that block are reported as refusals instead. */

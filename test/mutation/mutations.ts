@@ -373,4 +373,59 @@ const OTHER_GUARDS: readonly Mutation[] = [
   },
 ];
 
-export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...COMPOSE_ROWS, ...OTHER_GUARDS];
+const scriptTest = (name: string) => ({ file: 'test/node/recover-datastore.test.ts', name });
+const modelTest = (name: string) => ({ file: 'test/model/recover.test.ts', name });
+
+const RECOVERY: readonly Mutation[] = [
+  {
+    name: 'recovery: a finished reset is repeated',
+    file: 'src/node/recover-datastore.sh',
+    from: '[ ! -e "$backup/reset-finished" ] || return 0',
+    to: ':',
+    test: scriptTest('runs once'),
+  },
+  {
+    name: "recovery: a snapshot's checksum is ignored",
+    file: 'src/node/recover-datastore.sh',
+    from: '[ "${actual%% *}" =',
+    to: 'true || [ "" =',
+    test: scriptTest('altered'),
+  },
+  {
+    name: 'recovery: servers keep running during the reset',
+    file: 'src/plan/recovery/steps.ts',
+    from: 'mayBeMember(host) && isOld(host)',
+    to: 'host === survivor && isOld(host)',
+    test: modelTest('five servers.*planned steps'),
+  },
+  {
+    name: 'recovery: the marker does not block an apply',
+    file: 'src/plan/recovery/superseded.ts',
+    from: 'pending[0] !== undefined',
+    to: 'false',
+    test: modelTest('three servers.*killed'),
+  },
+  {
+    name: 'recovery: the larger side is preferred',
+    file: 'src/plan/members.ts',
+    from: '!this.recoveries.oldServers.has(name)',
+    to: 'true',
+    test: modelTest('are reported'),
+  },
+  {
+    name: 'recovery: old servers are started to regain quorum',
+    file: 'src/plan/next-steps.ts',
+    from: '!host.isSuperseded &&',
+    to: '',
+    test: modelTest('recovered server alone'),
+  },
+  {
+    name: 'recovery: a run goes on after a takeover',
+    file: 'src/reconcile/execute.ts',
+    from: 'recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run',
+    to: 'false',
+    test: modelTest('takes over'),
+  },
+];
+
+export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...COMPOSE_ROWS, ...OTHER_GUARDS, ...RECOVERY];

@@ -144,7 +144,7 @@ test('a change that had to wait for a server is checked when it becomes possible
   expect((await apply({}, { start, onWait })).log).toContain('uncordon n2');
 });
 
-describe('recoveries', { timeout: 60_000 }, () => {
+describe('repairs', { timeout: 60_000 }, () => {
   const BROKEN: Faults = { hosts: { all: { ...free(0), etcd: known('CORRUPT') } }, cluster: upgrading('n1') };
 
   test.each([

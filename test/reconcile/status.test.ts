@@ -23,6 +23,7 @@ import { command } from '../helpers/command.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { INTENT } from '../model/explore.js';
 import { type Machine, machineOf, type State, servedBy, start, withMachine, withNode } from '../model/fleet.js';
+import { killedAt, outage, recoverModel, revive, THREE } from '../model/recover.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 import { commandsIn, hiddenIn } from '../report/hostile.js';
 
@@ -344,5 +345,32 @@ describe('the report', () => {
     const { text } = await statusOf({ change: ['SS'], machines: { n1: WIPED }, datastores: { n1: snapshot(path) } });
     const [, pasted] = text.split('    fleet-role ');
     expect(await command('sh', ['-c', `printf '%s|' ${pasted}`])).toBe(`recover|n1|--snapshot|${path}|`);
+  });
+});
+
+describe('recoveries', () => {
+  test.each(['reset-cluster', 'await-ready'])(
+    'one that was killed at %s gets no advice but to continue',
+    async (step) => {
+      const { state } = await recoverModel(
+        outage({ n1: { at: 'up', data: null }, n3: { at: 'up', data: null } }),
+        killedAt(step),
+      );
+      const { codes, status } = await statusOf({ change: THREE, edit: () => state });
+      expect([codes, status.problems[0]?.message]).toEqual([
+        ['recovery-pending'],
+        expect.stringMatching(/fleet-role recover n2$/),
+      ]);
+    },
+  );
+
+  test.each([
+    ['up', true],
+    ['cut', null],
+  ] as const)('the quorum of old servers does not count while the recovered one is %s', async (at, quorum) => {
+    const state = withMachine(revive((await recoverModel(outage())).state), 'n2', { at });
+    const { status } = await statusOf({ change: THREE, edit: () => state });
+    expect(status).toMatchObject({ healthy: false, quorum, hosts: [{ etcd: 'foreign' }, {}, { etcd: 'foreign' }, {}] });
+    expect(status.problems[0]).toMatchObject({ code: 'superseded', hosts: ['n1', 'n3'] });
   });
 });

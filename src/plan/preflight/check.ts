@@ -55,7 +55,7 @@ export interface DisruptedNode {
 export interface CheckOutcome extends CheckResult {
   /**
    * What the result means for the run. A result that would block is `ignored` if `ignore-preflight` names its check,
-   * and `waived` if it concerns a recovery.
+   * and `waived` if it concerns a repair.
    */
   readonly effect: 'none' | 'blocks' | 'ignored' | 'waived';
 }

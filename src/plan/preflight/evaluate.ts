@@ -19,7 +19,7 @@ function effectOf(scope: Scope, { code, status, hosts }: CheckResult): CheckOutc
   // A rejoin repairs a damaged cluster, so only a proven fault of the host itself stops it.
   const isOwnFault = status === 'failure' && named.length > 0;
   const isWaived = (named.length > 0 ? named : scope.changing).every(
-    (host) => scope.isRecovering(host) || (host.needsRejoin && !isOwnFault),
+    (host) => scope.isRepair(host) || (host.needsRejoin && !isOwnFault),
   );
   return isWaived ? 'waived' : 'blocks';
 }

@@ -8,7 +8,7 @@ import type { Action, Step } from '../step.js';
 import type { DisruptedNode } from './check.js';
 
 const DISRUPTIONS: readonly Action[] = ['drain', 'stop-service', 'restart-service', 'delete-node'];
-/** The planner takes these steps before any other, so a recovery depends on them. */
+/** The planner takes these steps before any other, so a repair depends on them. */
 const PREREQUISITES: readonly Action[] = [
   'install-guards',
   'write-join-url',
@@ -80,7 +80,7 @@ export class Scope {
    * Whether the host's steps finish or revert a half-done change, restore a stopped node or remove a failed server.
    * Blocking them would protect nothing, and would leave the node or its etcd member out of service.
    */
-  isRecovering(host: HostFacts): boolean {
+  isRepair(host: HostFacts): boolean {
     const { current, node, member, desiredRole } = host;
     if (current === null) return this.facts.state.intent.forceUnreachable;
     if (host.isSuperseded) return true;
@@ -99,14 +99,14 @@ export class Scope {
   }
 
   /** Those of the `next` steps that may run although a check blocks the plan. */
-  recoverySteps(next: readonly Step[]): readonly Step[] {
+  repairSteps(next: readonly Step[]): readonly Step[] {
     const hasOwnSteps = (host: HostFacts): boolean =>
       this.stepsOf(host).some(({ action }) => !PREREQUISITES.includes(action));
-    const recovering = new Set(
-      this.facts.hosts.filter((host) => hasOwnSteps(host) && this.isRecovering(host)).map(({ name }) => name),
+    const repaired = new Set(
+      this.facts.hosts.filter((host) => hasOwnSteps(host) && this.isRepair(host)).map(({ name }) => name),
     );
-    if (recovering.size === 0) return [];
-    return next.filter(({ host, action }) => recovering.has(host) || PREREQUISITES.includes(action));
+    if (repaired.size === 0) return [];
+    return next.filter(({ host, action }) => repaired.has(host) || PREREQUISITES.includes(action));
   }
 }
 

@@ -1,0 +1,54 @@
+import { rm } from 'node:fs/promises';
+import { expect, onTestFinished, test } from 'vitest';
+import { readEvent } from '../../src/github/events.js';
+import { readSettings } from '../../src/settings/settings.js';
+import { GitRepository } from '../helpers/git-server.js';
+import { runHere } from '../helpers/run-here.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+
+const RECOVER = { mode: 'recover', host: 'n1' };
+const settingsOf = (inputs) => readSettings((name) => inputs[name] ?? '');
+const on = (event, branch = 'main') =>
+  readEvent(
+    { GITHUB_EVENT_NAME: event, GITHUB_REF: `refs/heads/${branch}`, GITHUB_SHA: 'a'.repeat(40) },
+    { repository: { default_branch: 'main' } },
+    settingsOf({ ...RECOVER, confirm: 'k3s_cluster' }),
+  );
+
+test.each(['push', 'pull_request', 'pull_request_target', 'merge_group', 'schedule', 'workflow_run'])(
+  'a recovery never runs on %s',
+  (event) => {
+    expect(() => on(event)).toThrow(`Cannot run recover on the ${event} event`);
+  },
+);
+
+test('a recovery is dispatched on the fleet branch only', () => {
+  expect(on('workflow_dispatch')).toMatchObject({ mode: 'recover', contactsHosts: true });
+  expect(() => on('workflow_dispatch', 'topic')).toThrow('the fleet branch is main');
+});
+
+test.each([
+  [{ mode: 'recover' }, 'requires a host'],
+  [{ mode: 'apply', snapshot: 'a' }, 'Only recover accepts the input snapshot'],
+  [{ mode: 'apply', abandon: 'true' }, 'Only recover accepts the input abandon'],
+  [{ ...RECOVER, snapshot: './a' }, 'must be on the host'],
+  [{ ...RECOVER, snapshot: 's3://bucket/a' }, 'must be on the host'],
+])('%j is rejected', (inputs, message) => {
+  expect(() => settingsOf(inputs)).toThrow(message);
+});
+
+test("a location from k3s's snapshot list is a path", () => {
+  expect(settingsOf({ ...RECOVER, snapshot: 'file:///data/a' }).snapshot).toBe('/data/a');
+});
+
+test.each([
+  [{ confirm: 'yes' }, true, 'confirm is "yes", but n1 is in the cluster k3s_cluster'],
+  [{ host: 'n2' }, true, 'n2 is declared as an agent'],
+  [{}, false, 'Commit fleet_role_enabled: true'],
+])('%j with fleet_role_enabled=%s fails before any host is contacted', async (inputs, isEnabled, message) => {
+  const repository = await temporaryFolder('recover');
+  onTestFinished(() => rm(repository, { recursive: true, force: true }));
+  const inventory = `[server]\nn1\n[agent]\nn2\n[k3s_cluster:children]\nserver\nagent\n[all:vars]\nfleet_role_enabled=${isEnabled}\n`;
+  const ref = await (await GitRepository.create(repository)).commit({ 'hosts.ini': inventory });
+  await expect(runHere({ ...RECOVER, repository, ref, ...inputs })).rejects.toThrow(message);
+});

@@ -19,7 +19,7 @@ inputs:
     description: "For recover: the name of the cluster. Unless it is given here or typed at the prompt, only the plan is shown."
     default: ""
   abandon:
-    description: "For recover: give up an unfinished recovery, and undo its reset if that has not finished."
+    description: "For recover: give up an unfinished recovery, and undo its reset if the server has not started since."
     default: "false"
   repository:
     description: "Fleet repository, as owner/name, a git URL without credentials, or a path. Defaults to the current repository."

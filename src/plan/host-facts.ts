@@ -49,6 +49,11 @@ export class HostFacts {
     return this.current === null ? null : (valueOr(this.current.services, null)?.[role] ?? null);
   }
 
+  /** The inventory may omit the runtime, but only a systemd unit has a program. */
+  isUnit(role: Role): boolean {
+    return this.service(role)?.program !== undefined;
+  }
+
   /** Whether k3s is running or starting in this role. */
   isUp(role: Role): boolean {
     const state = this.service(role)?.state;

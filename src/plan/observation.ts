@@ -83,6 +83,8 @@ export interface RecoveryMarker {
   readonly identity: string | null;
   /** That server's etcd member name before the reset. Only the old cluster still lists it. */
   readonly formerMember: string | null;
+  /** Its member name after the reset; null until the recovered cluster has responded. */
+  readonly member: string | null;
   /** The run that may take the next step. */
   readonly run: string;
 }

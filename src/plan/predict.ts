@@ -193,7 +193,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
 }
 
 function isOnlyRecoveredServer({ state: { intent }, members, hosts }: Facts, host: HostFacts): boolean {
-  if (intent.recovery === undefined || intent.host !== host.name || members.identity !== null) return false;
+  if (intent.recovery?.abandons !== false || intent.host !== host.name || members.identity !== null) return false;
   return !hosts.some((other) => other !== host && other.hasDatastore && members.recoveries.isCurrent(other.name));
 }
 

@@ -47,7 +47,8 @@ export type HostAction =
 export type RecoveryFileAction =
   | { readonly action: 'mark-recovery'; readonly marker: RecoveryMarker }
   | { readonly action: 'unmark-recovery' }
-  | { readonly action: 'record-recovery'; readonly record: RecoveryRecord };
+  /** Null removes the record. */
+  | { readonly action: 'record-recovery'; readonly record: RecoveryRecord | null };
 
 /** Works on the datastore of a fenced and stopped server. For one recovery `id`, each takes effect at most once. */
 export interface DatastoreAction {

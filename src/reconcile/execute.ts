@@ -145,7 +145,7 @@ class ClusterRun {
         continue;
       }
       // A failed host may be out of service, so its rollback must not wait for other hosts.
-      if (this.#skipped.size > 0) break;
+      if (this.#skipped.size > 0 && this.#state.intent.recovery === undefined) break;
       retryDeadline ??= clock() + retryTimeoutSeconds * 1000;
       if (!next.refused.some(({ retryable }) => retryable) || clock() >= retryDeadline) break;
       this.#reportProgress();

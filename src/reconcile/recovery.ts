@@ -1,8 +1,9 @@
+import type { Host } from '../fleet/fleet.js';
 import { Facts } from '../plan/facts.js';
 import { type Known, valueOr } from '../plan/observation.js';
 import type { EtcdHealth } from '../plan/preflight/evidence.js';
 import { canProbe } from '../plan/preflight/scope.js';
-import { expectedIdentity } from '../plan/recovery/checks.js';
+import { expectedIdentity, runningMajority } from '../plan/recovery/checks.js';
 import {
   NO_EVIDENCE,
   type RecoveryEvidence,
@@ -14,6 +15,10 @@ import { isWritable } from '../plan/recovery/superseded.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit } from './observe.js';
+
+/** A majority that is only starting, as after a power cut, gets a minute to form a quorum. */
+const START_ATTEMPTS = 7;
+const PROBE_INTERVAL_MILLISECONDS = 10_000;
 
 /** `id` is set once the run has chosen its recovery. */
 export type RecoveryOptions = Omit<RecoveryRequest, 'id' | 'evidence'> & { readonly id?: number };
@@ -42,7 +47,8 @@ export async function assessRecovery(
 }
 
 async function gatherEvidence(facts: Facts, options: RecoveryOptions, clients: Clients): Promise<RecoveryEvidence> {
-  const { hosts, clock } = clients;
+  const { hosts } = clients;
+  const attempts = runningMajority(facts).length > 0 ? START_ATTEMPTS : 1;
   const datastores = new Map<string, Known<SourceEvidence>>();
   const etcd = new Map<string, Known<EtcdHealth>>();
   const authorities = new Map<string, string>();
@@ -60,10 +66,16 @@ async function gatherEvidence(facts: Facts, options: RecoveryOptions, clients: C
       authority = valueOr(found, null)?.authority ?? null;
     }
     if (authority !== null) authorities.set(name, authority);
-    if (each.isUp('server') && canProbe(each)) {
-      const probe = await hosts.probe(host, { endpoints: [], etcd: true, clock });
-      etcd.set(name, probe.kind === 'known' ? probe.value.etcd : probe);
-    }
+    if (each.isUp('server') && canProbe(each)) etcd.set(name, await probeEtcd(host, attempts, clients));
   });
   return { datastores, etcd, authorities };
+}
+
+async function probeEtcd(host: Host, attempts: number, { hosts, clock, sleep }: Clients): Promise<Known<EtcdHealth>> {
+  for (let attempt = 1; ; attempt += 1) {
+    const probe = await hosts.probe(host, { endpoints: [], etcd: true, clock });
+    const health = probe.kind === 'known' ? probe.value.etcd : probe;
+    if (attempt >= attempts || valueOr(health, 'unhealthy') !== 'unhealthy') return health;
+    await sleep(PROBE_INTERVAL_MILLISECONDS);
+  }
 }

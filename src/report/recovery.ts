@@ -34,7 +34,7 @@ export function recoverySummary(
   if (!executesSteps(report)) return [...refusals, action, EXPERIMENTAL, ...risks, ...servers];
   if (refusals.length > 0) return [...refusals, `Unfinished: ${action}`];
   const next = request.abandons
-    ? 'Stopped servers were not started. Run fleet-role status for the next step.'
+    ? 'Run fleet-role status for the next step.'
     : 'Next, replace any lost server in the inventory, and run fleet-role apply.';
   return [`Done: ${action}`, ...servers, ...risks, next];
 }

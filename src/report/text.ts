@@ -73,7 +73,11 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
   'remove-guards': { describe: ({ host }) => `Remove fleet-role's files from ${host}`, seconds: 2 },
   'mark-recovery': { describe: ({ host }) => `Mark the recovery as in progress on ${host}`, seconds: 1 },
   'unmark-recovery': { describe: ({ host }) => `Remove the recovery marker from ${host}`, seconds: 1 },
-  'record-recovery': { describe: ({ host }) => `Record the recovery on ${host}`, seconds: 1 },
+  'record-recovery': {
+    describe: ({ host, record }) =>
+      record === null ? `Remove the record of the recovery from ${host}` : `Record the recovery on ${host}`,
+    seconds: 1,
+  },
   'back-up-datastore': { describe: ({ host }) => `Copy the datastore on ${host}`, seconds: 10 },
   'reset-cluster': {
     describe: ({ host, snapshot }) =>

@@ -5,7 +5,8 @@ import { serviceIn } from '../../src/hosts/systemd/inspect.js';
 import { resetUnit } from '../../src/hosts/systemd/recovery.js';
 import { known, unknown } from '../../src/plan/observation.js';
 
-const RECORD = '{"id":1772366400,"host":"n2","snapshot":null,"identity":"uid","formerMember":"n2-0badcafe"}';
+const RECORD =
+  '{"id":1772366400,"host":"n2","snapshot":null,"identity":"uid","formerMember":"n2-0badcafe","member":null}';
 const parse = (files) => parseRecoveryFiles('dir', (name) => files[name]);
 
 test('the stored record and marker are read back whole, even with their whitespace collapsed', () => {

@@ -20,7 +20,7 @@ export interface Machine {
   readonly tombstone: boolean;
   readonly token: boolean;
   readonly marker?: RecoveryMarker | null;
-  readonly record?: RecoveryRecord;
+  readonly record?: RecoveryRecord | null;
   /** The copy that a recovery made of `data`. */
   readonly backup?: { readonly id: number; readonly data: Machine['data']; readonly isReset: boolean } | null;
 }

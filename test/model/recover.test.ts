@@ -99,9 +99,7 @@ describe.each(CASES)('%s', (_, start, snapshot, servers) => {
       let run = await recover(revive(after));
       expectSafe(run, context);
       if (codes(run).includes('has-quorum')) run = await recover(run.state, { recovery: { abandons: true } });
-      // An apply starts no server in a cluster that it has yet to adopt.
-      const { state } = run;
-      const final = await apply(machineOf(state, 'n2').record ? state : { ...state, record: true });
+      const final = await apply(run.state);
       expectFinished(final, all, context);
       expect(
         all.split(' ').map((name) => servedBy(final.state, name)),
@@ -180,7 +178,7 @@ describe('old servers that come back with a quorum of their own', async () => {
 });
 
 test('the record of another cluster on a new agent changes nothing', async () => {
-  const record = { id: 5, host: 'elsewhere', snapshot: null, identity: 'cluster 9', formerMember: null };
+  const record = { id: 5, host: 'elsewhere', snapshot: null, identity: 'cluster 9', formerMember: null, member: null };
   expect((await apply(withMachines(fleetOf(THREE), { n4: { record } }))).log).toEqual(['lock', 'record']);
 });
 
@@ -196,7 +194,13 @@ test('a run stops at its next step when another takes over', async () => {
 test('after a failed reset is abandoned, a snapshot can be restored', async () => {
   const failed = await recoverModel(outage(), { failing: 'reset-cluster' });
   const abandoned = await recoverModel(failed.state, { recovery: { abandons: true } });
-  expect(abandoned.log).toEqual(['undo-reset n2', 'write-role n2', 'unmark-recovery n2', 'unmark-recovery n4']);
+  expect(abandoned.log).toEqual([
+    'undo-reset n2',
+    'write-role n2',
+    'unmark-recovery n2',
+    'unmark-recovery n4',
+    'start-service n2',
+  ]);
   expectFinished(await recoverModel(abandoned.state, { recovery: { snapshot: 'nightly' } }), 'n2');
 });
 
@@ -233,4 +237,55 @@ test('the markers stay while a server of the recovered cluster is unhealthy', as
   });
   const run = await recoverModel(outage(), { distort });
   expect([codes(run), marked(run.state)]).toEqual([['unhealthy-voter'], ['n2', 'n4']]);
+});
+
+const abandon = (state: State) => recoverModel(state, { recovery: { abandons: true } });
+
+test('a survivor that returns with a reset that never started does not displace the cluster', async () => {
+  const { trace } = await recoverModel(outage());
+  const recorded = trace.find(({ step }) => step.action === 'record-recovery').after;
+  const { state } = await abandon(withMachines(revive(recorded), { n2: DEAD }));
+  const run = await apply((await abandon(revive(state))).state);
+  expect([run.log, codes(run), voters(run.state)]).toEqual([['lock', 'record'], [], 'n1 n2 n3']);
+});
+
+test('servers that joined the recovered cluster without the record keep it running when the survivor dies', async () => {
+  const { state } = await apply(revive((await recoverModel(outage())).state));
+  const degraded = withMachines(state, { n1: { record: undefined }, n2: DEAD, n3: { record: undefined } });
+  expect(codes(await apply(degraded))).toEqual(['unreachable']);
+  expect(codes(await recoverModel(degraded, { intent: { host: 'n1' }, recovery: { snapshot: 'a' } }))).toEqual([
+    'has-quorum',
+  ]);
+});
+
+test('the record of an earlier cluster with the same host names keeps no server from starting', async () => {
+  const record = { id: 5, host: 'n2', snapshot: null, identity: 'cluster 9', formerMember: null, member: null };
+  const off = { server: 'off' } as const;
+  expectFinished(await apply(withMachines(fleetOf(THREE), { n1: off, n2: off, n3: off, n4: { record } })), 'n1 n2 n3');
+});
+
+test.each(['mark-recovery', 'record-recovery', 'write-join-url'])(
+  'an agent that fails %s does not hold up the servers',
+  async (action) => {
+    const inject = (step) => (step.host === 'n4' && step.action === action ? 'fail' : undefined);
+    const run = await recoverModel(withMachines(fleetOf(THREE), { n1: WIPED, n3: WIPED }), { inject });
+    expect([run.failures.length, servedBy(run.state, 'n3'), marked(run.state).includes('n2')]).toEqual([1, 0, true]);
+    expectFinished(await recoverModel(run.state), 'n1 n2 n3');
+  },
+);
+
+test('a marker whose survivor has left the inventory is abandoned through another server', async () => {
+  const { marker } = machineOf((await recoverModel(outage(), killedAt('write-role'))).state, 'n4');
+  expectFinished(
+    await abandon(withMachines(fleetOf(THREE), { n4: { marker: { ...marker, host: 'gone' } } })),
+    'n1 n2 n3',
+  );
+});
+
+test('an old datastore can be the source once the recovered cluster is lost, with a warning', async () => {
+  const state = withMachines((await recoverModel(outage())).state, { n2: DEAD, n3: { at: 'up' } });
+  const run = await recoverModel(state, { intent: { host: 'n3' } });
+  const { input, intent, observed } = run.first;
+  expect(makePlan(input, intent, observed).notes[0]?.message).toContain('n3 has a datastore from before the recovery');
+  expect([codes(run), voters(run.state)]).toEqual([[], 'n3']);
 });

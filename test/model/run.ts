@@ -179,7 +179,8 @@ export function clusterStateOf(
       obstacle: null,
       cluster: machine.written === null ? null : `cluster ${machine.written}`,
       recovery:
-        (machine.marker || machine.record) && known({ marker: machine.marker ?? null, record: machine.record ?? null }),
+        (machine.marker ?? machine.record ?? undefined) &&
+        known({ marker: machine.marker ?? null, record: machine.record ?? null }),
       tombstone: known(machine.tombstone),
       datastore: known(machine.data === null ? 'none' : 'etcd'),
       token: known(machine.token),

@@ -23,6 +23,8 @@ const etcdIs = (etcd) => ({ hosts: { probe: async () => known({ etcd }) } });
 const NO_KUBECTL = observes('n2', { kubectlError: 'no kubeconfig' }, 'servers');
 const EMPTY = { at: 'up', ...WIPED };
 const recovered = (await recoverModel(outage())).state;
+const restored = (await recoverModel(outage(), finds({}, 'nightly'))).state;
+const NO_API = { distort: (observed) => ({ ...observed, servers: new Map() }) };
 const interrupted = (await recoverModel(outage(), killedAt('reset-cluster'))).state;
 
 test.each([
@@ -55,9 +57,17 @@ test.each([
   [
     'unusable-survivor',
     /from before the recovery/,
-    withMachines(revive(recovered), { n2: DEAD }),
+    withMachines(recovered, { n1: { at: 'up' }, n2: { server: 'off' } }),
     { intent: { host: 'n1' } },
   ],
+  [
+    'quorum-restorable',
+    /may be the only member/,
+    withMachines(recovered, { n2: { server: 'off' } }),
+    finds({}, 'nightly'),
+  ],
+  ['unusable-snapshot', /was already restored/, restored, { ...finds({}, 'nightly'), ...NO_API }],
+  ['two-identities', /responds on n1, n3/, withMachines(revive(recovered), { n2: DEAD }), { intent: { host: 'n1' } }],
   ['unusable-snapshot', /does not exist/, outage(), finds({ source: 'missing' }, 'nightly')],
   ['unusable-snapshot', /damaged/, outage(), finds({ source: 'damaged' }, 'nightly')],
   ['unusable-snapshot', /another cluster/, outage(), finds({ isForeign: true }, 'nightly')],
@@ -124,4 +134,31 @@ test('the suggested command keeps a snapshot name as one word', () => {
   expect(recoverCommand({ host: 'n2', snapshot: "it's $(x)" })).toBe(
     `fleet-role recover n2 --snapshot 'it'\\''s $(x)'`,
   );
+});
+
+test('a majority that is still starting gets time to form a quorum', async () => {
+  let probes = 0;
+  const probe = async () => known({ etcd: ++probes > 9 ? known('healthy') : unknown('Connection refused') });
+  const { plan, log } = await recoverModel(fleetOf(THREE), { ...NO_API, hosts: { probe } });
+  expect([plan.refusals[0]?.code, log]).toEqual(['has-quorum', []]);
+});
+
+test('under systemd, a skipped unit counts as stopped, and a repointed agent restarts', async () => {
+  const unit = (service) => ({
+    ...service,
+    program: 'k3s',
+    state: service.state === 'stopped' ? 'held' : service.state,
+  });
+  const distort = (observed) => {
+    const hosts = [...observed.hosts].map(([name, host]) => {
+      const { server, agent } = host.services?.value ?? {};
+      return [name, server ? { ...host, services: known({ server: unit(server), agent: unit(agent) }) } : host];
+    });
+    return { ...observed, hosts: new Map(hosts) };
+  };
+  const { failures, log } = await recoverModel(outage(), { distort });
+  expect([failures, log.filter((each) => each.startsWith('stop-'))]).toEqual([
+    [],
+    ['stop-service n2', 'stop-service n4'],
+  ]);
 });

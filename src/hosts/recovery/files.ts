@@ -12,7 +12,7 @@ export function recoveryFileOf(step: RecoveryFileAction): { readonly name: strin
   if (step.action === 'unmark-recovery') return { name: MARKER, text: null };
   const [name, value] = step.action === 'mark-recovery' ? [MARKER, step.marker] : [RECORD, step.record];
   // The role files of a Compose host are read with their whitespace collapsed.
-  return { name, text: JSON.stringify(value).replace(/(?<= ) /g, '\\u0020') };
+  return { name, text: value && JSON.stringify(value).replace(/(?<= ) /g, '\\u0020') };
 }
 
 /** `read` returns the text of a file in `directory`, or undefined if it does not exist. */
@@ -34,14 +34,14 @@ const MAX_ID = 1e11;
 function parse(text: string | undefined): RecoveryMarker | 'damaged' | null {
   if (text === undefined) return null;
   try {
-    const { id, host, snapshot, identity, formerMember, run = '' } = JSON.parse(text);
+    const { id, host, snapshot, identity, formerMember, member, run = '' } = JSON.parse(text);
     const isValid =
       Number.isInteger(id) &&
       id > 0 &&
       id < MAX_ID &&
       [host, run].every((value) => typeof value === 'string') &&
-      [snapshot, identity, formerMember].every((value) => value === null || typeof value === 'string');
-    return isValid ? { id, host, snapshot, identity, formerMember, run } : 'damaged';
+      [snapshot, identity, formerMember, member].every((value) => value === null || typeof value === 'string');
+    return isValid ? { id, host, snapshot, identity, formerMember, member, run } : 'damaged';
   } catch {
     return 'damaged';
   }

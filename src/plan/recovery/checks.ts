@@ -5,6 +5,7 @@ import { unknown, valueOr } from '../observation.js';
 import type { Refusal, RefusalCode } from '../refusal.js';
 import { accessBlocker, identityBlocker } from '../rules/blockers.js';
 import { checkKubectl, checkSplitServers } from '../rules/unknown-state.js';
+import { formatTime } from './history.js';
 import type { RecoveryRequest } from './request.js';
 import { describeSuperseded } from './superseded.js';
 
@@ -29,6 +30,13 @@ export function mayBeMember(host: HostFacts): boolean {
   return roles.includes('server') || host.hasServerData || host.isUp('server') || mayBeSwapped;
 }
 
+/** The servers that run with a datastore, if they are enough for quorum; otherwise none. */
+export function runningMajority({ hosts }: Facts): readonly HostFacts[] {
+  const members = hosts.filter((host) => mayBeMember(host) && !host.isSuperseded);
+  const running = members.filter((host) => host.hasDatastore && host.isUp('server'));
+  return running.length >= quorumOf(members.length) ? running : [];
+}
+
 /** The identity that the recovered cluster must have; null if no host has recorded one. */
 export function expectedIdentity({ hosts }: Facts, survivor: HostFacts): string | null {
   return [survivor, ...hosts.filter(mayBeMember)].find((host) => host.current?.cluster)?.current?.cluster ?? null;
@@ -50,11 +58,15 @@ const checkNoQuorum: Check = ({ members, hosts, state }, survivor, { evidence })
   if (serving.length > 0) {
     const fix =
       members.recoveries.pending.length > 0
-        ? `To keep that cluster, run fleet-role recover ${survivor.name} --abandon, and then fleet-role apply.`
+        ? `To keep that cluster, run fleet-role recover ${survivor.name} --abandon.`
         : 'To repair one server, run fleet-role rejoin HOST.';
     return refuse('has-quorum', serving, `${name} has quorum: its API responds on ${namesOf(serving)}. ${fix}`);
   }
-  const foreign = hosts.filter((host) => members.foreignClusters.some((each) => each.hosts.includes(host.name)));
+  const foreign = hosts.filter(
+    (host) =>
+      members.recoveries.oldServers.has(host.name) ||
+      members.foreignClusters.some((each) => each.hosts.includes(host.name)),
+  );
   if (foreign.length > 0) {
     const message = `A cluster that may not be ${name} responds on ${namesOf(foreign)}. Check the addresses in the inventory, stop k3s on the servers of the wrong cluster, then run this again.`;
     return refuse('two-identities', foreign, message);
@@ -89,10 +101,25 @@ const checkNotRestorable: Check = ({ hosts }, survivor) => {
   if (stopped.length === 0 || unmarked.length === 0 || intact.length < quorumOf(members.length)) return [];
   const fix =
     unmarked.length < intact.length
-      ? `Run fleet-role recover ${survivor.name} --abandon, and then fleet-role apply.`
+      ? `Run fleet-role recover ${survivor.name} --abandon, which starts the servers that it stopped.`
       : 'Start k3s there, or run fleet-role apply.';
   const message = `Starting k3s on ${namesOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers. ${fix}`;
   return refuse('quorum-restorable', stopped, message);
+};
+
+/** The inventory may still list the lost servers after a recovery, so a repeated command would pass the other checks. */
+const checkNotRepeated: Check = ({ members }, survivor, { snapshot }) => {
+  const { record } = members.recoveries;
+  const { name } = survivor;
+  if (record?.host !== name || !survivor.hasDatastore || survivor.isSuperseded) return [];
+  const time = formatTime(record.id);
+  if (!survivor.isUp('server')) {
+    const message = `${name} may be the only member since the recovery at ${time}, so starting it may restore quorum. Start k3s there first.`;
+    return refuse('quorum-restorable', [survivor], message);
+  }
+  if (snapshot === null || snapshot !== record.snapshot) return [];
+  const message = `The snapshot ${snapshot} was already restored on ${name} at ${time}. To discard every change since, copy it to another name and restore the copy.`;
+  return refuse('unusable-snapshot', [survivor], message);
 };
 
 const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
@@ -108,7 +135,9 @@ const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
   if (survivor.isOnSqlite)
     return unusable(`${name} uses SQLite, which has no quorum.`, 'Restore server/db from a backup, and start k3s.');
   if (snapshot === null && !survivor.hasDatastore) return unusable(`${name} has no etcd datastore.`, orSnapshot);
-  if (snapshot === null && survivor.isSuperseded) return unusable(describeSuperseded(facts, [name]), orSnapshot);
+  const hasNewerData = others.some((host) => host.hasDatastore && !host.isSuperseded);
+  if (snapshot === null && survivor.isSuperseded && hasNewerData)
+    return unusable(describeSuperseded(facts, [name]), orSnapshot);
   if (current?.hostsHeadscale)
     return unusable(`${name} runs the cluster's own Headscale, so it has no mesh address during a reset.`);
   const differs = (own: string | null | undefined, witnesses: readonly string[]): boolean =>
@@ -182,7 +211,8 @@ const checkFencing: Check = (facts) => {
 /** Why the cluster must not be reset from this server; empty if it may be. */
 export function checkReset(facts: Facts, survivor: HostFacts, request: RecoveryRequest): readonly Refusal[] {
   // A marked survivor has passed these checks, and an interrupted reset may have changed its datastore since.
-  const ofSurvivor = survivor.recovery.marker?.id === request.id ? [] : [checkQuorumKnown, checkSurvivor, checkSource];
+  const ofSurvivor =
+    survivor.recovery.marker?.id === request.id ? [] : [checkQuorumKnown, checkSurvivor, checkSource, checkNotRepeated];
   const checks: readonly Check[] = [
     checkNoQuorum,
     checkAccess,

@@ -49,7 +49,7 @@ export class RecoveryHistory {
   }
 
   /** Both sides have the same cluster identity, but no etcd member in common. */
-  #findOldServers({ identity, formerMember }: RecoveryRecord): readonly string[] {
+  #findOldServers({ identity, formerMember, member }: RecoveryRecord): readonly string[] {
     const namesIn = ({ members }: ServerObservation): readonly string[] =>
       valueOr(members, []).flatMap(({ name }) => name || []);
     const servers = [...this.#observed.servers].filter(
@@ -58,15 +58,15 @@ export class RecoveryHistory {
     const recovered = new Map(
       servers.filter(([name, server]) => this.isCurrent(name) && !namesIn(server).includes(formerMember ?? '')),
     );
-    const members = new Set([...recovered.values()].flatMap(namesIn));
+    const members = new Set([member, ...[...recovered.values()].flatMap(namesIn)]);
     return servers
-      .filter(([name, server]) => !recovered.has(name) && !namesIn(server).some((member) => members.has(member)))
+      .filter(([name, server]) => !recovered.has(name) && !namesIn(server).some((each) => members.has(each)))
       .map(([name]) => name);
   }
 }
 
 function newestFirst(a: RecoveryRecord, b: RecoveryRecord): number {
-  return b.id - a.id || Number(a.identity === null) - Number(b.identity === null);
+  return b.id - a.id || Number(a.member === null) - Number(b.member === null);
 }
 
 /** A host that comes from another cluster may still have that cluster's record. */
@@ -75,12 +75,13 @@ function isOfCluster(
   { desired, observed }: Pick<ClusterState, 'desired' | 'observed'>,
 ): boolean {
   if (record.identity === null) return true;
-  const served = [...observed.servers.values()].flatMap(({ identity }) => valueOr(identity, []));
-  return (
-    served.includes(record.identity) ||
-    hostsNamed(desired.hosts, [record.host]).length > 0 ||
-    [...observed.hosts.values()].some((host) => host.kind === 'reached' && host.cluster === record.identity)
-  );
+  const identities = [
+    ...[...observed.servers.values()].flatMap(({ identity }) => valueOr(identity, [])),
+    ...[...observed.hosts.values()].flatMap((host) => (host.kind === 'reached' && host.cluster) || []),
+  ];
+  return identities.length > 0
+    ? identities.includes(record.identity)
+    : hostsNamed(desired.hosts, [record.host]).length > 0;
 }
 
 /** The command that continues a recovery. */

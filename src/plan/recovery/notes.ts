@@ -1,9 +1,8 @@
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
-import { quorumOf } from '../members.js';
 import { valueOr } from '../observation.js';
 import type { Note } from '../refusal.js';
-import { checkReset, mayBeMember, namesOf } from './checks.js';
+import { checkReset, mayBeMember, namesOf, runningMajority } from './checks.js';
 import { formatTime } from './history.js';
 import { backupName, type RecoveryRequest } from './request.js';
 import { describeSuperseded, isWritable } from './superseded.js';
@@ -35,9 +34,16 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   const isReset = members.recoveries.record?.id === request.id;
   if (!isReset && checkReset(facts, survivor, request).length > 0) return [];
   const unfenced = hosts.filter((host) => host.current === null && mayBeMember(host));
+  const old = hosts.filter(({ name }) => members.recoveries.oldServers.has(name));
   const skipped = hosts.filter((host) => !isWritable(host) && !unfenced.includes(host));
   return [
-    ...(isReset ? [] : noteOn('data-loss', [survivor], describeLoss(facts, survivor, request))),
+    ...(isReset
+      ? noteOn(
+          'data-loss',
+          old,
+          `${namesOf(old)} still run the old cluster. Every write made there since the outage will be lost.`,
+        )
+      : noteOn('data-loss', [survivor], describeLoss(facts, survivor, request))),
     ...noteOn(
       'unfenced',
       unfenced,
@@ -56,21 +62,23 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   ];
 }
 
-function describeLoss({ hosts }: Facts, survivor: HostFacts, { snapshot, evidence }: RecoveryRequest): string {
+function describeLoss(facts: Facts, survivor: HostFacts, { snapshot, evidence }: RecoveryRequest): string {
   const timeOf = ({ name }: HostFacts): string => {
     const found = evidence.datastores.get(name);
     const modified = found && valueOr(found, null)?.modified;
     return modified == null ? 'an unknown time' : formatTime(modified);
   };
-  const members = hosts.filter(mayBeMember);
-  const others = members.filter((host) => host !== survivor && host.hasDatastore && !host.isSuperseded);
-  const running = members.filter((host) => host.hasDatastore && host.isUp('server'));
+  const others = facts.hosts.filter(
+    (host) => host !== survivor && mayBeMember(host) && host.hasDatastore && !host.isSuperseded,
+  );
+  const running = runningMajority(facts);
   return [
+    ...(snapshot === null && survivor.isSuperseded ? [describeSuperseded(facts, [survivor.name])] : []),
     snapshot === null
       ? `Every write that did not reach ${survivor.name} will be lost. Its etcd log was last written at ${timeOf(survivor)}.`
       : `Every change since the snapshot will be lost. It dates from ${timeOf(survivor)}.`,
     ...others.map((host) => `The etcd log on ${host.name} was last written at ${timeOf(host)}.`),
-    ...(running.length > 1 && running.length >= quorumOf(members.length)
+    ...(running.length > 1
       ? [`${namesOf(running)} are a majority and are running: first check that they can reach each other on port 2380.`]
       : []),
   ].join(' ');

@@ -20,10 +20,18 @@ export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
   const hosts = facts.hosts.filter(
     (host) => isWritable(host) && host.desiredRole !== 'nobody' && identityBlocker(facts, host) === null,
   );
-  const files = hosts.flatMap((host) => planFiles(facts, host));
-  if (files.length > 0) return { steps: files, refused: [] };
-
+  const agents = hosts.filter(isAgent);
   const servers = hosts.filter((host) => host.desiredRole === 'server' && !isAgent(host));
+  const rejoins = planRejoins(facts, survivor, servers);
+  const changes = [...rejoins.steps, ...agents.flatMap((host) => planFiles(facts, host))];
+  if (changes.length + rejoins.refused.length > 0) return { ...rejoins, steps: changes };
+  const steps = [...servers, ...agents].flatMap(planVerification);
+  return { steps, refused: steps.length > 0 ? [] : checkVoters(facts) };
+}
+
+function planRejoins(facts: Facts, survivor: HostFacts, servers: readonly HostFacts[]): NextSteps {
+  const files = servers.flatMap((host) => planFiles(facts, host));
+  if (files.length > 0) return { steps: files, refused: [] };
   // A join that has begun blocks all others.
   const rank = (host: HostFacts): number => (host === survivor ? 0 : host.isMember ? 1 : host.isUp('server') ? 2 : 3);
   const refused = facts.hosts
@@ -36,9 +44,7 @@ export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
     if (next.steps.length > 0) return { steps: snapshot === undefined ? next.steps : [snapshot], refused };
     if (next.refused !== null) refused.push(next.refused);
   }
-  if (refused.length > 0) return { steps: [], refused };
-  const steps = [...servers, ...hosts.filter(isAgent)].flatMap(planVerification);
-  return { steps, refused: steps.length > 0 ? [] : checkVoters(facts) };
+  return { steps: [], refused };
 }
 
 /** Includes an agent that was stopped, perhaps by a killed run of this recovery. */
@@ -58,7 +64,9 @@ function planVerification(host: HostFacts): readonly Step[] {
   // A snapshot may be from a time when the host was a server, or another machine.
   if (host.node?.hasServerMetadata) steps.push(step(host, { action: 'clean-node', of: 'server' }, why));
   if (host.isReplacement) steps.push(step(host, { action: 'reset-node-password' }, why));
-  if (!host.node?.ready || host.service('agent')?.state !== 'running') {
+  // Pods outlive the restart of a unit, but not that of a container.
+  const loadsJoinUrl = host.isUnit('agent') && host.did('write-join-url');
+  if (loadsJoinUrl || !host.node?.ready || host.service('agent')?.state !== 'running') {
     steps.push(step(host, { action: 'stop-service', role: 'agent' }, why));
     steps.push(step(host, { action: 'start-service', role: 'agent' }, why));
   }

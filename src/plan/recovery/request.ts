@@ -1,5 +1,6 @@
 import type { Known } from '../observation.js';
 import type { EtcdHealth } from '../preflight/evidence.js';
+import type { DatastoreAction } from '../step.js';
 
 /** The options of a run in recover mode, and what it found on the hosts before its first step. */
 export interface RecoveryRequest {
@@ -44,4 +45,11 @@ export interface SourceEvidence {
 /** Where the survivor's datastore is copied to, relative to the k3s server directory. */
 export function backupName(id: number): string {
   return `db.before-recovery-${id}`;
+}
+
+export function datastoreAction(
+  action: DatastoreAction['action'],
+  { id, snapshot, timeoutSeconds }: RecoveryRequest,
+): DatastoreAction {
+  return { action, id, snapshot, timeoutSeconds };
 }

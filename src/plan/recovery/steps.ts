@@ -3,11 +3,19 @@ import type { HostFacts } from '../host-facts.js';
 import { type NextSteps, step } from '../host-steps.js';
 import { type RecoveryRecord, valueOr } from '../observation.js';
 import type { Refusal } from '../refusal.js';
-import type { DatastoreAction, Step } from '../step.js';
+import type { Step } from '../step.js';
+import { planAbandonment } from './abandon.js';
 import { checkAccess, checkReset, expectedIdentity, mayBeMember, namesOf } from './checks.js';
 import { planRebuild } from './rebuild.js';
-import type { RecoveryRequest } from './request.js';
-import { checkRecoveryFiles, isWritable, planRecoveryFiles, planShutdown, refusePending } from './superseded.js';
+import { datastoreAction, type RecoveryRequest } from './request.js';
+import {
+  checkRecoveryFiles,
+  isWritable,
+  planRecoveryFiles,
+  planShutdown,
+  refusePending,
+  unmark,
+} from './superseded.js';
 
 const proceed = (steps: readonly Step[]): NextSteps => ({ steps, refused: [] });
 const stop = (refused: readonly Refusal[]): NextSteps => ({ steps: [], refused });
@@ -23,7 +31,7 @@ export function recoveryId({ members, hosts, state }: Facts, snapshot: string | 
 
 /**
  * The next steps of a recovery: mark the hosts, stop all servers, reset the survivor, start it, rebuild the cluster
- * around it and remove the markers. Each stage ends on every host before the next begins.
+ * around it and remove the markers. Each stage ends on every server before the next begins.
  */
 export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps {
   const { pending, record } = facts.members.recoveries;
@@ -45,38 +53,43 @@ export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps 
 
   const recovery = describeRecovery(facts, survivor, request);
   const marker = { ...recovery, run: request.run };
-  const marks = hosts
-    .filter((host) => host.recovery.marker?.run !== request.run)
-    .map((host) => step(host, { action: 'mark-recovery', marker }, 'The marker keeps other runs out.'));
-  if (marks.length > 0) return proceed(marks);
+  const filesOf = (host: HostFacts): readonly Step[] => {
+    if (host.recovery.marker?.run === request.run) return isReset ? planRecoveryFiles(facts, host) : [];
+    return [step(host, { action: 'mark-recovery', marker }, 'The marker keeps other runs out.')];
+  };
+  const files = hosts.flatMap(filesOf);
+  const busy = new Set(files.map(({ host }) => host));
+  // The control plane does not wait for an agent whose files cannot be written.
+  if (hosts.some((host) => busy.has(host.name) && mayBeMember(host))) return proceed(files);
+  const next = planControlPlane(facts, survivor, request, isReset ? null : recovery);
+  const steps = [...files, ...next.steps.filter(({ host }) => !busy.has(host))];
+  return steps.length + next.refused.length > 0 ? { ...next, steps } : proceed(unmark(hosts));
+}
 
+/** `record` is what to record after the reset, or null if that is done. */
+function planControlPlane(
+  facts: Facts,
+  survivor: HostFacts,
+  request: RecoveryRequest,
+  record: RecoveryRecord | null,
+): NextSteps {
+  const hosts = facts.hosts.filter(isWritable);
   const isOld = (host: HostFacts): boolean =>
-    !isReset || !(facts.members.recoveries.isCurrent(host.name) || host.isMember);
+    record !== null || !(facts.members.recoveries.isCurrent(host.name) || host.isMember);
   const shutdown = hosts
     .filter((host) => mayBeMember(host) && isOld(host))
     .flatMap((host) => planShutdown(facts, host, 'No server of the old cluster may run.'));
   if (shutdown.length > 0) return proceed(shutdown);
 
-  if (!isReset) {
+  if (record !== null) {
     const why = 'The cluster is rebuilt from this server.';
     return proceed([
       step(survivor, datastoreAction('back-up-datastore', request), why),
       step(survivor, datastoreAction('reset-cluster', request), why),
-      step(survivor, { action: 'record-recovery', record: recovery }, why),
+      step(survivor, { action: 'record-recovery', record }, why),
     ]);
   }
-  const records = hosts.flatMap((host) => planRecoveryFiles(facts, host));
-  if (records.length > 0) return proceed(records);
-  if (facts.members.identity === null) return planStart(facts, survivor);
-  const rebuild = planRebuild(facts, survivor);
-  return rebuild.steps.length + rebuild.refused.length > 0 ? rebuild : proceed(unmark(hosts));
-}
-
-function datastoreAction(
-  action: DatastoreAction['action'],
-  { id, snapshot, timeoutSeconds }: RecoveryRequest,
-): DatastoreAction {
-  return { action, id, snapshot, timeoutSeconds };
+  return facts.members.identity === null ? planStart(facts, survivor) : planRebuild(facts, survivor);
 }
 
 function describeRecovery(
@@ -90,7 +103,7 @@ function describeRecovery(
     identity: expectedIdentity(facts, survivor),
     formerMember: (datastore && valueOr(datastore, null)?.member) ?? null,
   };
-  return { id, host: survivor.name, snapshot, identity, formerMember };
+  return { id, host: survivor.name, snapshot, identity, formerMember, member: null };
 }
 
 /** A killed run cannot be told from a slow one, so the newest run takes over and the earlier one stops. */
@@ -103,12 +116,6 @@ function checkOwnership({ hosts }: Facts, { run }: RecoveryRequest): readonly Re
   return [{ code: 'recovery-pending', message, hosts: [] }];
 }
 
-function unmark(hosts: readonly HostFacts[]): readonly Step[] {
-  return hosts
-    .filter((host) => host.recovery.marker !== null)
-    .map((host) => step(host, { action: 'unmark-recovery' }, 'The recovery has ended.'));
-}
-
 /** Starts the survivor, and any server that has already joined it. */
 function planStart({ hosts, members }: Facts, survivor: HostFacts): NextSteps {
   const why = 'The recovered cluster needs this server.';
@@ -119,7 +126,7 @@ function planStart({ hosts, members }: Facts, survivor: HostFacts): NextSteps {
     .filter((host) => !host.isUp('server'))
     .flatMap((host) => {
       // k3s starts although its join URL is dead, but the collection first waits for that name to resolve.
-      const mayWait = host.service('server')?.program === undefined || host.current?.keepsRoleFile === true;
+      const mayWait = !host.isUnit('server') || host.current?.keepsRoleFile === true;
       const clearsUrl = host === survivor && mayWait && host.current?.joinUrl !== '';
       return [
         ...(clearsUrl ? [step(host, { action: 'write-join-url', url: '', like: null }, why)] : []),
@@ -130,27 +137,4 @@ function planStart({ hosts, members }: Facts, survivor: HostFacts): NextSteps {
   if (steps.length > 0) return proceed(steps);
   const message = `The reset on ${survivor.name} has finished, but the recovered cluster does not respond. Check the k3s log there, then run this again. To start over, run it with --abandon first.`;
   return stop([{ code: 'no-majority', message, hosts: [survivor.name], retryable: true }]);
-}
-
-/** Undoes an unfinished reset and lifts the fences. A finished reset stands, and an apply rejoins the other servers. */
-function planAbandonment(facts: Facts, survivor: HostFacts, request: RecoveryRequest): NextSteps {
-  const { pending, record } = facts.members.recoveries;
-  const marked = facts.hosts.filter((host) => isWritable(host) && host.recovery.marker?.host === survivor.name);
-  const marker = pending.find(({ host }) => host === survivor.name);
-  if (marker === undefined && pending[0] !== undefined) return stop([refusePending(pending[0])]);
-  if (marker === undefined || marker.id === record?.id) return proceed(unmark(marked));
-  const inaccessible =
-    survivor.current === null && facts.state.intent.forceUnreachable ? [] : checkAccess(facts, survivor);
-  if (inaccessible.length > 0) {
-    const hint = 'Its reset cannot be undone meanwhile. If the machine is powered off, add --force-unreachable.';
-    return stop(inaccessible.map((each) => ({ ...each, message: `${each.message} ${hint}` })));
-  }
-  const why = 'The recovery is abandoned.';
-  const fenced = marked.filter((host) => host.current?.roleFile === 'nobody');
-  if (fenced.includes(survivor) && !survivor.isUp('server') && !survivor.did('undo-reset'))
-    return proceed([step(survivor, datastoreAction('undo-reset', { ...request, id: marker.id }), why)]);
-  const lifted = fenced
-    .filter((host) => host.desiredRole === 'server' && host.hasDatastore && !host.isSuperseded)
-    .map((host) => step(host, { action: 'write-role', role: 'server' }, why));
-  return proceed(lifted.length > 0 ? lifted : unmark(marked));
 }

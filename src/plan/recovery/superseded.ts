@@ -69,8 +69,9 @@ export function planShutdown({ state }: Facts, host: HostFacts, why: string): re
   // Whether new guards need a restart is observed after they are installed.
   if (activatesGuards && !current.hasGuards) return steps;
   if (activatesGuards) steps.push(step(host, { action: 'restart-service', role: 'server' }, why));
-  if (activatesGuards || server.state !== 'stopped')
-    steps.push(step(host, { action: 'stop-service', role: 'server' }, why));
+  // A unit that its guards skipped has no process, and a stop does not change its state.
+  const isDown = server.state === 'stopped' || (server.state === 'held' && host.isUnit('server'));
+  if (activatesGuards || !isDown) steps.push(step(host, { action: 'stop-service', role: 'server' }, why));
   if (host.isUp('agent')) steps.push(step(host, { action: 'stop-service', role: 'agent' }, why));
   return steps;
 }
@@ -94,16 +95,21 @@ export function planSuperseded(facts: Facts): readonly Step[] {
 export function planRecoveryFiles({ members }: Facts, host: HostFacts): readonly Step[] {
   const { record: latest, pending } = members.recoveries;
   if (latest === null || !isWritable(host)) return [];
-  const record = { ...latest, identity: latest.identity ?? members.identity };
+  const member = latest.member ?? members.voters.find((each) => members.hostOf(each) === latest.host)?.name ?? null;
+  const record = { ...latest, identity: latest.identity ?? members.identity, member };
   const own = host.recovery.record;
   const isClean = host.isHealthyVoter || !(host.hasServerData || host.isUp('server'));
   const belongs = host.desiredRole !== 'nobody' && record.identity === (members.identity ?? record.identity);
   const steps: Step[] = [];
-  if (isClean && belongs && (own?.id !== record.id || own.identity !== record.identity))
+  if (isClean && belongs && (own?.id !== record.id || own.identity !== record.identity || own.member !== member))
     steps.push(
       step(host, { action: 'record-recovery', record }, 'The record tells the recovered cluster from the old one.'),
     );
-  if (pending.length === 0 && host.recovery.marker !== null)
-    steps.push(step(host, { action: 'unmark-recovery' }, 'The recovery has ended.'));
-  return steps;
+  return [...steps, ...(pending.length === 0 ? unmark([host]) : [])];
+}
+
+export function unmark(hosts: readonly HostFacts[]): readonly Step[] {
+  return hosts
+    .filter((host) => host.recovery.marker !== null)
+    .map((host) => step(host, { action: 'unmark-recovery' }, 'The recovery has ended.'));
 }

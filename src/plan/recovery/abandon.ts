@@ -1,0 +1,65 @@
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
+import { type NextSteps, step } from '../host-steps.js';
+import type { RecoveryMarker } from '../observation.js';
+import type { HostAction, Step } from '../step.js';
+import { checkAccess } from './checks.js';
+import { datastoreAction, type RecoveryRequest } from './request.js';
+import { isWritable, refusePending, unmark } from './superseded.js';
+
+/**
+ * Returns the servers to their state before the recovery. Once the recovered cluster may have started, its reset
+ * stands, and only the markers are removed.
+ */
+export function planAbandonment(facts: Facts, survivor: HostFacts, request: RecoveryRequest): NextSteps {
+  const { pending } = facts.members.recoveries;
+  // The command cannot name a survivor that was renamed or has left the inventory.
+  const isMeant = (marker: RecoveryMarker | null): boolean =>
+    marker !== null && (marker.host === survivor.name || facts.host(marker.host)?.entry.leaving !== false);
+  const marked = facts.hosts.filter((host) => isWritable(host) && isMeant(host.recovery.marker));
+  const marker = pending.find(isMeant);
+  if (marker === undefined && pending[0] !== undefined) return { steps: [], refused: [refusePending(pending[0])] };
+  // The servers start last, because one with a damaged datastore fails to.
+  const unfenced = facts.hosts.filter((host) => host.did('write-role', 'start-service'));
+  const ending = [unmark(marked), stepsOn(unfenced, { action: 'start-service', role: 'server' })];
+  if (marker === undefined || mayHaveStarted(facts, marker)) return firstOf(ending);
+
+  const isForced = survivor.current === null && facts.state.intent.forceUnreachable;
+  const hint = 'Its reset cannot be undone meanwhile. If the machine is powered off, add --force-unreachable.';
+  const refused = isForced
+    ? []
+    : checkAccess(facts, survivor).map((each) => ({ ...each, message: `${each.message} ${hint}` }));
+  if (refused.length > 0) return { steps: [], refused };
+  const recorded = marked.filter((host) => host.recovery.record?.id === marker.id);
+  const fenced = marked.filter((host) => host.current?.roleFile === 'nobody');
+  const mayBeReset = fenced.filter(
+    (host) => (host === survivor || marker.host !== survivor.name) && !host.isUp('server') && !host.did('undo-reset'),
+  );
+  const intact = fenced.filter((host) => host.desiredRole === 'server' && host.hasDatastore && !host.isSuperseded);
+  // A container that its guards hold is still up.
+  const held = mayBeReset.filter((host) => host.service('server')?.state === 'held' && !host.isUnit('server'));
+  return firstOf([
+    stepsOn(recorded, { action: 'record-recovery', record: null }),
+    stepsOn(held, { action: 'stop-service', role: 'server' }),
+    stepsOn(mayBeReset, datastoreAction('undo-reset', { ...request, id: marker.id })),
+    stepsOn(intact, { action: 'write-role', role: 'server' }),
+    ...ending,
+  ]);
+}
+
+/** The survivor stays fenced from before its reset until it starts. */
+function mayHaveStarted(facts: Facts, marker: RecoveryMarker): boolean {
+  const { record } = facts.members.recoveries;
+  if (record?.id !== marker.id) return false;
+  const survivor = facts.host(marker.host);
+  if (record.member !== null || survivor === undefined || !isWritable(survivor)) return true;
+  return survivor.recovery.record?.id === marker.id && survivor.current?.roleFile !== 'nobody';
+}
+
+function stepsOn(hosts: readonly HostFacts[], action: HostAction): readonly Step[] {
+  return hosts.map((host) => step(host, action, 'The recovery is abandoned.'));
+}
+
+function firstOf(stages: readonly (readonly Step[])[]): NextSteps {
+  return { steps: stages.find((steps) => steps.length > 0) ?? [], refused: [] };
+}

@@ -41,15 +41,15 @@ async function findServer(peer: Peer): Promise<Known<Server>> {
   // A one-off container would get an empty volume of its own.
   if (!definition.volumes.some(({ source, target }) => source && `${DATA}/server/`.startsWith(`${target}/`)))
     return unknown(`the service ${definition.service} has no named volume or bind mount for ${DATA}`);
-  return { kind: 'known', value: { service: quote(definition.service), container } };
+  return { kind: 'known', value: { service: definition.service, container } };
 }
 
 function runScript({ connection, host }: Peer, script: string, seconds: number): Promise<Result> {
   return connection.run(projectPreamble(host) + script, '', seconds);
 }
 
-function shellIn({ service }: Server, options = '--rm'): string {
-  return `compose run ${options} --no-deps -T --entrypoint /bin/sh ${service}`;
+function shellIn({ service }: Server, options = '--rm', files = ''): string {
+  return `compose ${files} run ${options} --no-deps -T --entrypoint /bin/sh ${quote(service)}`;
 }
 
 export async function inspectDatastore(peer: Peer, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
@@ -95,7 +95,16 @@ function resetScript(server: Server, command: readonly string[], { id, timeoutSe
   const files = [WRAPPER, DATASTORE_SCRIPT].map(
     (name) => `printf '%s' ${quote(asset(`node/${name}`))} >${DIRECTORY}/${name} || exit 1`,
   );
-  const options = `--detach --name ${CONTAINER} --volume "$PWD/${DIRECTORY}:${ROLE_MOUNT}:ro" -e K3S_JOIN_SERVER_URL= -e K3S_URL=`;
+  // Unlike `run --volume`, an override file replaces a mount that has the same target.
+  const override = {
+    volumes: [{ type: 'bind', source: `./${DIRECTORY}`, target: ROLE_MOUNT, read_only: true }],
+    environment: { K3S_JOIN_SERVER_URL: '', K3S_URL: '' },
+  };
+  const start = shellIn(
+    server,
+    `--detach --name ${CONTAINER}`,
+    `--project-directory . --file - --file ${DIRECTORY}/compose.json`,
+  );
   const args = [`${ROLE_MOUNT}/${WRAPPER}`, String(timeoutSeconds), `${DATA}/server`, backupName(id), ...command];
   return `case $(docker inspect --format '{{.State.Running}} {{.Args}}' ${CONTAINER} 2>/dev/null) in
   true*${backupName(id)}*) ;;
@@ -104,7 +113,8 @@ function resetScript(server: Server, command: readonly string[], { id, timeoutSe
     mkdir -p ${DIRECTORY} && echo server >${DIRECTORY}/role || exit 1
     for script in fleet-role.d/*.sh; do [ ! -f "$script" ] || cp -p "$script" ${DIRECTORY}/ || exit 1; done
     ${files.join('\n')}
-    ${shellIn(server, options)} ${args.map(quote).join(' ')} >/dev/null || exit 1
+    printf '%s' ${quote(JSON.stringify({ services: { [server.service]: override } }))} >${DIRECTORY}/compose.json || exit 1
+    compose --profile '*' config | ${start} ${args.map(quote).join(' ')} >/dev/null || exit 1
     ;;
 esac
 status=$(docker wait ${CONTAINER}) || exit 1

@@ -71,11 +71,13 @@ function describeLoss(facts: Facts, survivor: HostFacts, { snapshot, evidence }:
   const others = facts.hosts.filter(
     (host) => host !== survivor && mayBeMember(host) && host.hasDatastore && !host.isSuperseded,
   );
+  // A reset that has begun writes to the log itself.
+  const written = survivor.recovery.marker === null ? ` Its etcd log was last written at ${timeOf(survivor)}.` : '';
   const running = runningMajority(facts);
   return [
     ...(snapshot === null && survivor.isSuperseded ? [describeSuperseded(facts, [survivor.name])] : []),
     snapshot === null
-      ? `Every write that did not reach ${survivor.name} will be lost. Its etcd log was last written at ${timeOf(survivor)}.`
+      ? `Every write that did not reach ${survivor.name} will be lost.${written}`
       : `Every change since the snapshot will be lost. It dates from ${timeOf(survivor)}.`,
     ...others.map((host) => `The etcd log on ${host.name} was last written at ${timeOf(host)}.`),
     ...(running.length > 1

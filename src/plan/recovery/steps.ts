@@ -82,7 +82,7 @@ function planControlPlane(
   if (shutdown.length > 0) return proceed(shutdown);
 
   if (record !== null) {
-    const why = 'The cluster is rebuilt from this server.';
+    const why = 'The cluster is rebuilt from this server. A finished copy or reset is not repeated.';
     return proceed([
       step(survivor, datastoreAction('back-up-datastore', request), why),
       step(survivor, datastoreAction('reset-cluster', request), why),

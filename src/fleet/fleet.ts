@@ -133,3 +133,8 @@ export interface SshOption {
     | 'IPQoS';
   readonly value: string;
 }
+
+/** The command that reaches the host's Docker Engine. */
+export function dockerCommand({ dockerContext }: Host): readonly string[] {
+  return ['docker', ...(dockerContext ? ['--context', dockerContext] : [])];
+}

@@ -1,4 +1,4 @@
-import type { Host } from '../fleet/fleet.js';
+import { dockerCommand, type Host } from '../fleet/fleet.js';
 import { quote } from './scripts.js';
 import type { Connection } from './ssh/connection.js';
 
@@ -29,10 +29,9 @@ export function relevantLines(log: string): readonly string[] {
 
 /** Reads the recent log of a unit or container. The result is empty if the log cannot be read. */
 export async function readLog(connection: Connection, host: Host, service: string): Promise<readonly string[]> {
-  const context = host.dockerContext === null ? [] : ['--context', host.dockerContext];
   const command =
     host.runtime === 'compose'
-      ? ['docker', ...context, 'logs', '--since=15m', '--tail=200', service]
+      ? [...dockerCommand(host), 'logs', '--since=15m', '--tail=200', service]
       : ['journalctl', '--quiet', '--no-pager', '--output=cat', '--since=-15min', '--lines=200', `--unit=${service}`];
   const result = await connection.run(`${command.map(quote).join(' ')} 2>&1`, '', 15);
   return result.kind === 'done' ? relevantLines(result.stdout) : [];

@@ -1,3 +1,4 @@
+import { dockerCommand } from '../../fleet/fleet.js';
 import { type ConfigProblem, configFailure } from '../../plan/config-problem.js';
 import { type Known, known, unknown } from '../../plan/observation.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
@@ -10,7 +11,7 @@ import { type Container, DATA, type Project } from './project.js';
 /** The volumes of a stopped container are reached through a temporary container of the same image. */
 function directoryOf({ host, connection }: Peer, container: Container): DataDirectory {
   const { id, image, state, nodeName } = container;
-  const docker = ['docker', ...(host.dockerContext ? ['--context', host.dockerContext] : [])];
+  const docker = dockerCommand(host);
   const shell =
     state === 'running'
       ? [...docker, 'exec', '-i', id, '/bin/sh']

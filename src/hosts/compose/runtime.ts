@@ -1,5 +1,5 @@
 import { assertNever } from '../../errors.js';
-import type { Host, Role } from '../../fleet/fleet.js';
+import { dockerCommand, type Host, type Role } from '../../fleet/fleet.js';
 import { type ReachedHost, type ServiceObservation, valueOr } from '../../plan/observation.js';
 import type { DatastoreAction, RecoveryFileAction } from '../../plan/step.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
@@ -74,8 +74,8 @@ export const compose: Runtime = {
     }
   },
 
-  execPrefix({ dockerContext }, container) {
-    return ['docker', ...(dockerContext ? ['--context', dockerContext] : []), 'exec', '-i', container];
+  execPrefix(host, container) {
+    return [...dockerCommand(host), 'exec', '-i', container];
   },
 };
 

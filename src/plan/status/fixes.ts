@@ -1,4 +1,4 @@
-import type { Role } from '../../fleet/fleet.js';
+import { dockerCommand, type Role } from '../../fleet/fleet.js';
 import type { HostFacts } from '../host-facts.js';
 import type { FixCommand } from './status.js';
 
@@ -11,13 +11,8 @@ export function fleetRole(...words: readonly string[]): FixCommand {
   return commandOn(null, ['fleet-role', ...words]);
 }
 
-/** The inventory may omit the runtime, but only a systemd unit has a program. */
-function isSystemd(host: HostFacts, role: Role): boolean {
-  return host.service(role)?.program !== undefined;
-}
-
-function docker({ name, host: { dockerContext } }: HostFacts, ...words: readonly string[]): FixCommand {
-  return commandOn(name, ['docker', ...(dockerContext ? ['--context', dockerContext] : []), ...words]);
+function docker({ name, host }: HostFacts, ...words: readonly string[]): FixCommand {
+  return commandOn(name, [...dockerCommand(host), ...words]);
 }
 
 /** A service that is fenced or has no container needs an apply. */
@@ -25,14 +20,14 @@ export function startCommand(host: HostFacts, role: Role): FixCommand {
   const service = host.service(role);
   if (!service?.name || (host.current?.roleFile ?? role) !== role) return fleetRole('apply');
   // Without quorum, a server's unit does not finish starting until the others have started.
-  if (isSystemd(host, role)) return commandOn(host.name, ['systemctl', 'start', '--no-block', service.name]);
+  if (host.isUnit(role)) return commandOn(host.name, ['systemctl', 'start', '--no-block', service.name]);
   return docker(host, service.state === 'held' ? 'restart' : 'start', service.name);
 }
 
 export function logCommand(host: HostFacts): FixCommand {
   const role = host.runningRole ?? host.host.role;
   const name = host.service(role)?.name ?? '';
-  return isSystemd(host, role)
+  return host.isUnit(role)
     ? commandOn(host.name, ['journalctl', '--lines=50', `--unit=${name}`])
     : docker(host, 'logs', '--tail=50', name);
 }

@@ -43867,8 +43867,8 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 10 modules
 var core = __nccwpck_require__(7264);
-// EXTERNAL MODULE: ./lib/commands/invoke.js + 141 modules
-var invoke = __nccwpck_require__(9702);
+// EXTERNAL MODULE: ./lib/commands/invoke.js + 162 modules
+var invoke = __nccwpck_require__(2150);
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __nccwpck_require__(3024);
 // EXTERNAL MODULE: ./lib/errors.js
@@ -43902,7 +43902,7 @@ function saveState(name, value) {
 
 /** Removes key files and closes the check run in case the main step was killed. Never fails the job. */
 async function cleanUp() {
-    for (const secret of (0,settings/* secretsOf */.F)(core/* getInput */.V4))
+    for (const secret of (0,settings/* secretsOf */.Fj)(core/* getInput */.V4))
         (0,github_logger/* maskSecret */.$l)(secret);
     const logger = (0,github_logger/* processLogger */.k0)();
     for (const path of JSON.parse(core/* getState */.Gu(STATE.secretFiles) || '[]')) {
@@ -43972,8 +43972,8 @@ __nccwpck_require__.d(__webpack_exports__, {
   a: () => (/* binding */ runCli)
 });
 
-// EXTERNAL MODULE: ./lib/commands/invoke.js + 141 modules
-var invoke = __nccwpck_require__(9702);
+// EXTERNAL MODULE: ./lib/commands/invoke.js + 162 modules
+var invoke = __nccwpck_require__(2150);
 // EXTERNAL MODULE: ./lib/errors.js
 var errors = __nccwpck_require__(452);
 // EXTERNAL MODULE: ./lib/github/logger.js
@@ -44125,6 +44125,8 @@ const {
   /* Help */ "_V": Help,
 } = commander;
 
+// EXTERNAL MODULE: ./lib/settings/settings.js
+var settings = __nccwpck_require__(3152);
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __nccwpck_require__(122);
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
@@ -44158,14 +44160,24 @@ const COMMANDS = [
     ['plan', 'Preview inventory changes, including uncommitted ones', `${PLANS} observe measure`],
     ['apply', 'Change the hosts to match the committed inventory', WRITES],
     ['rejoin HOST', 'Rejoin a server to its cluster as a new etcd member', WRITES],
+    [
+        'recover HOST',
+        'Rebuild a cluster that has lost quorum (experimental)',
+        `${CONNECTS} snapshot confirm force-unreachable abandon dry-run step-timeout lock-timeout`,
+    ],
     ['drift', 'Compare the hosts with the last applied commit', `${CONNECTS} measure`],
+    [
+        'status',
+        'Show the health of each cluster and its hosts',
+        `${CONNECTS.replace(' base-ref branch', '')} drain runner-selector ignore-preflight`,
+    ],
     ['explain HOST', 'Show why a host has its role', READS],
     ['demo', 'Plan a server move in an example inventory', ''],
 ];
 /** The options that the Action does not have, or that mean more on a command line. */
 const OPTIONS = {
     '-i, --inventory <path>': 'Inventory file or directory. By default, it is taken from ansible.cfg or searched for.',
-    '--ref <commit>': 'Commit to read instead of the working tree (plan, explain) or HEAD.',
+    '--ref <commit>': 'Commit to read instead of the working tree (plan, status, explain) or HEAD.',
     '--base-ref <commit>': 'Commit to compare with. An offline plan defaults to the merge base with the fleet branch.',
     '--vault-password-file <path>': 'File that contains the Ansible Vault password, or a program that prints it.',
     '-J, --ask-vault-pass': 'Ask for the Ansible Vault password.',
@@ -44176,8 +44188,8 @@ const OPTIONS = {
     '-K, --ask-become-pass': 'Ask for the sudo password.',
     '--become-password-file <path>': 'File that contains the sudo password, or a program that prints it.',
     '-y, --yes': 'Do not ask for confirmation.',
-    '--json': 'Print the plan as JSON, and everything else to standard error.',
-    '--detailed-exitcode': 'Exit with 0 for no changes, 1 for an error or a refusal, and 2 for changes or drift.',
+    '--json': 'Print the plan or status as JSON, and everything else to standard error.',
+    '--detailed-exitcode': 'Exit with 0 for no changes, 1 for an error or a refusal, and 2 for changes, drift or an unhealthy status.',
 };
 /** Builds the parser. It prints help and the version itself, and throws a CommanderError instead of exiting. */
 function createProgram(onCommand) {
@@ -44241,6 +44253,7 @@ function allOptions() {
 
 
 
+
 /**
  * Parses the arguments. Returns null after printing help or the version.
  * @throws UserError for an unknown command or option, a missing value or an extra argument.
@@ -44271,7 +44284,7 @@ function readCommandLine(args) {
 function readHost(mode, [host, ...more]) {
     if (host === undefined)
         return {};
-    if (mode !== 'rejoin' && mode !== 'explain') {
+    if (!settings/* MODES_WITH_HOST */.P4.includes(mode)) {
         throw new errors/* UserError */.yo(`The ${mode} command takes no argument. To select an inventory, use -i ${host}.`);
     }
     if (more.length > 0)
@@ -44375,6 +44388,8 @@ async function runDemo(plan, logger) {
 var node_version = __nccwpck_require__(5925);
 // EXTERNAL MODULE: ./lib/report/document.js + 1 modules
 var report_document = __nccwpck_require__(5987);
+// EXTERNAL MODULE: ./lib/report/escape.js
+var report_escape = __nccwpck_require__(2527);
 // EXTERNAL MODULE: ./lib/report/summary.js
 var report_summary = __nccwpck_require__(3394);
 // EXTERNAL MODULE: ./lib/report/terminal.js
@@ -44418,6 +44433,7 @@ async function askPassword(label, fileOption) {
 
 
 
+
 /** Sends all further output, including that of libraries, to stderr. Returns the only way to write to stdout. */
 function reserveStdout() {
     const write = process.stdout.write.bind(process.stdout);
@@ -44428,7 +44444,7 @@ function reserveStdout() {
 const RESERVED_ROWS = 8;
 /** Repeats the summary if the report has scrolled it off the screen. */
 function repeatSummary(report, stream) {
-    if (!stream.isTTY)
+    if (!stream.isTTY || report.status !== undefined)
         return;
     const options = (0,github_logger/* terminalOptions */.Z8)();
     const fits = (text) => text.split('\n').length <= (stream.rows || 24) - RESERVED_ROWS;
@@ -44441,12 +44457,12 @@ function repeatSummary(report, stream) {
     stream.write(`\n${fits(summary) ? summary : (0,terminal/* toTerminal */.y)([{ kind: 'text', lines: title }], options)}\n`);
 }
 /** Shows the plan and asks. Both go to stderr, so that they stay visible if stdout is redirected. */
-async function output_confirm(report, question, signal) {
+async function output_confirm(report, question, signal, phrase) {
     const options = (0,github_logger/* terminalOptions */.Z8)();
     process.stderr.write(`${(0,terminal/* toTerminal */.y)((0,report_document/* documentOf */.l)(report), options)}\n`);
     repeatSummary(report, process.stderr);
-    const answer = await ask(`\n${(0,terminal/* wrap */.L)(question, options.columns, '').join('\n')}\nType yes to continue: `, { signal });
-    return answer?.trim().toLowerCase() === 'yes';
+    const answer = await ask(`\n${(0,terminal/* wrap */.L)(question, options.columns, '').join('\n')}\nType ${(0,report_escape/* visible */.RK)(phrase ?? 'yes')} to continue: `, { signal });
+    return phrase === undefined ? answer?.trim().toLowerCase() === 'yes' : answer?.trim() === phrase;
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/passwords.js
@@ -44633,7 +44649,9 @@ async function prepare(options, usesShortOption, logger) {
     if (!isOffline)
         inputs['become-password'] = await readPassword('become', options, readInput, config, logger);
     const isInteractive = isLocal && process.stdin.isTTY === true;
-    return { readInput, operator: { ...ssh, isInteractive, ...(isInteractive && !options.yes && { confirm: output_confirm }) } };
+    // A recovery is confirmed by the cluster's name, never by --yes.
+    const asks = isInteractive && (!options.yes || options.mode === 'recover');
+    return { readInput, operator: { ...ssh, isInteractive, ...(asks && { confirm: output_confirm }) } };
 }
 function createFinish(options) {
     const writeJson = options.json ? reserveStdout() : null;
@@ -44641,9 +44659,9 @@ function createFinish(options) {
         if (writeJson === null)
             repeatSummary(report, process.stdout);
         else
-            writeJson(`${JSON.stringify((0,plan_json/* planToJson */.$)(report.plan), null, 2)}\n`);
+            writeJson(`${JSON.stringify(report.status ?? (0,plan_json/* planToJson */.$)(report.plan), null, 2)}\n`);
         const hasChanges = result === 'planned' || result === 'applied' || result === 'drifted';
-        return options['detailed-exitcode'] && hasChanges ? 2 : exitCode;
+        return options['detailed-exitcode'] && (hasChanges || result === 'unhealthy') ? 2 : exitCode;
     };
 }
 
@@ -44666,7 +44684,7 @@ function unsupportedNode() {
 
 /***/ }),
 
-/***/ 9702:
+/***/ 2150:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -44681,7 +44699,10 @@ var external_node_os_ = __nccwpck_require__(8161);
 var lib_github = __nccwpck_require__(1758);
 // EXTERNAL MODULE: ./lib/errors.js
 var lib_errors = __nccwpck_require__(452);
+// EXTERNAL MODULE: ./lib/plan/state.js
+var plan_state = __nccwpck_require__(1994);
 ;// CONCATENATED MODULE: ./lib/github/events.js
+
 
 const RECORD = { kind: 'record', before: null };
 /**
@@ -44702,7 +44723,9 @@ function readEvent(env, payload, inputs) {
     const defaultBranch = payload.repository?.default_branch ?? (event === 'schedule' ? ref : null);
     const fleetRef = fullRef(inputs.branch ?? defaultBranch);
     const mode = inputs.mode === 'auto' ? defaultMode(event, ref === fleetRef) : inputs.mode;
-    const writes = mode === 'apply' || mode === 'rejoin';
+    if (mode === 'recover' && event !== 'workflow_dispatch')
+        throw new lib_errors/* UserError */.yo(`Cannot run recover on the ${event} event. Start it by hand, with workflow_dispatch or the CLI.`);
+    const writes = (0,plan_state/* changesHosts */.HL)(mode);
     if (!writes && isPullRequest && payload.action === 'closed') {
         return { kind: 'nothing', reason: `pull request ${pull?.number} is closed` };
     }
@@ -44727,7 +44750,7 @@ function localRun(inputs) {
     const mode = inputs.mode === 'auto' ? 'plan' : inputs.mode;
     const contactsHosts = needsHosts(mode, inputs);
     // Uncommitted changes can be planned but not applied, because later runs must be able to read the applied commit.
-    const head = mode === 'plan' || mode === 'explain' ? null : fleetHead(inputs);
+    const head = mode === 'plan' || mode === 'explain' || mode === 'status' ? null : fleetHead(inputs);
     const base = contactsHosts ? RECORD : { kind: 'fork' };
     return {
         kind: 'run',
@@ -44755,10 +44778,10 @@ function defaultMode(event, isFleetBranch) {
         case 'push':
             return isFleetBranch ? 'apply' : 'plan';
         default:
-            throw new lib_errors/* UserError */.yo(`The ${event} event has no default mode. Set the input mode to plan, apply, rejoin, drift or explain.`);
+            throw new lib_errors/* UserError */.yo(`The ${event} event has no default mode. Set the input mode to plan, apply, rejoin, drift, status or explain.`);
     }
 }
-/** Restricts apply and rejoin to the fleet branch, so that only merged changes reach the hosts. */
+/** Restricts the modes that change hosts to the fleet branch, so that only merged changes reach the hosts. */
 function checkBranch(mode, event, isPullRequest, ref, fleetRef) {
     if (isPullRequest) {
         throw new lib_errors/* UserError */.yo(`Cannot run ${mode} on a pull request (event ${event}). Use mode: plan here, and run ${mode} after the merge.`);
@@ -44777,12 +44800,13 @@ function needsHosts(mode, { observe }) {
 function pullRequestContactsHosts({ head, base }, mode, { observe }) {
     const isFork = head.repo?.full_name.toLowerCase() !== base.repo.full_name.toLowerCase();
     const allowed = observe && !isFork;
-    if (mode === 'drift' && !allowed) {
+    const requiresHosts = mode === 'drift' || mode === 'status';
+    if (requiresHosts && !allowed) {
         throw new lib_errors/* UserError */.yo(isFork
-            ? 'Cannot check drift because a pull request from a fork may not contact hosts. Run drift on schedule or workflow_dispatch.'
-            : 'Checking drift on a pull request requires observe: true. Set that input, or run drift on a schedule.');
+            ? `Cannot check ${mode} because a pull request from a fork may not contact hosts. Run ${mode} on schedule or workflow_dispatch.`
+            : `Checking ${mode} on a pull request requires observe: true. Set that input, or run ${mode} on a schedule.`);
     }
-    return allowed && (mode === 'plan' || mode === 'drift');
+    return allowed && (mode === 'plan' || requiresHosts);
 }
 function baseOf({ pull_request: pull, merge_group: group, before }, mode) {
     if (pull !== undefined)
@@ -44880,7 +44904,9 @@ function render(block, maxRows, docs) {
         case 'preformatted':
             return ['```text', ...block.lines.map((line) => line.replaceAll('`', "'")), '```'].join('\n');
         case 'list': {
-            const items = block.items.slice(0, maxRows).map((item) => `- ${markdown_link(item, docs)}${(0,report_escape/* prose */.CS)(item.text)}`);
+            const items = block.items
+                .slice(0, maxRows)
+                .map((item) => `- ${markdown_link(item, docs)}${(0,report_escape/* prose */.CS)(item.text)}${commandsOf(item)}`);
             return [`**${block.title}**`, '', ...items, ...missing(block.items.length - maxRows)].join('\n');
         }
         case 'table': {
@@ -44893,9 +44919,20 @@ function render(block, maxRows, docs) {
                 '',
                 ...missing(block.rows.length - maxRows),
             ];
-            return ['<details>', `<summary>${block.title}</summary>`, '', ...table, '</details>'].join('\n');
+            return [
+                block.isExpanded ? '<details open>' : '<details>',
+                `<summary>${block.title}</summary>`,
+                '',
+                ...table,
+                '</details>',
+            ].join('\n');
         }
     }
+}
+/** No line can close the fence, because each starts with a comment sign or a program. */
+function commandsOf({ commands = [] }) {
+    const lines = commands.flatMap(({ host, command }) => (host === null ? [command] : [`# on ${host}`, command]));
+    return lines.length === 0 ? '' : ['', '```sh', ...lines.map((line) => (0,report_escape/* visible */.RK)(line)), '```'].join('\n  ');
 }
 function missing(rows) {
     return rows > 0 ? [`_and ${rows} more_`] : [];
@@ -44966,8 +45003,91 @@ var report_document = __nccwpck_require__(5987);
 var plan_json = __nccwpck_require__(1694);
 // EXTERNAL MODULE: ./lib/report/result.js
 var result = __nccwpck_require__(7393);
+// EXTERNAL MODULE: ./lib/report/status.js
+var report_status = __nccwpck_require__(6282);
+// EXTERNAL MODULE: ./lib/report/block.js
+var report_block = __nccwpck_require__(7015);
 // EXTERNAL MODULE: ./lib/report/terminal.js
 var report_terminal = __nccwpck_require__(1488);
+;// CONCATENATED MODULE: ./lib/report/status-terminal.js
+
+
+
+const MAX_COLUMNS = 80;
+const MIN_COLUMNS = 20;
+const COMMAND_INDENT = '    ';
+/** Renders a status within 80 columns, without shortening any name, path or command. */
+function statusToTerminal(blocks, options) {
+    const columns = Math.max(MIN_COLUMNS, Math.min(options.columns, MAX_COLUMNS));
+    return blocks
+        .map((block, index) => {
+        const [first = '', ...others] = linesOf(block, columns).flatMap((line) => split(line, columns));
+        const isBold = options.colours && (index === 0 || block.kind !== 'text');
+        return [isBold ? `\x1b[1m${first}\x1b[0m` : first, ...others].join('\n');
+    })
+        .join('\n\n');
+}
+function linesOf(block, columns) {
+    switch (block.kind) {
+        case 'heading':
+            return [block.text];
+        case 'text':
+        case 'preformatted':
+            return block.lines.flatMap((line) => (0,report_terminal/* wrap */.L)((0,report_block/* lineText */.o)(line), columns, '  '));
+        case 'list':
+            return [block.title, ...block.items.flatMap((item) => itemLines(item, columns))];
+        case 'table':
+            return tableLines([block.head, ...block.rows], columns);
+    }
+}
+/** Each part is escaped on its own, because it could start like a workflow command. */
+function split(line, columns) {
+    const characters = [...(0,report_escape/* logText */.kc)(line)];
+    const first = characters.slice(0, columns).join('');
+    return characters.length <= columns ? [first] : [first, ...split(characters.slice(columns).join(''), columns)];
+}
+function itemLines({ code, text, commands = [] }, columns) {
+    return [
+        ...(0,report_terminal/* wrap */.L)(`- ${code === null ? '' : `[${code}] `}${text}`, columns, '  '),
+        ...commands.flatMap(({ host, command }) => [
+            ...(host === null ? [] : [`${COMMAND_INDENT}# on ${(0,report_escape/* visible */.RK)(host)}`]),
+            ...commandLines((0,report_escape/* visible */.RK)(command), columns),
+        ]),
+    ];
+}
+/** Breaks a command with line continuations, so that it can be pasted into a shell. */
+function commandLines(command, columns) {
+    const lines = [];
+    let line = COMMAND_INDENT;
+    for (const word of command.match(/(?:\\.|[^ ])+ ?/gu) ?? []) {
+        if (line !== COMMAND_INDENT && line.length + word.length >= columns) {
+            lines.push(`${line}\\`);
+            line = COMMAND_INDENT;
+        }
+        for (const character of word.match(/\\?./gu) ?? []) {
+            if (line.length + character.length >= columns) {
+                lines.push(`${line}\\`);
+                // Indentation would split the word.
+                line = '';
+            }
+            line += character;
+        }
+    }
+    return [...lines, line];
+}
+/** A first cell that does not fit gets a line of its own above the rest of its row. */
+function tableLines(table, columns) {
+    const rows = table.map((row) => row.map((cell) => (0,report_escape/* logText */.kc)((0,report_escape/* visible */.RK)(cell))));
+    const [, ...widths] = (rows[0] ?? []).map((_, index) => Math.max(...rows.map((row) => row[index]?.length ?? 0)));
+    const available = columns - widths.reduce((sum, width) => sum + width + 2, 0);
+    const nameWidth = Math.max(0, ...rows.map(([name = '']) => name.length).filter((length) => length <= available));
+    return rows.flatMap(([name = '', ...cells]) => {
+        const rest = cells.map((cell, index) => cell.padEnd(widths[index] ?? 0));
+        const line = (first) => [first.padEnd(nameWidth), ...rest].join('  ').trimEnd();
+        return name.length <= nameWidth ? [line(name)] : [name, line('')];
+    });
+}
+
 // EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 10 modules
 var core = __nccwpck_require__(7264);
 // EXTERNAL MODULE: ./lib/report/text.js
@@ -44989,16 +45109,17 @@ function writeOutputs(outputs) {
     core/* setOutput */.uH('result', outputs.result);
     core/* setOutput */.uH('changed', outputs.changed);
     core/* setOutput */.uH('plan', outputs.plan ?? '');
+    core/* setOutput */.uH('status', outputs.status ?? '');
     core/* setOutput */.uH('summary', outputs.summary);
     core/* setOutput */.uH('check-run-url', outputs.checkRunUrl ?? '');
     core/* setOutput */.uH('failed-step', outputs.failedStep);
     core/* setOutput */.uH('failure-reason', outputs.failureReason);
 }
 /** The plan is never shortened: a partial plan would mislead its consumer, and later steps can read any size. */
-function checkOutputSize({ plan, summary }, logger) {
-    if (JSON.stringify(plan).length + summary.length <= JOB_OUTPUT_CHARACTERS)
+function checkOutputSize({ plan, status, summary }, logger) {
+    if (JSON.stringify(status ?? plan).length + summary.length <= JOB_OUTPUT_CHARACTERS)
         return;
-    logger.notice("The plan and summary outputs exceed GitHub's limit of 1 MB for job outputs. Use them in this job, or pass on single fields with fromJSON().");
+    logger.notice(`The ${status === undefined ? 'plan' : 'status'} and summary outputs exceed GitHub's limit of 1 MB for job outputs. Use them in this job, or pass on single fields with fromJSON().`);
 }
 /** A write error is logged as a notice and does not fail the run. */
 async function writeJobSummary(markdown, logger) {
@@ -45110,6 +45231,8 @@ function digest(...parts) {
 
 
 
+
+
 /** Keeps the title short enough for GitHub's list of checks. */
 const publish_TITLE_BYTES = 200;
 function checkRunOutput(report, docs) {
@@ -45134,16 +45257,19 @@ async function publishReport(report, annotate, destinations) {
     const blocks = (0,report_document/* documentOf */.l)(report);
     const [failure] = report.failures;
     const [reason] = clusters.flatMap(({ cluster, refusals }) => [...cluster.problems, ...refusals]);
+    const { status } = report;
+    const cause = status === undefined ? reason?.message : (0,report_status/* firstError */.bv)(status);
     const failed = verdict.exitCode === 1;
     await write(blocks, mode, docs, logger, {
         result: verdict.result,
         changed: verdict.changed,
-        plan: (0,plan_json/* planToJson */.$)(report.plan),
+        plan: status === undefined ? (0,plan_json/* planToJson */.$)(report.plan) : null,
+        status,
         checkRunUrl: url,
         failedStep: failure?.step ?? '',
-        failureReason: failed ? (0,report_escape/* visible */.RK)(failure?.reason ?? reason?.message ?? (0,report_document/* titleOf */.G)(report)) : '',
+        failureReason: failed ? (0,report_escape/* visible */.RK)(failure?.reason ?? cause ?? (0,report_document/* titleOf */.G)(report)) : '',
     });
-    const text = (0,report_terminal/* toTerminal */.y)(blocks, terminal);
+    const text = status === undefined ? (0,report_terminal/* toTerminal */.y)(blocks, terminal) : statusToTerminal(blocks, terminal);
     // The text is already sanitized, and the logger would escape its colour codes.
     if (terminal.colours)
         process.stdout.write(`${text}\n`);
@@ -45594,7 +45720,7 @@ class GitRepository {
         if (!this.hasWorkTree)
             return this.files(commit);
         const root = (0,external_node_fs_.realpathSync)((0,external_node_path_.dirname)(at));
-        const list = async (...args) => linesOf(await this.#git.run(at, ['-C', root, '--literal-pathspecs', 'ls-files', '--others', ...args]));
+        const list = async (...args) => repository_linesOf(await this.#git.run(at, ['-C', root, '--literal-pathspecs', 'ls-files', '--others', ...args]));
         const visible = await list('--cached', '--exclude-standard');
         const ignored = forced.length === 0 ? [] : await list('--', ...forced);
         const entries = new Map();
@@ -45608,7 +45734,7 @@ class GitRepository {
     async currentBranch() {
         if (!this.hasWorkTree)
             return null;
-        return linesOf(await this.#git.run(this.#location.at, ['branch', '--show-current']))[0] ?? null;
+        return repository_linesOf(await this.#git.run(this.#location.at, ['branch', '--show-current']))[0] ?? null;
     }
     async isPushed(commit) {
         if (!this.hasWorkTree)
@@ -45714,13 +45840,13 @@ class GitRepository {
     }
 }
 /** Splits on line feeds only, because paths may contain other line separators. */
-function linesOf(output) {
+function repository_linesOf(output) {
     return output.toString().split('\n').slice(0, -1);
 }
 /** Parses `git ls-tree -r -l` lines: `MODE TYPE ID SIZE\tPATH`. A submodule's size is `-`. */
 function parseTree(listing) {
     const entries = new Map();
-    for (const line of linesOf(listing)) {
+    for (const line of repository_linesOf(listing)) {
         const tab = line.indexOf('\t');
         const [mode, , oid = '', size] = line.slice(0, tab).split(/ +/);
         const type = mode === '120000' ? 'link' : mode === '160000' ? 'module' : 'file';
@@ -45756,11 +45882,80 @@ function entryAt(path) {
 var causes = __nccwpck_require__(6424);
 // EXTERNAL MODULE: ./lib/plan/facts.js + 3 modules
 var plan_facts = __nccwpck_require__(876);
+// EXTERNAL MODULE: ./lib/plan/observation.js
+var plan_observation = __nccwpck_require__(513);
+// EXTERNAL MODULE: ./lib/plan/recovery/checks.js
+var checks = __nccwpck_require__(6854);
+// EXTERNAL MODULE: ./lib/plan/recovery/history.js
+var recovery_history = __nccwpck_require__(3699);
+// EXTERNAL MODULE: ./lib/plan/recovery/request.js
+var recovery_request = __nccwpck_require__(1606);
+// EXTERNAL MODULE: ./lib/plan/recovery/superseded.js
+var superseded = __nccwpck_require__(4603);
+;// CONCATENATED MODULE: ./lib/plan/recovery/notes.js
+
+
+
+
+
+function noteOn(code, hosts, message) {
+    return hosts.length === 0 ? [] : [{ code, message, hosts: hosts.map(({ name }) => name) }];
+}
+/** Reports the servers that an earlier recovery left behind. */
+function supersededNotes(facts) {
+    if (facts.members.recoveries.pending.length > 0)
+        return [];
+    const hosts = facts.hosts.filter((host) => host.isSuperseded && host.member === 'none');
+    const cause = (0,superseded/* describeSuperseded */.Oy)(facts, hosts.map(({ name }) => name));
+    return noteOn('superseded', hosts, `${cause} To fence such servers and set their datastores aside, run fleet-role apply.`);
+}
+/** What a recovery may lose, what it keeps, and which hosts it leaves out. */
+function recoveryNotes(facts, request) {
+    const { hosts, members, state } = facts;
+    const survivor = facts.host(state.intent.host ?? '');
+    if (survivor?.current == null || request.abandons)
+        return [];
+    const isReset = members.recoveries.record?.id === request.id;
+    if (!isReset && (0,checks/* checkReset */.mX)(facts, survivor, request).length > 0)
+        return [];
+    const unfenced = hosts.filter((host) => host.current === null && (0,checks/* mayBeMember */.B)(host));
+    const old = hosts.filter(({ name }) => members.recoveries.oldServers.has(name));
+    const skipped = hosts.filter((host) => !(0,superseded/* isWritable */.nH)(host) && !unfenced.includes(host));
+    return [
+        ...(isReset
+            ? noteOn('data-loss', old, `${(0,checks/* namesOf */.eZ)(old)} still run the old cluster. Every write made there since the outage will be lost.`)
+            : noteOn('data-loss', [survivor], describeLoss(facts, survivor, request))),
+        ...noteOn('unfenced', unfenced, `${(0,checks/* namesOf */.eZ)(unfenced)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run fleet-role apply right after they boot.`),
+        ...noteOn('unreachable', skipped, `The recovery leaves out ${(0,checks/* namesOf */.eZ)(skipped)}, where k3s cannot be reached or changed. Fix that, then run fleet-role apply.`),
+        ...noteOn('datastore-copy', [survivor], `Nothing is deleted. ${survivor.name} keeps a copy of its datastore in ${survivor.current.dataDir}/server/${(0,recovery_request/* backupName */.aw)(request.id)}, and other servers keep theirs in server/db.demoted.`),
+    ];
+}
+function describeLoss(facts, survivor, { snapshot, evidence }) {
+    const timeOf = ({ name }) => {
+        const found = evidence.datastores.get(name);
+        const modified = found && (0,plan_observation/* valueOr */.dd)(found, null)?.modified;
+        return modified == null ? 'an unknown time' : (0,recovery_history/* formatTime */.fU)(modified);
+    };
+    const others = facts.hosts.filter((host) => host !== survivor && (0,checks/* mayBeMember */.B)(host) && host.hasDatastore && !host.isSuperseded);
+    // A reset that has begun writes to the log itself.
+    const written = survivor.recovery.marker === null ? ` Its etcd log was last written at ${timeOf(survivor)}.` : '';
+    const running = (0,checks/* runningMajority */.D)(facts);
+    return [
+        ...(snapshot === null && survivor.isSuperseded ? [(0,superseded/* describeSuperseded */.Oy)(facts, [survivor.name])] : []),
+        snapshot === null
+            ? `Every write that did not reach ${survivor.name} will be lost.${written}`
+            : `Every change since the snapshot will be lost. It dates from ${timeOf(survivor)}.`,
+        ...others.map((host) => `The etcd log on ${host.name} was last written at ${timeOf(host)}.`),
+        ...(running.length > 1
+            ? [`${(0,checks/* namesOf */.eZ)(running)} are a majority and are running: first check that they can reach each other on port 2380.`]
+            : []),
+    ].join(' ');
+}
+
 // EXTERNAL MODULE: ./lib/plan/rules/membership.js
 var membership = __nccwpck_require__(9603);
-// EXTERNAL MODULE: ./lib/plan/state.js
-var plan_state = __nccwpck_require__(1994);
 ;// CONCATENATED MODULE: ./lib/plan/notes.js
+
 
 
 
@@ -45775,8 +45970,10 @@ function notesOf(state) {
     const { cluster } = state.desired;
     if (!cluster.valid || !state.observed.observed)
         return [];
-    const notes = [];
     const facts = new plan_facts/* Facts */.A(state, membership/* SAFETY_RULES */.ni);
+    if (state.intent.recovery !== undefined)
+        return recoveryNotes(facts, state.intent.recovery);
+    const notes = [...supersededNotes(facts)];
     const contacted = new Set((0,plan_state/* hostsToContact */.b)(state.desired).map(({ host }) => host.name));
     const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
     const addNote = (code, applies, message) => {
@@ -45838,6 +46035,8 @@ function observedChanges(declared, scope) {
             const reason = `the host is ${(0,fleet/* withArticle */.v)(from)}, but is declared as ${(0,fleet/* withArticle */.v)(host.role)}`;
             return change(host.role === 'server' ? 'promotion' : 'demotion', reason);
         }
+        if (facts.isSuperseded && host.role === 'server')
+            return change('rejoin', 'its datastore is from before a recovery');
         if (kinds.length > 0)
             return [];
         if (!movesServer || !steps.every((step) => step.action === 'write-join-url'))
@@ -45921,7 +46120,7 @@ function effectOf(scope, { code, status, hosts }) {
     const named = scope.changing.filter(({ name }) => hosts.includes(name));
     // A rejoin repairs a damaged cluster, so only a proven fault of the host itself stops it.
     const isOwnFault = status === 'failure' && named.length > 0;
-    const isWaived = (named.length > 0 ? named : scope.changing).every((host) => scope.isRecovering(host) || (host.needsRejoin && !isOwnFault));
+    const isWaived = (named.length > 0 ? named : scope.changing).every((host) => scope.isRepair(host) || (host.needsRejoin && !isOwnFault));
     return isWaived ? 'waived' : 'blocks';
 }
 /** Adds the results to a plan, with a refusal for each one that blocks it. */
@@ -45937,109 +46136,8 @@ function withPreflight(plan, preflight) {
     return { ...plan, preflight, refusals: [...plan.refusals, ...refusals] };
 }
 
-;// CONCATENATED MODULE: ./lib/plan/preflight/scope.js
-
-
-const DISRUPTIONS = ['drain', 'stop-service', 'restart-service', 'delete-node'];
-/** The planner takes these steps before any other, so a recovery depends on them. */
-const PREREQUISITES = ['install-guards', 'write-join-url', 'snapshot'];
-/** The hosts that a plan affects, grouped as the preflight checks need them. */
-class Scope {
-    facts;
-    steps;
-    refusals;
-    /** The hosts that are drained, stopped, started or removed. */
-    changing;
-    /** The hosts that join etcd. */
-    joining;
-    /** The healthy servers, including those that leave later in the plan. */
-    servers;
-    #stepsByHost;
-    constructor(state, plan) {
-        this.facts = new plan_facts/* Facts */.A(state, membership/* SAFETY_RULES */.ni);
-        this.steps = plan.steps;
-        this.refusals = plan.refusals;
-        this.#stepsByHost = Map.groupBy(plan.steps, ({ host }) => host);
-        const { hosts } = this.facts;
-        this.changing = hosts.filter((host) => this.has(host, ...DISRUPTIONS, 'start-service', 'confirm-removed'));
-        this.joining = this.changing.filter((host) => this.has(host, 'await-voter') && (!host.isMember || host.needsRejoin));
-        this.servers = hosts.filter((host) => host.isHealthyVoter || (host.isOnSqlite && isRunning(host, 'server')));
-    }
-    stepsOf({ name }) {
-        return this.#stepsByHost.get(name) ?? [];
-    }
-    /** Whether the plan has any of these actions for the host. */
-    has(host, ...actions) {
-        return this.stepsOf(host).some(({ action }) => actions.includes(action));
-    }
-    /**
-     * The peer that a `prepare-service` step derives its configuration from. If that peer gets the role only during this
-     * plan, its own template stands in for it.
-     */
-    templateOf(step) {
-        const earlier = this.steps
-            .slice(0, this.steps.indexOf(step))
-            .filter((each) => each.action === 'prepare-service')
-            .find(({ host, role, toEtcd }) => host === step.like && role === step.role && !toEtcd);
-        if (earlier !== undefined)
-            return this.templateOf(earlier);
-        return this.facts.hosts.find(({ name }) => name === step.like)?.host ?? null;
-    }
-    get disruptedNodes() {
-        return this.changing
-            .filter((host) => host.node !== null && this.has(host, ...DISRUPTIONS))
-            .map((host) => ({
-            host: host.name,
-            node: host.host.nodeName ?? host.name,
-            isDrained: this.has(host, 'drain'),
-            isRemoved: this.has(host, 'delete-node'),
-        }));
-    }
-    /**
-     * Whether the host's steps finish or revert a half-done change, restore a stopped node or remove a failed server.
-     * Blocking them would protect nothing, and would leave the node or its etcd member out of service.
-     */
-    isRecovering(host) {
-        const { current, node, member, desiredRole } = host;
-        if (current === null)
-            return this.facts.state.intent.forceUnreachable;
-        if (current.roleFile === 'nobody' && (node !== null || host.isMember))
-            return true;
-        if (host.needsRejoin)
-            return false;
-        if (host.isMember && !host.isHealthyVoter)
-            return true;
-        if (host.isCordonedByUs && !isRunning(host))
-            return true;
-        // A promotion that has not joined, or a server whose member was removed.
-        if (member === 'none' && current.roleFile === 'server' && node !== null)
-            return true;
-        if (this.has(host, ...DISRUPTIONS) && host.runningRole !== null)
-            return false;
-        return desiredRole === 'agent' ? this.has(host, 'start-service', 'uncordon') : this.#onlyCompletes(host);
-    }
-    #onlyCompletes(host) {
-        return !this.has(host, ...DISRUPTIONS, 'await-voter') && this.has(host, 'uncordon', 'cancel-removal');
-    }
-    /** Those of the `next` steps that may run although a check blocks the plan. */
-    recoverySteps(next) {
-        const hasOwnSteps = (host) => this.stepsOf(host).some(({ action }) => !PREREQUISITES.includes(action));
-        const recovering = new Set(this.facts.hosts.filter((host) => hasOwnSteps(host) && this.isRecovering(host)).map(({ name }) => name));
-        if (recovering.size === 0)
-            return [];
-        return next.filter(({ host, action }) => recovering.has(host) || PREREQUISITES.includes(action));
-    }
-}
-/** Whether k3s has started, in the given role or in either. */
-function isRunning(host, role = host.runningRole) {
-    return role !== null && host.service(role)?.state === 'running';
-}
-/** A Compose host is probed inside a k3s container, because its network and volumes may differ from the machine's. */
-function canProbe(host) {
-    const services = [host.service('server'), host.service('agent')];
-    return services.some((each) => each?.program !== undefined || each?.state === 'running' || each?.state === 'held');
-}
-
+// EXTERNAL MODULE: ./lib/plan/preflight/scope.js
+var preflight_scope = __nccwpck_require__(7239);
 ;// CONCATENATED MODULE: ./lib/plan/make-plan.js
 
 
@@ -46070,13 +46168,13 @@ function makePlan(input, intent, observed) {
     // Without a base commit or an observation, the current state is unknown.
     const isStateUnknown = observed === null && desired.base === null;
     const { steps, refused } = isStateUnknown ? { steps: [], refused: [] } : (0,plan/* planSteps */.Dv)(state);
-    const scope = new Scope(state, { steps, refusals: refused });
+    const scope = new preflight_scope/* Scope */.HG(state, { steps, refusals: refused });
     const declared = [...input.changes, ...rejoinOf(input, intent)];
     return {
         cluster,
         preview: input.preview && steps.length > 0,
         base,
-        changes: observed === null ? declared : observedChanges(declared, scope),
+        changes: intent.recovery !== undefined ? [] : observed === null ? declared : observedChanges(declared, scope),
         steps,
         refusals: refused,
         notes: [...input.notes, ...notesOf(state)],
@@ -46091,8 +46189,8 @@ function rejoinOf({ desired }, intent) {
     return [{ host: host.name, kind: 'rejoin', cause: (0,causes/* causeAtHost */.z_)(host, 'a rejoin was requested'), ...same }];
 }
 
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 7 modules
-var next_steps = __nccwpck_require__(7088);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 1 modules
+var next_steps = __nccwpck_require__(4793);
 ;// CONCATENATED MODULE: ./lib/plan/node-state.js
 
 const MEMBERSHIP = {
@@ -46459,8 +46557,6 @@ function validateConcurrency(concurrency) {
 	}
 }
 
-// EXTERNAL MODULE: ./lib/plan/observation.js
-var plan_observation = __nccwpck_require__(513);
 ;// CONCATENATED MODULE: ./lib/reconcile/observe.js
 
 
@@ -46620,7 +46716,7 @@ function formatBytes(bytes) {
 }
 /** A host without a running container cannot be measured, and has no running node to lose either. */
 function notMeasured(code, host, what, why) {
-    const [status, cause] = canProbe(host)
+    const [status, cause] = (0,preflight_scope/* canProbe */.rt)(host)
         ? ['unknown', why]
         : ['warning', 'no k3s container runs'];
     const evidence = `The ${what} of ${host.name} could not be read: ${cause}.`;
@@ -46771,14 +46867,14 @@ function joinRoute(scope, host) {
 function isConnected({ facts }, host) {
     const addresses = facts.members.all.flatMap((member) => member.addresses);
     const isDirect = addresses.length > 0 && !addresses.some((address) => MESH_ADDRESS.test(address));
-    return isRunning(host) || (canProbe(host) && isDirect);
+    return (0,preflight_scope/* isRunning */.W_)(host) || ((0,preflight_scope/* canProbe */.rt)(host) && isDirect);
 }
 /** The address on which the host's etcd member listens, or will. The inventory's address may be for SSH only. */
 function addressOf({ facts }, { addresses }, host) {
     const peerAddress = host.isHealthyVoter ? facts.members.memberOf(host.host)?.addresses[0] : undefined;
     const nodeAddress = (0,plan_observation/* valueOr */.dd)(addresses, null)?.get(host.host.nodeName ?? '');
     // A Node that is not Ready may have the address of a machine that was replaced.
-    const isCurrent = (host.node?.ready && isRunning(host)) || nodeAddress === host.host.address;
+    const isCurrent = (host.node?.ready && (0,preflight_scope/* isRunning */.W_)(host)) || nodeAddress === host.host.address;
     return peerAddress ?? (isCurrent ? nodeAddress : null) ?? null;
 }
 function checkPorts(scope, cluster, probes) {
@@ -47110,13 +47206,13 @@ async function planWithPreflight({ input, intent, observed }, clients) {
     const plan = makePlan(input, intent, observed);
     if (intent.mode === 'drift' || !plan.cluster.valid)
         return plan;
-    return withPreflight(plan, await runPreflight(new Scope({ desired: input.desired, intent, observed }, plan), clients));
+    return withPreflight(plan, await runPreflight(new preflight_scope/* Scope */.HG({ desired: input.desired, intent, observed }, plan), clients));
 }
-/** Whether a check blocks the plan, and the plan has no recovery that would run regardless. */
+/** Whether a check blocks the plan, and the plan has no repair that would run regardless. */
 function isFullyBlocked({ input, intent, observed }, plan) {
     if (!(0,check/* isBlocked */.lT)(plan.preflight))
         return false;
-    return new Scope({ desired: input.desired, intent, observed }, plan).recoverySteps(plan.steps).length === 0;
+    return new preflight_scope/* Scope */.HG({ desired: input.desired, intent, observed }, plan).repairSteps(plan.steps).length === 0;
 }
 /** Gathers the evidence for a plan and runs every check that applies to it. Nothing is written. */
 async function runPreflight(scope, clients) {
@@ -47152,7 +47248,7 @@ async function checkPods(scope, { cluster }) {
 }
 async function probeHosts(scope, routes, clients) {
     const configured = scope.facts.hosts.filter((host) => scope.has(host, 'prepare-service', 'snapshot'));
-    const hosts = [...new Set([...scope.servers, ...scope.joining, ...configured])].filter(canProbe);
+    const hosts = [...new Set([...scope.servers, ...scope.joining, ...configured])].filter(preflight_scope/* canProbe */.rt);
     const probes = await hostLimit(clients).map(hosts, async ({ name, host, isHealthyVoter }) => {
         const endpoints = routes.filter(({ from }) => from === name).map(({ endpoint }) => endpoint);
         return [name, await clients.hosts.probe(host, { endpoints, etcd: isHealthyVoter, clock: clients.clock })];
@@ -47195,11 +47291,12 @@ class PreflightGate {
     /** Those of the `next` steps that may run. */
     async admit(scope, next) {
         await this.check(scope);
-        return (0,check/* isBlocked */.lT)(this.#latest) ? scope.recoverySteps(next) : next;
+        return (0,check/* isBlocked */.lT)(this.#latest) ? scope.repairSteps(next) : next;
     }
 }
 
 ;// CONCATENATED MODULE: ./lib/reconcile/execute.js
+
 
 
 
@@ -47285,7 +47382,7 @@ class ClusterRun {
         await this.#uncordonAbandoned();
         if (this.#failures.length === 0 && !signal.aborted)
             await this.#record();
-        else if (!signal.aborted)
+        else if (!signal.aborted && this.#state.intent.recovery === undefined)
             this.#noteNodeStates();
         return this.#result(refused);
     }
@@ -47308,7 +47405,7 @@ class ClusterRun {
                 continue;
             }
             // A failed host may be out of service, so its rollback must not wait for other hosts.
-            if (this.#skipped.size > 0)
+            if (this.#skipped.size > 0 && this.#state.intent.recovery === undefined)
                 break;
             retryDeadline ??= clock() + retryTimeoutSeconds * 1000;
             if (!next.refused.some(({ retryable }) => retryable) || clock() >= retryDeadline)
@@ -47319,11 +47416,12 @@ class ClusterRun {
         }
         return next.refused;
     }
-    /** Applies the preflight checks once the lock is held. They never delay a rollback, or steps that restore the API. */
+    /** Applies the preflight checks once the lock is held. They never delay a rollback or a recovery. */
     async #admit(next) {
-        if (this.#lock === null || this.#rollback !== null || next.steps.length === 0)
+        const isRepair = this.#rollback !== null || this.#state.intent.recovery !== undefined;
+        if (this.#lock === null || isRepair || next.steps.length === 0)
             return next;
-        const scope = new Scope(this.#state, this.#remaining);
+        const scope = new preflight_scope/* Scope */.HG(this.#state, this.#remaining);
         if (scope.facts.members.identity === null)
             return next;
         const steps = await this.#gate.admit(scope, next.steps);
@@ -47331,7 +47429,7 @@ class ClusterRun {
     }
     /** etcd rejects the lock's write during an alarm. The failed check then explains more than the lock's error. */
     async #reportLockFailure(reason) {
-        await this.#gate.check(new Scope(this.#state, this.#remaining));
+        await this.#gate.check(new preflight_scope/* Scope */.HG(this.#state, this.#remaining));
         const alarms = this.#gate.latest.results.find(({ code }) => code === 'etcd-alarms');
         if (alarms?.status !== 'failure' || alarms.effect !== 'blocks')
             this.#failures.push({ step: null, reason });
@@ -47459,9 +47557,15 @@ class ClusterRun {
             return this.#options.cluster.executeStep(this.#apiServersFor(step.host), step, host.host.nodeName, voters);
         }
         const { hosts } = this.#options;
-        const current = observations.get(step.host) ?? (await hosts.observe(host.host));
+        // Without the lock, only the marker on the host shows that another run has begun.
+        const cached = this.#lock === null ? undefined : observations.get(step.host);
+        const current = cached ?? (await hosts.observe(host.host));
         if (current.kind !== 'reached')
             return failed(current.message);
+        if (current.services.kind === 'known' && (0,recovery_history/* recoveryFilesOf */.S0)(current).marker?.run !== host.recovery.marker?.run)
+            return failed(`Another run has begun, taken over or ended a recovery on ${step.host}.`);
+        if (current.services.kind === 'unknown' && this.#lock === null)
+            return failed(current.services.why);
         const like = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
         observations.delete(step.host);
         return hosts.executeStep(host.host, step, current, like?.host ?? null);
@@ -47501,7 +47605,7 @@ class ClusterRun {
     /** Records the commit once the cluster has converged, so that the next run can use it as its base. */
     async #record() {
         const { members, state } = this.#facts();
-        if (!(0,next_steps/* isConverged */.M)(this.#state))
+        if (state.intent.recovery !== undefined || !(0,next_steps/* isConverged */.M)(this.#state))
             return;
         const isManaged = state.desired.cluster.controller === true;
         if (members.apiServers.length === 0 || (isManaged && (0,plan/* unguardedServers */.Qs)(state).length > 0))
@@ -47556,6 +47660,12 @@ const HOST_ACTIONS = {
     'restart-service': true,
     'set-datastore-aside': true,
     'remove-guards': true,
+    'mark-recovery': true,
+    'unmark-recovery': true,
+    'record-recovery': true,
+    'back-up-datastore': true,
+    'reset-cluster': true,
+    'undo-reset': true,
 };
 function isClusterStep(step) {
     return !(step.action in HOST_ACTIONS);
@@ -47860,6 +47970,7 @@ async function readLockState(servers) {
         version: leases.value.map(({ version }) => version).join(),
         holder: held[0] === undefined ? null : runOf(held[0].holder),
         seconds: Math.max(0, ...held.map(({ seconds }) => seconds)),
+        expiresAt: Math.max(0, ...held.map(({ renewTime, seconds }) => renewTime + seconds * 1000)),
     });
 }
 /** The Leases that make up the lock of this cluster. */
@@ -49183,6 +49294,51 @@ for folder in tls cred db; do
   for entry in state.db etcd; do set_aside "$folder/$entry" "$backup/$entry" || exit 1; done
 done`;
 
+;// CONCATENATED MODULE: ./lib/hosts/recovery/files.js
+
+// The marker and the record of a recovery: one line of JSON each, in the role directory.
+const MARKER = 'recovering';
+const files_RECORD = 'recovered';
+const RECOVERY_FILES = [MARKER, files_RECORD];
+/** The file that a step writes, or removes if `text` is null. */
+function recoveryFileOf(step) {
+    if (step.action === 'unmark-recovery')
+        return { name: MARKER, text: null };
+    const [name, value] = step.action === 'mark-recovery' ? [MARKER, step.marker] : [files_RECORD, step.record];
+    // The role files of a Compose host are read with their whitespace collapsed.
+    return { name, text: value && JSON.stringify(value).replace(/(?<= ) /g, '\\u0020') };
+}
+/** `read` returns the text of a file in `directory`, or undefined if it does not exist. */
+function parseRecoveryFiles(directory, read) {
+    const [marker, record] = [parse(read(MARKER)), parse(read(files_RECORD))];
+    if (marker === 'damaged' || marker?.run === '')
+        return (0,plan_observation/* unknown */.L5)(`${directory}/${MARKER} is damaged`);
+    if (record === 'damaged')
+        return (0,plan_observation/* unknown */.L5)(`${directory}/${files_RECORD} is damaged`);
+    if (record === null)
+        return marker === null ? undefined : (0,plan_observation/* known */.eO)({ marker, record });
+    const { run: _run, ...fields } = record;
+    return (0,plan_observation/* known */.eO)({ marker, record: fields });
+}
+/** The year 5138. Later values would not format as dates. */
+const MAX_ID = 1e11;
+function parse(text) {
+    if (text === undefined)
+        return null;
+    try {
+        const { id, host, snapshot, identity, formerMember, member, run = '' } = JSON.parse(text);
+        const isValid = Number.isInteger(id) &&
+            id > 0 &&
+            id < MAX_ID &&
+            [host, run].every((value) => typeof value === 'string') &&
+            [snapshot, identity, formerMember, member].every((value) => value === null || typeof value === 'string');
+        return isValid ? { id, host, snapshot, identity, formerMember, member, run } : 'damaged';
+    }
+    catch {
+        return 'damaged';
+    }
+}
+
 ;// CONCATENATED MODULE: ./lib/hosts/upgrade/compose.js
 // Upgrades a Compose host from stored format 1. See docs/stored-formats.md.
 
@@ -49335,12 +49491,20 @@ function editsForRole(env, role, node, peer) {
 
 
 
+
 /** The mount point of the role directory in both services. */
 const ROLE_MOUNT = '/etc/github-runner';
 const DATA = '/var/lib/rancher/k3s';
 const OVERRIDE = 'docker-compose.fleet-role.yml';
 /** The state files in the role directory, fleet-role.d. */
-const ROLE_FILES = ['role', 'join-url', 'applied-role', 'servers', 'cluster'];
+const ROLE_FILES = [
+    'role',
+    'join-url',
+    'applied-role',
+    'servers',
+    'cluster',
+    ...RECOVERY_FILES,
+];
 /**
  * Starts every script for a Compose host: enters the project directory and defines a `compose` function for the
  * project. `$1` is the connecting user's home directory.
@@ -49650,6 +49814,7 @@ function parseProbe(role, text) {
 
 
 
+
 const observe_OBSERVE_SECONDS = 60;
 const otherRole = (role) => (role === 'server' ? 'agent' : 'server');
 async function inspectProject({ connection, host }) {
@@ -49740,6 +49905,7 @@ function toObservation(host, project, text, replacesEntrypoint) {
             ? { joinUrl: files.get('join-url') ?? '' }
             : joinUrlOf(project, current, probe[current.role])),
         cluster: files.get('cluster') || null,
+        recovery: parseRecoveryFiles('fleet-role.d', (name) => files.get(name)),
         nodeName: current?.nodeName ?? null,
         datastore: data.datastore,
         tombstone: data.tombstone,
@@ -50014,10 +50180,11 @@ async function checkDataDirectory({ host, role }, own, peer) {
 
 
 
+
 /** The volumes of a stopped container are reached through a temporary container of the same image. */
 function directoryOf({ host, connection }, container) {
     const { id, image, state, nodeName } = container;
-    const docker = ['docker', ...(host.dockerContext ? ['--context', host.dockerContext] : [])];
+    const docker = (0,fleet/* dockerCommand */.Q)(host);
     const shell = state === 'running'
         ? [...docker, 'exec', '-i', id, '/bin/sh']
         : [
@@ -50088,7 +50255,196 @@ async function checkProject(own, step, template) {
     }
 }
 
+;// CONCATENATED MODULE: ./lib/hosts/logs.js
+
+
+const MAX_LINES = 5;
+const MAX_LINE_LENGTH = 400;
+const ERROR_LINE = /fleet-role: |level"?[=:]"?(?:fatal|error)|^(?:Error|FATA|ERRO|panic|flag|Incorrect|[EF]\d{4} )/;
+/** Masks k3s and Tailscale tokens, credentials in URLs, and the values of settings that are named like secrets. */
+function redactSecrets(text) {
+    return text
+        .replace(/K10\w+::\S+|\b[th]skey-[\w-]+|\b[a-z0-9]{6}\.[a-z0-9]{16}\b/g, '***')
+        .replace(/(?<=:\/\/)[^\s/]+(?=@)/g, '***')
+        .replace(/((?:token|password|secret|key)\\?"?(?:=|: ?)|--[\w-]*(?:token|password|secret|key) |\b(?:Bearer|Basic) )(?:\\?"[^"]*"|'[^']*'|\S+)/gi, '$1***');
+}
+/** The latest distinct errors in a log, or its last lines if it has none. Secrets are masked. */
+function relevantLines(log) {
+    const lines = log.split('\n').filter((line) => line.trim() !== '');
+    const errors = lines.filter((line) => ERROR_LINE.test(line));
+    const shown = (errors.length > 0 ? errors : lines).map((line) => redactSecrets(line.replace(/^time="[^"]*" /, '')).slice(0, MAX_LINE_LENGTH));
+    return [...new Set(shown.toReversed())].slice(0, MAX_LINES).toReversed();
+}
+/** Reads the recent log of a unit or container. The result is empty if the log cannot be read. */
+async function readLog(connection, host, service) {
+    const command = host.runtime === 'compose'
+        ? [...(0,fleet/* dockerCommand */.Q)(host), 'logs', '--since=15m', '--tail=200', service]
+        : ['journalctl', '--quiet', '--no-pager', '--output=cat', '--since=-15min', '--lines=200', `--unit=${service}`];
+    const result = await connection.run(`${command.map(quote).join(' ')} 2>&1`, '', 15);
+    return result.kind === 'done' ? relevantLines(result.stdout) : [];
+}
+
+;// CONCATENATED MODULE: ./lib/hosts/recovery/datastore.js
+
+
+
+
+
+
+const DATASTORE_SCRIPT = 'recover-datastore.sh';
+/** The name of the unit, and the suffix of the container, in which a reset outlives its SSH connection. */
+const RESET_JOB = 'fleet-role-reset';
+/** Lets the time limit on the host expire first. */
+const GRACE_SECONDS = 120;
+/** The quoted arguments of `sh` that run the script. */
+function scriptArguments(...args) {
+    return ['-c', (0,assets/* asset */.L)(`node/${DATASTORE_SCRIPT}`), 'sh', ...args].map(quote).join(' ');
+}
+function inspectArguments(dataDir, { snapshot, identity }) {
+    return scriptArguments('inspect', `${dataDir}/server`, snapshot ?? '', identity ?? '');
+}
+/** For the actions that do not run k3s. */
+function copyArguments(dataDir, { action, id, snapshot }) {
+    return scriptArguments(action === 'undo-reset' ? 'undo' : 'back-up', `${dataDir}/server`, (0,recovery_request/* backupName */.aw)(id), snapshot ?? '');
+}
+/** etcd preallocates two segments of its write-ahead log. */
+const datastore_WAL_BYTES = 128_000_000;
+function parseInspection(result) {
+    if (result.kind !== 'done')
+        return (0,plan_observation/* unknown */.L5)(describeFailure(result));
+    const all = (key) => result.stdout.split('\n').flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length + 1) : []));
+    const field = (key) => all(key)[0] ?? '';
+    const source = ['intact', 'missing', 'damaged'].find((each) => each === field('source'));
+    const token = ['matches', 'differs', 'missing'].find((each) => each === field('token'));
+    const freeBytes = Math.min(...all('disk').map((line) => Number(/ (-?\d+) +\d+% /.exec(line)?.[1]) * 1024));
+    const usedBytes = all('used').reduce((sum, line) => sum + Number.parseInt(line, 10) * 1024, 0);
+    // The datastore is copied and defragmented. A snapshot is copied, restored and defragmented.
+    const neededBytes = 2 * usedBytes + 3 * Number(field('snapshot-bytes')) + datastore_WAL_BYTES;
+    if (source === undefined || token === undefined || !Number.isFinite(freeBytes + neededBytes))
+        return (0,plan_observation/* unknown */.L5)('its size and the free space could not be read');
+    // k3s puts the time into a snapshot's name. That time stays right when the file is copied.
+    const modified = Number(/-(\d{10})(?:\.zip)?$/.exec(field('path'))?.[1] ?? /^\d{1,11}$/.exec(field('modified'))?.[0]);
+    return (0,plan_observation/* known */.eO)({
+        path: field('path'),
+        source,
+        token,
+        modified: modified || null,
+        isForeign: field('foreign') !== '',
+        member: field('member').trim() || null,
+        authority: hashIn(field('authority')),
+        neededBytes,
+        freeBytes,
+    });
+}
+function hashIn(output) {
+    return /^[0-9a-f]{64}/.exec(output)?.[0] ?? null;
+}
+/** The hash of the cluster CA that a node trusts; null if it cannot be read. */
+async function readAuthority(connection, execPrefix, dataDir) {
+    const command = [...execPrefix, 'sha256sum', `${dataDir}/agent/server-ca.crt`];
+    const result = await connection.run(command.map(quote).join(' '), '', 30);
+    return result.kind === 'done' ? hashIn(result.stdout) : null;
+}
+/** A failed script prints k3s's log to standard error. */
+function datastoreResult(result) {
+    if (result.kind === 'done')
+        return OK;
+    const lines = result.kind === 'exited' ? relevantLines(result.stderr).slice(-3) : [];
+    return failed(`${lines.map((line) => line.replace('fleet-role: ', '')).join('; ') || describeFailure(result)}.`);
+}
+
+;// CONCATENATED MODULE: ./lib/hosts/compose/recovery.js
+
+
+
+
+
+
+
+
+// Every operation runs in a one-off container of the server service, which has its volumes, network and environment.
+const WRAPPER = 'reset-container.sh';
+const recovery_CONTAINER = `"$project-${RESET_JOB}"`;
+/** The role directory of the reset container. It allows the server role and has no join URL. */
+const DIRECTORY = 'fleet-role.d/reset';
+const REMOVE_CONTAINER = `! docker inspect ${recovery_CONTAINER} >/dev/null 2>&1 || docker rm --force --volumes ${recovery_CONTAINER} >/dev/null || exit 1`;
+async function findServer(peer) {
+    const project = await inspectProject(peer);
+    if ('kind' in project)
+        return (0,plan_observation/* unknown */.L5)(project.message.replace(/\.$/, ''));
+    const [definition, container] = [project.definitions.server, project.containers.server];
+    if (definition === null || container === null)
+        return (0,plan_observation/* unknown */.L5)(project.dockerError ?? project.composeError ?? 'the Compose project has no server container');
+    // A one-off container would get an empty volume of its own.
+    if (!definition.volumes.some(({ source, target }) => source && `${DATA}/server/`.startsWith(`${target}/`)))
+        return (0,plan_observation/* unknown */.L5)(`the service ${definition.service} has no named volume or bind mount for ${DATA}`);
+    return { kind: 'known', value: { service: definition.service, container } };
+}
+function runScript({ connection, host }, script, seconds) {
+    return connection.run(projectPreamble(host) + script, '', seconds);
+}
+function shellIn({ service }, options = '--rm', files = '') {
+    return `compose ${files} run ${options} --no-deps -T --entrypoint /bin/sh ${quote(service)}`;
+}
+async function inspectDatastore(peer, query) {
+    const server = await findServer(peer);
+    if (server.kind === 'unknown')
+        return server;
+    return parseInspection(await runScript(peer, `${shellIn(server.value)} ${inspectArguments(DATA, query)}`, query.timeoutSeconds));
+}
+async function changeDatastore(peer, step) {
+    const found = await findServer(peer);
+    if (found.kind === 'unknown')
+        return failed(`The datastore cannot be reached: ${found.why}.`);
+    const server = found.value;
+    const run = async (script) => datastoreResult(await runScript(peer, script, step.timeoutSeconds + GRACE_SECONDS));
+    if (isUp(server.container))
+        return failed(`The container ${server.container.name} is still running. Stop it, then retry.`);
+    if (step.action !== 'reset-cluster') {
+        // A container outlives a killed run, and two copies must not write to the same directory.
+        const copy = `"$project-fleet-role-copy"`;
+        const endReset = step.action === 'undo-reset' ? `${REMOVE_CONTAINER}\nrm -rf ${DIRECTORY}\n` : '';
+        const remove = `docker rm --force --volumes ${copy} >/dev/null 2>&1`;
+        return run(`${endReset}${remove}\n${shellIn(server, `--name ${copy}`)} ${copyArguments(DATA, step)}\nstatus=$?\n${remove}\nexit $status`);
+    }
+    const format = '[{{json .Config.Entrypoint}},{{json .Config.Cmd}}]';
+    const inspected = await runScript(peer, `docker inspect --format '${format}' ${server.container.id}`, 60);
+    if (inspected.kind !== 'done')
+        return datastoreResult(inspected);
+    const command = JSON.parse(inspected.stdout);
+    return run(resetScript(server, command.flatMap((words) => words ?? []), step));
+}
+/** Starts the reset, unless that of a killed run is still going on, and waits for it. */
+function resetScript(server, command, { id, timeoutSeconds }) {
+    const files = [WRAPPER, DATASTORE_SCRIPT].map((name) => `printf '%s' ${quote((0,assets/* asset */.L)(`node/${name}`))} >${DIRECTORY}/${name} || exit 1`);
+    // Unlike `run --volume`, an override file replaces a mount that has the same target.
+    const override = {
+        volumes: [{ type: 'bind', source: `./${DIRECTORY}`, target: ROLE_MOUNT, read_only: true }],
+        environment: { K3S_JOIN_SERVER_URL: '', K3S_URL: '' },
+    };
+    const start = shellIn(server, `--detach --name ${recovery_CONTAINER}`, `--project-directory . --file - --file ${DIRECTORY}/compose.json`);
+    const args = [`${ROLE_MOUNT}/${WRAPPER}`, String(timeoutSeconds), `${DATA}/server`, (0,recovery_request/* backupName */.aw)(id), ...command];
+    return `case $(docker inspect --format '{{.State.Running}} {{.Args}}' ${recovery_CONTAINER} 2>/dev/null) in
+  true*${(0,recovery_request/* backupName */.aw)(id)}*) ;;
+  *)
+    ${REMOVE_CONTAINER}
+    mkdir -p ${DIRECTORY} && echo server >${DIRECTORY}/role || exit 1
+    for script in fleet-role.d/*.sh; do [ ! -f "$script" ] || cp -p "$script" ${DIRECTORY}/ || exit 1; done
+    ${files.join('\n')}
+    printf '%s' ${quote(JSON.stringify({ services: { [server.service]: override } }))} >${DIRECTORY}/compose.json || exit 1
+    compose --profile '*' config | ${start} ${args.map(quote).join(' ')} >/dev/null || exit 1
+    ;;
+esac
+status=$(docker wait ${recovery_CONTAINER}) || exit 1
+if [ "$status" != 0 ]; then docker logs --tail 100 ${recovery_CONTAINER} >&2; exit 1; fi
+${REMOVE_CONTAINER}
+rm -rf ${DIRECTORY}`;
+}
+
 ;// CONCATENATED MODULE: ./lib/hosts/compose/runtime.js
+
+
+
 
 
 
@@ -50108,6 +50464,7 @@ const BUILD_SECONDS = 900;
 const compose = {
     observe: observe_observe,
     checkConfig: (connection, host, step, template) => checkProject({ connection, host }, step, template),
+    inspectDatastore: (connection, host, query) => inspectDatastore({ connection, host }, query),
     async executeStep(connection, host, step, observed, template) {
         const run = async (script, seconds = 60) => {
             const result = await connection.run(`${projectPreamble(host)}${script}`, '', seconds);
@@ -50122,6 +50479,16 @@ const compose = {
             }
             case 'write-identity':
                 return run(writeRoleFiles({ cluster: step.identity }));
+            case 'mark-recovery':
+            case 'unmark-recovery':
+            case 'record-recovery': {
+                const { name, text } = recoveryFileOf(step);
+                return run(`${writeRoleFiles({ [name]: text })}sync fleet-role.d${text === null ? '' : ` fleet-role.d/${name}`}`);
+            }
+            case 'back-up-datastore':
+            case 'reset-cluster':
+            case 'undo-reset':
+                return changeDatastore({ connection, host }, step);
             default: {
                 const found = await inspectProject({ connection, host });
                 if ('kind' in found)
@@ -50146,8 +50513,8 @@ const compose = {
             }
         }
     },
-    execPrefix({ dockerContext }, container) {
-        return ['docker', ...(dockerContext ? ['--context', dockerContext] : []), 'exec', '-i', container];
+    execPrefix(host, container) {
+        return [...(0,fleet/* dockerCommand */.Q)(host), 'exec', '-i', container];
     },
 };
 function sentence(text) {
@@ -50330,64 +50697,8 @@ case $config in *${ENTRYPOINT}*) ;; *) echo 'list ${OVERRIDE} last in COMPOSE_FI
 `;
 }
 
-;// CONCATENATED MODULE: ./lib/hosts/logs.js
-
-const MAX_LINES = 5;
-const MAX_LINE_LENGTH = 400;
-const ERROR_LINE = /fleet-role: |level"?[=:]"?(?:fatal|error)|^(?:Error|FATA|ERRO|panic|flag|Incorrect|[EF]\d{4} )/;
-/** Masks k3s and Tailscale tokens, credentials in URLs, and the values of settings that are named like secrets. */
-function redactSecrets(text) {
-    return text
-        .replace(/K10\w+::\S+|\b[th]skey-[\w-]+|\b[a-z0-9]{6}\.[a-z0-9]{16}\b/g, '***')
-        .replace(/(?<=:\/\/)[^\s/]+(?=@)/g, '***')
-        .replace(/((?:token|password|secret|key)\\?"?(?:=|: ?)|--[\w-]*(?:token|password|secret|key) |\b(?:Bearer|Basic) )(?:\\?"[^"]*"|'[^']*'|\S+)/gi, '$1***');
-}
-/** The latest distinct errors in a log, or its last lines if it has none. Secrets are masked. */
-function relevantLines(log) {
-    const lines = log.split('\n').filter((line) => line.trim() !== '');
-    const errors = lines.filter((line) => ERROR_LINE.test(line));
-    const shown = (errors.length > 0 ? errors : lines).map((line) => redactSecrets(line.replace(/^time="[^"]*" /, '')).slice(0, MAX_LINE_LENGTH));
-    return [...new Set(shown.toReversed())].slice(0, MAX_LINES).toReversed();
-}
-/** Reads the recent log of a unit or container. The result is empty if the log cannot be read. */
-async function readLog(connection, host, service) {
-    const context = host.dockerContext === null ? [] : ['--context', host.dockerContext];
-    const command = host.runtime === 'compose'
-        ? ['docker', ...context, 'logs', '--since=15m', '--tail=200', service]
-        : ['journalctl', '--quiet', '--no-pager', '--output=cat', '--since=-15min', '--lines=200', `--unit=${service}`];
-    const result = await connection.run(`${command.map(quote).join(' ')} 2>&1`, '', 15);
-    return result.kind === 'done' ? relevantLines(result.stdout) : [];
-}
-
-;// CONCATENATED MODULE: ./lib/hosts/metrics.js
-
-
-/**
- * `$1` is the k3s data directory. If `$2` is `yes`, the script imitates etcd's writes (2,300 bytes, then fsync) there
- * for up to one second. `dd` prints the duration of each write.
- */
-const metrics_SCRIPT = `unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
-echo "now $(date +%s)"
-grep -E '^Mem(Total|Available):' /proc/meminfo
-grep '^election-timeout:' "$1/server/db/etcd/config"
-# Fallback for hosts without curl or wget.
-by_bash() { timeout 5 bash -c 'exec 3<>/dev/tcp/$0/2381 && printf "GET /metrics HTTP/1.0\\r\\n\\r\\n" >&3 && cat <&3' "$1"; }
-get() { curl -gsf -m 5 "http://$2:2381/metrics" || timeout 5 wget -q -O - "http://$2:2381/metrics" || by_bash "$1"; }
-# etcd listens on ::1 if the first service range is IPv6.
-{ get 127.0.0.1 127.0.0.1 || get ::1 '[::1]'; } | grep -E '^(process_start_time|etcd_(disk|network_peer_round|server_leader_ch|server_quota|mvcc_db_total))'
-[ "$2" = yes ] || exit 0
-for directory in "$1/server/db" "$1/server" "$1"; do [ ! -d "$directory" ] || break; done
-file=$directory/.fleet-role-measure
-timeout 1 sh -c 'while dd if=/dev/zero of="$0" bs=2300 count=1 conv=notrunc,fsync; do :; done' "$file" 2>&1 | grep copied
-rm -f "$file"
-`;
-/** Reads raw metrics for `fitness/`. `execPrefix` runs the script in the k3s container, if there is one. */
-async function readMetrics(connection, { dataDir }, execPrefix, runDiskTest) {
-    const command = [...execPrefix, 'sh', '-c', metrics_SCRIPT, 'sh', dataDir, runDiskTest ? 'yes' : 'no'];
-    const result = await connection.run(`${command.map(quote).join(' ')} 2>/dev/null || true`, '', 30);
-    return result.kind === 'done' ? (0,plan_observation/* known */.eO)(result.stdout) : (0,plan_observation/* unknown */.L5)(describeFailure(result));
-}
-
+// EXTERNAL MODULE: ./lib/fitness/metrics.js
+var metrics = __nccwpck_require__(6393);
 ;// CONCATENATED MODULE: ./lib/hosts/preflight.js
 
 
@@ -50397,7 +50708,7 @@ async function readMetrics(connection, { dataDir }, execPrefix, runDiskTest) {
 const CONNECT_SECONDS = 5;
 const PROBE_SECONDS = 90;
 /** Hosts have bash but may lack wget. The rancher/k3s image has BusyBox's wget, but no bash, nc or timeout. */
-const preflight_FUNCTIONS = String.raw `unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
+const REQUEST_FUNCTIONS = String.raw `unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
 export LC_ALL=C
 limited() {
   "$@" 2>&1 &
@@ -50408,16 +50719,17 @@ limited() {
   kill -9 $! 2>/dev/null
   wait $! 2>/dev/null
 }
-# HOST PORT [PATH]: connects, and prints the outcome on one line.
-request() {
+# HOST PORT [PATH]: connects, and prints the response and the outcome.
+send() {
   if command -v bash >/dev/null; then
     limited bash -c 'exec 3<>"/dev/tcp/$0/$1" || exit; [ -n "$2" ] || exit 0
       printf "GET %s HTTP/1.0\r\n\r\n" "$2" >&3; exec cat <&3' "$@"
   else
     case $1 in *:*) set -- "[$1]" "$2" "$3" ;; esac
     limited wget -q -O - "http://$1:$2$3"
-  fi | tr '\r\n' '  ' | cut -c 1-1000
+  fi
 }
+request() { send "$@" | tr '\r\n' '  ' | cut -c 1-1000; }
 icmp_errors() {
   { grep '^Icmp: [0-9]' /proc/net/snmp | cut -d ' ' -f 5; grep '^Icmp6InDestUnreachs' /proc/net/snmp6; } 2>/dev/null
 }
@@ -50444,12 +50756,16 @@ printf 'path %s\n' "$path"
 printf 'disk %s\n' "$(df -Pk "$path" 2>&1 | tail -n 1)"
 du -k "$1/server/db/etcd/member/snap/db" "$1/server/db/state.db" 2>/dev/null | sed 's/^/datastore /; q'
 printf 'version %s\n' "$("$2" --version 2>&1 | head -n 1)"`;
-/** The metrics listener needs no certificate. wget hides the body of an error, so an alarm is named by excluding it. */
+/**
+ * Sets `listener` to the host and port of the metrics listener, which needs no certificate. wget hides the body of an
+ * error, so an alarm is named by excluding it.
+ */
 const ETCD_HEALTH = String.raw `listener=$(sed -n 's|^listen-metrics-urls:.*http://\([][0-9A-Za-z.:-]*\).*|\1|p' "$1/server/db/etcd/config" 2>/dev/null)
 [ -n "$listener" ] || listener=127.0.0.1:2381
+listener=$(echo "$listener" | sed 's/[][]//g; s/:\([0-9]*\)$/ \1/')
 for alarm in healthy NOSPACE CORRUPT; do
   case $alarm in healthy) query= ;; *) query="?exclude=$alarm" ;; esac
-  response=$(request $(echo "$listener" | sed 's/[][]//g; s/:\([0-9]*\)$/ \1/') "/health$query")
+  response=$(request $listener "/health$query")
   printf 'etcd-%s %s\n' "$alarm" "$response"
   case $response in *' 503 '*) ;; *) break ;; esac
 done`;
@@ -50457,7 +50773,7 @@ function scriptFor({ endpoints, etcd }) {
     const targets = endpoints.map(({ host, port }, index) => `${index} ${quote(host)} ${port}`);
     return [
         'echo "started $(date +%s)"',
-        preflight_FUNCTIONS,
+        REQUEST_FUNCTIONS,
         `ports=$(${targets.map((target) => `port ${target} & `).join('')}wait)`,
         `printf '%s\\n' "$ports"`,
         // One at a time, because all attempts share the counter.
@@ -50515,6 +50831,149 @@ function etcdHealth(field) {
     if (health !== undefined)
         return (0,plan_observation/* known */.eO)(health);
     return field('etcd-healthy').includes(' 503 ') ? (0,plan_observation/* known */.eO)('unhealthy') : unexpected(field('etcd-healthy'));
+}
+
+;// CONCATENATED MODULE: ./lib/hosts/etcd-status.js
+
+
+
+
+const etcd_status_PROBE_SECONDS = 40;
+/** `$1` is the data directory. The size of the database file stands in for the metric if etcd is not running. */
+const etcd_status_SCRIPT = `${REQUEST_FUNCTIONS}
+${ETCD_HEALTH}
+send $listener /metrics | grep -E '^etcd_(server_(has_leader|is_leader|quota_backend|proposals_committed)|mvcc_db_total)'
+du -k "$1/server/db/etcd/member/snap/db" "$1/server/db/state.db" 2>/dev/null | sed 's/[^0-9].*//; s/^/kibibytes /; q'`;
+/** Reads an etcd member's state from its metrics listener, which also responds without quorum. */
+async function readEtcdStatus({ connection, execPrefix, dataDir, }) {
+    const command = [...execPrefix, 'sh', '-c', etcd_status_SCRIPT, 'sh', dataDir];
+    const result = await connection.run(command.map(quote).join(' '), '', etcd_status_PROBE_SECONDS);
+    if (result.kind !== 'done') {
+        const failure = (0,plan_observation/* unknown */.L5)(describeFailure(result));
+        return { metrics: failure, health: failure, bytes: null };
+    }
+    const value = (name) => (0,metrics/* metricValue */.a3)(result.stdout, `${name} `);
+    const health = etcdHealth((key) => new RegExp(`^${key} (.*)$`, 'm').exec(result.stdout)?.[1] ?? '');
+    const [hasLeader, isLeader] = [value('etcd_server_has_leader'), value('etcd_server_is_leader')];
+    const kibibytes = value('kibibytes');
+    const quota = value('etcd_server_quota_backend_bytes');
+    return {
+        health,
+        bytes: value('etcd_mvcc_db_total_size_in_bytes') ?? (kibibytes === null ? null : kibibytes * 1024),
+        metrics: hasLeader === null || isLeader === null
+            ? (0,plan_observation/* unknown */.L5)(health.kind === 'unknown' ? health.why : 'the response has no leader metrics')
+            : (0,plan_observation/* known */.eO)({
+                hasLeader: hasLeader === 1,
+                isLeader: isLeader === 1,
+                commitIndex: value('etcd_server_proposals_committed_total'),
+                // A negative quota disables the limit.
+                quotaBytes: quota !== null && quota > 0 ? quota : null,
+            }),
+    };
+}
+
+;// CONCATENATED MODULE: ./lib/hosts/metrics.js
+
+
+/**
+ * `$1` is the k3s data directory. If `$2` is `yes`, the script imitates etcd's writes (2,300 bytes, then fsync) there
+ * for up to one second. `dd` prints the duration of each write.
+ */
+const metrics_SCRIPT = `unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
+echo "now $(date +%s)"
+grep -E '^Mem(Total|Available):' /proc/meminfo
+grep '^election-timeout:' "$1/server/db/etcd/config"
+# Fallback for hosts without curl or wget.
+by_bash() { timeout 5 bash -c 'exec 3<>/dev/tcp/$0/2381 && printf "GET /metrics HTTP/1.0\\r\\n\\r\\n" >&3 && cat <&3' "$1"; }
+get() { curl -gsf -m 5 "http://$2:2381/metrics" || timeout 5 wget -q -O - "http://$2:2381/metrics" || by_bash "$1"; }
+# etcd listens on ::1 if the first service range is IPv6.
+{ get 127.0.0.1 127.0.0.1 || get ::1 '[::1]'; } | grep -E '^(process_start_time|etcd_(disk|network_peer_round|server_leader_ch|server_quota|mvcc_db_total))'
+[ "$2" = yes ] || exit 0
+for directory in "$1/server/db" "$1/server" "$1"; do [ ! -d "$directory" ] || break; done
+file=$directory/.fleet-role-measure
+timeout 1 sh -c 'while dd if=/dev/zero of="$0" bs=2300 count=1 conv=notrunc,fsync; do :; done' "$file" 2>&1 | grep copied
+rm -f "$file"
+`;
+/** Reads raw metrics for `fitness/`. `execPrefix` runs the script in the k3s container, if there is one. */
+async function readMetrics(connection, { dataDir }, execPrefix, runDiskTest) {
+    const command = [...execPrefix, 'sh', '-c', metrics_SCRIPT, 'sh', dataDir, runDiskTest ? 'yes' : 'no'];
+    const result = await connection.run(`${command.map(quote).join(' ')} 2>/dev/null || true`, '', 30);
+    return result.kind === 'done' ? (0,plan_observation/* known */.eO)(result.stdout) : (0,plan_observation/* unknown */.L5)(describeFailure(result));
+}
+
+// EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
+var dist = __nccwpck_require__(8815);
+;// CONCATENATED MODULE: ./lib/hosts/snapshot-files.js
+
+
+
+
+/** Listing the directory of a stopped container streams its content. */
+const LIST_SECONDS = 120;
+/** k3s names a snapshot NAME-NODE-UNIXTIME. An unfinished one ends in `.part`. */
+const SNAPSHOT_NAME = /^(?:\.\/)?([^/\p{Cc}]+-(\d{10})(?:\.zip)?)$/u;
+const LIST_DIRECTORY = `names=$(LC_ALL=C ls -p "$1/" 2>&1) || case $names in
+  *'No such file'*) exit 0 ;;
+  *) printf '%s\\n' "$names" >&2; exit 1 ;;
+esac
+printf '%s\\n' "$names"`;
+/** `from_container PATH TAR_OPTIONS` also works on a stopped container. A missing path is not an error. */
+const FROM_CONTAINER = `from_container() {
+  { errors=$({ { docker cp -L "$container:$1" - || echo failed >&2; } | { tar "$2" - 2>/dev/null; cat >/dev/null; } >&3; } 2>&1); } 3>&1
+  case $errors in
+    *'Could not find'* | *'No such container:path'*) ;;
+    *failed) printf '%s\\n' "$errors" | head -n 1 >&2; exit 1 ;;
+  esac
+}`;
+/** Prints each etcd-snapshot-dir in increasing precedence, and nothing else, because other settings may be secret. */
+const FIND_DIRECTORY = `config=/etc/rancher/k3s/config.yaml
+setting() {
+  text=$(from_container "$1" -xOf) || exit 1
+  printf '%s\\n' "$text" | sed -n 's/^ *["'\\'']*etcd-snapshot-dir["'\\'']*:/yaml /p'
+}
+setting $config
+names=$(from_container $config.d/. -tf) || exit 1
+printf '%s\\n' "$names" | grep -E '^(\\./)?[^/]*\\.ya?ml$' | sort | while IFS= read -r name; do
+  setting "$config.d/$name"
+done || exit 1
+args=$(docker inspect --format '{{range .Args}}{{println .}}{{end}}' "$container") || exit 1
+printf '%s\\n' "$args" | sed -n -e 's/^--etcd-snapshot-dir=/flag /p' -e '/^--etcd-snapshot-dir$/{n;s/^/flag /p;}'`;
+/** Lists the etcd snapshots on a server's disk. Unlike `k3s etcd-snapshot list`, it needs no running server. */
+async function listSnapshotFiles(connection, { runtime, dataDir, dockerContext }, server) {
+    const isCompose = runtime === 'compose';
+    if (isCompose && !server?.name)
+        return (0,plan_observation/* unknown */.L5)('the host has no server container');
+    const context = dockerContext ? `export DOCKER_CONTEXT=${quote(dockerContext)}\n` : '';
+    const preamble = isCompose ? `${context}container=${quote(server?.name ?? '')}\n${FROM_CONTAINER}\n` : '';
+    const run = async (script) => {
+        const result = await connection.run(preamble + script, '', LIST_SECONDS);
+        return result.kind === 'done' ? (0,plan_observation/* known */.eO)(result.stdout) : (0,plan_observation/* unknown */.L5)(describeFailure(result));
+    };
+    const configured = isCompose ? parseDirectory(await run(FIND_DIRECTORY)) : (0,plan_observation/* known */.eO)(server?.snapshotDir);
+    if (configured.kind === 'unknown')
+        return configured;
+    // k3s runs in its server directory.
+    const directory = external_node_path_.posix.resolve('/', dataDir, 'server', configured.value || 'db/snapshots');
+    const list = `sh -c ${quote(LIST_DIRECTORY)} sh ${quote(directory)}`;
+    const inContainer = server?.state === 'running' ? `docker exec "$container" ${list}` : `from_container ${quote(`${directory}/.`)} -tf`;
+    const listing = await run(isCompose ? inContainer : list);
+    if (listing.kind === 'unknown')
+        return listing;
+    return (0,plan_observation/* known */.eO)(listing.value.split('\n').flatMap((line) => {
+        const [, name, seconds] = SNAPSHOT_NAME.exec(line) ?? [];
+        return name === undefined ? [] : { path: external_node_path_.posix.join(directory, name), createdAt: Number(seconds) * 1000 };
+    }));
+}
+function parseDirectory(output) {
+    if (output.kind === 'unknown')
+        return output;
+    const [, source, text = ''] = [...output.value.matchAll(/^(yaml|flag) (.*)$/gm)].at(-1) ?? [];
+    if (source !== 'yaml')
+        return (0,plan_observation/* known */.eO)(text);
+    const { contents, errors } = (0,dist/* parseDocument */.Tp)(text);
+    return errors.length === 0 && (0,dist/* isScalar */.jn)(contents) && !contents.type?.startsWith('BLOCK')
+        ? (0,plan_observation/* known */.eO)(String(contents.value ?? ''))
+        : (0,plan_observation/* unknown */.L5)('the value of etcd-snapshot-dir is not on the same line as its key');
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/systemd/machine.js
@@ -50627,8 +51086,6 @@ function readBackup({ files, host }) {
 
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __nccwpck_require__(7030);
-// EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
-var dist = __nccwpck_require__(8815);
 ;// CONCATENATED MODULE: ./lib/hosts/systemd/settings.js
 
 /** Environment variables whose names do not follow the K3S_<FLAG> pattern. */
@@ -51599,6 +52056,7 @@ function deletion(path) {
 
 
 
+
 const PROPERTIES = 'ActiveState|Result|NRestarts|InvocationID|ExecCondition|FragmentPath|DropInPaths|EnvironmentFiles';
 /**
  * Prints fleet-role's files, the k3s configuration (except kubeconfigs and registry credentials), and the files of
@@ -51613,7 +52071,7 @@ ls -d ${ROLE_DIRECTORY}/* ${NODE_PASSWORD} /etc/systemd/system/*.service.d/fleet
 ls -d ${CONFIG_DIRECTORY}/*.yaml ${CONFIG_DIRECTORY}/*.yaml.d/*.y*ml | grep -vE '/(k3s[^/]*|registries)\\.yaml$' | texts
 for directory in /etc/systemd /run/systemd /usr/local/lib/systemd /usr/lib/systemd /lib/systemd; do
   grep -ls '^ExecStart=.*k3s' "$directory"/system/*.service "$directory"/transient/*.service
-done | sed 's,.*/,,' | sort -u | while IFS= read -r unit; do
+done | sed 's,.*/,,' | grep -vxF ${RESET_JOB}.service | sort -u | while IFS= read -r unit; do
   systemctl show "$unit" | grep -E '^(${PROPERTIES})=' | print_entry "unit $unit"
   tr '\\0' ' ' <"/proc/$(systemctl show -p MainPID --value "$unit")/cmdline" | print_entry "runs $unit"
   systemctl show -p FragmentPath -p DropInPaths -p EnvironmentFiles "$unit" |
@@ -51713,6 +52171,7 @@ function serviceIn(files, unit, paths, environment) {
 
 
 
+
 const IDENTITY_FILE = `${ROLE_DIRECTORY}/cluster`;
 const APPLIED_ROLE_FILE = `${ROLE_DIRECTORY}/applied-role`;
 function isGuarded({ properties }) {
@@ -51760,7 +52219,8 @@ async function installGuards(found) {
 /** The files to remove when a host is no longer managed. Excludes the collection's guards and role file. */
 function managedPaths(machine) {
     const guards = machine.hasOwnGuards ? [] : [...guardsOf(machine).map(({ path }) => path), machine.roleFile];
-    return [...guards, JOIN_FILE, AGENT_BACKUP, APPLIED_ROLE_FILE, IDENTITY_FILE];
+    const recovery = RECOVERY_FILES.map((name) => `${ROLE_DIRECTORY}/${name}`);
+    return [...guards, ...recovery, JOIN_FILE, AGENT_BACKUP, APPLIED_ROLE_FILE, IDENTITY_FILE];
 }
 async function removeGuards(machine) {
     const files = managedPaths(machine).map((path) => ({ path, mode: '600', text: null }));
@@ -51813,6 +52273,8 @@ async function writeJoinUrl(machine, url, template) {
 
 
 
+
+
 function observationOf(machine) {
     const { files, dataDir, units, user, hostname } = machine;
     const exists = (name) => files.has(`${dataDir}/server/${name}`);
@@ -51836,6 +52298,7 @@ function observationOf(machine) {
         needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && isComplete(each)),
         joinUrl: flag('server') ?? join.url,
         cluster: files.get(IDENTITY_FILE)?.text?.trim() || null,
+        recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),
         nodeName: hasNodeIdSuffix ? null : (flag('node-name') ?? hostname).toLowerCase(),
         dataDir,
         datastore: knownIfRoot(exists('db/etcd/member/wal') ? 'etcd' : exists('db/state.db') ? 'sqlite' : 'none'),
@@ -51895,6 +52358,7 @@ function serviceOf(machine, role) {
         restarts,
         instance: properties.get('InvocationID') ?? '',
         program: unit.files.filter(({ kind }) => kind === 'command').map(programOf)[0],
+        snapshotDir: valueOfFlag(unit, 'etcd-snapshot-dir') ?? undefined,
         taints: valuesOfFlag(unit, 'node-taint').filter(plan_taint/* hasRoleKey */.G$),
         splitFlag: plan_observation/* SPLIT_FLAGS */.td.find((flag) => isFlagOn(unit, flag)),
     };
@@ -51909,6 +52373,73 @@ function observe_stateOf({ runs, properties }, role) {
     if (state === 'activating' || state === 'active')
         return 'starting';
     return properties.get('Result') === 'exec-condition' ? 'held' : 'stopped';
+}
+
+;// CONCATENATED MODULE: ./lib/hosts/systemd/recovery.js
+
+
+
+
+
+
+
+
+
+
+const UNIT_FILE = `/run/systemd/system/${RESET_JOB}.service`;
+const SCRIPT_FILE = `/run/${RESET_JOB}.sh`;
+const REMOVE_UNIT = `rm -f ${UNIT_FILE} ${SCRIPT_FILE}; systemctl reset-failed ${RESET_JOB} 2>/dev/null; systemctl daemon-reload`;
+/** If the reset of a killed run is still going on, `systemctl start` waits for it. */
+const RUN_UNIT = `systemctl start ${RESET_JOB} 2>/dev/null
+status=$?
+if [ $status != 0 ]; then
+  journalctl --quiet --no-pager --output=cat --lines=100 "_SYSTEMD_INVOCATION_ID=$(systemctl show -p InvocationID --value ${RESET_JOB})" >&2
+  echo "fleet-role: the reset ended with $(systemctl show -p Result --value ${RESET_JOB}). Run \\"journalctl -u ${RESET_JOB}\\" for details" >&2
+fi
+${REMOVE_UNIT}
+exit $status`;
+function serverOf(machine) {
+    const service = persistentUnits(machine).findLast(({ role }) => role === 'server');
+    if (service === undefined)
+        throw new HostError(`${machine.host.name} has no unit that starts k3s server.`);
+    return service;
+}
+async function recovery_inspectDatastore(machine, query) {
+    const service = serverOf(machine);
+    // Only systemd can expand a variable. The script then uses the token that k3s stored.
+    const setting = (flag) => quote((valueOfFlag(service, flag) ?? '').replace(/^\$(?:\w+|\{\w+\})$/, ''));
+    const script = `K3S_TOKEN=${setting('token')} K3S_TOKEN_FILE=${setting('token-file')} sh ${inspectArguments(machine.dataDir, query)}`;
+    return parseInspection(await machine.connection.run(script, '', query.timeoutSeconds));
+}
+async function recovery_changeDatastore(machine, step) {
+    const running = machine.units.find(({ runs }) => runs !== null)?.unit;
+    if (running !== undefined)
+        throw new HostError(`${running} is still running. Stop it, then retry.`);
+    let script = `sh ${copyArguments(machine.dataDir, step)}`;
+    if (step.action === 'undo-reset')
+        script = `if [ -e ${UNIT_FILE} ]; then systemctl stop ${RESET_JOB} || exit 1; ${REMOVE_UNIT}; fi\n${script}`;
+    if (step.action === 'reset-cluster') {
+        await ensureFiles(machine, [
+            { path: SCRIPT_FILE, mode: '600', text: (0,assets/* asset */.L)(`node/${DATASTORE_SCRIPT}`) },
+            { path: UNIT_FILE, mode: '600', text: resetUnit(serverOf(machine), machine.dataDir, step) },
+        ]);
+        script = RUN_UNIT;
+    }
+    const result = datastoreResult(await machine.connection.run(script, '', step.timeoutSeconds + GRACE_SECONDS));
+    if (!result.ok)
+        throw new HostError(result.reason);
+}
+/** A unit with the server's command line and environment, so that systemd expands both as it does for the server. */
+function resetUnit(service, dataDir, { id, timeoutSeconds }) {
+    const wrapper = ['/bin/sh', SCRIPT_FILE, 'reset', `${dataDir}/server`, (0,recovery_request/* backupName */.aw)(id)].map(unitWord).join(' ');
+    const lines = service.files.flatMap(({ kind, path, head, settings }) => {
+        if (kind !== 'command')
+            return kind === 'environment' ? `EnvironmentFile=-${path.replaceAll('%', '%%')}` : [];
+        const program = head.slice(head.lastIndexOf('ExecStart=')).replace(/^ExecStart=\s*[-+!]*/, '');
+        return `ExecStart=${wrapper} ${program}${settings.map(({ text }) => text).join('')}`;
+    });
+    const variables = unitVariables(service).map(({ text }) => `Environment=${text}`);
+    return ['[Service]', 'Type=oneshot', `TimeoutStartSec=${timeoutSeconds}`, ...variables, ...lines, ''].join('\n');
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/systemd/service.js
@@ -52011,6 +52542,9 @@ async function setDatastoreAside(machine) {
 
 
 
+
+
+
 /** Each host's last observed configuration per role, so that it can serve as a template after its role changes. */
 const templates = new WeakMap();
 /** The runtime for hosts where systemd runs k3s, regardless of the provisioning tool. */
@@ -52049,6 +52583,16 @@ const systemd = {
             if (!(error instanceof HostError))
                 throw error;
             return (0,plan_observation/* unknown */.L5)(error.message);
+        }
+    },
+    async inspectDatastore(connection, host, query) {
+        try {
+            return await recovery_inspectDatastore(await inspectMachine(connection, host), query);
+        }
+        catch (error) {
+            if (!(error instanceof HostError))
+                throw error;
+            return (0,plan_observation/* unknown */.L5)(error.message.replace(/\.$/, ''));
         }
     },
     execPrefix: () => [],
@@ -52094,6 +52638,16 @@ async function executeAction(machine, step, observed, templateFor) {
             return step.stopsPods ? stopPods(machine) : undefined;
         case 'set-datastore-aside':
             return setDatastoreAside(machine);
+        case 'mark-recovery':
+        case 'unmark-recovery':
+        case 'record-recovery': {
+            const { name, text } = recoveryFileOf(step);
+            return ensureFiles(machine, [{ path: `${ROLE_DIRECTORY}/${name}`, mode: '644', text: text && `${text}\n` }]);
+        }
+        case 'back-up-datastore':
+        case 'reset-cluster':
+        case 'undo-reset':
+            return recovery_changeDatastore(machine, step);
         case 'remove-guards':
             return removeGuards(await upgraded(machine));
         default:
@@ -52102,6 +52656,9 @@ async function executeAction(machine, step, observed, templateFor) {
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/hosts.js
+
+
+
 
 
 
@@ -52161,6 +52718,14 @@ function createHosts(connector, { replaceEntrypoint = false } = {}) {
             const program = serviceOf(host, role)?.program ?? 'k3s';
             return probeHost({ connection: connection(host), execPrefix: execPrefixOf(host, role), program, dataDir }, request);
         },
+        async probeDatastore(host) {
+            const { dataDir } = withDetected(host);
+            const [etcd, snapshots] = await Promise.all([
+                readEtcdStatus({ connection: connection(host), execPrefix: execPrefixOf(host, 'server'), dataDir }),
+                listSnapshotFiles(connection(host), withDetected(host), serviceOf(host, 'server')),
+            ]);
+            return { ...etcd, snapshots };
+        },
         commands(host) {
             const { runtime, dataDir } = withDetected(host);
             const prefix = execPrefixOf(host, 'server');
@@ -52170,6 +52735,8 @@ function createHosts(connector, { replaceEntrypoint = false } = {}) {
         },
         metrics: (host, role, runDiskTest) => readMetrics(connection(host), withDetected(host), execPrefixOf(host, role), runDiskTest),
         log: (host, service) => readLog(connection(host), withDetected(host), service),
+        inspectDatastore: (host, query) => runtimeOf(host).inspectDatastore(connection(host), withDetected(host), query),
+        authority: (host) => readAuthority(connection(host), execPrefixOf(host, 'agent'), withDetected(host).dataDir),
         close: () => connector.close(),
     };
 }
@@ -53916,7 +54483,7 @@ function planInputs(head, baseOf, { preview = false } = {}) {
         // A summary shows only the first warning, and unread files are reported in every run.
         const warnings = [...cluster.warnings, ...comparison.warnings].sort((a, b) => Number(a.code === 'encrypted-file') - Number(b.code === 'encrypted-file'));
         const warned = { ...cluster, warnings };
-        const desired = (0,plan_state/* desiredState */.I)(warned, before, comparison.pairs, comparison.leaving, elsewhere);
+        const desired = (0,plan_state/* desiredState */.Iq)(warned, before, comparison.pairs, comparison.leaving, elsewhere);
         return { desired, preview, baseCommit: commit, changes: comparison.changes, notes };
     });
 }
@@ -54052,7 +54619,7 @@ async function withClients(context, work) {
         drainTimeoutSeconds: settings.drainTimeout,
         stepTimeoutSeconds: settings.stepTimeout,
     });
-    const usesLastAppliedBase = event.base.kind === 'record';
+    const usesLastAppliedBase = event.base.kind === 'record' && event.mode !== 'status';
     const access = {
         clients: (onWait = io.logger.debug) => ({ hosts, cluster: clusterApi(onWait), clock, sleep, parallelism }),
         assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),
@@ -56299,7 +56866,10 @@ async function createContext(settings, event, io, repository) {
     // An observed plan also previews a disabled cluster, so that its hosts can be checked before opting in.
     const canConnect = event.trustsInventory && (io.workstation !== undefined || settings.sshKnownHosts !== null);
     const preview = !event.contactsHosts || (event.mode === 'plan' && canConnect);
-    const inputs = planInputs(fleets.head, fleets.base, { preview });
+    // A status concerns no edit, and covers disabled clusters too.
+    const inputs = event.mode === 'status'
+        ? planInputs(fleets.head, { commit: fleets.head.commit, fleet: fleets.head, unreadable: null }, { preview: true })
+        : planInputs(fleets.head, fleets.base, { preview });
     const skipGuards = settings.installGuards === 'never';
     const intent = {
         skipGuards,
@@ -56399,7 +56969,8 @@ async function recordWarning(context) {
 }
 async function riskOfRecording({ fleets, repository, settings }) {
     const { commit, clusters } = fleets.head;
-    if (!clusters.some(({ controller }) => controller))
+    // A recovery records no commit.
+    if (settings.mode === 'recover' || !clusters.some(({ controller }) => controller))
         return null;
     if ((await repository.isPushed(commit)) === 'no') {
         return 'has not been pushed. Push it to the fleet branch unchanged, or applies from other clones will be refused.';
@@ -56485,6 +57056,7 @@ function limitTo(confirmed) {
 
 
 
+const apply_ADVICE = 'Fix the cause and run the same commit again. The next run observes the hosts and performs only the remaining steps.';
 /** Changes the hosts to match the inventory. */
 async function apply(context) {
     if (!context.settings.requireReviewedPlan)
@@ -56502,7 +57074,10 @@ async function reconcileFleet(context) {
         for (const [index, assessment] of settings.dryRun || io.confirm !== undefined ? assessments.entries() : [])
             plans[index] = await planWithPreflight(assessment, access.clients());
         const failures = [];
-        const report = () => ({ ...createReport(context, plans), failures: failures.map(toFailure) });
+        const report = () => ({
+            ...createReport(context, plans),
+            failures: failures.map((each) => toFailure(each, apply_ADVICE)),
+        });
         const isBlocked = assessments.every((each, index) => plans[index] && isFullyBlocked(each, plans[index]));
         const proceeds = !settings.dryRun && !isBlocked && (await confirmPlans(context, assessments, plans));
         // Clusters are changed in sequence, so a bad edit becomes visible before it reaches all of them.
@@ -56530,8 +57105,7 @@ async function loadReview({ fleets: { head }, io }) {
         return io.findReview(head.commit, head.inventory);
     return unreviewed('Only a workflow of the fleet repository can look up the reviewed plan.');
 }
-function toFailure({ step, reason }) {
-    const advice = 'Fix the cause and run the same commit again. The next run observes the hosts and performs only the remaining steps.';
+function toFailure({ step, reason }, advice) {
     return { step: step === null ? null : `${step.action} ${step.host}`, reason, advice };
 }
 
@@ -56573,8 +57147,8 @@ async function confirmDrift(first, options) {
     return observation;
 }
 
-// EXTERNAL MODULE: ./lib/fitness/fitness.js + 1 modules
-var fitness = __nccwpck_require__(2166);
+// EXTERNAL MODULE: ./lib/fitness/fitness.js
+var fitness = __nccwpck_require__(9348);
 ;// CONCATENATED MODULE: ./lib/fitness/published.js
 /** The controller publishes every 15 seconds. */
 const MAX_AGE_MS = 600_000;
@@ -56788,6 +57362,214 @@ function explain(context) {
     return { ...planOffline(context), explanation };
 }
 
+;// CONCATENATED MODULE: ./lib/plan/status/evidence.js
+
+function metricsOf({ datastores }, host) {
+    const metrics = datastores.get(host)?.metrics;
+    return metrics === undefined ? null : (0,plan_observation/* valueOr */.dd)(metrics, null);
+}
+/**
+ * Whether a member is part of a quorum; null if that is unknown. It reports a lost leader only after its election
+ * timeout, but fails its health check at once.
+ */
+function isInQuorum(probe) {
+    if (probe?.metrics.kind !== 'known')
+        return null;
+    if (!probe.metrics.value.hasLeader)
+        return false;
+    return (0,plan_observation/* valueOr */.dd)(probe.health, 'unhealthy') === 'unhealthy' ? null : true;
+}
+function newestSnapshot({ datastores }, hosts) {
+    const all = hosts.flatMap(({ name }) => {
+        const snapshots = datastores.get(name)?.snapshots;
+        return snapshots?.kind === 'known' ? snapshots.value.map((file) => ({ ...file, host: name })) : [];
+    });
+    return all.toSorted((a, b) => b.createdAt - a.createdAt)[0] ?? null;
+}
+
+;// CONCATENATED MODULE: ./lib/reconcile/leaderless.js
+
+
+// Every API query to a server whose etcd member has no leader would run into its timeout. etcd itself answers at once.
+/** k3s's election timeout. A member without quorum is probed again after it, in case the leader is changing. */
+const ELECTION_MILLISECONDS = 5000;
+const NO_LEADER = (0,plan_observation/* unknown */.L5)('its etcd member has no leader');
+const LEADERLESS = {
+    identity: NO_LEADER,
+    members: NO_LEADER,
+    ready: NO_LEADER,
+    nodes: NO_LEADER,
+    record: NO_LEADER,
+};
+async function probeAfterElection(host, { hosts, sleep }) {
+    const first = await hosts.probeDatastore(host);
+    if (first.metrics.kind === 'unknown' || isInQuorum(first))
+        return first;
+    await sleep(ELECTION_MILLISECONDS);
+    return hosts.probeDatastore(host);
+}
+/** Clients that ask a server's etcd member before its API, unless that API responded the last time. */
+function skipLeaderless(clients) {
+    const responds = new Map();
+    const observe = async (host) => {
+        if (!responds.get(host.name) && isInQuorum(await probeAfterElection(host, clients)) === false)
+            return LEADERLESS;
+        const server = await clients.cluster.observe(host);
+        responds.set(host.name, server.identity.kind === 'known');
+        return server;
+    };
+    return { ...clients, cluster: { ...clients.cluster, observe } };
+}
+
+// EXTERNAL MODULE: ./lib/plan/recovery/steps.js + 2 modules
+var steps = __nccwpck_require__(8771);
+;// CONCATENATED MODULE: ./lib/reconcile/recovery.js
+
+
+
+
+
+
+
+
+
+/** A majority that is only starting, as after a power cut, gets a minute to form a quorum. */
+const START_ATTEMPTS = 7;
+const PROBE_INTERVAL_MILLISECONDS = 10_000;
+/** Turns an assessment into that of a recovery. Nothing is written. */
+async function assessRecovery(assessment, options, clients) {
+    const { input, intent, observed } = assessment;
+    const facts = new plan_facts/* Facts */.A({ desired: input.desired, intent, observed }, membership/* SAFETY_RULES */.ni);
+    const id = options.id ?? (0,steps/* recoveryId */.J)(facts, options.snapshot, Math.floor(clients.clock() / 1000));
+    const mayReset = !options.abandons && facts.members.identity === null && facts.members.recoveries.record?.id !== id;
+    const request = { ...options, id, evidence: mayReset ? await gatherEvidence(facts, options, clients) : recovery_request/* NO_EVIDENCE */.kE };
+    // The pods of a stopped server cannot be evicted, and an outage is no time for optional restarts.
+    return {
+        ...assessment,
+        request,
+        intent: { ...intent, recovery: request, drain: 'none', rollout: false, rolloutAgents: false },
+    };
+}
+async function gatherEvidence(facts, options, clients) {
+    const { hosts } = clients;
+    const attempts = (0,checks/* runningMajority */.D)(facts).length > 0 ? START_ATTEMPTS : 1;
+    const datastores = new Map();
+    const etcd = new Map();
+    const authorities = new Map();
+    await hostLimit(clients).map(facts.hosts.filter(superseded/* isWritable */.nH), async (each) => {
+        const { name, host } = each;
+        const isSurvivor = name === facts.state.intent.host;
+        let authority = each.runningRole === 'agent' ? await hosts.authority(host) : null;
+        if (each.runningRole !== 'agent' && (isSurvivor || each.hasDatastore)) {
+            const found = await hosts.inspectDatastore(host, {
+                snapshot: isSurvivor ? options.snapshot : null,
+                identity: isSurvivor ? (0,checks/* expectedIdentity */.zk)(facts, each) : null,
+                timeoutSeconds: options.timeoutSeconds,
+            });
+            datastores.set(name, found);
+            authority = (0,plan_observation/* valueOr */.dd)(found, null)?.authority ?? null;
+        }
+        if (authority !== null)
+            authorities.set(name, authority);
+        if (each.isUp('server') && (0,preflight_scope/* canProbe */.rt)(each))
+            etcd.set(name, await probeEtcd(host, attempts, clients));
+    });
+    return { datastores, etcd, authorities };
+}
+async function probeEtcd(host, attempts, { hosts, clock, sleep }) {
+    for (let attempt = 1;; attempt += 1) {
+        const probe = await hosts.probe(host, { endpoints: [], etcd: true, clock });
+        const health = probe.kind === 'known' ? probe.value.etcd : probe;
+        if (attempt >= attempts || (0,plan_observation/* valueOr */.dd)(health, 'unhealthy') !== 'unhealthy')
+            return health;
+        await sleep(PROBE_INTERVAL_MILLISECONDS);
+    }
+}
+
+// EXTERNAL MODULE: ./lib/report/recovery.js
+var report_recovery = __nccwpck_require__(699);
+;// CONCATENATED MODULE: ./lib/commands/recover.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+const recover_ADVICE = 'Fix the cause and run the same command again, which continues the recovery. To give it up, add --abandon.';
+/** Rebuilds the control plane of a cluster that has lost quorum from one server, or from a snapshot on it. */
+async function recover(context) {
+    const { settings, io } = context;
+    const declared = selectCluster(context);
+    const { name } = declared.desired.cluster;
+    await checkSource(context);
+    return withClients({ ...context, inputs: [declared] }, async (access) => {
+        const { snapshot, abandon: abandons, stepTimeout: timeoutSeconds } = settings;
+        const options = { run: (0,external_node_crypto_.randomUUID)(), snapshot, abandons, timeoutSeconds };
+        const recovery = { host: settings.host ?? '', snapshot, abandons };
+        const reportOf = (current) => ({ ...createReport(context, [current]), recovery });
+        const preview = (current) => ({ ...reportOf(current), dryRun: true, isFinished: true });
+        const clients = skipLeaderless(access.clients((waitsFor) => io.progress({ ...reportOf(plan), waitsFor })));
+        let assessment = await assessRecovery(await access.assess(declared, clients), options, clients);
+        let plan = makePlan(assessment.input, assessment.intent, assessment.observed);
+        const { request } = assessment;
+        const assess = async (input) => assessRecovery(await access.assess(input, clients), request, clients);
+        if (settings.dryRun || plan.steps.length === 0 || io.signal.aborted)
+            return { ...preview(plan), cancelled: io.signal.aborted };
+        if (settings.confirm !== null)
+            io.logger.info((0,report_terminal/* toTerminal */.y)((0,report_document/* documentOf */.l)(preview(plan)), { columns: 80, colours: false }));
+        else if (io.confirm === undefined)
+            return preview(unconfirmed(plan));
+        else {
+            const question = `${report_recovery/* EXPERIMENTAL */.ZV} ${abandons ? 'Abandon the recovery of' : 'Recover'} ${name}?`;
+            if (!(await io.confirm(preview(plan), question, io.signal, name)))
+                throw new lib_errors/* UserError */.yo("The cluster's name was not typed. Nothing was changed.");
+            // Quorum may have returned while the prompt was waiting.
+            assessment = await assess(declared);
+        }
+        const applied = await applyCluster(assessment, {
+            ...clients,
+            assess,
+            signal: io.signal,
+            retryTimeoutSeconds: timeoutSeconds,
+            progress(current) {
+                plan = current;
+                io.progress(reportOf(plan));
+            },
+        });
+        const failures = applied.failures.map((each) => toFailure(each, recover_ADVICE));
+        return { ...reportOf(applied.plan), failures, isFinished: true, cancelled: io.signal.aborted };
+    });
+}
+/** @throws UserError unless the host is a server of a managed cluster, which `confirm` names if it is set. */
+function selectCluster(context) {
+    requireHost(context);
+    const { host, confirm, abandon } = context.settings;
+    const input = context.inputs.find(({ desired }) => desired.cluster.hosts.some(({ name }) => name === host));
+    if (input === undefined)
+        throw new Error(`${host} is in the fleet, but in no planned cluster`);
+    const { name, controller, servers, valid } = input.desired.cluster;
+    if (valid && !abandon && !servers.includes(host ?? ''))
+        throw new lib_errors/* UserError */.yo(`${host} is declared as an agent. Recover from one of the servers: ${servers.join(', ')}.`);
+    if (valid && controller !== true)
+        throw new lib_errors/* UserError */.yo(`fleet-role does not manage ${name}. Commit fleet_role_enabled: true, then run this again.`);
+    if (confirm !== null && confirm !== name) {
+        throw new lib_errors/* UserError */.yo(`The input confirm is ${JSON.stringify(confirm)}, but ${host} is in the cluster ${name}. Nothing was changed. Check the host, and pass the name of its cluster.`);
+    }
+    return input;
+}
+function unconfirmed(plan) {
+    const { name } = plan.cluster;
+    const message = `Nothing was changed, because this plan is not confirmed. Run this again with --confirm ${name}, or with the input confirm: ${name}.`;
+    return { ...plan, refusals: [...plan.refusals, { code: 'unconfirmed', message, hosts: [] }] };
+}
+
 ;// CONCATENATED MODULE: ./lib/commands/rejoin.js
 
 
@@ -56810,7 +57592,726 @@ async function rejoin(context) {
     return reconcileFleet(context);
 }
 
+// EXTERNAL MODULE: ./lib/plan/rules/blockers.js + 2 modules
+var rules_blockers = __nccwpck_require__(6687);
+;// CONCATENATED MODULE: ./lib/plan/status/fixes.js
+
+/** Escapes with backslashes, because a line continuation does not work inside single quotes. */
+function commandOn(host, words) {
+    return { host, command: words.map((word) => word.replace(/[^\w@%+=:,./-]/gu, '\\$&')).join(' ') };
+}
+function fleetRole(...words) {
+    return commandOn(null, ['fleet-role', ...words]);
+}
+function docker({ name, host }, ...words) {
+    return commandOn(name, [...(0,fleet/* dockerCommand */.Q)(host), ...words]);
+}
+/** A service that is fenced or has no container needs an apply. */
+function startCommand(host, role) {
+    const service = host.service(role);
+    if (!service?.name || (host.current?.roleFile ?? role) !== role)
+        return fleetRole('apply');
+    // Without quorum, a server's unit does not finish starting until the others have started.
+    if (host.isUnit(role))
+        return commandOn(host.name, ['systemctl', 'start', '--no-block', service.name]);
+    return docker(host, service.state === 'held' ? 'restart' : 'start', service.name);
+}
+function logCommand(host) {
+    const role = host.runningRole ?? host.host.role;
+    const name = host.service(role)?.name ?? '';
+    return host.isUnit(role)
+        ? commandOn(host.name, ['journalctl', '--lines=50', `--unit=${name}`])
+        : docker(host, 'logs', '--tail=50', name);
+}
+function snapshotCommand(host) {
+    const { name = '', program } = host.service('server') ?? {};
+    const save = ['etcd-snapshot', 'save'];
+    return program === undefined
+        ? docker(host, 'exec', name, 'k3s', ...save)
+        : commandOn(host.name, [program, ...save, `--data-dir=${host.current?.dataDir}`]);
+}
+function namesOf(hosts) {
+    return hosts.map(({ name }) => name);
+}
+function listOf(hosts) {
+    return namesOf(hosts).join(', ');
+}
+
+// EXTERNAL MODULE: ./lib/plan/members.js
+var plan_members = __nccwpck_require__(9516);
+;// CONCATENATED MODULE: ./lib/plan/status/status.js
+/** The codes that only a status has. It also uses those of refusals, notes and inventory errors. */
+const STATUS_CODES = (/* unused pure expression or super */ null && ([
+    'api-unavailable',
+    'not-running',
+    'not-ready',
+    'role-differs',
+    'etcd-alarm',
+    'database-size',
+    'no-recent-snapshot',
+    'not-adopted',
+    'left-cordoned',
+    'unlisted-node',
+    'locked',
+]));
+function problemOf(severity) {
+    return (code, hosts, message, ...commands) => ({ code, severity, hosts, message, commands });
+}
+const error = problemOf('error');
+const warning = problemOf('warning');
+
+;// CONCATENATED MODULE: ./lib/plan/status/quorum.js
+
+
+
+
+
+/** Whether the host serves another cluster, is superseded, or has a datastore with another recorded identity. */
+function isForeign({ members, hosts }, host) {
+    if (members.foreignClusters.some((partition) => partition.hosts.includes(host.name)))
+        return true;
+    if (host.isSuperseded)
+        return true;
+    const recorded = host.current?.cluster ?? null;
+    if (recorded === null || !host.hasDatastore || !isPresumedVoter(host))
+        return false;
+    if (members.identity !== null)
+        return recorded !== members.identity && !members.apiServers.some(({ name }) => name === host.name);
+    const counts = Map.groupBy(hosts.flatMap(({ current }) => current?.cluster ?? []), (identity) => identity);
+    return [...counts.values()].some(({ length }) => length > (counts.get(recorded)?.length ?? 0));
+}
+/** Whether the host has an etcd member, judged without the member list. */
+function isPresumedVoter(host) {
+    return host.runningRole !== 'agent' && !host.isSuperseded && (host.desiredRole === 'server' || host.hasDatastore);
+}
+function presumedVoters({ hosts }) {
+    return hosts.filter(isPresumedVoter);
+}
+function isObserved(host) {
+    return host.current !== null && host.unknownState === null;
+}
+/** Null if the evidence proves neither. */
+function hasQuorum(facts, evidence) {
+    const { members, state } = facts;
+    const responses = members.apiServers.flatMap(({ name }) => state.observed.servers.get(name) ?? []);
+    if (responses.some(({ ready }) => (0,plan_observation/* valueOr */.dd)(ready, false)))
+        return true;
+    if (members.identity === null && members.foreignClusters.length > 0)
+        return null;
+    const voters = presumedVoters(facts);
+    const own = voters.filter((host) => !isForeign(facts, host));
+    const seesLeader = ({ name }) => isInQuorum(evidence.datastores.get(name));
+    if (own.some(seesLeader))
+        return true;
+    if (own.some((host) => seesLeader(host) === false))
+        return false;
+    const mayVote = own.filter((host) => !isObserved(host) || host.isUp('server'));
+    return voters.length > 0 && mayVote.length < (0,plan_members/* quorumOf */.N)(voters.length) ? false : null;
+}
+/** Explains an etcd cluster without proven quorum, with the least destructive way to restore it. */
+function quorumProblem(facts, evidence) {
+    const voters = presumedVoters(facts);
+    const needed = (0,plan_members/* quorumOf */.N)(voters.length);
+    const own = voters.filter((host) => isObserved(host) && !isForeign(facts, host));
+    const survivors = own.filter((host) => host.hasDatastore);
+    const running = survivors.filter((host) => host.isUp('server'));
+    const stopped = survivors.filter((host) => !host.isUp('server'));
+    const verdict = hasQuorum(facts, evidence) === false ? 'etcd has lost quorum' : 'etcd may have lost quorum';
+    const cause = `${verdict}: it needs ${needed} of ${voters.length} servers, and ${running.length} ${running.length === 1 ? 'is' : 'are'} known to run with a datastore.`;
+    const problem = (fix, ...commands) => error('no-majority', namesOf(voters), `${cause} ${fix}`, ...commands);
+    if (survivors.length >= needed && stopped.length > 0) {
+        const starts = stopped.map((host) => startCommand(host, 'server'));
+        const apply = starts.find(({ host }) => host === null);
+        return problem(`Start ${listOf(stopped)} to restore it:`, ...(apply === undefined ? starts : [apply]));
+    }
+    if (survivors.length >= needed) {
+        const fix = 'Check that TCP port 2380 is open between them, and fix the errors in their logs:';
+        return problem(fix, ...running.map(logCommand));
+    }
+    const missing = voters.filter((host) => !isObserved(host));
+    const rebuild = missing.length === 0
+        ? 'Rebuild the control plane'
+        : `Bring back ${listOf(missing)} if you can. Otherwise, rebuild the control plane`;
+    const progress = ({ name }) => metricsOf(evidence, name)?.commitIndex ?? 0;
+    const isDeclared = (host) => host.desiredRole === 'server';
+    const [best] = survivors.toSorted((a, b) => Number(isDeclared(b)) - Number(isDeclared(a)) || progress(b) - progress(a));
+    if (best !== undefined)
+        return problem(`${rebuild} from the datastore of ${best.name}:`, fleetRole('recover', best.name));
+    const usable = own.filter((host) => isDeclared(host) && host.current && !(0,plan_observation/* valueOr */.dd)(host.current.tombstone, true));
+    const snapshot = newestSnapshot(evidence, own);
+    const restore = `No reachable server has a usable datastore. ${rebuild} from`;
+    if (snapshot !== null && namesOf(usable).includes(snapshot.host))
+        return problem(`${restore} the newest snapshot:`, fleetRole('recover', snapshot.host, '--snapshot', snapshot.path));
+    const source = snapshot === null ? 'one from your backups' : `${snapshot.path} from ${snapshot.host}`;
+    return problem(`${restore} a snapshot. Copy ${source} to ${usable[0]?.name ?? 'a server without a tombstone'}, then run:`, fleetRole('recover', usable[0]?.name ?? 'HOST', '--snapshot', 'FILE'));
+}
+
+;// CONCATENATED MODULE: ./lib/plan/status/cluster-problems.js
+
+
+
+
+
+
+
+
+/** A status has its own advice for these refusals. */
+const REPLACED = ['no-majority', 'unreachable', 'obstacle'];
+/** k3s saves a snapshot every twelve hours by default. */
+const SNAPSHOT_MAX_AGE_SECONDS = 25 * 3600;
+const QUOTA_WARNING_RATIO = 0.8;
+const checkAvailability = (facts, { quorum, datastore }, evidence) => {
+    const { members, hosts } = facts;
+    // Any other advice would interfere with the recovery.
+    const ofRecovery = (0,superseded/* checkRecoveries */.O4)(facts).map(({ code, hosts, message }) => error(code, hosts, message));
+    if (ofRecovery.length > 0)
+        return ofRecovery;
+    const blockers = [...supersededNotes(facts), ...(0,rules_blockers/* clusterBlockers */.Sd)(facts)]
+        .filter(({ code }) => !REPLACED.includes(code))
+        .map(({ code, hosts, message }) => error(code, hosts, message));
+    if (quorum === true && members.identity !== null)
+        return blockers;
+    if (blockers.length > 0 && quorum !== false)
+        return blockers;
+    const servers = presumedVoters(facts);
+    if (servers.length === 0) {
+        const message = 'No host in the inventory is a server, so the cluster cannot be read. Add its servers to the inventory.';
+        return [error('api-unavailable', [], message)];
+    }
+    // Each of these servers has an error of its own, and none says anything about quorum.
+    if (!servers.some((host) => isObserved(host) && host.isProvisioned))
+        return blockers;
+    if (quorum !== true && datastore !== 'sqlite')
+        return [...blockers, quorumProblem(facts, evidence)];
+    const running = hosts.filter((host) => host.isUp('server'));
+    if (running.length === 0)
+        return blockers;
+    const message = `The Kubernetes API is not ready${quorum ? ', although etcd has a leader' : ''}. Fix the errors in the k3s log:`;
+    return [error('api-unavailable', namesOf(running), message, ...running.map(logCommand))];
+};
+const cluster_problems_ALARMS = {
+    NOSPACE: 'etcd has a NOSPACE alarm and rejects writes. Compact and defragment it or raise its quota-backend-bytes, then run "etcdctl alarm disarm".',
+    CORRUPT: 'etcd has a CORRUPT alarm. Find the member with "etcdctl alarm list", stop k3s there, and run "etcdctl alarm disarm" and "fleet-role rejoin HOST".',
+};
+const checkDatabase = (_facts, { alarms, databaseBytes, quotaBytes }) => {
+    if (alarms?.length)
+        return alarms.map((alarm) => error('etcd-alarm', [], cluster_problems_ALARMS[alarm]));
+    const ratio = databaseBytes && quotaBytes ? databaseBytes / quotaBytes : 0;
+    if (ratio < QUOTA_WARNING_RATIO)
+        return [];
+    const message = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota. Restart the servers one at a time to defragment it, or raise quota-backend-bytes in their etcd-arg.`;
+    return [warning('database-size', [], message)];
+};
+/** Servers that are down have an error already. */
+const checkProbes = ({ hosts }, _readings, { datastores }) => hosts.flatMap((host) => {
+    const { name } = host;
+    const probe = datastores.get(name);
+    if (probe === undefined || !isObserved(host) || host.isOnSqlite)
+        return [];
+    const problems = [];
+    const unread = [probe.metrics, probe.health].find((each) => each.kind === 'unknown');
+    if (host.isHealthyVoter && unread !== undefined) {
+        const message = `etcd's metrics listener on ${name} could not be read: ${unread.why}. Include http://127.0.0.1:2381 in listen-metrics-urls in its etcd-arg.`;
+        problems.push(error('unknown-state', [name], message));
+    }
+    else if (host.isHealthyVoter && (0,plan_observation/* valueOr */.dd)(probe.health, null) === 'unhealthy') {
+        const message = `etcd fails its health check on ${name}. Check "etcdctl alarm list", and fix the error in the log:`;
+        problems.push(error('etcd-alarm', [name], message, logCommand(host)));
+    }
+    if (probe.snapshots.kind === 'unknown' && host.runningRole !== 'agent' && host.isProvisioned) {
+        const message = `The snapshots on ${name} could not be listed: ${probe.snapshots.why}. Fix that, or correct its etcd-snapshot-dir.`;
+        problems.push(error('unknown-state', [name], message));
+    }
+    return problems;
+});
+const checkSnapshot = ({ hosts }, { snapshot }) => {
+    const server = hosts.find((host) => host.isHealthyVoter);
+    const isRecent = snapshot.state === 'found' && snapshot.ageSeconds <= SNAPSHOT_MAX_AGE_SECONDS;
+    if (server === undefined || isRecent)
+        return [];
+    const message = 'No etcd snapshot of the last day was found. Check etcd-snapshot-schedule-cron, and save one now:';
+    return [warning('no-recent-snapshot', [], message, snapshotCommand(server))];
+};
+const checkUnlisted = ({ state, hosts, members }) => {
+    // An unidentified host may be the owner.
+    if (hosts.some(({ host }) => host.nodeName === null) && hosts.some(({ current }) => current === null))
+        return [];
+    const ghosts = notesOf(state).filter(({ code }) => code === 'ghost-member');
+    const problems = ghosts.map(({ code, message }) => error(code, [], message));
+    for (const member of members.all.filter((each) => each.name === '' && members.hostOf(each) === null)) {
+        const message = `An etcd member at ${member.addresses.join(', ')} was added but has not started. Start k3s there, or wait for k3s to evict the member.`;
+        problems.push(error('pending-change', [], message));
+    }
+    const listed = new Set([...hosts.map(({ host }) => host), ...members.all].map(({ nodeName }) => nodeName));
+    const nodes = [...(members.nodes?.keys() ?? [])].filter((name) => !listed.has(name));
+    if (nodes.length === 0)
+        return problems;
+    const message = `These Nodes are not in the inventory and were not checked: ${nodes.join(', ')}. Add their hosts to the inventory, or run "kubectl delete node NAME" for those that are gone.`;
+    return [...problems, warning('unlisted-node', [], message)];
+};
+const checkAdoption = ({ hosts, members, state }, { enabled, lastApplied }) => {
+    const record = state.observed.servers.get(members.apiServers[0]?.name ?? '')?.record;
+    if (lastApplied.state === 'unknown' && record?.kind === 'unknown')
+        return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
+    if (!enabled || lastApplied.state === 'unknown')
+        return [];
+    if (lastApplied.state === 'none')
+        return [warning('not-adopted', [], 'No apply is on record. To adopt the cluster, run:', fleetRole('apply'))];
+    const unguarded = hosts.filter((host) => host.isUp('server') && !host.service('server')?.guarded);
+    if (unguarded.length === 0)
+        return [];
+    const message = `The guards are not active on ${listOf(unguarded)}. To activate them, which may restart one server at a time, run:`;
+    return [warning('guards-not-in-force', namesOf(unguarded), message, fleetRole('apply', '--rollout'))];
+};
+const checkLock = ({ members }, readings, { lock }) => {
+    if (lock.kind === 'unknown' && members.identity !== null) {
+        const message = `The cluster lock could not be read: ${lock.why}. Check that "kubectl get leases --namespace=kube-system" works on a server.`;
+        return [error('unknown-state', [], message)];
+    }
+    if (readings.lock.state !== 'held')
+        return [];
+    const message = 'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
+    return [warning('locked', [], message, fleetRole('status'))];
+};
+const CHECKS = [
+    checkAvailability,
+    checkLock,
+    checkDatabase,
+    checkProbes,
+    checkUnlisted,
+    checkSnapshot,
+    checkAdoption,
+];
+const clusterProblems = (...input) => CHECKS.flatMap((check) => check(...input));
+
+// EXTERNAL MODULE: ./lib/fleet/topology/role-edit.js
+var role_edit = __nccwpck_require__(695);
+;// CONCATENATED MODULE: ./lib/plan/status/host-problems.js
+
+
+
+
+
+
+/** Introduces a fleet-role command that changes hosts. */
+function host_problems_run({ enabled }) {
+    return enabled ? 'run:' : 'commit fleet_role_enabled: true and run:';
+}
+const checkAccess = (host, facts) => {
+    const { name, observation, unknownState, current } = host;
+    if (observation?.kind === 'unreachable') {
+        const fix = facts.members.identity === null
+            ? `Start ${name}, or correct its connection settings in the inventory.`
+            : `If ${name} is permanently lost, ${host.desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and apply with force-unreachable.`;
+        return error('unreachable', [name], `${observation.message.replace(/\.?$/, '.')} ${fix}`);
+    }
+    // The datastore of a running agent does not affect the cluster.
+    if (unknownState !== null && !(host.desiredRole === 'agent' && host.runningRole === 'agent')) {
+        const obstacle = current?.obstacle === unknownState ? null : current?.obstacle;
+        const fix = obstacle ?? 'Fix that on the host, or set ansible_become: true if it is a permission error.';
+        return error('unknown-state', [name], `${name} could not be inspected: ${unknownState.replace(/\.$/, '')}. ${fix}`);
+    }
+    if (host.isProvisioned)
+        return null;
+    const message = `k3s is not installed on ${name}. Install it with your provisioning tool, or remove the host from the inventory.`;
+    return error('not-provisioned', [name], message);
+};
+const checkIdentity = (host, facts, readings) => {
+    if (!isForeign(facts, host))
+        return null;
+    const message = `${host.name} has the datastore of another cluster. To move that aside, ${host_problems_run(readings)}`;
+    const fix = host.desiredRole === 'server' ? fleetRole('rejoin', host.name) : fleetRole('apply');
+    return error('two-identities', [host.name], message, fix);
+};
+const checkRole = (host, facts, readings) => {
+    const { name } = host;
+    const declared = host.host.role;
+    const other = declared === 'server' ? 'agent' : 'server';
+    if (!host.isUp(other) && !host.needsMemberRemoval)
+        return null;
+    const { file, line, text } = (0,role_edit/* roleEdit */.J)(facts.state.desired.cluster, host.host, other);
+    const actual = host.isUp(other) ? `runs as ${(0,fleet/* withArticle */.v)(other)}` : 'is an etcd member';
+    const place = file === null ? 'the inventory' : `${file}:${line ?? 1}`;
+    const message = `${name} is declared as ${(0,fleet/* withArticle */.v)(declared)}, but ${actual}. To keep that role, edit ${place} (${name} ${text}).`;
+    return facts.isAdopted
+        ? error('role-differs', [name], `${message} To apply the committed role, ${host_problems_run(readings)}`, fleetRole('apply'))
+        : error('role-differs', [name], message);
+};
+/** Comes before the advice to start k3s, because a server without its datastore could bootstrap a second cluster. */
+const checkDatastore = (host, _facts, readings) => {
+    const { name, member } = host;
+    if (host.desiredRole !== 'server' || host.isOnSqlite || host.isHealthyVoter)
+        return null;
+    if (member === 'none' || (readings.datastore === 'sqlite' && !host.isUp('server'))) {
+        const message = `${name} is declared as a server, but is not an etcd member. To join it, ${host_problems_run(readings)}`;
+        return error('needs-rejoin', [name], message, fleetRole('rejoin', name));
+    }
+    if (host.hasDatastore || (host.isUp('server') && member !== 'voter'))
+        return null;
+    const message = `The datastore of ${name} is ${host.hasServerData ? 'stale' : 'missing'}. To replace its etcd member, ${host_problems_run(readings)}`;
+    return error('needs-rejoin', [name], message, fleetRole('rejoin', name));
+};
+const checkService = (host, _facts, readings) => {
+    const { name } = host;
+    const { role } = host.host;
+    const state = host.service(role)?.state;
+    if (state === 'running')
+        return null;
+    if (state === 'starting') {
+        const message = `k3s has not finished starting on ${name}. If that persists, fix the error in its log:`;
+        return error('not-running', [name], message, logCommand(host));
+    }
+    const start = startCommand(host, role);
+    const cause = state === 'held' ? `The guards keep k3s from starting on ${name}.` : `k3s is stopped on ${name}.`;
+    return error('not-running', [name], `${cause} To start it, ${start.host === null ? host_problems_run(readings) : 'run:'}`, start);
+};
+const checkMember = (host, { state }) => {
+    const { name, member } = host;
+    if (!host.isMember || host.isHealthyVoter || state.observed.servers.get(name)?.kubectlError)
+        return null;
+    if (member === 'voter') {
+        const message = `${name} is an etcd voter, but its API server is not ready. Fix the error in its log:`;
+        return error('unhealthy-voter', [name], message, logCommand(host));
+    }
+    const message = `${name} is an etcd learner. If it does not become a voter within a few minutes, fix the error in its log:`;
+    return error('pending-change', [name], message, logCommand(host));
+};
+const checkNode = (host, facts) => {
+    const { name, node } = host;
+    const blocker = (0,rules_blockers/* hostBlocker */.vy)(facts, host);
+    if (blocker?.code === 'unknown-node')
+        return error(blocker.code, [name], blocker.message);
+    if (facts.members.nodes === null || node?.ready)
+        return null;
+    const message = `The Node of ${name} is not ${node === null ? 'registered' : 'Ready'}. Fix the error in its log:`;
+    return error('not-ready', [name], message, logCommand(host));
+};
+const checkInterruptedChange = (host, _facts, readings) => {
+    const { name } = host;
+    const fix = `Unless an apply is in progress, ${host_problems_run(readings)}`;
+    const isFenced = (host.current?.roleFile ?? host.desiredRole) !== host.desiredRole;
+    if (isFenced || (host.isMember && host.node?.removalRequested)) {
+        const cause = isFenced
+            ? `The role file of ${name} would keep k3s from restarting.`
+            : `The removal of ${name} from etcd has been requested.`;
+        return error('pending-change', [name], `${cause} ${fix}`, fleetRole('apply'));
+    }
+    if (!host.isCordonedByUs)
+        return null;
+    return warning('left-cordoned', [name], `fleet-role has cordoned ${name}. ${fix}`, fleetRole('apply'));
+};
+const checkObstacle = ({ name, current }) => current?.obstacle ? warning('obstacle', [name], `${name} cannot be changed. ${current.obstacle}`) : null;
+const host_problems_CHECKS = [
+    checkAccess,
+    checkIdentity,
+    checkRole,
+    checkDatastore,
+    checkService,
+    checkMember,
+    checkNode,
+    checkInterruptedChange,
+    checkObstacle,
+];
+/** The first problem of a host. Later ones usually follow from it. */
+function hostProblem(facts, readings, host) {
+    // A problem of the whole cluster says what to do with these servers, and other advice could contradict it.
+    const awaitsQuorum = readings.quorum !== true && !host.isOnSqlite && isPresumedVoter(host);
+    const isRecovering = facts.members.recoveries.pending.length > 0;
+    for (const check of awaitsQuorum || isRecovering || host.isSuperseded ? [checkAccess] : host_problems_CHECKS) {
+        const problem = check(host, facts, readings);
+        if (problem !== null)
+            return problem;
+    }
+    return null;
+}
+
+;// CONCATENATED MODULE: ./lib/plan/status/readings.js
+
+
+
+
+/** The values that describe the whole cluster. Servers of another cluster contribute nothing. */
+function clusterReadings(facts, evidence, enabled) {
+    const { members } = facts;
+    const servers = presumedVoters(facts).filter((host) => !isForeign(facts, host));
+    const probes = servers.flatMap(({ name }) => evidence.datastores.get(name) ?? []);
+    const isEtcd = members.all.length > 0 || servers.some((host) => host.hasDatastore);
+    const datastore = isEtcd ? 'etcd' : servers.some((host) => host.isOnSqlite) ? 'sqlite' : null;
+    const quorum = hasQuorum(facts, evidence);
+    const isListed = members.voters.length > 0 && members.untrustedReason === null;
+    const voters = isListed ? { total: members.voters.length, healthy: members.healthyVoters.length } : null;
+    const spare = voters === null ? null : Math.max(0, voters.healthy - (0,plan_members/* quorumOf */.N)(voters.total));
+    const sizes = probes.flatMap(({ bytes }) => bytes ?? []);
+    const quotas = servers.flatMap(({ name }) => metricsOf(evidence, name)?.quotaBytes ?? []);
+    // Every member reports the alarms of the whole cluster.
+    const health = probes.map((probe) => (0,plan_observation/* valueOr */.dd)(probe.health, null));
+    const alarms = ['CORRUPT', 'NOSPACE'].filter((alarm) => health.includes(alarm));
+    return {
+        enabled,
+        datastore,
+        quorum,
+        voters,
+        faultTolerance: quorum === false || datastore === 'sqlite' ? 0 : spare,
+        databaseBytes: sizes.length === 0 ? null : Math.max(...sizes),
+        quotaBytes: quotas.length === 0 ? null : Math.min(...quotas),
+        alarms: alarms.length > 0 || health.includes('healthy') || datastore === 'sqlite' ? alarms : null,
+        snapshot: snapshotOf(servers, evidence),
+        lastApplied: lastAppliedOf(facts),
+        lock: lockOf(evidence),
+    };
+}
+function snapshotOf(servers, evidence) {
+    const newest = newestSnapshot(evidence, servers);
+    if (newest === null) {
+        const isComplete = servers.every(({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known');
+        return { state: isComplete && servers.length > 0 ? 'none' : 'unknown' };
+    }
+    const { host, path, createdAt } = newest;
+    const ageSeconds = Math.max(0, Math.floor((evidence.now - createdAt) / 1000));
+    return { state: 'found', host, path, createdAt: new Date(createdAt).toISOString(), ageSeconds };
+}
+function lastAppliedOf({ members, state }) {
+    const { record, apiServers } = members;
+    if (record !== null)
+        return { state: 'found', commit: record.commit, repository: record.repository, relation: state.intent.relation };
+    const isRead = apiServers.some(({ name }) => state.observed.servers.get(name)?.record.kind === 'known');
+    return { state: isRead ? 'none' : 'unknown' };
+}
+function lockOf({ lock, now }) {
+    if (lock.kind === 'unknown')
+        return { state: 'unknown' };
+    const { holder, expiresAt } = lock.value;
+    return holder === null ? { state: 'free' } : { state: expiresAt < now ? 'expired' : 'held', holder };
+}
+function hostReadings(facts, evidence, host) {
+    const { name, node, current, runningRole } = host;
+    const service = host.service(runningRole ?? host.host.role);
+    const isUnregistered = facts.members.nodes !== null && host.host.nodeName !== null;
+    const isStopped = service !== null && runningRole === null;
+    const isGuarded = service?.guarded === true && current?.roleFile !== null;
+    return {
+        name,
+        node: host.host.nodeName,
+        declaredRole: host.host.role,
+        runningRole,
+        service: host.observation?.kind === 'unreachable' ? 'unreachable' : (service?.state ?? 'unknown'),
+        // A Node stays Ready for some time after its kubelet stops.
+        ready: isStopped ? false : (node?.ready ?? (isUnregistered ? false : null)),
+        cordoned: node?.unschedulable ?? null,
+        etcd: etcdStateOf(facts, evidence, host),
+        k3sVersion: node?.version ?? evidence.versions.get(name) ?? null,
+        guards: service === null ? 'unknown' : isGuarded ? 'active' : current?.hasGuards ? 'inactive' : 'none',
+    };
+}
+function etcdStateOf(facts, evidence, host) {
+    const { member, current } = host;
+    const metrics = metricsOf(evidence, host.name);
+    if (isForeign(facts, host))
+        return 'foreign';
+    if (current !== null && (0,plan_observation/* valueOr */.dd)(current.tombstone, false))
+        return 'removed';
+    if (metrics?.hasLeader === false)
+        return 'no-leader';
+    if (member !== 'voter' && member !== 'unknown')
+        return member;
+    if (metrics?.isLeader)
+        return 'leader';
+    if (host.isHealthyVoter)
+        return 'voter';
+    if (!isObserved(host))
+        return 'unknown';
+    if (host.hasDatastore && !host.isUp('server'))
+        return 'stopped';
+    if (member === 'voter')
+        return 'unhealthy';
+    return host.hasDatastore ? 'unknown' : 'none';
+}
+
+;// CONCATENATED MODULE: ./lib/plan/status/evaluate.js
+
+
+
+
+
+
+/** The planner's view of a cluster, without the options of an apply and its limits on the commit and the runner. */
+function statusFacts({ desired, observed, intent }) {
+    const neutral = {
+        allowRollback: true,
+        forceUnreachable: false,
+        skipGuards: false,
+        rollout: false,
+        rolloutAgents: false,
+    };
+    return new plan_facts/* Facts */.A({ desired, observed, intent: { ...intent, ...neutral, runsOn: [] } }, membership/* SAFETY_RULES */.ni);
+}
+/** `enabled` is the declared setting. `facts` treats every cluster as enabled, so that its hosts are observed. */
+function evaluateStatus(facts, evidence, candidates, enabled) {
+    const { cluster } = facts.state.desired;
+    const readings = clusterReadings(facts, evidence, enabled);
+    const hosts = cluster.valid ? facts.hosts : [];
+    const problems = [
+        ...(cluster.valid ? clusterProblems(facts, readings, evidence) : cluster.problems.map(inventoryError)),
+        ...hosts.flatMap((host) => hostProblem(facts, readings, host) ?? []),
+    ];
+    const { error: errors = [], warning: warnings = [] } = Object.groupBy(problems, ({ severity }) => severity);
+    return {
+        name: cluster.name,
+        healthy: errors.length === 0 && readings.quorum === true,
+        ...readings,
+        hosts: hosts.map((host) => hostReadings(facts, evidence, host)),
+        candidates,
+        problems: [...errors, ...warnings],
+    };
+}
+function inventoryError({ code, hosts, message, file, line }) {
+    const place = file === null || message.includes(file) ? '' : `${file}${line === null ? '' : `:${line}`}: `;
+    return error(code, hosts, place + message);
+}
+
+// EXTERNAL MODULE: ./lib/plan/status/candidates.js
+var candidates = __nccwpck_require__(430);
+;// CONCATENATED MODULE: ./lib/reconcile/candidates.js
+
+
+
+
+/** Each candidate opens a session on the same server, next to five queries. sshd allows ten per connection. */
+const candidates_BATCH_SIZE = 4;
+/** Runs the preflight checks for the promotion of each agent. Nothing is written. */
+async function checkCandidates(facts, clients) {
+    const agents = (0,candidates/* agentsToCheck */.Cd)(facts);
+    const shared = withSharedQueries(clients);
+    const size = Math.min(candidates_BATCH_SIZE, clients.parallelism ?? candidates_BATCH_SIZE);
+    const checked = new Map();
+    for (let start = 0; start < agents.length; start += size) {
+        const batch = new Map(agents.slice(start, start + size).map((agent) => [agent.name, (0,candidates/* planPromotion */.z)(facts, agent)]));
+        const batchClients = withSharedProbes(shared, facts, [...batch.values()]);
+        await Promise.all([...batch].map(async ([name, scope]) => {
+            checked.set(name, (0,candidates/* refusedCandidate */.Yp)(name, scope) ?? (0,candidates/* checkedCandidate */.DK)(name, await runPreflight(scope, batchClients)));
+        }));
+    }
+    return (0,candidates/* agentsOf */.et)(facts).map(({ name }) => checked.get(name) ?? { host: name, verdict: 'unknown', findings: [] });
+}
+/** Both queries cover the whole cluster, so one response serves every candidate. */
+function withSharedQueries(clients) {
+    const { cluster } = clients;
+    const probe = once(cluster.probe);
+    return { ...clients, cluster: { ...cluster, probe, observeWorkloads: once(cluster.observeWorkloads) } };
+}
+/** Probes each host once for all plans. Concurrent probes on one host would disturb each other's ICMP counts. */
+function withSharedProbes(clients, { members }, scopes) {
+    const limit = hostLimit(clients);
+    const probe = async (host, request) => {
+        const cluster = await clients.cluster.probe(members.apiServers);
+        const routes = scopes.flatMap((scope) => routesOf(scope, cluster)).filter(({ from }) => from === host.name);
+        return limit(() => clients.hosts.probe(host, { ...request, endpoints: routes.map(({ endpoint }) => endpoint) }));
+    };
+    return { ...clients, hosts: { ...clients.hosts, probe: once(probe, ({ name }) => name) } };
+}
+/** Calls `work` once for each key. */
+function once(work, keyOf = () => '') {
+    const results = new Map();
+    return (...args) => {
+        const key = keyOf(args[0]);
+        const result = results.get(key) ?? work(...args);
+        results.set(key, result);
+        return result;
+    };
+}
+
+;// CONCATENATED MODULE: ./lib/reconcile/status.js
+
+
+
+
+
+
+
+/** Observes one cluster through `assess` and evaluates its health. It writes nothing and never waits for the lock. */
+async function readStatus(assess, clients) {
+    const datastores = new Map();
+    const { input, intent, observed } = await assess(withDatastoreProbes(clients, datastores));
+    const facts = statusFacts({ desired: input.desired, intent, observed });
+    const [lockAndTime, versions, candidates] = await Promise.all([
+        // The Lease's expiry is judged at the time of reading, however long the other probes take.
+        clients.cluster.lockState(facts.members.apiServers).then((lock) => ({ lock, now: clients.clock() })),
+        readVersions(facts, clients),
+        checkCandidates(facts, clients),
+    ]);
+    const enabled = input.desired.cluster.controller === true && !input.preview;
+    return evaluateStatus(facts, { datastores, versions, ...lockAndTime }, candidates, enabled);
+}
+/** Clients that add each server's datastore to `datastores` when they observe the host, and skip leaderless servers. */
+function withDatastoreProbes(clients, datastores) {
+    const { hosts, cluster } = clients;
+    const isLeaderless = ({ name }) => isInQuorum(datastores.get(name)) === false;
+    const observe = async (host) => {
+        const observation = await hosts.observe(host);
+        if (mayBeServer(host, observation))
+            datastores.set(host.name, await probeAfterElection(host, clients));
+        return observation;
+    };
+    return {
+        ...clients,
+        hosts: { ...hosts, observe },
+        cluster: { ...cluster, observe: async (host) => (isLeaderless(host) ? LEADERLESS : cluster.observe(host)) },
+    };
+}
+function mayBeServer({ role }, observation) {
+    if (observation.kind !== 'reached' || observation.services.kind === 'unknown')
+        return false;
+    const isRunning = observation.services.value.server.state === 'running';
+    return role === 'server' || isRunning || (0,plan_observation/* valueOr */.dd)(observation.datastore, 'none') !== 'none';
+}
+async function readVersions({ hosts }, clients) {
+    const withoutNode = hosts.filter((host) => host.node === null && (0,preflight_scope/* canProbe */.rt)(host));
+    const entries = await hostLimit(clients).map(withoutNode, async ({ host }) => {
+        const probe = await clients.hosts.probe(host, { endpoints: [], etcd: false, clock: clients.clock });
+        return [host.name, probe.kind === 'known' ? (0,plan_observation/* valueOr */.dd)(probe.value.version, null) : null];
+    });
+    return new Map(entries);
+}
+
+;// CONCATENATED MODULE: ./lib/commands/status.js
+
+
+
+
+/** Reports the health of every cluster, whether or not fleet-role manages it. */
+function status_status(context) {
+    const { inputs, fleets, io } = context;
+    return withClients(context, async (access) => {
+        const clients = access.clients();
+        const observedAt = new Date(clients.clock()).toISOString();
+        const clusters = [];
+        for (const input of inputs) {
+            const reading = readStatus((probing) => access.assess(input, probing), clients);
+            clusters.push(await unlessCancelled(reading, io.signal));
+        }
+        const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
+        const { inventory, commit: head } = fleets.head;
+        return {
+            ...createReport(context, []),
+            isFinished: true,
+            status: { version: 1, healthy, observedAt, inventory, head, clusters },
+        };
+    });
+}
+/** A status changes nothing, so a cancelled run need not wait for unresponsive hosts. */
+function unlessCancelled(work, signal) {
+    return new Promise((resolve, reject) => {
+        const cancel = () => reject(new lib_errors/* UserError */.yo('The run was cancelled.'));
+        if (signal.aborted)
+            cancel();
+        signal.addEventListener('abort', cancel);
+        work.then(resolve, reject).finally(() => signal.removeEventListener('abort', cancel));
+    });
+}
+
 ;// CONCATENATED MODULE: ./lib/commands/run.js
+
+
 
 
 
@@ -56824,7 +58325,9 @@ const COMMANDS = {
     plan: plan_plan,
     apply: apply,
     rejoin: rejoin,
+    recover: recover,
     drift: drift,
+    status: status_status,
     explain: explain,
 };
 /**
@@ -56865,10 +58368,11 @@ async function run_run(settings, event, io) {
 
 
 
+
 /** Validates the inputs, runs the command and publishes its report. Returns the exit code. */
 async function invoke(frontEnd) {
     const { readInput, onSecretFiles = () => { }, onCheckRun, operator, finish } = frontEnd;
-    for (const secret of (0,settings_settings/* secretsOf */.F)(readInput))
+    for (const secret of (0,settings_settings/* secretsOf */.Fj)(readInput))
         (0,github_logger/* maskSecret */.$l)(secret);
     const logger = (0,github_logger/* processLogger */.k0)();
     const signal = handleInterrupts(logger);
@@ -56882,7 +58386,7 @@ async function invoke(frontEnd) {
         docs: docsUrl(),
     });
     try {
-        const settings = (0,settings_settings/* readSettings */.s)(readInput);
+        const settings = (0,settings_settings/* readSettings */.sb)(readInput);
         for (const notice of (0,deprecated_inputs/* deprecationNotices */.AS)(readInput, (0,github_logger/* isOnRunner */.qf)()))
             logger.warning(notice);
         const event = readEvent(process.env, lib_github/* context */._.payload, settings);
@@ -56893,7 +58397,7 @@ async function invoke(frontEnd) {
         const workflow = connectWorkflow(settings, event, logger, signal, onCheckRun);
         checkRun = workflow?.checkRun ?? null;
         // Only commands that change hosts run long enough to need a check run in progress.
-        if ((event.mode === 'apply' || event.mode === 'rejoin') && !settings.dryRun) {
+        if ((0,plan_state/* changesHosts */.HL)(event.mode) && !settings.dryRun) {
             await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
         }
         const logProgress = createProgressLog(logger);
@@ -56974,62 +58478,15 @@ function assertNever(value) {
 
 /***/ }),
 
-/***/ 2166:
+/***/ 9348:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
-
-// EXPORTS
-__nccwpck_require__.d(__webpack_exports__, {
-  NA: () => (/* binding */ assessFitness),
-  _z: () => (/* binding */ suggestSwap),
-  Fh: () => (/* binding */ unknownFitness)
-});
-
-;// CONCATENATED MODULE: ./lib/fitness/metrics.js
-/** The number at the end of the first line with this prefix; null if there is none. */
-function metricValue(text, prefix) {
-    const line = text.split('\n').find((each) => each.startsWith(prefix));
-    const value = Number(/([\d.eE+-]+)(?: kB)?\s*$/.exec(line ?? '')?.[1] ?? Number.NaN);
-    return Number.isFinite(value) ? value : null;
-}
-/** With fewer samples, a single slow one would determine the 99th percentile. */
-const MIN_SAMPLES = 100;
-/**
- * The 99th percentile in milliseconds of each series of a Prometheus histogram, interpolated linearly within a bucket.
- * Series with too few samples are omitted. etcd 3.4 to 3.6 expose the same histograms.
- */
-function histogramP99s(text, histogram) {
-    const series = new Map();
-    for (const [, labels = '', value = ''] of text.matchAll(new RegExp(`^${histogram}_bucket\\{(.*)\\} (\\S+)$`, 'gm'))) {
-        const upTo = /(?:^|,)le="([^"]*)"/.exec(labels)?.[1] ?? '';
-        const others = labels.replace(/(?:^|,)le="[^"]*"/, '');
-        const buckets = series.get(others) ?? [];
-        buckets.push([upTo === '+Inf' ? Number.POSITIVE_INFINITY : Number(upTo), Number(value)]);
-        series.set(others, buckets);
-    }
-    return [...series.values()].flatMap((buckets) => {
-        const sorted = buckets.toSorted(([a], [b]) => a - b);
-        const rank = (sorted.at(-1)?.[1] ?? 0) * 0.99;
-        const index = sorted.findIndex(([, count]) => count >= rank);
-        const [[upTo, count], [from, before]] = [sorted[index] ?? [0, 0], sorted[index - 1] ?? [0, 0]];
-        if (rank < MIN_SAMPLES * 0.99)
-            return [];
-        // The last bucket has no upper bound, so its lower bound is used.
-        const within = upTo === Number.POSITIVE_INFINITY ? 0 : ((upTo - from) * (rank - before)) / (count - before);
-        return [(from + within) * 1000];
-    });
-}
-/**
- * The 90th percentile in milliseconds of the write times that `dd` printed; null if there are none. A higher percentile
- * would reflect a busy agent's workload rather than its disk.
- */
-function writeLatencyP90(text) {
-    // Skip the first write, which also creates the file.
-    const times = [...text.matchAll(/copied, ([\d.e-]+) s/g)].map(([, seconds]) => Number(seconds) * 1000).slice(1);
-    return times.toSorted((a, b) => a - b)[Math.ceil(times.length * 0.9) - 1] ?? null;
-}
-
-;// CONCATENATED MODULE: ./lib/fitness/fitness.js
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Fh: () => (/* binding */ unknownFitness),
+/* harmony export */   NA: () => (/* binding */ assessFitness),
+/* harmony export */   _z: () => (/* binding */ suggestSwap)
+/* harmony export */ });
+/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(6393);
 
 /** The p99 limits in milliseconds that etcd's FAQ gives for WAL fsync and backend commit. */
 const DISK_LIMIT = 10;
@@ -57044,17 +58501,17 @@ const SERVER_MEMORY = 1_600_000;
 const WARM_UP_SECONDS = 120;
 /** Assesses a host from its metrics. An agent's disk latency is known only if it was measured. */
 function assessFitness(host, isServer, text) {
-    const [now, started] = [metricValue(text, 'now '), metricValue(text, 'process_start_time_seconds ')];
+    const [now, started] = [(0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricValue */ .a3)(text, 'now '), (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricValue */ .a3)(text, 'process_start_time_seconds ')];
     const age = now === null || started === null ? null : now - started;
     const isWarmedUp = age !== null && age >= WARM_UP_SECONDS;
-    const p99s = (name) => (isServer && isWarmedUp ? histogramP99s(text, name) : []);
-    const disk = isServer ? (p99s('etcd_disk_wal_fsync_duration_seconds')[0] ?? null) : writeLatencyP90(text);
+    const p99s = (name) => (isServer && isWarmedUp ? (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .histogramP99s */ .cw)(text, name) : []);
+    const disk = isServer ? (p99s('etcd_disk_wal_fsync_duration_seconds')[0] ?? null) : (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .writeLatencyP90 */ .Fp)(text);
     const [commit = null] = p99s('etcd_disk_backend_commit_duration_seconds');
     // A slow link shows at both ends. A server is at fault only if all of its links are slow.
     const trips = p99s('etcd_network_peer_round_trip_time_seconds');
     const nearest = trips.length === 0 ? null : Math.min(...trips);
-    const roundTripLimit = (metricValue(text, 'election-timeout:') ?? ELECTION_TIMEOUT) / ROUND_TRIPS;
-    const [memory, available] = [metricValue(text, 'MemTotal:'), metricValue(text, 'MemAvailable:')];
+    const roundTripLimit = ((0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricValue */ .a3)(text, 'election-timeout:') ?? ELECTION_TIMEOUT) / ROUND_TRIPS;
+    const [memory, available] = [(0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricValue */ .a3)(text, 'MemTotal:'), (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricValue */ .a3)(text, 'MemAvailable:')];
     const checkLatency = (what, value, limit) => value === null || value < limit ? [] : [`${what} is ${time(value)} (must be below ${time(limit)})`];
     const faults = [
         ...checkLatency('disk write latency', disk, DISK_LIMIT),
@@ -57065,10 +58522,10 @@ function assessFitness(host, isServer, text) {
             : [`total memory is ${size(memory)} (a server needs ${size(SERVER_MEMORY)})`]),
     ];
     const gaps = disk !== null ? [] : [isServer ? missingMetricsReason(age, isWarmedUp) : 'disk latency was not measured'];
-    const changes = metricValue(text, 'etcd_server_leader_changes_seen_total ');
+    const changes = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricValue */ .a3)(text, 'etcd_server_leader_changes_seen_total ');
     const [used, quota] = [
-        metricValue(text, 'etcd_mvcc_db_total_size_in_bytes '),
-        metricValue(text, 'etcd_server_quota_backend_bytes '),
+        (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricValue */ .a3)(text, 'etcd_mvcc_db_total_size_in_bytes '),
+        (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricValue */ .a3)(text, 'etcd_server_quota_backend_bytes '),
     ];
     const format = (label, value, show = time) => value === null ? [] : [`${label} ${show(value)}`];
     return {
@@ -57117,6 +58574,60 @@ function suggestSwap({ hosts }, all) {
     const isCandidate = ({ host, isServer }) => !isServer && (eligible.size === 0 || eligible.has(host));
     const joins = sorted.find((each) => each.verdict === 'fit' && isCandidate(each)) ?? null;
     return leaves === undefined ? null : { leaves, joins };
+}
+
+
+/***/ }),
+
+/***/ 6393:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Fp: () => (/* binding */ writeLatencyP90),
+/* harmony export */   a3: () => (/* binding */ metricValue),
+/* harmony export */   cw: () => (/* binding */ histogramP99s)
+/* harmony export */ });
+/** The number at the end of the first line with this prefix; null if there is none. */
+function metricValue(text, prefix) {
+    const line = text.split('\n').find((each) => each.startsWith(prefix));
+    const value = Number(/([\d.eE+-]+)(?: kB)?\s*$/.exec(line ?? '')?.[1] ?? Number.NaN);
+    return Number.isFinite(value) ? value : null;
+}
+/** With fewer samples, a single slow one would determine the 99th percentile. */
+const MIN_SAMPLES = 100;
+/**
+ * The 99th percentile in milliseconds of each series of a Prometheus histogram, interpolated linearly within a bucket.
+ * Series with too few samples are omitted. etcd 3.4 to 3.6 expose the same histograms.
+ */
+function histogramP99s(text, histogram) {
+    const series = new Map();
+    for (const [, labels = '', value = ''] of text.matchAll(new RegExp(`^${histogram}_bucket\\{(.*)\\} (\\S+)$`, 'gm'))) {
+        const upTo = /(?:^|,)le="([^"]*)"/.exec(labels)?.[1] ?? '';
+        const others = labels.replace(/(?:^|,)le="[^"]*"/, '');
+        const buckets = series.get(others) ?? [];
+        buckets.push([upTo === '+Inf' ? Number.POSITIVE_INFINITY : Number(upTo), Number(value)]);
+        series.set(others, buckets);
+    }
+    return [...series.values()].flatMap((buckets) => {
+        const sorted = buckets.toSorted(([a], [b]) => a - b);
+        const rank = (sorted.at(-1)?.[1] ?? 0) * 0.99;
+        const index = sorted.findIndex(([, count]) => count >= rank);
+        const [[upTo, count], [from, before]] = [sorted[index] ?? [0, 0], sorted[index - 1] ?? [0, 0]];
+        if (rank < MIN_SAMPLES * 0.99)
+            return [];
+        // The last bucket has no upper bound, so its lower bound is used.
+        const within = upTo === Number.POSITIVE_INFINITY ? 0 : ((upTo - from) * (rank - before)) / (count - before);
+        return [(from + within) * 1000];
+    });
+}
+/**
+ * The 90th percentile in milliseconds of the write times that `dd` printed; null if there are none. A higher percentile
+ * would reflect a busy agent's workload rather than its disk.
+ */
+function writeLatencyP90(text) {
+    // Skip the first write, which also creates the file.
+    const times = [...text.matchAll(/copied, ([\d.e-]+) s/g)].map(([, seconds]) => Number(seconds) * 1000).slice(1);
+    return times.toSorted((a, b) => a - b)[Math.ceil(times.length * 0.9) - 1] ?? null;
 }
 
 
@@ -57771,11 +59282,16 @@ function endpointWarning(base, head, pairs) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Q: () => (/* binding */ dockerCommand),
 /* harmony export */   v: () => (/* binding */ withArticle)
 /* harmony export */ });
 /** `a server` or `an agent`. */
 function withArticle(role) {
     return role === 'server' ? 'a server' : 'an agent';
+}
+/** The command that reaches the host's Docker Engine. */
+function dockerCommand({ dockerContext }) {
+    return ['docker', ...(dockerContext ? ['--context', dockerContext] : [])];
 }
 
 
@@ -59693,7 +61209,10 @@ var fleet = __nccwpck_require__(4248);
 var memoize = __nccwpck_require__(8991);
 // EXTERNAL MODULE: ./lib/plan/observation.js
 var observation = __nccwpck_require__(513);
+// EXTERNAL MODULE: ./lib/plan/recovery/history.js
+var recovery_history = __nccwpck_require__(3699);
 ;// CONCATENATED MODULE: ./lib/plan/host-facts.js
+
 
 
 
@@ -59728,6 +61247,10 @@ class HostFacts {
     service(role) {
         return this.current === null ? null : ((0,observation/* valueOr */.dd)(this.current.services, null)?.[role] ?? null);
     }
+    /** The inventory may omit the runtime, but only a systemd unit has a program. */
+    isUnit(role) {
+        return this.service(role)?.program !== undefined;
+    }
     /** Whether k3s is running or starting in this role. */
     isUp(role) {
         const state = this.service(role)?.state;
@@ -59749,7 +61272,11 @@ class HostFacts {
         return ['server', 'agent'].some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
     }
     get isMember() {
-        return this.member === 'voter' || this.member === 'learner' || this.member === 'unstarted';
+        return this.member === 'voter' || this.isLearner;
+    }
+    /** The host's etcd member was added, but does not vote yet. */
+    get isLearner() {
+        return this.member === 'learner' || this.member === 'unstarted';
     }
     get isHealthyVoter() {
         const member = this.#members.memberOf(this.host);
@@ -59765,7 +61292,7 @@ class HostFacts {
         if (mode !== 'rejoin' || host !== this.name || this.did('start-service'))
             return false;
         // A healthy voter needs no repair, and a joining server only needs time.
-        const isJoining = this.isUp('server') && (this.member === 'learner' || this.member === 'unstarted');
+        const isJoining = this.isUp('server') && this.isLearner;
         return !this.isHealthyVoter && !isJoining;
     }
     /** The k3s server cannot start: the role file forbids it, and the guards enforce the role file. */
@@ -59784,6 +61311,17 @@ class HostFacts {
     get hasServerData() {
         return (this.current !== null &&
             ((0,observation/* valueOr */.dd)(this.current.datastore, 'none') !== 'none' || (0,observation/* valueOr */.dd)(this.current.tombstone, false)));
+    }
+    /** The host has a datastore that the latest recovery left behind, or one that cannot be told from it. */
+    get isSuperseded() {
+        const { recoveries, foreignClusters } = this.#members;
+        if (recoveries.isCurrent(this.name) && !recoveries.oldServers.has(this.name))
+            return false;
+        const isForeign = foreignClusters.some(({ hosts }) => hosts.includes(this.name));
+        return this.hasServerData && !this.isMember && this.runningRole !== 'agent' && !isForeign;
+    }
+    get recovery() {
+        return (0,recovery_history/* recoveryFilesOf */.S0)(this.current);
     }
     get isOnSqlite() {
         return this.current !== null && (0,observation/* valueOr */.dd)(this.current.datastore, 'none') === 'sqlite';
@@ -59943,7 +61481,11 @@ class JoinUrls {
         const written = host.current?.joinUrl ?? '';
         const [declaredTarget, currentTarget] = [this.#hostAt(declared), this.#joinTarget(host)];
         // An explicit server URL or a shared endpoint is used as declared.
-        if (host.host.serverUrl !== null || (declared !== '' && declaredTarget === undefined))
+        const isFixed = host.host.serverUrl !== null || (declared !== '' && declaredTarget === undefined);
+        // During a recovery, such a URL may lead to a lost server or to the old cluster.
+        const isSuspect = this.#members.recoveries.pending.length > 0 &&
+            (declaredTarget === undefined ? host.desiredRole === 'server' && !host.isMember : !declaredTarget.isMember);
+        if (isFixed && !isSuspect)
             return declared;
         // The server's address may be the setting that could not be read.
         if (declaredTarget?.current === null && declaredTarget.host.connectionProblem !== null && written !== '')
@@ -60121,189 +61663,19 @@ const declaredServers = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_0__/* .memoize *
 
 /***/ }),
 
-/***/ 9516:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   N: () => (/* binding */ quorumOf),
-/* harmony export */   O: () => (/* binding */ Members)
-/* harmony export */ });
-/* harmony import */ var _host_index_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(204);
-/* harmony import */ var _observation_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(513);
-
-
-/**
- * The members, Nodes and apply record of the managed cluster. Responses from a foreign cluster, such as one that was
- * bootstrapped by accident or restored from an old snapshot, are ignored.
- */
-class Members {
-    /** Null if no server responds, or if it is unclear which cluster is the managed one. */
-    identity;
-    /** Why the member list cannot be trusted; null if it can. */
-    untrustedReason;
-    /** A foreign cluster blocks everything except a rejoin. */
-    foreignClusters;
-    /** The hosts that serve the cluster's API, with declared servers first. */
-    apiServers;
-    all;
-    /** By node name; null if no server returned the list. */
-    nodes;
-    record;
-    /** A SQLite cluster has one server and no etcd members. */
-    isSqlite;
-    #hosts;
-    #servers;
-    constructor({ desired, observed, intent }) {
-        this.#hosts = desired.hosts;
-        this.isSqlite = [...observed.servers.keys()].some((name) => {
-            const current = observed.hosts.get(name);
-            return current?.kind === 'reached' && (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(current.datastore, 'none') === 'sqlite';
-        });
-        const rejoined = intent.mode === 'rejoin' ? intent.host : null;
-        const partitions = partitionsOf((0,_host_index_js__WEBPACK_IMPORTED_MODULE_0__/* .hostsNamed */ .p)(desired.hosts, observed.servers.keys()), observed.servers);
-        const primary = primaryPartition(partitions, countRecordedIdentities(desired.hosts, observed, rejoined), rejoined);
-        this.identity = primary?.identity ?? null;
-        this.foreignClusters = partitions.filter((partition) => partition !== primary);
-        this.#servers = new Map([...observed.servers].filter(([name]) => primary?.hosts.includes(name)));
-        const stays = ({ host, leaving }) => host.role === 'server' && !leaving;
-        const serving = (0,_host_index_js__WEBPACK_IMPORTED_MODULE_0__/* .hostsNamed */ .p)(desired.hosts, this.#servers.keys());
-        this.apiServers = [...serving.filter(stays), ...serving.filter((entry) => !stays(entry))].map(({ host }) => host);
-        const responses = this.apiServers.map(({ name }) => this.#servers.get(name));
-        this.all = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(responses.find(({ members }) => members.kind === 'known')?.members ?? NOT_QUERIED, []);
-        this.nodes = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(responses.find(({ nodes }) => nodes.kind === 'known')?.nodes ?? NOT_QUERIED, null);
-        this.record = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(responses.find(({ record }) => record.kind === 'known')?.record ?? NOT_QUERIED, null);
-        this.untrustedReason = this.isSqlite || primary === null ? null : this.#checkMemberList(responses);
-    }
-    /** Returns a reason if the list is missing, has a duplicate, or omits a server that serves the API. */
-    #checkMemberList(responses) {
-        const failed = responses.find(({ members }) => members.kind === 'unknown')?.members;
-        if (this.all.length === 0)
-            return failed?.kind === 'unknown' ? failed.why : 'no server returned the member list';
-        const names = this.all.flatMap(({ nodeName }) => nodeName ?? []);
-        const duplicate = names.find((name, index) => names.indexOf(name) !== index);
-        if (duplicate !== undefined)
-            return `two members belong to node ${duplicate}`;
-        const missing = this.apiServers.find((host) => host.nodeName !== null && !names.includes(host.nodeName));
-        return missing === undefined
-            ? null
-            : `${missing.name} serves the API as node ${missing.nodeName}, but the members are ${names.join(', ')}`;
-    }
-    get voters() {
-        return this.all.filter((member) => member.name !== '' && !member.learner);
-    }
-    get healthyVoters() {
-        return this.voters.filter((member) => this.isHealthy(member));
-    }
-    get hasQuorum() {
-        return this.voters.length > 0 && this.healthyVoters.length >= quorumOf(this.voters.length);
-    }
-    memberOf(host) {
-        return this.all.find((member) => isMemberOf(member, host)) ?? null;
-    }
-    stateOf(host) {
-        if (this.identity === null || this.untrustedReason !== null || this.isSqlite || host.nodeName === null)
-            return 'unknown';
-        const member = this.memberOf(host);
-        if (member === null)
-            return 'none';
-        return member.name === '' ? 'unstarted' : member.learner ? 'learner' : 'voter';
-    }
-    /** The inventory name of a member's host; null if the host is not in the inventory. */
-    hostOf(member) {
-        const entry = this.#hosts.find(({ host }) => isMemberOf(member, host));
-        return entry?.host.name ?? null;
-    }
-    /** Whether the member's own API server reports ready. Unknown state is never healthy. */
-    isHealthy(member) {
-        const server = this.#servers.get(this.hostOf(member) ?? '');
-        return server !== undefined && (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(server.ready, false);
-    }
-}
-/** Matches by node name, or by address if either node name is unknown. */
-function isMemberOf({ nodeName, addresses }, host) {
-    return nodeName === null || host.nodeName === null ? addresses.includes(host.address) : nodeName === host.nodeName;
-}
-function quorumOf(voters) {
-    return Math.floor(voters / 2) + 1;
-}
-const NOT_QUERIED = { kind: 'unknown', why: 'no server was queried' };
-/** Groups servers by cluster. A restored cluster keeps its identity, so member names are compared too. */
-function partitionsOf(hosts, servers) {
-    const partitions = new Map();
-    for (const { host } of hosts) {
-        const server = servers.get(host.name);
-        if (server?.identity.kind !== 'known')
-            continue;
-        // A server without a member list counts with the first list of its identity.
-        const { value: identity } = server.identity;
-        const listed = [server, ...servers.values()].find((other) => other.members.kind === 'known' && (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(other.identity, null) === identity);
-        const names = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(listed?.members ?? NOT_QUERIED, []).map(({ name, addresses }) => name || addresses.join());
-        const key = `${identity} ${names.sort().join()}`;
-        const partition = partitions.get(key) ?? { identity, hosts: [] };
-        partition.hosts.push(host.name);
-        partitions.set(key, partition);
-    }
-    return [...partitions.values()];
-}
-/** Counts the declared servers that have recorded each cluster identity, excluding the target of a rejoin. */
-function countRecordedIdentities(hosts, { hosts: observations }, rejoined) {
-    const recorded = new Map();
-    for (const { host } of (0,_host_index_js__WEBPACK_IMPORTED_MODULE_0__/* .declaredServers */ .F)(hosts)) {
-        const current = observations.get(host.name);
-        if (host.name === rejoined)
-            continue;
-        if (current?.kind === 'reached' && current.cluster !== null)
-            recorded.set(current.cluster, (recorded.get(current.cluster) ?? 0) + 1);
-    }
-    return recorded;
-}
-/** The partition whose identity most declared servers have recorded. The number of servers breaks a tie. */
-function primaryPartition(partitions, recorded, rejoined) {
-    const votes = (partition) => recorded.get(partition.identity) ?? 0;
-    const servers = (partition) => partition.hosts.filter((name) => name !== rejoined).length;
-    const [first, second] = partitions.toSorted((a, b) => votes(b) - votes(a) || servers(b) - servers(a));
-    if (first === undefined || servers(first) === 0)
-        return null;
-    // The most recorded identity wins even if only one of its servers responds.
-    const hasMostVotes = [...recorded.values()].every((count) => count <= votes(first));
-    const isUnambiguous = second === undefined || votes(first) > votes(second) || servers(first) > servers(second);
-    return hasMostVotes && isUnambiguous ? first : null;
-}
-
-
-/***/ }),
-
-/***/ 8991:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   B: () => (/* binding */ memoize)
-/* harmony export */ });
-/** Caches a function of an immutable object for as long as that object exists. */
-function memoize(compute) {
-    const results = new WeakMap();
-    return (key) => {
-        if (!results.has(key))
-            results.set(key, compute(key));
-        return results.get(key);
-    };
-}
-
-
-/***/ }),
-
-/***/ 7088:
+/***/ 8981:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
-  M: () => (/* binding */ isConverged),
-  Z: () => (/* binding */ nextSteps)
+  Ef: () => (/* binding */ needsAgentRollout),
+  OG: () => (/* binding */ needsEtcdMigration),
+  jP: () => (/* binding */ planFiles),
+  AF: () => (/* binding */ planHost),
+  PM: () => (/* binding */ step)
 });
 
-// EXTERNAL MODULE: ./lib/plan/facts.js + 3 modules
-var plan_facts = __nccwpck_require__(876);
 // EXTERNAL MODULE: ./lib/plan/taint.js
 var plan_taint = __nccwpck_require__(1147);
 ;// CONCATENATED MODULE: ./lib/plan/role-taints.js
@@ -60476,8 +61848,7 @@ function planRoleChange(facts, host) {
     // A running server that is not yet a member may still be joining.
     if (joins && host.isUp('server') && !host.hasServerData)
         return proceed(awaitMember(facts, host));
-    const isLearner = host.member === 'learner' || host.member === 'unstarted';
-    if (isLearner && host.isUp('server') && !host.isUp('agent'))
+    if (host.isLearner && host.isUp('server') && !host.isUp('agent'))
         return proceed([...ensureRoleFile(host), ...awaitMember(facts, host)]);
     const hasStaleData = host.hasServerData && (joins || desiredRole !== 'server');
     const rolesToStop = ROLES.filter((role) => {
@@ -60569,7 +61940,10 @@ function ensureRoleFile(host) {
 }
 function awaitMember(facts, host) {
     const identity = facts.members.identity ?? '';
-    return [step(host, { action: 'await-voter', identity }), step(host, SETTLE_AFTER_START)];
+    // Stopped voters start one at a time, so only the last can wait for all the others.
+    const isOtherStopped = facts.hosts.some((other) => other !== host && other.member === 'voter' && other.current !== null && !other.isUp('server'));
+    const settles = host.member !== 'voter' || !isOtherStopped;
+    return [step(host, { action: 'await-voter', identity }), ...(settles ? [step(host, SETTLE_AFTER_START)] : [])];
 }
 /** For a host that already runs its declared role: updates its files, rolls out pending restarts and uncordons it. */
 function planCompletion(facts, host) {
@@ -60675,413 +62049,212 @@ function step(host, action, why = host.reason) {
     return { host: host.name, why, ...action };
 }
 
-// EXTERNAL MODULE: ./lib/fleet/diff/compare-clusters.js
-var compare_clusters = __nccwpck_require__(4565);
-// EXTERNAL MODULE: ./lib/fleet/fleet.js
-var fleet = __nccwpck_require__(4248);
-// EXTERNAL MODULE: ./lib/plan/observation.js
-var observation = __nccwpck_require__(513);
-// EXTERNAL MODULE: ./lib/fleet/topology/role-edit.js
-var role_edit = __nccwpck_require__(695);
-// EXTERNAL MODULE: ./lib/fleet/variables.js
-var variables = __nccwpck_require__(9441);
-;// CONCATENATED MODULE: ./lib/plan/rules/collection.js
+
+/***/ }),
+
+/***/ 9516:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   N: () => (/* binding */ quorumOf),
+/* harmony export */   O: () => (/* binding */ Members)
+/* harmony export */ });
+/* harmony import */ var _host_index_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(204);
+/* harmony import */ var _observation_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(513);
+/* harmony import */ var _recovery_history_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3699);
 
 
 
-// Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.
-/** An in-cluster Headscale is a static pod of one server, and its data does not move with the role. */
-function checkHeadscale({ hosts, state }) {
-    return hosts.flatMap((host) => {
-        const { name, current, entry, desiredRole } = host;
-        const isHost = entry.before?.hostsHeadscale === true || current?.hostsHeadscale === true;
-        const isServer = current === null ? !state.intent.forceUnreachable : host.isMember || host.isUp('server');
-        if (!isHost || !isServer || desiredRole === 'server')
-            return [];
-        const message = `${name} runs the in-cluster Headscale, and the mesh would lose its control server if ${name} stopped being a k3s server. Keep it a server, or first move Headscale elsewhere (${variables/* PREFIX */.H3}mesh) and apply that in a separate commit.`;
-        return [{ code: 'hosts-headscale', message, hosts: [name] }];
-    });
-}
-/** On an eligible host, the collection's role controller may override the inventory. fleet-role does not undo that. */
-function checkSwaps({ hosts, state, isAdopted }) {
-    const { mode, host: target } = state.intent;
-    const swapped = hosts.flatMap((host) => {
-        const role = isAdopted ? swappedRole(host) : null;
-        return role === null ? [] : [{ host: host.host, role }];
-    });
-    // A rejoin changes the role of no host but its target.
-    if (!swapped.some(({ host }) => mode !== 'rejoin' || host.name === target))
-        return [];
-    const roles = swapped.map(({ host, role }) => `${host.name} is ${(0,fleet/* withArticle */.v)(role)}`);
-    const edits = swapped.map(({ host, role }) => {
-        const { file, line, text } = (0,role_edit/* roleEdit */.J)(state.desired.cluster, host, role);
-        const bootstrap = host.declaredBootstrap === true ? `, and move ${variables/* PREFIX */.H3}bootstrap to a server` : '';
-        return `${host.name}${file === null ? '' : ` (${file}:${line})`}: ${text}${bootstrap}`;
-    });
-    const message = `Roles were swapped outside fleet-role, probably by the collection's role controller: ${roles.join(' and ')}. To accept the swap, commit this edit: ${edits.join('; ')}. To undo the swap, apply that commit and then revert it.`;
-    return [{ code: 'swapped', message, hosts: swapped.map(({ host }) => host.name) }];
-}
-/** The role that an eligible host runs although neither the inventory nor fleet-role assigned it; otherwise null. */
-function swappedRole({ host, entry, current, desiredRole, runningRole }) {
-    if (host.eligible !== true || current === null || runningRole === desiredRole)
-        return null;
-    const isUnedited = (entry.before?.role ?? current.appliedRole) === desiredRole;
-    return isUnedited && current.roleFile === runningRole && current.appliedRole !== runningRole ? runningRole : null;
-}
-
-;// CONCATENATED MODULE: ./lib/plan/rules/policy.js
-/** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
-function checkPolicies({ state, hosts, members }) {
-    const { review, skipGuards } = state.intent;
-    if (review === undefined && !skipGuards)
-        return [];
-    if (!state.observed.observed || members.identity === null)
-        return [];
-    return hosts.filter(changesRoleOrMembership).flatMap((host) => {
-        const { name, desiredRole } = host;
-        const change = `${name} would ${desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`}`;
-        if (review !== undefined && !review.includes(state.desired.cluster.name, name, desiredRole)) {
-            const message = `${change}. ${review.reason} Apply the merge of a pull request whose plan shows this change, or run once with require-reviewed-plan: false.`;
-            return [{ code: 'plan-differs', message, hosts: [name] }];
-        }
-        if (skipGuards && lacksGuards(host)) {
-            const message = `${change}, but its guards are not active and install-guards is never. Activate the guards, or remove that input.`;
-            return [{ code: 'guards', message, hosts: [name] }];
-        }
-        return [];
-    });
-}
-/** Based on observed state, because an apply also makes changes that no inventory diff contains. */
-function changesRoleOrMembership(host) {
-    const { desiredRole, node } = host;
-    if (host.needsMemberRemoval)
-        return true;
-    if (desiredRole === 'nobody')
-        return node !== null || host.isUp('server') || host.isUp('agent');
-    if (!host.isProvisioned)
-        return false;
-    if (desiredRole === 'agent')
-        return host.isUp('server') || (!host.isUp('agent') && (node === null || node.hasServerMetadata));
-    // A running server is not listed as a member on SQLite, or while the member list is unavailable.
-    return !host.isMember && !(host.isUp('server') && (host.isOnSqlite || host.member === 'unknown'));
-}
-function lacksGuards(host) {
-    const services = [host.service('server'), host.service('agent')];
-    return (host.current?.hasGuards === false ||
-        services.some((service) => service !== null && service.state !== 'absent' && !service.guarded));
-}
-
-;// CONCATENATED MODULE: ./lib/plan/rules/unknown-state.js
-// Reasons why an observation cannot be the basis of a write. Each one stops the whole cluster.
-const SPLIT_SERVERS = {
-    'disable-etcd': 'a control-plane-only server',
-    'disable-apiserver': 'an etcd-only server',
-    'disable-agent': 'an agentless server',
-};
-/** The safety rules assume that every server has an etcd member, an API server and a Node. */
-function checkSplitServers({ hosts }) {
-    return hosts.flatMap((host) => {
-        const flag = host.service('server')?.splitFlag;
-        if (flag === undefined || (host.desiredRole !== 'server' && !host.isUp('server')))
-            return [];
-        const message = `${host.name} is ${SPLIT_SERVERS[flag]} (${flag}). fleet-role manages only clusters whose servers all run etcd, the control plane and a kubelet. Remove ${flag} there, or change roles with your provisioning tool.`;
-        return [{ code: 'unsupported-server', message, hosts: [host.name] }];
-    });
-}
-/** A server whose kubectl is unusable may be healthy, so it must not count as a failed member. */
-function checkKubectl(facts) {
-    const { members, state } = facts;
-    // A server that is joining, or has lost its datastore, has no kubeconfig yet.
-    const matters = (host) => members.identity === null || (host.member === 'voter' && host.hasDatastore && !host.needsRejoin);
-    return facts.hosts.filter(matters).flatMap(({ name }) => {
-        const error = state.observed.servers.get(name)?.kubectlError;
-        if (error === undefined)
-            return [];
-        const message = `The kubectl command could not be run on ${name} (${error}), so that server's health is unknown. Fix its k3s binary or its kubeconfig (/etc/rancher/k3s/k3s.yaml), then run this again.`;
-        return [{ code: 'kubectl-failed', message, hosts: [name], ...retryDuringApply(facts) }];
-    });
-}
-/** Join URLs and membership changes are derived from the member list, and drains from the Node list. */
-function checkClusterLists(facts) {
-    const { members, state } = facts;
-    const common = { hosts: facts.hosts.map(({ name }) => name), ...retryDuringApply(facts) };
-    const cluster = state.desired.cluster.name;
-    if (members.untrustedReason !== null) {
-        const fix = members.all.length === 0
-            ? 'Check the k3s logs on the servers'
-            : "If a server's hostname changed, restore it or set node-name in its k3s configuration to the old name";
-        const message = `The etcd member list of ${cluster} cannot be trusted: ${members.untrustedReason}. ${fix}, then run this again.`;
-        return [{ code: 'untrusted-members', message, ...common }];
+/**
+ * The members, Nodes and apply record of the managed cluster. Responses from a foreign cluster, such as one that was
+ * bootstrapped by accident or restored from an old snapshot, are ignored. So are those from the servers that a recovery
+ * left behind.
+ */
+class Members {
+    /** Null if no server responds, or if it is unclear which cluster is the managed one. */
+    identity;
+    /** Why the member list cannot be trusted; null if it can. */
+    untrustedReason;
+    /** A foreign cluster blocks everything except a rejoin. */
+    foreignClusters;
+    /** The hosts that serve the cluster's API, with declared servers first. */
+    apiServers;
+    all;
+    /** By node name; null if no server returned the list. */
+    nodes;
+    record;
+    /** A SQLite cluster has one server and no etcd members. */
+    isSqlite;
+    recoveries;
+    #hosts;
+    #servers;
+    constructor({ desired, observed, intent }) {
+        this.#hosts = desired.hosts;
+        this.isSqlite = [...observed.servers.keys()].some((name) => {
+            const current = observed.hosts.get(name);
+            return current?.kind === 'reached' && (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(current.datastore, 'none') === 'sqlite';
+        });
+        const rejoined = intent.mode === 'rejoin' ? intent.host : null;
+        this.recoveries = new _recovery_history_js__WEBPACK_IMPORTED_MODULE_2__/* .RecoveryHistory */ .yd({ desired, observed });
+        const servers = new Map([...observed.servers].filter(([name]) => !this.recoveries.oldServers.has(name)));
+        const partitions = partitionsOf((0,_host_index_js__WEBPACK_IMPORTED_MODULE_0__/* .hostsNamed */ .p)(desired.hosts, servers.keys()), servers);
+        const primary = primaryPartition(partitions, countRecordedIdentities(desired.hosts, observed, rejoined), rejoined);
+        this.identity = primary?.identity ?? null;
+        this.foreignClusters = partitions.filter((partition) => partition !== primary);
+        this.#servers = new Map([...observed.servers].filter(([name]) => primary?.hosts.includes(name)));
+        const stays = ({ host, leaving }) => host.role === 'server' && !leaving;
+        const serving = (0,_host_index_js__WEBPACK_IMPORTED_MODULE_0__/* .hostsNamed */ .p)(desired.hosts, this.#servers.keys());
+        this.apiServers = [...serving.filter(stays), ...serving.filter((entry) => !stays(entry))].map(({ host }) => host);
+        const responses = this.apiServers.map(({ name }) => this.#servers.get(name));
+        this.all = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(responses.find(({ members }) => members.kind === 'known')?.members ?? NOT_QUERIED, []);
+        this.nodes = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(responses.find(({ nodes }) => nodes.kind === 'known')?.nodes ?? NOT_QUERIED, null);
+        this.record = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(responses.find(({ record }) => record.kind === 'known')?.record ?? NOT_QUERIED, null);
+        this.untrustedReason = this.isSqlite || primary === null ? null : this.#checkMemberList(responses);
     }
-    if (members.nodes !== null)
-        return [];
-    const cause = [...state.observed.servers.values()]
-        .map(({ nodes }) => nodes)
-        .find((nodes) => nodes.kind === 'unknown');
-    const message = `No server of ${cluster} returned the list of Nodes (${cause?.why}). Check that "kubectl get nodes" works on a server, then run this again.`;
-    return [{ code: 'unknown-state', message, ...common }];
-}
-/** The API may be briefly unavailable after a step, so an apply that has started waits instead of giving up. */
-function retryDuringApply({ state }) {
-    return state.observed.done.length > 0 ? { retryable: true } : {};
-}
-
-;// CONCATENATED MODULE: ./lib/plan/rules/blockers.js
-
-
-
-
-
-
-
-// Conditions that block all changes to a cluster or a host. The etcd membership rules are in membership.ts.
-function clusterBlockers(facts) {
-    for (const check of [
-        checkSplitServers,
-        checkKubectl,
-        checkIdentityAndRecord,
-        checkSwaps,
-        checkHeadscale,
-        checkPolicies,
-    ]) {
-        const refusals = check(facts);
-        if (refusals.length > 0)
-            return refusals;
+    /** Returns a reason if the list is missing, has a duplicate, or omits a server that serves the API. */
+    #checkMemberList(responses) {
+        const failed = responses.find(({ members }) => members.kind === 'unknown')?.members;
+        if (this.all.length === 0)
+            return failed?.kind === 'unknown' ? failed.why : 'no server returned the member list';
+        const names = this.all.flatMap(({ nodeName }) => nodeName ?? []);
+        const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+        if (duplicate !== undefined)
+            return `two members belong to node ${duplicate}`;
+        const missing = this.apiServers.find((host) => host.nodeName !== null && !names.includes(host.nodeName));
+        return missing === undefined
+            ? null
+            : `${missing.name} serves the API as node ${missing.nodeName}, but the members are ${names.join(', ')}`;
     }
-    return [];
+    get voters() {
+        return this.all.filter((member) => member.name !== '' && !member.learner);
+    }
+    get healthyVoters() {
+        return this.voters.filter((member) => this.isHealthy(member));
+    }
+    get hasQuorum() {
+        return this.voters.length > 0 && this.healthyVoters.length >= quorumOf(this.voters.length);
+    }
+    memberOf(host) {
+        return this.all.find((member) => isMemberOf(member, host)) ?? null;
+    }
+    stateOf(host) {
+        if (this.identity === null || this.untrustedReason !== null || this.isSqlite || host.nodeName === null)
+            return 'unknown';
+        const member = this.memberOf(host);
+        if (member === null)
+            return 'none';
+        return member.name === '' ? 'unstarted' : member.learner ? 'learner' : 'voter';
+    }
+    /** The inventory name of a member's host; null if the host is not in the inventory. */
+    hostOf(member) {
+        const entry = this.#hosts.find(({ host }) => isMemberOf(member, host));
+        return entry?.host.name ?? null;
+    }
+    /** Whether the member's own API server reports ready. Unknown state is never healthy. */
+    isHealthy(member) {
+        const server = this.#servers.get(this.hostOf(member) ?? '');
+        return server !== undefined && (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(server.ready, false);
+    }
 }
-function checkIdentityAndRecord(facts) {
-    const { members, state, hosts } = facts;
-    const { cluster } = state.desired;
-    const { intent, observed } = state;
-    if (!observed.observed)
-        return [];
-    const refuse = (code, message, affected = hosts.map(({ name }) => name)) => [
-        { code, message, hosts: affected },
-    ];
-    const rejoins = intent.mode === 'rejoin' ? intent.host : null;
-    const foreign = members.foreignClusters.filter((partition) => partition.hosts.some((name) => name !== rejoins));
-    if (foreign.length > 0 || (members.identity === null && members.foreignClusters.length > 0)) {
-        const foreignHosts = members.foreignClusters.map((partition) => partition.hosts.join(' and ')).join('; ');
-        const message = members.identity === null
-            ? `fleet-role cannot determine which cluster is ${cluster.name}, because its servers disagree on the cluster identity or members (${foreignHosts}). Stop k3s on the servers of the wrong cluster, then run this again.`
-            : `${foreignHosts} ${foreignHosts.includes(' and ') ? 'belong' : 'belongs'} to a different cluster than the rest of ${cluster.name}. Run mode: rejoin for each affected host.`;
-        return refuse('two-identities', message, foreign.flatMap((partition) => partition.hosts));
-    }
-    if (members.identity === null)
-        return explainUnavailableApi(facts, refuse);
-    const { record } = members;
-    const follows = ['none', 'same', 'forward'].includes(intent.relation);
-    if (!follows && !intent.allowRollback) {
-        const last = record === null ? null : `the last applied commit (${record.commit.slice(0, 12)} of ${record.repository})`;
-        const message = last === null
-            ? `The last applied commit of ${cluster.name} could not be read from the ConfigMap kube-system/fleet-role. Run this again. If the error persists, set allow-rollback: true for one run.`
-            : intent.relation === 'behind'
-                ? `This commit is older than ${last}, so applying it would undo later changes. Revert them in a new commit, or set allow-rollback: true for this run.`
-                : `This commit is not known to descend from ${last}, so applying it could undo changes that its history lacks. Apply a descendant of that commit, or set allow-rollback: true for this run.`;
-        return refuse('rollback', message);
-    }
-    return checkClusterLists(facts);
+/** Matches by node name, or by address if either node name is unknown. */
+function isMemberOf({ nodeName, addresses }, host) {
+    return nodeName === null || host.nodeName === null ? addresses.includes(host.address) : nodeName === host.nodeName;
 }
-function explainUnavailableApi(facts, refuse) {
-    const { hosts, state } = facts;
-    const { cluster } = state.desired;
-    // A server that could not be observed may be healthy. For example, every host may have rejected the SSH key.
-    const unobserved = hosts.filter((host) => host.observation !== null && host.service('server') === null);
-    const unreached = unobserved.flatMap((host) => hostBlocker(facts, host) ?? []);
-    const servers = hosts.filter((host) => (host.entry.before ?? host.host).role === 'server' || host.isUp('server'));
-    // Quorum is reported as lost only if a server's API was queried, or every server was observed.
-    const isUnproven = state.observed.servers.size === 0 && servers.some((host) => unobserved.includes(host));
-    if (isUnproven && unreached.length > 0)
-        return unreached;
-    const withData = hosts.filter((host) => host.hasDatastore).map(({ name }) => name);
-    const isNew = hosts.every((host) => host.current !== null && !host.isProvisioned);
-    // The provisioning tool bootstraps a new cluster; fleet-role never does.
-    if (isNew)
-        return [];
-    const [apiError] = [...state.observed.servers.values()].flatMap(({ identity }) => identity.kind === 'unknown' ? [identity.why] : []);
-    const detail = apiError === undefined ? '' : ` (${apiError})`;
-    const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, start the servers that still have their datastore${withData.length === 0 ? '' : ` (${withData.join(', ')})`}. Only if a majority is permanently lost, run k3s server --cluster-reset on one remaining server, start it, and run mode: rejoin for each of the others.`;
-    const retryable = hosts.some((host) => host.did('start-service')) && { retryable: true };
-    return [...unreached, ...refuse('no-majority', message).map((each) => ({ ...each, ...retryable }))];
+function quorumOf(voters) {
+    return Math.floor(voters / 2) + 1;
 }
-/** An unreachable host is never assumed to match the inventory. */
-const checkReachable = ({ state }, { observation, member, desiredRole, name, isMember, node }) => {
-    if (observation?.kind !== 'unreachable')
-        return null;
-    // A removed host that is down and has no etcd member needs no connection. Neither does a forced removal.
-    if (desiredRole === 'nobody' && member === 'none' && (!node?.ready || state.intent.forceUnreachable))
-        return null;
-    if (isMember && state.intent.forceUnreachable && (desiredRole !== 'server' || state.intent.host === name))
-        return null;
-    return [
-        'unreachable',
-        isMember && desiredRole !== 'server'
-            ? `${observation.message.replace(/\.?$/, '.')} ${membership/* FORCE_HINT */.U1}`
-            : observation.message,
-    ];
-};
-const checkServices = (_facts, { current, name }) => {
-    if (current === null)
-        return null;
-    if (current.services.kind === 'unknown') {
-        return [
-            'obstacle',
-            `The k3s services on ${name} could not be inspected: ${current.services.why.replace(/\.$/, '')}.`,
-        ];
+const NOT_QUERIED = { kind: 'unknown', why: 'no server was queried' };
+/** Groups servers by cluster. A restored cluster keeps its identity, so member names are compared too. */
+function partitionsOf(hosts, servers) {
+    const partitions = new Map();
+    for (const { host } of hosts) {
+        const server = servers.get(host.name);
+        if (server?.identity.kind !== 'known')
+            continue;
+        // A server without a member list counts with the first list of its identity.
+        const { value: identity } = server.identity;
+        const listed = [server, ...servers.values()].find((other) => other.members.kind === 'known' && (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(other.identity, null) === identity);
+        const names = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(listed?.members ?? NOT_QUERIED, []).map(({ name, addresses }) => name || addresses.join());
+        const key = `${identity} ${names.sort().join()}`;
+        const partition = partitions.get(key) ?? { identity, hosts: [] };
+        partition.hosts.push(host.name);
+        partitions.set(key, partition);
     }
-    return current.obstacle === null ? null : ['obstacle', `${name} cannot be changed. ${current.obstacle}`];
-};
-/** Only an agent that keeps running can be managed without knowing its datastore. */
-const checkDatastoreKnown = (_facts, { name, unknownState, desiredRole, runningRole }) => {
-    if (unknownState === null || (desiredRole === 'agent' && runningRole === 'agent'))
-        return null;
-    return [
-        'unknown-state',
-        `The k3s data directory on ${name} could not be inspected: ${unknownState}. Fix that, then run this again.`,
-    ];
-};
-/** Without its node name, a host cannot be matched with its Node or its etcd member. */
-const checkNodeNameKnown = (_facts, { name, host, isProvisioned }) => {
-    if (host.nodeName !== null || !isProvisioned)
-        return null;
-    return [
-        'unknown-node',
-        `The node name of ${name} cannot be determined from its k3s configuration. Set github_runner_cluster_node_name for it.`,
-    ];
-};
-/** Kubernetes identifies a node by name, so a registered node cannot be renamed. */
-const checkRename = (_facts, { host, entry: { before, leaving, movedAcross } }) => {
-    if (movedAcross !== null) {
-        return [
-            'renamed',
-            leaving
-                ? `${host.name} cannot move to cluster ${movedAcross} in a single edit. Remove it from this cluster and apply, then add it to ${movedAcross}.`
-                : `${host.name} cannot move from cluster ${movedAcross} in a single edit. Remove it from ${movedAcross} and apply, then add it to this cluster.`,
-        ];
-    }
-    if (before === null || (0,compare_clusters/* keepsNodeName */.Qc)(before, host))
-        return null;
-    return [
-        'renamed',
-        `Node ${before.nodeName ?? before.name} cannot be renamed to ${host.nodeName ?? host.name}. Remove ${before.name} and apply, then add ${host.name}. To keep the node name instead, set github_runner_cluster_node_name.`,
-    ];
-};
-/** If the connection leads to a different node than the inventory declares, a step would change the wrong machine. */
-const checkNodeIdentity = (facts, { host, current, name, node, isMember, desiredRole }) => {
-    const { members } = facts;
-    if (current === null)
-        return null;
-    const [reported, declared] = [current.nodeName, host.nodeName];
-    if (reported !== null && declared !== null && reported !== declared && members.nodes?.has(reported)) {
-        return [
-            'unknown-node',
-            `The inventory declares ${name} as node ${declared}, but the machine at its address is node ${reported}. Correct its ansible_host or github_runner_cluster_node_name.`,
-        ];
-    }
-    const duplicate = facts.sameMachineAs(host);
-    if (duplicate !== undefined) {
-        return [
-            'unknown-node',
-            `${name} and ${duplicate.name} are the same machine. Correct the wrong ansible_host, or remove the duplicate host.`,
-        ];
-    }
-    const runs = Object.values((0,observation/* valueOr */.dd)(current.services, {})).some(({ state }) => state === 'running');
-    if (!runs || node !== null || isMember || members.nodes === null || desiredRole === 'nobody')
-        return null;
-    const names = [...members.nodes.keys()].slice(0, 20).join(', ');
-    return [
-        'unknown-node',
-        `k3s is running on ${name}, but the cluster has no Node ${declared === null ? 'for it' : `named ${declared}`}. The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise set github_runner_cluster_node_name for the host.`,
-    ];
-};
-/** A run would terminate itself by stopping the node that hosts it. */
-const checkRunnerNode = ({ state }, { host, name }) => host.nodeName !== null && state.intent.runsOn.includes(host.nodeName)
-    ? [
-        'runs-on-node',
-        `This workflow's runner is on ${name}, where k3s would be stopped. Use a GitHub-hosted runner, or a runner on a host that does not change.`,
-    ]
-    : null;
-/** Roles cannot change until an inventory that matches the running cluster has been applied once. */
-const checkAdoption = (facts, host) => {
-    if (facts.isAdopted || facts.state.intent.mode === 'rejoin' || !host.isProvisioned)
-        return null;
-    const runs = host.runningRole;
-    if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server'))
-        return null;
-    const status = runs === null ? 'is not running k3s' : `runs as ${(0,fleet/* withArticle */.v)(runs)}`;
-    const fix = runs === null
-        ? 'Start k3s there, then run this again'
-        : `Declare ${host.name} as ${(0,fleet/* withArticle */.v)(runs)} and apply, then make this change in a separate commit`;
-    return [
-        'adoption',
-        `${host.name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles. ${fix}.`,
-    ];
-};
-/** A SQLite server can pass its data on only by migrating to etcd and replicating to other servers. */
-const checkSqliteMove = ({ sqliteServer: owner }, host) => {
-    if (owner === undefined || owner.desiredRole === 'server' || (host !== owner && host.desiredRole !== 'server'))
-        return null;
-    const fix = `Declare three servers including ${owner.name} and apply, which migrates the cluster to etcd. Then demote or remove ${owner.name}.`;
-    return [
-        'sqlite-moves',
-        `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server. ${fix} An offline plan assumes SQLite for a single server; if it runs etcd, set github_runner_cluster_datastore: etcd.`,
-    ];
-};
-const checkDatastoreLost = (_facts, host) => {
-    if (host.desiredRole !== 'server' || !host.isMember || host.needsRejoin || host.current === null)
-        return null;
-    if (host.hasDatastore || host.isHealthyVoter || host.did('start-service'))
-        return null;
-    if (host.isUp('server') && host.member !== 'voter')
-        return null;
-    return [
-        'needs-rejoin',
-        `${host.name} is an etcd member, but its datastore is ${host.hasServerData ? 'stale' : 'missing'}. Run fleet-role with mode: rejoin and host: ${host.name}.`,
-    ];
-};
-/** Older k3s releases do not reliably track members that leave and rejoin. */
-const checkK3sVersion = (_facts, { node, name }) => {
-    const [, major = '0', minor = '0'] = /^v?(\d+)\.(\d+)/.exec(node?.version ?? 'v1.30') ?? [];
-    if (Number(major) > 1 || Number(minor) >= 30)
-        return null;
-    return ['old-k3s', `${name} runs k3s ${node?.version}, but role changes require 1.30 or later. Upgrade k3s first.`];
-};
-const HOST_CHECKS = [
-    checkReachable,
-    checkServices,
-    checkRename,
-    checkNodeIdentity,
-    checkDatastoreKnown,
-    checkNodeNameKnown,
-    checkAdoption,
-    checkSqliteMove,
-    checkDatastoreLost,
-];
-const DISRUPTION_CHECKS = [checkRunnerNode, checkK3sVersion];
-/** Why no step may run on this host; null if nothing blocks it. */
-function hostBlocker(facts, host) {
-    return firstBlocker(HOST_CHECKS, facts, host);
+    return [...partitions.values()];
 }
-/** Why this host cannot be observed or written to; null if it can. */
-function accessBlocker(facts, host) {
-    return firstBlocker([checkReachable, checkServices], facts, host);
-}
-/** Why this host may not be drained, stopped or restarted; null if it may. */
-function disruptionBlocker(facts, host) {
-    return firstBlocker(DISRUPTION_CHECKS, facts, host);
-}
-function firstBlocker(checks, facts, host) {
-    for (const check of checks) {
-        const reason = check(facts, host);
-        if (reason !== null)
-            return { code: reason[0], message: reason[1], hosts: [host.name] };
+/** Counts the declared servers that have recorded each cluster identity, excluding the target of a rejoin. */
+function countRecordedIdentities(hosts, { hosts: observations }, rejoined) {
+    const recorded = new Map();
+    for (const { host } of (0,_host_index_js__WEBPACK_IMPORTED_MODULE_0__/* .declaredServers */ .F)(hosts)) {
+        const current = observations.get(host.name);
+        if (host.name === rejoined)
+            continue;
+        if (current?.kind === 'reached' && current.cluster !== null)
+            recorded.set(current.cluster, (recorded.get(current.cluster) ?? 0) + 1);
     }
-    return null;
+    return recorded;
+}
+/** The partition whose identity most declared servers have recorded. The number of servers breaks a tie. */
+function primaryPartition(partitions, recorded, rejoined) {
+    const votes = (partition) => recorded.get(partition.identity) ?? 0;
+    const servers = (partition) => partition.hosts.filter((name) => name !== rejoined).length;
+    const [first, second] = partitions.toSorted((a, b) => votes(b) - votes(a) || servers(b) - servers(a));
+    if (first === undefined || servers(first) === 0)
+        return null;
+    // The most recorded identity wins even if only one of its servers responds.
+    const hasMostVotes = [...recorded.values()].every((count) => count <= votes(first));
+    const isUnambiguous = second === undefined || votes(first) > votes(second) || servers(first) > servers(second);
+    return hasMostVotes && isUnambiguous ? first : null;
 }
 
+
+/***/ }),
+
+/***/ 8991:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   B: () => (/* binding */ memoize)
+/* harmony export */ });
+/** Caches a function of an immutable object for as long as that object exists. */
+function memoize(compute) {
+    const results = new WeakMap();
+    return (key) => {
+        if (!results.has(key))
+            results.set(key, compute(key));
+        return results.get(key);
+    };
+}
+
+
+/***/ }),
+
+/***/ 4793:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  M: () => (/* binding */ isConverged),
+  Z: () => (/* binding */ nextSteps)
+});
+
+// EXTERNAL MODULE: ./lib/plan/facts.js + 3 modules
+var plan_facts = __nccwpck_require__(876);
+// EXTERNAL MODULE: ./lib/plan/host-steps.js + 1 modules
+var host_steps = __nccwpck_require__(8981);
+// EXTERNAL MODULE: ./lib/plan/recovery/steps.js + 2 modules
+var steps = __nccwpck_require__(8771);
+// EXTERNAL MODULE: ./lib/plan/recovery/superseded.js
+var superseded = __nccwpck_require__(4603);
+// EXTERNAL MODULE: ./lib/plan/rules/blockers.js + 2 modules
+var rules_blockers = __nccwpck_require__(6687);
+// EXTERNAL MODULE: ./lib/plan/rules/membership.js
+var membership = __nccwpck_require__(9603);
 // EXTERNAL MODULE: ./lib/plan/state.js
 var plan_state = __nccwpck_require__(1994);
+// EXTERNAL MODULE: ./lib/fleet/fleet.js
+var fleet = __nccwpck_require__(4248);
 ;// CONCATENATED MODULE: ./lib/plan/stop-managing.js
 
 
@@ -61091,7 +62264,7 @@ const WHY = 'fleet-role is disabled for this cluster.';
 function planFileRemoval(facts, host) {
     const { current, runningRole, desiredRole, name } = host;
     if (current === null || current.services.kind === 'unknown')
-        return { steps: [], refused: accessBlocker(facts, host) };
+        return { steps: [], refused: (0,rules_blockers/* accessBlocker */.fo)(facts, host) };
     // The collection writes the override and the role file too, also in clusters that fleet-role has never managed.
     const wasManaged = facts.isAdopted || facts.hosts.some((other) => other.current?.managedFiles === 'own');
     if (!wasManaged || current.managedFiles === 'none')
@@ -61103,11 +62276,13 @@ function planFileRemoval(facts, host) {
     }
     // A role file that stays must not keep the fence of an interrupted role change.
     const isFenced = current.keepsRoleFile === true && current.roleFile === 'nobody' && runningRole !== null;
-    const unfence = isFenced ? [step(host, { action: 'write-role', role: runningRole }, WHY)] : [];
-    return { steps: [...unfence, step(host, { action: 'remove-guards' }, WHY)], refused: null };
+    const unfence = isFenced ? [(0,host_steps/* step */.PM)(host, { action: 'write-role', role: runningRole }, WHY)] : [];
+    return { steps: [...unfence, (0,host_steps/* step */.PM)(host, { action: 'remove-guards' }, WHY)], refused: null };
 }
 
 ;// CONCATENATED MODULE: ./lib/plan/next-steps.js
+
+
 
 
 
@@ -61124,6 +62299,13 @@ function nextSteps(state, rules = membership/* SAFETY_RULES */.ni) {
     if (contacted.size === 0)
         return { steps: [], refused: [] };
     const facts = new plan_facts/* Facts */.A(state, rules);
+    if (state.intent.recovery !== undefined)
+        return (0,steps/* planRecovery */.l)(facts, state.intent.recovery);
+    const unfinished = (0,superseded/* checkRecoveries */.O4)(facts);
+    if (unfinished.length > 0) {
+        const mayRestore = cluster.controller === true && unfinished.every(({ code }) => code === 'superseded');
+        return { steps: mayRestore ? restoreQuorum(facts) : [], refused: unfinished };
+    }
     const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
     if (cluster.controller !== true) {
         const removals = hosts.map((host) => planFileRemoval(facts, host));
@@ -61132,7 +62314,11 @@ function nextSteps(state, rules = membership/* SAFETY_RULES */.ni) {
         const isBlocked = refused.some(({ code }) => code === 'running-role');
         return { steps: isBlocked ? [] : removals.flatMap(({ steps }) => steps), refused };
     }
-    const blockers = clusterBlockers(facts);
+    // A second cluster is stopped whatever else blocks this run.
+    const fencing = state.intent.rollsBack ? [] : (0,superseded/* planSuperseded */.aJ)(facts);
+    if (fencing.length > 0)
+        return { steps: fencing, refused: [] };
+    const blockers = (0,rules_blockers/* clusterBlockers */.Sd)(facts);
     const mayRestore = blockers.every(({ code }) => code === 'no-majority' || code === 'unreachable' || code === 'obstacle');
     if (blockers.length > 0)
         return { steps: mayRestore ? restoreQuorum(facts) : [], refused: blockers };
@@ -61140,13 +62326,15 @@ function nextSteps(state, rules = membership/* SAFETY_RULES */.ni) {
     if (facts.members.identity === null)
         return { steps: [], refused: [] };
     const isTargeted = ({ name }) => state.intent.rollsBack?.includes(name) ?? (state.intent.mode !== 'rejoin' || state.intent.host === name);
-    const blocked = new Map(hosts.filter(isTargeted).flatMap((host) => entryOf(host, hostBlocker(facts, host))));
+    const blocked = new Map(hosts.filter(isTargeted).flatMap((host) => entryOf(host, (0,rules_blockers/* hostBlocker */.vy)(facts, host))));
     // Skip hosts on which the provisioning tool has not installed k3s yet.
     const unblocked = hosts.filter((host) => !blocked.has(host.name) && (host.isProvisioned || host.desiredRole === 'nobody'));
     // A rollback must not depend on file changes that it does not need: one of them may be what failed.
     const needed = state.intent.rollsBack &&
         hosts.filter(isTargeted).flatMap((host) => [host, ...(host.isMember ? facts.joinUrls.joiningThrough(host) : [])]);
-    const files = unblocked.filter((host) => needed?.includes(host) ?? true).flatMap((host) => planFiles(facts, host));
+    const files = unblocked
+        .filter((host) => needed?.includes(host) ?? true)
+        .flatMap((host) => [...(0,host_steps/* planFiles */.jP)(facts, host), ...(needed ? [] : (0,superseded/* planRecoveryFiles */.Ux)(facts, host))]);
     if (files.length > 0)
         return { steps: files, refused: [...blocked.values()] };
     const runnable = [];
@@ -61155,8 +62343,8 @@ function nextSteps(state, rules = membership/* SAFETY_RULES */.ni) {
     const promotions = hosts.filter((host) => host.desiredRole === 'server' && !host.isOnSqlite);
     const defersMigration = promotions.every(({ name }) => blocked.has(name));
     const pending = unblocked
-        .filter((host) => isTargeted(host) && !(defersMigration && needsEtcdMigration(facts, host)))
-        .map((host) => ({ host, next: planHost(facts, host) }))
+        .filter((host) => isTargeted(host) && !(defersMigration && (0,host_steps/* needsEtcdMigration */.OG)(facts, host)))
+        .map((host) => ({ host, next: (0,host_steps/* planHost */.AF)(facts, host) }))
         .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
     const queue = pending.map(({ host }) => host).filter((host) => mustRunSerially(facts, host));
     const active = queue.toSorted((a, b) => rank(facts, a) - rank(facts, b))[0];
@@ -61184,17 +62372,17 @@ function entryOf(host, blocker) {
 /** Disruption blockers do not apply to steps such as writing a file or uncordoning. */
 function checkDisruption(facts, host, steps) {
     const isDisruptive = steps.some(({ action }) => ['drain', 'stop-service', 'restart-service', 'remove-member'].includes(action));
-    return isDisruptive ? disruptionBlocker(facts, host) : null;
+    return isDisruptive ? (0,rules_blockers/* disruptionBlocker */.C9)(facts, host) : null;
 }
 /** Changes to servers run one at a time. Agents may start and stop concurrently. */
 function mustRunSerially(facts, host) {
     const { rollout } = facts.state.intent;
     const server = host.service('server');
     // Agent restarts are serial too, so that a rollout never drains all agents at once.
-    if (needsAgentRollout(facts, host))
+    if ((0,host_steps/* needsAgentRollout */.Ef)(facts, host))
         return true;
     if (host.needsMemberRemoval ||
-        needsEtcdMigration(facts, host) ||
+        (0,host_steps/* needsEtcdMigration */.OG)(facts, host) ||
         host.isUp('server') !== (host.desiredRole === 'server'))
         return true;
     if (host.desiredRole === 'server')
@@ -61206,9 +62394,9 @@ function mustRunSerially(facts, host) {
  * that member blocks joins. Interrupted changes follow, and then promotions before demotions.
  */
 function rank(facts, host) {
-    if (needsEtcdMigration(facts, host))
+    if ((0,host_steps/* needsEtcdMigration */.OG)(facts, host))
         return 0;
-    if (host.desiredRole === 'server' && (host.member === 'learner' || host.member === 'unstarted'))
+    if (host.desiredRole === 'server' && host.isLearner)
         return 1;
     if (host.needsMemberRemoval && !host.isHealthyVoter)
         return 2;
@@ -61230,14 +62418,15 @@ function restoreQuorum(facts) {
         return [];
     return facts.hosts
         .filter((host) => {
-        const isRestartable = host.hasDatastore && host.current?.cluster != null && host.current.roleFile !== null;
+        const wasMember = host.current?.cluster != null || host.recovery.record !== null;
+        const isRestartable = host.hasDatastore && !host.isSuperseded && wasMember && host.current?.roleFile !== null;
         return (isRestartable || isOnlySqliteServer(facts, host)) && host.unknownState === null && !host.isUp('server');
     })
         .flatMap((host) => {
         const why = 'The cluster needs this server to regain quorum.';
         return [
-            step(host, { action: 'write-role', role: 'server' }, why),
-            step(host, { action: 'start-service', role: 'server' }, why),
+            (0,host_steps/* step */.PM)(host, { action: 'write-role', role: 'server' }, why),
+            (0,host_steps/* step */.PM)(host, { action: 'start-service', role: 'server' }, why),
         ];
     });
 }
@@ -61381,8 +62570,8 @@ __nccwpck_require__.d(__webpack_exports__, {
 var plan_facts = __nccwpck_require__(876);
 // EXTERNAL MODULE: ./lib/plan/members.js
 var members = __nccwpck_require__(9516);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 7 modules
-var next_steps = __nccwpck_require__(7088);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 1 modules
+var next_steps = __nccwpck_require__(4793);
 // EXTERNAL MODULE: ./lib/plan/observation.js
 var observation = __nccwpck_require__(513);
 // EXTERNAL MODULE: ./lib/errors.js
@@ -61428,11 +62617,11 @@ function effectOf(step, host, facts) {
         return { nodes: (0,observation/* known */.eO)(new Map(members.nodes).set(nodeName, { ...(host.node ?? observation/* PLAIN_NODE */.O2), ...change })) };
     };
     // Keep the only server's observation, because that server restarts with the same cluster state.
-    const withoutHost = (from) => from.size === 1 ? from : new Map([...from].filter(([name]) => name !== host.name));
+    const withoutHost = (from) => from.size === 1 && members.identity !== null ? from : new Map([...from].filter(([name]) => name !== host.name));
     /** The observations once this host serves the API with the given members. */
     const serving = (all) => {
         const response = { members: (0,observation/* known */.eO)(all), ...node({ ready: true, isVoter: true, hasServerMetadata: true }) };
-        const [peer] = state.observed.servers.values();
+        const peer = state.observed.servers.get(members.apiServers[0]?.name ?? '');
         const same = { identity: (0,observation/* known */.eO)(members.identity ?? ''), ready: (0,observation/* known */.eO)(true), record: peer?.record ?? (0,observation/* known */.eO)(null) };
         return new Map(updateServers(response)).set(host.name, { ...same, ...response });
     };
@@ -61452,6 +62641,14 @@ function effectOf(step, host, facts) {
         }
         case 'remove-guards':
             return { onHost: { hasGuards: false, roleFile: null, managedFiles: 'none' } };
+        case 'mark-recovery':
+            return { onHost: { recovery: (0,observation/* known */.eO)({ ...host.recovery, marker: step.marker }) } };
+        case 'unmark-recovery':
+            return { onHost: { recovery: (0,observation/* known */.eO)({ ...host.recovery, marker: null }) } };
+        case 'record-recovery':
+            return { onHost: { recovery: (0,observation/* known */.eO)({ ...host.recovery, record: step.record }) } };
+        case 'reset-cluster':
+            return { onHost: { datastore: (0,observation/* known */.eO)('etcd') } };
         case 'write-role':
             return { onHost: { roleFile: step.role, appliedRole: step.role ?? undefined } };
         case 'write-join-url':
@@ -61491,6 +62688,8 @@ function effectOf(step, host, facts) {
             const started = service(step.role, { state: 'running', guarded: true });
             if (step.role === 'agent')
                 return { onHost: { ...started, hasStaleJoinUrl: false }, servers: updateServers(node({ ready: true })) };
+            if (isOnlyRecoveredServer(facts, host))
+                return { onHost: started, servers: new Map([[host.name, afterReset(facts, joined(false))]]) };
             const datastore = (0,observation/* known */.eO)(host.isOnSqlite && !isPrepared ? 'sqlite' : 'etcd');
             const joins = { members: (0,observation/* known */.eO)([...members.all, joined(true)]), ...node({ hasServerMetadata: true }) };
             return {
@@ -61537,6 +62736,8 @@ function effectOf(step, host, facts) {
                     nodes: (0,observation/* known */.eO)(new Map([...(members.nodes ?? [])].filter(([name]) => name !== nodeName))),
                 }),
             };
+        case 'back-up-datastore':
+        case 'undo-reset':
         case 'snapshot':
         case 'settle':
         case 'await-ready':
@@ -61544,6 +62745,21 @@ function effectOf(step, host, facts) {
         default:
             return (0,errors/* assertNever */.xb)(step);
     }
+}
+function isOnlyRecoveredServer({ state: { intent }, members, hosts }, host) {
+    if (intent.recovery?.abandons !== false || intent.host !== host.name || members.identity !== null)
+        return false;
+    return !hosts.some((other) => other !== host && other.hasDatastore && members.recoveries.isCurrent(other.name));
+}
+/** The Nodes in a datastore cannot be read beforehand, so every host is assumed to have one. */
+function afterReset({ hosts, members }, member) {
+    return {
+        identity: (0,observation/* known */.eO)(members.recoveries.record?.identity ?? ''),
+        members: (0,observation/* known */.eO)([member]),
+        ready: (0,observation/* known */.eO)(true),
+        nodes: (0,observation/* known */.eO)(new Map(hosts.map(({ host }) => [host.nodeName ?? host.name, observation/* PLAIN_NODE */.O2]))),
+        record: (0,observation/* known */.eO)(null),
+    };
 }
 
 ;// CONCATENATED MODULE: ./lib/plan/plan.js
@@ -61657,6 +62873,1264 @@ function isBlocked({ results }) {
 /** Creates the results of one check. */
 function resultsOf(code) {
     return (status, hosts, evidence, fix) => ({ code, status, hosts, evidence, fix: fix ?? null });
+}
+
+
+/***/ }),
+
+/***/ 7239:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   HG: () => (/* binding */ Scope),
+/* harmony export */   W_: () => (/* binding */ isRunning),
+/* harmony export */   rt: () => (/* binding */ canProbe)
+/* harmony export */ });
+/* harmony import */ var _facts_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(876);
+/* harmony import */ var _rules_membership_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(9603);
+
+
+const DISRUPTIONS = ['drain', 'stop-service', 'restart-service', 'delete-node'];
+/** The planner takes these steps before any other, so a repair depends on them. */
+const PREREQUISITES = [
+    'install-guards',
+    'write-join-url',
+    'record-recovery',
+    'unmark-recovery',
+    'snapshot',
+];
+/** The hosts that a plan affects, grouped as the preflight checks need them. */
+class Scope {
+    facts;
+    steps;
+    refusals;
+    /** The hosts that are drained, stopped, started or removed. */
+    changing;
+    /** The hosts that join etcd. */
+    joining;
+    /** The healthy servers, including those that leave later in the plan. */
+    servers;
+    #stepsByHost;
+    constructor(state, plan) {
+        this.facts = new _facts_js__WEBPACK_IMPORTED_MODULE_0__/* .Facts */ .A(state, _rules_membership_js__WEBPACK_IMPORTED_MODULE_1__/* .SAFETY_RULES */ .ni);
+        this.steps = plan.steps;
+        this.refusals = plan.refusals;
+        this.#stepsByHost = Map.groupBy(plan.steps, ({ host }) => host);
+        const { hosts } = this.facts;
+        this.changing = hosts.filter((host) => this.has(host, ...DISRUPTIONS, 'start-service', 'confirm-removed'));
+        this.joining = this.changing.filter((host) => this.has(host, 'await-voter') && (!host.isMember || host.needsRejoin));
+        this.servers = hosts.filter((host) => host.isHealthyVoter || (host.isOnSqlite && isRunning(host, 'server')));
+    }
+    stepsOf({ name }) {
+        return this.#stepsByHost.get(name) ?? [];
+    }
+    /** Whether the plan has any of these actions for the host. */
+    has(host, ...actions) {
+        return this.stepsOf(host).some(({ action }) => actions.includes(action));
+    }
+    /**
+     * The peer that a `prepare-service` step derives its configuration from. If that peer gets the role only during this
+     * plan, its own template stands in for it.
+     */
+    templateOf(step) {
+        const earlier = this.steps
+            .slice(0, this.steps.indexOf(step))
+            .filter((each) => each.action === 'prepare-service')
+            .find(({ host, role, toEtcd }) => host === step.like && role === step.role && !toEtcd);
+        if (earlier !== undefined)
+            return this.templateOf(earlier);
+        return this.facts.hosts.find(({ name }) => name === step.like)?.host ?? null;
+    }
+    get disruptedNodes() {
+        return this.changing
+            .filter((host) => host.node !== null && this.has(host, ...DISRUPTIONS))
+            .map((host) => ({
+            host: host.name,
+            node: host.host.nodeName ?? host.name,
+            isDrained: this.has(host, 'drain'),
+            isRemoved: this.has(host, 'delete-node'),
+        }));
+    }
+    /**
+     * Whether the host's steps finish or revert a half-done change, restore a stopped node or remove a failed server.
+     * Blocking them would protect nothing, and would leave the node or its etcd member out of service.
+     */
+    isRepair(host) {
+        const { current, node, member, desiredRole } = host;
+        if (current === null)
+            return this.facts.state.intent.forceUnreachable;
+        if (host.isSuperseded)
+            return true;
+        if (current.roleFile === 'nobody' && (node !== null || host.isMember))
+            return true;
+        if (host.needsRejoin)
+            return false;
+        if (host.isMember && !host.isHealthyVoter)
+            return true;
+        if (host.isCordonedByUs && !isRunning(host))
+            return true;
+        // A promotion that has not joined, or a server whose member was removed.
+        if (member === 'none' && current.roleFile === 'server' && node !== null)
+            return true;
+        if (this.has(host, ...DISRUPTIONS) && host.runningRole !== null)
+            return false;
+        return desiredRole === 'agent' ? this.has(host, 'start-service', 'uncordon') : this.#onlyCompletes(host);
+    }
+    #onlyCompletes(host) {
+        return !this.has(host, ...DISRUPTIONS, 'await-voter') && this.has(host, 'uncordon', 'cancel-removal');
+    }
+    /** Those of the `next` steps that may run although a check blocks the plan. */
+    repairSteps(next) {
+        const hasOwnSteps = (host) => this.stepsOf(host).some(({ action }) => !PREREQUISITES.includes(action));
+        const repaired = new Set(this.facts.hosts.filter((host) => hasOwnSteps(host) && this.isRepair(host)).map(({ name }) => name));
+        if (repaired.size === 0)
+            return [];
+        return next.filter(({ host, action }) => repaired.has(host) || PREREQUISITES.includes(action));
+    }
+}
+/** Whether k3s has started, in the given role or in either. */
+function isRunning(host, role = host.runningRole) {
+    return role !== null && host.service(role)?.state === 'running';
+}
+/** A Compose host is probed inside a k3s container, because its network and volumes may differ from the machine's. */
+function canProbe(host) {
+    const services = [host.service('server'), host.service('agent')];
+    return services.some((each) => each?.program !== undefined || each?.state === 'running' || each?.state === 'held');
+}
+
+
+/***/ }),
+
+/***/ 6854:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   B: () => (/* binding */ mayBeMember),
+/* harmony export */   D: () => (/* binding */ runningMajority),
+/* harmony export */   eZ: () => (/* binding */ namesOf),
+/* harmony export */   mX: () => (/* binding */ checkReset),
+/* harmony export */   x8: () => (/* binding */ checkAccess),
+/* harmony export */   zk: () => (/* binding */ expectedIdentity)
+/* harmony export */ });
+/* harmony import */ var _members_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(9516);
+/* harmony import */ var _observation_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(513);
+/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6687);
+/* harmony import */ var _rules_unknown_state_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(1181);
+/* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3699);
+/* harmony import */ var _superseded_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4603);
+
+
+
+
+
+
+function refuse(code, hosts, message) {
+    return [{ code, message, hosts: hosts.map(({ name }) => name) }];
+}
+function namesOf(hosts) {
+    return hosts.map(({ name }) => name).join(', ');
+}
+/** Without an API there is no member list, so any host that is or was a server may have an etcd member. */
+function mayBeMember(host) {
+    if (host.runningRole === 'agent')
+        return false;
+    const roles = [host.host.role, host.entry.before?.role];
+    // The collection's controller may have promoted an eligible host.
+    const mayBeSwapped = host.service('server') === null && host.host.eligible === true && host.host.collectionController;
+    return roles.includes('server') || host.hasServerData || host.isUp('server') || mayBeSwapped;
+}
+/** The servers that run with a datastore, if they are enough for quorum; otherwise none. */
+function runningMajority({ hosts }) {
+    const members = hosts.filter((host) => mayBeMember(host) && !host.isSuperseded);
+    const running = members.filter((host) => host.hasDatastore && host.isUp('server'));
+    return running.length >= (0,_members_js__WEBPACK_IMPORTED_MODULE_0__/* .quorumOf */ .N)(members.length) ? running : [];
+}
+/** The identity that the recovered cluster must have; null if no host has recorded one. */
+function expectedIdentity({ hosts }, survivor) {
+    return [survivor, ...hosts.filter(mayBeMember)].find((host) => host.current?.cluster)?.current?.cluster ?? null;
+}
+/** Why no step can run on this host; empty if steps can. */
+function checkAccess(facts, host) {
+    if (host.observation?.kind === 'unreachable')
+        return refuse('unreachable', [host], host.observation.message);
+    const blocker = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_2__/* .accessBlocker */ .fo)(facts, host) ?? (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_2__/* .identityBlocker */ .l9)(facts, host);
+    if (blocker !== null)
+        return [blocker];
+    if (host.unknownState === null)
+        return [];
+    const message = `The k3s data directory on ${host.name} could not be inspected: ${host.unknownState}. Fix that, then run this again.`;
+    return refuse('unknown-state', [host], message);
+}
+const checkNoQuorum = ({ members, hosts, state }, survivor, { evidence }) => {
+    const serving = hosts.filter(({ name }) => members.apiServers.some((server) => server.name === name));
+    const { name } = state.desired.cluster;
+    if (serving.length > 0) {
+        const fix = members.recoveries.pending.length > 0
+            ? `To keep that cluster, run fleet-role recover ${survivor.name} --abandon.`
+            : 'To repair one server, run fleet-role rejoin HOST.';
+        return refuse('has-quorum', serving, `${name} has quorum: its API responds on ${namesOf(serving)}. ${fix}`);
+    }
+    const foreign = hosts.filter((host) => members.recoveries.oldServers.has(host.name) ||
+        members.foreignClusters.some((each) => each.hosts.includes(host.name)));
+    if (foreign.length > 0) {
+        const message = `A cluster that may not be ${name} responds on ${namesOf(foreign)}. Check the addresses in the inventory, stop k3s on the servers of the wrong cluster, then run this again.`;
+        return refuse('two-identities', foreign, message);
+    }
+    // A restore is the remedy for a CORRUPT alarm, but not for NOSPACE.
+    const healthy = hosts.filter((host) => {
+        const health = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(evidence.etcd.get(host.name) ?? NOT_INSPECTED, null);
+        return !host.isSuperseded && (health === 'healthy' || health === 'NOSPACE');
+    });
+    if (healthy.length === 0)
+        return [];
+    const message = `etcd has quorum on ${namesOf(healthy)}, although the API does not respond. A reset would not help. Check the k3s log there.`;
+    return refuse('has-quorum', healthy, message);
+};
+const NOT_INSPECTED = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .unknown */ .L5)('it was not inspected');
+/** Without quorum, k3s may never write its kubeconfig. etcd itself must then show that quorum is lost. */
+const checkQuorumKnown = (facts, _survivor, { evidence }) => (0,_rules_unknown_state_js__WEBPACK_IMPORTED_MODULE_3__/* .checkKubectl */ .$s)(facts).filter(({ hosts: [name = ''] }) => {
+    const health = evidence.etcd.get(name) ?? NOT_INSPECTED;
+    return health.kind === 'unknown' && !health.why.includes('Connection refused');
+});
+const checkNotRestorable = ({ hosts }, survivor) => {
+    const members = hosts.filter((host) => mayBeMember(host) && !host.isSuperseded);
+    // An interrupted restore may have given the survivor a datastore that was never part of the old cluster.
+    const wasEmpty = survivor.recovery.marker?.formerMember === null;
+    const intact = members.filter((host) => host.hasDatastore && !(host === survivor && wasEmpty));
+    const stopped = intact.filter((host) => !host.isUp('server'));
+    const unmarked = intact.filter((host) => host.recovery.marker === null);
+    // This recovery may have stopped the servers itself. They count again once a lost server is back.
+    if (stopped.length === 0 || unmarked.length === 0 || intact.length < (0,_members_js__WEBPACK_IMPORTED_MODULE_0__/* .quorumOf */ .N)(members.length))
+        return [];
+    const fix = unmarked.length < intact.length
+        ? `Run fleet-role recover ${survivor.name} --abandon, which starts the servers that it stopped.`
+        : 'Start k3s there, or run fleet-role apply.';
+    const message = `Starting k3s on ${namesOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers. ${fix}`;
+    return refuse('quorum-restorable', stopped, message);
+};
+/** The inventory may still list the lost servers after a recovery, so a repeated command would pass the other checks. */
+const checkNotRepeated = ({ members }, survivor, { snapshot }) => {
+    const { record } = members.recoveries;
+    const { name } = survivor;
+    if (record?.host !== name || !survivor.hasDatastore || survivor.isSuperseded)
+        return [];
+    const time = (0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .formatTime */ .fU)(record.id);
+    if (!survivor.isUp('server')) {
+        const message = `${name} may be the only member since the recovery at ${time}, so starting it may restore quorum. Start k3s there first.`;
+        return refuse('quorum-restorable', [survivor], message);
+    }
+    if (snapshot === null || snapshot !== record.snapshot)
+        return [];
+    const message = `The snapshot ${snapshot} was already restored on ${name} at ${time}. To discard every change since, copy it to another name and restore the copy.`;
+    return refuse('unusable-snapshot', [survivor], message);
+};
+const checkSurvivor = (facts, survivor, { snapshot, evidence }) => {
+    const { name, current } = survivor;
+    const others = facts.hosts.filter((host) => host !== survivor);
+    const unusable = (cause, fix = 'Choose another server.') => refuse('unusable-survivor', [survivor], `${cause} ${fix}`);
+    const orSnapshot = 'Choose another server, or restore a snapshot with --snapshot FILE.';
+    if (survivor.service('server')?.state === 'absent' || survivor.isUp('agent'))
+        return unusable(`${name} is not set up as a server.`);
+    if (current !== null && (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(current.tombstone, false))
+        return unusable(`${name} has an etcd tombstone: it was removed from the cluster, and its data is outdated.`);
+    if (survivor.isOnSqlite)
+        return unusable(`${name} uses SQLite, which has no quorum.`, 'Restore server/db from a backup, and start k3s.');
+    if (snapshot === null && !survivor.hasDatastore)
+        return unusable(`${name} has no etcd datastore.`, orSnapshot);
+    const hasNewerData = others.some((host) => host.hasDatastore && !host.isSuperseded);
+    if (snapshot === null && survivor.isSuperseded && hasNewerData)
+        return unusable((0,_superseded_js__WEBPACK_IMPORTED_MODULE_5__/* .describeSuperseded */ .Oy)(facts, [name]), orSnapshot);
+    if (current?.hostsHeadscale)
+        return unusable(`${name} runs the cluster's own Headscale, so it has no mesh address during a reset.`);
+    const differs = (own, witnesses) => own != null && witnesses.length > 0 && !witnesses.includes(own);
+    const identities = others.filter(mayBeMember).flatMap((host) => host.current?.cluster ?? []);
+    const authorities = others.flatMap((host) => evidence.authorities.get(host.name) ?? []);
+    const fix = 'Check its address in the inventory, or choose another server.';
+    if (differs(current?.cluster, identities))
+        return unusable(`${name} belongs to another cluster: the other servers have recorded a different identity.`, fix);
+    if (survivor.hasDatastore && differs(evidence.authorities.get(name), authorities))
+        return unusable(`${name} belongs to another cluster: the other nodes trust a different CA.`, fix);
+    return [];
+};
+const checkSource = (_facts, survivor, { snapshot, evidence }) => {
+    const { name, current } = survivor;
+    const found = evidence.datastores.get(name) ?? NOT_INSPECTED;
+    const refuseAs = (code, message) => refuse(code, [survivor], message);
+    if (found.kind === 'unknown')
+        return refuseAs('unknown-state', `The datastore on ${name} could not be checked: ${found.why}. Fix that, then run this again.`);
+    const { path, source, token, isForeign, neededBytes, freeBytes } = found.value;
+    const problem = source === 'missing'
+        ? 'does not exist'
+        : source === 'damaged'
+            ? 'is damaged, or is not an etcd snapshot'
+            : isForeign && 'belongs to another cluster';
+    if (problem !== false) {
+        return snapshot === null
+            ? refuseAs('unusable-survivor', `The database ${path} on ${name} ${problem}. Choose another server, or use --snapshot FILE.`)
+            : refuseAs('unusable-snapshot', `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it.`);
+    }
+    if (token !== 'matches') {
+        const cause = token === 'missing' ? `${name} has no server token` : `The server token on ${name} does not match ${path}`;
+        const fix = `Put the token of that data in ${current?.dataDir}/server/token, and in the k3s configuration if that sets one.`;
+        return refuseAs('unusable-token', `${cause}, so k3s could not decrypt the cluster's keys. ${fix}`);
+    }
+    if (freeBytes >= neededBytes)
+        return [];
+    const [needed, free] = [Math.ceil(neededBytes / 2 ** 20), Math.floor(freeBytes / 2 ** 20)];
+    const message = `${name} needs ${needed} MiB in ${current?.dataDir}/server to copy and reset its datastore, but ${free} MiB are free. Free some space, then run this again.`;
+    return refuseAs('no-space', message);
+};
+const checkFencing = (facts) => {
+    const { forceUnreachable, skipGuards } = facts.state.intent;
+    return facts.hosts.filter(mayBeMember).flatMap((host) => {
+        if (host.observation?.kind === 'unreachable') {
+            const message = `${host.observation.message.replace(/\.?$/, '.')} ${host.name} cannot be fenced, and may still be running behind a network partition. Make sure that it is powered off, then run this again with --force-unreachable.`;
+            return forceUnreachable ? [] : refuse('unreachable', [host], message);
+        }
+        if (skipGuards && host.isProvisioned && host.service('server')?.guarded === false)
+            return refuse('guards', [host], `${host.name} cannot be fenced because install-guards is never. Remove that input.`);
+        return host.isProvisioned ? checkAccess(facts, host) : [];
+    });
+};
+/** Why the cluster must not be reset from this server; empty if it may be. */
+function checkReset(facts, survivor, request) {
+    // A marked survivor has passed these checks, and an interrupted reset may have changed its datastore since.
+    const ofSurvivor = survivor.recovery.marker?.id === request.id ? [] : [checkQuorumKnown, checkSurvivor, checkSource, checkNotRepeated];
+    const checks = [
+        checkNoQuorum,
+        checkAccess,
+        _rules_unknown_state_js__WEBPACK_IMPORTED_MODULE_3__/* .checkSplitServers */ .dz,
+        checkNotRestorable,
+        ...ofSurvivor,
+        checkFencing,
+    ];
+    for (const check of checks) {
+        const refusals = check(facts, survivor, request);
+        if (refusals.length > 0)
+            return refusals;
+    }
+    return [];
+}
+
+
+/***/ }),
+
+/***/ 3699:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   S0: () => (/* binding */ recoveryFilesOf),
+/* harmony export */   fU: () => (/* binding */ formatTime),
+/* harmony export */   op: () => (/* binding */ recoverCommand),
+/* harmony export */   yd: () => (/* binding */ RecoveryHistory)
+/* harmony export */ });
+/* harmony import */ var _host_index_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(204);
+/* harmony import */ var _observation_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(513);
+
+
+const NO_FILES = { marker: null, record: null };
+function recoveryFilesOf(host) {
+    return host?.kind === 'reached' && host.recovery !== undefined ? (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(host.recovery, NO_FILES) : NO_FILES;
+}
+/** What the hosts' markers and records say about the recoveries of a cluster. */
+class RecoveryHistory {
+    /** The latest finished reset; null if there is none. */
+    record;
+    /** The markers of unfinished recoveries, newest first. */
+    pending;
+    /** The servers that respond for the cluster as it was before the latest reset. */
+    oldServers;
+    #observed;
+    constructor(state) {
+        const { observed } = state;
+        this.#observed = observed;
+        const hosts = observed.observed ? [...observed.hosts.values()] : [];
+        const files = hosts.map(recoveryFilesOf).filter((each) => each !== NO_FILES);
+        const records = files.flatMap(({ record }) => record ?? []).toSorted(newestFirst);
+        this.record = records.find((record) => isOfCluster(record, state)) ?? null;
+        const latest = this.record?.id ?? 0;
+        // A host is marked before it gets the record, so a record without a marker shows that the recovery ended.
+        const hasEnded = files.some(({ marker, record }) => record?.id === latest && marker?.id !== latest);
+        this.pending = files
+            .flatMap(({ marker }) => marker ?? [])
+            .filter(({ id }) => id > latest || (id === latest && !hasEnded))
+            .toSorted(newestFirst);
+        this.oldServers = new Set(this.record === null ? [] : this.#findOldServers(this.record));
+    }
+    /** Whether the host has the record of the latest reset. True if there was none. */
+    isCurrent(name) {
+        return this.record === null || recoveryFilesOf(this.#observed.hosts.get(name)).record?.id === this.record.id;
+    }
+    /** Both sides have the same cluster identity, but no etcd member in common. */
+    #findOldServers({ identity, formerMember, member }) {
+        const namesIn = ({ members }) => (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(members, []).flatMap(({ name }) => name || []);
+        const servers = [...this.#observed.servers].filter(([, server]) => server.identity.kind === 'known' && (identity === null || server.identity.value === identity));
+        const recovered = new Map(servers.filter(([name, server]) => this.isCurrent(name) && !namesIn(server).includes(formerMember ?? '')));
+        const members = new Set([member, ...[...recovered.values()].flatMap(namesIn)]);
+        return servers
+            .filter(([name, server]) => !recovered.has(name) && !namesIn(server).some((each) => members.has(each)))
+            .map(([name]) => name);
+    }
+}
+function newestFirst(a, b) {
+    return b.id - a.id || Number(a.member === null) - Number(b.member === null);
+}
+/** A host that comes from another cluster may still have that cluster's record. */
+function isOfCluster(record, { desired, observed }) {
+    if (record.identity === null)
+        return true;
+    const identities = [
+        ...[...observed.servers.values()].flatMap(({ identity }) => (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(identity, [])),
+        ...[...observed.hosts.values()].flatMap((host) => (host.kind === 'reached' && host.cluster) || []),
+    ];
+    return identities.length > 0
+        ? identities.includes(record.identity)
+        : (0,_host_index_js__WEBPACK_IMPORTED_MODULE_0__/* .hostsNamed */ .p)(desired.hosts, [record.host]).length > 0;
+}
+/** The command that continues a recovery. */
+function recoverCommand({ host, snapshot }) {
+    const word = (text) => (/^[\w@:./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`);
+    return `fleet-role recover ${word(host)}${snapshot === null ? '' : ` --snapshot ${word(snapshot)}`}`;
+}
+/** Such as `2026-03-01 12:00:00 UTC`. */
+function formatTime(seconds) {
+    return `${new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+}
+
+
+/***/ }),
+
+/***/ 1606:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   aw: () => (/* binding */ backupName),
+/* harmony export */   kE: () => (/* binding */ NO_EVIDENCE),
+/* harmony export */   qc: () => (/* binding */ datastoreAction)
+/* harmony export */ });
+const NO_EVIDENCE = { datastores: new Map(), etcd: new Map(), authorities: new Map() };
+/** Where the survivor's datastore is copied to, relative to the k3s server directory. */
+function backupName(id) {
+    return `db.before-recovery-${id}`;
+}
+function datastoreAction(action, { id, snapshot, timeoutSeconds }) {
+    return { action, id, snapshot, timeoutSeconds };
+}
+
+
+/***/ }),
+
+/***/ 8771:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  l: () => (/* binding */ planRecovery),
+  J: () => (/* binding */ recoveryId)
+});
+
+// EXTERNAL MODULE: ./lib/plan/host-steps.js + 1 modules
+var host_steps = __nccwpck_require__(8981);
+// EXTERNAL MODULE: ./lib/plan/observation.js
+var observation = __nccwpck_require__(513);
+// EXTERNAL MODULE: ./lib/plan/recovery/checks.js
+var checks = __nccwpck_require__(6854);
+// EXTERNAL MODULE: ./lib/plan/recovery/request.js
+var recovery_request = __nccwpck_require__(1606);
+// EXTERNAL MODULE: ./lib/plan/recovery/superseded.js
+var recovery_superseded = __nccwpck_require__(4603);
+;// CONCATENATED MODULE: ./lib/plan/recovery/abandon.js
+
+
+
+
+/**
+ * Returns the servers to their state before the recovery. Once the recovered cluster may have started, its reset
+ * stands, and only the markers are removed.
+ */
+function planAbandonment(facts, survivor, request) {
+    const { pending } = facts.members.recoveries;
+    // The command cannot name a survivor that was renamed or has left the inventory.
+    const isMeant = (marker) => marker !== null && (marker.host === survivor.name || facts.host(marker.host)?.entry.leaving !== false);
+    const marked = facts.hosts.filter((host) => (0,recovery_superseded/* isWritable */.nH)(host) && isMeant(host.recovery.marker));
+    const marker = pending.find(isMeant);
+    if (marker === undefined && pending[0] !== undefined)
+        return { steps: [], refused: [(0,recovery_superseded/* refusePending */.KO)(pending[0])] };
+    // The servers start last, because one with a damaged datastore fails to.
+    const unfenced = facts.hosts.filter((host) => host.did('write-role', 'start-service'));
+    const ending = [(0,recovery_superseded/* unmark */.dX)(marked), stepsOn(unfenced, { action: 'start-service', role: 'server' })];
+    if (marker === undefined || mayHaveStarted(facts, marker))
+        return firstOf(ending);
+    const isForced = survivor.current === null && facts.state.intent.forceUnreachable;
+    const hint = 'Its reset cannot be undone meanwhile. If the machine is powered off, add --force-unreachable.';
+    const refused = isForced
+        ? []
+        : (0,checks/* checkAccess */.x8)(facts, survivor).map((each) => ({ ...each, message: `${each.message} ${hint}` }));
+    if (refused.length > 0)
+        return { steps: [], refused };
+    const recorded = marked.filter((host) => host.recovery.record?.id === marker.id);
+    const fenced = marked.filter((host) => host.current?.roleFile === 'nobody');
+    const mayBeReset = fenced.filter((host) => (host === survivor || marker.host !== survivor.name) && !host.isUp('server') && !host.did('undo-reset'));
+    const intact = fenced.filter((host) => host.desiredRole === 'server' && host.hasDatastore && !host.isSuperseded);
+    // A container that its guards hold is still up.
+    const held = mayBeReset.filter((host) => host.service('server')?.state === 'held' && !host.isUnit('server'));
+    return firstOf([
+        stepsOn(recorded, { action: 'record-recovery', record: null }),
+        stepsOn(held, { action: 'stop-service', role: 'server' }),
+        stepsOn(mayBeReset, (0,recovery_request/* datastoreAction */.qc)('undo-reset', { ...request, id: marker.id })),
+        stepsOn(intact, { action: 'write-role', role: 'server' }),
+        ...ending,
+    ]);
+}
+/** The survivor stays fenced from before its reset until it starts. */
+function mayHaveStarted(facts, marker) {
+    const { record } = facts.members.recoveries;
+    if (record?.id !== marker.id)
+        return false;
+    const survivor = facts.host(marker.host);
+    if (record.member !== null || survivor === undefined || !(0,recovery_superseded/* isWritable */.nH)(survivor))
+        return true;
+    return survivor.recovery.record?.id === marker.id && survivor.current?.roleFile !== 'nobody';
+}
+function stepsOn(hosts, action) {
+    return hosts.map((host) => (0,host_steps/* step */.PM)(host, action, 'The recovery is abandoned.'));
+}
+function firstOf(stages) {
+    return { steps: stages.find((steps) => steps.length > 0) ?? [], refused: [] };
+}
+
+// EXTERNAL MODULE: ./lib/plan/rules/blockers.js + 2 modules
+var blockers = __nccwpck_require__(6687);
+// EXTERNAL MODULE: ./lib/plan/rules/unknown-state.js
+var unknown_state = __nccwpck_require__(1181);
+;// CONCATENATED MODULE: ./lib/plan/recovery/rebuild.js
+
+
+
+
+
+/**
+ * Once the survivor responds: repoints every host, rejoins the other servers one at a time, and verifies every node.
+ * Role changes in the inventory are left to the next apply. The result is empty when the recovery is complete.
+ */
+function planRebuild(facts, survivor) {
+    const untrusted = [...checkSingleCluster(facts), ...(0,unknown_state/* checkClusterLists */.cx)(facts)];
+    if (untrusted.length > 0)
+        return { steps: [], refused: untrusted };
+    const superseded = (0,recovery_superseded/* planSuperseded */.aJ)(facts);
+    if (superseded.length > 0)
+        return { steps: superseded, refused: [] };
+    const hosts = facts.hosts.filter((host) => (0,recovery_superseded/* isWritable */.nH)(host) && host.desiredRole !== 'nobody' && (0,blockers/* identityBlocker */.l9)(facts, host) === null);
+    const agents = hosts.filter(isAgent);
+    const servers = hosts.filter((host) => host.desiredRole === 'server' && !isAgent(host));
+    const rejoins = planRejoins(facts, survivor, servers);
+    const changes = [...rejoins.steps, ...agents.flatMap((host) => (0,host_steps/* planFiles */.jP)(facts, host))];
+    if (changes.length + rejoins.refused.length > 0)
+        return { ...rejoins, steps: changes };
+    const steps = [...servers, ...agents].flatMap(planVerification);
+    return { steps, refused: steps.length > 0 ? [] : checkVoters(facts) };
+}
+function planRejoins(facts, survivor, servers) {
+    const files = servers.flatMap((host) => (0,host_steps/* planFiles */.jP)(facts, host));
+    if (files.length > 0)
+        return { steps: files, refused: [] };
+    // A join that has begun blocks all others.
+    const rank = (host) => (host === survivor ? 0 : host.isMember ? 1 : host.isUp('server') ? 2 : 3);
+    const refused = facts.hosts
+        .filter((host) => host.current !== null && host.isProvisioned && (0,checks/* mayBeMember */.B)(host))
+        .flatMap((host) => (0,checks/* checkAccess */.x8)(facts, host));
+    for (const host of servers.toSorted((a, b) => rank(a) - rank(b))) {
+        const blocker = (0,blockers/* hostBlocker */.vy)(facts, host);
+        const next = blocker === null ? (0,host_steps/* planHost */.AF)(facts, host) : { steps: [], refused: blocker };
+        const snapshot = next.steps.find(({ action }) => action === 'snapshot');
+        if (next.steps.length > 0)
+            return { steps: snapshot === undefined ? next.steps : [snapshot], refused };
+        if (next.refused !== null)
+            refused.push(next.refused);
+    }
+    return { steps: [], refused };
+}
+/** Includes an agent that was stopped, perhaps by a killed run of this recovery. */
+function isAgent(host) {
+    if (host.runningRole !== null)
+        return host.runningRole === 'agent';
+    return (host.desiredRole === 'agent' && host.current?.roleFile !== 'nobody' && host.service('agent')?.state !== 'absent');
+}
+/** An agent finds the survivor by itself if it knew that server. A kubelet registers its Node only when it starts. */
+function planVerification(host) {
+    if (host.did('await-ready'))
+        return [];
+    const why = 'Every node must work with the recovered cluster.';
+    if (!isAgent(host))
+        return [(0,host_steps/* step */.PM)(host, { action: 'await-ready', role: 'server' }, why)];
+    const steps = [];
+    // A snapshot may be from a time when the host was a server, or another machine.
+    if (host.node?.hasServerMetadata)
+        steps.push((0,host_steps/* step */.PM)(host, { action: 'clean-node', of: 'server' }, why));
+    if (host.isReplacement)
+        steps.push((0,host_steps/* step */.PM)(host, { action: 'reset-node-password' }, why));
+    // Pods outlive the restart of a unit, but not that of a container.
+    const loadsJoinUrl = host.isUnit('agent') && host.did('write-join-url');
+    if (loadsJoinUrl || !host.node?.ready || host.service('agent')?.state !== 'running') {
+        steps.push((0,host_steps/* step */.PM)(host, { action: 'stop-service', role: 'agent' }, why));
+        steps.push((0,host_steps/* step */.PM)(host, { action: 'start-service', role: 'agent' }, why));
+    }
+    return [...steps, (0,host_steps/* step */.PM)(host, { action: 'await-ready', role: 'agent' }, why)];
+}
+function checkSingleCluster({ members }) {
+    const isExpected = (members.recoveries.record?.identity ?? members.identity) === members.identity;
+    const hosts = isExpected
+        ? members.foreignClusters.flatMap((each) => each.hosts)
+        : members.apiServers.map(({ name }) => name);
+    const message = `A cluster other than the recovered one responds on ${hosts.join(', ')}. Stop k3s there, then run this again.`;
+    return hosts.length === 0 ? [] : [{ code: 'two-identities', message, hosts }];
+}
+function checkVoters({ members }) {
+    const hosts = members.all
+        .filter((member) => member.learner || !members.isHealthy(member))
+        .map((member) => members.hostOf(member) ?? member.name);
+    const message = `The recovered cluster has an unhealthy etcd member on ${hosts.join(', ')}. Check the k3s log there, then run this again.`;
+    return hosts.length === 0 ? [] : [{ code: 'unhealthy-voter', message, hosts, retryable: true }];
+}
+
+;// CONCATENATED MODULE: ./lib/plan/recovery/steps.js
+
+
+
+
+
+
+
+const proceed = (steps) => ({ steps, refused: [] });
+const stop = (refused) => ({ steps: [], refused });
+/** The ID of the recovery that this command continues, or else of a new one. `now` is in seconds since 1970. */
+function recoveryId({ members, hosts, state }, snapshot, now) {
+    const { pending, record } = members.recoveries;
+    // Markers outlast a recovery that was killed while it removed them.
+    const leftover = members.identity === null ? [] : hosts.flatMap(({ recovery }) => recovery.marker ?? []);
+    const own = [...pending, ...leftover].find((each) => each.host === state.intent.host && each.snapshot === snapshot);
+    return own?.id ?? Math.max(now, (record?.id ?? 0) + 1);
+}
+/**
+ * The next steps of a recovery: mark the hosts, stop all servers, reset the survivor, start it, rebuild the cluster
+ * around it and remove the markers. Each stage ends on every server before the next begins.
+ */
+function planRecovery(facts, request) {
+    const { pending, record } = facts.members.recoveries;
+    const survivor = facts.host(facts.state.intent.host ?? '');
+    if (survivor === undefined)
+        throw new Error('The host to recover from is not in this cluster.');
+    const conflicts = [...(0,recovery_superseded/* checkRecoveryFiles */.Pe)(facts), ...checkOwnership(facts, request)];
+    if (conflicts.length > 0)
+        return stop(conflicts);
+    if (request.abandons)
+        return planAbandonment(facts, survivor, request);
+    const other = pending.find((each) => each.host !== survivor.name || each.snapshot !== request.snapshot || each.id > request.id);
+    if (other !== undefined)
+        return stop([(0,recovery_superseded/* refusePending */.KO)(other)]);
+    const hosts = facts.hosts.filter(recovery_superseded/* isWritable */.nH);
+    const isReset = record !== null && record.id >= request.id;
+    if (isReset && pending.length === 0)
+        return proceed((0,recovery_superseded/* unmark */.dX)(hosts));
+    const refused = isReset ? (0,checks/* checkAccess */.x8)(facts, survivor) : (0,checks/* checkReset */.mX)(facts, survivor, request);
+    if (refused.length > 0)
+        return stop(refused);
+    const recovery = describeRecovery(facts, survivor, request);
+    const marker = { ...recovery, run: request.run };
+    const filesOf = (host) => {
+        if (host.recovery.marker?.run === request.run)
+            return isReset ? (0,recovery_superseded/* planRecoveryFiles */.Ux)(facts, host) : [];
+        return [(0,host_steps/* step */.PM)(host, { action: 'mark-recovery', marker }, 'The marker keeps other runs out.')];
+    };
+    const files = hosts.flatMap(filesOf);
+    const busy = new Set(files.map(({ host }) => host));
+    // The control plane does not wait for an agent whose files cannot be written.
+    if (hosts.some((host) => busy.has(host.name) && (0,checks/* mayBeMember */.B)(host)))
+        return proceed(files);
+    const next = planControlPlane(facts, survivor, request, isReset ? null : recovery);
+    const steps = [...files, ...next.steps.filter(({ host }) => !busy.has(host))];
+    return steps.length + next.refused.length > 0 ? { ...next, steps } : proceed((0,recovery_superseded/* unmark */.dX)(hosts));
+}
+/** `record` is what to record after the reset, or null if that is done. */
+function planControlPlane(facts, survivor, request, record) {
+    const hosts = facts.hosts.filter(recovery_superseded/* isWritable */.nH);
+    const isOld = (host) => record !== null || !(facts.members.recoveries.isCurrent(host.name) || host.isMember);
+    const shutdown = hosts
+        .filter((host) => (0,checks/* mayBeMember */.B)(host) && isOld(host))
+        .flatMap((host) => (0,recovery_superseded/* planShutdown */.m4)(facts, host, 'No server of the old cluster may run.'));
+    if (shutdown.length > 0)
+        return proceed(shutdown);
+    if (record !== null) {
+        const why = 'The cluster is rebuilt from this server. A finished copy or reset is not repeated.';
+        return proceed([
+            (0,host_steps/* step */.PM)(survivor, (0,recovery_request/* datastoreAction */.qc)('back-up-datastore', request), why),
+            (0,host_steps/* step */.PM)(survivor, (0,recovery_request/* datastoreAction */.qc)('reset-cluster', request), why),
+            (0,host_steps/* step */.PM)(survivor, { action: 'record-recovery', record }, why),
+        ]);
+    }
+    return facts.members.identity === null ? planStart(facts, survivor) : planRebuild(facts, survivor);
+}
+function describeRecovery(facts, survivor, { id, snapshot, evidence }) {
+    const datastore = evidence.datastores.get(survivor.name);
+    // The reset renames the member, so a continued recovery takes the name from its marker.
+    const { identity, formerMember } = facts.members.recoveries.pending.find((marker) => marker.id === id) ?? {
+        identity: (0,checks/* expectedIdentity */.zk)(facts, survivor),
+        formerMember: (datastore && (0,observation/* valueOr */.dd)(datastore, null)?.member) ?? null,
+    };
+    return { id, host: survivor.name, snapshot, identity, formerMember, member: null };
+}
+/** A killed run cannot be told from a slow one, so the newest run takes over and the earlier one stops. */
+function checkOwnership({ hosts }, { run }) {
+    const lost = hosts.filter((host) => (0,recovery_superseded/* isWritable */.nH)(host) && host.did('mark-recovery', 'unmark-recovery') && host.recovery.marker?.run !== run);
+    if (lost.length === 0)
+        return [];
+    const message = `Another run has taken over or abandoned the recovery on ${(0,checks/* namesOf */.eZ)(lost)}. Let it finish, then run fleet-role status.`;
+    return [{ code: 'recovery-pending', message, hosts: [] }];
+}
+/** Starts the survivor, and any server that has already joined it. */
+function planStart({ hosts, members }, survivor) {
+    const why = 'The recovered cluster needs this server.';
+    const servers = hosts.filter((host) => (0,recovery_superseded/* isWritable */.nH)(host) && host.hasDatastore && members.recoveries.isCurrent(host.name));
+    const steps = servers
+        .filter((host) => !host.isUp('server'))
+        .flatMap((host) => {
+        // k3s starts although its join URL is dead, but the collection first waits for that name to resolve.
+        const mayWait = !host.isUnit('server') || host.current?.keepsRoleFile === true;
+        const clearsUrl = host === survivor && mayWait && host.current?.joinUrl !== '';
+        return [
+            ...(clearsUrl ? [(0,host_steps/* step */.PM)(host, { action: 'write-join-url', url: '', like: null }, why)] : []),
+            (0,host_steps/* step */.PM)(host, { action: 'write-role', role: 'server' }, why),
+            (0,host_steps/* step */.PM)(host, { action: 'start-service', role: 'server' }, why),
+        ];
+    });
+    if (steps.length > 0)
+        return proceed(steps);
+    const message = `The reset on ${survivor.name} has finished, but the recovered cluster does not respond. Check the k3s log there, then run this again. To start over, run it with --abandon first.`;
+    return stop([{ code: 'no-majority', message, hosts: [survivor.name], retryable: true }]);
+}
+
+
+/***/ }),
+
+/***/ 4603:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   KO: () => (/* binding */ refusePending),
+/* harmony export */   O4: () => (/* binding */ checkRecoveries),
+/* harmony export */   Oy: () => (/* binding */ describeSuperseded),
+/* harmony export */   Pe: () => (/* binding */ checkRecoveryFiles),
+/* harmony export */   Ux: () => (/* binding */ planRecoveryFiles),
+/* harmony export */   aJ: () => (/* binding */ planSuperseded),
+/* harmony export */   dX: () => (/* binding */ unmark),
+/* harmony export */   m4: () => (/* binding */ planShutdown),
+/* harmony export */   nH: () => (/* binding */ isWritable)
+/* harmony export */ });
+/* harmony import */ var _host_steps_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8981);
+/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6687);
+/* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3699);
+
+
+
+// What every run does about a recovery: it stays out of an unfinished one, and fences the servers that one left behind.
+/** Whether the host's state is known, and steps can run on it. */
+function isWritable(host) {
+    return host.current?.obstacle === null && host.unknownState === null && host.isProvisioned;
+}
+function checkRecoveryFiles({ hosts }) {
+    return hosts.flatMap(({ name, current }) => {
+        if (current?.recovery?.kind !== 'unknown')
+            return [];
+        const message = `The state of a recovery is unknown on ${name}: ${current.recovery.why}. Delete that file there, then run this again.`;
+        return [{ code: 'unknown-state', message, hosts: [name] }];
+    });
+}
+function refusePending(marker) {
+    const message = `A recovery from ${marker.host} began at ${(0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTime */ .fU)(marker.id)} and has not finished. Add --abandon to give it up, or continue it with: ${(0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .recoverCommand */ .op)(marker)}`;
+    return { code: 'recovery-pending', message, hosts: [marker.host] };
+}
+/** Why a recovery keeps an ordinary run from changing the cluster. */
+function checkRecoveries(facts) {
+    const { members, state, hosts } = facts;
+    const { pending, record, oldServers } = members.recoveries;
+    const damaged = checkRecoveryFiles(facts);
+    if (damaged.length > 0)
+        return damaged;
+    if (pending[0] !== undefined)
+        return [refusePending(pending[0])];
+    if (record === null)
+        return [];
+    const names = hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)).map(({ name }) => name);
+    const refuse = (fix) => ({
+        code: 'superseded',
+        message: `${describeSuperseded(facts, names)} ${fix}`,
+        hosts: names,
+    });
+    if (names.length > 0 && state.desired.cluster.controller !== true)
+        return [refuse('Apply once with fleet_role_enabled: true, which fences these servers, before you turn it off.')];
+    if (oldServers.size === 0 || members.identity !== null)
+        return [];
+    const retryable = hosts.some((host) => host.did('start-service')) && { retryable: true };
+    const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')} and start the recovered servers, then run fleet-role apply.`;
+    return [{ ...refuse(fix), ...retryable }];
+}
+function describeSuperseded({ members }, names) {
+    const { record, oldServers } = members.recoveries;
+    const [has, runs] = names.length === 1 ? ['has', 'runs'] : ['have', 'run'];
+    const recovery = record === null ? 'the recovery' : `the recovery from ${record.host} at ${(0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTime */ .fU)(record.id)}`;
+    const serving = names.some((name) => oldServers.has(name)) ? `, and ${runs} a second cluster` : '';
+    return `${names.join(', ')} ${has} a datastore from before ${recovery}${serving}.`;
+}
+/** Fences and stops a server without a drain. The result is empty once it is both. */
+function planShutdown({ state }, host, why) {
+    const { current } = host;
+    const server = host.service('server');
+    if (current === null || server === null || server.state === 'absent')
+        return [];
+    const activatesGuards = !server.guarded && !state.intent.skipGuards;
+    const steps = [];
+    if (!current.hasGuards && !state.intent.skipGuards)
+        steps.push((0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'install-guards' }, why));
+    if (current.roleFile !== 'nobody')
+        steps.push((0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'write-role', role: 'nobody' }, why));
+    // Whether new guards need a restart is observed after they are installed.
+    if (activatesGuards && !current.hasGuards)
+        return steps;
+    if (activatesGuards)
+        steps.push((0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'restart-service', role: 'server' }, why));
+    // A unit that its guards skipped has no process, and a stop does not change its state.
+    const isDown = server.state === 'stopped' || (server.state === 'held' && host.isUnit('server'));
+    if (activatesGuards || !isDown)
+        steps.push((0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'stop-service', role: 'server' }, why));
+    if (host.isUp('agent'))
+        steps.push((0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'stop-service', role: 'agent' }, why));
+    return steps;
+}
+/**
+ * Stops all superseded servers at once, and then moves their datastores aside. It takes the member list of the
+ * recovered cluster to prove that they are not needed.
+ */
+function planSuperseded(facts) {
+    const { record } = facts.members.recoveries;
+    if (record === null || (record.identity ?? facts.members.identity) !== facts.members.identity)
+        return [];
+    const why = "The server's datastore is from before the recovery.";
+    const hosts = facts.hosts.filter((host) => host.isSuperseded && host.member === 'none' && isWritable(host) && (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .identityBlocker */ .l9)(facts, host) === null);
+    const shutdown = hosts.flatMap((host) => planShutdown(facts, host, why));
+    return shutdown.length > 0 ? shutdown : hosts.map((host) => (0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'set-datastore-aside' }, why));
+}
+/** Gives the record to a host that has no old datastore, and removes the marker of a recovery that has ended. */
+function planRecoveryFiles({ members }, host) {
+    const { record: latest, pending } = members.recoveries;
+    if (latest === null || !isWritable(host))
+        return [];
+    const member = latest.member ?? members.voters.find((each) => members.hostOf(each) === latest.host)?.name ?? null;
+    const record = { ...latest, identity: latest.identity ?? members.identity, member };
+    const own = host.recovery.record;
+    const isClean = host.isHealthyVoter || !(host.hasServerData || host.isUp('server'));
+    const belongs = host.desiredRole !== 'nobody' && record.identity === (members.identity ?? record.identity);
+    const steps = [];
+    if (isClean && belongs && (own?.id !== record.id || own.identity !== record.identity || own.member !== member))
+        steps.push((0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'record-recovery', record }, 'The record tells the recovered cluster from the old one.'));
+    return [...steps, ...(pending.length === 0 ? unmark([host]) : [])];
+}
+function unmark(hosts) {
+    return hosts
+        .filter((host) => host.recovery.marker !== null)
+        .map((host) => (0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'unmark-recovery' }, 'The recovery has ended.'));
+}
+
+
+/***/ }),
+
+/***/ 6687:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  fo: () => (/* binding */ accessBlocker),
+  Sd: () => (/* binding */ clusterBlockers),
+  C9: () => (/* binding */ disruptionBlocker),
+  vy: () => (/* binding */ hostBlocker),
+  l9: () => (/* binding */ identityBlocker)
+});
+
+// EXTERNAL MODULE: ./lib/fleet/diff/compare-clusters.js
+var compare_clusters = __nccwpck_require__(4565);
+// EXTERNAL MODULE: ./lib/fleet/fleet.js
+var fleet = __nccwpck_require__(4248);
+// EXTERNAL MODULE: ./lib/plan/observation.js
+var observation = __nccwpck_require__(513);
+// EXTERNAL MODULE: ./lib/fleet/topology/role-edit.js
+var role_edit = __nccwpck_require__(695);
+// EXTERNAL MODULE: ./lib/fleet/variables.js
+var variables = __nccwpck_require__(9441);
+;// CONCATENATED MODULE: ./lib/plan/rules/collection.js
+
+
+
+// Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.
+/** An in-cluster Headscale is a static pod of one server, and its data does not move with the role. */
+function checkHeadscale({ hosts, state }) {
+    return hosts.flatMap((host) => {
+        const { name, current, entry, desiredRole } = host;
+        const isHost = entry.before?.hostsHeadscale === true || current?.hostsHeadscale === true;
+        const isServer = current === null ? !state.intent.forceUnreachable : host.isMember || host.isUp('server');
+        if (!isHost || !isServer || desiredRole === 'server')
+            return [];
+        const message = `${name} runs the in-cluster Headscale, and the mesh would lose its control server if ${name} stopped being a k3s server. Keep it a server, or first move Headscale elsewhere (${variables/* PREFIX */.H3}mesh) and apply that in a separate commit.`;
+        return [{ code: 'hosts-headscale', message, hosts: [name] }];
+    });
+}
+/** On an eligible host, the collection's role controller may override the inventory. fleet-role does not undo that. */
+function checkSwaps({ hosts, state, isAdopted }) {
+    const { mode, host: target } = state.intent;
+    const swapped = hosts.flatMap((host) => {
+        const role = isAdopted ? swappedRole(host) : null;
+        return role === null ? [] : [{ host: host.host, role }];
+    });
+    // A rejoin changes the role of no host but its target.
+    if (!swapped.some(({ host }) => mode !== 'rejoin' || host.name === target))
+        return [];
+    const roles = swapped.map(({ host, role }) => `${host.name} is ${(0,fleet/* withArticle */.v)(role)}`);
+    const edits = swapped.map(({ host, role }) => {
+        const { file, line, text } = (0,role_edit/* roleEdit */.J)(state.desired.cluster, host, role);
+        const bootstrap = host.declaredBootstrap === true ? `, and move ${variables/* PREFIX */.H3}bootstrap to a server` : '';
+        return `${host.name}${file === null ? '' : ` (${file}:${line})`}: ${text}${bootstrap}`;
+    });
+    const message = `Roles were swapped outside fleet-role, probably by the collection's role controller: ${roles.join(' and ')}. To accept the swap, commit this edit: ${edits.join('; ')}. To undo the swap, apply that commit and then revert it.`;
+    return [{ code: 'swapped', message, hosts: swapped.map(({ host }) => host.name) }];
+}
+/** The role that an eligible host runs although neither the inventory nor fleet-role assigned it; otherwise null. */
+function swappedRole({ host, entry, current, desiredRole, runningRole }) {
+    if (host.eligible !== true || current === null || runningRole === desiredRole)
+        return null;
+    const isUnedited = (entry.before?.role ?? current.appliedRole) === desiredRole;
+    return isUnedited && current.roleFile === runningRole && current.appliedRole !== runningRole ? runningRole : null;
+}
+
+// EXTERNAL MODULE: ./lib/plan/rules/membership.js
+var membership = __nccwpck_require__(9603);
+;// CONCATENATED MODULE: ./lib/plan/rules/policy.js
+/** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
+function checkPolicies({ state, hosts, members }) {
+    const { review, skipGuards } = state.intent;
+    if (review === undefined && !skipGuards)
+        return [];
+    if (!state.observed.observed || members.identity === null)
+        return [];
+    return hosts.filter(changesRoleOrMembership).flatMap((host) => {
+        const { name, desiredRole } = host;
+        const change = `${name} would ${desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`}`;
+        if (review !== undefined && !review.includes(state.desired.cluster.name, name, desiredRole)) {
+            const message = `${change}. ${review.reason} Apply the merge of a pull request whose plan shows this change, or run once with require-reviewed-plan: false.`;
+            return [{ code: 'plan-differs', message, hosts: [name] }];
+        }
+        if (skipGuards && lacksGuards(host)) {
+            const message = `${change}, but its guards are not active and install-guards is never. Activate the guards, or remove that input.`;
+            return [{ code: 'guards', message, hosts: [name] }];
+        }
+        return [];
+    });
+}
+/** Based on observed state, because an apply also makes changes that no inventory diff contains. */
+function changesRoleOrMembership(host) {
+    const { desiredRole, node } = host;
+    if (host.needsMemberRemoval)
+        return true;
+    if (desiredRole === 'nobody')
+        return node !== null || host.isUp('server') || host.isUp('agent');
+    if (!host.isProvisioned)
+        return false;
+    if (desiredRole === 'agent')
+        return host.isUp('server') || (!host.isUp('agent') && (node === null || node.hasServerMetadata));
+    // A running server is not listed as a member on SQLite, or while the member list is unavailable.
+    return !host.isMember && !(host.isUp('server') && (host.isOnSqlite || host.member === 'unknown'));
+}
+function lacksGuards(host) {
+    const services = [host.service('server'), host.service('agent')];
+    return (host.current?.hasGuards === false ||
+        services.some((service) => service !== null && service.state !== 'absent' && !service.guarded));
+}
+
+// EXTERNAL MODULE: ./lib/plan/rules/unknown-state.js
+var unknown_state = __nccwpck_require__(1181);
+;// CONCATENATED MODULE: ./lib/plan/rules/blockers.js
+
+
+
+
+
+
+
+// Conditions that block all changes to a cluster or a host. The etcd membership rules are in membership.ts.
+function clusterBlockers(facts) {
+    for (const check of [
+        unknown_state/* checkSplitServers */.dz,
+        unknown_state/* checkKubectl */.$s,
+        checkIdentityAndRecord,
+        checkSwaps,
+        checkHeadscale,
+        checkPolicies,
+    ]) {
+        const refusals = check(facts);
+        if (refusals.length > 0)
+            return refusals;
+    }
+    return [];
+}
+function checkIdentityAndRecord(facts) {
+    const { members, state, hosts } = facts;
+    const { cluster } = state.desired;
+    const { intent, observed } = state;
+    if (!observed.observed)
+        return [];
+    const refuse = (code, message, affected = hosts.map(({ name }) => name)) => [
+        { code, message, hosts: affected },
+    ];
+    const rejoins = intent.mode === 'rejoin' ? intent.host : null;
+    const foreign = members.foreignClusters.filter((partition) => partition.hosts.some((name) => name !== rejoins));
+    if (foreign.length > 0 || (members.identity === null && members.foreignClusters.length > 0)) {
+        const foreignHosts = members.foreignClusters.map((partition) => partition.hosts.join(' and ')).join('; ');
+        const message = members.identity === null
+            ? `fleet-role cannot determine which cluster is ${cluster.name}, because its servers disagree on the cluster identity or members (${foreignHosts}). Stop k3s on the servers of the wrong cluster, then run this again.`
+            : `${foreignHosts} ${foreignHosts.includes(' and ') ? 'belong' : 'belongs'} to a different cluster than the rest of ${cluster.name}. Run mode: rejoin for each affected host.`;
+        return refuse('two-identities', message, foreign.flatMap((partition) => partition.hosts));
+    }
+    if (members.identity === null)
+        return explainUnavailableApi(facts, refuse);
+    const { record } = members;
+    const follows = ['none', 'same', 'forward'].includes(intent.relation);
+    if (!follows && !intent.allowRollback) {
+        const last = record === null ? null : `the last applied commit (${record.commit.slice(0, 12)} of ${record.repository})`;
+        const message = last === null
+            ? `The last applied commit of ${cluster.name} could not be read from the ConfigMap kube-system/fleet-role. Run this again. If the error persists, set allow-rollback: true for one run.`
+            : intent.relation === 'behind'
+                ? `This commit is older than ${last}, so applying it would undo later changes. Revert them in a new commit, or set allow-rollback: true for this run.`
+                : `This commit is not known to descend from ${last}, so applying it could undo changes that its history lacks. Apply a descendant of that commit, or set allow-rollback: true for this run.`;
+        return refuse('rollback', message);
+    }
+    return (0,unknown_state/* checkClusterLists */.cx)(facts);
+}
+function explainUnavailableApi(facts, refuse) {
+    const { hosts, state } = facts;
+    const { cluster } = state.desired;
+    // A server that could not be observed may be healthy. For example, every host may have rejected the SSH key.
+    const unobserved = hosts.filter((host) => host.observation !== null && host.service('server') === null);
+    const unreached = unobserved.flatMap((host) => hostBlocker(facts, host) ?? []);
+    const servers = hosts.filter((host) => (host.entry.before ?? host.host).role === 'server' || host.isUp('server'));
+    // Quorum is reported as lost only if a server's API was queried, or every server was observed.
+    const isUnproven = state.observed.servers.size === 0 && servers.some((host) => unobserved.includes(host));
+    if (isUnproven && unreached.length > 0)
+        return unreached;
+    const withData = hosts.filter((host) => host.hasDatastore && !host.isSuperseded).map(({ name }) => name);
+    const isNew = hosts.every((host) => host.current !== null && !host.isProvisioned);
+    // The provisioning tool bootstraps a new cluster; fleet-role never does.
+    if (isNew)
+        return [];
+    const [apiError] = [...state.observed.servers.values()].flatMap(({ identity }) => identity.kind === 'unknown' ? [identity.why] : []);
+    const detail = apiError === undefined ? '' : ` (${apiError})`;
+    const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, start the servers that still have their datastore${withData.length === 0 ? '' : ` (${withData.join(', ')})`}. Only if a majority is permanently lost, run fleet-role recover ${withData[0] ?? 'HOST --snapshot FILE'}.`;
+    const retryable = hosts.some((host) => host.did('start-service')) && { retryable: true };
+    return [...unreached, ...refuse('no-majority', message).map((each) => ({ ...each, ...retryable }))];
+}
+/** An unreachable host is never assumed to match the inventory. */
+const checkReachable = ({ state }, { observation, member, desiredRole, name, isMember, node }) => {
+    if (observation?.kind !== 'unreachable')
+        return null;
+    // A removed host that is down and has no etcd member needs no connection. Neither does a forced removal.
+    if (desiredRole === 'nobody' && member === 'none' && (!node?.ready || state.intent.forceUnreachable))
+        return null;
+    if (isMember && state.intent.forceUnreachable && (desiredRole !== 'server' || state.intent.host === name))
+        return null;
+    return [
+        'unreachable',
+        isMember && desiredRole !== 'server'
+            ? `${observation.message.replace(/\.?$/, '.')} ${membership/* FORCE_HINT */.U1}`
+            : observation.message,
+    ];
+};
+const checkServices = (_facts, { current, name }) => {
+    if (current === null)
+        return null;
+    if (current.services.kind === 'unknown') {
+        return [
+            'obstacle',
+            `The k3s services on ${name} could not be inspected: ${current.services.why.replace(/\.$/, '')}.`,
+        ];
+    }
+    return current.obstacle === null ? null : ['obstacle', `${name} cannot be changed. ${current.obstacle}`];
+};
+/** Only an agent that keeps running can be managed without knowing its datastore. */
+const checkDatastoreKnown = (_facts, { name, unknownState, desiredRole, runningRole }) => {
+    if (unknownState === null || (desiredRole === 'agent' && runningRole === 'agent'))
+        return null;
+    return [
+        'unknown-state',
+        `The k3s data directory on ${name} could not be inspected: ${unknownState}. Fix that, then run this again.`,
+    ];
+};
+/** Without its node name, a host cannot be matched with its Node or its etcd member. */
+const checkNodeNameKnown = (_facts, { name, host, isProvisioned }) => {
+    if (host.nodeName !== null || !isProvisioned)
+        return null;
+    return [
+        'unknown-node',
+        `The node name of ${name} cannot be determined from its k3s configuration. Set github_runner_cluster_node_name for it.`,
+    ];
+};
+/** Kubernetes identifies a node by name, so a registered node cannot be renamed. */
+const checkRename = (_facts, { host, entry: { before, leaving, movedAcross } }) => {
+    if (movedAcross !== null) {
+        return [
+            'renamed',
+            leaving
+                ? `${host.name} cannot move to cluster ${movedAcross} in a single edit. Remove it from this cluster and apply, then add it to ${movedAcross}.`
+                : `${host.name} cannot move from cluster ${movedAcross} in a single edit. Remove it from ${movedAcross} and apply, then add it to this cluster.`,
+        ];
+    }
+    if (before === null || (0,compare_clusters/* keepsNodeName */.Qc)(before, host))
+        return null;
+    return [
+        'renamed',
+        `Node ${before.nodeName ?? before.name} cannot be renamed to ${host.nodeName ?? host.name}. Remove ${before.name} and apply, then add ${host.name}. To keep the node name instead, set github_runner_cluster_node_name.`,
+    ];
+};
+/** If the connection leads to a different node than the inventory declares, a step would change the wrong machine. */
+const checkNodeIdentity = (facts, { host, current, name }) => {
+    const { members } = facts;
+    if (current === null)
+        return null;
+    const [reported, declared] = [current.nodeName, host.nodeName];
+    if (reported !== null && declared !== null && reported !== declared && members.nodes?.has(reported)) {
+        return [
+            'unknown-node',
+            `The inventory declares ${name} as node ${declared}, but the machine at its address is node ${reported}. Correct its ansible_host or github_runner_cluster_node_name.`,
+        ];
+    }
+    const duplicate = facts.sameMachineAs(host);
+    if (duplicate !== undefined) {
+        return [
+            'unknown-node',
+            `${name} and ${duplicate.name} are the same machine. Correct the wrong ansible_host, or remove the duplicate host.`,
+        ];
+    }
+    return null;
+};
+/** A server that was removed while it was down runs on its old datastore when it boots, until etcd rejects it. */
+function isRemovedServer({ members }, host) {
+    const wasMember = host.current?.cluster === members.identity && host.hasServerData;
+    // A member that matches no host may be this one under another name.
+    return wasMember && host.isUp('server') && members.all.every((member) => members.hostOf(member) !== null);
+}
+const checkNodeRegistered = (facts, subject) => {
+    const { members } = facts;
+    const { host, current, name, node, isMember, desiredRole } = subject;
+    if (current === null || (node === null && isRemovedServer(facts, subject)))
+        return null;
+    const declared = host.nodeName;
+    const runs = Object.values((0,observation/* valueOr */.dd)(current.services, {})).some(({ state }) => state === 'running');
+    if (!runs || node !== null || isMember || members.nodes === null || desiredRole === 'nobody')
+        return null;
+    const names = [...members.nodes.keys()].slice(0, 20).join(', ');
+    return [
+        'unknown-node',
+        `k3s is running on ${name}, but the cluster has no Node ${declared === null ? 'for it' : `named ${declared}`}. The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise set github_runner_cluster_node_name for the host.`,
+    ];
+};
+/** A run would terminate itself by stopping the node that hosts it. */
+const checkRunnerNode = ({ state }, { host, name }) => host.nodeName !== null && state.intent.runsOn.includes(host.nodeName)
+    ? [
+        'runs-on-node',
+        `This workflow's runner is on ${name}, where k3s would be stopped. Use a GitHub-hosted runner, or a runner on a host that does not change.`,
+    ]
+    : null;
+/** Roles cannot change until an inventory that matches the running cluster has been applied once. */
+const checkAdoption = (facts, host) => {
+    const isRepair = facts.state.intent.mode === 'rejoin' || facts.state.intent.recovery !== undefined;
+    // A recovery leaves servers fenced, also in a cluster that was never adopted.
+    const isLeftFenced = facts.members.recoveries.record !== null && host.current?.roleFile === 'nobody';
+    if (facts.isAdopted || isRepair || isLeftFenced || !host.isProvisioned)
+        return null;
+    const runs = host.runningRole;
+    if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server'))
+        return null;
+    const status = runs === null ? 'is not running k3s' : `runs as ${(0,fleet/* withArticle */.v)(runs)}`;
+    const fix = runs === null
+        ? 'Start k3s there, then run this again'
+        : `Declare ${host.name} as ${(0,fleet/* withArticle */.v)(runs)} and apply, then make this change in a separate commit`;
+    return [
+        'adoption',
+        `${host.name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles. ${fix}.`,
+    ];
+};
+/** A SQLite server can pass its data on only by migrating to etcd and replicating to other servers. */
+const checkSqliteMove = ({ sqliteServer: owner }, host) => {
+    if (owner === undefined || owner.desiredRole === 'server' || (host !== owner && host.desiredRole !== 'server'))
+        return null;
+    const fix = `Declare three servers including ${owner.name} and apply, which migrates the cluster to etcd. Then demote or remove ${owner.name}.`;
+    return [
+        'sqlite-moves',
+        `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server. ${fix} An offline plan assumes SQLite for a single server; if it runs etcd, set github_runner_cluster_datastore: etcd.`,
+    ];
+};
+const checkDatastoreLost = (_facts, host) => {
+    if (host.desiredRole !== 'server' || !host.isMember || host.needsRejoin || host.current === null)
+        return null;
+    if (host.hasDatastore || host.isHealthyVoter || host.did('start-service'))
+        return null;
+    if (host.isUp('server') && host.member !== 'voter')
+        return null;
+    return [
+        'needs-rejoin',
+        `${host.name} is an etcd member, but its datastore is ${host.hasServerData ? 'stale' : 'missing'}. Run fleet-role with mode: rejoin and host: ${host.name}.`,
+    ];
+};
+/** Older k3s releases do not reliably track members that leave and rejoin. */
+const checkK3sVersion = (_facts, { node, name }) => {
+    const [, major = '0', minor = '0'] = /^v?(\d+)\.(\d+)/.exec(node?.version ?? 'v1.30') ?? [];
+    if (Number(major) > 1 || Number(minor) >= 30)
+        return null;
+    return ['old-k3s', `${name} runs k3s ${node?.version}, but role changes require 1.30 or later. Upgrade k3s first.`];
+};
+const HOST_CHECKS = [
+    checkReachable,
+    checkServices,
+    checkRename,
+    checkNodeIdentity,
+    checkNodeRegistered,
+    checkDatastoreKnown,
+    checkNodeNameKnown,
+    checkAdoption,
+    checkSqliteMove,
+    checkDatastoreLost,
+];
+const DISRUPTION_CHECKS = [checkRunnerNode, checkK3sVersion];
+/** Why no step may run on this host; null if nothing blocks it. */
+function hostBlocker(facts, host) {
+    return firstBlocker(HOST_CHECKS, facts, host);
+}
+/** Why this host cannot be observed or written to; null if it can. */
+function accessBlocker(facts, host) {
+    return firstBlocker([checkReachable, checkServices], facts, host);
+}
+/** Why the machine at this host's address may be another node; null if there is no sign of that. */
+function identityBlocker(facts, host) {
+    return firstBlocker([checkNodeIdentity], facts, host);
+}
+/** Why this host may not be drained, stopped or restarted; null if it may. */
+function disruptionBlocker(facts, host) {
+    return firstBlocker(DISRUPTION_CHECKS, facts, host);
+}
+function firstBlocker(checks, facts, host) {
+    for (const check of checks) {
+        const reason = check(facts, host);
+        if (reason !== null)
+            return { code: reason[0], message: reason[1], hosts: [host.name] };
+    }
+    return null;
 }
 
 
@@ -61807,13 +64281,82 @@ function firstRefusal(rules, facts, host) {
 
 /***/ }),
 
+/***/ 1181:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   $s: () => (/* binding */ checkKubectl),
+/* harmony export */   cx: () => (/* binding */ checkClusterLists),
+/* harmony export */   dz: () => (/* binding */ checkSplitServers)
+/* harmony export */ });
+// Reasons why an observation cannot be the basis of a write. Each one stops the whole cluster.
+const SPLIT_SERVERS = {
+    'disable-etcd': 'a control-plane-only server',
+    'disable-apiserver': 'an etcd-only server',
+    'disable-agent': 'an agentless server',
+};
+/** The safety rules assume that every server has an etcd member, an API server and a Node. */
+function checkSplitServers({ hosts }) {
+    return hosts.flatMap((host) => {
+        const flag = host.service('server')?.splitFlag;
+        if (flag === undefined || (host.desiredRole !== 'server' && !host.isUp('server')))
+            return [];
+        const message = `${host.name} is ${SPLIT_SERVERS[flag]} (${flag}). fleet-role manages only clusters whose servers all run etcd, the control plane and a kubelet. Remove ${flag} there, or change roles with your provisioning tool.`;
+        return [{ code: 'unsupported-server', message, hosts: [host.name] }];
+    });
+}
+/** A server whose kubectl is unusable may be healthy, so it must not count as a failed member. */
+function checkKubectl(facts) {
+    const { members, state } = facts;
+    // A server that is joining, or has lost its datastore, has no kubeconfig yet.
+    const matters = (host) => members.identity === null || (host.member === 'voter' && host.hasDatastore && !host.needsRejoin);
+    return facts.hosts.filter(matters).flatMap(({ name }) => {
+        const error = state.observed.servers.get(name)?.kubectlError;
+        if (error === undefined)
+            return [];
+        const message = `The kubectl command could not be run on ${name} (${error}), so that server's health is unknown. Fix its k3s binary or its kubeconfig (/etc/rancher/k3s/k3s.yaml), then run this again.`;
+        return [{ code: 'kubectl-failed', message, hosts: [name], ...retryDuringApply(facts) }];
+    });
+}
+/** Join URLs and membership changes are derived from the member list, and drains from the Node list. */
+function checkClusterLists(facts) {
+    const { members, state } = facts;
+    const common = { hosts: facts.hosts.map(({ name }) => name), ...retryDuringApply(facts) };
+    const cluster = state.desired.cluster.name;
+    if (members.untrustedReason !== null) {
+        const fix = members.all.length === 0
+            ? 'Check the k3s logs on the servers'
+            : "If a server's hostname changed, restore it or set node-name in its k3s configuration to the old name";
+        const message = `The etcd member list of ${cluster} cannot be trusted: ${members.untrustedReason}. ${fix}, then run this again.`;
+        return [{ code: 'untrusted-members', message, ...common }];
+    }
+    if (members.nodes !== null)
+        return [];
+    const cause = [...state.observed.servers.values()]
+        .map(({ nodes }) => nodes)
+        .find((nodes) => nodes.kind === 'unknown');
+    const message = `No server of ${cluster} returned the list of Nodes (${cause?.why}). Check that "kubectl get nodes" works on a server, then run this again.`;
+    return [{ code: 'unknown-state', message, ...common }];
+}
+/** The API may be briefly unavailable after a step, so an apply that has started waits instead of giving up. */
+function retryDuringApply({ state }) {
+    return state.observed.done.length > 0 ? { retryable: true } : {};
+}
+
+
+/***/ }),
+
 /***/ 1994:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   I: () => (/* binding */ desiredState),
+/* harmony export */   HL: () => (/* binding */ changesHosts),
+/* harmony export */   Iq: () => (/* binding */ desiredState),
 /* harmony export */   b: () => (/* binding */ hostsToContact)
 /* harmony export */ });
+function changesHosts(mode) {
+    return mode === 'apply' || mode === 'rejoin' || mode === 'recover';
+}
 /** Combines a cluster's head and base. `elsewhere` returns the other cluster that lists a machine, if any. */
 function desiredState(head, base, pairs, leaving, elsewhere) {
     const declared = head.hosts.map((host) => {
@@ -61832,6 +64375,90 @@ function hostsToContact({ cluster, base, hosts }) {
     if (!cluster.valid || !(wasOn || isOn))
         return [];
     return hosts.filter(({ leaving }) => !leaving || (wasOn && isOn));
+}
+
+
+/***/ }),
+
+/***/ 430:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Cd: () => (/* binding */ agentsToCheck),
+/* harmony export */   DK: () => (/* binding */ checkedCandidate),
+/* harmony export */   Yp: () => (/* binding */ refusedCandidate),
+/* harmony export */   et: () => (/* binding */ agentsOf),
+/* harmony export */   qy: () => (/* binding */ MAX_CANDIDATES),
+/* harmony export */   z: () => (/* binding */ planPromotion)
+/* harmony export */ });
+/* harmony import */ var _fleet_topology_assign_roles_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8254);
+/* harmony import */ var _observation_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(513);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2865);
+/* harmony import */ var _preflight_scope_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7239);
+
+
+
+
+/** Every server probes each candidate, so checking all agents of a large fleet would take minutes. */
+const MAX_CANDIDATES = 20;
+function agentsOf({ hosts, state }) {
+    if (!state.desired.cluster.valid)
+        return [];
+    return hosts.filter((host) => !host.isMember && (host.runningRole ?? host.desiredRole) === 'agent');
+}
+/** The running agents to check, with those that the inventory marks as eligible first. */
+function agentsToCheck(facts) {
+    if (facts.members.identity === null)
+        return [];
+    return agentsOf(facts)
+        .filter((host) => (0,_preflight_scope_js__WEBPACK_IMPORTED_MODULE_3__/* .isRunning */ .W_)(host))
+        .toSorted((a, b) => Number(b.host.eligible === true) - Number(a.host.eligible === true))
+        .slice(0, MAX_CANDIDATES);
+}
+/** The plan that adds one agent to the current servers and changes no other role, as if the cluster were adopted. */
+function planPromotion(facts, agent) {
+    const { desired, observed, intent } = facts.state;
+    const involved = facts.hosts.filter((host) => host === agent || host.isMember || host.isUp('server'));
+    const asServer = ({ host }) => ({
+        ...host,
+        role: 'server',
+        tlsSans: [...new Set([...host.tlsSans, agent.host.address])],
+    });
+    const servers = involved.map(({ name }) => name);
+    const cluster = (0,_fleet_topology_assign_roles_js__WEBPACK_IMPORTED_MODULE_0__/* .asEnabled */ .yx)({ ...desired.cluster, datastore: 'etcd', servers, hosts: involved.map(asServer) });
+    const hosts = cluster.hosts.map((host) => {
+        const before = host.name === agent.name ? { ...agent.host, role: 'agent' } : host;
+        return { host, before, leaving: false, movedAcross: null };
+    });
+    const record = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .known */ .eO)({ commit: intent.head, repository: intent.repository });
+    const adopted = new Map([...observed.servers].map(([name, server]) => [name, { ...server, record }]));
+    const state = {
+        desired: { cluster, base: desired.cluster, hosts },
+        observed: { ...observed, servers: adopted },
+        intent,
+    };
+    const { steps, refused } = (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .planSteps */ .Dv)(state);
+    return new _preflight_scope_js__WEBPACK_IMPORTED_MODULE_3__/* .Scope */ .HG(state, { steps, refusals: refused });
+}
+/** The verdict on a promotion that the planner refuses; null if the preflight checks decide. */
+function refusedCandidate(host, { joining, refusals }) {
+    if (joining.some(({ name }) => name === host))
+        return null;
+    const own = refusals.filter(({ hosts }) => hosts.includes(host));
+    const findings = (own.length > 0 ? own : refusals).map(({ code, message }) => ({ code, blocks: true, message }));
+    return { host, verdict: findings.length > 0 ? 'fail' : 'unknown', findings };
+}
+function checkedCandidate(host, { results }) {
+    const blocking = results.filter(({ effect }) => effect === 'blocks' || effect === 'waived');
+    const findings = results
+        .filter(({ status }) => status !== 'pass')
+        .map((result) => ({
+        code: result.code,
+        blocks: blocking.includes(result),
+        message: `${result.evidence} ${result.fix ?? ''}`.trim(),
+    }));
+    const hasFailed = blocking.some(({ status }) => status === 'failure');
+    return { host, verdict: hasFailed ? 'fail' : blocking.length > 0 ? 'unknown' : 'pass', findings };
 }
 
 
@@ -61910,6 +64537,8 @@ var fitness = __nccwpck_require__(9974);
 var preflight = __nccwpck_require__(1465);
 // EXTERNAL MODULE: ./lib/report/result.js
 var result = __nccwpck_require__(7393);
+// EXTERNAL MODULE: ./lib/report/status.js
+var report_status = __nccwpck_require__(6282);
 // EXTERNAL MODULE: ./lib/report/summary.js
 var report_summary = __nccwpck_require__(3394);
 // EXTERNAL MODULE: ./lib/report/text.js
@@ -61970,9 +64599,12 @@ function noteOf(name, phases) {
 
 
 
+
 /** The whole report, with the summary first and the details last. */
 function documentOf(report) {
     const { plan, movedBase, outside, explanation } = report;
+    if (report.status !== undefined)
+        return (0,report_status/* statusBlocks */.Vc)(report.status);
     if (explanation !== null)
         return explanationBlocks(explanation);
     const isSingleCluster = plan.clusters.length === 1;
@@ -62000,6 +64632,8 @@ function documentOf(report) {
 /** A one-line summary for the check run's title and the end of the log. */
 function titleOf(report) {
     const { plan, failures, explanation } = report;
+    if (report.status !== undefined)
+        return (0,report_status/* statusTitle */.lV)(report.status);
     if (explanation !== null)
         return roleLines(explanation)[0] ?? '';
     const [failure] = failures;
@@ -62311,7 +64945,7 @@ function hostAndLocation(finding) {
 /* harmony export */   f: () => (/* binding */ withFitness),
 /* harmony export */   t: () => (/* binding */ fitnessBlocks)
 /* harmony export */ });
-/* harmony import */ var _fitness_fitness_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(2166);
+/* harmony import */ var _fitness_fitness_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(9348);
 /* harmony import */ var _fleet_topology_role_edit_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(695);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4639);
 
@@ -62519,7 +65153,7 @@ const SUFFIXES = {
     none: '',
     blocks: '',
     ignored: ', ignored',
-    waived: ', waived for a recovery',
+    waived: ', waived for a repair',
 };
 /** The results that need attention. Those that block are reported as refusals instead. */
 function warningsOf({ results }) {
@@ -62558,6 +65192,50 @@ function preflightBlocks(preflight, summary) {
 
 /***/ }),
 
+/***/ 699:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   ZV: () => (/* binding */ EXPERIMENTAL),
+/* harmony export */   cE: () => (/* binding */ recoverySummary),
+/* harmony export */   xX: () => (/* binding */ describeRecovery)
+/* harmony export */ });
+/* harmony import */ var _result_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(7393);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4639);
+
+
+const EXPERIMENTAL = 'Recovery is experimental: it has not been run against real k3s.';
+function describeRecovery({ host, snapshot, abandons }, { cluster, steps }) {
+    if (abandons)
+        return `Abandon the recovery of ${cluster.name} from ${host}.`;
+    const source = `${snapshot === null ? 'the datastore' : `the snapshot ${snapshot}`} on ${host}`;
+    const resets = steps.some(({ action }) => action === 'reset-cluster');
+    return `${resets ? 'Recover' : 'Continue the recovery of'} ${cluster.name} from ${source}.`;
+}
+/** The first lines of the report on a recovery that is planned, refused or complete. */
+function recoverySummary(report, request, plan, refusals) {
+    const { cluster, steps, notes } = plan;
+    if (steps.length === 0)
+        return refusals.length > 0 ? refusals : [`Nothing to do: no recovery of ${cluster.name} is in progress.`];
+    const risks = notes
+        .filter(({ code }) => code === 'data-loss' || code === 'unfenced')
+        .map(({ code, message }) => ({ code, text: message }));
+    const voters = request.abandons ? undefined : steps.at(-1)?.voters?.after;
+    const servers = voters === undefined ? [] : [`etcd members afterwards: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .formatList */ .ki)(voters)}.`];
+    const action = describeRecovery(request, plan);
+    if (!(0,_result_js__WEBPACK_IMPORTED_MODULE_1__/* .executesSteps */ .g)(report))
+        return [...refusals, action, EXPERIMENTAL, ...risks, ...servers];
+    if (refusals.length > 0)
+        return [...refusals, `Unfinished: ${action}`];
+    const next = request.abandons
+        ? 'Run fleet-role status for the next step.'
+        : 'Next, replace any lost server in the inventory, and run fleet-role apply.';
+    return [`Done: ${action}`, ...servers, ...risks, next];
+}
+
+
+/***/ }),
+
 /***/ 7393:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
@@ -62565,10 +65243,17 @@ function preflightBlocks(preflight, summary) {
 /* harmony export */   V: () => (/* binding */ verdictOf),
 /* harmony export */   g: () => (/* binding */ executesSteps)
 /* harmony export */ });
+/* harmony import */ var _plan_state_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(1994);
+
 const RESULTS = ['failed', 'refused', 'drifted', 'applied', 'planned', 'unchanged'];
 /** The verdict of a finished run. */
 function verdictOf(report) {
-    const { plan, failures, cancelled } = report;
+    const { plan, failures, cancelled, status } = report;
+    if (status !== undefined) {
+        return status.healthy
+            ? { result: 'healthy', changed: false, exitCode: 0, conclusion: 'success' }
+            : { result: 'unhealthy', changed: false, exitCode: 1, conclusion: 'failure' };
+    }
     const results = new Set(plan.clusters.map((cluster) => clusterResult(report, cluster)));
     if (failures.length > 0 || cancelled)
         results.add('failed');
@@ -62603,7 +65288,140 @@ function clusterResult(report, { cluster, refusals, steps }) {
 }
 /** Whether the run executes its steps. */
 function executesSteps({ plan, dryRun }) {
-    return (plan.mode === 'apply' || plan.mode === 'rejoin') && !dryRun;
+    return (0,_plan_state_js__WEBPACK_IMPORTED_MODULE_0__/* .changesHosts */ .HL)(plan.mode) && !dryRun;
+}
+
+
+/***/ }),
+
+/***/ 6282:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   Vc: () => (/* binding */ statusBlocks),
+/* harmony export */   bv: () => (/* binding */ firstError),
+/* harmony export */   lV: () => (/* binding */ statusTitle)
+/* harmony export */ });
+/* harmony import */ var _plan_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(430);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(4639);
+
+
+function statusTitle({ clusters }) {
+    const [only] = clusters;
+    if (only === undefined)
+        return 'No cluster was found.';
+    if (clusters.length === 1)
+        return headline(only);
+    const unhealthy = clusters.filter(({ healthy }) => !healthy).map(({ name }) => name);
+    return unhealthy.length === 0
+        ? `All ${clusters.length} clusters are healthy.`
+        : `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatList */ .ki)(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy.`;
+}
+/** The first error and its fix in one line; undefined if there is none. */
+function firstError({ clusters }) {
+    const problem = clusters.flatMap(({ problems }) => problems).find(({ severity }) => severity === 'error');
+    const commands = problem?.commands.map(({ host, command }) => (host === null ? command : `${command} (on ${host})`));
+    return problem && `${problem.message} ${commands?.join('; ')}`.trim();
+}
+function statusBlocks(status) {
+    const sections = status.clusters.flatMap(sectionOf);
+    return status.clusters.length === 1 ? sections : [{ kind: 'text', lines: [statusTitle(status)] }, ...sections];
+}
+function headline({ name, healthy, quorum, datastore, problems }) {
+    const counts = [...Map.groupBy(problems, ({ severity }) => severity)].map(([kind, all]) => (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(all.length, kind));
+    const state = healthy ? 'is healthy' : quorum === false && datastore === 'etcd' ? 'has lost quorum' : 'is unhealthy';
+    return `${name || 'The cluster'} ${state}${counts.length === 0 ? '' : ` (${counts.join(', ')})`}.`;
+}
+function sectionOf(cluster) {
+    const list = (title, items) => items.length === 0 ? [] : [{ kind: 'list', title, items }];
+    const problems = (wanted) => cluster.problems
+        .filter(({ severity }) => severity === wanted)
+        .map(({ code, message, commands }) => ({ code, text: message, commands }));
+    const head = ['HOST', 'DECLARED', 'RUNNING', 'READY', 'ETCD', 'VERSION', 'GUARDS'];
+    const details = [
+        { kind: 'table', title: 'Hosts', isExpanded: true, head, rows: cluster.hosts.map(rowOf) },
+        { kind: 'text', lines: readingsOf(cluster) },
+    ];
+    return [
+        { kind: 'text', lines: [headline(cluster)] },
+        ...(cluster.hosts.length === 0 ? [] : details),
+        ...list('Agents as servers', candidateItems(cluster.candidates)),
+        ...list('Errors', problems('error')),
+        ...list('Warnings', problems('warning')),
+    ];
+}
+function rowOf(host) {
+    const running = host.service === 'running' ? host.runningRole : host.service;
+    const ready = host.ready === null ? null : !host.ready ? 'no' : host.cordoned ? 'cordoned' : 'yes';
+    const cells = [running, ready, host.etcd === 'none' ? '-' : host.etcd, host.k3sVersion, host.guards];
+    return [host.name, host.declaredRole, ...cells.map((cell) => (cell === null || cell === 'unknown' ? '?' : cell))];
+}
+const RELATIONS = {
+    none: '',
+    same: ' (the current commit)',
+    forward: ' (older than the current commit)',
+    behind: ' (newer than the current commit)',
+    diverged: ' (on another branch)',
+    unknown: ' (not found in this repository)',
+};
+function readingsOf(cluster) {
+    const { snapshot, lastApplied: last, lock, enabled, datastore } = cluster;
+    const applied = last.state === 'found' ? last.commit.slice(0, 12) + RELATIONS[last.relation] : last.state;
+    const snapshotLines = snapshot.state === 'found'
+        ? [`Newest snapshot: ${formatAge(snapshot.ageSeconds)} old, on ${snapshot.host}`, snapshot.path]
+        : [`Newest snapshot: ${snapshot.state}`];
+    const holder = 'holder' in lock ? `${lock.state === 'expired' ? ', last held' : ''} by ${lock.holder}` : '';
+    return [
+        `Fault tolerance: ${describeTolerance(cluster)}`,
+        `Database: ${describeDatabase(cluster)}`,
+        ...(datastore === 'sqlite' ? [] : snapshotLines),
+        `Last applied commit: ${applied}${enabled ? '' : '; fleet_role_enabled is not true'}`,
+        `Lock: ${lock.state}${holder}`,
+    ];
+}
+function describeTolerance({ faultTolerance, voters }) {
+    if (faultTolerance === null)
+        return 'unknown';
+    const tolerance = faultTolerance === 0 ? 'none' : (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(faultTolerance, 'server failure');
+    return voters === null ? tolerance : `${tolerance} (${voters.healthy} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(voters.total, 'voter')} healthy)`;
+}
+function describeDatabase({ datastore, databaseBytes, quotaBytes, alarms }) {
+    if (datastore === null)
+        return 'unknown';
+    const quota = quotaBytes === null ? '' : ` of ${formatBytes(quotaBytes)}`;
+    const size = databaseBytes === null ? 'size unknown' : formatBytes(databaseBytes) + quota;
+    if (datastore === 'sqlite')
+        return `SQLite, ${size}`;
+    return `etcd, ${size}, ${alarms?.length === 0 ? 'no alarms' : `alarms ${alarms?.join(' and ') ?? 'unknown'}`}`;
+}
+function formatBytes(bytes) {
+    return bytes < 2 ** 30 ? `${(bytes / 2 ** 20).toFixed(1)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;
+}
+function formatAge(seconds) {
+    const hours = Math.floor(seconds / 3600);
+    if (hours >= 48)
+        return (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(Math.floor(hours / 24), 'day');
+    if (hours >= 2)
+        return (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(hours, 'hour');
+    return seconds >= 60 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(Math.floor(seconds / 60), 'minute') : (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(seconds, 'second');
+}
+/** Agents that are blocked for the same reason share one item. */
+function candidateItems(candidates) {
+    const reasonsOf = ({ findings }) => findings.flatMap(({ blocks, message }) => (blocks ? message : [])).join(' ');
+    const groups = Map.groupBy(candidates, (each) => each.verdict + reasonsOf(each).replaceAll(each.host, ''));
+    return [...groups.values()].map((group) => {
+        const [first] = group;
+        const names = (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .formatList */ .ki)(group.map(({ host }) => host), _plan_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_CANDIDATES */ .qy);
+        const warnings = [...new Set(group.flatMap(({ findings }) => findings.map(({ code }) => code)))];
+        const texts = {
+            pass: `${names} would pass preflight${warnings.length === 0 ? '' : ` (warnings: ${warnings.join(', ')})`}.`,
+            fail: `${names} would fail preflight. ${reasonsOf(first)}`,
+            unknown: first.findings.length > 0
+                ? `Preflight is inconclusive for ${names}. ${reasonsOf(first)}`
+                : `Not checked: ${names}. The checks need the API and a running agent${candidates.length > _plan_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_CANDIDATES */ .qy ? `, and cover ${_plan_status_candidates_js__WEBPACK_IMPORTED_MODULE_0__/* .MAX_CANDIDATES */ .qy} agents at most` : ''}.`,
+        };
+        return { code: null, text: texts[first.verdict] };
+    });
 }
 
 
@@ -62621,8 +65439,10 @@ function executesSteps({ plan, dryRun }) {
 /* harmony import */ var _plan_preflight_check_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1971);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(7470);
 /* harmony import */ var _preflight_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(1465);
-/* harmony import */ var _result_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(7393);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4639);
+/* harmony import */ var _recovery_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(699);
+/* harmony import */ var _result_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(7393);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(4639);
+
 
 
 
@@ -62643,11 +65463,17 @@ function summaryOf(report, plan) {
                 ? `Nothing can be applied because the inventory has ${others.length === 0 ? 'an error' : 'errors'}.`
                 : 'Nothing can be planned.',
             first ?? '',
-            ...(others.length === 0 ? [] : [`See ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(others.length, 'more error')} below.`]),
+            ...(others.length === 0 ? [] : [`See ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(others.length, 'more error')} below.`]),
         ];
     }
     const failed = report.failures.length > 0 || report.cancelled;
     const warnings = warningOf(plan);
+    const { recovery } = report;
+    if (recovery !== undefined) {
+        if (!report.isFinished || failed)
+            return [(0,_recovery_js__WEBPACK_IMPORTED_MODULE_5__/* .describeRecovery */ .xX)(recovery, plan), ...progress(report, plan)];
+        return (0,_recovery_js__WEBPACK_IMPORTED_MODULE_5__/* .recoverySummary */ .cE)(report, recovery, plan, refusals.length > 0 ? warnings : []);
+    }
     if ((0,_plan_preflight_check_js__WEBPACK_IMPORTED_MODULE_2__/* .isBlocked */ .lT)(plan.preflight) && report.isFinished && !failed)
         return [...warnings, describeBlocked(report, plan)];
     const rest = withoutRefused(plan);
@@ -62665,7 +65491,7 @@ function summaryOf(report, plan) {
         : [];
     if (!report.isFinished || failed)
         return [describeChanges(plan), ...progress(report, plan), ...warnings];
-    if ((0,_result_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .g)(report)) {
+    if ((0,_result_js__WEBPACK_IMPORTED_MODULE_7__/* .executesSteps */ .g)(report)) {
         const done = `Applied: ${describeChanges(rest)}`;
         return refusals.length === 0 ? [done, ...warnings] : [...warnings, done];
     }
@@ -62685,12 +65511,12 @@ function summaryOf(report, plan) {
 const OFFLINE = 'Offline plan: preflight checks have not run, so the effect on pods is unknown. The apply runs them first.';
 function describeBlocked(report, plan) {
     const blocked = `Blocked: ${describeChanges(plan)}`;
-    if (!(0,_result_js__WEBPACK_IMPORTED_MODULE_6__/* .executesSteps */ .g)(report))
+    if (!(0,_result_js__WEBPACK_IMPORTED_MODULE_7__/* .executesSteps */ .g)(report))
         return blocked;
     const done = plan.steps.filter(({ state }) => state === 'done').length;
     return done === 0
         ? `${blocked} Nothing was changed.`
-        : `Completed ${done} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(plan.steps.length, 'step')}. The others are blocked.`;
+        : `Completed ${done} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(plan.steps.length, 'step')}. The others are blocked.`;
 }
 /** The plan without the changes to refused hosts. */
 function withoutRefused(plan) {
@@ -62725,24 +65551,24 @@ function describeChanges({ cluster, base, changes, steps, }) {
             `Start managing ${cluster.name}. Inventory edits will change its roles, and guards on every host will prevent removed servers from restarting.`,
         ]
         : [];
-    sentences.push(...changes.filter(({ kind }) => kind === 'renamed').map(({ cause }) => (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .sentence */ .em)(cause.reason)));
+    sentences.push(...changes.filter(({ kind }) => kind === 'renamed').map(({ cause }) => (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .sentence */ .em)(cause.reason)));
     const major = changes.filter(({ kind }) => !MINOR.includes(kind));
     const clauses = [...Map.groupBy(major.length > 0 ? major : changes, clauseOf)].flatMap(([clause, group]) => {
         const hosts = [...new Set(group.map(({ host }) => host))];
         // The list of new servers is never shortened.
-        return clause?.((0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts, group.some(addsServer) ? hosts.length : undefined), hosts.length > 1) ?? [];
+        return clause?.((0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(hosts, group.some(addsServer) ? hosts.length : undefined), hosts.length > 1) ?? [];
     });
     if (clauses.length > 0)
         sentences.push(imperative(clauses));
     const newServers = new Set(changes.filter(addsServer).map(({ host }) => host));
     const byOrder = cluster.hosts.filter((host) => newServers.has(host.name) && (0,_fleet_diff_causes_js__WEBPACK_IMPORTED_MODULE_0__/* .roleReason */ .Zk)(host) === _fleet_diff_causes_js__WEBPACK_IMPORTED_MODULE_0__/* .BY_ORDER */ .z4);
     if (byOrder.length > 0)
-        sentences.push(`The order of hosts assigns the server role to ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(byOrder.map(({ name }) => name))}.`);
+        sentences.push(`The order of hosts assigns the server role to ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(byOrder.map(({ name }) => name))}.`);
     if (sentences.length > 0)
         return sentences.join(' ');
     const hosts = [...new Set(steps.map(({ host }) => host))];
     const clause = steps.every(({ action }) => action === 'write-join-url') ? UPDATE_JOIN_URL : REPAIR;
-    return hosts.length === 0 ? 'No host changes.' : imperative([clause((0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(hosts), hosts.length > 1)]);
+    return hosts.length === 0 ? 'No host changes.' : imperative([clause((0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(hosts), hosts.length > 1)]);
 }
 function addsServer({ kind, role }) {
     return role.to === 'server' && (kind === 'promotion' || kind === 'added');
@@ -62751,7 +65577,7 @@ function clauseOf({ kind, role }) {
     return kind === 'added' && role.to === 'server' ? ADD_SERVER : CLAUSES[kind];
 }
 function imperative(clauses) {
-    return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(clauses, clauses.length).replace(/^./, (letter) => letter.toUpperCase())}.`;
+    return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(clauses, clauses.length).replace(/^./, (letter) => letter.toUpperCase())}.`;
 }
 function explainNoSteps({ plan, sameInventory }, { cluster, base, changes, notes }) {
     const because = (why) => `Nothing to do: ${why}. ${describeTopology(cluster)}`;
@@ -62781,7 +65607,7 @@ function explainNoSteps({ plan, sameInventory }, { cluster, base, changes, notes
 }
 function describeTopology({ name, servers, hosts }) {
     const agents = hosts.length - servers.length;
-    return `${name} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(servers.length, 'server')} (${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(servers)}) and ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(agents, 'agent')}.`;
+    return `${name} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(servers.length, 'server')} (${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(servers)}) and ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(agents, 'agent')}.`;
 }
 // --- Disruption and availability
 const RESTARTS = ['start-service', 'restart-service'];
@@ -62800,20 +65626,20 @@ function disruption(plan) {
     const waits = steps.some((step) => step.action === 'drain' && step.waits);
     return [
         ...(drained.length === 0 ? [] : [describeDrains(plan, drained, restarting)]),
-        ...(undrained.length === 0 ? [] : [`k3s restarts on ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(undrained)} without a drain.`]),
+        ...(undrained.length === 0 ? [] : [`k3s restarts on ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(undrained)} without a drain.`]),
         waits ? 'Running GitHub Actions jobs finish first.' : 'Running GitHub Actions jobs may be interrupted.',
-        ...(stopped.length === 0 ? [] : [`k3s stops on ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(stopped)}.`]),
+        ...(stopped.length === 0 ? [] : [`k3s stops on ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(stopped)}.`]),
     ].join(' ');
 }
 function describeDrains({ changes, steps }, drained, restarting) {
     if (drained.length === 1)
-        return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(drained)} is drained.`;
+        return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(drained)} is drained.`;
     const named = new Set(changes.filter(({ kind }) => !MINOR.includes(kind)).map(({ host }) => host));
     const isBoth = drained.length === 2 && named.size === 2 && drained.every((host) => named.has(host));
     // Agents that leave the cluster are drained concurrently.
     const serial = [...restarting, ...hostsOf(steps, ['confirm-removed'])];
     const order = drained.every((host) => serial.includes(host)) ? ', one at a time' : '';
-    return `${isBoth ? 'Both nodes' : (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(drained)} are drained${order}.`;
+    return `${isBoth ? 'Both nodes' : (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(drained)} are drained${order}.`;
 }
 /** Describes API outages and fault tolerance, based on the voters at each step. */
 function availability({ steps }) {
@@ -62831,7 +65657,7 @@ function availability({ steps }) {
         : '';
     const outage = names.length === 0
         ? []
-        : [`The API is unavailable for about a minute while ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(names)} ${restart}.${migration}`];
+        : [`The API is unavailable for about a minute while ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(names)} ${restart}.${migration}`];
     const sizes = numbers.filter((number, index) => number !== numbers[index - 1]);
     if (sizes.length < 2)
         return outage;
@@ -62847,7 +65673,7 @@ function availability({ steps }) {
 }
 /** The typical total duration, such as `a minute` or `5 minutes`. */
 function minutesOf(steps) {
-    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .secondsOf */ .TM)(step), 0) / 60);
+    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .secondsOf */ .TM)(step), 0) / 60);
     return minutes <= 1 ? 'a minute' : `${minutes} minutes`;
 }
 // --- Warnings, progress and next action
@@ -62858,23 +65684,24 @@ function warningOf({ cluster, refusals }) {
         return [];
     return [
         { ...first, text: `${isRefused ? 'Refused' : 'Warning'}: ${first.text}` },
-        ...(others.length === 0 ? [] : [`See ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(others.length, isRefused ? 'more refusal' : 'more warning')} below.`]),
+        ...(others.length === 0 ? [] : [`See ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(others.length, isRefused ? 'more refusal' : 'more warning')} below.`]),
     ];
 }
-function progress({ waitsFor, isFinished, failures, cancelled }, { steps }) {
+function progress({ waitsFor, isFinished, failures, cancelled, recovery }, { steps }) {
     const done = steps.filter(({ state }) => state === 'done').length;
-    const completed = `Completed ${done} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(steps.length, 'step')}.`;
+    const completed = `Completed ${done} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(steps.length, 'step')}.`;
     if (isFinished) {
         const [failure] = failures;
         const why = cancelled ? 'The run was cancelled' : `Failed: ${failure?.reason ?? ''}`;
-        return [(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .sentence */ .em)(why), `${completed} ${failure?.advice ?? 'Apply the same commit again to resume.'}`];
+        const again = recovery === undefined ? 'Apply the same commit' : 'Run the same command';
+        return [(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .sentence */ .em)(why), `${completed} ${failure?.advice ?? `${again} again to resume.`}`];
     }
-    const now = steps.filter(({ state }) => state === 'running').map(_text_js__WEBPACK_IMPORTED_MODULE_5__/* .describeStep */ .Ey);
+    const now = steps.filter(({ state }) => state === 'running').map(_text_js__WEBPACK_IMPORTED_MODULE_6__/* .describeStep */ .Ey);
     const next = steps.find(({ state }) => state === 'to-come');
     return [
         `${completed}${now.length === 0 ? '' : ` In progress: ${now.join('. ')}.`}`,
-        ...(waitsFor === null ? [] : [(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .sentence */ .em)(waitsFor)]),
-        ...(next === undefined ? [] : [`Next: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .describeStep */ .Ey)(next)}.`]),
+        ...(waitsFor === null ? [] : [(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .sentence */ .em)(waitsFor)]),
+        ...(next === undefined ? [] : [`Next: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .describeStep */ .Ey)(next)}.`]),
     ];
 }
 function next(report, { cluster, steps, preview, refusals, changes }) {
@@ -62887,7 +65714,7 @@ function next(report, { cluster, steps, preview, refusals, changes }) {
         return `The other changes can be applied. ${time}`;
     const added = changes.filter(({ kind }) => kind === 'added').map(({ host }) => host);
     if (mode === 'plan' && !report.plan.observed && added.length > 0) {
-        return `Install k3s by running your playbook from this branch, limited to ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(added)}. Then merge to apply. ${time}`;
+        return `Install k3s by running your playbook from this branch, limited to ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(added)}. Then merge to apply. ${time}`;
     }
     if (preview)
         return time;
@@ -63042,6 +65869,18 @@ const STEPS = {
     'restart-service': { describe: ({ host, role }) => `Restart the k3s ${role} on ${host}`, seconds: 30 },
     'set-datastore-aside': { describe: ({ host }) => `Move the datastore on ${host} to server/db.demoted`, seconds: 2 },
     'remove-guards': { describe: ({ host }) => `Remove fleet-role's files from ${host}`, seconds: 2 },
+    'mark-recovery': { describe: ({ host }) => `Mark the recovery as in progress on ${host}`, seconds: 1 },
+    'unmark-recovery': { describe: ({ host }) => `Remove the recovery marker from ${host}`, seconds: 1 },
+    'record-recovery': {
+        describe: ({ host, record }) => record === null ? `Remove the record of the recovery from ${host}` : `Record the recovery on ${host}`,
+        seconds: 1,
+    },
+    'back-up-datastore': { describe: ({ host }) => `Copy the datastore on ${host}`, seconds: 10 },
+    'reset-cluster': {
+        describe: ({ host, snapshot }) => snapshot === null ? `Reset etcd on ${host} to a single member` : `Restore etcd on ${host} from ${snapshot}`,
+        seconds: 30,
+    },
+    'undo-reset': { describe: ({ host }) => `Undo any unfinished reset on ${host}`, seconds: 10 },
     drain: {
         describe: ({ host, waits }) => waits ? `Cordon ${host}, wait for its runner jobs and drain it` : `Cordon and drain ${host}`,
         seconds: 5,
@@ -63142,8 +65981,9 @@ function deprecationNotices(read, isOnRunner) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   F: () => (/* binding */ secretsOf),
-/* harmony export */   s: () => (/* binding */ readSettings)
+/* harmony export */   Fj: () => (/* binding */ secretsOf),
+/* harmony export */   P4: () => (/* binding */ MODES_WITH_HOST),
+/* harmony export */   sb: () => (/* binding */ readSettings)
 /* harmony export */ });
 /* harmony import */ var _errors_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(452);
 /* harmony import */ var _fleet_topology_connection_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(6010);
@@ -63155,7 +65995,8 @@ function deprecationNotices(read, isOnRunner) {
 
 
 
-const MODES = ['auto', 'plan', 'apply', 'rejoin', 'drift', 'explain'];
+const MODES = ['auto', 'plan', 'apply', 'rejoin', 'recover', 'drift', 'status', 'explain'];
+const MODES_WITH_HOST = ['rejoin', 'recover', 'explain'];
 /**
  * Validates all inputs. `readInput` returns an empty string for an unset input.
  * @throws UserError with the name of the invalid input and its accepted values.
@@ -63194,6 +66035,9 @@ function readSettings(readInput) {
     const settings = {
         mode: choice('mode', MODES, 'auto'),
         host: line('host'),
+        snapshot: snapshotPath(line('snapshot')),
+        confirm: line('confirm'),
+        abandon: boolean('abandon', false),
         repository: line('repository'),
         ref: line('ref'),
         baseRef: line('base-ref'),
@@ -63230,14 +66074,24 @@ function readSettings(readInput) {
         driftIssue: boolean('drift-issue', false),
         dryRun: boolean('dry-run', false),
     };
-    const needsHost = settings.mode === 'rejoin' || settings.mode === 'explain';
+    const needsHost = MODES_WITH_HOST.includes(settings.mode);
     if (needsHost && settings.host === null) {
         throw new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo(`The ${settings.mode} command requires a host. Pass its inventory name as the HOST argument or the host input.`);
     }
     if (settings.host !== null && !needsHost) {
-        throw new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo('Only rejoin and explain accept a host. Remove the HOST argument or the host input.');
+        throw new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo('Only rejoin, recover and explain accept a host. Remove the HOST argument or the host input.');
     }
+    const misplaced = ['snapshot', 'confirm', 'abandon'].find((name) => settings[name]);
+    if (misplaced !== undefined && settings.mode !== 'recover')
+        throw new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo(`Only recover accepts the input ${misplaced}. Remove it, or use the recover command.`);
     return settings;
+}
+/** Accepts a location from `k3s etcd-snapshot list`. */
+function snapshotPath(value) {
+    const path = value?.replace(/^file:\/\/(?=\/)/, '') ?? null;
+    if (path === null || path.startsWith('/') || !path.includes('/'))
+        return path;
+    throw new _errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo(`The input snapshot is ${quote(path)}. The file must be on the host to recover from: copy it there, and use its absolute path or its name in server/db/snapshots.`);
 }
 function parallelism(value) {
     if (/^\d+$/.test(value) && Number(value) >= 1 && Number(value) <= 200)

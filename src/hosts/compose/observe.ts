@@ -30,6 +30,8 @@ import {
 } from './project.js';
 
 const OBSERVE_SECONDS = 60;
+/** A container in a crash loop can exit between its inspection and its probe. */
+const ATTEMPTS = 3;
 
 export const otherRole = (role: Role): Role => (role === 'server' ? 'agent' : 'server');
 
@@ -47,12 +49,21 @@ function unreachable(host: Host, result: Exclude<Result, { kind: 'done' }>): Unr
  * Observes a Compose host in two commands: one inspects the project, and one probes its containers. `entrypoint` is set
  * if installing the guards replaces the services' entrypoint.
  */
-export async function observe(connection: Connection, host: Host, entrypoint?: string): Promise<HostObservation> {
+export async function observe(
+  connection: Connection,
+  host: Host,
+  entrypoint?: string,
+  attempts = ATTEMPTS,
+): Promise<HostObservation> {
   const project = await inspectProject({ connection, host });
   if ('kind' in project) return project;
   const containers = Object.values(project.containers).filter((each) => each !== null);
   const result = await connection.run(`${projectPreamble(host, ':')}${probeScript(containers)}`, '', OBSERVE_SECONDS);
   if (result.kind !== 'done') return unreachable(host, result);
+  const hasExited = containers.some(
+    ({ state, role }) => state === 'running' && !parseProbe(role, result.stdout).isComplete,
+  );
+  if (hasExited && attempts > 1) return observe(connection, host, entrypoint, attempts - 1);
   const observed = toObservation(host, project, result.stdout, entrypoint !== undefined);
   const isPending =
     entrypoint !== undefined &&

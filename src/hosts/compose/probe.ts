@@ -81,6 +81,8 @@ export function parseProbe(role: Role, text: string) {
   const valuesOf = (key: string): readonly string[] =>
     lines.flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length).trim() : []));
   return {
+    /** The probe inside a running container ran to its end. */
+    isComplete: lines.includes('end'),
     taints: lines.includes('end') && lines.includes('inspected') ? valuesOf('taint') : undefined,
     /** Empty if the container has none; undefined if it could not be read. */
     nodePassword: valuesOf('password')[0],

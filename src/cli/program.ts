@@ -20,7 +20,7 @@ const COMMANDS: readonly (readonly [usage: string, description: string, options:
   ['rejoin HOST', 'Rejoin a server to its cluster as a new etcd member', WRITES],
   [
     'recover HOST',
-    'Rebuild a cluster that has lost quorum (experimental)',
+    'Restore quorum from the surviving HOST (experimental)',
     `${CONNECTS} snapshot confirm force-unreachable abandon dry-run step-timeout lock-timeout`,
   ],
   ['drift', 'Compare the hosts with the last applied commit', `${CONNECTS} measure`],

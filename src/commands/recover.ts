@@ -46,7 +46,7 @@ export async function recover(context: CommandContext): Promise<RunReport> {
     else {
       const question = `${EXPERIMENTAL} ${abandons ? 'Abandon the recovery of' : 'Recover'} ${name}?`;
       if (!(await io.confirm(preview(plan), question, io.signal, name)))
-        throw new UserError("The cluster's name was not typed. Nothing was changed.");
+        throw new UserError(`The answer was not the cluster's name, ${name}. Nothing was changed.`);
       // Quorum may have returned while the prompt was waiting.
       assessment = await assess(declared);
     }
@@ -75,7 +75,9 @@ function selectCluster(context: CommandContext): PlanInput {
   if (valid && !abandon && !servers.includes(host ?? ''))
     throw new UserError(`${host} is declared as an agent. Recover from one of the servers: ${servers.join(', ')}.`);
   if (valid && controller !== true)
-    throw new UserError(`fleet-role does not manage ${name}. Commit fleet_role_enabled: true, then run this again.`);
+    throw new UserError(
+      `fleet-role does not manage ${name}. Set fleet_role_enabled to true for all of its hosts, for example in group_vars/all.yml, and commit that. Uncommitted edits are not read.`,
+    );
   if (confirm !== null && confirm !== name) {
     throw new UserError(
       `The input confirm is ${JSON.stringify(confirm)}, but ${host} is in the cluster ${name}. Nothing was changed. Check the host, and pass the name of its cluster.`,

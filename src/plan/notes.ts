@@ -50,7 +50,11 @@ export function notesOf(state: ClusterState): readonly Note[] {
   }
   addNote(
     'guards-not-in-force',
-    (host) => cluster.controller === true && host.desiredRole === 'server' && host.service('server')?.guarded === false,
+    (host) =>
+      cluster.controller === true &&
+      facts.members.identity !== null &&
+      host.desiredRole === 'server' &&
+      host.service('server')?.guarded === false,
     (names) =>
       `The guards are not active on ${names}, so the k3s server can start there regardless of the inventory. Run fleet-role once with rollout: true to restart these servers one at a time.`,
   );

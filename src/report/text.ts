@@ -84,7 +84,7 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
       snapshot === null ? `Reset etcd on ${host} to a single member` : `Restore etcd on ${host} from ${snapshot}`,
     seconds: 30,
   },
-  'undo-reset': { describe: ({ host }) => `Undo any unfinished reset on ${host}`, seconds: 10 },
+  'undo-reset': { describe: ({ host }) => `Put back the datastore that ${host} had before the reset`, seconds: 10 },
   drain: {
     describe: ({ host, waits }) =>
       waits ? `Cordon ${host}, wait for its runner jobs and drain it` : `Cordon and drain ${host}`,

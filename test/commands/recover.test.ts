@@ -44,7 +44,7 @@ test("a location from k3s's snapshot list is a path", () => {
 test.each([
   [{ confirm: 'yes' }, true, 'confirm is "yes", but n1 is in the cluster k3s_cluster'],
   [{ host: 'n2' }, true, 'n2 is declared as an agent'],
-  [{}, false, 'Commit fleet_role_enabled: true'],
+  [{}, false, 'Set fleet_role_enabled to true'],
 ])('%j with fleet_role_enabled=%s fails before any host is contacted', async (inputs, isEnabled, message) => {
   const repository = await temporaryFolder('recover');
   onTestFinished(() => rm(repository, { recursive: true, force: true }));

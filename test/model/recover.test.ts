@@ -289,3 +289,11 @@ test('an old datastore can be the source once the recovered cluster is lost, wit
   expect(makePlan(input, intent, observed).notes[0]?.message).toContain('n3 has a datastore from before the recovery');
   expect([codes(run), voters(run.state)]).toEqual([[], 'n3']);
 });
+
+test('the lost servers of a cluster that was never adopted are replaced in one edit', async () => {
+  const before = ['SS', 'SS', 'SS', 'AA', 'AA'];
+  const start = withMachines({ ...fleetOf(before, { guarded: false }), record: false }, { n1: DEAD, n3: DEAD });
+  const intent = { mode: 'recover', host: 'n2', forceUnreachable: true } as const;
+  const { state } = await applyToModel(before, { start, intent, recovery: {} });
+  expectFinished(await applyToModel(['S-', 'SS', 'S-', 'AS', 'AS'], { start: state }), 'n2 n4 n5');
+});

@@ -3,7 +3,6 @@ import { makePlan } from '../../src/plan/make-plan.js';
 import { nextSteps } from '../../src/plan/next-steps.js';
 import { known, unknown } from '../../src/plan/observation.js';
 import { planSteps } from '../../src/plan/plan.js';
-import { recoverCommand } from '../../src/plan/recovery/history.js';
 import { DATASTORE } from '../model/apply.js';
 import { INTENT } from '../model/explore.js';
 import { DEAD, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from '../model/recover.js';
@@ -38,6 +37,7 @@ test.each([
   ['quorum-restorable', /on n3/, outage({ n3: { at: 'up' } }), finds({}, 'nightly')],
   ['quorum-restorable', /--abandon/, withMachines(interrupted, { n3: { at: 'up', server: 'runs' } }), {}],
   ['unreachable', /n2 is unreachable/, outage({ n2: DEAD }), {}],
+  ['unreachable', /such as n2/, outage(), { intent: { host: 'n1' } }],
   ['unreachable', /behind a network partition/, outage({ n3: EMPTY }), { intent: { forceUnreachable: false } }],
   [
     'unreachable',
@@ -80,15 +80,20 @@ test.each([
   ['obstacle', /Docker/, outage({ n3: EMPTY }), observes('n3', { services: unknown('Docker is down') })],
   ['guards', /install-guards/, outage({ n2: { guarded: false } }), { intent: { skipGuards: true } }],
   ['two-identities', /responds on n2/, outage(), observes('n2', { identity: known('cluster 7') }, 'servers')],
-  ['recovery-pending', /recover n2$/, interrupted, { intent: { host: 'n3' } }],
-  ['recovery-pending', /recover n2$/, interrupted, { intent: { host: 'n3' }, recovery: { abandons: true } }],
+  [
+    'recovery-pending',
+    /recover n2 --abandon.*recover n2 --force-unreachable$/,
+    interrupted,
+    { intent: { host: 'n3' } },
+  ],
+  ['recovery-pending', /recover n2 --abandon/, interrupted, { intent: { host: 'n3' }, recovery: { abandons: true } }],
 ])('%#: a recovery is refused with %s (%s), and writes nothing', async (code, message, start, scenario) => {
   const { plan, log } = await recoverModel(start, scenario);
   expect(plan.refusals).toMatchObject([{ code, message: expect.stringMatching(message) }]);
   expect(log).toEqual([]);
 });
 
-test.each([known('unhealthy'), unknown('Connection refused')])(
+test.each([known('unhealthy'), unknown('Connection refused'), unknown('Container 1a is restarting')])(
   'a missing kubeconfig is no obstacle if etcd reports %j',
   async (etcd) => {
     const { log } = await recoverModel(outage(), { ...NO_KUBECTL, ...etcdIs(etcd) });
@@ -130,10 +135,9 @@ test.each([
   expect(nextSteps(clusterStateOf(state, off, INTENT, []))).toMatchObject({ steps: [], refused: [{ code }] });
 });
 
-test('the suggested command keeps a snapshot name as one word', () => {
-  expect(recoverCommand({ host: 'n2', snapshot: "it's $(x)" })).toBe(
-    `fleet-role recover n2 --snapshot 'it'\\''s $(x)'`,
-  );
+test('the suggested command keeps a snapshot name as one word', async () => {
+  const { state } = await recoverModel(outage(), { ...finds({}, "it's $(x)"), ...killedAt('write-role') });
+  expect((await recoverModel(state)).plan.refusals[0]?.message).toContain(String.raw`--snapshot it\'s\ \$\(x\) `);
 });
 
 test('a majority that is still starting gets time to form a quorum', async () => {

@@ -349,6 +349,19 @@ describe('the report', () => {
 });
 
 describe('recoveries', () => {
+  test('the lost servers must stay off during one', async () => {
+    const { state } = await recoverModel(outage(), killedAt('reset-cluster'));
+    const { status, fixes } = await statusOf({ change: THREE, edit: () => state });
+    expect(fixes).toEqual(['.: fleet-role recover n2 --force-unreachable']);
+    expect(status.problems[1]?.message).toMatch(/Keep n1 powered off until the recovery has finished.$/);
+  });
+
+  test('afterwards, a candidate is not tested against the lost bootstrap server', async () => {
+    const { state } = await recoverModel(outage());
+    const { status } = await statusOf({ change: THREE, edit: () => state });
+    expect(status.candidates).toMatchObject([{ host: 'n4', verdict: 'pass' }]);
+  });
+
   test.each(['reset-cluster', 'await-ready'])(
     'one that was killed at %s gets no advice but to continue',
     async (step) => {
@@ -356,11 +369,8 @@ describe('recoveries', () => {
         outage({ n1: { at: 'up', data: null }, n3: { at: 'up', data: null } }),
         killedAt(step),
       );
-      const { codes, status } = await statusOf({ change: THREE, edit: () => state });
-      expect([codes, status.problems[0]?.message]).toEqual([
-        ['recovery-pending'],
-        expect.stringMatching(/fleet-role recover n2$/),
-      ]);
+      const { codes, fixes } = await statusOf({ change: THREE, edit: () => state });
+      expect([codes, fixes]).toEqual([['recovery-pending'], ['.: fleet-role recover n2']]);
     },
   );
 

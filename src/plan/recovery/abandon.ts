@@ -18,7 +18,8 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
     marker !== null && (marker.host === survivor.name || facts.host(marker.host)?.entry.leaving !== false);
   const marked = facts.hosts.filter((host) => isWritable(host) && isMeant(host.recovery.marker));
   const marker = pending.find(isMeant);
-  if (marker === undefined && pending[0] !== undefined) return { steps: [], refused: [refusePending(pending[0])] };
+  if (marker === undefined && pending[0] !== undefined)
+    return { steps: [], refused: [refusePending(facts, pending[0])] };
   // The servers start last, because one with a damaged datastore fails to.
   const unfenced = facts.hosts.filter((host) => host.did('write-role', 'start-service'));
   const ending = [unmark(marked), stepsOn(unfenced, { action: 'start-service', role: 'server' })];

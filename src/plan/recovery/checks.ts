@@ -52,6 +52,13 @@ export function checkAccess(facts: Facts, host: HostFacts): readonly Refusal[] {
   return refuse('unknown-state', [host], message);
 }
 
+const checkSurvivorAccess: Check = (facts, survivor) => {
+  const other = facts.hosts.find((host) => host !== survivor && host.hasDatastore);
+  const hint =
+    survivor.current === null && other ? ` Name a surviving server to recover from, such as ${other.name}.` : '';
+  return checkAccess(facts, survivor).map((each) => ({ ...each, message: each.message.replace(/\.?$/, '.') + hint }));
+};
+
 const checkNoQuorum: Check = ({ members, hosts, state }, survivor, { evidence }) => {
   const serving = hosts.filter(({ name }) => members.apiServers.some((server) => server.name === name));
   const { name } = state.desired.cluster;
@@ -87,7 +94,7 @@ const NOT_INSPECTED = unknown('it was not inspected');
 const checkQuorumKnown: Check = (facts, _survivor, { evidence }) =>
   checkKubectl(facts).filter(({ hosts: [name = ''] }) => {
     const health = evidence.etcd.get(name) ?? NOT_INSPECTED;
-    return health.kind === 'unknown' && !health.why.includes('Connection refused');
+    return health.kind === 'unknown' && !/Connection refused|is restarting|is not running/.test(health.why);
   });
 
 const checkNotRestorable: Check = ({ hosts }, survivor) => {
@@ -176,7 +183,7 @@ const checkSource: Check = (_facts, survivor, { snapshot, evidence }) => {
         )
       : refuseAs(
           'unusable-snapshot',
-          `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it.`,
+          `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. fleet-role status shows the newest snapshot.`,
         );
   }
   if (token !== 'matches') {
@@ -215,7 +222,7 @@ export function checkReset(facts: Facts, survivor: HostFacts, request: RecoveryR
     survivor.recovery.marker?.id === request.id ? [] : [checkQuorumKnown, checkSurvivor, checkSource, checkNotRepeated];
   const checks: readonly Check[] = [
     checkNoQuorum,
-    checkAccess,
+    checkSurvivorAccess,
     checkSplitServers,
     checkNotRestorable,
     ...ofSurvivor,

@@ -84,12 +84,6 @@ function isOfCluster(
     : hostsNamed(desired.hosts, [record.host]).length > 0;
 }
 
-/** The command that continues a recovery. */
-export function recoverCommand({ host, snapshot }: Pick<RecoveryRecord, 'host' | 'snapshot'>): string {
-  const word = (text: string): string => (/^[\w@:./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`);
-  return `fleet-role recover ${word(host)}${snapshot === null ? '' : ` --snapshot ${word(snapshot)}`}`;
-}
-
 /** Such as `2026-03-01 12:00:00 UTC`. */
 export function formatTime(seconds: number): string {
   return `${new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;

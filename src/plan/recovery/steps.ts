@@ -43,7 +43,7 @@ export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps 
   const other = pending.find(
     (each) => each.host !== survivor.name || each.snapshot !== request.snapshot || each.id > request.id,
   );
-  if (other !== undefined) return stop([refusePending(other)]);
+  if (other !== undefined) return stop([refusePending(facts, other)]);
 
   const hosts = facts.hosts.filter(isWritable);
   const isReset = record !== null && record.id >= request.id;
@@ -82,10 +82,10 @@ function planControlPlane(
   if (shutdown.length > 0) return proceed(shutdown);
 
   if (record !== null) {
-    const why = 'The cluster is rebuilt from this server. A finished copy or reset is not repeated.';
+    const why = 'The cluster is rebuilt from this server.';
     return proceed([
       step(survivor, datastoreAction('back-up-datastore', request), why),
-      step(survivor, datastoreAction('reset-cluster', request), why),
+      step(survivor, datastoreAction('reset-cluster', request), 'A finished reset is not repeated.'),
       step(survivor, { action: 'record-recovery', record }, why),
     ]);
   }

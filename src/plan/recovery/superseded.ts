@@ -4,8 +4,9 @@ import { step } from '../host-steps.js';
 import type { RecoveryMarker } from '../observation.js';
 import type { Refusal } from '../refusal.js';
 import { identityBlocker } from '../rules/blockers.js';
+import { fleetRole } from '../status/fixes.js';
 import type { Step } from '../step.js';
-import { formatTime, recoverCommand } from './history.js';
+import { formatTime } from './history.js';
 
 // What every run does about a recovery: it stays out of an unfinished one, and fences the servers that one left behind.
 
@@ -22,8 +23,24 @@ export function checkRecoveryFiles({ hosts }: Facts): readonly Refusal[] {
   });
 }
 
-export function refusePending(marker: RecoveryMarker): Refusal {
-  const message = `A recovery from ${marker.host} began at ${formatTime(marker.id)} and has not finished. Add --abandon to give it up, or continue it with: ${recoverCommand(marker)}`;
+/** The arguments of the command that continues a recovery. */
+export function continuation({ hosts }: Facts, { host, snapshot }: RecoveryMarker): readonly string[] {
+  const isForced = hosts.some(({ current, desiredRole }) => current === null && desiredRole === 'server');
+  return [
+    'recover',
+    host,
+    ...(snapshot === null ? [] : ['--snapshot', snapshot]),
+    ...(isForced ? ['--force-unreachable'] : []),
+  ];
+}
+
+export function describePending({ host, id }: RecoveryMarker): string {
+  const abandon = fleetRole('recover', host, '--abandon').command;
+  return `A recovery from ${host} began at ${formatTime(id)} and has not finished. To give it up, run "${abandon}". To continue it, run:`;
+}
+
+export function refusePending(facts: Facts, marker: RecoveryMarker): Refusal {
+  const message = `${describePending(marker)} ${fleetRole(...continuation(facts, marker)).command}`;
   return { code: 'recovery-pending', message, hosts: [marker.host] };
 }
 
@@ -33,7 +50,7 @@ export function checkRecoveries(facts: Facts): readonly Refusal[] {
   const { pending, record, oldServers } = members.recoveries;
   const damaged = checkRecoveryFiles(facts);
   if (damaged.length > 0) return damaged;
-  if (pending[0] !== undefined) return [refusePending(pending[0])];
+  if (pending[0] !== undefined) return [refusePending(facts, pending[0])];
   if (record === null) return [];
   const names = hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)).map(({ name }) => name);
   const refuse = (fix: string): Refusal => ({
@@ -103,7 +120,13 @@ export function planRecoveryFiles({ members }: Facts, host: HostFacts): readonly
   const steps: Step[] = [];
   if (isClean && belongs && (own?.id !== record.id || own.identity !== record.identity || own.member !== member))
     steps.push(
-      step(host, { action: 'record-recovery', record }, 'The record tells the recovered cluster from the old one.'),
+      step(
+        host,
+        { action: 'record-recovery', record },
+        own?.id === record.id
+          ? "The survivor's new member name is added."
+          : 'The record tells the recovered cluster from the old one.',
+      ),
     );
   return [...steps, ...(pending.length === 0 ? unmark([host]) : [])];
 }

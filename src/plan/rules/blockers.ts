@@ -86,7 +86,7 @@ function explainUnavailableApi(
     identity.kind === 'unknown' ? [identity.why] : [],
   );
   const detail = apiError === undefined ? '' : ` (${apiError})`;
-  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, start the servers that still have their datastore${withData.length === 0 ? '' : ` (${withData.join(', ')})`}. Only if a majority is permanently lost, run fleet-role recover ${withData[0] ?? 'HOST --snapshot FILE'}.`;
+  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, bring back a majority of the servers; fleet-role status shows which are missing. Only if a majority is permanently lost, run fleet-role recover ${withData[0] ?? 'HOST --snapshot FILE'}.`;
   const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
   return [...unreached, ...refuse('no-majority', message).map((each) => ({ ...each, ...retryable }))];
 }
@@ -208,10 +208,9 @@ const checkRunnerNode: HostCheck = ({ state }, { host, name }) =>
 
 /** Roles cannot change until an inventory that matches the running cluster has been applied once. */
 const checkAdoption: HostCheck = (facts, host) => {
-  const isRepair = facts.state.intent.mode === 'rejoin' || facts.state.intent.recovery !== undefined;
-  // A recovery leaves servers fenced, also in a cluster that was never adopted.
-  const isLeftFenced = facts.members.recoveries.record !== null && host.current?.roleFile === 'nobody';
-  if (facts.isAdopted || isRepair || isLeftFenced || !host.isProvisioned) return null;
+  // A recovery has installed the guards, and the lost servers must be replaced next.
+  const isRepair = facts.state.intent.mode === 'rejoin' || facts.members.recoveries.record !== null;
+  if (facts.isAdopted || isRepair || !host.isProvisioned) return null;
   const runs = host.runningRole;
   if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;
   const status = runs === null ? 'is not running k3s' : `runs as ${withArticle(runs)}`;

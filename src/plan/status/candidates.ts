@@ -37,7 +37,9 @@ export function planPromotion(facts: Facts, agent: HostFacts): Scope {
   });
   const servers = involved.map(({ name }) => name);
   const cluster = asEnabled({ ...desired.cluster, datastore: 'etcd', servers, hosts: involved.map(asServer) });
-  const hosts = cluster.hosts.map((host) => {
+  const hosts = cluster.hosts.map((each) => {
+    // The declared join URL may name a server that is not a member, and is therefore left out here.
+    const host = each.name === agent.name ? { ...each, joinUrlFile: facts.joinUrls.desiredFor(agent) } : each;
     const before: Host = host.name === agent.name ? { ...agent.host, role: 'agent' } : host;
     return { host, before, leaving: false, movedAcross: null };
   });

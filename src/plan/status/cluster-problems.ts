@@ -2,7 +2,7 @@ import type { Facts } from '../facts.js';
 import { notesOf } from '../notes.js';
 import { valueOr } from '../observation.js';
 import { supersededNotes } from '../recovery/notes.js';
-import { checkRecoveries } from '../recovery/superseded.js';
+import { checkRecoveries, continuation, describePending } from '../recovery/superseded.js';
 import type { NoteCode, RefusalCode } from '../refusal.js';
 import { clusterBlockers } from '../rules/blockers.js';
 import type { StatusEvidence } from './evidence.js';
@@ -21,6 +21,11 @@ const QUOTA_WARNING_RATIO = 0.8;
 const checkAvailability: Check = (facts, { quorum, datastore }, evidence) => {
   const { members, hosts } = facts;
   // Any other advice would interfere with the recovery.
+  const [marker] = members.recoveries.pending;
+  if (marker !== undefined)
+    return [
+      error('recovery-pending', [marker.host], describePending(marker), fleetRole(...continuation(facts, marker))),
+    ];
   const ofRecovery = checkRecoveries(facts).map(({ code, hosts, message }) => error(code, hosts, message));
   if (ofRecovery.length > 0) return ofRecovery;
   const blockers = [...supersededNotes(facts), ...clusterBlockers(facts)]

@@ -14,14 +14,20 @@ function run({ enabled }: ClusterReadings): string {
   return enabled ? 'run:' : 'commit fleet_role_enabled: true and run:';
 }
 
+function unreachableFix({ members }: Facts, { name, desiredRole, member }: HostFacts): string {
+  const { pending, record } = members.recoveries;
+  if (pending[0] !== undefined && pending[0].host !== name && desiredRole === 'server' && member !== 'voter')
+    return `Keep ${name} powered off until the recovery has finished.`;
+  if (members.identity === null) return `Start ${name}, or correct its connection settings in the inventory.`;
+  const lost = `If ${name} is permanently lost, ${desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and apply with force-unreachable.`;
+  const mayBeSuperseded = record !== null && desiredRole === 'server' && member === 'none';
+  return mayBeSuperseded ? `${lost} If it boots again, run "fleet-role apply" at once.` : lost;
+}
+
 const checkAccess: Check = (host, facts) => {
   const { name, observation, unknownState, current } = host;
   if (observation?.kind === 'unreachable') {
-    const fix =
-      facts.members.identity === null
-        ? `Start ${name}, or correct its connection settings in the inventory.`
-        : `If ${name} is permanently lost, ${host.desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and apply with force-unreachable.`;
-    return error('unreachable', [name], `${observation.message.replace(/\.?$/, '.')} ${fix}`);
+    return error('unreachable', [name], `${observation.message.replace(/\.?$/, '.')} ${unreachableFix(facts, host)}`);
   }
   // The datastore of a running agent does not affect the cluster.
   if (unknownState !== null && !(host.desiredRole === 'agent' && host.runningRole === 'agent')) {

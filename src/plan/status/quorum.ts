@@ -75,7 +75,7 @@ export function quorumProblem(facts: Facts, evidence: StatusEvidence): StatusPro
   const rebuild =
     missing.length === 0
       ? 'Rebuild the control plane'
-      : `Bring back ${listOf(missing)} if you can. Otherwise, rebuild the control plane`;
+      : `Bring back ${listOf(missing)} if you can. Otherwise, keep ${missing.length === 1 ? 'it' : 'them'} powered off and add --force-unreachable to rebuild the control plane`;
   const progress = ({ name }: HostFacts): number => metricsOf(evidence, name)?.commitIndex ?? 0;
   const isDeclared = (host: HostFacts): boolean => host.desiredRole === 'server';
   const [best] = survivors.toSorted(

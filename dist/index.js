@@ -43867,8 +43867,8 @@ __nccwpck_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./node_modules/@actions/core/lib/core.js + 10 modules
 var core = __nccwpck_require__(7264);
-// EXTERNAL MODULE: ./lib/commands/invoke.js + 162 modules
-var invoke = __nccwpck_require__(2150);
+// EXTERNAL MODULE: ./lib/commands/invoke.js + 161 modules
+var invoke = __nccwpck_require__(6325);
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __nccwpck_require__(3024);
 // EXTERNAL MODULE: ./lib/errors.js
@@ -43972,8 +43972,8 @@ __nccwpck_require__.d(__webpack_exports__, {
   a: () => (/* binding */ runCli)
 });
 
-// EXTERNAL MODULE: ./lib/commands/invoke.js + 162 modules
-var invoke = __nccwpck_require__(2150);
+// EXTERNAL MODULE: ./lib/commands/invoke.js + 161 modules
+var invoke = __nccwpck_require__(6325);
 // EXTERNAL MODULE: ./lib/errors.js
 var errors = __nccwpck_require__(452);
 // EXTERNAL MODULE: ./lib/github/logger.js
@@ -44162,7 +44162,7 @@ const COMMANDS = [
     ['rejoin HOST', 'Rejoin a server to its cluster as a new etcd member', WRITES],
     [
         'recover HOST',
-        'Rebuild a cluster that has lost quorum (experimental)',
+        'Restore quorum from the surviving HOST (experimental)',
         `${CONNECTS} snapshot confirm force-unreachable abandon dry-run step-timeout lock-timeout`,
     ],
     ['drift', 'Compare the hosts with the last applied commit', `${CONNECTS} measure`],
@@ -44684,7 +44684,7 @@ function unsupportedNode() {
 
 /***/ }),
 
-/***/ 2150:
+/***/ 6325:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -45990,7 +45990,10 @@ function notesOf(state) {
     else {
         addNote('not-provisioned', needsProvisioning, (names) => `k3s is not installed on ${names}. Install it with your provisioning tool.`);
     }
-    addNote('guards-not-in-force', (host) => cluster.controller === true && host.desiredRole === 'server' && host.service('server')?.guarded === false, (names) => `The guards are not active on ${names}, so the k3s server can start there regardless of the inventory. Run fleet-role once with rollout: true to restart these servers one at a time.`);
+    addNote('guards-not-in-force', (host) => cluster.controller === true &&
+        facts.members.identity !== null &&
+        host.desiredRole === 'server' &&
+        host.service('server')?.guarded === false, (names) => `The guards are not active on ${names}, so the k3s server can start there regardless of the inventory. Run fleet-role once with rollout: true to restart these servers one at a time.`);
     addNote('restart-pending', (host) => cluster.controller === true && host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true, (names) => `The new join URL is in .env on ${names}, but a running agent container keeps the old one until it is recreated. Run fleet-role with rollout: true to drain and recreate these agents one at a time, or run your playbook.`);
     addNote('key-rotation', ({ host, node }) => cluster.controller === true &&
         host.bootstrap &&
@@ -49793,6 +49796,8 @@ function parseProbe(role, text) {
     const runs = lines.filter((line) => line.startsWith('runs '));
     const valuesOf = (key) => lines.flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length).trim() : []));
     return {
+        /** The probe inside a running container ran to its end. */
+        isComplete: lines.includes('end'),
         taints: lines.includes('end') && lines.includes('inspected') ? valuesOf('taint') : undefined,
         /** Empty if the container has none; undefined if it could not be read. */
         nodePassword: valuesOf('password')[0],
@@ -49816,6 +49821,8 @@ function parseProbe(role, text) {
 
 
 const observe_OBSERVE_SECONDS = 60;
+/** A container in a crash loop can exit between its inspection and its probe. */
+const observe_ATTEMPTS = 3;
 const otherRole = (role) => (role === 'server' ? 'agent' : 'server');
 async function inspectProject({ connection, host }) {
     const result = await connection.run(inspectScript(host), '', observe_OBSERVE_SECONDS);
@@ -49830,7 +49837,7 @@ function unreachable(host, result) {
  * Observes a Compose host in two commands: one inspects the project, and one probes its containers. `entrypoint` is set
  * if installing the guards replaces the services' entrypoint.
  */
-async function observe_observe(connection, host, entrypoint) {
+async function observe_observe(connection, host, entrypoint, attempts = observe_ATTEMPTS) {
     const project = await inspectProject({ connection, host });
     if ('kind' in project)
         return project;
@@ -49838,6 +49845,9 @@ async function observe_observe(connection, host, entrypoint) {
     const result = await connection.run(`${projectPreamble(host, ':')}${probeScript(containers)}`, '', observe_OBSERVE_SECONDS);
     if (result.kind !== 'done')
         return unreachable(host, result);
+    const hasExited = containers.some(({ state, role }) => state === 'running' && !parseProbe(role, result.stdout).isComplete);
+    if (hasExited && attempts > 1)
+        return observe_observe(connection, host, entrypoint, attempts - 1);
     const observed = toObservation(host, project, result.stdout, entrypoint !== undefined);
     const isPending = entrypoint !== undefined &&
         Object.values(project.definitions).some((each) => each && each.entrypoint !== entrypoint);
@@ -57529,7 +57539,7 @@ async function recover(context) {
         else {
             const question = `${report_recovery/* EXPERIMENTAL */.ZV} ${abandons ? 'Abandon the recovery of' : 'Recover'} ${name}?`;
             if (!(await io.confirm(preview(plan), question, io.signal, name)))
-                throw new lib_errors/* UserError */.yo("The cluster's name was not typed. Nothing was changed.");
+                throw new lib_errors/* UserError */.yo(`The answer was not the cluster's name, ${name}. Nothing was changed.`);
             // Quorum may have returned while the prompt was waiting.
             assessment = await assess(declared);
         }
@@ -57558,7 +57568,7 @@ function selectCluster(context) {
     if (valid && !abandon && !servers.includes(host ?? ''))
         throw new lib_errors/* UserError */.yo(`${host} is declared as an agent. Recover from one of the servers: ${servers.join(', ')}.`);
     if (valid && controller !== true)
-        throw new lib_errors/* UserError */.yo(`fleet-role does not manage ${name}. Commit fleet_role_enabled: true, then run this again.`);
+        throw new lib_errors/* UserError */.yo(`fleet-role does not manage ${name}. Set fleet_role_enabled to true for all of its hosts, for example in group_vars/all.yml, and commit that. Uncommitted edits are not read.`);
     if (confirm !== null && confirm !== name) {
         throw new lib_errors/* UserError */.yo(`The input confirm is ${JSON.stringify(confirm)}, but ${host} is in the cluster ${name}. Nothing was changed. Check the host, and pass the name of its cluster.`);
     }
@@ -57594,49 +57604,8 @@ async function rejoin(context) {
 
 // EXTERNAL MODULE: ./lib/plan/rules/blockers.js + 2 modules
 var rules_blockers = __nccwpck_require__(6687);
-;// CONCATENATED MODULE: ./lib/plan/status/fixes.js
-
-/** Escapes with backslashes, because a line continuation does not work inside single quotes. */
-function commandOn(host, words) {
-    return { host, command: words.map((word) => word.replace(/[^\w@%+=:,./-]/gu, '\\$&')).join(' ') };
-}
-function fleetRole(...words) {
-    return commandOn(null, ['fleet-role', ...words]);
-}
-function docker({ name, host }, ...words) {
-    return commandOn(name, [...(0,fleet/* dockerCommand */.Q)(host), ...words]);
-}
-/** A service that is fenced or has no container needs an apply. */
-function startCommand(host, role) {
-    const service = host.service(role);
-    if (!service?.name || (host.current?.roleFile ?? role) !== role)
-        return fleetRole('apply');
-    // Without quorum, a server's unit does not finish starting until the others have started.
-    if (host.isUnit(role))
-        return commandOn(host.name, ['systemctl', 'start', '--no-block', service.name]);
-    return docker(host, service.state === 'held' ? 'restart' : 'start', service.name);
-}
-function logCommand(host) {
-    const role = host.runningRole ?? host.host.role;
-    const name = host.service(role)?.name ?? '';
-    return host.isUnit(role)
-        ? commandOn(host.name, ['journalctl', '--lines=50', `--unit=${name}`])
-        : docker(host, 'logs', '--tail=50', name);
-}
-function snapshotCommand(host) {
-    const { name = '', program } = host.service('server') ?? {};
-    const save = ['etcd-snapshot', 'save'];
-    return program === undefined
-        ? docker(host, 'exec', name, 'k3s', ...save)
-        : commandOn(host.name, [program, ...save, `--data-dir=${host.current?.dataDir}`]);
-}
-function namesOf(hosts) {
-    return hosts.map(({ name }) => name);
-}
-function listOf(hosts) {
-    return namesOf(hosts).join(', ');
-}
-
+// EXTERNAL MODULE: ./lib/plan/status/fixes.js
+var fixes = __nccwpck_require__(8889);
 // EXTERNAL MODULE: ./lib/plan/members.js
 var plan_members = __nccwpck_require__(9516);
 ;// CONCATENATED MODULE: ./lib/plan/status/status.js
@@ -57718,32 +57687,32 @@ function quorumProblem(facts, evidence) {
     const stopped = survivors.filter((host) => !host.isUp('server'));
     const verdict = hasQuorum(facts, evidence) === false ? 'etcd has lost quorum' : 'etcd may have lost quorum';
     const cause = `${verdict}: it needs ${needed} of ${voters.length} servers, and ${running.length} ${running.length === 1 ? 'is' : 'are'} known to run with a datastore.`;
-    const problem = (fix, ...commands) => error('no-majority', namesOf(voters), `${cause} ${fix}`, ...commands);
+    const problem = (fix, ...commands) => error('no-majority', (0,fixes/* namesOf */.eZ)(voters), `${cause} ${fix}`, ...commands);
     if (survivors.length >= needed && stopped.length > 0) {
-        const starts = stopped.map((host) => startCommand(host, 'server'));
+        const starts = stopped.map((host) => (0,fixes/* startCommand */.S0)(host, 'server'));
         const apply = starts.find(({ host }) => host === null);
-        return problem(`Start ${listOf(stopped)} to restore it:`, ...(apply === undefined ? starts : [apply]));
+        return problem(`Start ${(0,fixes/* listOf */.c3)(stopped)} to restore it:`, ...(apply === undefined ? starts : [apply]));
     }
     if (survivors.length >= needed) {
         const fix = 'Check that TCP port 2380 is open between them, and fix the errors in their logs:';
-        return problem(fix, ...running.map(logCommand));
+        return problem(fix, ...running.map(fixes/* logCommand */.QW));
     }
     const missing = voters.filter((host) => !isObserved(host));
     const rebuild = missing.length === 0
         ? 'Rebuild the control plane'
-        : `Bring back ${listOf(missing)} if you can. Otherwise, rebuild the control plane`;
+        : `Bring back ${(0,fixes/* listOf */.c3)(missing)} if you can. Otherwise, keep ${missing.length === 1 ? 'it' : 'them'} powered off and add --force-unreachable to rebuild the control plane`;
     const progress = ({ name }) => metricsOf(evidence, name)?.commitIndex ?? 0;
     const isDeclared = (host) => host.desiredRole === 'server';
     const [best] = survivors.toSorted((a, b) => Number(isDeclared(b)) - Number(isDeclared(a)) || progress(b) - progress(a));
     if (best !== undefined)
-        return problem(`${rebuild} from the datastore of ${best.name}:`, fleetRole('recover', best.name));
+        return problem(`${rebuild} from the datastore of ${best.name}:`, (0,fixes/* fleetRole */.n2)('recover', best.name));
     const usable = own.filter((host) => isDeclared(host) && host.current && !(0,plan_observation/* valueOr */.dd)(host.current.tombstone, true));
     const snapshot = newestSnapshot(evidence, own);
     const restore = `No reachable server has a usable datastore. ${rebuild} from`;
-    if (snapshot !== null && namesOf(usable).includes(snapshot.host))
-        return problem(`${restore} the newest snapshot:`, fleetRole('recover', snapshot.host, '--snapshot', snapshot.path));
+    if (snapshot !== null && (0,fixes/* namesOf */.eZ)(usable).includes(snapshot.host))
+        return problem(`${restore} the newest snapshot:`, (0,fixes/* fleetRole */.n2)('recover', snapshot.host, '--snapshot', snapshot.path));
     const source = snapshot === null ? 'one from your backups' : `${snapshot.path} from ${snapshot.host}`;
-    return problem(`${restore} a snapshot. Copy ${source} to ${usable[0]?.name ?? 'a server without a tombstone'}, then run:`, fleetRole('recover', usable[0]?.name ?? 'HOST', '--snapshot', 'FILE'));
+    return problem(`${restore} a snapshot. Copy ${source} to ${usable[0]?.name ?? 'a server without a tombstone'}, then run:`, (0,fixes/* fleetRole */.n2)('recover', usable[0]?.name ?? 'HOST', '--snapshot', 'FILE'));
 }
 
 ;// CONCATENATED MODULE: ./lib/plan/status/cluster-problems.js
@@ -57763,6 +57732,11 @@ const QUOTA_WARNING_RATIO = 0.8;
 const checkAvailability = (facts, { quorum, datastore }, evidence) => {
     const { members, hosts } = facts;
     // Any other advice would interfere with the recovery.
+    const [marker] = members.recoveries.pending;
+    if (marker !== undefined)
+        return [
+            error('recovery-pending', [marker.host], (0,superseded/* describePending */.nI)(marker), (0,fixes/* fleetRole */.n2)(...(0,superseded/* continuation */.wi)(facts, marker))),
+        ];
     const ofRecovery = (0,superseded/* checkRecoveries */.O4)(facts).map(({ code, hosts, message }) => error(code, hosts, message));
     if (ofRecovery.length > 0)
         return ofRecovery;
@@ -57787,7 +57761,7 @@ const checkAvailability = (facts, { quorum, datastore }, evidence) => {
     if (running.length === 0)
         return blockers;
     const message = `The Kubernetes API is not ready${quorum ? ', although etcd has a leader' : ''}. Fix the errors in the k3s log:`;
-    return [error('api-unavailable', namesOf(running), message, ...running.map(logCommand))];
+    return [error('api-unavailable', (0,fixes/* namesOf */.eZ)(running), message, ...running.map(fixes/* logCommand */.QW))];
 };
 const cluster_problems_ALARMS = {
     NOSPACE: 'etcd has a NOSPACE alarm and rejects writes. Compact and defragment it or raise its quota-backend-bytes, then run "etcdctl alarm disarm".',
@@ -57816,7 +57790,7 @@ const checkProbes = ({ hosts }, _readings, { datastores }) => hosts.flatMap((hos
     }
     else if (host.isHealthyVoter && (0,plan_observation/* valueOr */.dd)(probe.health, null) === 'unhealthy') {
         const message = `etcd fails its health check on ${name}. Check "etcdctl alarm list", and fix the error in the log:`;
-        problems.push(error('etcd-alarm', [name], message, logCommand(host)));
+        problems.push(error('etcd-alarm', [name], message, (0,fixes/* logCommand */.QW)(host)));
     }
     if (probe.snapshots.kind === 'unknown' && host.runningRole !== 'agent' && host.isProvisioned) {
         const message = `The snapshots on ${name} could not be listed: ${probe.snapshots.why}. Fix that, or correct its etcd-snapshot-dir.`;
@@ -57830,7 +57804,7 @@ const checkSnapshot = ({ hosts }, { snapshot }) => {
     if (server === undefined || isRecent)
         return [];
     const message = 'No etcd snapshot of the last day was found. Check etcd-snapshot-schedule-cron, and save one now:';
-    return [warning('no-recent-snapshot', [], message, snapshotCommand(server))];
+    return [warning('no-recent-snapshot', [], message, (0,fixes/* snapshotCommand */.UW)(server))];
 };
 const checkUnlisted = ({ state, hosts, members }) => {
     // An unidentified host may be the owner.
@@ -57856,12 +57830,12 @@ const checkAdoption = ({ hosts, members, state }, { enabled, lastApplied }) => {
     if (!enabled || lastApplied.state === 'unknown')
         return [];
     if (lastApplied.state === 'none')
-        return [warning('not-adopted', [], 'No apply is on record. To adopt the cluster, run:', fleetRole('apply'))];
+        return [warning('not-adopted', [], 'No apply is on record. To adopt the cluster, run:', (0,fixes/* fleetRole */.n2)('apply'))];
     const unguarded = hosts.filter((host) => host.isUp('server') && !host.service('server')?.guarded);
     if (unguarded.length === 0)
         return [];
-    const message = `The guards are not active on ${listOf(unguarded)}. To activate them, which may restart one server at a time, run:`;
-    return [warning('guards-not-in-force', namesOf(unguarded), message, fleetRole('apply', '--rollout'))];
+    const message = `The guards are not active on ${(0,fixes/* listOf */.c3)(unguarded)}. To activate them, which may restart one server at a time, run:`;
+    return [warning('guards-not-in-force', (0,fixes/* namesOf */.eZ)(unguarded), message, (0,fixes/* fleetRole */.n2)('apply', '--rollout'))];
 };
 const checkLock = ({ members }, readings, { lock }) => {
     if (lock.kind === 'unknown' && members.identity !== null) {
@@ -57871,7 +57845,7 @@ const checkLock = ({ members }, readings, { lock }) => {
     if (readings.lock.state !== 'held')
         return [];
     const message = 'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
-    return [warning('locked', [], message, fleetRole('status'))];
+    return [warning('locked', [], message, (0,fixes/* fleetRole */.n2)('status'))];
 };
 const CHECKS = [
     checkAvailability,
@@ -57897,13 +57871,20 @@ var role_edit = __nccwpck_require__(695);
 function host_problems_run({ enabled }) {
     return enabled ? 'run:' : 'commit fleet_role_enabled: true and run:';
 }
+function unreachableFix({ members }, { name, desiredRole, member }) {
+    const { pending, record } = members.recoveries;
+    if (pending[0] !== undefined && pending[0].host !== name && desiredRole === 'server' && member !== 'voter')
+        return `Keep ${name} powered off until the recovery has finished.`;
+    if (members.identity === null)
+        return `Start ${name}, or correct its connection settings in the inventory.`;
+    const lost = `If ${name} is permanently lost, ${desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and apply with force-unreachable.`;
+    const mayBeSuperseded = record !== null && desiredRole === 'server' && member === 'none';
+    return mayBeSuperseded ? `${lost} If it boots again, run "fleet-role apply" at once.` : lost;
+}
 const checkAccess = (host, facts) => {
     const { name, observation, unknownState, current } = host;
     if (observation?.kind === 'unreachable') {
-        const fix = facts.members.identity === null
-            ? `Start ${name}, or correct its connection settings in the inventory.`
-            : `If ${name} is permanently lost, ${host.desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and apply with force-unreachable.`;
-        return error('unreachable', [name], `${observation.message.replace(/\.?$/, '.')} ${fix}`);
+        return error('unreachable', [name], `${observation.message.replace(/\.?$/, '.')} ${unreachableFix(facts, host)}`);
     }
     // The datastore of a running agent does not affect the cluster.
     if (unknownState !== null && !(host.desiredRole === 'agent' && host.runningRole === 'agent')) {
@@ -57920,7 +57901,7 @@ const checkIdentity = (host, facts, readings) => {
     if (!isForeign(facts, host))
         return null;
     const message = `${host.name} has the datastore of another cluster. To move that aside, ${host_problems_run(readings)}`;
-    const fix = host.desiredRole === 'server' ? fleetRole('rejoin', host.name) : fleetRole('apply');
+    const fix = host.desiredRole === 'server' ? (0,fixes/* fleetRole */.n2)('rejoin', host.name) : (0,fixes/* fleetRole */.n2)('apply');
     return error('two-identities', [host.name], message, fix);
 };
 const checkRole = (host, facts, readings) => {
@@ -57934,7 +57915,7 @@ const checkRole = (host, facts, readings) => {
     const place = file === null ? 'the inventory' : `${file}:${line ?? 1}`;
     const message = `${name} is declared as ${(0,fleet/* withArticle */.v)(declared)}, but ${actual}. To keep that role, edit ${place} (${name} ${text}).`;
     return facts.isAdopted
-        ? error('role-differs', [name], `${message} To apply the committed role, ${host_problems_run(readings)}`, fleetRole('apply'))
+        ? error('role-differs', [name], `${message} To apply the committed role, ${host_problems_run(readings)}`, (0,fixes/* fleetRole */.n2)('apply'))
         : error('role-differs', [name], message);
 };
 /** Comes before the advice to start k3s, because a server without its datastore could bootstrap a second cluster. */
@@ -57944,12 +57925,12 @@ const checkDatastore = (host, _facts, readings) => {
         return null;
     if (member === 'none' || (readings.datastore === 'sqlite' && !host.isUp('server'))) {
         const message = `${name} is declared as a server, but is not an etcd member. To join it, ${host_problems_run(readings)}`;
-        return error('needs-rejoin', [name], message, fleetRole('rejoin', name));
+        return error('needs-rejoin', [name], message, (0,fixes/* fleetRole */.n2)('rejoin', name));
     }
     if (host.hasDatastore || (host.isUp('server') && member !== 'voter'))
         return null;
     const message = `The datastore of ${name} is ${host.hasServerData ? 'stale' : 'missing'}. To replace its etcd member, ${host_problems_run(readings)}`;
-    return error('needs-rejoin', [name], message, fleetRole('rejoin', name));
+    return error('needs-rejoin', [name], message, (0,fixes/* fleetRole */.n2)('rejoin', name));
 };
 const checkService = (host, _facts, readings) => {
     const { name } = host;
@@ -57959,9 +57940,9 @@ const checkService = (host, _facts, readings) => {
         return null;
     if (state === 'starting') {
         const message = `k3s has not finished starting on ${name}. If that persists, fix the error in its log:`;
-        return error('not-running', [name], message, logCommand(host));
+        return error('not-running', [name], message, (0,fixes/* logCommand */.QW)(host));
     }
-    const start = startCommand(host, role);
+    const start = (0,fixes/* startCommand */.S0)(host, role);
     const cause = state === 'held' ? `The guards keep k3s from starting on ${name}.` : `k3s is stopped on ${name}.`;
     return error('not-running', [name], `${cause} To start it, ${start.host === null ? host_problems_run(readings) : 'run:'}`, start);
 };
@@ -57971,10 +57952,10 @@ const checkMember = (host, { state }) => {
         return null;
     if (member === 'voter') {
         const message = `${name} is an etcd voter, but its API server is not ready. Fix the error in its log:`;
-        return error('unhealthy-voter', [name], message, logCommand(host));
+        return error('unhealthy-voter', [name], message, (0,fixes/* logCommand */.QW)(host));
     }
     const message = `${name} is an etcd learner. If it does not become a voter within a few minutes, fix the error in its log:`;
-    return error('pending-change', [name], message, logCommand(host));
+    return error('pending-change', [name], message, (0,fixes/* logCommand */.QW)(host));
 };
 const checkNode = (host, facts) => {
     const { name, node } = host;
@@ -57984,7 +57965,7 @@ const checkNode = (host, facts) => {
     if (facts.members.nodes === null || node?.ready)
         return null;
     const message = `The Node of ${name} is not ${node === null ? 'registered' : 'Ready'}. Fix the error in its log:`;
-    return error('not-ready', [name], message, logCommand(host));
+    return error('not-ready', [name], message, (0,fixes/* logCommand */.QW)(host));
 };
 const checkInterruptedChange = (host, _facts, readings) => {
     const { name } = host;
@@ -57994,11 +57975,11 @@ const checkInterruptedChange = (host, _facts, readings) => {
         const cause = isFenced
             ? `The role file of ${name} would keep k3s from restarting.`
             : `The removal of ${name} from etcd has been requested.`;
-        return error('pending-change', [name], `${cause} ${fix}`, fleetRole('apply'));
+        return error('pending-change', [name], `${cause} ${fix}`, (0,fixes/* fleetRole */.n2)('apply'));
     }
     if (!host.isCordonedByUs)
         return null;
-    return warning('left-cordoned', [name], `fleet-role has cordoned ${name}. ${fix}`, fleetRole('apply'));
+    return warning('left-cordoned', [name], `fleet-role has cordoned ${name}. ${fix}`, (0,fixes/* fleetRole */.n2)('apply'));
 };
 const checkObstacle = ({ name, current }) => current?.obstacle ? warning('obstacle', [name], `${name} cannot be changed. ${current.obstacle}`) : null;
 const host_problems_CHECKS = [
@@ -63061,6 +63042,11 @@ function checkAccess(facts, host) {
     const message = `The k3s data directory on ${host.name} could not be inspected: ${host.unknownState}. Fix that, then run this again.`;
     return refuse('unknown-state', [host], message);
 }
+const checkSurvivorAccess = (facts, survivor) => {
+    const other = facts.hosts.find((host) => host !== survivor && host.hasDatastore);
+    const hint = survivor.current === null && other ? ` Name a surviving server to recover from, such as ${other.name}.` : '';
+    return checkAccess(facts, survivor).map((each) => ({ ...each, message: each.message.replace(/\.?$/, '.') + hint }));
+};
 const checkNoQuorum = ({ members, hosts, state }, survivor, { evidence }) => {
     const serving = hosts.filter(({ name }) => members.apiServers.some((server) => server.name === name));
     const { name } = state.desired.cluster;
@@ -63090,7 +63076,7 @@ const NOT_INSPECTED = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .unknown
 /** Without quorum, k3s may never write its kubeconfig. etcd itself must then show that quorum is lost. */
 const checkQuorumKnown = (facts, _survivor, { evidence }) => (0,_rules_unknown_state_js__WEBPACK_IMPORTED_MODULE_3__/* .checkKubectl */ .$s)(facts).filter(({ hosts: [name = ''] }) => {
     const health = evidence.etcd.get(name) ?? NOT_INSPECTED;
-    return health.kind === 'unknown' && !health.why.includes('Connection refused');
+    return health.kind === 'unknown' && !/Connection refused|is restarting|is not running/.test(health.why);
 });
 const checkNotRestorable = ({ hosts }, survivor) => {
     const members = hosts.filter((host) => mayBeMember(host) && !host.isSuperseded);
@@ -63167,7 +63153,7 @@ const checkSource = (_facts, survivor, { snapshot, evidence }) => {
     if (problem !== false) {
         return snapshot === null
             ? refuseAs('unusable-survivor', `The database ${path} on ${name} ${problem}. Choose another server, or use --snapshot FILE.`)
-            : refuseAs('unusable-snapshot', `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it.`);
+            : refuseAs('unusable-snapshot', `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. fleet-role status shows the newest snapshot.`);
     }
     if (token !== 'matches') {
         const cause = token === 'missing' ? `${name} has no server token` : `The server token on ${name} does not match ${path}`;
@@ -63198,7 +63184,7 @@ function checkReset(facts, survivor, request) {
     const ofSurvivor = survivor.recovery.marker?.id === request.id ? [] : [checkQuorumKnown, checkSurvivor, checkSource, checkNotRepeated];
     const checks = [
         checkNoQuorum,
-        checkAccess,
+        checkSurvivorAccess,
         _rules_unknown_state_js__WEBPACK_IMPORTED_MODULE_3__/* .checkSplitServers */ .dz,
         checkNotRestorable,
         ...ofSurvivor,
@@ -63221,7 +63207,6 @@ function checkReset(facts, survivor, request) {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   S0: () => (/* binding */ recoveryFilesOf),
 /* harmony export */   fU: () => (/* binding */ formatTime),
-/* harmony export */   op: () => (/* binding */ recoverCommand),
 /* harmony export */   yd: () => (/* binding */ RecoveryHistory)
 /* harmony export */ });
 /* harmony import */ var _host_index_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(204);
@@ -63287,11 +63272,6 @@ function isOfCluster(record, { desired, observed }) {
         ? identities.includes(record.identity)
         : (0,_host_index_js__WEBPACK_IMPORTED_MODULE_0__/* .hostsNamed */ .p)(desired.hosts, [record.host]).length > 0;
 }
-/** The command that continues a recovery. */
-function recoverCommand({ host, snapshot }) {
-    const word = (text) => (/^[\w@:./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`);
-    return `fleet-role recover ${word(host)}${snapshot === null ? '' : ` --snapshot ${word(snapshot)}`}`;
-}
 /** Such as `2026-03-01 12:00:00 UTC`. */
 function formatTime(seconds) {
     return `${new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
@@ -63356,7 +63336,7 @@ function planAbandonment(facts, survivor, request) {
     const marked = facts.hosts.filter((host) => (0,recovery_superseded/* isWritable */.nH)(host) && isMeant(host.recovery.marker));
     const marker = pending.find(isMeant);
     if (marker === undefined && pending[0] !== undefined)
-        return { steps: [], refused: [(0,recovery_superseded/* refusePending */.KO)(pending[0])] };
+        return { steps: [], refused: [(0,recovery_superseded/* refusePending */.KO)(facts, pending[0])] };
     // The servers start last, because one with a damaged datastore fails to.
     const unfenced = facts.hosts.filter((host) => host.did('write-role', 'start-service'));
     const ending = [(0,recovery_superseded/* unmark */.dX)(marked), stepsOn(unfenced, { action: 'start-service', role: 'server' })];
@@ -63528,7 +63508,7 @@ function planRecovery(facts, request) {
         return planAbandonment(facts, survivor, request);
     const other = pending.find((each) => each.host !== survivor.name || each.snapshot !== request.snapshot || each.id > request.id);
     if (other !== undefined)
-        return stop([(0,recovery_superseded/* refusePending */.KO)(other)]);
+        return stop([(0,recovery_superseded/* refusePending */.KO)(facts, other)]);
     const hosts = facts.hosts.filter(recovery_superseded/* isWritable */.nH);
     const isReset = record !== null && record.id >= request.id;
     if (isReset && pending.length === 0)
@@ -63562,10 +63542,10 @@ function planControlPlane(facts, survivor, request, record) {
     if (shutdown.length > 0)
         return proceed(shutdown);
     if (record !== null) {
-        const why = 'The cluster is rebuilt from this server. A finished copy or reset is not repeated.';
+        const why = 'The cluster is rebuilt from this server.';
         return proceed([
             (0,host_steps/* step */.PM)(survivor, (0,recovery_request/* datastoreAction */.qc)('back-up-datastore', request), why),
-            (0,host_steps/* step */.PM)(survivor, (0,recovery_request/* datastoreAction */.qc)('reset-cluster', request), why),
+            (0,host_steps/* step */.PM)(survivor, (0,recovery_request/* datastoreAction */.qc)('reset-cluster', request), 'A finished reset is not repeated.'),
             (0,host_steps/* step */.PM)(survivor, { action: 'record-recovery', record }, why),
         ]);
     }
@@ -63625,11 +63605,15 @@ function planStart({ hosts, members }, survivor) {
 /* harmony export */   aJ: () => (/* binding */ planSuperseded),
 /* harmony export */   dX: () => (/* binding */ unmark),
 /* harmony export */   m4: () => (/* binding */ planShutdown),
-/* harmony export */   nH: () => (/* binding */ isWritable)
+/* harmony export */   nH: () => (/* binding */ isWritable),
+/* harmony export */   nI: () => (/* binding */ describePending),
+/* harmony export */   wi: () => (/* binding */ continuation)
 /* harmony export */ });
 /* harmony import */ var _host_steps_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(8981);
 /* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(6687);
+/* harmony import */ var _status_fixes_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(8889);
 /* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3699);
+
 
 
 
@@ -63646,8 +63630,22 @@ function checkRecoveryFiles({ hosts }) {
         return [{ code: 'unknown-state', message, hosts: [name] }];
     });
 }
-function refusePending(marker) {
-    const message = `A recovery from ${marker.host} began at ${(0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTime */ .fU)(marker.id)} and has not finished. Add --abandon to give it up, or continue it with: ${(0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .recoverCommand */ .op)(marker)}`;
+/** The arguments of the command that continues a recovery. */
+function continuation({ hosts }, { host, snapshot }) {
+    const isForced = hosts.some(({ current, desiredRole }) => current === null && desiredRole === 'server');
+    return [
+        'recover',
+        host,
+        ...(snapshot === null ? [] : ['--snapshot', snapshot]),
+        ...(isForced ? ['--force-unreachable'] : []),
+    ];
+}
+function describePending({ host, id }) {
+    const abandon = (0,_status_fixes_js__WEBPACK_IMPORTED_MODULE_3__/* .fleetRole */ .n2)('recover', host, '--abandon').command;
+    return `A recovery from ${host} began at ${(0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTime */ .fU)(id)} and has not finished. To give it up, run "${abandon}". To continue it, run:`;
+}
+function refusePending(facts, marker) {
+    const message = `${describePending(marker)} ${(0,_status_fixes_js__WEBPACK_IMPORTED_MODULE_3__/* .fleetRole */ .n2)(...continuation(facts, marker)).command}`;
     return { code: 'recovery-pending', message, hosts: [marker.host] };
 }
 /** Why a recovery keeps an ordinary run from changing the cluster. */
@@ -63658,7 +63656,7 @@ function checkRecoveries(facts) {
     if (damaged.length > 0)
         return damaged;
     if (pending[0] !== undefined)
-        return [refusePending(pending[0])];
+        return [refusePending(facts, pending[0])];
     if (record === null)
         return [];
     const names = hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)).map(({ name }) => name);
@@ -63732,7 +63730,9 @@ function planRecoveryFiles({ members }, host) {
     const belongs = host.desiredRole !== 'nobody' && record.identity === (members.identity ?? record.identity);
     const steps = [];
     if (isClean && belongs && (own?.id !== record.id || own.identity !== record.identity || own.member !== member))
-        steps.push((0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'record-recovery', record }, 'The record tells the recovered cluster from the old one.'));
+        steps.push((0,_host_steps_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'record-recovery', record }, own?.id === record.id
+            ? "The survivor's new member name is added."
+            : 'The record tells the recovered cluster from the old one.'));
     return [...steps, ...(pending.length === 0 ? unmark([host]) : [])];
 }
 function unmark(hosts) {
@@ -63932,7 +63932,7 @@ function explainUnavailableApi(facts, refuse) {
         return [];
     const [apiError] = [...state.observed.servers.values()].flatMap(({ identity }) => identity.kind === 'unknown' ? [identity.why] : []);
     const detail = apiError === undefined ? '' : ` (${apiError})`;
-    const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, start the servers that still have their datastore${withData.length === 0 ? '' : ` (${withData.join(', ')})`}. Only if a majority is permanently lost, run fleet-role recover ${withData[0] ?? 'HOST --snapshot FILE'}.`;
+    const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, bring back a majority of the servers; fleet-role status shows which are missing. Only if a majority is permanently lost, run fleet-role recover ${withData[0] ?? 'HOST --snapshot FILE'}.`;
     const retryable = hosts.some((host) => host.did('start-service')) && { retryable: true };
     return [...unreached, ...refuse('no-majority', message).map((each) => ({ ...each, ...retryable }))];
 }
@@ -64049,10 +64049,9 @@ const checkRunnerNode = ({ state }, { host, name }) => host.nodeName !== null &&
     : null;
 /** Roles cannot change until an inventory that matches the running cluster has been applied once. */
 const checkAdoption = (facts, host) => {
-    const isRepair = facts.state.intent.mode === 'rejoin' || facts.state.intent.recovery !== undefined;
-    // A recovery leaves servers fenced, also in a cluster that was never adopted.
-    const isLeftFenced = facts.members.recoveries.record !== null && host.current?.roleFile === 'nobody';
-    if (facts.isAdopted || isRepair || isLeftFenced || !host.isProvisioned)
+    // A recovery has installed the guards, and the lost servers must be replaced next.
+    const isRepair = facts.state.intent.mode === 'rejoin' || facts.members.recoveries.record !== null;
+    if (facts.isAdopted || isRepair || !host.isProvisioned)
         return null;
     const runs = host.runningRole;
     if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server'))
@@ -64426,7 +64425,9 @@ function planPromotion(facts, agent) {
     });
     const servers = involved.map(({ name }) => name);
     const cluster = (0,_fleet_topology_assign_roles_js__WEBPACK_IMPORTED_MODULE_0__/* .asEnabled */ .yx)({ ...desired.cluster, datastore: 'etcd', servers, hosts: involved.map(asServer) });
-    const hosts = cluster.hosts.map((host) => {
+    const hosts = cluster.hosts.map((each) => {
+        // The declared join URL may name a server that is not a member, and is therefore left out here.
+        const host = each.name === agent.name ? { ...each, joinUrlFile: facts.joinUrls.desiredFor(agent) } : each;
         const before = host.name === agent.name ? { ...agent.host, role: 'agent' } : host;
         return { host, before, leaving: false, movedAcross: null };
     });
@@ -64459,6 +64460,63 @@ function checkedCandidate(host, { results }) {
     }));
     const hasFailed = blocking.some(({ status }) => status === 'failure');
     return { host, verdict: hasFailed ? 'fail' : blocking.length > 0 ? 'unknown' : 'pass', findings };
+}
+
+
+/***/ }),
+
+/***/ 8889:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   QW: () => (/* binding */ logCommand),
+/* harmony export */   S0: () => (/* binding */ startCommand),
+/* harmony export */   UW: () => (/* binding */ snapshotCommand),
+/* harmony export */   c3: () => (/* binding */ listOf),
+/* harmony export */   eZ: () => (/* binding */ namesOf),
+/* harmony export */   n2: () => (/* binding */ fleetRole)
+/* harmony export */ });
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(4248);
+
+/** Escapes with backslashes, because a line continuation does not work inside single quotes. */
+function commandOn(host, words) {
+    return { host, command: words.map((word) => word.replace(/[^\w@%+=:,./-]/gu, '\\$&')).join(' ') };
+}
+function fleetRole(...words) {
+    return commandOn(null, ['fleet-role', ...words]);
+}
+function docker({ name, host }, ...words) {
+    return commandOn(name, [...(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_0__/* .dockerCommand */ .Q)(host), ...words]);
+}
+/** A service that is fenced or has no container needs an apply. */
+function startCommand(host, role) {
+    const service = host.service(role);
+    if (!service?.name || (host.current?.roleFile ?? role) !== role)
+        return fleetRole('apply');
+    // Without quorum, a server's unit does not finish starting until the others have started.
+    if (host.isUnit(role))
+        return commandOn(host.name, ['systemctl', 'start', '--no-block', service.name]);
+    return docker(host, service.state === 'held' ? 'restart' : 'start', service.name);
+}
+function logCommand(host) {
+    const role = host.runningRole ?? host.host.role;
+    const name = host.service(role)?.name ?? '';
+    return host.isUnit(role)
+        ? commandOn(host.name, ['journalctl', '--lines=50', `--unit=${name}`])
+        : docker(host, 'logs', '--tail=50', name);
+}
+function snapshotCommand(host) {
+    const { name = '', program } = host.service('server') ?? {};
+    const save = ['etcd-snapshot', 'save'];
+    return program === undefined
+        ? docker(host, 'exec', name, 'k3s', ...save)
+        : commandOn(host.name, [program, ...save, `--data-dir=${host.current?.dataDir}`]);
+}
+function namesOf(hosts) {
+    return hosts.map(({ name }) => name);
+}
+function listOf(hosts) {
+    return namesOf(hosts).join(', ');
 }
 
 
@@ -65880,7 +65938,7 @@ const STEPS = {
         describe: ({ host, snapshot }) => snapshot === null ? `Reset etcd on ${host} to a single member` : `Restore etcd on ${host} from ${snapshot}`,
         seconds: 30,
     },
-    'undo-reset': { describe: ({ host }) => `Undo any unfinished reset on ${host}`, seconds: 10 },
+    'undo-reset': { describe: ({ host }) => `Put back the datastore that ${host} had before the reset`, seconds: 10 },
     drain: {
         describe: ({ host, waits }) => waits ? `Cordon ${host}, wait for its runner jobs and drain it` : `Cordon and drain ${host}`,
         seconds: 5,

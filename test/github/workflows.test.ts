@@ -115,7 +115,7 @@ describe('the workflows of this repository', () => {
 
   test('real-k3s.yml pins the binary and the image to the same release', () => {
     const { jobs } = parse(read('.github/workflows/real-k3s.yml')) as Workflow;
-    const env = jobs.lifecycle?.env ?? {};
+    const env = jobs.scenario?.env ?? {};
     expect(env.K3S_VERSION).toMatch(/^v\d+\.\d+\.\d+\+k3s\d+$/);
     expect(env.FLEET_ROLE_K3S_IMAGE).toBe(`rancher/k3s:${env.K3S_VERSION?.replace('+', '-')}`);
     expect(env.K3S_IMAGE_DIGEST).toMatch(/^sha256:[0-9a-f]{64}$/);

@@ -111,7 +111,7 @@ export function start(state: State, name: string, role: Role): State {
     // A running agent registers its Node.
     return withMachine(runs ? withNode(state, name, {}) : state, name, { agent: runs ? 'runs' : 'held' });
   }
-  const isLost = machine.data === null && machine.join === '' && machine.written !== null;
+  const isLost = machine.data === null && machine.join === '' && (machine.written !== null || machine.record != null);
   if (
     machine.guarded &&
     (!isAllowed || machine.tombstone || isLost || (machine.data === null && machine.join !== '' && !machine.token))

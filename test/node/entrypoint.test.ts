@@ -123,6 +123,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       ['an archived datastore', (n) => n.setAside()],
       ['an older archived datastore', (n) => n.setAside('db.demoted.1')],
       ['a recorded cluster ID and a new disk', (n) => n.cluster('5c0ffee0-0000\n')],
+      ['the record of a recovery and a new disk', (n) => n.write('etc/github-runner/recovered', '{}')],
     ])('is refused when it has %s', async (_, make) => {
       make(node);
       // k3s creates this directory for SQLite too, and it can remain after a datastore is moved.

@@ -82,6 +82,7 @@ describe.each(shells())('fleet-role-is.sh under $name', (shell) => {
       ['with an archived datastore', () => node.setAside()],
       ['with empty datastore directories', () => [node.setAside(), node.folder(`${DATA}/server/db/etcd`)]],
       ['with a recorded cluster ID', () => node.cluster('5c0ffee0-0000\n')],
+      ['with the record of a recovery', () => node.write('etc/github-runner/recovered', '{}')],
       ['with a URL and no token', () => node.write(JOIN_FILE, 'K3S_URL=https://node1:6443\n')],
       ['with an empty token', () => node.write(JOIN_FILE, 'K3S_URL=https://node1:6443\nK3S_TOKEN=\n')],
     ])('%s does not start', async (_, make) => {

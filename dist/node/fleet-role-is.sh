@@ -87,6 +87,8 @@ check_join_env() {
   case $(cat "$role_dir/join.env" 2>/dev/null) in
     *K3S_URL=https://*K3S_TOKEN=?*) exit 0 ;;
   esac
+  # The survivor of a recovery may not know its cluster ID yet.
+  ! is_there "$role_dir/recovered" || skip_second_cluster
   if is_there "$role_dir/join.env" || is_there "$role_dir/cluster" || is_there "$server_dir/db.demoted"; then
     skip_second_cluster
   fi

@@ -74,8 +74,10 @@ has_datastore() {
   [ -d "$server_dir/db/etcd/member/wal" ] || [ -f "$server_dir/db/state.db" ]
 }
 
-# Whether this server has been an etcd member: it has an archived datastore or a recorded cluster ID.
+# Whether this server has been an etcd member: it has an archived datastore, a recorded cluster ID or the record of a
+# recovery, whose survivor may not know its cluster ID yet.
 was_member() {
+  [ ! -e "$role_dir/recovered" ] || return 0
   find "$server_dir" -maxdepth 1 -name 'db.demoted*' 2>/dev/null | grep -q . && return 0
   ! read_words "$role_dir/cluster" || [ -n "$words" ]
 }

@@ -15,7 +15,7 @@ jobs:
       matrix:
         command: [model, bench, e2e]
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 300
     permissions:
       contents: read
     # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.

@@ -10,8 +10,6 @@ import { type ClusterState, hostsToContact } from './state.js';
 import type { Step } from './step.js';
 import { planFileRemoval } from './stop-managing.js';
 
-export type { NextSteps };
-
 /**
  * Checks the cluster's blockers, then each host's, and returns the steps of the hosts that may change now. The function
  * is pure and stateless, so any run can resume an interrupted one.

@@ -13,9 +13,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [model, bench, e2e]
+        command: [model, bench]
+        include:
+          - { command: e2e, shard: 1/2 }
+          - { command: e2e, shard: 2/2 }
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 180
     permissions:
       contents: read
     # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.
@@ -25,6 +28,7 @@ jobs:
     env:
       FLEET_ROLE_TOOLS: all
       COMMAND: ${{ matrix.command }}
+      SHARD: ${{ matrix.shard }}
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
@@ -38,4 +42,4 @@ jobs:
       - name: Install
         run: bash .ci/install.sh && npm ci --no-audit --no-fund
       - name: Run the check
-        run: npm run "$COMMAND"
+        run: npm run "$COMMAND" -- ${SHARD:+"--shard=$SHARD"}

@@ -45884,6 +45884,8 @@ var causes = __nccwpck_require__(6424);
 var plan_facts = __nccwpck_require__(876);
 // EXTERNAL MODULE: ./lib/plan/observation.js
 var plan_observation = __nccwpck_require__(513);
+// EXTERNAL MODULE: ./lib/plan/status/fixes.js
+var fixes = __nccwpck_require__(8889);
 // EXTERNAL MODULE: ./lib/plan/recovery/checks.js
 var checks = __nccwpck_require__(6854);
 // EXTERNAL MODULE: ./lib/plan/recovery/history.js
@@ -45893,6 +45895,7 @@ var recovery_request = __nccwpck_require__(1606);
 // EXTERNAL MODULE: ./lib/plan/recovery/superseded.js
 var superseded = __nccwpck_require__(4603);
 ;// CONCATENATED MODULE: ./lib/plan/recovery/notes.js
+
 
 
 
@@ -45923,10 +45926,10 @@ function recoveryNotes(facts, request) {
     const skipped = hosts.filter((host) => !(0,superseded/* isWritable */.nH)(host) && !unfenced.includes(host));
     return [
         ...(isReset
-            ? noteOn('data-loss', old, `${(0,checks/* namesOf */.eZ)(old)} still run the old cluster. Every write made there since the outage will be lost.`)
+            ? noteOn('data-loss', old, `${(0,fixes/* listOf */.c3)(old)} still run the old cluster. Every write made there since the outage will be lost.`)
             : noteOn('data-loss', [survivor], describeLoss(facts, survivor, request))),
-        ...noteOn('unfenced', unfenced, `${(0,checks/* namesOf */.eZ)(unfenced)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run fleet-role apply right after they boot.`),
-        ...noteOn('unreachable', skipped, `The recovery leaves out ${(0,checks/* namesOf */.eZ)(skipped)}, where k3s cannot be reached or changed. Fix that, then run fleet-role apply.`),
+        ...noteOn('unfenced', unfenced, `${(0,fixes/* listOf */.c3)(unfenced)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run fleet-role apply right after they boot.`),
+        ...noteOn('unreachable', skipped, `The recovery leaves out ${(0,fixes/* listOf */.c3)(skipped)}, where k3s cannot be reached or changed. Fix that, then run fleet-role apply.`),
         ...noteOn('datastore-copy', [survivor], `Nothing is deleted. ${survivor.name} keeps a copy of its datastore in ${survivor.current.dataDir}/server/${(0,recovery_request/* backupName */.aw)(request.id)}, and other servers keep theirs in server/db.demoted.`),
     ];
 }
@@ -45947,7 +45950,7 @@ function describeLoss(facts, survivor, { snapshot, evidence }) {
             : `Every change since the snapshot will be lost. It dates from ${timeOf(survivor)}.`,
         ...others.map((host) => `The etcd log on ${host.name} was last written at ${timeOf(host)}.`),
         ...(running.length > 1
-            ? [`${(0,checks/* namesOf */.eZ)(running)} are a majority and are running: first check that they can reach each other on port 2380.`]
+            ? [`${(0,fixes/* listOf */.c3)(running)} are a majority and are running: first check that they can reach each other on port 2380.`]
             : []),
     ].join(' ');
 }
@@ -50388,7 +50391,7 @@ async function findServer(peer) {
     // A one-off container would get an empty volume of its own.
     if (!definition.volumes.some(({ source, target }) => source && `${DATA}/server/`.startsWith(`${target}/`)))
         return (0,plan_observation/* unknown */.L5)(`the service ${definition.service} has no named volume or bind mount for ${DATA}`);
-    return { kind: 'known', value: { service: definition.service, container } };
+    return (0,plan_observation/* known */.eO)({ service: definition.service, container });
 }
 function runScript({ connection, host }, script, seconds) {
     return connection.run(projectPreamble(host) + script, '', seconds);
@@ -57604,8 +57607,6 @@ async function rejoin(context) {
 
 // EXTERNAL MODULE: ./lib/plan/rules/blockers.js + 2 modules
 var rules_blockers = __nccwpck_require__(6687);
-// EXTERNAL MODULE: ./lib/plan/status/fixes.js
-var fixes = __nccwpck_require__(8889);
 // EXTERNAL MODULE: ./lib/plan/members.js
 var plan_members = __nccwpck_require__(9516);
 ;// CONCATENATED MODULE: ./lib/plan/status/status.js
@@ -57637,7 +57638,7 @@ const warning = problemOf('warning');
 
 /** Whether the host serves another cluster, is superseded, or has a datastore with another recorded identity. */
 function isForeign({ members, hosts }, host) {
-    if (members.foreignClusters.some((partition) => partition.hosts.includes(host.name)))
+    if (members.servesForeignCluster(host.name))
         return true;
     if (host.isSuperseded)
         return true;
@@ -61295,10 +61296,10 @@ class HostFacts {
     }
     /** The host has a datastore that the latest recovery left behind, or one that cannot be told from it. */
     get isSuperseded() {
-        const { recoveries, foreignClusters } = this.#members;
+        const { recoveries } = this.#members;
         if (recoveries.isCurrent(this.name) && !recoveries.oldServers.has(this.name))
             return false;
-        const isForeign = foreignClusters.some(({ hosts }) => hosts.includes(this.name));
+        const isForeign = this.#members.servesForeignCluster(this.name);
         return this.hasServerData && !this.isMember && this.runningRole !== 'agent' && !isForeign;
     }
     get recovery() {
@@ -62114,6 +62115,9 @@ class Members {
     }
     get hasQuorum() {
         return this.voters.length > 0 && this.healthyVoters.length >= quorumOf(this.voters.length);
+    }
+    servesForeignCluster(name) {
+        return this.foreignClusters.some(({ hosts }) => hosts.includes(name));
     }
     memberOf(host) {
         return this.all.find((member) => isMemberOf(member, host)) ?? null;
@@ -62988,7 +62992,6 @@ function canProbe(host) {
 /* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
 /* harmony export */   B: () => (/* binding */ mayBeMember),
 /* harmony export */   D: () => (/* binding */ runningMajority),
-/* harmony export */   eZ: () => (/* binding */ namesOf),
 /* harmony export */   mX: () => (/* binding */ checkReset),
 /* harmony export */   x8: () => (/* binding */ checkAccess),
 /* harmony export */   zk: () => (/* binding */ expectedIdentity)
@@ -62997,6 +63000,7 @@ function canProbe(host) {
 /* harmony import */ var _observation_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(513);
 /* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(6687);
 /* harmony import */ var _rules_unknown_state_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(1181);
+/* harmony import */ var _status_fixes_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(8889);
 /* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(3699);
 /* harmony import */ var _superseded_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(4603);
 
@@ -63005,11 +63009,9 @@ function canProbe(host) {
 
 
 
+
 function refuse(code, hosts, message) {
     return [{ code, message, hosts: hosts.map(({ name }) => name) }];
-}
-function namesOf(hosts) {
-    return hosts.map(({ name }) => name).join(', ');
 }
 /** Without an API there is no member list, so any host that is or was a server may have an etcd member. */
 function mayBeMember(host) {
@@ -63054,12 +63056,11 @@ const checkNoQuorum = ({ members, hosts, state }, survivor, { evidence }) => {
         const fix = members.recoveries.pending.length > 0
             ? `To keep that cluster, run fleet-role recover ${survivor.name} --abandon.`
             : 'To repair one server, run fleet-role rejoin HOST.';
-        return refuse('has-quorum', serving, `${name} has quorum: its API responds on ${namesOf(serving)}. ${fix}`);
+        return refuse('has-quorum', serving, `${name} has quorum: its API responds on ${(0,_status_fixes_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(serving)}. ${fix}`);
     }
-    const foreign = hosts.filter((host) => members.recoveries.oldServers.has(host.name) ||
-        members.foreignClusters.some((each) => each.hosts.includes(host.name)));
+    const foreign = hosts.filter((host) => members.recoveries.oldServers.has(host.name) || members.servesForeignCluster(host.name));
     if (foreign.length > 0) {
-        const message = `A cluster that may not be ${name} responds on ${namesOf(foreign)}. Check the addresses in the inventory, stop k3s on the servers of the wrong cluster, then run this again.`;
+        const message = `A cluster that may not be ${name} responds on ${(0,_status_fixes_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(foreign)}. Check the addresses in the inventory, stop k3s on the servers of the wrong cluster, then run this again.`;
         return refuse('two-identities', foreign, message);
     }
     // A restore is the remedy for a CORRUPT alarm, but not for NOSPACE.
@@ -63069,7 +63070,7 @@ const checkNoQuorum = ({ members, hosts, state }, survivor, { evidence }) => {
     });
     if (healthy.length === 0)
         return [];
-    const message = `etcd has quorum on ${namesOf(healthy)}, although the API does not respond. A reset would not help. Check the k3s log there.`;
+    const message = `etcd has quorum on ${(0,_status_fixes_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(healthy)}, although the API does not respond. A reset would not help. Check the k3s log there.`;
     return refuse('has-quorum', healthy, message);
 };
 const NOT_INSPECTED = (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .unknown */ .L5)('it was not inspected');
@@ -63091,7 +63092,7 @@ const checkNotRestorable = ({ hosts }, survivor) => {
     const fix = unmarked.length < intact.length
         ? `Run fleet-role recover ${survivor.name} --abandon, which starts the servers that it stopped.`
         : 'Start k3s there, or run fleet-role apply.';
-    const message = `Starting k3s on ${namesOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers. ${fix}`;
+    const message = `Starting k3s on ${(0,_status_fixes_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers. ${fix}`;
     return refuse('quorum-restorable', stopped, message);
 };
 /** The inventory may still list the lost servers after a recovery, so a repeated command would pass the other checks. */
@@ -63314,6 +63315,8 @@ __nccwpck_require__.d(__webpack_exports__, {
 var host_steps = __nccwpck_require__(8981);
 // EXTERNAL MODULE: ./lib/plan/observation.js
 var observation = __nccwpck_require__(513);
+// EXTERNAL MODULE: ./lib/plan/status/fixes.js
+var fixes = __nccwpck_require__(8889);
 // EXTERNAL MODULE: ./lib/plan/recovery/checks.js
 var checks = __nccwpck_require__(6854);
 // EXTERNAL MODULE: ./lib/plan/recovery/request.js
@@ -63482,6 +63485,7 @@ function checkVoters({ members }) {
 
 
 
+
 const proceed = (steps) => ({ steps, refused: [] });
 const stop = (refused) => ({ steps: [], refused });
 /** The ID of the recovery that this command continues, or else of a new one. `now` is in seconds since 1970. */
@@ -63565,7 +63569,7 @@ function checkOwnership({ hosts }, { run }) {
     const lost = hosts.filter((host) => (0,recovery_superseded/* isWritable */.nH)(host) && host.did('mark-recovery', 'unmark-recovery') && host.recovery.marker?.run !== run);
     if (lost.length === 0)
         return [];
-    const message = `Another run has taken over or abandoned the recovery on ${(0,checks/* namesOf */.eZ)(lost)}. Let it finish, then run fleet-role status.`;
+    const message = `Another run has taken over or abandoned the recovery on ${(0,fixes/* listOf */.c3)(lost)}. Let it finish, then run fleet-role status.`;
     return [{ code: 'recovery-pending', message, hosts: [] }];
 }
 /** Starts the survivor, and any server that has already joined it. */

@@ -131,9 +131,9 @@ export class HostFacts {
 
   /** The host has a datastore that the latest recovery left behind, or one that cannot be told from it. */
   get isSuperseded(): boolean {
-    const { recoveries, foreignClusters } = this.#members;
+    const { recoveries } = this.#members;
     if (recoveries.isCurrent(this.name) && !recoveries.oldServers.has(this.name)) return false;
-    const isForeign = foreignClusters.some(({ hosts }) => hosts.includes(this.name));
+    const isForeign = this.#members.servesForeignCluster(this.name);
     return this.hasServerData && !this.isMember && this.runningRole !== 'agent' && !isForeign;
   }
 

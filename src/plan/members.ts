@@ -93,6 +93,10 @@ export class Members {
     return this.voters.length > 0 && this.healthyVoters.length >= quorumOf(this.voters.length);
   }
 
+  servesForeignCluster(name: string): boolean {
+    return this.foreignClusters.some(({ hosts }) => hosts.includes(name));
+  }
+
   memberOf(host: Host): Member | null {
     return this.all.find((member) => isMemberOf(member, host)) ?? null;
   }

@@ -1,5 +1,5 @@
 import { asset } from '../../assets.js';
-import { type Known, unknown } from '../../plan/observation.js';
+import { type Known, known, unknown } from '../../plan/observation.js';
 import { backupName, type SourceEvidence } from '../../plan/recovery/request.js';
 import type { DatastoreAction } from '../../plan/step.js';
 import { failed, type StepResult } from '../../plan/step-result.js';
@@ -41,7 +41,7 @@ async function findServer(peer: Peer): Promise<Known<Server>> {
   // A one-off container would get an empty volume of its own.
   if (!definition.volumes.some(({ source, target }) => source && `${DATA}/server/`.startsWith(`${target}/`)))
     return unknown(`the service ${definition.service} has no named volume or bind mount for ${DATA}`);
-  return { kind: 'known', value: { service: definition.service, container } };
+  return known({ service: definition.service, container });
 }
 
 function runScript({ connection, host }: Peer, script: string, seconds: number): Promise<Result> {

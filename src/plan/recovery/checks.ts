@@ -5,6 +5,7 @@ import { unknown, valueOr } from '../observation.js';
 import type { Refusal, RefusalCode } from '../refusal.js';
 import { accessBlocker, identityBlocker } from '../rules/blockers.js';
 import { checkKubectl, checkSplitServers } from '../rules/unknown-state.js';
+import { listOf } from '../status/fixes.js';
 import { formatTime } from './history.js';
 import type { RecoveryRequest } from './request.js';
 import { describeSuperseded } from './superseded.js';
@@ -15,10 +16,6 @@ type Check = (facts: Facts, survivor: HostFacts, request: RecoveryRequest) => re
 
 function refuse(code: RefusalCode, hosts: readonly HostFacts[], message: string): readonly Refusal[] {
   return [{ code, message, hosts: hosts.map(({ name }) => name) }];
-}
-
-export function namesOf(hosts: readonly HostFacts[]): string {
-  return hosts.map(({ name }) => name).join(', ');
 }
 
 /** Without an API there is no member list, so any host that is or was a server may have an etcd member. */
@@ -67,15 +64,13 @@ const checkNoQuorum: Check = ({ members, hosts, state }, survivor, { evidence })
       members.recoveries.pending.length > 0
         ? `To keep that cluster, run fleet-role recover ${survivor.name} --abandon.`
         : 'To repair one server, run fleet-role rejoin HOST.';
-    return refuse('has-quorum', serving, `${name} has quorum: its API responds on ${namesOf(serving)}. ${fix}`);
+    return refuse('has-quorum', serving, `${name} has quorum: its API responds on ${listOf(serving)}. ${fix}`);
   }
   const foreign = hosts.filter(
-    (host) =>
-      members.recoveries.oldServers.has(host.name) ||
-      members.foreignClusters.some((each) => each.hosts.includes(host.name)),
+    (host) => members.recoveries.oldServers.has(host.name) || members.servesForeignCluster(host.name),
   );
   if (foreign.length > 0) {
-    const message = `A cluster that may not be ${name} responds on ${namesOf(foreign)}. Check the addresses in the inventory, stop k3s on the servers of the wrong cluster, then run this again.`;
+    const message = `A cluster that may not be ${name} responds on ${listOf(foreign)}. Check the addresses in the inventory, stop k3s on the servers of the wrong cluster, then run this again.`;
     return refuse('two-identities', foreign, message);
   }
   // A restore is the remedy for a CORRUPT alarm, but not for NOSPACE.
@@ -84,7 +79,7 @@ const checkNoQuorum: Check = ({ members, hosts, state }, survivor, { evidence })
     return !host.isSuperseded && (health === 'healthy' || health === 'NOSPACE');
   });
   if (healthy.length === 0) return [];
-  const message = `etcd has quorum on ${namesOf(healthy)}, although the API does not respond. A reset would not help. Check the k3s log there.`;
+  const message = `etcd has quorum on ${listOf(healthy)}, although the API does not respond. A reset would not help. Check the k3s log there.`;
   return refuse('has-quorum', healthy, message);
 };
 
@@ -110,7 +105,7 @@ const checkNotRestorable: Check = ({ hosts }, survivor) => {
     unmarked.length < intact.length
       ? `Run fleet-role recover ${survivor.name} --abandon, which starts the servers that it stopped.`
       : 'Start k3s there, or run fleet-role apply.';
-  const message = `Starting k3s on ${namesOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers. ${fix}`;
+  const message = `Starting k3s on ${listOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers. ${fix}`;
   return refuse('quorum-restorable', stopped, message);
 };
 

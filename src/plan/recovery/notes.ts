@@ -2,7 +2,8 @@ import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { valueOr } from '../observation.js';
 import type { Note } from '../refusal.js';
-import { checkReset, mayBeMember, namesOf, runningMajority } from './checks.js';
+import { listOf } from '../status/fixes.js';
+import { checkReset, mayBeMember, runningMajority } from './checks.js';
 import { formatTime } from './history.js';
 import { backupName, type RecoveryRequest } from './request.js';
 import { describeSuperseded, isWritable } from './superseded.js';
@@ -41,18 +42,18 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
       ? noteOn(
           'data-loss',
           old,
-          `${namesOf(old)} still run the old cluster. Every write made there since the outage will be lost.`,
+          `${listOf(old)} still run the old cluster. Every write made there since the outage will be lost.`,
         )
       : noteOn('data-loss', [survivor], describeLoss(facts, survivor, request))),
     ...noteOn(
       'unfenced',
       unfenced,
-      `${namesOf(unfenced)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run fleet-role apply right after they boot.`,
+      `${listOf(unfenced)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run fleet-role apply right after they boot.`,
     ),
     ...noteOn(
       'unreachable',
       skipped,
-      `The recovery leaves out ${namesOf(skipped)}, where k3s cannot be reached or changed. Fix that, then run fleet-role apply.`,
+      `The recovery leaves out ${listOf(skipped)}, where k3s cannot be reached or changed. Fix that, then run fleet-role apply.`,
     ),
     ...noteOn(
       'datastore-copy',
@@ -81,7 +82,7 @@ function describeLoss(facts: Facts, survivor: HostFacts, { snapshot, evidence }:
       : `Every change since the snapshot will be lost. It dates from ${timeOf(survivor)}.`,
     ...others.map((host) => `The etcd log on ${host.name} was last written at ${timeOf(host)}.`),
     ...(running.length > 1
-      ? [`${namesOf(running)} are a majority and are running: first check that they can reach each other on port 2380.`]
+      ? [`${listOf(running)} are a majority and are running: first check that they can reach each other on port 2380.`]
       : []),
   ].join(' ');
 }

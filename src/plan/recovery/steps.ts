@@ -3,9 +3,10 @@ import type { HostFacts } from '../host-facts.js';
 import { type NextSteps, step } from '../host-steps.js';
 import { type RecoveryRecord, valueOr } from '../observation.js';
 import type { Refusal } from '../refusal.js';
+import { listOf } from '../status/fixes.js';
 import type { Step } from '../step.js';
 import { planAbandonment } from './abandon.js';
-import { checkAccess, checkReset, expectedIdentity, mayBeMember, namesOf } from './checks.js';
+import { checkAccess, checkReset, expectedIdentity, mayBeMember } from './checks.js';
 import { planRebuild } from './rebuild.js';
 import { datastoreAction, type RecoveryRequest } from './request.js';
 import {
@@ -112,7 +113,7 @@ function checkOwnership({ hosts }: Facts, { run }: RecoveryRequest): readonly Re
     (host) => isWritable(host) && host.did('mark-recovery', 'unmark-recovery') && host.recovery.marker?.run !== run,
   );
   if (lost.length === 0) return [];
-  const message = `Another run has taken over or abandoned the recovery on ${namesOf(lost)}. Let it finish, then run fleet-role status.`;
+  const message = `Another run has taken over or abandoned the recovery on ${listOf(lost)}. Let it finish, then run fleet-role status.`;
   return [{ code: 'recovery-pending', message, hosts: [] }];
 }
 

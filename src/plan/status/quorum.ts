@@ -8,7 +8,7 @@ import { error, type FixCommand, type StatusProblem } from './status.js';
 
 /** Whether the host serves another cluster, is superseded, or has a datastore with another recorded identity. */
 export function isForeign({ members, hosts }: Facts, host: HostFacts): boolean {
-  if (members.foreignClusters.some((partition) => partition.hosts.includes(host.name))) return true;
+  if (members.servesForeignCluster(host.name)) return true;
   if (host.isSuperseded) return true;
   const recorded = host.current?.cluster ?? null;
   if (recorded === null || !host.hasDatastore || !isPresumedVoter(host)) return false;

@@ -16,8 +16,8 @@ const source = readdirSync(new URL('src', root), { recursive: true, encoding: 'u
   .map((path) => read(`src/${path}`))
   .join('\n');
 
-test('both initial releases have fixtures', () => {
-  expect(RELEASES.map(({ release }) => release)).toEqual(expect.arrayContaining(['f513c13', '86afccf']));
+test('every release has fixtures', () => {
+  expect(RELEASES.map(({ release }) => release)).toEqual(expect.arrayContaining(['f513c13', '86afccf', '8edb098']));
 });
 
 test('the package ships the plan schema', () => {
@@ -34,7 +34,7 @@ describe.each(RELEASES)('names of release $release', (release) => {
 
   test.each(Object.entries(release.choices))('each value of %s is accepted and distinct', (name, values) => {
     const settings = values.map((value) =>
-      JSON.stringify(settingsOf({ [name]: value, host: /rejoin|explain/.test(value) ? 'n1' : '' })),
+      JSON.stringify(settingsOf({ [name]: value, host: /rejoin|recover|explain/.test(value) ? 'n1' : '' })),
     );
     expect(new Set(settings).size).toBe(values.length);
   });

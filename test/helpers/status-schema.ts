@@ -9,11 +9,19 @@ const schema = JSON.parse(
   (_, value) => (value?.properties ? { ...value, additionalProperties: false } : value),
 );
 const validate = new Ajv2020().compile(schema);
+// A later release may add values, such as problem codes, but must keep every field and its type.
+const validateAsReleased = new Ajv2020().compile(
+  JSON.parse(readFileSync(new URL('../contract/status-8edb098.schema.json', import.meta.url), 'utf8'), (key, value) =>
+    key === 'code' ? { type: 'string' } : value,
+  ),
+);
 
-/** Parses a status and validates it against docs/status.schema.json. */
+/** Parses a status and validates it against docs/status.schema.json and the released schema. */
 export function validStatus(json = ''): FleetStatus {
   const status: FleetStatus = JSON.parse(json);
   validate(status);
   expect(validate.errors).toBeNull();
+  validateAsReleased(status);
+  expect(validateAsReleased.errors).toBeNull();
   return status;
 }

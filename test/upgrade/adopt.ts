@@ -59,7 +59,7 @@ async function adoptCompose(machine: Machine, format: Format, host: AdoptedHost)
   const env = (await machine.run(`cat ${PROJECT}/.env`))
     .replace('K3S_AGENT_SERVER_URL', 'K3S_URL')
     .replace(/^COMPOSE_FILE=.*\n/m, '');
-  const isListed = format === 2 || ['mini-2', 'mini-3'].includes(machine.name);
+  const isListed = format !== 1 || ['mini-2', 'mini-3'].includes(machine.name);
   await machine.put({
     [`${PROJECT}/docker-compose.yml`]: file(released(1, 'docker-compose.yml')),
     [`${PROJECT}/.env`]: file(env + (isListed ? composeListing(format) : ''), 0o600),

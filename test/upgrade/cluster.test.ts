@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { FakeCluster, IDENTITY, N1, until } from '../cluster/fake-cluster.js';
-import { clusterObjects } from './releases.js';
+import { clusterObjects, FORMATS } from './releases.js';
 
 const COMMIT = 'b'.repeat(40);
 const LEASES = 'leases.coordination.k8s.io';
 
-describe.each([1, 2] as const)('cluster objects of format %i', (format) => {
+describe.each(FORMATS)('cluster objects of format %s', (format) => {
   const { configMap, lease, holder, cordon } = clusterObjects(format, COMMIT, IDENTITY);
   let world: FakeCluster;
   beforeEach(() => {

@@ -10,7 +10,7 @@ import { tryCommand } from '../helpers/command.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { killBeforeChange } from './kill.js';
-import { composeFiles, composeListing, type Format, OVERRIDE, PROJECT } from './releases.js';
+import { composeFiles, composeListing, FORMATS, type Format, OVERRIDE, PROJECT } from './releases.js';
 
 const HOST = {
   role: 'server',
@@ -101,7 +101,7 @@ test('a .env in the layout of format 1 gives the agent its join URL as K3S_URL',
   ]);
 });
 
-test.each([1, 2] as const)('controller off keeps a join URL that format %i wrote only to join-url', async (format) => {
+test.each(FORMATS)('controller off keeps a join URL that format %s wrote only to join-url', async (format) => {
   const { path, read, run } = await createProject(format);
   await writeFile(path('.env'), 'K3S_JOIN_SERVER_URL=https://gone:6443\n');
   const hosts = { node2: {}, node1: { dir: path('.'), node_role: 'server' }, node3: {} };

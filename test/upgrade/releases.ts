@@ -1,9 +1,11 @@
 // What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
-// so they never follow a change in src/. The files in format-1/ (f513c13) and format-2/ (86afccf) are verbatim copies.
+// so they never follow a change in src/. The files in format-1/ (f513c13), format-2/ (86afccf) and
+// format-2-recovery/ (8edb098) are verbatim copies.
 import { readFileSync } from 'node:fs';
 import { file, type Left, type Role } from '../test-fleet/tools/tool.js';
 
-export type Format = 1 | 2;
+export const FORMATS = [1, 2, '2-recovery'] as const;
+export type Format = (typeof FORMATS)[number];
 
 export const ROLE_DIRECTORY = '/etc/github-runner';
 export const PROJECT = '/home/fleet/.github-runner';
@@ -57,7 +59,7 @@ export function systemdFiles(format: Format, host: AdoptedHost): Left['files'] {
   return {
     ...roleDirectory(ROLE_DIRECTORY, host, {
       role: host.role,
-      'fleet-role-is.sh': released(2, 'fleet-role-is.sh'),
+      'fleet-role-is.sh': released(format, 'fleet-role-is.sh'),
       ...(isFirstServer && { 'join.env': `K3S_URL=${host.joinUrl}\n` }),
     }),
     ...dropIn('k3s', 'fleet-role.conf'),
@@ -94,7 +96,7 @@ services:
 
 /** The lines appended to a .env without COMPOSE_FILE. Format 1 appends them only when it recreates the container. */
 export function composeListing(format: Format): string {
-  if (format === 2) return `COMPOSE_FILE=${PROJECT}/docker-compose.yml:${PROJECT}/${OVERRIDE}\n`;
+  if (format !== 1) return `COMPOSE_FILE=${PROJECT}/docker-compose.yml:${PROJECT}/${OVERRIDE}\n`;
   const line = `COMPOSE_FILE=docker-compose.yml:${OVERRIDE}\n`;
   return `# fleet-role wrote the next line: ${line}${line}`;
 }
@@ -124,3 +126,10 @@ export function clusterObjects(format: Format, commit: string, identity: string)
     cordon: { metadata: { annotations: { 'fleet-role/cordoned-by': RUN } }, spec: { unschedulable: true } },
   };
 }
+
+/** The files that a recovery by 8edb098 leaves in the role directory: the marker while it runs, and then the record. */
+export const RECOVERY_FILES: Readonly<Record<string, string>> = {
+  recovering: `{"id":1767225600,"host":"node1","snapshot":"/backups/a \\u0020b","identity":"5c0ffee0","formerMember":"node1-0a0a0a0a","member":null,"run":"${RUN}"}\n`,
+  recovered:
+    '{"id":1767139200,"host":"node2","snapshot":null,"identity":"5c0ffee0","formerMember":"node2-0b0b0b0b","member":"node2-0c0c0c0c"}\n',
+};

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { tryCommand } from '../helpers/command.js';
 import { PrivateNode, SOURCE } from '../node/private-node.js';
 import { shells } from '../node/shells.js';
-import { released } from './releases.js';
+import { FORMATS, released } from './releases.js';
 
 const JOIN_URL = 'https://node1:6443';
 const SERVER_DIR = '/var/lib/rancher/k3s/server';
@@ -14,7 +14,7 @@ const JOINS = { K3S_URL: JOIN_URL };
 
 const current = (name: string): string => readFileSync(`${SOURCE}/${name}`, 'utf8');
 
-test.each([1, 2] as const)('the scripts read every environment variable that those of format %i read', (format) => {
+test.each(FORMATS)('the scripts read every environment variable that those of format %s read', (format) => {
   const variables = (text: string) => [...text.matchAll(/\$\{([A-Z][A-Z0-9_]+):-/g)].map(([, name]) => name);
   expect(variables(released(format, 'node-entrypoint.sh'))).toContain('K3S_JOIN_SERVER_URL');
   for (const name of ['node-entrypoint.sh', 'fleet-role-is.sh']) {

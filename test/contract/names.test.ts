@@ -68,7 +68,7 @@ describe.each(RELEASES)('names of release $release', (release) => {
   const messages = read('docs/messages.md');
   const exists = {
     codes: (name: string) => source.includes(`'${name}'`) && messages.includes(`\n### ${name}\n`),
-    actions: (name: string) => source.includes(`action: '${name}'`),
+    actions: (name: string) => new RegExp(`action: ('[a-z-]+' \\| )*'${name}'`).test(source),
     changeKinds: (name: string) => CHANGE_KINDS.some((kind) => kind === name),
   };
   test.each(['codes', 'actions', 'changeKinds'] as const)('%s exist', (kind) => {

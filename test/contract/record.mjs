@@ -113,8 +113,8 @@ const contract = {
   choices: { mode: literals(settings, 'MODES ='), ...Object.fromEntries(choices) },
   outputs: Object.keys(outputs),
   variables: [
-    ...matches(read('docs/inventory.md', 'README.md'), /^\| `(\w+)` \| (?:all|any|cluster|host) /gm).map(
-      (name) => PREFIX + name,
+    ...matches(read('docs/inventory.md', 'README.md'), /^\| `(\w+)` \| (?:all|any|cluster|host) /gm).map((name) =>
+      /^(?:github_runner|fleet_role)_/.test(name) ? name : PREFIX + name,
     ),
     ...matches(read('src/fleet/variables.ts'), /'((?:ansible|k3s|api|apiserver|extra|server_config)_\w+)'/g),
   ],

@@ -54,6 +54,8 @@ export interface ServiceObservation {
   readonly guarded: boolean;
   /** The number of automatic restarts since the last explicit start. */
   readonly restarts: number;
+  /** k3s keeps exiting. The state is `starting`, or `running` for the moment between a start and the next exit. */
+  readonly isCrashLooping?: boolean | undefined;
   /** Changes with every start, so that a step can detect a service that was started after it was observed. */
   readonly instance: string;
   /** The k3s binary that a systemd unit starts. It need not be on the PATH. */
@@ -124,6 +126,18 @@ export interface ReachedHost {
    * `ServiceObservation.guarded`.
    */
   readonly hasGuards: boolean;
+  /** `hasGuards` is false only because the guards are those of an earlier release. They are intact. */
+  readonly hasEarlierGuards?: boolean | undefined;
+  /** How the guards differ from those of every release, in clauses such as "PATH is missing". */
+  readonly guardDifferences?: readonly string[] | undefined;
+  /** The server's settings and units on a host that is set up as an agent, such as "cluster-init in PATH". */
+  readonly serverLeftovers?: readonly string[] | undefined;
+  /** The SHA-256 of the CA that the node trusts. k3s fetches it at each start. Undefined if none could be read. */
+  readonly trustedCa?: string | undefined;
+  /** The SHA-256 of the CA that this host serves with as a server. Undefined if none could be read. */
+  readonly serverCa?: string | undefined;
+  /** The port on which this host's server accepts nodes; undefined if it has no server or the port is not known. */
+  readonly apiPort?: number | undefined;
   /** The URL that k3s would join at its next start; empty if there is none. */
   readonly joinUrl: string;
   /** The cluster identity (the UID of kube-system) recorded on this host; null if there is none. */
@@ -220,6 +234,13 @@ export interface LastAppliedRecord {
   readonly repository: string;
 }
 
+/** The outcome of connecting to a join URL. */
+export interface UrlProbe {
+  readonly answers: Known<boolean>;
+  /** The IP addresses that the URL's host name resolves to; empty if they are not known. */
+  readonly addresses: readonly string[];
+}
+
 /** The state of the hosts and the cluster at one moment. */
 export interface Observation {
   /** False for an offline plan, whose state is assumed from the base commit. */
@@ -228,6 +249,8 @@ export interface Observation {
   readonly hosts: ReadonlyMap<string, HostObservation>;
   /** By inventory name, for every host that runs a k3s server. */
   readonly servers: ReadonlyMap<string, ServerObservation>;
+  /** By URL, for the hosts' join URLs that the inventory does not account for. */
+  readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
   /** The steps that this run has completed, in order. This list keeps the planner stateless. */
   readonly done: readonly DoneStep[];
 }

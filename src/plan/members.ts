@@ -1,4 +1,4 @@
-import type { Host } from '../fleet/fleet.js';
+import type { Datastore, Host } from '../fleet/fleet.js';
 import { declaredServers, hostsNamed } from './host-index.js';
 import {
   type LastAppliedRecord,
@@ -38,18 +38,14 @@ export class Members {
   /** By node name; null if no server returned the list. */
   readonly nodes: ReadonlyMap<string, NodeObservation> | null;
   readonly record: LastAppliedRecord | null;
-  /** A SQLite cluster has one server and no etcd members. */
-  readonly isSqlite: boolean;
+  /** The managed cluster's datastore, whatever stray files other hosts have; null if no host shows it. */
+  readonly datastore: Datastore | null;
   readonly recoveries: RecoveryHistory;
   readonly #hosts: readonly DesiredHost[];
   readonly #servers: ReadonlyMap<string, ServerObservation>;
 
   constructor({ desired, observed, intent }: ClusterState) {
     this.#hosts = desired.hosts;
-    this.isSqlite = [...observed.servers.keys()].some((name) => {
-      const current = observed.hosts.get(name);
-      return current?.kind === 'reached' && valueOr(current.datastore, 'none') === 'sqlite';
-    });
     const rejoined = intent.mode === 'rejoin' ? intent.host : null;
     this.recoveries = new RecoveryHistory({ desired, observed });
     const servers = new Map([...observed.servers].filter(([name]) => !this.recoveries.oldServers.has(name)));
@@ -65,6 +61,7 @@ export class Members {
     this.all = valueOr(responses.find(({ members }) => members.kind === 'known')?.members ?? NOT_QUERIED, []);
     this.nodes = valueOr(responses.find(({ nodes }) => nodes.kind === 'known')?.nodes ?? NOT_QUERIED, null);
     this.record = valueOr(responses.find(({ record }) => record.kind === 'known')?.record ?? NOT_QUERIED, null);
+    this.datastore = datastoreOf({ desired, observed }, primary);
     this.untrustedReason = this.isSqlite || primary === null ? null : this.#checkMemberList(responses);
   }
 
@@ -79,6 +76,11 @@ export class Members {
     return missing === undefined
       ? null
       : `${missing.name} serves the API as node ${missing.nodeName}, but the members are ${names.join(', ')}`;
+  }
+
+  /** A SQLite cluster has one server and no etcd members. */
+  get isSqlite(): boolean {
+    return this.datastore === 'sqlite';
   }
 
   get voters(): readonly Member[] {
@@ -120,6 +122,28 @@ export class Members {
     const server = this.#servers.get(this.hostOf(member) ?? '');
     return server !== undefined && valueOr(server.ready, false);
   }
+}
+
+/** The servers that respond for the cluster decide. Without them, any sign of etcd does, because k3s never leaves etcd. */
+function datastoreOf(
+  { desired, observed }: Pick<ClusterState, 'desired' | 'observed'>,
+  primary: Partition | null,
+): Datastore | null {
+  const has =
+    (datastore: Datastore) =>
+    (name: string): boolean => {
+      const current = observed.hosts.get(name);
+      return current?.kind === 'reached' && valueOr(current.datastore, null) === datastore;
+    };
+  if (primary !== null) return primary.hosts.some(has('sqlite')) ? 'sqlite' : 'etcd';
+  const declared = declaredServers(desired.hosts).map(({ host }) => host.name);
+  const servers = [...observed.hosts].flatMap(([name, current]) =>
+    current.kind === 'reached' && valueOr(current.services, null)?.agent.state !== 'running' ? name : [],
+  );
+  if (servers.some(has('etcd'))) return 'etcd';
+  // Only etcd voters record the cluster identity.
+  if (declared.length > 1 && countRecordedIdentities(desired.hosts, observed, null).size > 0) return 'etcd';
+  return servers.some(has('sqlite')) ? 'sqlite' : null;
 }
 
 /** Matches by node name, or by address if either node name is unknown. */

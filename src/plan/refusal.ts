@@ -1,3 +1,5 @@
+import type { Remedy } from './remedy.js';
+
 /** A change that fleet-role refuses to make. The message gives the cause and the fix. */
 export interface Refusal {
   readonly code: RefusalCode;
@@ -6,6 +8,8 @@ export interface Refusal {
   readonly hosts: readonly string[];
   /** The condition may clear within minutes, so an apply waits before it gives up. */
   readonly retryable?: true;
+  /** Absent if the fix is a manual one that only the message describes. */
+  readonly remedy?: Remedy;
 }
 
 export const REFUSAL_CODES = [
@@ -45,6 +49,7 @@ export const REFUSAL_CODES = [
   'no-token',
   'old-k3s',
   'no-peer',
+  'not-provisioned',
   // Membership rules
   'unhealthy-voter',
   'pending-change',

@@ -1,0 +1,103 @@
+import type { Role } from '../fleet/fleet.js';
+
+// These types are part of the plan and status JSON.
+
+/** What the operator does about a refusal or a status problem. Every printed command is made from one. */
+export interface Remedy {
+  /** In order. A command that is refused has a remedy of its own, which replaces the remaining actions. */
+  readonly actions: readonly RemedyAction[];
+  /** Only for when `actions` cannot be done or do not help, as with a machine that is permanently lost. */
+  readonly fallback?: readonly RemedyAction[];
+}
+
+export type RemedyAction = FleetRoleCommand | HostCommand | ManualAction;
+
+/** Runs in the fleet repository. */
+export type FleetRoleCommand =
+  | { readonly kind: 'status' }
+  | ({ readonly kind: 'apply' } & Switches)
+  | ({ readonly kind: 'rejoin'; readonly host: string } & Switches)
+  | ({ readonly kind: 'recover'; readonly host: string; readonly snapshot?: string } & Switches);
+
+const SWITCHES = {
+  rollout: '--rollout',
+  forceUnreachable: '--force-unreachable',
+  allowRollback: '--allow-rollback',
+  abandon: '--abandon',
+} as const;
+
+export type Switches = { readonly [S in keyof typeof SWITCHES]?: boolean };
+
+/** A shell command for one host. `read-log` includes fixing the error that the log shows. */
+export interface HostCommand {
+  readonly kind: 'start' | 'stop' | 'restart' | 'read-log' | 'save-snapshot' | 'create-directory' | 'remove-guards';
+  readonly host: string;
+  readonly role: Role;
+  readonly command: string;
+}
+
+/** Has no command, so the message describes it. */
+export type ManualAction =
+  /** Boot the machine, or repair the connection to it. */
+  | { readonly kind: 'reconnect'; readonly host: string }
+  | { readonly kind: 'power-off'; readonly host: string }
+  /** Run the provisioning tool for this host only. */
+  | { readonly kind: 'install'; readonly host: string }
+  /** Commit this role for the host. `nobody` removes it. Another host may have to keep the server count odd. */
+  | { readonly kind: 'declare'; readonly host: string; readonly role: Role | 'nobody' }
+  /** Commit `fleet_role_enabled: true`. */
+  | { readonly kind: 'enable' }
+  | { readonly kind: 'wait' }
+  /** Do what the message says. */
+  | { readonly kind: 'manual' };
+
+export interface FixCommand {
+  /** Where to run it. Null for the fleet repository. */
+  readonly host: string | null;
+  readonly command: string;
+}
+
+export const APPLY = { kind: 'apply' } as const;
+export const STATUS = { kind: 'status' } as const;
+export const MANUAL: Remedy = { actions: [{ kind: 'manual' }] };
+
+export function remedyOf(...actions: readonly RemedyAction[]): Remedy {
+  return { actions };
+}
+
+export function rejoin(host: string): FleetRoleCommand {
+  return { kind: 'rejoin', host };
+}
+
+/** Escapes with backslashes, because a line continuation does not work inside single quotes. */
+export function shellWords(words: readonly string[]): string {
+  return words.map((word) => word.replace(/[^\w@%+=:,./-]/gu, '\\$&')).join(' ');
+}
+
+export function commandOf(action: FleetRoleCommand | HostCommand): FixCommand {
+  if ('command' in action) return { host: action.host, command: action.command };
+  const set: Switches = action.kind === 'status' ? {} : action;
+  const words = [
+    'fleet-role',
+    action.kind,
+    ...('host' in action ? [action.host] : []),
+    ...(action.kind === 'recover' && action.snapshot !== undefined ? ['--snapshot', action.snapshot] : []),
+    ...Object.entries(SWITCHES).flatMap(([name, flag]) => (set[name as keyof Switches] ? flag : [])),
+  ];
+  return { host: null, command: shellWords(words) };
+}
+
+export function commandsOf(actions: readonly RemedyAction[]): readonly FixCommand[] {
+  return actions.filter(isCommand).map(commandOf);
+}
+
+function isCommand(action: RemedyAction): action is FleetRoleCommand | HostCommand {
+  return 'command' in action || ['status', 'apply', 'rejoin', 'recover'].includes(action.kind);
+}
+
+/** The commands as part of a sentence, such as `"docker start k3s" on n2, then "fleet-role apply"`. */
+export function quoteCommands(...actions: readonly RemedyAction[]): string {
+  return commandsOf(actions)
+    .map(({ host, command }) => `"${command}"${host === null ? '' : ` on ${host}`}`)
+    .join(', then ');
+}

@@ -1,0 +1,80 @@
+import type { Datastore } from '../fleet/fleet.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import { quorumOf } from './members.js';
+import { memoize } from './memoize.js';
+
+/**
+ * Which hosts vote in the managed cluster. With a trusted member list, the three lists are equal. Without one, each
+ * includes the one before it.
+ */
+export interface Membership {
+  readonly datastore: Datastore | null;
+  /** Listed as voters, or seen to hold this cluster's etcd datastore. Only these may be started to regain quorum. */
+  readonly certain: readonly HostFacts[];
+  /** The declared servers too. They estimate the size of the cluster, and never justify a reset. */
+  readonly expected: readonly HostFacts[];
+  /** Every host that is not ruled out. A reset must fence them all. */
+  readonly possible: readonly HostFacts[];
+}
+
+export const membershipOf = memoize((facts: Facts): Membership => {
+  const { hosts, members } = facts;
+  const { datastore } = members;
+  if (members.voters.length > 0 && members.untrustedReason === null) {
+    const listed = new Set(members.voters.map((member) => members.hostOf(member)));
+    const voters = hosts.filter(({ name }) => listed.has(name));
+    return { datastore, certain: voters, expected: voters, possible: voters };
+  }
+  const possible = hosts.filter((host) => mayBeServer(host) && !host.isSuperseded);
+  const expected = possible.filter((host) => host.desiredRole === 'server' || host.hasDatastore);
+  const certain = expected.filter((host) => isObserved(host) && host.hasDatastore && !isForeign(facts, host));
+  return { datastore, certain, expected, possible };
+});
+
+/**
+ * Whether the host may be a server of this cluster, of the one before a recovery, or of another. The inventory rules
+ * nothing out, because a committed demotion may never have been applied.
+ */
+export function mayBeServer(host: HostFacts): boolean {
+  if (host.runningRole === 'agent') return false;
+  const roles = [host.host.role, host.entry.before?.role, host.current?.roleFile];
+  if (roles.includes('server') || host.hasServerData || host.isUp('server')) return true;
+  // A host gets the role file of an agent only after its member has been removed.
+  return !isObserved(host) && host.current?.roleFile !== 'agent';
+}
+
+export function isObserved(host: HostFacts): boolean {
+  return host.current !== null && host.unknownState === null;
+}
+
+/** Whether the host serves another cluster, is superseded, or has a datastore with another recorded identity. */
+export function isForeign({ members, hosts }: Facts, host: HostFacts): boolean {
+  if (members.servesForeignCluster(host.name) || host.isSuperseded) return true;
+  const recorded = host.current?.cluster ?? null;
+  if (recorded === null || !host.hasDatastore || host.runningRole === 'agent') return false;
+  if (members.identity !== null)
+    return recorded !== members.identity && !members.apiServers.some(({ name }) => name === host.name);
+  const counts = Map.groupBy(
+    hosts.flatMap(({ current }) => current?.cluster ?? []),
+    (identity) => identity,
+  );
+  return [...counts.values()].some(({ length }) => length > (counts.get(recorded)?.length ?? 0));
+}
+
+/** The stopped voters, if starting them may restore quorum. That loses nothing, so it comes before any reset. */
+export function votersToStart(facts: Facts): readonly HostFacts[] {
+  const { certain, expected } = membershipOf(facts);
+  // After a recovery, the inventory may still list the lost servers.
+  const mayBeMajority =
+    certain.length >= quorumOf(expected.length) ||
+    certain.some(({ name }) => name === facts.members.recoveries.record?.host);
+  return mayBeMajority ? certain.filter((host) => !host.isUp('server')) : [];
+}
+
+/** The running voters, if they should be enough for quorum; otherwise none. */
+export function runningMajority(facts: Facts): readonly HostFacts[] {
+  const { certain, expected } = membershipOf(facts);
+  const running = certain.filter((host) => host.isUp('server'));
+  return running.length >= quorumOf(expected.length) ? running : [];
+}

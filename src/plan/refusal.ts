@@ -55,6 +55,10 @@ export const REFUSAL_CODES = [
   'pending-change',
   'guards',
   'joins-leaving',
+  // The end of a run
+  'not-ready',
+  'ghost-member',
+  'earlier-cluster',
 ] as const;
 
 export type RefusalCode = (typeof REFUSAL_CODES)[number];
@@ -75,6 +79,10 @@ export const NOTE_CODES = [
   'data-loss',
   'unfenced',
   'datastore-copy',
+  'not-ready',
+  'unlisted-node',
+  'pending-change',
+  'guards-outdated',
 ] as const;
 
 export type NoteCode = (typeof NOTE_CODES)[number];

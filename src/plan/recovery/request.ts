@@ -37,6 +37,8 @@ export interface SourceEvidence {
   /** The source lacks the expected cluster identity. */
   readonly isForeign: boolean;
   readonly member: string | null;
+  /** The etcd member names in the server's own database. They may include recently removed ones. */
+  readonly members?: readonly string[] | undefined;
   readonly authority: string | null;
   readonly neededBytes: number;
   readonly freeBytes: number;

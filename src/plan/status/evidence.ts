@@ -5,7 +5,7 @@ import type { EtcdHealth } from '../preflight/evidence.js';
 export interface EtcdMetrics {
   readonly hasLeader: boolean;
   readonly isLeader: boolean;
-  /** The index of the last committed Raft entry. */
+  /** The index of the last committed Raft entry. It reads 0 after a restart without quorum. */
   readonly commitIndex: number | null;
   readonly quotaBytes: number | null;
 }
@@ -22,6 +22,10 @@ export interface DatastoreEvidence {
   readonly health: Known<EtcdHealth>;
   /** The size of the etcd or SQLite database. */
   readonly bytes: number | null;
+  /** When etcd last wrote its log, in seconds since 1970. */
+  readonly walModified?: number | undefined;
+  /** A custom `etcd-snapshot-dir` that does not exist. k3s creates only the default one. */
+  readonly missingSnapshotDir?: string | undefined;
   readonly snapshots: Known<readonly SnapshotFile[]>;
 }
 

@@ -23,7 +23,7 @@ export interface ClusterApi {
   observe(server: Host): Promise<ServerObservation>;
   /**
    * Executes a step on the first reachable server in `through`. `node` is the node name of the step's host, or null if
-   * it is unknown. `voters` are the hosts with a voting etcd member.
+   * it is unknown. `voters` are the servers whose own API a wait step requires to be ready.
    */
   executeStep(
     through: readonly Host[],

@@ -63,7 +63,7 @@ export type ClusterAction =
   /** With `waits`, running GitHub Actions jobs finish first. Otherwise they are evicted with the other pods. */
   | { readonly action: 'drain'; readonly waits: boolean }
   | { readonly action: 'uncordon' | 'cancel-removal' | 'delete-node' }
-  /** Waits until the other voters have been continuously healthy for `seconds`. */
+  /** Waits until the other healthy voters, or else the host itself, have been continuously healthy for `seconds`. */
   | { readonly action: 'settle'; readonly seconds: number }
   | { readonly action: 'snapshot' }
   | { readonly action: 'sync-taints'; readonly add: readonly string[]; readonly remove: readonly string[] }

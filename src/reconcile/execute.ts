@@ -20,6 +20,7 @@ import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { ClusterState } from '../plan/state.js';
 import type { Step } from '../plan/step.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { watchedServers } from '../plan/watched-servers.js';
 import type { Assessment } from './assess.js';
 import { readFailureLogs } from './failure-logs.js';
 import { type Clients, hostLimit, observe } from './observe.js';
@@ -112,7 +113,9 @@ class ClusterRun {
 
   get #state(): ClusterState {
     const { input, intent, observed } = this.#assessment;
-    const state = { desired: input.desired, intent, observed };
+    // Whatever broke one node would probably break the next, so a rollout ends at the first failure.
+    const halt = this.#failures.length > 0 && { rollout: false, rolloutAgents: false };
+    const state = { desired: input.desired, intent: { ...intent, ...halt }, observed };
     return this.#rollback === null ? state : withRollback(state, this.#rollback);
   }
 
@@ -296,10 +299,8 @@ class ClusterRun {
     if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
     if (step.action === 'snapshot') return this.#snapshot(host.host);
     if (isClusterStep(step)) {
-      // The target's own health is checked by separate steps.
-      const others = facts.hosts.filter(({ member, name }) => member === 'voter' && name !== step.host);
-      const voters = others.map((each) => each.host);
-      return this.#options.cluster.executeStep(this.#apiServersFor(step.host), step, host.host.nodeName, voters);
+      const watched = watchedServers(facts, step).map((each) => each.host);
+      return this.#options.cluster.executeStep(this.#apiServersFor(step.host), step, host.host.nodeName, watched);
     }
     const { hosts } = this.#options;
     // Without the lock, only the marker on the host shows that another run has begun.

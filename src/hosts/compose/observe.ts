@@ -10,11 +10,12 @@ import {
   type Unreachable,
   unknown,
 } from '../../plan/observation.js';
+import { isCrashLooping } from '../crash-loop.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import type { Peer } from '../runtime.js';
 import { describeFailure } from '../scripts.js';
 import type { Connection, Result } from '../ssh/connection.js';
-import { upgradeScript } from '../upgrade/compose.js';
+import { guardsOf, serverLeftovers } from './differences.js';
 import { joinUrlIn } from './env.js';
 import { keepsRoleFile, managedFilesOf } from './files.js';
 import type { Probe } from './probe.js';
@@ -68,7 +69,8 @@ export async function observe(
   const isPending =
     entrypoint !== undefined &&
     Object.values(project.definitions).some((each) => each && each.entrypoint !== entrypoint);
-  return isPending ? { ...observed, hasGuards: false } : observed;
+  const guardDifferences = [...(observed.guardDifferences ?? []), `a service does not start through ${entrypoint}`];
+  return isPending ? { ...observed, hasGuards: false, hasEarlierGuards: false, guardDifferences } : observed;
 }
 
 export function isUp(container: Container): boolean {
@@ -108,11 +110,15 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
   const service = (role: Role): ServiceObservation => {
     const container = containers[role];
     const definition = definitions[role];
+    const state = container === null ? (definition === null ? 'absent' : 'stopped') : stateOf(container, probe[role]);
+    const restarts = container?.restarts ?? 0;
+    const awaitsRestart = container?.state === 'restarting';
     return {
-      state: container === null ? (definition === null ? 'absent' : 'stopped') : stateOf(container, probe[role]),
+      state,
+      isCrashLooping: isCrashLooping({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
       name: container?.name ?? '',
       guarded: enforcesRole(project, probe, role) && isMounted(container, definition),
-      restarts: container?.restarts ?? 0,
+      restarts,
       instance: container === null ? '' : instanceOf(container),
       taints: probe[role].taints,
       splitFlag: probe[role].splitFlag,
@@ -129,10 +135,11 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     kind: 'reached',
     services: dockerError === null ? known(services) : unknown(`docker: ${dockerError}`),
     roleFile,
-    // This describes newly created containers. A running one may need a restart to get the mount.
-    hasGuards:
-      upgradeScript(project) === '' &&
-      Object.values(definitions).every((each) => each === null || isMounted(null, each)),
+    ...guardsOf(project),
+    serverLeftovers: serverLeftovers(host, project),
+    trustedCa: current && probe[current.role].trustedCa,
+    serverCa: probe.server.serverCa,
+    apiPort: probe.server.apiPort,
     appliedRole: files.get('applied-role'),
     managedFiles: managedFilesOf(host, project),
     keepsRoleFile: keepsRoleFile(host),

@@ -1,6 +1,7 @@
 import type { Role } from '../../fleet/fleet.js';
 import { type Known, known, SPLIT_FLAGS, unknown } from '../../plan/observation.js';
 import { ROLE_KEYS } from '../../plan/taint.js';
+import { nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
 import { firstLine } from '../output.js';
 import { NODE_PASSWORD, quote } from '../scripts.js';
 import { type Container, DATA, ROLE_MOUNT } from './project.js';
@@ -14,6 +15,8 @@ const FIND_SPLIT_FLAGS = `grep -E '^(--|.?)(${SPLIT_FLAGS.join('|')})(=true|.?: 
 /** Prints only the role's taints. Their effect distinguishes them from labels. */
 const FIND_TAINTS = `sed 's/#.*//' | grep -oE '${ROLE_KEYS}(=[A-Za-z0-9._-]*)?:(NoSchedule|PreferNoSchedule|NoExecute)' | sed 's/^/taint /'`;
 
+const FIND_PORT = `sed -nE 's/^(--|.?)https-listen-port[^0-9]+([0-9]+).*/port \\2/p'`;
+
 /** Runs in a container. Prints the names of PID 1 and its children, and the datastore paths that exist. */
 const CONTAINER_PROBE = `for process in /proc/[0-9]*; do
   read -r line 2>/dev/null <"$process/stat" || continue
@@ -24,6 +27,9 @@ done
 config() { grep -hs '' /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.y*ml; }
 config | ${FIND_SPLIT_FLAGS}
 config | ${FIND_TAINTS}
+config | ${FIND_PORT}
+node_facts ${DATA}
+sed 's/.*) //' /proc/1/stat | cut -d ' ' -f 20 | sed 's/^/started /'
 if [ -e ${NODE_PASSWORD} ]; then password=$(cat ${NODE_PASSWORD}) && echo "password $password"; else echo 'password '; fi
 cd ${DATA}/server 2>/dev/null && for marker in ${Object.values(DATASTORE_PATHS).join(' ')}; do
   [ ! -e "$marker" ] || echo "there $marker"
@@ -39,13 +45,13 @@ export function probeScript(containers: readonly Container[]): string {
   const scriptFor = ({ id, role, entrypoint, state }: Container): string => {
     const probe =
       state === 'running'
-        ? `docker exec ${id} /bin/sh -c ${quote(CONTAINER_PROBE)} 2>&1 | sed 's/^/${role} /'`
+        ? `docker exec ${id} /bin/sh -c ${quote(nodeFactsFunction() + CONTAINER_PROBE)} 2>&1 | sed 's/^/${role} /'`
         : Object.values(DATASTORE_PATHS)
             .map((marker) => `copied ${role} ${marker} ${id}:${DATA}/server/${marker}`)
             .concat(`password ${role} ${id}:${NODE_PASSWORD}`)
             .join('\n');
     const flags = `args=$(docker inspect --format '{{range .Args}}{{println .}}{{end}}' ${id}) &&
-{ args | ${FIND_SPLIT_FLAGS}; args | ${FIND_TAINTS}; echo inspected; } | sed 's/^/${role} /'\n`;
+{ args | ${FIND_SPLIT_FLAGS}; args | ${FIND_TAINTS}; args | ${FIND_PORT}; echo inspected; } | sed 's/^/${role} /'\n`;
     return `${probe}\n${flags}guards ${role} ${quote(`${id}:${entrypoint}`)}`;
   };
   return `copied() { printf '%s copy %s %s\\n' "$1" "$2" "$(docker cp "$3" - 2>&1 | head -c 300 | tr '\\000\\n' '  ')"; }
@@ -80,7 +86,13 @@ export function parseProbe(role: Role, text: string) {
   const runs = lines.filter((line) => line.startsWith('runs '));
   const valuesOf = (key: string): readonly string[] =>
     lines.flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length).trim() : []));
+  const { trustedCa, serverCa, apiPort, uptimeSeconds } = parseNodeFacts(lines.join('\n'));
   return {
+    trustedCa,
+    serverCa,
+    apiPort: apiPort ?? valuesOf('port').map(Number).at(-1),
+    // Linux reports a start time in hundredths of a second since boot.
+    ageSeconds: uptimeSeconds - Number(valuesOf('started')[0]) / 100,
     /** The probe inside a running container ran to its end. */
     isComplete: lines.includes('end'),
     taints: lines.includes('end') && lines.includes('inspected') ? valuesOf('taint') : undefined,

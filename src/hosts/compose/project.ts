@@ -66,19 +66,22 @@ export interface Project {
   readonly composeError: string | null;
 }
 
+/** The project directory as a shell word. */
+export function projectDirectory({ directory }: Host): string {
+  return /^~(?=\/|$)/.test(directory) ? `"$1"${quote(directory.slice(1))}` : quote(directory);
+}
+
 /**
  * Starts every script for a Compose host: enters the project directory and defines a `compose` function for the
  * project. `$1` is the connecting user's home directory.
  */
 export function projectPreamble(host: Host, onMissingDirectory = 'exit 1'): string {
-  const home = /^~(?=\/|$)/.test(host.directory);
-  const directory = home ? `"$1"${quote(host.directory.slice(1))}` : quote(host.directory);
   // Without COMPOSE_FILE in .env, Compose would miss the files that are listed only in the inventory.
   const files = quote(['docker-compose.yml', ...host.composeFiles].join(':'));
   return `${host.dockerContext ? `export DOCKER_CONTEXT=${quote(host.dockerContext)}` : ''}
 project=${quote(host.composeProject)}
 compose() { docker compose --project-name "$project" "$@"; }
-cd ${directory} || ${onMissingDirectory}
+cd ${projectDirectory(host)} || ${onMissingDirectory}
 ${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE=' .env || export COMPOSE_FILE=${files}`}
 `;
 }

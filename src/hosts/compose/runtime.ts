@@ -12,7 +12,7 @@ import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './en
 import { editEnv, listOverride, removeManagedFiles, writeRoleFiles } from './files.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { currentContainer, inspectProject, instanceOf, isUp, observe, otherRole } from './observe.js';
-import { type Container, DATA, type Project, projectPreamble } from './project.js';
+import { type Container, DATA, type Project, projectDirectory, projectPreamble } from './project.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
 
 /** k3s stops etcd first and the rest five seconds later. Pods on a busy node can take longer. */
@@ -30,7 +30,10 @@ export const compose: Runtime = {
 
   async executeStep(connection, host, step, observed, template) {
     const run = async (script: string, seconds = 60): Promise<StepResult> => {
-      const result = await connection.run(`${projectPreamble(host)}${script}`, '', seconds);
+      // A host is fenced before its playbook has created the project.
+      const directory =
+        step.action === 'write-role' && step.role === 'nobody' ? `mkdir -p ${projectDirectory(host)}\n` : '';
+      const result = await connection.run(`${directory}${projectPreamble(host)}${script}`, '', seconds);
       return result.kind === 'done' ? OK : failed(sentence(describeFailure(result)));
     };
     switch (step.action) {
@@ -124,7 +127,7 @@ const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
 
 function workFor(
   host: Host,
-  step: Exclude<HostStep, RecoveryFileAction | DatastoreAction>,
+  step: Exclude<HostStep, RecoveryFileAction | DatastoreAction> | { readonly action: 'clean-agent' },
   observed: ReachedHost,
   project: Project,
   peer: readonly EnvVariable[],
@@ -179,6 +182,13 @@ function workFor(
       const edits =
         writeRoleFiles({ 'join-url': step.joinUrl }) + editEnv(editsForRole(project.env, step.role, settings, peer));
       return { script: `${edits}${isRunning(step.role) ? '' : make(step.role)}`, seconds: BUILD_SECONDS };
+    }
+    case 'clean-agent': {
+      const { nodeName } = observed;
+      const joinUrl = observed.joinUrl || (joinUrlIn(peer, 'agent')?.value ?? '');
+      const settings = { joinUrl, nodeName, tlsSans: host.tlsSans, agentContainer: host.containers['k3s-agent'] };
+      const idle = before?.server.state === 'held' ? `${STOP} ${containers.server?.id} || exit 1\n` : '';
+      return { script: idle + editEnv(editsForRole(project.env, 'agent', settings, peer)), seconds: 120 };
     }
     case 'start-service':
       if (isRunning(step.role) && before?.[step.role].state === 'running') return { result: OK };

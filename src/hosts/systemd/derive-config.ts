@@ -341,7 +341,7 @@ export function firstAgent(server: K3sService, url: string, token: string): K3sS
 export function withoutServerFlags(agent: K3sService): K3sService {
   const own = agent.files.filter(({ kind }) => kind !== 'config').flatMap(({ settings }) => settings);
   const isAgentSetting = ({ flag }: Setting): boolean =>
-    NODE_FLAGS.has(flag) || (JOIN_FLAGS.has(flag) && !own.some((each) => each.flag === flag));
+    NODE_FLAGS.has(flag) || (JOIN_FLAGS.has(flag) && !own.some((each) => each.flag === flag && each.values.length > 0));
   const files = agent.files.map((file) =>
     file.kind === 'config' ? { ...file, settings: file.settings.filter(isAgentSetting) } : file,
   );
@@ -352,7 +352,13 @@ export function withoutServerFlags(agent: K3sService): K3sService {
   );
 }
 
-const JOIN_FLAGS: ReadonlySet<string> = new Set(['server', 'token', 'token-file', 'resolv-conf']);
+const JOIN_FLAGS: ReadonlySet<string> = new Set([
+  'server',
+  'token',
+  'token-file',
+  'resolv-conf',
+  'disable-apiserver-lb',
+]);
 
 export const DEFAULT_CONFIG = '/etc/rancher/k3s/config.yaml';
 

@@ -1,5 +1,6 @@
 import { asset } from '../../assets.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
+import { isReleased } from '../upgrade/released.js';
 import { needsUpgrade, upgrade } from '../upgrade/systemd.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { HostError, run } from './commands.js';
@@ -11,6 +12,7 @@ import type { TextFile } from './settings.js';
 
 export const IDENTITY_FILE = `${ROLE_DIRECTORY}/cluster`;
 export const APPLIED_ROLE_FILE = `${ROLE_DIRECTORY}/applied-role`;
+const GUARD_SCRIPT = `${ROLE_DIRECTORY}/fleet-role-is.sh`;
 
 export function isGuarded({ properties }: Unit): boolean {
   return properties.get('ExecCondition')?.includes('fleet-role-is') === true;
@@ -21,19 +23,44 @@ export function hasGuards(machine: Machine): boolean {
   return machine.hasOwnGuards || guardsOf(machine).every(({ path, text }) => machine.files.get(path)?.text === text);
 }
 
+/** Where the host's guards are neither this release's nor an earlier one's. */
+export function guardDifferences(machine: Machine): readonly string[] {
+  const { files, units, dataDir, hasOwnGuards } = machine;
+  if (hasOwnGuards) return [];
+  const current = guardsOf(machine);
+  // Format 1 had a drop-in for each existing unit, and none for future units.
+  const paths = needsUpgrade(machine)
+    ? [GUARD_SCRIPT, ...units.map(({ unit }) => dropInOf(unit))]
+    : current.map(({ path }) => path);
+  return paths.flatMap((path) => {
+    const text = files.get(path)?.text;
+    if (text == null) return `${path} is missing`;
+    const isCurrent = current.some((file) => file.path === path && file.text === text);
+    const templates = [text, text.replaceAll(escaped(dataDir), '@DATA_DIR@')];
+    return isCurrent || templates.some((each) => isReleased(path, each)) ? [] : `${path} was modified`;
+  });
+}
+
+function dropInOf(unit: string): string {
+  return `/etc/systemd/system/${unit}.d/fleet-role.conf`;
+}
+
+/** In a quoted word, systemd needs `\` and `"` escaped, and `%` and `$` doubled. */
+function escaped(text: string): string {
+  return text.replace(/[\\"]/g, '\\$&').replace(/[%$]/g, '$&$&');
+}
+
 /** The guard script and drop-ins for current and future k3s units. `k3s-.service.d` applies to every `k3s-*` unit. */
 function guardsOf({ units, dataDir }: Machine): readonly TextFile[] {
-  // In a quoted word, systemd needs `\` and `"` escaped, and `%` and `$` doubled.
-  const word = dataDir.replace(/[\\"]/g, '\\$&').replace(/[%$]/g, '$&$&');
-  const text = asset('node/systemd/fleet-role.conf').replace('@DATA_DIR@', () => word);
+  const text = asset('node/systemd/fleet-role.conf').replace('@DATA_DIR@', () => escaped(dataDir));
   const names = [
     'k3s.service',
     'k3s-.service',
     ...units.map(({ unit }) => unit).filter((name) => !/^k3s[-.]/.test(name)),
   ];
   return [
-    { path: `${ROLE_DIRECTORY}/fleet-role-is.sh`, mode: '755', text: asset('node/fleet-role-is.sh') },
-    ...names.map((name) => ({ path: `/etc/systemd/system/${name}.d/fleet-role.conf`, mode: '644', text })),
+    { path: GUARD_SCRIPT, mode: '755', text: asset('node/fleet-role-is.sh') },
+    ...names.map((name) => ({ path: dropInOf(name), mode: '644', text })),
   ];
 }
 

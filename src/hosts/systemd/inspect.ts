@@ -1,5 +1,6 @@
 import { messageOf } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
+import { nodeFactsFunction } from '../node-facts.js';
 import { podFunctions } from '../pod-processes.js';
 import { RESET_JOB } from '../recovery/datastore.js';
 import { NODE_PASSWORD } from '../scripts.js';
@@ -12,7 +13,8 @@ import { CONFIG_DIRECTORY, JOIN_FILE, ROLE_DIRECTORY } from './machine.js';
 import { parseConfig, parseEnvironment, parseUnit, type SettingsFile, type TextFile } from './settings.js';
 import { parseUnitVariables } from './unit-variables.js';
 
-const PROPERTIES = 'ActiveState|Result|NRestarts|InvocationID|ExecCondition|FragmentPath|DropInPaths|EnvironmentFiles';
+const PROPERTIES =
+  'ActiveState|SubState|ExecMainStartTimestampMonotonic|UnitFileState|Result|NRestarts|InvocationID|ExecCondition|FragmentPath|DropInPaths|EnvironmentFiles';
 
 /**
  * Prints fleet-role's files, the k3s configuration (except kubeconfigs and registry credentials), and the files of
@@ -62,8 +64,9 @@ export async function inspectMachine(connection: Connection, host: Host): Promis
   );
   const script = `${podFunctions(containerdOf(units))}[ -z "$(shims)" ] || print_entry pods </dev/null
 read -r role && echo "$role" | texts
+${nodeFactsFunction()}IFS= read -r data && node_facts "$data" | print_entry facts
 while IFS= read -r path; do [ ! -e "$path" ] || print_entry "$path" </dev/null; done`;
-  for (const [path, file] of await collectFiles(connection, script, [ownRoleFile ?? '-', ...markerPaths]))
+  for (const [path, file] of await collectFiles(connection, script, [ownRoleFile ?? '-', dataDir, ...markerPaths]))
     files.set(path, file);
   return {
     host,

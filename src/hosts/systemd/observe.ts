@@ -2,14 +2,17 @@ import type { Role } from '../../fleet/fleet.js';
 import type { ServiceObservation, ServiceState } from '../../plan/observation.js';
 import { known, type ReachedHost, type RoleFile, SPLIT_FLAGS, unknown } from '../../plan/observation.js';
 import { hasRoleKey } from '../../plan/taint.js';
+import { isCrashLooping } from '../crash-loop.js';
+import { type NodeFacts, parseNodeFacts } from '../node-facts.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { NODE_PASSWORD } from '../scripts.js';
 import { needsUpgrade } from '../upgrade/systemd.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { isFlagOn, valueOfFlag, valuesOfFlag } from './derive-config.js';
-import { APPLIED_ROLE_FILE, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';
+import { APPLIED_ROLE_FILE, guardDifferences, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';
 import { type Machine, ROLE_DIRECTORY, type Unit } from './machine.js';
 import { isComplete, joinFileOf, persistentUnits } from './prepare.js';
+import { serverLeftovers } from './server-leftovers.js';
 import { programOf } from './settings.js';
 
 export function observationOf(machine: Machine): ReachedHost {
@@ -26,12 +29,20 @@ export function observationOf(machine: Machine): ReachedHost {
   const join = joinFileOf(machine);
   const hasToken = [join.token, flag('token'), flag('token-file')].some((each) => each !== null) || exists('token');
   const services = { server: serviceOf(machine, 'server'), agent: serviceOf(machine, 'agent') };
+  const differences = guardDifferences(machine);
+  const { trustedCa, serverCa } = factsOf(machine);
   return {
     kind: 'reached',
     services: machine.systemd === null ? unknown('systemd is not responding') : known(services),
     roleFile,
     appliedRole: files.get(APPLIED_ROLE_FILE)?.text?.trim(),
     hasGuards: hasGuards(machine),
+    hasEarlierGuards: !hasGuards(machine) && differences.length === 0 && units.every(isGuarded),
+    guardDifferences: differences,
+    serverLeftovers: serverLeftovers(machine),
+    trustedCa,
+    serverCa,
+    apiPort: apiPortOf(machine),
     managedFiles: needsUpgrade(machine) || managedPaths(machine).some((path) => files.has(path)) ? 'own' : 'none',
     keepsRoleFile: machine.hasOwnGuards,
     hasAgentBackup: files.has(AGENT_BACKUP),
@@ -48,6 +59,19 @@ export function observationOf(machine: Machine): ReachedHost {
     hasPods: files.has('pods'),
     obstacle: obstacleOf(machine),
   };
+}
+
+function factsOf({ files }: Machine): NodeFacts {
+  return parseNodeFacts(files.get('facts')?.text ?? '');
+}
+
+/** The configuration may have changed since the server started, so its kubeconfig takes precedence. */
+function apiPortOf(machine: Machine): number | undefined {
+  const unit =
+    machine.units.find(({ runs }) => runs === 'server') ?? machine.units.find(({ role }) => role === 'server');
+  if (unit === undefined) return undefined;
+  const port = (flag: string): number | undefined => Number(valueOfFlag(unit, flag)) || undefined;
+  return port('supervisor-port') ?? factsOf(machine).apiPort ?? port('https-listen-port');
 }
 
 export function unknownObservation(why: string, dataDir: string): ReachedHost {
@@ -92,8 +116,12 @@ function serviceOf(machine: Machine, role: Role): ServiceObservation {
   if (unit === undefined) return { state: 'absent', name: '', guarded: hasGuards(machine), restarts: 0, instance: '' };
   const { properties } = unit;
   const restarts = Number(properties.get('NRestarts')) || 0;
+  const state = stateOf(unit, role);
+  const ageSeconds = factsOf(machine).uptimeSeconds - Number(properties.get('ExecMainStartTimestampMonotonic')) / 1e6;
+  const awaitsRestart = properties.get('SubState')?.startsWith('auto-restart') === true;
   return {
-    state: stateOf(unit, role),
+    state,
+    isCrashLooping: isCrashLooping({ state, awaitsRestart, restarts, ageSeconds }),
     name: unit.unit,
     guarded: isGuarded(unit),
     restarts,

@@ -253,7 +253,7 @@ async function tokenOf({ connection, dataDir, host }: Machine, names: readonly s
 }
 
 /** Covers the unit, its environment file, its drop-ins and the k3s configuration. */
-function deletionsFor(service: K3sService): readonly TextFile[] {
+export function deletionsFor(service: K3sService): readonly TextFile[] {
   const files = service.files.filter(({ path, kind }) => kind === 'config' || path.startsWith(service.path));
   return [...service.others, ...files].map(({ path }) => ({ path, mode: '600', text: null }));
 }

@@ -19,7 +19,8 @@ import { type Machine, ROLE_DIRECTORY } from './machine.js';
 import { observationOf, obstacleOf, unknownObservation } from './observe.js';
 import { checkPreparation, joinFile, joinFileOf, prepare } from './prepare.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
-import { setDatastoreAside, startService, stopPods, stopService } from './service.js';
+import { cleanAgent } from './server-leftovers.js';
+import { restartService, setDatastoreAside, startService, stopPods, stopService } from './service.js';
 
 /** Each host's last observed configuration per role, so that it can serve as a template after its role changes. */
 const templates = new WeakMap<Connection, Map<Role, Machine>>();
@@ -89,17 +90,19 @@ async function templateOf(peer: Peer | null, role: Role): Promise<Machine | null
 
 async function executeAction(
   machine: Machine,
-  step: HostAction,
+  step: HostAction | { readonly action: 'clean-agent' },
   observed: ReachedHost,
   templateFor: (role: Role) => Promise<Machine | null>,
 ): Promise<void> {
   const obstacle = obstacleOf(machine);
   if (obstacle !== null) throw new HostError(`${machine.host.name} cannot be changed. ${obstacle}`);
   switch (step.action) {
-    // A drop-in takes effect on daemon-reload, so the guards need no k3s restart.
     case 'install-guards':
-    case 'restart-service':
       return installGuards(machine);
+    case 'restart-service':
+      return restartService(machine, step.role, observed);
+    case 'clean-agent':
+      return cleanAgent(machine, await templateFor('agent'));
     case 'write-role': {
       // The collection's guards would block both roles if the file were removed.
       if (step.role === null && machine.hasOwnGuards) return;

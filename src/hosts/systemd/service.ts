@@ -8,6 +8,7 @@ import { SET_DATASTORE_ASIDE } from '../scripts.js';
 import { HostError, run } from './commands.js';
 import { containerdOf } from './derive-config.js';
 import { hasGuards, installGuards, isGuarded } from './guards.js';
+import { inspectMachine } from './inspect.js';
 import { type Machine, systemctl, type Unit } from './machine.js';
 import { persistentUnits } from './prepare.js';
 
@@ -31,6 +32,30 @@ export async function startService(machine: Machine, role: Role): Promise<void> 
   if (!isGuarded(found) || !hasGuards(machine)) await installGuards(machine);
   await systemctl(machine, 'enable', unit);
   if (found.runs === role) return;
+  await launch(machine, unit);
+}
+
+/** A fenced service stays down. */
+export async function restartService(machine: Machine, role: Role, { roleFile }: ReachedHost): Promise<void> {
+  const units = unitsOf(machine, role);
+  if (!units.every(isGuarded)) {
+    await installGuards(machine);
+    // A drop-in takes effect on daemon-reload, so an etcd member is not interrupted for it.
+    if (role === 'server') return;
+  }
+  for (const { unit } of units) await systemctl(machine, 'stop', unit, 120);
+  if ((roleFile ?? role) === role) await startService(await inspectMachine(machine.connection, machine.host), role);
+}
+
+function unitsOf({ units }: Machine, role: Role): readonly Unit[] {
+  return units.filter((unit) => unit.runs === role || (unit.runs === null && unit.role === role));
+}
+
+async function launch(machine: Machine, unit: string): Promise<void> {
+  // A start would wait for a pending automatic restart. An earlier crash loop's count and start limit survive a stop
+  // while another unit refers to this one. Otherwise the unit is unloaded, and reset-failed has nothing to reset.
+  const reset = 'read -r unit && systemctl stop "$unit" && { systemctl reset-failed "$unit" || true; }';
+  await run(machine.connection, reset, [unit], 120);
   // A server that cannot join never signals readiness, so a blocking start would hang.
   await systemctl(machine, 'start --no-block', unit);
   let steady = 0;
@@ -59,7 +84,7 @@ async function startError({ connection }: Machine, unit: string, problem: string
 }
 
 export async function stopService(machine: Machine, role: Role, observed: ReachedHost): Promise<void> {
-  const units = machine.units.filter((unit) => unit.runs === role || (unit.runs === null && unit.role === role));
+  const units = unitsOf(machine, role);
   const before = observed.services.kind === 'known' ? observed.services.value[role].instance : '';
   // NRestarts counts automatic restarts, and a manual start resets it.
   const wasStartedExternally = ({ runs, properties }: Unit): boolean =>

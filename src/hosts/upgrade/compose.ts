@@ -1,6 +1,7 @@
 // Upgrades a Compose host from stored format 1. See docs/stored-formats.md.
 import { asset } from '../../assets.js';
 import { quote } from '../scripts.js';
+import { isReleased } from './released.js';
 
 /** Kept up to date and never deleted: the override or a custom entrypoint may run them from the role directory. */
 const SCRIPTS = ['fleet-role-is.sh', 'node-entrypoint.sh'];
@@ -12,6 +13,8 @@ const ENV_COMMENT = '^# fleet-role wrote .*the next line: COMPOSE_FILE=';
 /** The remains of format 1 in a project directory. */
 export interface Format1 {
   readonly outdatedScripts: readonly string[];
+  /** Those outdated scripts that no release has written. */
+  readonly modifiedScripts: readonly string[];
   readonly restartPolicy: string | null;
   readonly hasEnvComment: boolean;
 }
@@ -28,8 +31,11 @@ export function readFormat1(lines: readonly string[]): Format1 {
     return lines.flatMap((line) => (line.startsWith(prefix) ? line.slice(prefix.length) : []));
   };
   const installed = SCRIPTS.filter((name) => linesOf(name).length > 0);
+  const textOf = (name: string): string => `${linesOf(name).join('\n')}\n`;
+  const outdatedScripts = installed.filter((name) => textOf(name) !== asset(`node/${name}`));
   return {
-    outdatedScripts: installed.filter((name) => `${linesOf(name).join('\n')}\n` !== asset(`node/${name}`)),
+    outdatedScripts,
+    modifiedScripts: outdatedScripts.filter((name) => !isReleased(name, textOf(name))),
     restartPolicy: linesOf('restart-policy')[0]?.trim() || null,
     hasEnvComment: linesOf('comment').length > 0,
   };

@@ -3,7 +3,7 @@
 import { run } from '../systemd/commands.js';
 import { filesOf, valueOfFlag, withJoinUrl } from '../systemd/derive-config.js';
 import { ensureFiles } from '../systemd/files.js';
-import { type Machine, ROLE_DIRECTORY, systemctl } from '../systemd/machine.js';
+import { JOIN_FILE, type Machine, ROLE_DIRECTORY, systemctl } from '../systemd/machine.js';
 import { joinFile, joinFileOf, persistentUnits } from '../systemd/prepare.js';
 import type { TextFile } from '../systemd/settings.js';
 
@@ -11,7 +11,7 @@ const ENVIRONMENT_FILE = `${ROLE_DIRECTORY}/k3s.env`;
 const ROLE_FILE = `${ROLE_DIRECTORY}/role`;
 /** The enablement state of k3s.service before an unfinished demotion disabled it. */
 const POLICY_FILE = `${ROLE_DIRECTORY}/restart-policy`;
-const DROP_INS = ['k3s', 'k3s-agent'].map((unit) => `/etc/systemd/system/${unit}.service.d/fleet-role.conf`);
+const DROP_INS = ['k3s', 'k3s-agent', 'k3s-'].map((unit) => `/etc/systemd/system/${unit}.service.d/fleet-role.conf`);
 const OBSOLETE = [POLICY_FILE, `${ROLE_DIRECTORY}/join-url`, ENVIRONMENT_FILE, `${ROLE_DIRECTORY}/node-entrypoint.sh`];
 
 /** Whether the host is in format 1 or partly upgraded. */
@@ -63,8 +63,10 @@ function joinSettings(machine: Machine): readonly TextFile[] {
   });
 }
 
-function oldDropIns({ files }: Machine): readonly string[] {
-  return DROP_INS.filter((path) => files.get(path)?.text?.includes(ENVIRONMENT_FILE));
+/** Includes the drop-ins that fenced a host before the collection installed its units, which have their own condition. */
+function oldDropIns({ files, hasOwnGuards }: Machine): readonly string[] {
+  const signs = hasOwnGuards ? [ENVIRONMENT_FILE, JOIN_FILE] : [ENVIRONMENT_FILE];
+  return DROP_INS.filter((path) => signs.some((sign) => files.get(path)?.text?.includes(sign)));
 }
 
 /** The paths that exist and that no unit file or drop-in of the operator refers to. */

@@ -1,0 +1,64 @@
+import { filesOf, valueOfFlag, withoutServerFlags } from './derive-config.js';
+import { ensureFiles } from './files.js';
+import { type Machine, systemctl, type Unit } from './machine.js';
+import { deletionsFor, persistentUnits, planPreparation } from './prepare.js';
+
+// What a playbook leaves on an agent when it runs before the promotion is applied.
+
+/** The flags that only `k3s server` has (pkg/cli/cmds/server.go). An unknown flag may be a newer agent's. */
+const SERVER_FLAG = new RegExp(
+  [
+    '^(?:cluster|etcd|datastore|service|servicelb|advertise|supervisor|apiserver|helm|kine|egress)-',
+    '^(?:tls-san|write-kubeconfig|agent-token|secrets-encryption)',
+    '^kube-(?:apiserver|controller|scheduler|cloud)',
+    '^flannel-(?:backend|ipv6-masq|external-ip)$',
+    '^disable(?:-(?:scheduler|(?:cloud|helm)-controller|kube-proxy|network-policy|apiserver|controller-manager|etcd|agent))?$',
+    '^(?:https-listen-port|default-local-storage-path|embedded-registry|system-default-registry)$',
+  ].join('|'),
+);
+
+export function serverLeftovers(machine: Machine): readonly string[] {
+  const units = persistentUnits(machine);
+  if (machine.units.some(({ runs }) => runs === 'server')) return [];
+  const agent = units.find(({ role }) => role === 'agent');
+  // Some tools use one unit for both roles.
+  if (agent === undefined)
+    return units.flatMap(({ runs, unit }) => (runs === 'agent' ? `the server command in ${unit}` : []));
+  return [...serverSettings(agent), ...strayUnits(machine).map(({ unit }) => `the enabled unit ${unit}`)];
+}
+
+function serverSettings({ files }: Unit): readonly string[] {
+  return files.flatMap(({ kind, path, settings }) => {
+    const flags = new Set(settings.map(({ flag }) => flag).filter((flag) => SERVER_FLAG.test(flag)));
+    return kind === 'config' && flags.size > 0 ? `${[...flags].join(', ')} in ${path}` : [];
+  });
+}
+
+/** The collection installs both units on every host, and a standby has its server unit on purpose. */
+function strayUnits(machine: Machine): readonly Unit[] {
+  if (machine.hasOwnGuards || machine.host.eligible === true) return [];
+  return persistentUnits(machine).filter(
+    ({ role, properties }) => role === 'server' && properties.get('UnitFileState') === 'enabled',
+  );
+}
+
+/** Removes the `serverLeftovers` without a restart. `peer` is needed only if the agent's unit was overwritten. */
+export async function cleanAgent(machine: Machine, peer: Machine | null): Promise<void> {
+  if (serverLeftovers(machine).length === 0) return;
+  const agent = persistentUnits(machine).find(({ role }) => role === 'agent');
+  if (agent === undefined) {
+    const [joinUrl = ''] = [...machine.units, ...(peer?.units ?? [])].flatMap(
+      (unit) => valueOfFlag(unit, 'server') ?? [],
+    );
+    const step = { action: 'prepare-service', role: 'agent', like: null, joinUrl, tlsSans: [] } as const;
+    const prepared = await planPreparation(machine, step, peer, false);
+    return ensureFiles(prepared.machine, prepared.files);
+  }
+  const kept = filesOf(serverSettings(agent).length > 0 ? withoutServerFlags(agent) : agent);
+  const stray = strayUnits(machine);
+  const obsolete = stray
+    .flatMap(deletionsFor)
+    .filter(({ path }) => !path.startsWith('/usr/') && !kept.some((file) => file.path === path));
+  for (const { unit } of stray) await systemctl(machine, 'disable --now', unit);
+  await ensureFiles(machine, [...kept, ...obsolete]);
+}

@@ -39,6 +39,21 @@ export interface Cluster {
   readonly problems: readonly Problem[];
   readonly warnings: readonly Warning[];
   readonly hosts: readonly Host[];
+  /** The declared k3s versions that differ from the base commit. An apply does not act on them. */
+  readonly versionChanges?: readonly VersionChange[];
+}
+
+/** A version is null where the inventory leaves it to the provisioning tool. */
+export interface VersionChange {
+  readonly from: string | null;
+  readonly to: string | null;
+  readonly hosts: readonly string[];
+}
+
+export interface DeclaredVersion extends SourceLocation {
+  /** A release as k3s spells it, or a channel such as `stable`. */
+  readonly text: string;
+  readonly variable: string;
 }
 
 export interface ClusterSettings {
@@ -65,6 +80,12 @@ export interface Host {
   readonly declaredBootstrap: boolean | null;
   /** Null for the bootstrap host, or if there is no server to join. */
   readonly joinUrl: string | null;
+  /** The variable that declares the address in the join URL; null if it defaults to a server's address. */
+  readonly joinAddressVariable: string | null;
+  /** The variable that declares the port in the join URL; null if it defaults to 6443. */
+  readonly joinPortVariable: string | null;
+  /** Null if the inventory declares none, or if it cannot be resolved. */
+  readonly k3sVersion: DeclaredVersion | null;
   /** The host's own `server_url`. */
   readonly serverUrl: string | null;
   readonly tlsSans: readonly string[];

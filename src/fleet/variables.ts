@@ -1,13 +1,19 @@
 import type { Inventory, Variable } from '../inventory/inventory.js';
-import { isValueMap, show, type Value, Vaulted } from '../inventory/value.js';
+import { show } from '../inventory/value.js';
 import { DEPRECATED_NAMES } from './deprecated.js';
-import type { Source } from './fleet.js';
+import type { Host, Source } from './fleet.js';
 
 /** The variable prefix of the exadev.github_runner collection, whose variable names fleet-role reuses. */
 export const PREFIX = 'github_runner_cluster_';
 
 /** fleet-role's own switch. It defaults to the switch of the collection's role controller. */
 export const ENABLED = 'fleet_role_enabled';
+
+/** Pins each cluster's groups, which turns discovery off. */
+export const PINS = 'fleet_role_clusters';
+
+/** The key in `Host.sources` for the group that sets the role. It is not a variable name. */
+export const ROLE_SOURCE = 'the group';
 
 /** The collection variables that fleet-role reads, without the prefix. */
 export const COLLECTION_VARIABLES = [
@@ -65,7 +71,17 @@ export const FLAG_VARIABLES = ['extra_server_args', 'extra_server_init_args', 's
 /** Other collections' variables for a host's role. */
 export const HOST_ROLE_VARIABLES = ['k3s_control_node', 'k3s_role', 'k3s_node_type'];
 
+/** The provisioning tools' variables for the k3s release or channel. */
+export const VERSION_VARIABLES = [
+  `${PREFIX}k3s_version`,
+  'k3s_version',
+  'k3s_release_version',
+  'k3s_release',
+  'install_k3s_version',
+];
+
 const READ = new Set([
+  PINS,
   ENABLED,
   ...COLLECTION_VARIABLES.map((short) => PREFIX + short),
   ...CONNECTION_VARIABLES,
@@ -138,10 +154,8 @@ export function isOneTypo(written: string, intended: string): boolean {
   return (left.length <= 1 && right.length <= 1) || (left.length === 2 && left === [...right].reverse().join(''));
 }
 
-/** Whether any string or enabled key inside the value contains `text`. */
-export function mentions(value: Value | undefined, text: string): boolean {
-  if (typeof value === 'string') return value.includes(text);
-  if (Array.isArray(value)) return value.some((item) => mentions(item, text));
-  if (value === undefined || value instanceof Vaulted || !isValueMap(value)) return false;
-  return Object.entries(value).some(([key, item]) => (key.includes(text) && item !== false) || mentions(item, text));
+/** The variables that declare the address and the port of a join URL in this host's layout. */
+export function joinVariablesOf({ sources }: Host): { readonly address: string; readonly port: string } {
+  if (!sources.has(ROLE_SOURCE)) return { address: `${PREFIX}server_url`, port: `${PREFIX}api_port` };
+  return { address: ENDPOINT_VARIABLES.find((name) => sources.has(name)) ?? 'api_endpoint', port: 'api_port' };
 }

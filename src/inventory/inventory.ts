@@ -143,6 +143,17 @@ export class Inventory {
     }
   }
 
+  /** Resolves part of a host's variable, such as one entry of a mapping; undefined if that fails. */
+  render(host: string, value: Value): Value | undefined {
+    try {
+      return this.#resolved(value, host);
+    } catch (error) {
+      if (error instanceof InventoryParseError || error instanceof Unresolved || error instanceof RangeError)
+        return undefined;
+      throw error;
+    }
+  }
+
   /** Resolves a variable for a template. Throws `Unresolved` on a circular reference. */
   #valueOf(host: string, name: string): Value | undefined {
     const variable = this.valuesOf(host, name)[0];

@@ -14,7 +14,7 @@ import {
   visit,
   type YAMLMap,
 } from 'yaml';
-import { type Budget, InventoryParseError, show, type Value, Vaulted } from './value.js';
+import { Budget, InventoryParseError, show, type Value, Vaulted } from './value.js';
 
 /** A YAML node with aliases resolved; null if it is empty. */
 export type YamlNode = Exclude<Node, Alias> | null;
@@ -150,5 +150,16 @@ export class Yaml {
 
   #follow(node: Node | null): YamlNode {
     return (this.#targets.get(node as Alias) ?? node) as YamlNode;
+  }
+}
+
+/** Parses YAML or JSON that a variable holds as text; undefined if it is invalid. */
+export function parseValue(text: string): Value | undefined {
+  try {
+    const yaml = new Yaml(text, new Budget());
+    return yaml.value(yaml.root);
+  } catch (error) {
+    if (error instanceof InventoryParseError || error instanceof RangeError) return undefined;
+    throw error;
   }
 }

@@ -1,6 +1,7 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem, ProblemCode, SourceLocation } from '../../problem.js';
 import type { Role } from '../fleet.js';
+import type { Pin } from './pins.js';
 
 export interface Member {
   readonly name: string;
@@ -22,6 +23,8 @@ export interface DiscoveredCluster {
   /** False if only generic group names matched. An inventory with stronger evidence is then preferred. */
   readonly isCertain: boolean;
   readonly problems: readonly Problem[];
+  /** The groups that were used; absent if discovery failed. */
+  readonly pin?: Pin;
 }
 
 /** The name of a cluster whose role groups have no parent group. */
@@ -49,4 +52,17 @@ export function notFound(
     isCertain: true,
     problems: [{ code, message, ...location, hosts: [] }],
   };
+}
+
+export const DISABLE_HINT = 'To stop managing a cluster, set fleet_role_enabled: false instead.';
+
+/** The hosts of these groups, by name. */
+export function membersOf(inventory: Inventory, groups: readonly string[], role: Role): Map<string, Member> {
+  const members = new Map<string, Member>();
+  for (const group of groups) {
+    for (const [name, location] of inventory.groups.hostsOf(group)) {
+      if (!members.has(name)) members.set(name, { name, location, role, by: `the group ${group}` });
+    }
+  }
+  return members;
 }

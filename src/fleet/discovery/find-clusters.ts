@@ -1,15 +1,18 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { SourceLocation } from '../../problem.js';
 import { usesDeprecatedController } from '../deprecated.js';
-import type { Role } from '../fleet.js';
 import { PREFIX } from '../variables.js';
 import {
   DEFAULT_CLUSTER_NAME,
+  DISABLE_HINT,
   type DiscoveredCluster,
   locationOf,
   type Member,
+  membersOf,
   notFound,
 } from './discovered-cluster.js';
+import { pinnedClusters } from './pinned-clusters.js';
+import { readPins } from './pins.js';
 import {
   agentGroupsOf,
   isAuxiliaryGroup,
@@ -32,12 +35,20 @@ export interface GroupInputs {
 
 /** The default cluster group of the exadev.github_runner collection. */
 const COLLECTION_GROUP = 'github_runner_cluster';
+
+/** An inventory's clusters: from the inputs that assign roles, or else from its pins, or else by discovery. */
+export function findClusters(inventory: Inventory, inputs: GroupInputs): readonly DiscoveredCluster[] {
+  const { clusterGroups, serverGroups, agentGroups, layout = 'auto' } = inputs;
+  const pins = serverGroups.length + agentGroups.length === 0 && layout === 'auto' ? readPins(inventory) : null;
+  return (pins && pinnedClusters(inventory, pins, clusterGroups)) ?? discover(inventory, inputs);
+}
+
 /**
  * Discovers clusters from the exadev.github_runner group (roles by host order), from `k3s_control_node` or `k3s_role`,
  * or from server and agent group names. Ambiguous groups produce an `unclear-roles` problem, because a wrong guess
  * could promote an agent.
  */
-export function findClusters(inventory: Inventory, given: GroupInputs): readonly DiscoveredCluster[] {
+function discover(inventory: Inventory, given: GroupInputs): readonly DiscoveredCluster[] {
   const { groups } = inventory;
   const fixed = byFixedLayout(inventory, given);
   if (fixed !== null) return fixed;
@@ -92,7 +103,15 @@ function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly Disc
   const name = sharedParent(inventory, [...serverGroups, ...agentGroups]) ?? names[0] ?? COLLECTION_GROUP;
   if (agentGroups.length > 0) return [{ ...found, name }];
   const members = found.members.filter(({ role }) => role === 'server');
-  return [{ ...found, name, members, discoverySummary: found.discoverySummary.replace(/Agents: .*/, 'Agents: none.') }];
+  return [
+    {
+      ...found,
+      name,
+      members,
+      pin: { servers: serverGroups },
+      discoverySummary: found.discoverySummary.replace(/Agents: .*/, 'Agents: none.'),
+    },
+  ];
 }
 
 /**
@@ -161,12 +180,11 @@ function byHostOrder(inventory: Inventory, name: string): DiscoveredCluster {
     location,
     members: hosts.map(([host, at]) => ({ name: host, location: at, role: null, by: null })),
     discoverySummary: `Roles follow the host order of group ${name}, as in the exadev.github_runner collection.`,
+    pin: { roles: 'order', hosts: [name] },
     isCertain: true,
     problems: [],
   };
 }
-
-const DISABLE_HINT = 'To stop managing a cluster, set fleet_role_enabled: false instead.';
 
 // --- Discovery by group name
 
@@ -239,12 +257,29 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
   const isGuess = !isNamed && !hasAgentGroup && !isK3sSpecific && !chosen?.some((group) => roleName(group)?.isClear);
   if (chosen === null || isGuess) return unclear(inventory, name, candidates, agentGroups, location);
   const rest = [...agents.values()].some(({ by }) => by === `the group ${whole}`) ? `the other hosts in ${whole}` : [];
+  // An empty agent group is pinned too, so that the first demotion does not remove its host.
+  const empty = roleGroups(inventory, 'agent', scope).filter((group) => groups.hostsOf(group).size === 0);
+  const pinned = [
+    ...new Set([...agentGroups, ...empty, ...(whole !== null && (rest.length > 0 || isGiven) ? [whole] : [])]),
+  ];
+  const isLeftOut = (host: string): boolean => !servers.has(host) && !agents.has(host);
+  const exclude = [
+    ...new Set(
+      pinned
+        .flatMap((group) => groups.namesOf(group).filter(isLeftOut))
+        .flatMap(
+          (host) =>
+            groups.directGroupsOf(host).find((group) => !groups.namesOf(group).some((each) => agents.has(each))) ?? [],
+        ),
+    ),
+  ];
   const count = (names: readonly string[], hosts: number): string => `${names.join(', ')} (${hosts})`;
   return {
     name,
     location,
     members: [...servers.values(), ...agents.values()],
     discoverySummary: `Servers: ${count(chosen, servers.size)}. Agents: ${agents.size === 0 ? 'none' : count(agentGroups.concat(rest), agents.size)}.`,
+    pin: { servers: chosen, agents: pinned, ...(exclude.length > 0 && { exclude }) },
     isCertain: isNamed || agents.size > 0 || isK3sSpecific,
     problems: [],
   };
@@ -268,16 +303,6 @@ function wholeCluster({ groups }: Inventory, servers: readonly string[]): string
     return hosts.size > servers.length && servers.every((host) => hosts.has(host));
   });
   return parents[0]?.name ?? null;
-}
-
-function membersOf(inventory: Inventory, groups: readonly string[], role: Role): Map<string, Member> {
-  const members = new Map<string, Member>();
-  for (const group of groups) {
-    for (const [name, location] of inventory.groups.hostsOf(group)) {
-      if (!members.has(name)) members.set(name, { name, location, role, by: `the group ${group}` });
-    }
-  }
-  return members;
 }
 
 /** The nearest common ancestor of these groups; null if that is `all`. */

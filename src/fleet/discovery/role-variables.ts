@@ -11,6 +11,7 @@ import {
   NO_LOCATION,
   notFound,
 } from './discovered-cluster.js';
+import type { Pin } from './pins.js';
 import { isAuxiliaryGroup, isClusterName, isWholeCluster, roleGroups, roleName } from './role-groups.js';
 
 // Discovers clusters whose roles are set by host variables.
@@ -89,10 +90,19 @@ export function byControlNodes(
   const roles = new Map<string, Role>(agents.map((host) => [host, 'agent']));
   for (const host of control) roles.set(host, 'server');
   const containsAll = agentGroups.length === 0 && agents.every((host) => groups.hostsOf(parent).has(host));
-  return { ...clusterFromRoles(inventory, containsAll ? parent : 'all', roles, 'k3s_control_node', others), problems };
+  const pin: Pin =
+    isWhole && agentGroups.length === 0
+      ? { roles: 'k3s_control_node', hosts: [parent] }
+      : { roles: 'k3s_control_node', agents: agentGroups.length > 0 ? agentGroups : namedAgents };
+  return {
+    ...clusterFromRoles(inventory, containsAll ? parent : 'all', roles, 'k3s_control_node', others),
+    problems,
+    pin,
+  };
 }
 
-function isGlobal(variable: Variable | undefined): boolean {
+/** Whether the variable is set for the group `all`. */
+export function isGlobal(variable: Variable | undefined): boolean {
   return /^group all$|(?:^|\/)group_vars\/all(?:[./]|$)/.test(variable?.source ?? '');
 }
 
@@ -120,15 +130,13 @@ export function byRoleVariables(
 ): readonly DiscoveredCluster[] {
   const roles = new Map<string, Role>();
   for (const [name, location] of inventory.groups.hostsOf('all')) {
-    const reader = new VariableReader(inventory, name, location);
-    const word = reader.textIfKnown('k3s_role') ?? reader.textIfKnown('k3s_node_type') ?? '';
-    const [, server, agent] = /^(?:(server|master|control)|(agent|worker|node))/i.exec(word) ?? [];
-    if (server !== undefined) roles.set(name, 'server');
-    else if (agent !== undefined) roles.set(name, 'agent');
+    const role = roleFromVariable(new VariableReader(inventory, name, location));
+    if (role !== null) roles.set(name, role);
   }
   const hasBoth = ({ members }: DiscoveredCluster): boolean => new Set(members.map(({ role }) => role)).size === 2;
   if ((named.length === 0 || !named.every(hasBoth)) && new Set(roles.values()).size === 2) {
-    return [clusterFromRoles(inventory, enclosingGroup(inventory, [...roles.keys()]), roles, 'k3s_role')];
+    const parent = enclosingGroup(inventory, [...roles.keys()]);
+    return [{ ...clusterFromRoles(inventory, parent, roles, 'k3s_role'), pin: { roles: 'k3s_role', hosts: [parent] } }];
   }
   const conflictOf = ({ name, role, by }: Member): readonly Problem[] => {
     const variable =
@@ -143,6 +151,13 @@ export function byRoleVariables(
     ...cluster,
     problems: [...cluster.problems, ...cluster.members.flatMap(conflictOf)],
   }));
+}
+
+/** The role that `k3s_role` or `k3s_node_type` names. */
+export function roleFromVariable(reader: VariableReader): Role | null {
+  const word = reader.textIfKnown('k3s_role') ?? reader.textIfKnown('k3s_node_type') ?? '';
+  if (/^(?:server|master|control)/i.test(word)) return 'server';
+  return /^(?:agent|worker|node)/i.test(word) ? 'agent' : null;
 }
 
 const ROLE_FLAG = /^(?:k3s_(?:is_)?|is_k3s_)(?:(master|server|control(?:ler|_?plane)?)|agent|worker)(?:_node)?$/;

@@ -4,6 +4,7 @@ import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import type { Cluster, ClusterSettings, Host, Role } from '../fleet.js';
 import { joinUrlOf } from '../join-url.js';
 import { PREFIX } from '../variables.js';
+import { apiPortOf } from './api-port.js';
 import { collectionWarnings } from './collection-warnings.js';
 import type { DeclaredHost, RoleInput } from './declared-host.js';
 import { clusterProblems, mergeByLocation } from './validate.js';
@@ -55,33 +56,40 @@ export function declareCluster(
   const servers = declared.filter((host) => roles.roles.get(host.name) === 'server');
   // A single k3s server uses SQLite by default.
   const isSqlite = servers.length === 1 && !declared.some((host) => host.read.declaresDatastore);
-  const settings: ClusterSettings = isSqlite ? { ...first.read.settings, datastore: 'sqlite' } : first.read.settings;
+  const apiPort = apiPortOf(first, servers);
+  const datastore = isSqlite ? 'sqlite' : first.read.settings.datastore;
+  const settings: ClusterSettings = { ...first.read.settings, datastore, apiPort: apiPort.port };
   const { bootstrap } = roles;
   const isStandby = (host: DeclaredHost): boolean =>
     host.eligible === true && host.sources.has(`${PREFIX}voter_eligible`);
   const sanHosts = declared.filter((host) => servers.includes(host) || isStandby(host));
   const tlsSans = sanHosts.map((host) => host.address);
   const urlOf = (address: string): string => joinUrlOf(address, settings.apiPort);
+  const endpointOf = (host: DeclaredHost): string | null =>
+    host === bootstrap || host.read.endpoint?.toLowerCase() === host.address.toLowerCase() ? null : host.read.endpoint;
   const joinUrl = (host: DeclaredHost): string | null => {
     if (host.serverUrl !== null || host === bootstrap) return host.serverUrl;
-    const { endpoint } = host.read;
-    const isOwn = endpoint?.toLowerCase() === host.address.toLowerCase();
-    return endpoint !== null && !isOwn ? urlOf(endpoint) : bootstrap === null ? null : urlOf(bootstrap.address);
+    const address = endpointOf(host) ?? bootstrap?.address;
+    return address === undefined ? null : urlOf(address);
   };
   const hosts = declared.map((host): Host => {
     const { read, ...described } = host;
+    const ownUrl = host.serverUrl === null ? null : `${PREFIX}server_url`;
     return {
       ...described,
       role: roles.roles.get(host.name) ?? 'agent',
       bootstrap: host === bootstrap,
       hostsHeadscale: host === bootstrap && read.reader.textIfKnown(`${PREFIX}mesh`) === 'headscale_in_cluster',
       joinUrl: joinUrl(host),
+      joinAddressVariable: ownUrl ?? (endpointOf(host) === null ? null : read.endpointVariable),
+      joinPortVariable: ownUrl ?? apiPort.variable,
       tlsSans: read.tlsSans ?? tlsSans,
       joinUrlFile: null,
     };
   });
   const all = [
     ...problems,
+    ...apiPort.problems,
     ...clusterProblems({ found, declared, settings, roles: roles.roles, bootstrap, servers, joinUrl }),
   ];
   const cluster: Cluster = {
@@ -100,6 +108,7 @@ export function declareCluster(
         ? []
         : [
             ...evenServers(found, servers),
+            ...apiPort.warnings,
             ...unreachable(declared),
             ...deprecationWarnings(declared),
             ...collectionWarnings(declared, settings),

@@ -2,20 +2,22 @@ import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { show } from '../../inventory/value.js';
 import { readRenamed } from '../deprecated.js';
 import type { Member } from '../discovery/discovered-cluster.js';
-import type { ClusterSettings, Host, Role, Source } from '../fleet.js';
+import type { ClusterSettings, DeclaredVersion, Host, Role, Source } from '../fleet.js';
 import { isJoinable, parseJoinUrl } from '../join-url.js';
+import { parseK3sVersion } from '../k3s-version.js';
 import { VariableReader } from '../variable-reader.js';
 import {
   COLLECTION_VARIABLES,
   ENABLED,
   ENDPOINT_VARIABLES,
-  FLAG_VARIABLES,
   isKnownVariable,
-  mentions,
   PREFIX,
+  ROLE_SOURCE,
   sourceOf,
+  VERSION_VARIABLES,
 } from '../variables.js';
 import { readConnection, withoutBrackets } from './connection.js';
+import { isOn, type K3sSetting, type K3sSettings, readK3sSettings } from './k3s-settings.js';
 
 /** The fields that role assignment uses. `Host` also has them, so assignment can be rerun on hypothetical edits. */
 export type RoleInput = Pick<
@@ -29,6 +31,9 @@ export interface DeclaredHost extends RoleInput, HostProperties {
   readonly read: {
     /** The shared join endpoint; null if nodes join a server directly. */
     readonly endpoint: string | null;
+    readonly endpointVariable: string;
+    /** `https-listen-port` in the host's k3s server settings. */
+    readonly listenPort: K3sSetting | undefined;
     /** Null: derived from the server addresses. */
     readonly tlsSans: readonly string[] | null;
     readonly settings: ClusterSettings;
@@ -59,6 +64,7 @@ type HostProperties = Pick<
   | 'containers'
   | 'dockerContext'
   | 'dataDir'
+  | 'k3sVersion'
   | 'location'
   | 'sources'
 >;
@@ -89,10 +95,8 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
   const address = readAddress(addresses, nodeName, member.role, connection.host);
   const endpoint = byGroup ? readEndpoint(addresses) : null;
   const datastore = reader.choice(prefixed('datastore'), ['etcd', 'sqlite']);
-  // Use the raw values, because unrelated k3s flags may contain templates that cannot be resolved.
-  const written = FLAG_VARIABLES.map((variable) => inventory.valuesOf(name, variable)[0]?.written);
-  const hasEtcd =
-    written.some((value) => mentions(value, 'cluster-init')) || reader.boolean('k3s_etcd_datastore', false);
+  const k3s = readK3sSettings(inventory, name);
+  const hasEtcd = isOn(k3s['cluster-init']) || reader.boolean('k3s_etcd_datastore', false);
   const collectionController = reader.boolean(prefixed('role_controller'), false);
   return {
     name,
@@ -124,10 +128,13 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
     dataDir:
       readRenamed(reader, 'k3s_server_location', (variable) => connectionReader.text(variable)) ??
       '/var/lib/rancher/k3s',
+    k3sVersion: readVersion(reader),
     connectionProblem: connectionReader.problems[0] ?? null,
     sources: sourcesOf(inventory, member),
     read: {
       endpoint,
+      endpointVariable: endpointVariable(reader),
+      listenPort: k3s['https-listen-port'],
       tlsSans: reader.texts(prefixed('tls_sans')),
       settings: {
         controller: readRenamed(reader, ENABLED, (variable) =>
@@ -138,7 +145,7 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
         datastore: datastore ?? 'etcd',
       },
       declaresDatastore: datastore !== null || hasEtcd || !byGroup,
-      database: databaseOf(inventory, reader),
+      database: databaseOf(inventory, reader, k3s),
       reader,
       lenientReader: new VariableReader(inventory, name, location),
     },
@@ -146,13 +153,16 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
 }
 
 /** Finds the variable that sets k3s's `datastore-endpoint`, as a flag or through a collection's own setting. */
-function databaseOf(inventory: Inventory, reader: VariableReader): Variable | null {
-  const flags = FLAG_VARIABLES.find((name) =>
-    mentions(inventory.valuesOf(reader.host, name)[0]?.written, 'datastore-endpoint'),
-  );
-  const named = inventory.namesOf(reader.host).find((name) => /datastore_endpoint$/i.test(name) && reader.isSet(name));
+function databaseOf(inventory: Inventory, reader: VariableReader, k3s: K3sSettings): Variable | null {
+  const setting = k3s['datastore-endpoint'];
+  if (isOn(setting)) return setting.variable;
+  const hasValue = (name: string): boolean => {
+    const resolved = inventory.resolve(reader.host, name);
+    return resolved?.kind !== 'known' || !/^(?:|false)$/i.test(String(resolved.value ?? ''));
+  };
+  const named = inventory.namesOf(reader.host).find((name) => /datastore_endpoint$/i.test(name) && hasValue(name));
   const toggle = reader.boolean('use_external_database', false) ? 'use_external_database' : undefined;
-  return inventory.valuesOf(reader.host, flags ?? named ?? toggle ?? '')[0] ?? null;
+  return inventory.valuesOf(reader.host, named ?? toggle ?? '')[0] ?? null;
 }
 
 /** The address that other nodes use to reach a host. */
@@ -179,11 +189,21 @@ function readAddress(reader: VariableReader, nodeName: string | null, role: Role
   return address;
 }
 
+function readVersion(reader: VariableReader): DeclaredVersion | null {
+  const variable = reader.nameOf(...VERSION_VARIABLES);
+  const text = reader.textIfKnown(variable)?.trim() ?? '';
+  if (!/^[\w.+%-]{1,64}$/.test(text)) return null;
+  return { text: parseK3sVersion(text)?.text ?? text, variable, ...reader.location(variable) };
+}
+
+/** Inventories with the deprecated controller variable predate the other names, and keep their join URLs. */
+function endpointVariable(reader: VariableReader): string {
+  return reader.isSet(prefixed('controller')) ? 'api_endpoint' : reader.nameOf(...ENDPOINT_VARIABLES);
+}
+
 function readEndpoint(reader: VariableReader): string | null {
-  // Inventories with the deprecated controller variable predate the other names, and keep their join URLs.
-  const name = reader.isSet(prefixed('controller')) ? 'api_endpoint' : reader.nameOf(...ENDPOINT_VARIABLES);
   const endpoint = reader.matching(
-    name,
+    endpointVariable(reader),
     (text) => isJoinable(withoutBrackets(text)),
     'a hostname or an IP address, without a scheme or port',
   );
@@ -198,8 +218,7 @@ function readDirectory(reader: VariableReader): string {
   return given?.replace(/(?<=[^/])\/+$/, '') ?? '~/.github-runner';
 }
 
-/** The key in `Host.sources` for the group that sets the role. It is not a variable name. */
-export const ROLE_SOURCE = 'the group';
+export { ROLE_SOURCE };
 
 function sourcesOf(inventory: Inventory, { name, location, role, by }: Member): ReadonlyMap<string, Source> {
   const sources = new Map<string, Source>();

@@ -1,0 +1,133 @@
+import type { Inventory } from '../../inventory/inventory.js';
+import type { Problem } from '../../problem.js';
+import { VariableReader } from '../variable-reader.js';
+import { PINS } from '../variables.js';
+import {
+  DEFAULT_CLUSTER_NAME,
+  DISABLE_HINT,
+  type DiscoveredCluster,
+  locationOf,
+  type Member,
+  membersOf,
+  notFound,
+} from './discovered-cluster.js';
+import { memberGroupsOf, type NamedPin, type Pin, type Pins } from './pins.js';
+import { isGlobal, roleFromVariable } from './role-variables.js';
+
+// Builds clusters from `fleet_role_clusters`. Nothing here interprets a group's name.
+
+interface Membership {
+  readonly members: readonly Member[];
+  readonly summary: string;
+  readonly problems: readonly Problem[];
+}
+
+/** The pinned clusters, or those of them in `selected`. Null if `selected` names a cluster without a pin. */
+export function pinnedClusters(
+  inventory: Inventory,
+  found: Pins,
+  selected: readonly string[],
+): readonly DiscoveredCluster[] | null {
+  if ('problem' in found) {
+    const { code, message, file, line } = found.problem;
+    return [notFound(selected[0] ?? DEFAULT_CLUSTER_NAME, code, message, { file, line })];
+  }
+  if (!selected.every((name) => found.pins.some((pin) => pin.name === name))) return null;
+  return found.pins
+    .filter(({ name }) => selected.length === 0 || selected.includes(name))
+    .map((pin) => pinnedCluster(inventory, pin));
+}
+
+export function pinnedCluster(inventory: Inventory, { name, pin, location }: NamedPin): DiscoveredCluster {
+  const { groups } = inventory;
+  const named = [...memberGroupsOf(pin), ...(pin.exclude ?? [])];
+  const missing = named.filter((group) => groups.get(group) === undefined);
+  if (missing.length > 0) {
+    const message = `${PINS} pins ${name} to ${missing.join(', ')}, but the inventory has no such group. Restore the group, which may be empty, or update ${PINS}. Available groups: ${groups.named.map((group) => group.name).join(', ') || 'none'}.`;
+    // Another inventory that shares these variables may contain the groups.
+    return { ...notFound(name, 'no-such-group', message, location), isCertain: missing.length < named.length };
+  }
+  const { members, summary, problems } = (
+    pin.roles === undefined ? byGroups : pin.roles === 'order' ? byOrder : byVariable
+  )(inventory, pin);
+  if (members.length === 0) {
+    const message = `${PINS} selects no hosts for ${name}. Add the cluster's hosts to its groups. ${DISABLE_HINT}`;
+    return { ...notFound(name, 'no-hosts', message, location), isCertain: false };
+  }
+  return {
+    name,
+    location: named[0] === undefined ? location : locationOf(inventory, named[0]),
+    members,
+    discoverySummary: `${summary} Pinned by ${PINS}.`,
+    isCertain: true,
+    problems,
+    pin,
+  };
+}
+
+function byOrder(inventory: Inventory, { hosts = [] }: Pin): Membership {
+  const members = [...membersOf(inventory, hosts, 'agent').values()].map((each) => ({ ...each, role: null, by: null }));
+  return { members, summary: `Roles follow the host order of group ${hosts.join(', ')}.`, problems: [] };
+}
+
+function byGroups(
+  inventory: Inventory,
+  { servers: serverGroups = [], agents: agentGroups = [], exclude = [] }: Pin,
+): Membership {
+  const { groups } = inventory;
+  const servers = membersOf(inventory, serverGroups, 'server');
+  const excluded = hostsIn(inventory, exclude);
+  // A group that contains every server stands for the whole cluster. Any other overlap is a half-finished move.
+  const explicit = membersOf(
+    inventory,
+    agentGroups.filter((group) => ![...servers.keys()].every((host) => groups.hostsOf(group).has(host))),
+    'agent',
+  );
+  const agents = [...membersOf(inventory, agentGroups, 'agent').values()].filter(
+    ({ name }) => !servers.has(name) && !excluded.has(name),
+  );
+  const problems = [...explicit.values()]
+    .filter(({ name }) => servers.has(name))
+    .map(({ name, by, location }): Problem => {
+      const message = `${name} is in both ${servers.get(name)?.by} and ${by}. List each host under one role only.`;
+      return { code: 'unclear-roles', message, ...location, hosts: [name] };
+    });
+  const members = [...servers.values(), ...agents];
+  return {
+    members,
+    summary: `Servers: ${serverGroups.join(', ')} (${servers.size}). Agents: ${agentGroups.length === 0 ? 'none' : `${agentGroups.join(', ')} (${agents.length})`}.`,
+    problems,
+  };
+}
+
+function byVariable(inventory: Inventory, { roles, hosts, agents = [], exclude = [] }: Pin): Membership {
+  const isFlag = roles === 'k3s_control_node';
+  const listed = hostsIn(inventory, isFlag ? [...(hosts ?? []), ...agents] : agents);
+  const excluded = hostsIn(inventory, exclude);
+  const problems: Problem[] = [];
+  const candidates = membersOf(inventory, [...(hosts ?? ['all']), ...agents], 'agent');
+  const members = [...candidates.values()].flatMap(({ name, location }): readonly Member[] => {
+    const reader = new VariableReader(inventory, name, location);
+    const own = isFlag ? roleFromFlag(inventory, reader) : roleFromVariable(reader);
+    const variable = reader.nameOf('k3s_role', 'k3s_node_type');
+    // Records a template that cannot be resolved, which must not remove the host.
+    if (!isFlag && own === null) reader.value(variable);
+    problems.push(...reader.problems);
+    const role = own ?? (listed.has(name) && !excluded.has(name) ? 'agent' : null);
+    return role === null ? [] : [{ name, location, role, by: roles ?? null }];
+  });
+  const { server = [], agent = [] } = Object.groupBy(members, ({ role }) => role ?? 'agent');
+  const summary = `Servers: hosts${hosts === undefined ? '' : ` in ${hosts.join(', ')}`} with ${roles} (${server.length}). Agents: the other nodes (${agent.length}).`;
+  return { members: [...server, ...agent], summary, problems };
+}
+
+/** A default of false for all hosts says nothing about which of them run k3s. */
+function roleFromFlag(inventory: Inventory, reader: VariableReader): Member['role'] {
+  if (reader.boolean('k3s_control_node', false)) return 'server';
+  const [flag] = inventory.valuesOf(reader.host, 'k3s_control_node');
+  return flag === undefined || isGlobal(flag) ? null : 'agent';
+}
+
+function hostsIn({ groups }: Inventory, names: readonly string[]): ReadonlySet<string> {
+  return new Set(names.flatMap((name) => groups.namesOf(name)));
+}

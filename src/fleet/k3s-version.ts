@@ -1,0 +1,56 @@
+/** An exact k3s release. Semantic versioning does not fit, because it ignores the revision after `+`. */
+export interface K3sVersion {
+  readonly major: number;
+  readonly minor: number;
+  readonly patch: number;
+  /** The number of a release candidate; null for a final release. */
+  readonly candidate: number | null;
+  /** The 2 of `+k3s2`; null if the text has none. */
+  readonly revision: number | null;
+  /** The release as k3s spells it. */
+  readonly text: string;
+}
+
+const VERSION = /^v?(\d+)\.(\d+)\.(\d+)(?:-rc\.?(\d+))?(?:(?:[+-]|%2B)k3s(\d+))?(?:[+-][\w.+-]+)?$/i;
+
+/** Parses a release (`v1.33.4+k3s1`) or an image tag (`v1.33.4-k3s1`). Null for a channel: `stable` or `v1.33`. */
+export function parseK3sVersion(text: string): K3sVersion | null {
+  const match = VERSION.exec(text.trim());
+  if (match === null) return null;
+  const [, major, minor, patch, candidate, revision] = match;
+  return {
+    major: Number(major),
+    minor: Number(minor),
+    patch: Number(patch),
+    candidate: candidate === undefined ? null : Number(candidate),
+    revision: revision === undefined ? null : Number(revision),
+    text: `v${major}.${minor}.${patch}${candidate ? `-rc${candidate}` : ''}${revision ? `+k3s${revision}` : ''}`,
+  };
+}
+
+/** Negative if `a` is older. A missing revision matches any revision. */
+export function compareK3sVersions(a: K3sVersion, b: K3sVersion): number {
+  const stage = ({ candidate }: K3sVersion): number => candidate ?? Number.MAX_SAFE_INTEGER;
+  const revisions = a.revision === null || b.revision === null ? 0 : a.revision - b.revision;
+  return a.major - b.major || a.minor - b.minor || a.patch - b.patch || revisions || stage(a) - stage(b);
+}
+
+function compareTexts(one: string, other: string): number {
+  const [a, b] = [parseK3sVersion(one), parseK3sVersion(other)];
+  return a === null || b === null ? 0 : compareK3sVersions(a, b);
+}
+
+/** False unless both are exact releases. */
+export function isOlderThan(version: string, other: string): boolean {
+  return compareTexts(version, other) < 0;
+}
+
+/** False unless both are exact releases. */
+export function versionsDiffer(one: string, other: string): boolean {
+  return compareTexts(one, other) !== 0;
+}
+
+/** The minor release of an exact version, or of a channel such as `v1.33`. */
+export function minorReleaseOf(text: string): number | null {
+  return (parseK3sVersion(text) ?? parseK3sVersion(`${text}.0`))?.minor ?? null;
+}

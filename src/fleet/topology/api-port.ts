@@ -1,0 +1,45 @@
+import type { Problem, Warning } from '../../problem.js';
+import { PREFIX } from '../variables.js';
+import type { DeclaredHost } from './declared-host.js';
+
+/** The port in a cluster's join URLs. */
+export interface ApiPort {
+  readonly port: number;
+  /** Null if the port is the default. */
+  readonly variable: string | null;
+  readonly problems: readonly Problem[];
+  readonly warnings: readonly Warning[];
+}
+
+/** `api_port` decides, because it may be the port of a load balancer. Otherwise the servers' k3s settings do. */
+export function apiPortOf({ read }: DeclaredHost, servers: readonly DeclaredHost[]): ApiPort {
+  const variable = [`${PREFIX}api_port`, 'api_port'].find((name) => read.reader.isSet(name)) ?? null;
+  const declared: ApiPort = { port: read.settings.apiPort, variable, problems: [], warnings: [] };
+  const server = servers.find((each) => each.read.listenPort !== undefined);
+  if (server?.read.listenPort === undefined) return declared;
+  const { name, file, line } = server.read.listenPort.variable;
+  const portOf = (host: DeclaredHost): number =>
+    host.read.listenPort === undefined ? declared.port : Number(host.read.listenPort.value);
+  const port = portOf(server);
+  const warn = (message: string): ApiPort => ({
+    ...declared,
+    warnings: [{ code: 'api-port', message, file, line, hosts: [] }],
+  });
+  if (!Number.isInteger(port) || port < 1 || port > 65_535) {
+    if (variable !== null) return declared;
+    return warn(
+      `https-listen-port in ${name} cannot be resolved to a port, so ${declared.port} is assumed. Set api_port for the whole cluster.`,
+    );
+  }
+  if (variable !== null) {
+    const isBalanced = read.endpoint !== null && !servers.some(({ address }) => address === read.endpoint);
+    if (port === declared.port || isBalanced) return declared;
+    return warn(
+      `${variable} is ${declared.port}, but https-listen-port in ${name} is ${port}. Join URLs use ${declared.port}. Make the two agree.`,
+    );
+  }
+  const others = servers.filter((each) => portOf(each) !== port).map((each) => each.name);
+  if (others.length === 0) return { ...declared, port, variable: name };
+  const message = `https-listen-port in ${name} is ${port} for ${server.name}, but not for ${others.join(', ')}. Set the same port for all servers.`;
+  return { ...declared, problems: [{ code: 'setting-differs', message, file, line, hosts: others }] };
+}

@@ -1,0 +1,96 @@
+import { split } from 'shlex';
+import type { Inventory, Variable } from '../../inventory/inventory.js';
+import { isValueMap, type Value } from '../../inventory/value.js';
+import { parseValue } from '../../inventory/yaml.js';
+import { FLAG_VARIABLES } from '../variables.js';
+
+/** The k3s server settings that affect a plan. */
+const NAMES = ['cluster-init', 'datastore-endpoint', 'https-listen-port'] as const;
+type SettingName = (typeof NAMES)[number];
+
+export interface K3sSetting {
+  /** Null if it is encrypted, or a template that only Ansible can resolve. It may contain a password. */
+  readonly value: string | null;
+  readonly variable: Variable;
+}
+
+export type K3sSettings = { readonly [N in SettingName]?: K3sSetting };
+
+type Render = (value: Value) => Value | undefined;
+type Entry = readonly [name: string, value: Value];
+
+/** Stands for an unresolved template. It is one plain word in both YAML and the shell. */
+const UNKNOWN = 'FLEET_ROLE_UNRESOLVED';
+
+/** Reads the settings that provisioning tools pass to a host's k3s server. As in k3s, flags override the file. */
+export function readK3sSettings(inventory: Inventory, host: string): K3sSettings {
+  const render: Render = (value) => inventory.render(host, value);
+  const settings: { [N in SettingName]?: K3sSetting } = {};
+  for (const variable of FLAG_VARIABLES.toReversed().flatMap((name) => inventory.valuesOf(host, name)[0] ?? [])) {
+    const entries = new Map(entriesOf(variable, render));
+    for (const name of NAMES) {
+      const written = entries.get(name);
+      if (written === undefined) continue;
+      const value = render(written ?? '');
+      const isKnown = value !== undefined && !String(value).includes(UNKNOWN);
+      settings[name] = { value: isKnown ? String(value ?? '') : null, variable };
+    }
+  }
+  return settings;
+}
+
+/** Whether a setting is neither empty nor false. An unresolved one may be on, and so counts. */
+export function isOn(setting: K3sSetting | undefined): setting is K3sSetting {
+  return setting !== undefined && !/^(?:|false|f|0)$/i.test(setting.value ?? 'true');
+}
+
+function entriesOf({ name, written }: Variable, render: Render): readonly Entry[] {
+  const value = render(written) ?? written;
+  if (isValueMap(value)) return Object.entries(value);
+  const unresolved: string[] = [];
+  const template = [value]
+    .flat()
+    .filter((item) => typeof item !== 'object')
+    .join(' ');
+  const text = template.replace(/\{([{%#])(?:(?!\{[{%#]).)*?[}%#]\}/gs, (tag, kind) => {
+    if (kind !== '{') return '';
+    const result = render(tag);
+    if (result !== undefined) return String(result ?? '');
+    return `${UNKNOWN}${unresolved.push(tag) - 1}_`;
+  });
+  // Most values have none of the settings, and parsing them for each of 1,000 hosts would take seconds.
+  if (!NAMES.some((each) => text.includes(each) || template.includes(each))) return [];
+  // An expression such as `{{ '--cluster-init' if ha else '' }}` may produce a whole setting.
+  const active = text.replace(/(?:^|\s)#.*/g, '');
+  const words = unresolved
+    .filter((_, index) => active.includes(`${UNKNOWN}${index}_`))
+    .flatMap((tag) => tag.match(/\w[\w-]*/g) ?? []);
+  const possible = words.map((word): Entry => [word, UNKNOWN]);
+  return [...possible, ...(name.endsWith('_args') ? flagsIn(text) : keysIn(text))];
+}
+
+function flagsIn(text: string): readonly Entry[] {
+  const words = wordsIn(text.replace(/^[ \t]*#.*/gm, ''));
+  return words.flatMap((word, index): readonly Entry[] => {
+    const [, name, value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(word) ?? [];
+    return name === undefined ? [] : [[name, value ?? (name === 'cluster-init' ? true : (words[index + 1] ?? ''))]];
+  });
+}
+
+function wordsIn(text: string): readonly string[] {
+  try {
+    return split(text);
+  } catch {
+    // The branches of a template can leave a quote unbalanced.
+    return text.split(/\s+/);
+  }
+}
+
+/** The branches of a template can make the whole document invalid. Its lines are then read one by one. */
+function keysIn(text: string): readonly Entry[] {
+  const read = (part: string): readonly Entry[] | null => {
+    const value = parseValue(part) ?? null;
+    return isValueMap(value) ? Object.entries(value) : null;
+  };
+  return read(text) ?? text.split('\n').flatMap((line) => read(line) ?? []);
+}

@@ -5,11 +5,14 @@
 set -euo pipefail
 
 PACKAGES=(docker.io iptables openssh-server openssh-client busybox-static ansible-core shellcheck dash etcd-server
-  etcd-client git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins time age)
+  etcd-client git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins time age
+  zsh libarchive-tools libreadline8)
 CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-client=1.34.3 act=0.2.87 actionlint=1.7.12
   go-sops=3.13.1)
 # test/test-fleet/programs.ts reads the Kubernetes binaries from here.
 TOOLS=/opt/fleet-role-tools
+# The sh of the macOS-like hosts. It has its own prefix so that it is never on the PATH.
+MAC_TOOLS=/opt/fleet-role-mac
 # Debian 12 has only Compose 1, which is another program. The plugin binary of the next release runs here as it is.
 COMPOSE_SUITE=trixie
 PLUGINS=/usr/local/lib/docker/cli-plugins
@@ -36,16 +39,23 @@ install_packages() {
     apt-get -q -y -o DPkg::Lock::Timeout=300 install --no-install-recommends "${missing[@]}" >&2
 }
 
+# conda_prefix PREFIX PACKAGE...
+conda_prefix() {
+  local micromamba prefix=$1
+  shift
+  [ "$(cat "$prefix/versions" 2>/dev/null)" != "$*" ] || return 0
+  micromamba=$(command -v micromamba) || { say 'micromamba is not on the PATH: install it and run this again'; return 1; }
+  say "conda-forge: $*"
+  as_root rm -rf "$prefix"
+  # The Go programs are self-contained. actionlint uses Debian's shellcheck, and bash its libraries.
+  as_root "$micromamba" create -q -y -p "$prefix" --override-channels -c conda-forge --no-deps "$@" >&2
+  printf '%s\n' "$*" | as_root tee "$prefix/versions" >/dev/null
+}
+
 install_conda_packages() {
-  local micromamba name
-  if [ "$(cat "$TOOLS/versions" 2>/dev/null)" != "${CONDA_PACKAGES[*]}" ]; then
-    micromamba=$(command -v micromamba) || { say 'micromamba is not on the PATH: install it and run this again'; return 1; }
-    say "conda-forge: ${CONDA_PACKAGES[*]}"
-    as_root rm -rf "$TOOLS"
-    # These are self-contained Go programs. actionlint uses Debian's shellcheck.
-    as_root "$micromamba" create -q -y -p "$TOOLS" --override-channels -c conda-forge --no-deps "${CONDA_PACKAGES[@]}" >&2
-    printf '%s\n' "${CONDA_PACKAGES[*]}" | as_root tee "$TOOLS/versions" >/dev/null
-  fi
+  local name
+  conda_prefix "$TOOLS" "${CONDA_PACKAGES[@]}"
+  conda_prefix "$MAC_TOOLS" bash=4.4.18
   for name in act actionlint sops; do as_root ln -sf "$TOOLS/bin/$name" "/usr/local/bin/$name"; done
 }
 

@@ -7,6 +7,8 @@ import { command } from '../helpers/command.js';
 
 /** Installed by .ci/install.sh. */
 const KUBERNETES = '/opt/fleet-role-tools/bin';
+/** The oldest bash that conda-forge has. macOS's `sh` is bash 3.2. */
+export const OLD_BASH = '/opt/fleet-role-mac/bin/bash';
 const KUBERNETES_PROGRAMS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubelet', 'kubectl'];
 
 export interface K3sSource {

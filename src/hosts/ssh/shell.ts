@@ -1,5 +1,7 @@
 // @actions/exec is not used because it has no timeout and cannot kill a process.
 import { spawn } from 'node:child_process';
+import { quote } from 'shlex';
+import { asset } from '../../assets.js';
 
 /** The environment variables that ssh and local scripts inherit by default. Others may hold secrets. */
 const INHERITED_VARIABLES = /^(?:PATH|HOME|USER|LOGNAME|TMPDIR|SSH_AUTH_SOCK|XDG_RUNTIME_DIR|DOCKER_.*)$/;
@@ -58,37 +60,36 @@ export function execute(
 }
 
 /** Directories that a non-interactive login may lack in PATH, such as those of k3s, snaps and Docker on macOS. */
-const PATHS = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/homebrew/bin:/snap/bin';
+const PATHS = [
+  '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/homebrew/bin:/snap/bin',
+  '/Applications/Docker.app/Contents/Resources/bin',
+  '/Applications/OrbStack.app/Contents/MacOS/xbin',
+  '$1/.docker/bin',
+  '$1/.orbstack/bin',
+].join(':');
 
 /**
  * Builds the input for `sh -s HOME` that runs `script` with `stdin` and with HOME as `$1`. It first prints `mark` to
  * stdout and stderr. It exits with the script's status, except that 255, which ssh reserves, becomes 254.
  * - `mark` is random, so no content can end a here-document. Quoting it prevents expansion.
  * - The shell reads a whole brace group before running it, so a partly transmitted script does nothing.
- * - The script is killed when standard input closes, after a timeout or a disconnect.
- * - `timeout` also kills child processes and covers undetected disconnects. macOS does not have it.
+ * - The script and its child processes are killed after `seconds`, or when standard input closes.
+ * - The supervisor runs in a new shell: bash before 5.0 can crash if it duplicates the descriptor that it reads from.
  */
 export function frame(script: string, stdin: string, seconds: number, mark: string): string {
+  const supervisor = asset('hosts/ssh/supervise.sh').replace(/^ *#.*\n/gm, '');
   return `{
 PATH=$PATH:${PATHS} LC_ALL=C
 export PATH LC_ALL
 umask 022
 printf '\\n${mark}\\n'
 printf '\\n${mark}\\n' >&2
-exec 3<&0
-limit=$(command -v timeout) && limit="$limit ${Math.ceil(seconds)}"
-$limit sh -s "$1" 3<&- <<'${mark}' &
+exec sh -c ${quote(supervisor)} sh "$1" ${Math.ceil(seconds)} 4<<'${mark}'
 {
 ${script}
 } <<'${mark}-data'
 ${stdin}${stdin === '' || stdin.endsWith('\n') ? '' : '\n'}${mark}-data
 ${mark}
-script=$!
-(read -r line <&3; kill $script) >/dev/null 2>&1 &
-wait $script
-status=$?
-kill $!
-exit $((status == 255 ? 254 : status))
 }
 `;
 }

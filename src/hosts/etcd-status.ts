@@ -10,6 +10,8 @@ const PROBE_SECONDS = 40;
 const SCRIPT = `${REQUEST_FUNCTIONS}
 ${ETCD_HEALTH}
 send $listener /metrics | grep -E '^etcd_(server_(has_leader|is_leader|quota_backend|proposals_committed)|mvcc_db_total)'
+for segment in "$1"/server/db/etcd/member/wal/*.wal; do :; done
+date -r "$segment" '+wal_modified %s' 2>/dev/null
 du -k "$1/server/db/etcd/member/snap/db" "$1/server/db/state.db" 2>/dev/null | sed 's/[^0-9].*//; s/^/kibibytes /; q'`;
 
 /** Reads an etcd member's state from its metrics listener, which also responds without quorum. */
@@ -31,6 +33,7 @@ export async function readEtcdStatus({
   const quota = value('etcd_server_quota_backend_bytes');
   return {
     health,
+    walModified: value('wal_modified') ?? undefined,
     bytes: value('etcd_mvcc_db_total_size_in_bytes') ?? (kibibytes === null ? null : kibibytes * 1024),
     metrics:
       hasLeader === null || isLeader === null

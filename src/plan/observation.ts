@@ -89,10 +89,12 @@ export interface RecoveryMarker {
   readonly member: string | null;
   /** The run that may take the next step. */
   readonly run: string;
+  /** The host's record from before this recovery, which an abandoned recovery restores. */
+  readonly previous?: RecoveryRecord | undefined;
 }
 
 /** Records a finished reset. A host gets it only once it has no datastore from before that reset. */
-export type RecoveryRecord = Omit<RecoveryMarker, 'run'>;
+export type RecoveryRecord = Omit<RecoveryMarker, 'run' | 'previous'>;
 
 export interface RecoveryFiles {
   readonly marker: RecoveryMarker | null;
@@ -232,6 +234,21 @@ export const PLAIN_NODE: NodeObservation = {
 export interface LastAppliedRecord {
   readonly commit: string;
   readonly repository: string;
+  readonly pending?: PendingWork | undefined;
+}
+
+/** What runs have left for a later one. Hosts are given by inventory name. */
+export interface PendingWork {
+  /** The commits that began to change hosts after the last complete apply, oldest first. */
+  readonly commits: readonly string[];
+  /** The latest of them that changed a role. */
+  readonly latest: string | null;
+  /** Hosts that were stopped or started, and have not been seen in service since. */
+  readonly unverified: readonly string[];
+  /** Agents that were unreachable when their files had to change. */
+  readonly deferred: readonly string[];
+  /** Hosts that were unreachable when they were removed, each with a commit that lists it. */
+  readonly removed: readonly { readonly host: string; readonly commit: string }[];
 }
 
 /** The outcome of connecting to a join URL. */

@@ -66,6 +66,7 @@ export function parseInspection(result: Result): Known<SourceEvidence> {
     modified: modified || null,
     isForeign: field('foreign') !== '',
     member: field('member').trim() || null,
+    members: all('listed').length === 0 ? undefined : [...new Set(all('listed'))],
     authority: hashIn(field('authority')),
     neededBytes,
     freeBytes,

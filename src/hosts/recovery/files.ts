@@ -1,4 +1,11 @@
-import { type Known, known, type RecoveryFiles, type RecoveryMarker, unknown } from '../../plan/observation.js';
+import {
+  type Known,
+  known,
+  type RecoveryFiles,
+  type RecoveryMarker,
+  type RecoveryRecord,
+  unknown,
+} from '../../plan/observation.js';
 import type { RecoveryFileAction } from '../../plan/step.js';
 
 // The marker and the record of a recovery: one line of JSON each, in the role directory.
@@ -23,9 +30,11 @@ export function parseRecoveryFiles(
   const [marker, record] = [parse(read(MARKER)), parse(read(RECORD))];
   if (marker === 'damaged' || marker?.run === '') return unknown(`${directory}/${MARKER} is damaged`);
   if (record === 'damaged') return unknown(`${directory}/${RECORD} is damaged`);
-  if (record === null) return marker === null ? undefined : known({ marker, record });
-  const { run: _run, ...fields } = record;
-  return known({ marker, record: fields });
+  return marker === null && record === null ? undefined : known({ marker, record: record && asRecord(record) });
+}
+
+function asRecord({ run: _run, previous: _previous, ...record }: RecoveryMarker): RecoveryRecord {
+  return record;
 }
 
 /** The year 5138. Later values would not format as dates. */
@@ -34,14 +43,16 @@ const MAX_ID = 1e11;
 function parse(text: string | undefined): RecoveryMarker | 'damaged' | null {
   if (text === undefined) return null;
   try {
-    const { id, host, snapshot, identity, formerMember, member, run = '' } = JSON.parse(text);
+    const { id, host, snapshot, identity, formerMember, member, run = '', previous } = JSON.parse(text);
+    const earlier = parse(JSON.stringify(previous));
     const isValid =
       Number.isInteger(id) &&
       id > 0 &&
       id < MAX_ID &&
       [host, run].every((value) => typeof value === 'string') &&
       [snapshot, identity, formerMember, member].every((value) => value === null || typeof value === 'string');
-    return isValid ? { id, host, snapshot, identity, formerMember, member, run } : 'damaged';
+    if (!isValid || earlier === 'damaged') return 'damaged';
+    return { id, host, snapshot, identity, formerMember, member, run, ...(earlier && { previous: asRecord(earlier) }) };
   } catch {
     return 'damaged';
   }

@@ -6,7 +6,7 @@ import { isCrashLooping } from '../crash-loop.js';
 import { type NodeFacts, parseNodeFacts } from '../node-facts.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { NODE_PASSWORD } from '../scripts.js';
-import { needsUpgrade } from '../upgrade/systemd.js';
+import { hasConflictingRoleFiles, needsUpgrade } from '../upgrade/systemd.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { isFlagOn, valueOfFlag, valuesOfFlag } from './derive-config.js';
 import { APPLIED_ROLE_FILE, guardDifferences, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';
@@ -104,7 +104,9 @@ export function obstacleOf({ user, systemd, isWritable, units }: Machine): strin
   return null;
 }
 
-function roleFileOf({ files, roleFile, hasOwnGuards }: Machine): RoleFile {
+function roleFileOf(machine: Machine): RoleFile {
+  const { files, roleFile, hasOwnGuards } = machine;
+  if (hasConflictingRoleFiles(machine)) return 'nobody';
   const role = files.get(roleFile)?.text?.trim();
   // Without a role file, the collection's guards block both roles, whereas fleet-role's allow both.
   if (role === undefined) return hasOwnGuards ? 'nobody' : null;

@@ -106,7 +106,7 @@ async function executeAction(
     case 'write-role': {
       // The collection's guards would block both roles if the file were removed.
       if (step.role === null && machine.hasOwnGuards) return;
-      return ensureFiles(machine, [
+      return ensureFiles(machine.hasOwnGuards ? await upgraded(machine) : machine, [
         { path: APPLIED_ROLE_FILE, mode: '644', text: machine.host.eligible === true ? step.role : null },
         { path: machine.roleFile, mode: '644', text: step.role },
       ]);

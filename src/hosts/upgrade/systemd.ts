@@ -19,6 +19,12 @@ export function needsUpgrade(machine: Machine): boolean {
   return oldDropIns(machine).length > 0 || removable(machine, OBSOLETE).length > 0;
 }
 
+/** The units have both the collection's condition and fleet-role's, and no role passes both. */
+export function hasConflictingRoleFiles(machine: Machine): boolean {
+  const [own, theirs] = [ROLE_FILE, machine.roleFile].map((path) => machine.files.get(path)?.text?.trim());
+  return own !== undefined && own !== theirs && oldDropIns(machine).length > 0;
+}
+
 /**
  * Replaces format 1 with `guards` (the condition script first, then its drop-ins) without restarting k3s.
  *
@@ -30,9 +36,7 @@ export async function upgrade(machine: Machine, guards: readonly TextFile[]): Pr
   const { files, hasOwnGuards, roleFile, units } = machine;
   const dropIns = oldDropIns(machine);
   // Units with their own condition get no drop-in, so a restriction in the old role file has to move to theirs.
-  const role = files.get(ROLE_FILE);
-  const disagrees = role !== undefined && role.text?.trim() !== files.get(roleFile)?.text?.trim();
-  const fence = disagrees && dropIns.length > 0 ? [{ path: roleFile, mode: '644', text: 'nobody' }] : [];
+  const fence = hasConflictingRoleFiles(machine) ? [{ path: roleFile, mode: '644', text: 'nobody' }] : [];
   const replacements = hasOwnGuards ? fence : guards;
   const replaced = new Set(replacements.map(({ path }) => path));
   const removed = dropIns.filter((path) => !replaced.has(path));

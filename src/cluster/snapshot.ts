@@ -1,8 +1,8 @@
 import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
 
 export type SnapshotResult =
-  /** `location` is null if k3s did not list the file. `pruneError` says why old snapshots were not deleted. */
-  | { readonly kind: 'saved'; readonly location: string | null; readonly pruneError: string | null }
+  /** `pruneError` says why old snapshots were not deleted. */
+  | { readonly kind: 'saved'; readonly location: string; readonly pruneError: string | null }
   | { readonly kind: 'failed'; readonly reason: string };
 
 const NAME = 'fleet-role';
@@ -13,7 +13,7 @@ const RETENTION = 5;
 export async function saveSnapshot(server: Kubectl, node: string, seconds: number): Promise<SnapshotResult> {
   const failure = (cause: string): SnapshotResult => ({
     kind: 'failed',
-    reason: `The etcd snapshot could not be saved (${cause}), so the membership change was not started. Check the free disk space and the k3s log on ${server.host}.`,
+    reason: `The etcd snapshot could not be saved (${cause}), so the membership change was not started. Check the snapshot directory, its free space and the k3s log on ${server.host}.`,
   });
   const url = await readApiUrl(server);
   if (url.kind === 'unknown') return failure(url.why);
@@ -23,16 +23,21 @@ export async function saveSnapshot(server: Kubectl, node: string, seconds: numbe
     const [result] = await server.run([{ args }], seconds);
     return result ?? { kind: 'refused', why: 'k3s did not run' };
   };
+  const before = await run('list');
+  if (before.kind !== 'ok') return failure(before.why);
+  const earlier = ownSnapshots(before.text, node);
   const saved = await run('save', `--name=${NAME}`);
   if (saved.kind !== 'ok') return failure(saved.why);
   const listed = await run('list');
-  if (listed.kind !== 'ok') return { kind: 'saved', location: null, pruneError: listed.why };
-  const own = ownSnapshots(listed.text, node);
-  const expired = own.slice(RETENTION).map(({ name }) => name);
+  if (listed.kind !== 'ok') return failure(`it could not be verified: ${listed.why}`);
+  // k3s exits 0 when it cannot write the file.
+  const created = ownSnapshots(listed.text, node).find(({ name }) => !earlier.some((each) => each.name === name));
+  if (created === undefined) return failure('k3s wrote no new file');
+  const expired = earlier.slice(RETENTION - 1).map(({ name }) => name);
   // `etcd-snapshot prune` matches by prefix, and would also delete an operator's "fleet-role-before-upgrade".
   const deleted = expired.length === 0 ? null : await run('delete', ...expired);
   const pruneError = deleted === null || deleted.kind === 'ok' ? null : deleted.why;
-  return { kind: 'saved', location: own[0]?.path ?? null, pruneError };
+  return { kind: 'saved', location: created.path, pruneError };
 }
 
 /** fleet-role's local snapshots from `etcd-snapshot list`, newest first. k3s names them NAME-NODE-UNIXTIME. */

@@ -116,11 +116,11 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
     },
     async probeDatastore(host) {
       const { dataDir } = withDetected(host);
-      const [etcd, snapshots] = await Promise.all([
+      const [etcd, { snapshots, missingSnapshotDir }] = await Promise.all([
         readEtcdStatus({ connection: connection(host), execPrefix: execPrefixOf(host, 'server'), dataDir }),
         listSnapshotFiles(connection(host), withDetected(host), serviceOf(host, 'server')),
       ]);
-      return { ...etcd, snapshots };
+      return { ...etcd, snapshots, missingSnapshotDir };
     },
     commands(host) {
       const { runtime, dataDir } = withDetected(host);

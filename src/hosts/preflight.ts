@@ -30,7 +30,7 @@ export interface ProbeTarget {
 const CONNECT_SECONDS = 5;
 const PROBE_SECONDS = 90;
 
-/** Hosts have bash but may lack wget. The rancher/k3s image has BusyBox's wget, but no bash, nc or timeout. */
+/** Hosts have bash but may lack wget. The rancher/k3s image has BusyBox's wget, but neither bash nor nc. */
 export const REQUEST_FUNCTIONS = String.raw`unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
 export LC_ALL=C
 limited() {

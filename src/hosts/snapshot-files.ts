@@ -1,10 +1,13 @@
 import { posix } from 'node:path';
 import { isScalar, parseDocument } from 'yaml';
 import type { Host } from '../fleet/fleet.js';
+import { type ConfigProblem, configFailure } from '../plan/config-problem.js';
 import { type Known, known, type ServiceObservation, unknown } from '../plan/observation.js';
-import type { SnapshotFile } from '../plan/status/evidence.js';
+import type { DatastoreEvidence } from '../plan/status/evidence.js';
+import type { DataDirectory } from './manifests.js';
 import { describeFailure, quote } from './scripts.js';
 import type { Connection } from './ssh/connection.js';
+import { run } from './systemd/commands.js';
 
 /** Listing the directory of a stopped container streams its content. */
 const LIST_SECONDS = 120;
@@ -12,8 +15,11 @@ const LIST_SECONDS = 120;
 /** k3s names a snapshot NAME-NODE-UNIXTIME. An unfinished one ends in `.part`. */
 const SNAPSHOT_NAME = /^(?:\.\/)?([^/\p{Cc}]+-(\d{10})(?:\.zip)?)$/u;
 
+/** Printed for a path that does not exist. No file has this name. */
+const MISSING = '/missing';
+
 const LIST_DIRECTORY = `names=$(LC_ALL=C ls -p "$1/" 2>&1) || case $names in
-  *'No such file'*) exit 0 ;;
+  *'No such file'*) echo '${MISSING}'; exit 0 ;;
   *) printf '%s\\n' "$names" >&2; exit 1 ;;
 esac
 printf '%s\\n' "$names"`;
@@ -22,7 +28,7 @@ printf '%s\\n' "$names"`;
 const FROM_CONTAINER = `from_container() {
   { errors=$({ { docker cp -L "$container:$1" - || echo failed >&2; } | { tar "$2" - 2>/dev/null; cat >/dev/null; } >&3; } 2>&1); } 3>&1
   case $errors in
-    *'Could not find'* | *'No such container:path'*) ;;
+    *'Could not find'* | *'No such container:path'*) echo '${MISSING}' ;;
     *failed) printf '%s\\n' "$errors" | head -n 1 >&2; exit 1 ;;
   esac
 }`;
@@ -41,35 +47,63 @@ done || exit 1
 args=$(docker inspect --format '{{range .Args}}{{println .}}{{end}}' "$container") || exit 1
 printf '%s\\n' "$args" | sed -n -e 's/^--etcd-snapshot-dir=/flag /p' -e '/^--etcd-snapshot-dir$/{n;s/^/flag /p;}'`;
 
+interface SnapshotListing extends Pick<DatastoreEvidence, 'snapshots' | 'missingSnapshotDir'> {
+  /** Undefined for the default directory. */
+  readonly snapshotDir?: string | undefined;
+}
+
+/** k3s runs in its server directory. */
+function resolve(dataDir: string, configured?: string | null): string {
+  return posix.resolve('/', dataDir, 'server', configured || 'db/snapshots');
+}
+
+/** The absolute path of an `etcd-snapshot-dir`; undefined for the default, the only one that k3s creates. */
+export function customSnapshotDir(dataDir: string, configured?: string | null): string | undefined {
+  return resolve(dataDir, configured) === resolve(dataDir) ? undefined : resolve(dataDir, configured);
+}
+
+/** fleet-role does not create the directory either, because it may need a mount. */
+export async function checkSnapshotDir(
+  { host, connection, shell }: DataDirectory,
+  path: string | undefined,
+): Promise<readonly ConfigProblem[]> {
+  if (path === undefined) return [];
+  const command = [...shell, '-c', `[ -d "$1" ] || echo ${MISSING}`, 'sh', path];
+  if ((await run(connection, command.map(quote).join(' '))).trim() !== MISSING) return [];
+  const evidence = `etcd-snapshot-dir names ${path}, which does not exist on ${host}. k3s does not create it, and would save no snapshots.`;
+  return [configFailure('missing-file', evidence, `Create or mount the directory on ${host}.`)];
+}
+
 /** Lists the etcd snapshots on a server's disk. Unlike `k3s etcd-snapshot list`, it needs no running server. */
 export async function listSnapshotFiles(
   connection: Connection,
   { runtime, dataDir, dockerContext }: Pick<Host, 'runtime' | 'dataDir' | 'dockerContext'>,
   server: Pick<ServiceObservation, 'name' | 'state' | 'snapshotDir'> | undefined,
-): Promise<Known<readonly SnapshotFile[]>> {
+): Promise<SnapshotListing> {
   const isCompose = runtime === 'compose';
-  if (isCompose && !server?.name) return unknown('the host has no server container');
+  if (isCompose && !server?.name) return { snapshots: unknown('the host has no server container') };
   const context = dockerContext ? `export DOCKER_CONTEXT=${quote(dockerContext)}\n` : '';
   const preamble = isCompose ? `${context}container=${quote(server?.name ?? '')}\n${FROM_CONTAINER}\n` : '';
-  const run = async (script: string): Promise<Known<string>> => {
+  const read = async (script: string): Promise<Known<string>> => {
     const result = await connection.run(preamble + script, '', LIST_SECONDS);
     return result.kind === 'done' ? known(result.stdout) : unknown(describeFailure(result));
   };
-  const configured = isCompose ? parseDirectory(await run(FIND_DIRECTORY)) : known(server?.snapshotDir);
-  if (configured.kind === 'unknown') return configured;
-  // k3s runs in its server directory.
-  const directory = posix.resolve('/', dataDir, 'server', configured.value || 'db/snapshots');
+  const configured = isCompose ? parseDirectory(await read(FIND_DIRECTORY)) : known(server?.snapshotDir);
+  if (configured.kind === 'unknown') return { snapshots: configured };
+  const directory = resolve(dataDir, configured.value);
   const list = `sh -c ${quote(LIST_DIRECTORY)} sh ${quote(directory)}`;
   const inContainer =
     server?.state === 'running' ? `docker exec "$container" ${list}` : `from_container ${quote(`${directory}/.`)} -tf`;
-  const listing = await run(isCompose ? inContainer : list);
-  if (listing.kind === 'unknown') return listing;
-  return known(
+  const listing = await read(isCompose ? inContainer : list);
+  if (listing.kind === 'unknown') return { snapshots: listing };
+  const snapshots = known(
     listing.value.split('\n').flatMap((line) => {
       const [, name, seconds] = SNAPSHOT_NAME.exec(line) ?? [];
       return name === undefined ? [] : { path: posix.join(directory, name), createdAt: Number(seconds) * 1000 };
     }),
   );
+  const snapshotDir = customSnapshotDir(dataDir, configured.value);
+  return { snapshots, snapshotDir, missingSnapshotDir: listing.value.trim() === MISSING ? snapshotDir : undefined };
 }
 
 function parseDirectory(output: Known<string>): Known<string> {

@@ -56,7 +56,7 @@ test.for(['bash', 'busybox'])('a leaderless member and a stopped one are read wi
   const { port } = etcd.address() as AddressInfo;
   await write(`${dataDir}/server/db/etcd/config`, `listen-metrics-urls: http://127.0.0.1:${port}\n`);
   await write(`${dataDir}/server/db/etcd/member/snap/db`, 'x'.repeat(8192));
-  // The rancher/k3s image has these, but no bash, curl, stat or timeout.
+  // The rancher/k3s image has these, but neither bash nor curl.
   for (const name of tools === 'busybox' ? 'sh wget sleep tr cut grep sed du'.split(' ') : [])
     await symlink(busybox ?? '', join(folder, name));
   const target = {
@@ -97,7 +97,7 @@ describe.each(shells())('snapshots under $name', ({ command }) => {
         connect(command),
         { runtime: 'native', dataDir, dockerContext: null },
         { ...server, snapshotDir },
-      );
+      ).then(({ snapshots }) => snapshots);
     expect(await list()).toEqual(known([]));
     for (const name of [NAME, 'saved-n1-1800000001.part', 'notes', 'directory-1800000002/file'])
       await write(`${dataDir}/server/db/snapshots/${name}`);
@@ -107,9 +107,24 @@ describe.each(shells())('snapshots under $name', ({ command }) => {
     expect(await list('db/snapshots/notes')).toEqual(unknown(expect.stringContaining('Not a directory')));
   });
 
+  test.each(['native', 'compose'] as const)('only a custom directory is reported as missing: %s', async (runtime) => {
+    await write(`${folder}/bin/docker`, DOCKER);
+    const missing = async (snapshotDir: string) => {
+      await write(`${folder}/args`, `server\n--etcd-snapshot-dir=${snapshotDir}\n`);
+      const host = { runtime, dataDir, dockerContext: null };
+      return (await listSnapshotFiles(connect(command), host, { ...server, snapshotDir })).missingSnapshotDir;
+    };
+    expect(await missing('')).toBeUndefined();
+    expect(await missing(`${folder}/saved`)).toBe(`${folder}/saved`);
+    await mkdir(`${runtime === 'compose' ? `${folder}/root` : ''}${folder}/saved`, { recursive: true });
+    expect(await missing(`${folder}/saved`)).toBeUndefined();
+  });
+
   test('in a stopped container, where arguments override drop-ins and drop-ins override config.yaml', async () => {
     const list = () =>
-      listSnapshotFiles(connect(command), { runtime: 'compose', dataDir, dockerContext: null }, server);
+      listSnapshotFiles(connect(command), { runtime: 'compose', dataDir, dockerContext: null }, server).then(
+        ({ snapshots }) => snapshots,
+      );
     const config = 'root/etc/rancher/k3s/config.yaml';
     await write(`${folder}/bin/docker`, DOCKER);
     await write(`${folder}/args`, 'server\n--token=secret\n');

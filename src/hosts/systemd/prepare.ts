@@ -3,6 +3,7 @@ import { type ConfigProblem, configFailure } from '../../plan/config-problem.js'
 import type { HostAction } from '../../plan/step.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
 import type { PrepareStep } from '../runtime.js';
+import { checkSnapshotDir, customSnapshotDir } from '../snapshot-files.js';
 import { AGENT_BACKUP, restoreAgentBackup, saveAgentBackup } from './agent-backup.js';
 import { HostError } from './commands.js';
 import {
@@ -151,11 +152,13 @@ export async function planPreparation(
   const variables = reusesUnit
     ? []
     : [...checkVariables(machine, former), ...(peer === null ? [] : checkVariables(peer, templateIn(peer, role)))];
+  const snapshotDir = customSnapshotDir(machine.dataDir, valueOfFlag(service, 'etcd-snapshot-dir'));
+  const snapshots = role === 'server' ? await checkSnapshotDir(dataDirectoryOf(machine), snapshotDir) : [];
   return {
     machine: { ...machine, files: new Map([...machine.files, ...read]) },
     files: [...referenced.files, join, ...files, ...(uninstall?.files ?? []), ...obsolete],
     obsoleteUnit: isRemoved ? former.unit : null,
-    problems: [...variables, ...referenced.problems],
+    problems: [...variables, ...referenced.problems, ...snapshots],
   };
 }
 

@@ -22,6 +22,7 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   'lost-server': { default: ['k3s-ansible'], full: TOOL_NAMES },
   rollback: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
   resize: { default: ['k3s-ansible'], full: TOOL_NAMES },
+  repairs: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
   status: { default: [], full: ['k3s-ansible', 'collection-compose'] },
   systemd: { default: [], full: TOOL_NAMES.filter(isNative) },
 };
@@ -29,6 +30,7 @@ const FULL_SUITE_ONLY = ['cluster', 'fitness', 'test-fleet'];
 const SLOWEST_FIRST = [
   'lifecycle',
   'recover',
+  'repairs',
   'lost-server',
   'fitness',
   'rollback',

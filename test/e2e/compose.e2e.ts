@@ -79,10 +79,8 @@ describe('the collection', () => {
   describe('an up-to-date host', () => {
     const stage = stages();
     let host: ComposeHost;
-    beforeAll(async () => {
+    beforeAll(() => {
       host = new ComposeHost(fleet, connector, 'mini-2');
-      // An agent has not built the server's image yet.
-      await host.shell('docker rmi github-runner-k3s && echo FROM github-runner-k3s-agent >k3s/Dockerfile');
     });
 
     stage('is observed as a guarded agent without a datastore, and no secret of .env is read', async () => {

@@ -3,7 +3,11 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { standInNodeImage } from '../test-fleet/engine.js';
 import { createFleet, type Fleet, type FleetOptions, isNative, TOOL_NAMES } from '../test-fleet/fleet.js';
 import { k3sSource } from '../test-fleet/programs.js';
+import { DIRECTORY, K3S_PIN, publishBaseImage } from '../test-fleet/tools/collection-compose.js';
+import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { file } from '../test-fleet/tools/tool.js';
+import { ComposeHost } from './compose-host.js';
+import { connectorFor } from './connect.js';
 
 // Tests of the test fleet itself: its machines must behave like hosts, and the stand-in like k3s.
 
@@ -158,9 +162,38 @@ it.each(['k3s-ansible', 'collection-compose'] as const)('uses the supplied k3s o
   const server = (await startFleet({ tool, servers: 1, agents: 0 })).machine('mini-1');
   if (isNative(tool)) expect(await server.run('readlink /usr/local/bin/k3s')).toBe('/opt/k3s/k3s\n');
   else {
-    const parent = await server.run("docker image inspect -f '{{.Parent}}' github-runner-k3s");
+    const parent = await server.run(`docker image inspect -f '{{.Parent}}' localhost/rancher/k3s:${K3S_PIN}`);
     expect(parent).toBe(await server.run(`docker image inspect -f '{{.Id}}' ${image}`));
   }
+});
+
+it('has macOS-like hosts that build their own images and honour the regrading level', async () => {
+  const fleet = await startFleet({ tool: 'collection-mac', servers: 1, agents: 1, eligible: ['mini-2'] });
+  const connector = await connectorFor(fleet);
+  onTestFinished(() => connector.close());
+  const standby = new ComposeHost(fleet, connector, 'mini-2');
+  const script = `echo "$SHELL \${BASH_VERSION%.*}"; docker context show; ls -d /proc /var/run/docker.sock
+    for name in sudo timeout setsid docker; do command -v $name; done; sed -i s/a/b/ none | cat; docker volume ls -qf name=k3s-data`;
+  expect(await standby.peer.connection.run(script, '', 120)).toEqual({
+    kind: 'done',
+    stdout: '/bin/zsh 4.4\ncolima\n/opt/homebrew/bin/docker\ngithub-runner_k3s-data\n',
+  });
+  expect(await rejectedOptions(fleet.machines.values())).toEqual(['sed: illegal option -i']);
+
+  expect(await standby.shell('docker images --quiet github-runner-k3s')).toBe('');
+  const build = `cd ${DIRECTORY} && K3S_VERSION=v1.35.0-k3s1 docker compose build k3s`;
+  expect(await standby.peer.connection.run(build, '', 120)).toMatchObject({ kind: 'exited' });
+  await publishBaseImage(standby.machine, 'v1.35.0-k3s1');
+  expect(await standby.peer.connection.run(build, '', 120)).toEqual({ kind: 'done', stdout: expect.any(String) });
+  expect(await standby.shell('docker run --rm github-runner-k3s --version')).toContain('v1.35.0+k3s1');
+
+  const server = fleet.machine('mini-1');
+  const inServer = (command: string) => server.try('docker exec -i github-runner-k3s sh', command);
+  expect((await inServer('timeout 60 dd --version')).stdout).toContain('coreutils');
+  await inServer('echo etcd-only >/var/lib/rancher/k3s/regrade-level');
+  await server.run('docker restart github-runner-k3s');
+  await fleet.untilVoters(['mini-1']);
+  expect((await inServer('kubectl get --raw /readyz')).stderr).toContain('apiserver disabled');
 });
 
 it('does not fall back to the stand-in when real k3s is only partly supplied', () => {

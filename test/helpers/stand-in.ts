@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { chmod, copyFile, mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { command, tryCommand } from './command.js';
 import { docker } from './docker.js';
@@ -13,7 +13,7 @@ const ENTRYPOINT = join(ROOT, 'src', 'node', 'node-entrypoint.sh');
 export const OUR_ENTRYPOINT = '/usr/local/bin/node-entrypoint.sh';
 
 /** Tools that busybox has and the rancher/k3s image lacks: a script that needs one of them must fail here too. */
-const LACKING = 'base64 httpd inotifyd nc netcat pgrep pkill stat timeout'.split(' ');
+const LACKING = 'httpd inotifyd nc netcat pgrep pkill'.split(' ');
 
 const built = new Map<string, Promise<string>>();
 
@@ -34,6 +34,7 @@ export function standInImage(files: Readonly<Record<string, string>> = {}): Prom
 
 async function build(files: Readonly<Record<string, string>>): Promise<string> {
   const programs: Record<string, string> = {
+    ...(await coreutils()),
     '/bin/busybox': await staticBusybox(),
     [OUR_ENTRYPOINT]: ENTRYPOINT,
     ...files,
@@ -70,8 +71,8 @@ async function build(files: Readonly<Record<string, string>>): Promise<string> {
       await chmod(join(root, path), 0o755);
     }
     const busybox = join(root, 'bin', 'busybox');
-    for (const tool of await hideTools(busybox)) {
-      if (!(`/bin/${tool}` in programs)) await symlink('busybox', join(root, 'bin', tool));
+    for (const tool of await hideTools(busybox, (tool) => LACKING.includes(tool) || `/bin/${tool}` in programs)) {
+      await symlink('busybox', join(root, 'bin', tool));
     }
     await command('tar', ['-C', root, '--owner=0', '--group=0', '-cf', join(work, 'image.tar'), '.']);
     const changes = [
@@ -88,23 +89,35 @@ async function build(files: Readonly<Record<string, string>>): Promise<string> {
   }
 }
 
+/** GNU coreutils, as in the rancher/k3s image, with their libraries: path in the image to path on this machine. */
+async function coreutils(): Promise<Record<string, string>> {
+  const programs = (await command('dpkg-query', ['--listfiles', 'coreutils'])).match(/^(\/usr)?\/bin\/\w+$/gm) ?? [];
+  const libraries = (await command('ldd', programs)).match(/\/\S+(?= \(0x)/g) ?? [];
+  return Object.fromEntries([
+    ...programs.map((path) => [`/bin/${basename(path)}`, path]),
+    ...libraries.map((path) => [path, path]),
+  ]);
+}
+
 /**
- * Makes busybox forget the tools that the node image lacks, and gives the names of the others. Leaving out their links
- * is not enough: Debian's busybox is built so that its shell runs any of its own tools without looking at PATH. So the
- * last letter of their names in its sorted table is raised by one, and nobody finds them.
+ * Hides tools from BusyBox, and returns the names of the others. Debian's BusyBox shell runs its own tools without
+ * searching PATH, so the last letter of each hidden name is changed in its table, which must stay sorted.
  */
-async function hideTools(busybox: string): Promise<string[]> {
+async function hideTools(busybox: string, isHidden: (tool: string) => boolean): Promise<string[]> {
   const names = (await command(busybox, ['--list'])).trim().split('\n');
-  const hidden = names.map((name) =>
-    LACKING.includes(name) ? name.slice(0, -1) + String.fromCharCode(name.charCodeAt(name.length - 1) + 1) : name,
-  );
+  const hidden: string[] = [];
+  for (const [index, name] of names.entries()) {
+    const renamed = (by: number) => name.slice(0, -1) + String.fromCharCode(name.charCodeAt(name.length - 1) + by);
+    const fits = (each: string) => (hidden.at(-1) ?? '') < each && each < (names[index + 1] ?? '~');
+    hidden.push((name !== 'busybox' && isHidden(name) && [1, -1].map(renamed).find(fits)) || name);
+  }
   const program = await readFile(busybox);
   const table = program.indexOf(Buffer.from(`${names.join('\0')}\0`));
-  const sorted = hidden.every((name, i) => i === 0 || (hidden[i - 1] as string) < name);
-  if (table < 0 || !sorted) throw new Error(`the table of tools in ${busybox} is not as this helper knows it`);
+  if (table < 0 || LACKING.some((name) => hidden.includes(name)))
+    throw new Error(`the table of tools in ${busybox} is not as this helper knows it`);
   program.write(hidden.join('\0'), table, 'latin1');
   await writeFile(busybox, program);
-  return names.filter((name) => !LACKING.includes(name));
+  return names.filter((name) => !isHidden(name));
 }
 
 /** The path of a busybox that needs no library. Throws with the way out where there is none. */

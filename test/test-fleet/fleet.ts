@@ -10,8 +10,9 @@ import { createCertificate } from './certificate.js';
 import { dockerService, loadNodeImage, mayRunDocker } from './engine.js';
 import { hostImage } from './image.js';
 import { Machine } from './machine.js';
-import { type K3sSource, k3sSource, REAL_K3S_OPTIONS, scriptMounts, standInOptions } from './programs.js';
+import { type K3sSource, k3sSource, mount, REAL_K3S_OPTIONS, scriptMounts, standInOptions } from './programs.js';
 import { collectionCompose } from './tools/collection-compose.js';
+import { collectionMac } from './tools/collection-mac.js';
 import { collectionNative } from './tools/collection-native.js';
 import { example } from './tools/example.js';
 import { installScript } from './tools/install-script.js';
@@ -29,6 +30,7 @@ const TOOLS = {
   'install-script': installScript,
   'collection-native': collectionNative,
   'collection-compose': collectionCompose,
+  'collection-mac': collectionMac,
   example,
 } as const satisfies Record<string, Tool>;
 
@@ -60,6 +62,10 @@ export interface FleetOptions {
   readonly tool: ToolName;
   readonly servers: number;
   readonly agents: number;
+  /** Hosts that are voter-eligible and run an actuator. Only for the collection's Compose layouts. */
+  readonly eligible?: readonly string[];
+  /** Variables of every host's `.env`. Only for the collection's Compose layouts. */
+  readonly env?: Readonly<Record<string, string>>;
   /** Runs kubelets, containerd, the scheduler and the controller manager. Only for systemd layouts. */
   readonly workloads?: boolean;
   /** Keeps k3s's data in memory and lets etcd call fsync, so that disk latency can be measured. */
@@ -122,9 +128,11 @@ export class Fleet {
     const [network, prefix] = await makeNetwork();
     const nodes = Array.from({ length: servers + agents }, (_, index) => {
       const role: Role = index < servers ? 'server' : 'agent';
-      return { name: `mini-${index + 1}`, address: `${prefix}.${index + 1}`, role };
+      const name = `mini-${index + 1}`;
+      return { name, address: `${prefix}.${index + 1}`, role, isEligible: options.eligible?.includes(name) ?? false };
     });
-    return new Fleet(folder, network, { nodes, token: 'fleet-token', virtual: `${prefix}.200` }, options, k3s);
+    const cluster = { nodes, token: 'fleet-token', virtual: `${prefix}.200`, env: options.env ?? {} };
+    return new Fleet(folder, network, cluster, options, k3s);
   }
 
   /** Starts all machines, the first server before those that join it, and waits until they are one cluster. */
@@ -169,6 +177,7 @@ export class Fleet {
     const options = [
       `--label=${LABEL}=${process.pid}`,
       ...(isReal ? [...REAL_K3S_OPTIONS, ...scriptMounts()] : await standInOptions(hasWorkloads)),
+      ...Object.entries(this.#tool.platform?.mounts ?? {}).map(([target, source]) => mount(source, target)),
     ];
     if (hasFastDisks) options.push('--tmpfs=/var/lib/rancher/k3s:exec');
     if (this.#tool.compose !== undefined) options.push(...(await mayRunDocker()));
@@ -207,8 +216,8 @@ export class Fleet {
         : { '/etc/rancher/k3s/config.yaml.d/50-site.yaml': file(stringify(settings)) };
     const host = runsDocker ? dockerService(this.#k3s.isReal) : k3sLinks(this.#k3s);
     await machine.provision({
-      files: { ...files, ...login, ...shared, ...config, ...host.files },
-      enabled: [...enabled, ...host.enabled],
+      files: { ...files, ...login, ...shared, ...config, ...host.files, ...this.#tool.platform?.files },
+      enabled: [...enabled, ...host.enabled, ...(this.#tool.platform?.enabled ?? [])],
       links: host.links,
     });
   }
@@ -220,6 +229,8 @@ export class Fleet {
     if (begins === null) await firstServer;
     await machine.start();
     if (begins === null) return;
+    // On cgroup v2, a `docker exec` during the boot can keep systemd from delegating the controllers.
+    await this.until(`${node.name} accepts SSH connections`, () => machine.isListening(22));
     const booted = async () => (await machine.try('systemctl is-system-running --wait')).code === 0;
     await this.until(`${node.name} has booted`, booted);
     if (this.#tool.compose !== undefined) await loadNodeImage(machine, this.#tool.compose.images, this.#k3s.supplied);

@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { chmod, chown, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
+import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
 import { type CommandResult, command, tryCommand } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
@@ -130,6 +132,16 @@ export class Machine {
   async read(path: string): Promise<string | null> {
     const { code, stdout } = await this.try(`cat '${path}'`);
     return code === 0 ? stdout : null;
+  }
+
+  async isListening(port: number): Promise<boolean> {
+    const socket = connect({ host: this.address, port, signal: AbortSignal.timeout(5000) });
+    return once(socket, 'connect')
+      .then(
+        () => true,
+        () => false,
+      )
+      .finally(() => socket.destroy());
   }
 
   /** A clean shutdown. */

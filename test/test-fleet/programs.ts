@@ -35,9 +35,10 @@ export const REAL_K3S_OPTIONS: readonly string[] = [
   '--volume=/var/lib/kubelet',
 ];
 
-function mount(source: string, target: string): string {
+/** The option that mounts a local path read-only. A relative target is in the stand-in's directory. */
+export function mount(source: string, target: string): string {
   if (!existsSync(source)) throw new Error(`${source} is not installed: run "bash .ci/install.sh"`);
-  return `--volume=${source}:/opt/stand-in/${target}:ro`;
+  return `--volume=${source}:${resolve('/opt/stand-in', target)}:ro`;
 }
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));

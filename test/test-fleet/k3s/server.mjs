@@ -14,7 +14,7 @@ import { useApiToken, writeKubeconfig } from './kubernetes.mjs';
 import { every, retry } from './loops.mjs';
 import { deletePassword, nodePassword, verifyPassword } from './node-password.mjs';
 import { checkResetOptions, clearResetFlag, resetCluster } from './reset.mjs';
-import { IS_RESET, log, NODE, option, PORT, SERVER, TIMES, token } from './settings.mjs';
+import { IS_RESET, isOn, log, NODE, option, PORT, SERVER, TIMES, token } from './settings.mjs';
 import { KINE_URL } from './sqlite.mjs';
 import { startSupervisor } from './supervisor.mjs';
 
@@ -42,6 +42,7 @@ export async function runServer(startNode) {
   bootstrap.writeAgentCa(bootstrap.serverCa());
   if (hasEtcd) await retry('etcd', checkMembership);
   if (hasEtcd) every(TIMES.learnerTick, manageLearners);
+  if (isOn('disable-apiserver')) return;
 
   await startControlPlane(datastoreUrl, server.apiToken);
   server.isApiReady = true;

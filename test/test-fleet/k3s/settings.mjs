@@ -71,7 +71,9 @@ const RELEASES = {
   new: { version: 'v1.33.8+k3s1', removeStays: false, removedFirst: 'refuse' },
 };
 const RELEASE_FILE = '/opt/stand-in/release';
-export const RELEASE = RELEASES[existsSync(RELEASE_FILE) ? readFileSync(RELEASE_FILE, 'utf8').trim() : 'worst'];
+const release = RELEASES[existsSync(RELEASE_FILE) ? readFileSync(RELEASE_FILE, 'utf8').trim() : 'worst'];
+/** An image sets its own version in STAND_IN_VERSION. */
+export const RELEASE = { ...release, version: process.env.STAND_IN_VERSION ?? release.version };
 
 /** In milliseconds. The real values are in parentheses. */
 export const TIMES = {

@@ -1,16 +1,29 @@
 // The server's side of `k3s etcd-snapshot`: snapshot files on its own disk.
 
-import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { etcdSnapshot } from './etcd.mjs';
-import { NODE, option, SERVER } from './settings.mjs';
+import { log, NODE, option, SERVER } from './settings.mjs';
+
+/** The only snapshot directory that k3s creates. */
+const DEFAULT_DIRECTORY = `${SERVER}/db/snapshots`;
 
 /** Handles one request to /db/snapshot. The directory and the retention default to the server's own options. */
 export async function handleSnapshot({ operation, names, dir, retention }) {
-  const directory = dir || option('etcd-snapshot-dir') || `${SERVER}/db/snapshots`;
-  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  const directory = dir || option('etcd-snapshot-dir') || DEFAULT_DIRECTORY;
+  if (directory === DEFAULT_DIRECTORY) mkdirSync(directory, { recursive: true, mode: 0o700 });
+  if (!existsSync(directory))
+    throw new Error(`failed to get etcd-snapshot-dir: stat ${directory}: no such file or directory`);
   if (operation === 'save') {
     const name = `${names[0]}-${NODE}-${Math.floor(Date.now() / 1000)}`;
-    writeFileSync(`${directory}/${name}`, await etcdSnapshot(), { mode: 0o600 });
+    try {
+      writeFileSync(`${directory}/${name}.part`, await etcdSnapshot(), { mode: 0o600 });
+      renameSync(`${directory}/${name}.part`, `${directory}/${name}`);
+    } catch (error) {
+      // k3s reports this only in its log, so the command exits 0.
+      log(`Failed to take etcd snapshot: ${error.message}`, 'error');
+      if (existsSync(`${directory}/${name}.part`)) rmSync(`${directory}/${name}.part`);
+      return {};
+    }
     return { created: [name] };
   }
   const items = listSnapshots(directory);

@@ -9,7 +9,7 @@ import { HttpError } from './client.mjs';
 import * as etcd from './etcd.mjs';
 import * as api from './kubernetes.mjs';
 import { verifyPassword } from './node-password.mjs';
-import { criticalOptions, LOCAL_API_PORT, option, PORT, TLS } from './settings.mjs';
+import { criticalOptions, isOn, LOCAL_API_PORT, option, PORT, TLS } from './settings.mjs';
 import { handleSnapshot } from './snapshots.mjs';
 
 const REASONS = { 400: 'BadRequest', 401: 'Unauthorized', 403: 'Forbidden', 503: 'ServiceUnavailable' };
@@ -39,6 +39,7 @@ async function serve(server, request, response) {
   const route = ROUTES[path];
   if (route !== undefined) authorize(server, request, route.roles);
   if (route?.needsEtcd && server.datastore === 'sqlite') throw new HttpError(400, 'etcd datastore disabled');
+  if (!route?.needsEtcd && isOn('disable-apiserver')) throw new HttpError(503, 'apiserver disabled');
   if (!route?.needsEtcd && !server.isApiReady) throw new HttpError(503, 'apiserver not ready');
   if (route === undefined) return proxy(request, response);
   const result = await route.handle(request.method === 'POST' ? await json(request) : {}, server);

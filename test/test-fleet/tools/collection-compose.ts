@@ -1,9 +1,14 @@
 import { readFileSync } from 'node:fs';
+import type { Machine } from '../machine.js';
 import { type Cluster, DOMAIN, file, first, type LeftFile, type Node, servers, type Tool } from './tool.js';
 
 /** The project directory of the user who provisions. */
 export const DIRECTORY = '/home/fleet/.github-runner';
 const FILES = ['docker-compose.yml', 'docker-compose.host-network.yml', 'docker-compose.fleet-role.yml'];
+const ACTUATOR = 'docker-compose.role-actuator.yml';
+const BASE_IMAGE = 'localhost/rancher/k3s';
+/** The tag of the base image in `.env`. */
+export const K3S_PIN = 'v1.33.6-k3s1';
 
 const read = (name: string): string => readFileSync(new URL(`collection/${name}`, import.meta.url), 'utf8');
 
@@ -20,6 +25,7 @@ function environment(cluster: Cluster, node: Node): string {
     COMPOSE_FILE: FILES.map((name) => `${DIRECTORY}/${name}`).join(':'),
     COMPOSE_PROJECT_NAME: 'github-runner',
     K3S_CONTAINER_NAME: 'github-runner-k3s',
+    K3S_VERSION: K3S_PIN,
     K3S_API_PORT: '6443',
     K3S_TOKEN: cluster.token,
     K3S_TLS_SAN_LIST: servers(cluster)
@@ -32,6 +38,7 @@ function environment(cluster: Cluster, node: Node): string {
     K3S_AGENT_CONTAINER_NAME: 'github-runner-k3s-agent',
     K3S_AGENT_NODE_NAME: node.name,
     K3S_AGENT_SERVER_URL: url,
+    ...cluster.env,
   });
 }
 
@@ -39,14 +46,28 @@ function leaves(cluster: Cluster, node: Node) {
   const files: Record<string, LeftFile> = {
     [`${DIRECTORY}/.env`]: file(environment(cluster, node), 0o600),
     [`${DIRECTORY}/k3s/node-entrypoint.sh`]: file(read('node-entrypoint.sh'), 0o755),
+    [`${DIRECTORY}/k3s/Dockerfile`]: file(read('Dockerfile')),
   };
-  for (const name of FILES) files[`${DIRECTORY}/${name}`] = file(read(name));
+  for (const name of [...FILES, ACTUATOR]) files[`${DIRECTORY}/${name}`] = file(read(name));
   return { files, enabled: [] };
+}
+
+/** Builds only the image of the host's role, and only if it is missing. */
+function startCommand({ role, isEligible }: Node): string {
+  const node = `docker compose --profile ${role} up -d`;
+  if (role === 'agent' && !isEligible) return node;
+  return `${node} && docker compose -f docker-compose.yml -f ${ACTUATOR} up -d role-actuator`;
+}
+
+/** Makes another pin, such as `v1.35.0-k3s1`, available to a host's builds. Its k3s reports that version. */
+export async function publishBaseImage(machine: Machine, pin: string): Promise<void> {
+  await machine.run(`id=$(docker create ${BASE_IMAGE}:${K3S_PIN}) &&
+    docker commit --change 'ENV STAND_IN_VERSION=${pin.replace('-', '+')}' "$id" ${BASE_IMAGE}:${pin} && docker rm -v "$id"`);
 }
 
 /** The collection exadev.github_runner as it is without further settings: two services in Compose, on the host's network. */
 export const collectionCompose: Tool = {
-  compose: { container: 'github-runner-k3s', images: ['github-runner-k3s', 'github-runner-k3s-agent', 'sidecar'] },
+  compose: { container: 'github-runner-k3s', images: [`${BASE_IMAGE}:${K3S_PIN}`, 'sidecar'] },
   inventory: (cluster) => `all:
   children:
     github_runner_cluster:
@@ -57,14 +78,15 @@ export const collectionCompose: Tool = {
         github_runner_cluster_role_controller: true
       hosts:
 ${cluster.nodes
-  .map(({ name, address, role }) => {
-    return `        ${name}:\n          ansible_host: ${address}\n          github_runner_cluster_node_role: ${role}\n`;
+  .map(({ name, address, role, isEligible }) => {
+    const eligible = isEligible ? '          github_runner_cluster_voter_eligible: true\n' : '';
+    return `        ${name}:\n          ansible_host: ${address}\n          github_runner_cluster_node_role: ${role}\n${eligible}`;
   })
   .join('')}`,
   leaves,
   begins: (cluster, node) => ({
     left: leaves(cluster, node),
     run: `cd ${DIRECTORY} && mkdir -p fleet-role.d kubeconfig && chown -R fleet: . &&
-      su fleet -c 'docker compose --profile ${node.role} up -d'`,
+      su fleet -c '${startCommand(node)}'`,
   }),
 };

@@ -6,12 +6,16 @@ export interface Node {
   readonly name: string;
   readonly address: string;
   readonly role: Role;
+  /** Whether the collection's controller may make it a server. */
+  readonly isEligible?: boolean;
 }
 
 /** A cluster as its inventory declares it: all nodes in inventory order. */
 export interface Cluster {
   readonly nodes: readonly Node[];
   readonly token: string;
+  /** Variables that replace or extend those in the collection's `.env`. */
+  readonly env?: Readonly<Record<string, string>>;
   /** An address that always leads to a server that answers, for the tools that want one. */
   readonly virtual: string;
 }
@@ -40,9 +44,11 @@ export interface Tool {
   readonly begins?: (cluster: Cluster, node: Node) => { readonly left: Left; readonly run: string } | null;
   /** What it runs on such hosts once all servers have joined and `leaves` is in place. */
   readonly ends?: string;
+  /** What the hosts have before the tool runs. `mounts` maps paths on a host to local ones. */
+  readonly platform?: Left & { readonly mounts: Readonly<Record<string, string>> };
   /** Whether nodes join through `virtual`. */
   readonly hasVirtualAddress?: boolean;
-  /** Where k3s runs in Docker: the names of the images that Compose would have built or pulled, and of the server's container. */
+  /** Where k3s runs in Docker: the names of the images that are loaded in advance, and of the server's container. */
   readonly compose?: { readonly images: readonly string[]; readonly container: string };
 }
 

@@ -1,7 +1,10 @@
 # What fleet-role depends on in a Compose project of exadev.github_runner: one service per role, each with its own
 # volumes, and the .env variables that reach them.
 x-node: &node
-  build: ./k3s
+  build:
+    context: ./k3s
+    args:
+      K3S_VERSION: ${K3S_VERSION:?}
   privileged: true
   restart: unless-stopped
   tmpfs: [/run, /var/run]

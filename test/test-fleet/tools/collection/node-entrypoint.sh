@@ -48,6 +48,11 @@ if [ "$role" = server ]; then
   elif [ "$K3S_DATASTORE" != sqlite ]; then
     set -- "$@" --cluster-init
   fi
+  level=$(head -n 1 /var/lib/rancher/k3s/regrade-level 2>/dev/null) || level=full
+  echo "$level" >/run/regrade-level
+  if [ "$level" = etcd-only ]; then
+    set -- "$@" --disable-apiserver --disable-controller-manager --disable-scheduler --disable-agent
+  fi
   for name in $K3S_TLS_SAN_LIST; do set -- "$@" --tls-san "$name"; done
 else
   set -- agent

@@ -1,5 +1,5 @@
 import type { Role } from '../../src/fleet/fleet.js';
-import type { RecoveryMarker, RecoveryRecord, RoleFile } from '../../src/plan/observation.js';
+import type { PendingWork, RecoveryMarker, RecoveryRecord, RoleFile } from '../../src/plan/observation.js';
 
 // A model of how k3s and etcd behave in a small fleet. States are immutable, and each transition returns a new one.
 
@@ -15,18 +15,38 @@ export interface Machine {
   readonly join: string;
   /** The recorded cluster identity. */
   readonly written: number | null;
-  /** The datastore, which belongs to one member of one cluster. */
-  readonly data: { readonly cluster: number; readonly member: number } | null;
+  /** The datastore, which belongs to one member of one cluster. A SQLite cluster has a single member. */
+  readonly data: { readonly cluster: number; readonly member: number; readonly sqlite?: true } | null;
   readonly tombstone: boolean;
   readonly token: boolean;
   readonly marker?: RecoveryMarker | null;
   readonly record?: RecoveryRecord | null;
   /** The copy that a recovery made of `data`. */
   readonly backup?: { readonly id: number; readonly data: Machine['data']; readonly isReset: boolean } | null;
+  /** k3s runs in units that the playbook installs. Otherwise it runs in containers. */
+  readonly systemd?: boolean;
+  /** The guard scripts are not installed. */
+  readonly lacksGuards?: boolean;
+  /** `join.env` under systemd. Its token permits one start without a datastore. */
+  readonly joinFile?: { readonly host: string; readonly token: boolean } | null;
+  /** `server/db.demoted` exists. */
+  readonly demoted?: boolean;
+  /** `cluster-init` is set, so a SQLite datastore migrates at the next start. */
+  readonly initsEtcd?: boolean;
+  /** k3s exits at every start in this role, for a reason that only an operator can fix. */
+  readonly crashes?: Role | null;
+  /** The agent's `config.yaml` has flags that only a server accepts. */
+  readonly serverConfig?: boolean;
+  /** The host in the URL that the agent was last started with, and whether it has learnt the servers from it. */
+  readonly dialled?: { readonly host: string; readonly answered: boolean };
+  /** The identity of the cluster whose CA the agent trusts. The default is the managed cluster. */
+  readonly trusts?: number;
 }
 
-/** `off`: stopped by hand, and not started with the machine. */
-export type ModelService = 'runs' | 'held' | 'off' | 'absent';
+/** `off`: stopped, and not started at boot. `loops`: in a crash loop. `waits`: an agent whose URL does not answer. */
+export type ModelService = 'runs' | 'held' | 'off' | 'absent' | 'loops' | 'waits';
+
+export const isActive = (service: ModelService): boolean => ['runs', 'loops', 'waits'].includes(service);
 
 export interface ModelMember {
   readonly host: string;
@@ -49,6 +69,7 @@ export interface State {
   readonly former?: readonly number[];
   readonly nodes: Readonly<Record<string, ModelNode>>;
   readonly record: boolean;
+  readonly pending?: PendingWork | undefined;
   readonly nextId: number;
 }
 
@@ -57,6 +78,17 @@ export const NEW_NODE: ModelNode = {
   removalRequested: false,
   previouslyRemoved: false,
   hasServerMetadata: false,
+};
+
+/** A machine without any of fleet-role's files. */
+export const UNMANAGED: Partial<Machine> = {
+  lacksGuards: true,
+  guarded: false,
+  roleFile: null,
+  written: null,
+  joinFile: null,
+  marker: null,
+  record: null,
 };
 
 export function withMachine(state: State, name: string, patch: Partial<Machine>): State {
@@ -101,25 +133,55 @@ export function servedBy(state: State, name: string): number | null {
   return isListed ? data.cluster : null;
 }
 
+/** Clusters with one identity share their CA. The managed cluster has identity 0. */
+export function identityOf(state: State, cluster: number): number {
+  return state.former?.includes(cluster) ? 0 : cluster;
+}
+
+/** The host's kubelet reports to the managed cluster. */
+export function hasKubelet(state: State, name: string): boolean {
+  const { at, agent, trusts } = machineOf(state, name);
+  return servedBy(state, name) === 0 || (at === 'up' && agent === 'runs' && !trusts);
+}
+
+/** An agent takes the CA of the cluster at its URL. While that URL is unchanged, it also tries the servers it knew. */
+function connectAgent(state: State, name: string, host: string): State {
+  const { systemd, dialled, trusts = 0 } = machineOf(state, name);
+  if (!systemd) return withMachine(withNode(state, name, {}), name, { agent: 'runs' });
+  const answered = dialled?.host === host && dialled.answered;
+  // An address that belongs to no machine is a load balancer in front of the managed cluster.
+  const direct = host in state.machines ? servedBy(state, host) : host === '' ? null : 0;
+  const cluster = direct ?? (answered && hasQuorum(state, trusts) ? trusts : null);
+  if (cluster === null) return withMachine(state, name, { agent: 'waits', dialled: { host, answered } });
+  const connected = { agent: 'runs', dialled: { host, answered: true }, trusts: identityOf(state, cluster) } as const;
+  return withMachine(connected.trusts === 0 ? withNode(state, name, {}) : state, name, connected);
+}
+
+/** The decision of `fleet-role-is.sh` under systemd, and of `node-entrypoint.sh` in a container. */
+function isHeld(machine: Machine, role: Role): boolean {
+  if (!machine.guarded) return false;
+  if (machine.roleFile !== null && machine.roleFile !== role) return true;
+  if (role === 'agent') return false;
+  if (machine.tombstone || machine.data !== null) return machine.tombstone;
+  const wasMember = machine.written !== null || machine.record != null || machine.demoted === true;
+  if (machine.systemd) return machine.joinFile ? !machine.joinFile.token : wasMember;
+  return machine.join === '' ? wasMember : !machine.token;
+}
+
 /** Starts k3s in a role. The effect is the same for an operator, a reboot, a restart policy and fleet-role. */
 export function start(state: State, name: string, role: Role): State {
   const machine = machineOf(state, name);
-  if (machine[role] === 'absent') return state;
-  const isAllowed = machine.roleFile === null || machine.roleFile === role;
-  if (role === 'agent') {
-    const runs = isAllowed || !machine.guarded;
-    // A running agent registers its Node.
-    return withMachine(runs ? withNode(state, name, {}) : state, name, { agent: runs ? 'runs' : 'held' });
-  }
-  const isLost = machine.data === null && machine.join === '' && (machine.written !== null || machine.record != null);
-  if (
-    machine.guarded &&
-    (!isAllowed || machine.tombstone || isLost || (machine.data === null && machine.join !== '' && !machine.token))
-  ) {
-    return withMachine(state, name, { server: 'held' });
-  }
+  if (machine[role] === 'absent' || machine[role] === 'waits') return state;
+  if (machine.systemd && machine[role] === 'runs') return state;
+  if (isHeld(machine, role)) return withMachine(state, name, { [role]: 'held' });
+  const isPortTaken = machine.systemd && machine[role === 'agent' ? 'server' : 'agent'] === 'runs';
+  if (machine.crashes === role || isPortTaken || (role === 'agent' && machine.serverConfig))
+    return withMachine(state, name, { [role]: 'loops' });
+  if (role === 'agent') return connectAgent(state, name, machine.join);
   if (machine.tombstone) return start(withMachine(state, name, { data: null, tombstone: false }), name, role);
   const running = withMachine(state, name, { server: 'runs' });
+  if (machine.data?.sqlite && machine.initsEtcd)
+    return withMachine(running, name, { data: { cluster: machine.data.cluster, member: machine.data.member } });
   if (machine.data !== null || (machine.join !== '' && machine.token)) return settle(running);
   // Without a datastore or a usable join URL, k3s bootstraps a new cluster.
   const cluster = state.clusters.length;
@@ -146,8 +208,17 @@ export function settle(state: State): State {
 export function transitions(state: State): readonly (readonly [string, State])[] {
   const found: [string, State][] = [];
   for (const [name, machine] of Object.entries(state.machines)) {
-    if (machine.at !== 'up' || machine.server !== 'runs') continue;
-    const target = machine.data === null && machine.join !== '' ? servedBy(state, machine.join) : null;
+    if (machine.at !== 'up') continue;
+    for (const role of ['server', 'agent'] as const) {
+      const service = machine[role];
+      if (service !== 'loops' && service !== 'waits') continue;
+      const next =
+        service === 'loops' ? start(state, name, role) : connectAgent(state, name, machine.dialled?.host ?? '');
+      if (machineOf(next, name)[role] !== service) found.push([`${name} retries its ${role}`, next]);
+    }
+    if (machine.server !== 'runs') continue;
+    const mayJoin = machine.data === null && machine.join !== '' && !state.machines[machine.join]?.data?.sqlite;
+    const target = !mayJoin ? null : machine.join in state.machines ? servedBy(state, machine.join) : 0;
     const members = target === null ? [] : (state.clusters[target] ?? []);
     // A join requires that there is no learner, no member with the same name and no unhealthy voter.
     const isBlocked =
@@ -188,6 +259,12 @@ export function transitions(state: State): readonly (readonly [string, State])[]
   if (requested !== undefined && hasQuorum(state, 0))
     found.push([`${requested[0]} is removed`, processRemoval(state, requested[0])]);
   return found;
+}
+
+/** Applies k3s's own transitions until none is left. */
+export function quiesce(state: State): State {
+  const [next] = transitions(state);
+  return next === undefined ? state : quiesce(next[1]);
 }
 
 /** k3s ignores a removal request if an earlier removal left its annotation, or if quorum would be lost. */
@@ -252,13 +329,10 @@ export function faults(state: State): readonly (readonly [string, State])[] {
   return found;
 }
 
-/** Running and held services start again at boot. */
-function reboot(state: State, name: string): State {
-  const { server, agent } = machineOf(state, name);
-  let next = withMachine(state, name, {
-    server: server === 'runs' ? 'off' : server,
-    agent: agent === 'runs' ? 'off' : agent,
-  });
-  if (server === 'runs' || server === 'held') next = start(next, name, 'server');
-  return agent === 'runs' || agent === 'held' ? start(next, name, 'agent') : next;
+/** Every enabled service starts again at boot. */
+export function reboot(state: State, name: string): State {
+  const machine = machineOf(state, name);
+  const enabled = (['server', 'agent'] as const).filter((role) => isActive(machine[role]) || machine[role] === 'held');
+  const down = withMachine(state, name, Object.fromEntries(enabled.map((role) => [role, 'off'])));
+  return enabled.reduce((next, role) => start(next, name, role), down);
 }

@@ -1,7 +1,9 @@
+import { assertNever } from '../../src/errors.js';
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
 import { parseJoinUrl } from '../../src/fleet/join-url.js';
 import { asEnabled } from '../../src/fleet/topology/assign-roles.js';
 import {
+  type HostObservation,
   known,
   type Observation,
   type ServerObservation,
@@ -12,7 +14,11 @@ import {
 import type { ClusterState, Desired, DesiredHost, Intent } from '../../src/plan/state.js';
 import type { Step } from '../../src/plan/step.js';
 import {
+  hasKubelet,
+  identityOf,
+  isActive,
   isHealthy,
+  type Machine,
   type ModelService,
   machineOf,
   reset,
@@ -20,6 +26,7 @@ import {
   servedBy,
   settle,
   start,
+  UNMANAGED,
   undoReset,
   votersOf,
   withMachine,
@@ -104,7 +111,7 @@ export function desiredOf(change: Change): Desired {
 }
 
 /** A healthy fleet to which the base commit has been applied. */
-export function fleetOf(change: Change, { guarded = true } = {}): State {
+export function fleetOf(change: Change, { guarded = true, systemd = false } = {}): State {
   const servers = change.flatMap((move, index) => (move[0] === 'S' ? [nameOf(index)] : []));
   const machines = change.map((move, index) => {
     const [name, role] = [nameOf(index), roleOf(move[0])];
@@ -123,7 +130,13 @@ export function fleetOf(change: Change, { guarded = true } = {}): State {
       tombstone: false,
       token: true,
     };
-    return [name, machine] as const;
+    const units = {
+      systemd,
+      lacksGuards: !guarded,
+      joinFile: guarded && role === 'server' && join !== '' ? { host: join, token: false } : null,
+      dialled: { host: join, answered: role === 'agent' },
+    };
+    return [name, systemd ? { ...machine, ...units } : machine] as const;
   });
   const nodes = change.flatMap((move, index) =>
     move[0] === '-'
@@ -150,45 +163,87 @@ export function clusterStateOf(
   intent: Intent,
   done: Observation['done'],
 ): ClusterState {
-  const servers = new Map<string, ServerObservation>();
-  const hosts = new Map<string, Observation['hosts'] extends ReadonlyMap<string, infer H> ? H : never>();
-  for (const [name, machine] of Object.entries(state.machines)) {
-    if (machine.at !== 'up') {
-      hosts.set(name, { kind: 'unreachable', message: `${name} is unreachable.` });
-      continue;
-    }
-    const service = (role: Role): ServiceObservation => {
-      const serviceState: Readonly<Record<ModelService, ServiceState>> = {
-        runs: 'running',
-        held: 'held',
-        off: 'stopped',
-        absent: 'absent',
-      };
-      const current = serviceState[machine[role]];
-      return { state: current, name: role, guarded: role === 'agent' || machine.guarded, restarts: 0, instance: '' };
+  return { desired, intent, observed: { ...observeFleet(state), done } };
+}
+
+export function observeFleet(state: State): Observation {
+  const names = Object.keys(state.machines);
+  const hosts = new Map(names.map((name) => [name, observeHost(state, name)]));
+  const serving = names.filter(
+    (name) => machineOf(state, name).at === 'up' && machineOf(state, name).server === 'runs',
+  );
+  const servers = new Map(serving.map((name) => [name, observeServer(state, name)]));
+  return { observed: true, hosts, servers, done: [] };
+}
+
+const SERVICE_STATES: Readonly<Record<ModelService, ServiceState>> = {
+  runs: 'running',
+  held: 'held',
+  off: 'stopped',
+  absent: 'absent',
+  loops: 'starting',
+  waits: 'starting',
+};
+
+export const authorityOf = (identity = 0): string => (identity === 0 ? 'ca' : `ca ${identity}`);
+
+const hasLeftoverUnit = ({ systemd, server, agent }: Machine): boolean =>
+  systemd === true && agent !== 'absent' && (server === 'held' || server === 'loops');
+
+export function observeHost(state: State, name: string): HostObservation {
+  const machine = machineOf(state, name);
+  if (machine.at !== 'up') return { kind: 'unreachable', message: `${name} is unreachable.` };
+  const service = (role: Role): ServiceObservation => {
+    const common = {
+      state: SERVICE_STATES[machine[role]],
+      restarts: 0,
+      instance: '',
+      ...(machine[role] === 'loops' && { restarts: 40, isCrashLooping: true }),
     };
-    hosts.set(name, {
-      kind: 'reached',
-      services: known({ server: service('server'), agent: service('agent') }),
-      hasGuards: true,
-      roleFile: machine.roleFile,
-      managedFiles: machine.roleFile === null ? 'none' : 'own',
-      joinUrl: machine.join === '' ? '' : `https://${machine.join}:6443`,
-      nodeName: name,
-      dataDir: '',
-      obstacle: null,
-      cluster: machine.written === null ? null : `cluster ${machine.written}`,
-      recovery:
-        (machine.marker ?? machine.record ?? undefined) &&
-        known({ marker: machine.marker ?? null, record: machine.record ?? null }),
-      tombstone: known(machine.tombstone),
-      datastore: known(machine.data === null ? 'none' : 'etcd'),
-      token: known(machine.token),
-    });
-    const cluster = servedBy(state, name);
-    if (machine.server === 'runs') servers.set(name, cluster === null ? UNRESPONSIVE : serverOf(state, cluster));
-  }
-  return { desired, intent, observed: { observed: true, hosts, servers, done } };
+    if (!machine.systemd) return { ...common, name: role, guarded: role === 'agent' || machine.guarded };
+    if (machine[role] === 'absent') return { ...common, name: '', guarded: machine.guarded };
+    // A server's unit signals readiness only once it has joined.
+    const isJoining = role === 'server' && machine.server === 'runs' && machine.data === null;
+    return {
+      ...common,
+      state: isJoining ? 'starting' : common.state,
+      name: role === 'server' ? 'k3s.service' : 'k3s-agent.service',
+      program: 'k3s',
+      guarded: machine.guarded,
+    };
+  };
+  return {
+    kind: 'reached',
+    services: known({ server: service('server'), agent: service('agent') }),
+    hasGuards: !machine.lacksGuards,
+    roleFile: machine.roleFile,
+    managedFiles: machine.roleFile !== null || (machine.systemd && !machine.lacksGuards) ? 'own' : 'none',
+    joinUrl: machine.join === '' ? '' : `https://${machine.join}:6443`,
+    nodeName: name,
+    dataDir: '',
+    obstacle: null,
+    cluster: machine.written === null ? null : `cluster ${machine.written}`,
+    recovery:
+      (machine.marker ?? machine.record ?? undefined) &&
+      known({ marker: machine.marker ?? null, record: machine.record ?? null }),
+    tombstone: known(machine.tombstone),
+    datastore: known(machine.data === null ? 'none' : machine.data.sqlite ? 'sqlite' : 'etcd'),
+    token: known(machine.token),
+    trustedCa: machine.agent === 'absent' ? undefined : authorityOf(machine.trusts),
+    serverCa: machine.data === null ? undefined : authorityOf(identityOf(state, machine.data.cluster)),
+    hasStaleJoinUrl: machine.systemd && isActive(machine.agent) && machine.dialled?.host !== machine.join,
+    serverLeftovers: [
+      ...(machine.serverConfig ? ['tls-san in /etc/rancher/k3s/config.yaml'] : []),
+      ...(hasLeftoverUnit(machine) ? ['the enabled unit k3s.service'] : []),
+    ],
+  };
+}
+
+export function observeServer(state: State, name: string): ServerObservation {
+  const cluster = servedBy(state, name);
+  if (cluster === null) return UNRESPONSIVE;
+  const server = serverOf(state, cluster);
+  return machineOf(state, name).data?.sqlite ? { ...server, members: unknown('the server has no etcd') } : server;
 }
 
 export const UNRESPONSIVE: ServerObservation = {
@@ -207,8 +262,10 @@ function serverOf(state: State, cluster: number): ServerObservation {
     learner: !votes,
   }));
   const nodes = Object.entries(state.nodes).map(([name, node]) => {
-    const { server, agent, at } = machineOf(state, name);
-    const ready = at === 'up' && (agent === 'runs' || server === 'runs');
+    const { server, at, data, systemd } = machineOf(state, name);
+    // Ready outlasts the kubelet for a while. Containers that wait to join show that stale value.
+    const isServing = at === 'up' && server === 'runs' && (data === null ? !systemd : data.cluster === cluster);
+    const ready = isServing || hasKubelet(state, name);
     return [
       name,
       {
@@ -223,7 +280,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
       },
     ] as const;
   });
-  const isManaged = cluster === 0 || state.former?.includes(cluster);
+  const isManaged = identityOf(state, cluster) === 0;
   const record = { commit: 'base', repository: 'fleet' };
   return {
     identity: known(`cluster ${isManaged ? 0 : cluster}`),
@@ -243,35 +300,70 @@ export function applyStep(state: State, step: Step): Outcome {
   const node = state.nodes[name];
   const api = Object.keys(state.machines).some((each) => servedBy(state, each) === 0);
   const listed = (state.clusters[0] ?? []).find(({ host }) => host === name);
-  const onHost = (change: () => State): Outcome =>
+  const onHost = (change: () => Outcome): Outcome =>
     machine.at === 'up' ? change() : { failed: `${name} is unreachable` };
   const byApi = (change: () => Outcome): Outcome => (api ? change() : { failed: 'no API server responds' });
   switch (step.action) {
     case 'install-guards':
+      // A drop-in is active at once, whereas a container must be recreated.
+      return onHost(() => withMachine(state, name, { lacksGuards: false, ...(machine.systemd && { guarded: true }) }));
     case 'remove-guards':
-      return state;
+      return onHost(() => withMachine(state, name, UNMANAGED));
     case 'write-role':
       return onHost(() => withMachine(state, name, { roleFile: step.role }));
-    case 'write-join-url':
-      return onHost(() => withMachine(state, name, { join: parseJoinUrl(step.url)?.host ?? '' }));
-    case 'write-identity':
-      return onHost(() => withMachine(state, name, { written: Number(step.identity.replace('cluster ', '')) }));
+    case 'write-join-url': {
+      const join = parseJoinUrl(step.url)?.host ?? '';
+      const joinFile = join === '' ? null : { host: join, token: machine.joinFile?.token ?? false };
+      const hasServerUnit = machine.systemd && machine.server !== 'absent';
+      return onHost(() => withMachine(state, name, { join, ...(hasServerUnit && { joinFile }) }));
+    }
+    case 'write-identity': {
+      const written = Number(step.identity.replace('cluster ', ''));
+      const joinFile = machine.joinFile && { ...machine.joinFile, token: false };
+      return onHost(() => withMachine(state, name, { written, joinFile }));
+    }
     case 'prepare-service':
       return onHost(() => {
-        const prepared = { [step.role]: machine[step.role] === 'absent' ? 'off' : machine[step.role], guarded: true };
-        return withMachine(state, name, { ...prepared, join: parseJoinUrl(step.joinUrl)?.host ?? '' });
+        if (machine.server === 'absent' && machine.agent === 'absent') return { failed: 'k3s is not installed' };
+        if (step.toEtcd) return withMachine(state, name, { initsEtcd: true, guarded: true, join: '' });
+        const join = parseJoinUrl(step.joinUrl)?.host ?? '';
+        const other = step.role === 'server' ? 'agent' : 'server';
+        const units = machine.systemd && {
+          [other]: isActive(machine[other]) ? machine[other] : 'absent',
+          joinFile: step.role === 'server' && join !== '' ? { host: join, token: true } : null,
+        };
+        const service = machine[step.role] === 'absent' ? 'off' : machine[step.role];
+        return withMachine(state, name, {
+          ...units,
+          [step.role]: service,
+          guarded: true,
+          join,
+          serverConfig: undefined,
+        });
       });
+    case 'clean-agent':
+      return onHost(() =>
+        withMachine(state, name, { serverConfig: false, ...(hasLeftoverUnit(machine) && { server: 'absent' }) }),
+      );
     case 'stop-service':
       return onHost(() =>
         withMachine(state, name, { [step.role]: machine[step.role] === 'absent' ? 'absent' : 'off' }),
       );
     case 'start-service':
-      return onHost(() => start(state, name, step.role));
+      return onHost(() => {
+        if (machine[step.role] === 'absent') return { failed: `no service starts k3s ${step.role}` };
+        if (machine.systemd && machine[step.role === 'server' ? 'agent' : 'server'] === 'runs')
+          return { failed: 'k3s is still running in the other role' };
+        return start(state, name, step.role);
+      });
     case 'restart-service':
+      if (machine.systemd && !machine.guarded && step.role === 'server')
+        return applyStep(state, { ...step, action: 'install-guards' });
       return onHost(() => start(withMachine(state, name, { [step.role]: 'off', guarded: true }), name, step.role));
     case 'set-datastore-aside':
-      if (machine.server === 'runs') return { failed: 'k3s is still running' };
-      return onHost(() => withMachine(state, name, { data: null, tombstone: false }));
+      if (machine.server === 'runs' || (machine.systemd && machine.agent === 'runs'))
+        return { failed: 'k3s is still running' };
+      return onHost(() => withMachine(state, name, { data: null, tombstone: false, demoted: true }));
     case 'mark-recovery':
       return onHost(() => withMachine(state, name, { marker: step.marker }));
     case 'unmark-recovery':
@@ -318,10 +410,16 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'await-voter':
       return byApi(() => (listed?.votes === true && isHealthy(state, 0, listed) ? state : 'waits'));
     case 'await-ready':
-      return byApi(() => (machine.at === 'up' && machine[step.role] === 'runs' ? withNode(state, name, {}) : 'waits'));
+      return byApi(() =>
+        hasKubelet(state, name) && machine[step.role] === 'runs' ? withNode(state, name, {}) : 'waits',
+      );
     case 'settle':
       return byApi(() => (votersOf(state, 0).every((voter) => isHealthy(state, 0, voter)) ? state : 'waits'));
-    default:
+    case 'snapshot':
+    case 'sync-taints':
+    case 'reset-node-password':
       return settle(state);
+    default:
+      return assertNever(step);
   }
 }

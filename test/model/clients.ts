@@ -1,0 +1,229 @@
+import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
+import { queryServer } from '../../src/cluster/observe.js';
+import type { Hosts } from '../../src/hosts/hosts.js';
+import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/plan/observation.js';
+import { type Endpoint, formatEndpoint, type PortState } from '../../src/plan/preflight/evidence.js';
+import { NO_WORKLOADS } from '../../src/plan/preflight/workloads.js';
+import type { Action, Step } from '../../src/plan/step.js';
+import { failed, OK, type StepResult } from '../../src/plan/step-result.js';
+import type { Clients } from '../../src/reconcile/observe.js';
+import { hasQuorum, identityOf, isHealthy, machineOf, type State, servedBy, transitions, votersOf } from './fleet.js';
+import { type Backend, k3sMemberName, modelKubectl } from './kubectl.js';
+import { applyStep, authorityOf, observeFleet, observeHost, observeServer, UNRESPONSIVE } from './run.js';
+
+/** The ways in which a test interferes with a run. */
+export interface Hooks {
+  /** Changes the fleet each time that the run waits between steps. */
+  readonly onWait?: (state: State) => State;
+  /** Changes what the run observes, given the number of steps done. Wait steps see the true state. */
+  readonly distort?: (observed: Observation, steps: number) => Observation;
+  /** The action that fails. */
+  readonly failing?: Action;
+  /** Called with the number of each attempted step, from 0. `lost` executes the step but reports a failure. */
+  readonly inject?: (step: Step, index: number) => 'fail' | 'lost' | undefined;
+  /** Changes the fleet between the observation and a step. */
+  readonly beforeStep?: (state: State, step: Step) => State;
+  readonly signal?: AbortSignal;
+}
+
+export const DATASTORE = {
+  path: '/data',
+  source: 'intact',
+  modified: 1_772_366_400,
+  token: 'matches',
+  isForeign: false,
+  member: null,
+  authority: 'ca',
+  neededBytes: 2 ** 28,
+  freeBytes: 2 ** 30,
+} as const;
+
+/** These steps run their production code against the model's kubectl. */
+const WAITS: readonly Action[] = ['settle', 'await-voter', 'await-ready', 'confirm-removed'];
+
+/** Lets k3s take its next background action, such as promoting a learner. */
+export const advance = (state: State): State => transitions(state)[0]?.[1] ?? state;
+
+/** The model's fleet behind the interfaces that a run uses for SSH, the Kubernetes API and the clock. */
+export class Simulation implements Backend {
+  state: State;
+  now = 0;
+  configMap: Backend['configMap'] = null;
+  readonly signal: AbortSignal;
+  /** Each finished step, plus `lock` and `record`. */
+  readonly log: string[] = [];
+  readonly trace: { step: Step; before: State; after: State }[] = [];
+  readonly #hooks: Hooks;
+  #attempts = 0;
+
+  constructor(state: State, hooks: Hooks = {}) {
+    this.state = state;
+    this.#hooks = hooks;
+    this.signal = hooks.signal ?? new AbortController().signal;
+  }
+
+  /** With `target`, the commit that the run applies, the last-applied record is read from `configMap`. */
+  clients(target?: LastAppliedRecord): Clients {
+    return {
+      hosts: this.#hosts(),
+      cluster: this.#cluster(target),
+      clock: () => this.now,
+      sleep: async (milliseconds) => {
+        this.now += milliseconds;
+        this.state = this.#hooks.onWait?.(this.state) ?? this.state;
+      },
+    };
+  }
+
+  #distorted(): Observation | undefined {
+    return this.#hooks.distort?.(observeFleet(this.state), this.trace.length);
+  }
+
+  async #execute(step: Step, wait?: () => Promise<StepResult>): Promise<StepResult> {
+    const { beforeStep, inject, failing } = this.#hooks;
+    this.state = beforeStep?.(this.state, step) ?? this.state;
+    const fault = inject?.(step, this.#attempts++);
+    if (step.action === failing || fault === 'fail') return failed('injected failure');
+    const waited = wait === undefined ? OK : await wait();
+    if (!waited.ok) return waited;
+    const after = wait === undefined ? applyStep(this.state, step) : this.state;
+    if (after === 'waits') throw new Error(`${step.action} is missing from WAITS.`);
+    if ('failed' in after) return failed(after.failed);
+    this.trace.push({ step, before: this.state, after });
+    this.state = after;
+    this.log.push(`${step.action} ${step.host}`);
+    return fault === 'lost' ? failed('connection lost') : OK;
+  }
+
+  /** Machines with enough space, equal versions and no firewall. */
+  #hosts(): Hosts {
+    return {
+      observe: async ({ name }) => this.#distorted()?.hosts.get(name) ?? observeHost(this.state, name),
+      executeStep: (_host, step) => this.#execute(step),
+      inspectStart: async () => known({ image: null, token: null }),
+      checkConfig: async () => known([]),
+      probe: async ({ name }, { endpoints }) =>
+        known({
+          ports: new Map(endpoints.map((each) => [formatEndpoint(each), known(portState(this.state, each))])),
+          disk: known({ path: '/var/lib/rancher/k3s', freeBytes: 20 * 2 ** 30 }),
+          datastoreBytes: 32 * 2 ** 20,
+          version: known('v1.33.6+k3s1'),
+          clockOffset: known({ min: -500, max: 500 }),
+          etcd: known(this.#hasLeader(name) ? 'healthy' : 'unhealthy'),
+        }),
+      probeDatastore: async ({ name }) => {
+        const { server, data } = machineOf(this.state, name);
+        const files = { bytes: data && 32 * 2 ** 20, snapshots: known([]) };
+        const closed = unknown('the connection was refused');
+        if (server !== 'runs' || data === null || data.sqlite) return { ...files, metrics: closed, health: closed };
+        const hasLeader = this.#hasLeader(name);
+        const leader = votersOf(this.state, data.cluster).find((each) => isHealthy(this.state, data.cluster, each));
+        const metrics = {
+          hasLeader,
+          isLeader: hasLeader && leader?.host === name,
+          commitIndex: 1,
+          quotaBytes: 2 ** 31,
+        };
+        return { ...files, metrics: known(metrics), health: known(hasLeader ? 'healthy' : 'unhealthy') };
+      },
+      inspectDatastore: async ({ name }, query) => {
+        const { data } = machineOf(this.state, name);
+        const identity = identityOf(this.state, data?.cluster ?? 0);
+        return known({
+          ...DATASTORE,
+          member: data && `${name}-${data.member}`,
+          authority: authorityOf(identity),
+          isForeign: query.snapshot === null && query.identity !== null && query.identity !== `cluster ${identity}`,
+        });
+      },
+      authority: async ({ name }) => authorityOf(machineOf(this.state, name).trusts),
+      log: async () => ['no space left on device'],
+      connection: () => notSimulated('SSH'),
+      commands: () => notSimulated('The k3s binary'),
+      metrics: () => notSimulated('Disk latency'),
+      close: async () => {},
+    };
+  }
+
+  #hasLeader(name: string): boolean {
+    const servers = this.#distorted()?.servers;
+    return servers ? servers.get(name)?.identity.kind === 'known' : servedBy(this.state, name) !== null;
+  }
+
+  #cluster(target: LastAppliedRecord | undefined): ClusterApi {
+    const real = createClusterApi(({ name }) => modelKubectl(this, name), {
+      clock: () => this.now,
+      sleep: async (milliseconds) => {
+        this.now += milliseconds;
+        this.state = advance(this.state);
+      },
+      signal: this.signal,
+      progress() {},
+      run: 'a run',
+      record: target ?? { commit: 'head', repository: 'fleet' },
+      runner: [],
+      runnerSelector: '',
+      lockTimeoutSeconds: 60,
+      drainTimeoutSeconds: 60,
+      stepTimeoutSeconds: 60,
+    });
+    const isApiUp = () => [0, ...(this.state.former ?? [])].some((cluster) => hasQuorum(this.state, cluster));
+    return {
+      ...real,
+      observe: async ({ name }) => {
+        const distorted = this.#distorted();
+        const server = distorted ? (distorted.servers.get(name) ?? UNRESPONSIVE) : observeServer(this.state, name);
+        if (target === undefined) {
+          const { pending } = this.state;
+          const record = valueOr(server.record, null);
+          return record && pending ? { ...server, record: known({ ...record, pending }) } : server;
+        }
+        return { ...server, record: (await queryServer(modelKubectl(this, name), ['objects'])).record };
+      },
+      executeStep: (through, step, ...rest) => {
+        if (!WAITS.includes(step.action)) return this.#execute(step);
+        const named = 'member' in step ? { ...step, member: k3sMemberName(step.member) } : step;
+        return this.#execute(step, () => real.executeStep(through, named, ...rest));
+      },
+      snapshot: async ({ name }) => {
+        // A snapshot is slow, so any step that runs concurrently finishes first.
+        await new Promise((resolve) => setImmediate(resolve));
+        const result = await this.#execute({ action: 'snapshot', host: name, why: '' });
+        return result.ok
+          ? { kind: 'saved', location: '/snapshots/new', pruneError: null }
+          : { kind: 'failed', reason: result.reason };
+      },
+      record: (through, isManaged, pending) => {
+        this.log.push('record');
+        this.state = { ...this.state, pending };
+        return real.record(through, isManaged, pending);
+      },
+      recordPending: (through, pending) => {
+        this.state = { ...this.state, pending };
+        return real.recordPending(through, pending);
+      },
+      acquire: async () => {
+        this.log.push('lock');
+        const verify = async () => (isApiUp() ? OK : failed('the API is down'));
+        return { kind: 'held', lock: { verify, release: async () => OK } };
+      },
+      lockState: async (through) =>
+        through.length > 0 ? known({ holder: null, expiresAt: 0 }) : unknown('no server responds'),
+      observeWorkloads: async () => NO_WORKLOADS,
+      ownNodes: async () => [],
+      publishedFitness: async () => null,
+    };
+  }
+}
+
+/** An address that belongs to no machine is a working load balancer. */
+function portState(state: State, { host, port }: Endpoint): PortState {
+  const machine = state.machines[host];
+  if (machine === undefined) return 'open';
+  if (machine.at !== 'up') return 'filtered';
+  return machine.server === 'runs' && (port === 6443 || !machine.data?.sqlite) ? 'open' : 'refused';
+}
+
+function notSimulated(what: string): never {
+  throw new Error(`${what} is not simulated.`);
+}

@@ -1,0 +1,97 @@
+import type { Role } from '../../src/fleet/fleet.js';
+import { isActive, machineOf, quiesce, reboot, type State, start, UNMANAGED, withMachine } from './fleet.js';
+
+// What happens to a fleet without fleet-role: faults, an operator's own commands, and k3s-ansible's playbooks.
+
+/** The hosts of each group, in order. */
+export interface Inventory {
+  readonly servers: readonly string[];
+  readonly agents: readonly string[];
+}
+
+/** `reset.yml` removes k3s and its data, but none of fleet-role's files. */
+export function uninstall(state: State, name: string): State {
+  return withMachine(state, name, {
+    server: 'absent',
+    agent: 'absent',
+    data: null,
+    backup: null,
+    tombstone: false,
+    demoted: false,
+    token: false,
+    join: machineOf(state, name).joinFile?.host ?? '',
+    crashes: null,
+    initsEtcd: false,
+    serverConfig: false,
+    dialled: undefined,
+    trusts: undefined,
+  });
+}
+
+/** A new disk, with neither k3s nor fleet-role's files. Such a host is observed as a systemd host. */
+export function wipe(state: State, name: string): State {
+  return uninstall(withMachine(state, name, { ...UNMANAGED, systemd: true }), name);
+}
+
+export function loseDatastore(state: State, name: string): State {
+  return reboot(withMachine(state, name, { data: null, backup: null, tombstone: false, demoted: false }), name);
+}
+
+export function stop(state: State, name: string, roles: readonly Role[] = ['server', 'agent']): State {
+  const installed = roles.filter((role) => machineOf(state, name)[role] !== 'absent');
+  return withMachine(state, name, Object.fromEntries(installed.map((role) => [role, 'off'])));
+}
+
+export function restart(state: State, name: string, role: Role): State {
+  return start(stop(state, name, [role]), name, role);
+}
+
+/** k3s crashes in this role from now on, even if the host takes the role only later. */
+export function crashLoop(state: State, name: string, role: Role): State {
+  const broken = withMachine(state, name, { crashes: role });
+  return isActive(machineOf(state, name)[role]) ? restart(broken, name, role) : broken;
+}
+
+/** Removes the cause of a crash loop. */
+export function repair(state: State, name: string): State {
+  return quiesce(withMachine(state, name, { crashes: null }));
+}
+
+/** The `state.db` of another cluster takes the place of the host's datastore. */
+export function leftoverSqlite(state: State, name: string): State {
+  const [cluster, id] = [state.clusters.length, state.nextId];
+  const next = { ...state, clusters: [...state.clusters, [{ host: name, id, votes: true }]], nextId: id + 1 };
+  return withMachine(next, name, { data: { cluster, member: id, sqlite: true }, tombstone: false });
+}
+
+/** The host is reinstalled, and the k3s installer runs on it without a URL. */
+export function straySqlite(state: State, name: string): State {
+  return withMachine(leftoverSqlite(wipe(state, name), name), name, { server: 'runs', token: true });
+}
+
+/** Makes SQLite the datastore of a cluster's only server. */
+export function onSqlite(state: State, name: string): State {
+  const { data } = machineOf(state, name);
+  return withMachine(state, name, { data: data && { ...data, sqlite: true }, written: null });
+}
+
+/**
+ * `site.yml` configures and restarts each reachable host in `limit`. The first server gets no URL, and `cluster-init`
+ * if there are other servers. Every other host joins it. The unit of a host's former role is left as it is.
+ */
+export function playbook(state: State, { servers, agents }: Inventory, limit = [...servers, ...agents]): State {
+  const [first = ''] = servers;
+  const hosts = [...servers, ...agents].filter((name) => limit.includes(name) && machineOf(state, name).at === 'up');
+  return hosts.reduce((before, name) => {
+    const { agent, joinFile } = machineOf(before, name);
+    const role = servers.includes(name) ? 'server' : 'agent';
+    const configured = withMachine(before, name, {
+      [role]: 'off',
+      token: true,
+      join: name === first ? (joinFile?.host ?? '') : first,
+      initsEtcd: name === first && servers.length > 1,
+      serverConfig: role === 'server' && agent !== 'absent',
+    });
+    return quiesce(start(configured, name, role));
+  }, state);
+}

@@ -1,5 +1,5 @@
 import type { Role } from '../../src/fleet/fleet.js';
-import { isActive, machineOf, quiesce, reboot, type State, start, UNMANAGED, withMachine } from './fleet.js';
+import { isActive, machineOf, quiesce, reboot, type State, settle, start, UNMANAGED, withMachine } from './fleet.js';
 
 // What happens to a fleet without fleet-role: faults, an operator's own commands, and k3s-ansible's playbooks.
 
@@ -31,6 +31,17 @@ export function uninstall(state: State, name: string): State {
 /** A new disk, with neither k3s nor fleet-role's files. Such a host is observed as a systemd host. */
 export function wipe(state: State, name: string): State {
   return uninstall(withMachine(state, name, { ...UNMANAGED, systemd: true }), name);
+}
+
+/** The machine is lost, as far as the operator can tell. */
+export function powerOff(state: State, name: string): State {
+  return withMachine(state, name, { at: 'dead' });
+}
+
+/** Heals a partition, or boots a machine that was thought lost. */
+export function reconnect(state: State, name: string): State {
+  const up = withMachine(state, name, { at: 'up' });
+  return machineOf(state, name).at === 'dead' ? reboot(up, name) : settle(up);
 }
 
 export function loseDatastore(state: State, name: string): State {

@@ -201,10 +201,10 @@ export function violationOf(before: State, after: State, step: Step): string | n
   const stops = step.action === 'stop-service' || step.action === 'restart-service';
   const runs = step.action !== 'stop-service' || step.role === 'server' ? server === 'runs' : agent === 'runs';
   const node = before.nodes[step.host];
-  // A voter that has lost its datastore runs no kubelet for this cluster.
-  const isBroken = votersOf(before, 0).some(({ host, id }) => host === step.host && id !== data?.member);
-  const isForeign = server === 'runs' ? isBroken || (data?.cluster ?? 0) !== 0 : Boolean(trusts);
-  if (stops && runs && !isForeign && node !== undefined && !node.cordoned) return 'jobs are interrupted';
+  // Another cluster's node has none of this cluster's jobs, and neither has a member that has lost its datastore.
+  const wasVoter = node?.previouslyRemoved || votersOf(before, 0).some(({ host }) => host === step.host);
+  const hasNoJobs = server !== 'runs' ? Boolean(trusts) : data === null ? wasVoter : data.cluster !== 0;
+  if (stops && runs && !hasNoJobs && node !== undefined && !node.cordoned) return 'jobs are interrupted';
   const isMember = data !== null && before.clusters[data.cluster]?.some(({ id }) => id === data.member);
   return step.action === 'set-datastore-aside' && isMember && data?.cluster === 0
     ? 'the datastore of a member is moved'

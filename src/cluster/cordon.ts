@@ -50,6 +50,14 @@ export function cordon(servers: Servers, node: string, run: string): Promise<Ste
   return patchNode(servers, node, { metadata: { annotations: { [CORDON]: run } }, spec: { unschedulable: true } });
 }
 
+/**
+ * Claims another client's cordon. A patch that changes no value does not become its owner, so the annotation gets a
+ * field manager of its own, for which it never counts as stale.
+ */
+export function takeCordon(servers: Servers, node: string, run: string): Promise<StepResult> {
+  return patchNode(servers, node, { metadata: { annotations: { [CORDON]: run } } }, `${FIELD_MANAGER}-takeover`);
+}
+
 /** Removes fleet-role's annotation, and the cordon if fleet-role set it. */
 export async function uncordon(servers: Servers, node: string): Promise<StepResult> {
   const observed = await runQuery(servers, nodeQuery(node));
@@ -61,7 +69,7 @@ export async function uncordon(servers: Servers, node: string): Promise<StepResu
 }
 
 /** Applies a JSON merge patch, in which null deletes a field. */
-export function patchNode(servers: Servers, node: string, patch: object): Promise<StepResult> {
-  const options = ['--type=merge', `--patch=${JSON.stringify(patch)}`, `--field-manager=${FIELD_MANAGER}`];
+export function patchNode(servers: Servers, node: string, patch: object, manager = FIELD_MANAGER): Promise<StepResult> {
+  const options = ['--type=merge', `--patch=${JSON.stringify(patch)}`, `--field-manager=${manager}`];
   return servers.execute(['patch', 'node', node, ...options]);
 }

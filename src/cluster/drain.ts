@@ -2,7 +2,7 @@ import { addAbortListener } from 'node:events';
 import { type Known, known } from '../plan/observation.js';
 import { abbreviate, isFinished, isWorkflowPod, keyOf, type Pod } from '../plan/preflight/workloads-objects.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
-import { cordon, type NodeState, nodeQuery, uncordon } from './cordon.js';
+import { cordon, type NodeState, nodeQuery, takeCordon, uncordon } from './cordon.js';
 import { Eviction, type Obstacle } from './eviction.js';
 import { minutes } from './lock.js';
 import type { ClusterOptions } from './options.js';
@@ -30,13 +30,15 @@ const CANCELLED = failed('The run was cancelled during the drain.');
 
 /**
  * Cordons the node, optionally waits for its runner jobs, and evicts its pods. After a failure or a cancellation the
- * node is uncordoned, unless the cordon was not set by fleet-role.
+ * node is uncordoned, unless the cordon was not set by fleet-role. With `takesCordon`, such a cordon becomes
+ * fleet-role's once the node is empty.
  */
 export async function drain(
   servers: Servers,
   node: string,
   waits: boolean,
   options: ClusterOptions,
+  takesCordon = false,
 ): Promise<StepResult> {
   const { signal, runnerSelector } = options;
   const request = nodeQuery(node);
@@ -57,6 +59,7 @@ export async function drain(
   const drained = cordoned.ok
     ? await untilCancelled(signal, new NodeDrain(servers, node, waits, options).run())
     : failed(`Could not cordon ${node}: ${cordoned.reason}.`);
+  if (drained.ok && takesCordon && state.cordon === 'foreign') return takeCordon(servers, node, options.run);
   if (drained.ok || state.cordon === 'foreign') return drained;
   // GitHub kills a cancelled run after ten seconds, which leaves no time to fail over.
   const uncordoned = await (signal.aborted

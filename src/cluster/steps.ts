@@ -38,7 +38,7 @@ export async function executeStep(context: StepContext, options: ClusterOptions)
   if (node === null) return failed(`The node name of ${step.host} is unknown because k3s has never run on it.`);
   switch (step.action) {
     case 'drain':
-      return drain(servers, node, step.waits, options);
+      return drain(servers, node, step.waits, options, step.takesCordon);
     case 'uncordon':
       // A cancelled run has no time to wait for an unresponsive server.
       return options.signal.aborted ? servers.race((server) => uncordon(server, node)) : uncordon(servers, node);

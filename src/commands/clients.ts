@@ -57,7 +57,7 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
     });
   const usesLastAppliedBase = event.base.kind === 'record' && event.mode !== 'status';
   const access: FleetAccess = {
-    clients: (onWait = io.logger.debug) => ({ hosts, cluster: clusterApi(onWait), clock, sleep, parallelism }),
+    clients: (onWait = io.logger.debug) => ({ hosts, cluster: clusterApi(onWait), onWait, clock, sleep, parallelism }),
     assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),
     async assessAll() {
       const clients = access.clients();

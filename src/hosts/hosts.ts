@@ -7,7 +7,7 @@ import {
   type ServiceObservation,
   valueOr,
 } from '../plan/observation.js';
-import type { HostEvidence } from '../plan/preflight/evidence.js';
+import type { HostEvidence, StartEvidence } from '../plan/preflight/evidence.js';
 import type { SourceEvidence } from '../plan/recovery/request.js';
 import type { DatastoreEvidence } from '../plan/status/evidence.js';
 import type { StepResult } from '../plan/step-result.js';
@@ -18,7 +18,7 @@ import { readLog } from './logs.js';
 import { readMetrics } from './metrics.js';
 import { type ProbeRequest, probeHost } from './preflight.js';
 import { type DatastoreQuery, readAuthority } from './recovery/datastore.js';
-import type { HostStep, Peer, PrepareStep, Runtime } from './runtime.js';
+import type { HostStep, Peer, PrepareStep, Runtime, StartRequest } from './runtime.js';
 import { listSnapshotFiles } from './snapshot-files.js';
 import type { Connection, Connector } from './ssh/connection.js';
 import { systemd } from './systemd/runtime.js';
@@ -33,6 +33,8 @@ export interface Hosts {
   executeStep(host: Host, step: HostStep, observed: ReachedHost, template: Host | null): Promise<StepResult>;
   /** What would go wrong in this step. Writes nothing. */
   checkConfig(host: Host, step: PrepareStep, template: Host | null): Promise<Known<readonly ConfigProblem[]>>;
+  /** The image and the token that a service will start with. */
+  inspectStart(host: Host, request: StartRequest, template: Host | null): Promise<Known<StartEvidence>>;
   /** Measures a host for the preflight checks. Writes nothing. */
   probe(host: Host, request: ProbeRequest): Promise<Known<HostEvidence>>;
   /** Reads the etcd state and the snapshots of an observed server, without the API. Writes nothing. */
@@ -93,7 +95,9 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
       let observed = await runtimes[runtime].observe(connection(host), withDetected(host));
       if (runtime === 'native' && runsK3s(observed) === false) {
         const other = await runtimes.compose.observe(connection(host), host);
-        if (runsK3s(other) === true) [runtime, observed] = ['compose', other];
+        // A project with fleet-role's files has had a node, even if Docker shows none now.
+        const wasAdopted = other.kind === 'reached' && other.managedFiles !== 'none';
+        if (runsK3s(other) === true || wasAdopted) [runtime, observed] = ['compose', other];
       }
       if (runsK3s(observed) !== null) detected.set(keyOf(host), { runtime, observed });
       return observed;
@@ -103,6 +107,12 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
     },
     checkConfig: (host, step, template) =>
       runtimeOf(host).checkConfig(connection(host), withDetected(host), step, peerOf(template)),
+    inspectStart: (host, request, template) =>
+      runtimeOf(host).inspectStart(
+        { host: withDetected(host), connection: connection(host) },
+        request,
+        peerOf(template),
+      ),
     probe(host, request) {
       const [role = 'server'] = ['running', 'held', 'starting', 'stopped'].flatMap((state) =>
         (['server', 'agent'] as const).filter((each) => serviceOf(host, each)?.state === state),

@@ -1,6 +1,6 @@
 import { type ConfigProblem, configFailure } from '../plan/config-problem.js';
 import type { PrepareStep } from './runtime.js';
-import { DIRECTORY_FUNCTIONS, quote } from './scripts.js';
+import { DIRECTORY_FUNCTIONS, quote, REGRADE_LEVEL } from './scripts.js';
 import type { Connection } from './ssh/connection.js';
 import { run } from './systemd/commands.js';
 
@@ -27,6 +27,7 @@ const TRANSFER_SECONDS = 120;
 const FUNCTIONS = `${DIRECTORY_FUNCTIONS}
 pods() { for pod in ${STATIC_PODS}/*; do [ ! -f "$pod" ] || printf '%s\\n' "\${pod##*/}"; done; }
 is_listed() { wanted=$1; shift; for each in "$@"; do [ "$each" != "$wanted" ] || return 0; done; return 1; }
+is_mounted_pod() { is_mount ${STATIC_PODS} || is_mount "${STATIC_PODS}/$1"; }
 # A link, or a directory with mounts in it, is supplied by the operator.
 is_supplied() { [ -L "$1" ] || is_mount "$1" || grep -qsF " $(pwd -P)/$1/" /proc/self/mountinfo; }
 `;
@@ -37,6 +38,8 @@ rm -rf $stage
 trap 'rm -rf $stage' EXIT
 mkdir -m 700 $stage
 ${extract}
+# A new member starts with the whole server role, whatever level an earlier one had.
+set_aside ${REGRADE_LEVEL} ${REGRADE_LEVEL}.demoted
 mkdir -p $stage/${MANIFESTS} server ${STATIC_PODS}
 if ! is_supplied ${MANIFESTS}; then
   rmdir ${MANIFESTS} 2>/dev/null || set_aside ${MANIFESTS} ${MANIFESTS}.demoted
@@ -65,8 +68,12 @@ is_supplied ${MANIFESTS} && exit 0
 set_aside ${MANIFESTS} ${MANIFESTS}.demoted
 rm -f ${AGENT_PODS}`;
 
-/** Prints nothing if neither directory exists. Links are followed, because their targets are not copied. */
-const ARCHIVE = `for path in ${MANIFESTS} ${STATIC_PODS}; do [ ! -d $path ] || set -- "$@" $path; done
+/**
+ * Prints nothing if neither directory exists. Links are followed, because their targets are not copied. Mounted
+ * static pods, such as the collection's Headscale, belong to their host.
+ */
+const ARCHIVE = `[ ! -d ${MANIFESTS} ] || set -- ${MANIFESTS}
+for pod in ${STATIC_PODS}/*; do [ ! -f "$pod" ] || is_mounted_pod "\${pod##*/}" || set -- "$@" "$pod"; done
 [ $# = 0 ] || tar -chf - "$@"`;
 
 function command(
@@ -88,7 +95,7 @@ async function nodeSpecificPods(directory: DataDirectory): Promise<readonly stri
   const names = directory.identity.filter((name) => /^[\w.:-]+$/.test(name)).map((name) => name.replaceAll('.', '\\.'));
   if (names.length === 0) return [];
   const pattern = `(^|[[:space:]"'=,[]|//)(${names.join('|')})($|[][:space:]"',]|[:/][0-9])`;
-  const script = `pods | while IFS= read -r name; do ! grep -qE -e "$1" "${STATIC_PODS}/$name" || printf '%s\\n' "$name"; done`;
+  const script = `pods | while IFS= read -r name; do is_mounted_pod "$name" || ! grep -qE -e "$1" "${STATIC_PODS}/$name" || printf '%s\\n' "$name"; done`;
   return linesOf(directory, script, [pattern]);
 }
 

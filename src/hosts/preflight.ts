@@ -9,6 +9,7 @@ import {
 import { firstLine } from './output.js';
 import { describeFailure, quote } from './scripts.js';
 import type { Connection } from './ssh/connection.js';
+import { parseTokenDigest, TOKEN_DIGEST } from './token-digest.js';
 
 export interface ProbeRequest {
   readonly endpoints: readonly Endpoint[];
@@ -105,6 +106,8 @@ function scriptFor({ endpoints, etcd }: ProbeRequest): string {
     // One at a time, because all attempts share the counter.
     ...targets.map((target) => `recheck ${target}`),
     DISK_AND_VERSION,
+    TOKEN_DIGEST,
+    'for name in token agent-token; do [ ! -r "$1/server/$name" ] || token_digest $name <"$1/server/$name"; done',
     etcd ? ETCD_HEALTH : '',
     'echo "finished $(date +%s)"',
   ].join('\n');
@@ -124,7 +127,6 @@ export async function probeHost(target: ProbeTarget, request: ProbeRequest): Pro
     fields.has(`rejected-${index}`) ? known('rejected') : portState(field(`port-${index}`)),
   ]);
   const free = / (-?\d+) +\d+% /.exec(field('disk'))?.[1];
-  const version = /^\S+ version (v\d+\.\d+\S*)/.exec(field('version'))?.[1];
   // `date` rounds down to whole seconds.
   const min = Number.parseInt(field('finished'), 10) * 1000 - received;
   const max = (Number.parseInt(field('started'), 10) + 1) * 1000 - sent;
@@ -133,10 +135,20 @@ export async function probeHost(target: ProbeTarget, request: ProbeRequest): Pro
     disk:
       free === undefined ? unexpected(field('disk')) : known({ path: field('path'), freeBytes: Number(free) * 1024 }),
     datastoreBytes: (Number.parseInt(field('datastore'), 10) || 0) * 1024,
-    version: version === undefined ? unexpected(field('version')) : known(version),
+    version: installedVersion(field('version')),
+    tokens: {
+      server: parseTokenDigest(result.stdout, 'token', 'server/token cannot be read'),
+      agent: parseTokenDigest(result.stdout, 'agent-token', 'server/agent-token cannot be read'),
+    },
     clockOffset: Number.isNaN(min + max) ? unexpected(field('started')) : known({ min, max }),
     etcd: etcdHealth(field),
   });
+}
+
+/** The version in the first line of `k3s --version`. */
+export function installedVersion(line: string): Known<string> {
+  const version = /^\S+ version (v\d\S*)/.exec(line)?.[1];
+  return version === undefined ? unexpected(line) : known(version);
 }
 
 function unexpected(output: string): Known<never> {

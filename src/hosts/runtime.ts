@@ -1,6 +1,7 @@
 import type { Host } from '../fleet/fleet.js';
 import type { ConfigProblem } from '../plan/config-problem.js';
 import type { HostObservation, Known, ReachedHost } from '../plan/observation.js';
+import type { StartEvidence } from '../plan/preflight/evidence.js';
 import type { SourceEvidence } from '../plan/recovery/request.js';
 import type { HostAction, Step } from '../plan/step.js';
 import type { StepResult } from '../plan/step-result.js';
@@ -9,6 +10,15 @@ import type { Connection } from './ssh/connection.js';
 
 export type HostStep = Step & HostAction;
 export type PrepareStep = Extract<Step, { readonly action: 'prepare-service' }>;
+
+export interface StartRequest {
+  readonly step: Extract<Step, { readonly action: 'prepare-service' | 'restart-service' }>;
+  /** The k3s versions of the servers. */
+  readonly versions: readonly string[];
+  /** Allows building or pulling an image that is missing or stale. */
+  readonly builds: boolean;
+  readonly progress: (text: string) => void;
+}
 
 export interface Peer {
   readonly host: Host;
@@ -32,6 +42,8 @@ export interface Runtime {
     step: PrepareStep,
     template: Peer | null,
   ): Promise<Known<readonly ConfigProblem[]>>;
+  /** Reads what the service will start with after the step. Works while the old role runs. */
+  inspectStart(own: Peer, request: StartRequest, template: Peer | null): Promise<Known<StartEvidence>>;
   /** Checks the data that a recovery would start from. Changes nothing, and works while the server is stopped. */
   inspectDatastore(connection: Connection, host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
   /** The arguments that run a command in the service's container. Empty if the service runs directly on the host. */

@@ -2,6 +2,8 @@ import { firstLine } from './output.js';
 import type { Result } from './ssh/connection.js';
 
 export const NODE_PASSWORD = '/etc/rancher/node/password';
+/** The file in the data directory that tells the collection's start scripts how much of the server role to run. */
+export const REGRADE_LEVEL = 'regrade-level';
 
 /** Quotes any text as a single shell word. */
 export function quote(text: string): string {
@@ -42,6 +44,7 @@ set_aside() { ! is_there "$1" || { mkdir -p "$(dirname "$2")" && vacate "$2" && 
  */
 export const SET_DATASTORE_ASIDE = `${DIRECTORY_FUNCTIONS}
 cd "$1" 2>/dev/null || exit 0
+set_aside "$(dirname "$1")/${REGRADE_LEVEL}" "$(dirname "$1")/${REGRADE_LEVEL}.demoted" || exit 1
 for folder in tls cred db; do
   if [ ! -L "$folder" ] && ! is_mount "$folder"; then
     set_aside "$folder" "$folder.demoted" || exit 1

@@ -108,7 +108,7 @@ export class HostFacts {
   /** The k3s server cannot start: the role file forbids it, and the guards enforce the role file. */
   get isFenced(): boolean {
     const server = this.service('server');
-    const allowedRole = this.current?.roleFile ?? 'server';
+    const allowedRole = this.current?.containerAllowsServer ? 'server' : (this.current?.roleFile ?? 'server');
     return allowedRole !== 'server' && (server === null || server.guarded || server.state === 'absent');
   }
 
@@ -157,6 +157,17 @@ export class HostFacts {
     return isNameFree && !passwords.some(node.acceptsPassword);
   }
 
+  /** The outdated variables of a server container that stays a server. */
+  get staleSettings(): readonly string[] {
+    return (this.desiredRole === 'server' && this.current?.staleSettings) || [];
+  }
+
+  /** This run restarts the server to activate its guards or its new settings. */
+  get needsServerRollout(): boolean {
+    const isOutdated = this.service('server')?.guarded === false || this.staleSettings.length > 0;
+    return this.#state.intent.rollout && this.desiredRole === 'server' && isOutdated;
+  }
+
   /** The node was cordoned by this or an earlier run of fleet-role. */
   get isCordonedByUs(): boolean {
     return this.node?.unschedulable === true && this.node.cordonedBy !== null;
@@ -172,7 +183,9 @@ export class HostFacts {
   }
 
   get drain(): ClusterAction & { readonly action: 'drain' } {
-    return { action: 'drain', waits: this.#state.intent.drain === 'wait' };
+    // Regrading's cordon ends with its level, when the datastore is set aside.
+    const endsRegrading = this.needsMemberRemoval && this.service('server')?.regradeLevel !== undefined;
+    return { action: 'drain', waits: this.#state.intent.drain === 'wait', ...(endsRegrading && { takesCordon: true }) };
   }
 
   /** The node needs no drain, or this run drained it and it is still cordoned. */

@@ -121,7 +121,7 @@ function planFencing(facts: Facts, host: HostFacts): HostPlan {
     if (!host.isHealthyVoter) return proceed([...snapshotFirst(facts), fence(host), restart]);
     return proceed([restart, step(host, { action: 'await-ready', role: 'server' })]);
   }
-  if (host.current?.roleFile !== 'nobody')
+  if (host.current?.roleFile !== 'nobody' || host.current.containerAllowsServer)
     return proceed([...snapshotFirst(facts), ...recordIdentity(facts, host), fence(host)]);
   // A running server without a datastore would join again as soon as its old member is removed.
   return proceed([step(host, { action: 'stop-service', role: 'server' })]);
@@ -259,8 +259,7 @@ function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   if (steps.length > 0) return proceed(steps);
   const taintAction = nextTaintAction(facts, host);
   if (taintAction !== null) return proceed([step(host, taintAction, "The Node's taints must match its role.")]);
-  const { rollout } = facts.state.intent;
-  if (rollout && desiredRole === 'server' && !host.service('server')?.guarded) return planGuardActivation(facts, host);
+  if (host.needsServerRollout) return planServerRollout(facts, host);
   if (needsAgentRollout(facts, host)) return restartAgent(host);
   return host.isCordonedByUs ? proceed([step(host, { action: 'uncordon' }, 'The node can run pods again.')]) : NO_STEPS;
 }
@@ -284,8 +283,8 @@ function restartAgent(host: HostFacts): HostPlan {
   ]);
 }
 
-function planGuardActivation(facts: Facts, host: HostFacts): HostPlan {
-  const why = 'A restart activates the guards.';
+function planServerRollout(facts: Facts, host: HostFacts): HostPlan {
+  const why = `A restart activates the ${host.service('server')?.guarded ? `new ${host.staleSettings.join(' and ')}` : 'guards'}.`;
   const refused = checkServerRestart(facts, host);
   if (refused !== null) return { steps: [], refused };
   if (!host.isDrained) return proceed([step(host, host.drain, why)]);

@@ -102,8 +102,6 @@ function checkDisruption(facts: Facts, host: HostFacts, steps: readonly Step[]):
 
 /** Changes to servers run one at a time. Agents may start and stop concurrently. */
 function mustRunSerially(facts: Facts, host: HostFacts): boolean {
-  const { rollout } = facts.state.intent;
-  const server = host.service('server');
   // Agent restarts are serial too, so that a rollout never drains all agents at once.
   if (needsAgentRollout(facts, host)) return true;
   if (
@@ -112,8 +110,7 @@ function mustRunSerially(facts: Facts, host: HostFacts): boolean {
     host.isUp('server') !== (host.desiredRole === 'server')
   )
     return true;
-  if (host.desiredRole === 'server')
-    return !host.isHealthyVoter || (rollout && server?.guarded === false) || host.isCordonedByUs;
+  if (host.desiredRole === 'server') return !host.isHealthyVoter || host.needsServerRollout || host.isCordonedByUs;
   return host.hasServerData && host.isFenced && !host.isUp(host.desiredRole === 'agent' ? 'agent' : 'server');
 }
 

@@ -1,5 +1,6 @@
 import { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
+import { pendingRestartNotes } from './pending-restarts.js';
 import { recoveryNotes, supersededNotes } from './recovery/notes.js';
 import type { Note } from './refusal.js';
 import { SAFETY_RULES } from './rules/membership.js';
@@ -58,12 +59,7 @@ export function notesOf(state: ClusterState): readonly Note[] {
     (names) =>
       `The guards are not active on ${names}, so the k3s server can start there regardless of the inventory. Run fleet-role once with rollout: true to restart these servers one at a time.`,
   );
-  addNote(
-    'restart-pending',
-    (host) => cluster.controller === true && host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true,
-    (names) =>
-      `The new join URL is in .env on ${names}, but a running agent container keeps the old one until it is recreated. Run fleet-role with rollout: true to drain and recreate these agents one at a time, or run your playbook.`,
-  );
+  notes.push(...pendingRestartNotes(facts, hosts));
   addNote(
     'key-rotation',
     ({ host, node }) =>

@@ -43,6 +43,15 @@ export type ServiceState = 'running' | 'starting' | 'held' | 'stopped' | 'absent
 export const SPLIT_FLAGS = ['disable-etcd', 'disable-apiserver', 'disable-agent'] as const;
 export type SplitFlag = (typeof SPLIT_FLAGS)[number];
 
+/** The reduced levels at which the collection's memory regrading runs a server. Both cordon and taint its Node. */
+const REGRADE_LEVELS = ['control-plane', 'etcd-only'] as const;
+export type RegradeLevel = (typeof REGRADE_LEVELS)[number];
+
+/** Any other content of the level file starts the whole server. */
+export function regradeLevelOf(text: string | null | undefined): RegradeLevel | undefined {
+  return REGRADE_LEVELS.find((level) => level === text?.trim());
+}
+
 export interface ServiceObservation {
   readonly state: ServiceState;
   /** The unit or container name, such as `k3s-node.service`; empty if there is none. */
@@ -64,6 +73,7 @@ export interface ServiceObservation {
   readonly snapshotDir?: string | undefined;
   /** The flag, such as `disable-etcd`, that makes this server run only a part of the server role. */
   readonly splitFlag?: SplitFlag | undefined;
+  readonly regradeLevel?: RegradeLevel | undefined;
   /** The role taints in the service's `node-taint`; undefined if its configuration was not read. */
   readonly taints?: readonly string[] | undefined;
 }
@@ -117,6 +127,14 @@ export interface ReachedHost {
   readonly keepsRoleFile?: boolean;
   /** The running agent container has an older URL than `joinUrl`, and uses it until it is recreated. */
   readonly hasStaleJoinUrl?: boolean;
+  /** The variables of the running server container that a rollout, or the collection's playbook, would change. */
+  readonly staleSettings?: readonly string[];
+  /** The server container has an outdated URL, so `remove-guards` keeps the join-url file that overrides it. */
+  readonly needsJoinUrlFile?: boolean;
+  /** The role file, as the running server container reads it, allows a server. That can lag behind `roleFile`. */
+  readonly containerAllowsServer?: boolean;
+  /** The shell command that starts a node whose containers were removed. */
+  readonly startCommand?: string | undefined;
   /** The server container runs the Headscale control server of the cluster's own mesh. */
   readonly hostsHeadscale?: boolean;
   /** The host has no usable server configuration, so a promotion must derive one from another systemd server. */

@@ -92,7 +92,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'reset-cluster':
       return { onHost: { datastore: known('etcd') } };
     case 'write-role':
-      return { onHost: { roleFile: step.role, appliedRole: step.role ?? undefined } };
+      return { onHost: { roleFile: step.role, containerAllowsServer: false, appliedRole: step.role ?? undefined } };
     case 'write-join-url':
       return { onHost: { joinUrl: step.url } };
     case 'write-identity':
@@ -114,6 +114,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
         onHost: {
           ...service(step.role, { state: current?.roleFile === 'nobody' ? 'held' : 'running', guarded: true }),
           hasStaleJoinUrl: false,
+          staleSettings: [],
         },
       };
     case 'set-datastore-aside':
@@ -167,7 +168,9 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     }
     case 'drain':
       return {
-        servers: updateServers(node(host.node?.unschedulable ? {} : { unschedulable: true, cordonedBy: 'this run' })),
+        servers: updateServers(
+          node(host.node?.unschedulable && !step.takesCordon ? {} : { unschedulable: true, cordonedBy: 'this run' }),
+        ),
       };
     case 'uncordon':
       return { servers: updateServers(node({ unschedulable: false, cordonedBy: null })) };

@@ -61,7 +61,12 @@ export interface DatastoreAction {
 /** Actions that use the Kubernetes API. */
 export type ClusterAction =
   /** With `waits`, running GitHub Actions jobs finish first. Otherwise they are evicted with the other pods. */
-  | { readonly action: 'drain'; readonly waits: boolean }
+  | {
+      readonly action: 'drain';
+      readonly waits: boolean;
+      /** An existing cordon becomes fleet-role's, which lifts it after the change. */
+      readonly takesCordon?: true;
+    }
   | { readonly action: 'uncordon' | 'cancel-removal' | 'delete-node' }
   /** Waits until the other healthy voters, or else the host itself, have been continuously healthy for `seconds`. */
   | { readonly action: 'settle'; readonly seconds: number }

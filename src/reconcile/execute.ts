@@ -92,7 +92,7 @@ class ClusterRun {
     this.#assessment = first;
     this.#remaining = planOf(first);
     this.#changes = this.#remaining.changes;
-    this.#gate = new PreflightGate(options.preflight ?? ((scope) => runPreflight(scope, options)));
+    this.#gate = new PreflightGate(options.preflight ?? ((scope) => runPreflight(scope, options, { builds: true })));
     this.#options = options;
   }
 

@@ -12,6 +12,8 @@ export interface Clients {
   readonly cluster: ClusterApi;
   /** How many hosts are observed or changed at the same time. */
   readonly parallelism?: number;
+  /** Receives a description of slow work. */
+  readonly onWait?: (text: string) => void;
   /** Milliseconds since 1970. */
   readonly clock: () => number;
   /** Returns early when the run is cancelled. */

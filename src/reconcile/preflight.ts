@@ -1,4 +1,5 @@
 import { makePlan } from '../plan/make-plan.js';
+import { valueOr } from '../plan/observation.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { type CheckResult, isBlocked, NOT_RUN, type Preflight } from '../plan/preflight/check.js';
 import { checkClientEndpoints } from '../plan/preflight/clients.js';
@@ -14,6 +15,7 @@ import {
 } from '../plan/preflight/hosts.js';
 import { checkPorts, type Route, routesOf } from '../plan/preflight/ports.js';
 import { canProbe, Scope } from '../plan/preflight/scope.js';
+import { checkImages, checkTokens, type Start } from '../plan/preflight/starts.js';
 import { checkWorkloads } from '../plan/preflight/workloads.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit } from './observe.js';
@@ -37,17 +39,25 @@ export function isFullyBlocked({ input, intent, observed }: Assessment, plan: Cl
   return new Scope({ desired: input.desired, intent, observed }, plan).repairSteps(plan.steps).length === 0;
 }
 
-/** Gathers the evidence for a plan and runs every check that applies to it. Nothing is written. */
-export async function runPreflight(scope: Scope, clients: Clients): Promise<Preflight> {
+/**
+ * Gathers the evidence for a plan and runs every check that applies to it. Nothing is written, except that `builds`
+ * allows building or pulling the images that the plan needs.
+ */
+export async function runPreflight(scope: Scope, clients: Clients, { builds = false } = {}): Promise<Preflight> {
   // While the API is down, the plan only has steps that restore it.
   if (scope.facts.members.identity === null) return NOT_RUN;
   const probed =
-    scope.changing.length === 0 ? [] : await Promise.all([checkHosts(scope, clients), checkPods(scope, clients)]);
+    scope.changing.length === 0
+      ? []
+      : await Promise.all([checkHosts(scope, clients, builds), checkPods(scope, clients)]);
   const results = evaluate(scope, [...checkMembership(scope), ...probed.flat(), ...checkClientEndpoints(scope)]);
   return { ran: results.length > 0, results };
 }
 
-async function checkHosts(scope: Scope, clients: Clients): Promise<readonly CheckResult[]> {
+async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {
+  // A build takes time and disk space, so everything else is measured after it.
+  const starts = await inspectStarts(scope, clients, builds);
+  const withImage = starts.filter(({ evidence }) => valueOr(evidence, null)?.image !== null).map(({ host }) => host);
   const [cluster, configs] = await Promise.all([
     clients.cluster.probe(scope.facts.members.apiServers),
     readConfigs(scope, clients),
@@ -58,7 +68,13 @@ async function checkHosts(scope: Scope, clients: Clients): Promise<readonly Chec
     ...checkUpgrades(scope, cluster),
     ...checkPorts(scope, cluster, probes),
     ...checkDiskSpace(scope, probes),
-    ...checkVersionSkew(scope, probes),
+    ...checkImages(scope, starts, probes),
+    ...checkTokens(scope, starts, probes),
+    ...checkVersionSkew(
+      scope,
+      probes,
+      scope.joining.filter((host) => !withImage.includes(host)),
+    ),
     ...checkClockSkew(scope, probes),
     ...checkConfiguration(configs),
   ];
@@ -88,4 +104,22 @@ async function readConfigs(scope: Scope, clients: Clients): Promise<ConfigEviden
     return [[host.name, await clients.hosts.checkConfig(host.host, step, scope.templateOf(step))] as const];
   });
   return new Map(configs.flat());
+}
+
+async function inspectStarts(scope: Scope, clients: Clients, builds: boolean): Promise<readonly Start[]> {
+  const versions = scope.servers.flatMap(({ node }) => node?.version ?? []);
+  const progress = (text: string): void => clients.onWait?.(text);
+  const starts = await hostLimit(clients).map(scope.changing, async (host) => {
+    const steps = scope
+      .stepsOf(host)
+      .filter((each) => each.action === 'prepare-service' || each.action === 'restart-service');
+    const found: Start[] = [];
+    for (const step of steps.filter((each) => each === steps.find(({ role }) => role === each.role))) {
+      const template = step.action === 'prepare-service' ? scope.templateOf(step) : null;
+      const evidence = await clients.hosts.inspectStart(host.host, { step, versions, builds, progress }, template);
+      found.push({ host, role: step.role, evidence });
+    }
+    return found;
+  });
+  return starts.flat();
 }

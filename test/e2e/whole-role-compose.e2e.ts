@@ -49,7 +49,13 @@ beforeAll(async () => {
     network_mode: 'none',
     environment: { K3S_NODE_NAME: 'peer' },
     entrypoint: ['/bin/sh', '/start.sh', 'server', '--node-taint=CriticalAddonsOnly=true:NoExecute'],
-    volumes: ['./start.sh:/start.sh', `./data:${DATA}`, './config.yaml:/etc/rancher/k3s/config.yaml'],
+    volumes: [
+      './start.sh:/start.sh',
+      `./data:${DATA}`,
+      './config.yaml:/etc/rancher/k3s/config.yaml',
+      // A mounted static pod belongs to its host, and is not copied.
+      `./start.sh:${DATA}/agent/pod-manifests/headscale.yaml`,
+    ],
   };
   await host.machine.put({
     '/opt/peer/docker-compose.yml': file(stringify({ services: { k3s } })),

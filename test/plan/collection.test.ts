@@ -161,3 +161,11 @@ test('at max_servers, a displaced server is kept by its node_role', () => {
   const { cluster } = planOf(fleet(limited), fleet(limited, { n4: SWAP.n4 }));
   expect(cluster.warnings[0]?.message).toContain('set github_runner_cluster_node_role: server for it');
 });
+
+test('a fence that the container does not see is written again before the member is removed', () => {
+  const [before, after] = [fleet(ON), fleet(ON, { n2: SWAP.n2, n3: SWAP.n2, n4: SWAP.n2 })];
+  const observed = running(before);
+  observed.hosts.set('n2', { ...observed.hosts.get('n2'), roleFile: 'nobody', containerAllowsServer: true });
+  const steps = stepsOf(planOf(before, after, observed));
+  expect(steps.slice(0, steps.indexOf('remove-member n2'))).toContain('write-role n2');
+});

@@ -25,6 +25,10 @@ const MOVE = ['SS', 'SA', 'SS', 'AS'];
 const free = (mebibytes: number) => ({ disk: known({ path: '/data', freeBytes: mebibytes * 2 ** 20 }) });
 const ahead = (min: number, max: number) => ({ clockOffset: known({ min: min * 1000, max: max * 1000 }) });
 const upgrading = (...applying: string[]) => ({ upgrades: known([{ name: 'system/k3s', applying }]) });
+const digest = (password: string, authority = null, isBootstrap = false) => known({ password, authority, isBootstrap });
+const image = (version: string, more = {}) => ({
+  image: { state: 'ready', error: null, version: known(version), ...more },
+});
 
 interface Faults {
   /** By host name, or `all`. */
@@ -32,6 +36,7 @@ interface Faults {
   /** By `FROM TO:PORT`. */
   readonly ports?: Readonly<Record<string, PortState>>;
   readonly cluster?: Partial<ClusterEvidence>;
+  readonly starts?: Readonly<Record<string, object>>;
   readonly config?: readonly ConfigProblem[];
   readonly workloads?: Partial<Workloads>;
 }
@@ -45,11 +50,22 @@ function clientsWith(faults: Faults, { facts }: Scope): Clients {
     });
     const healthy = { datastoreBytes: 100 * 2 ** 20, version: known('v1.33.6+k3s1'), etcd: known('healthy') };
     const own = { ...faults.hosts?.all, ...faults.hosts?.[name] };
-    return known({ ports: new Map(ports), ...healthy, ...free(9000), ...ahead(0, 1), ...own });
+    return known({
+      ports: new Map(ports),
+      tokens: { server: digest('S', 'ca'), agent: digest('A', 'ca') },
+      ...healthy,
+      ...free(9000),
+      ...ahead(0, 1),
+      ...own,
+    });
   };
   const addresses = known(new Map(facts.hosts.map(({ name }) => [name, name])));
   return {
-    hosts: { probe, checkConfig: async () => known(faults.config ?? []) },
+    hosts: {
+      probe,
+      inspectStart: async ({ name }: Host) => known({ image: null, token: null, ...faults.starts?.[name] }),
+      checkConfig: async () => known(faults.config ?? []),
+    },
     cluster: {
       probe: async () => ({ addresses, apiPort: known(6443), ...upgrading(), ...faults.cluster }),
       observeWorkloads: async () => ({ ...NO_WORKLOADS, ...faults.workloads }),
@@ -86,6 +102,11 @@ test.each<[string, Faults]>([
   ['disk-space unknown', { hosts: { n4: { disk: unknown('no df') } } }],
   ['version-skew failure', { hosts: { n4: { version: known('v1.32.9+k3s1') } } }],
   ['version-skew failure', { hosts: { n4: { version: known('v1.34.1+k3s1') } } }],
+  ['version-skew failure', { starts: { n4: image('v1.32.9+k3s1') } }],
+  ['version-skew failure', { starts: { n2: image('v1.34.1+k3s1') } }],
+  ['token failure', { starts: { n4: { token: digest('A') } } }],
+  ['token failure', { starts: { n2: { token: digest('S', 'another ca') } } }],
+  ['token unknown', { starts: { n4: { token: digest('S') } }, hosts: { all: { tokens: { server: unknown('') } } } }],
   ['clock-skew failure', { hosts: { n4: ahead(-63, -62) } }],
   ['clock-skew unknown', { hosts: { n3: { clockOffset: unknown('no date') } } }],
   ['etcd-alarms failure', { hosts: { all: { etcd: known('NOSPACE') } } }],
@@ -111,6 +132,9 @@ test.each<[string, Faults, string[]]>([
   ['a healthy fleet', {}, []],
   ['little space', { hosts: { n4: free(720) } }, ['disk-space warning']],
   ['another patch version', { hosts: { n4: { version: known('v1.33.8+k3s1') } } }, ['version-skew warning']],
+  ['an older agent image', { starts: { n2: image('v1.32.9+k3s1') } }, ['version-skew warning']],
+  ["each role's token", { starts: { n2: { token: digest('A') }, n4: { token: digest('S', 'ca') } } }, []],
+  ["an agent's bootstrap token", { starts: { n2: { token: digest('B', null, true) } } }, ['token warning']],
   ['slight clock skew', { hosts: { n4: ahead(5, 6) } }, ['clock-skew warning']],
   ['a slow connection', { hosts: { n4: ahead(-80, 80) } }, []],
   ['faults of the leaving server', { hosts: { n2: { ...ahead(99, 100), ...free(50), etcd: unknown('') } } }, []],

@@ -112,6 +112,7 @@ async function statusOf(scenario: Scenario = {}) {
         ...patch(scenario.probes, name),
       });
     },
+    inspectStart: async () => known({ image: null, token: null }),
     checkConfig: async () => known([]),
   };
   const cluster = {

@@ -8,6 +8,11 @@ export interface EnvVariable {
   readonly value: string;
 }
 
+/** Only Compose can resolve a value that has a variable or a comment in it. */
+export function isLiteral({ value }: EnvVariable): boolean {
+  return !/[$#]/.test(value);
+}
+
 /** Replaces a line. A null `text` deletes the line, and a null `line` appends one. */
 export interface EnvEdit {
   readonly line: number | null;

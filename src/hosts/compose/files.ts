@@ -69,8 +69,16 @@ function keepsOverride(host: Host): boolean {
   return keepsRoleFile(host) || host.pinned || host.composeFiles.some(isOverride);
 }
 
-function removableRoleFiles(host: Host, { files }: Project): readonly string[] {
-  return ROLE_FILES.filter((name) => files.has(name) && !(keepsRoleFile(host) && SHARED_FILES.includes(name)));
+/** Without the join-url file, the server container would restart with the outdated URL in its environment. */
+export function needsJoinUrlFile(host: Host, { files, containers: { server } }: Project): boolean {
+  const url = files.get('join-url');
+  if (!url || server === null || host.role !== 'server') return false;
+  return isMounted(server, null) && ![url, ''].includes(server.joinUrl);
+}
+
+function removableRoleFiles(host: Host, project: Project): readonly string[] {
+  const kept = keepsRoleFile(host) ? SHARED_FILES : needsJoinUrlFile(host, project) ? ['join-url'] : [];
+  return ROLE_FILES.filter((name) => project.files.has(name) && !kept.includes(name));
 }
 
 function editsToUnlistOverride({ env }: Project): readonly EnvEdit[] {

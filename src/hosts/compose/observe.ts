@@ -5,6 +5,7 @@ import {
   type Known,
   known,
   type ReachedHost,
+  regradeLevelOf,
   type ServiceObservation,
   type ServiceState,
   type Unreachable,
@@ -15,11 +16,12 @@ import { parseRecoveryFiles } from '../recovery/files.js';
 import type { Peer } from '../runtime.js';
 import { describeFailure } from '../scripts.js';
 import type { Connection, Result } from '../ssh/connection.js';
+import { composeCommand, misplacedLookup, startCommand } from './advice.js';
 import { guardsOf, serverLeftovers } from './differences.js';
-import { joinUrlIn } from './env.js';
-import { keepsRoleFile, managedFilesOf } from './files.js';
+import { isLiteral, joinUrlIn } from './env.js';
+import { keepsRoleFile, managedFilesOf, needsJoinUrlFile } from './files.js';
 import type { Probe } from './probe.js';
-import { DATASTORE_PATHS, parseProbe, probeScript } from './probe.js';
+import { DATASTORE_PATHS, parseProbe, probeScript, volumeProbeScript } from './probe.js';
 import {
   type Container,
   DATA,
@@ -29,6 +31,7 @@ import {
   parseProject,
   projectPreamble,
 } from './project.js';
+import { staleServerSettings } from './server-settings.js';
 
 const OBSERVE_SECONDS = 60;
 /** A container in a crash loop can exit between its inspection and its probe. */
@@ -59,7 +62,13 @@ export async function observe(
   const project = await inspectProject({ connection, host });
   if ('kind' in project) return project;
   const containers = Object.values(project.containers).filter((each) => each !== null);
-  const result = await connection.run(`${projectPreamble(host, ':')}${probeScript(containers)}`, '', OBSERVE_SECONDS);
+  const location = datastoreLocation(project);
+  const volumeProbe = location.kind === 'volume' ? volumeProbeScript(location.source, location.image) : '';
+  const result = await connection.run(
+    `${projectPreamble(host, ':')}${probeScript(containers)}${volumeProbe}`,
+    '',
+    OBSERVE_SECONDS,
+  );
   if (result.kind !== 'done') return unreachable(host, result);
   const hasExited = containers.some(
     ({ state, role }) => state === 'running' && !parseProbe(role, result.stdout).isComplete,
@@ -98,9 +107,8 @@ function joinUrlOf(
 ): Pick<ReachedHost, 'joinUrl' | 'hasStaleJoinUrl'> {
   const fromFile = container.role === 'server' || isOwnEntrypoint ? files.get('join-url') : undefined;
   if (fromFile) return { joinUrl: fromFile };
-  const fromEnv = joinUrlIn(env, container.role)?.value;
-  // Only Compose can resolve a value that has a variable or a comment in it.
-  const joinUrl = fromEnv === undefined || /[$#]/.test(fromEnv) ? container.joinUrl : fromEnv;
+  const variable = joinUrlIn(env, container.role);
+  const joinUrl = variable !== undefined && isLiteral(variable) ? variable.value : container.joinUrl;
   return { joinUrl, hasStaleJoinUrl: container.role === 'agent' && isUp(container) && joinUrl !== container.joinUrl };
 }
 
@@ -113,6 +121,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     const state = container === null ? (definition === null ? 'absent' : 'stopped') : stateOf(container, probe[role]);
     const restarts = container?.restarts ?? 0;
     const awaitsRestart = container?.state === 'restarting';
+    const regradeLevel = role === 'server' && probe.server.k3s ? regradeLevelOf(probe.server.regradeLevel) : undefined;
     return {
       state,
       isCrashLooping: isCrashLooping({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
@@ -121,7 +130,8 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
       restarts,
       instance: container === null ? '' : instanceOf(container),
       taints: probe[role].taints,
-      splitFlag: probe[role].splitFlag,
+      splitFlag: probe[role].splitFlag ?? (regradeLevel === 'etcd-only' ? 'disable-apiserver' : undefined),
+      regradeLevel,
     };
   };
   const services = { server: service('server'), agent: service('agent') };
@@ -130,16 +140,21 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
   const all = [containers.server, containers.agent].filter((each) => each !== null);
   const current = currentContainer(project);
   const passwords = all.flatMap(({ role }) => probe[role].nodePassword ?? []);
-  const data = dataOf(project, probe);
+  const whyUnknown = misplacedLookup(host, project) ?? (dockerError && `docker: ${dockerError}`);
+  const data = whyUnknown === null ? dataOf(host, project, text) : unknownData(whyUnknown);
   return {
     kind: 'reached',
-    services: dockerError === null ? known(services) : unknown(`docker: ${dockerError}`),
+    services: whyUnknown === null ? known(services) : unknown(whyUnknown),
     roleFile,
     ...guardsOf(project),
     serverLeftovers: serverLeftovers(host, project),
     trustedCa: current && probe[current.role].trustedCa,
     serverCa: probe.server.serverCa,
     apiPort: probe.server.apiPort,
+    containerAllowsServer: services.server.guarded && probe.server.allowsServer,
+    startCommand: startCommand(host, project),
+    staleSettings: services.server.state === 'running' ? staleServerSettings(host, project) : [],
+    needsJoinUrlFile: needsJoinUrlFile(host, project),
     appliedRole: files.get('applied-role'),
     managedFiles: managedFilesOf(host, project),
     keepsRoleFile: keepsRoleFile(host),
@@ -158,8 +173,8 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     dataDir: DATA,
     obstacle:
       composeError !== null
-        ? `The Compose project cannot be used: ${composeError}.`
-        : obstacleOf(project, probe, replacesEntrypoint),
+        ? `The Compose project cannot be used: $composeError.`
+        : obstacleOf(host, project, probe, replacesEntrypoint),
   };
 }
 
@@ -185,10 +200,12 @@ function enforcesRole(
 }
 
 function obstacleOf(
-  { containers, definitions }: Project,
+  host: Host,
+  project: Project,
   probe: { readonly [R in Role]: Probe },
   replacesEntrypoint: boolean,
 ): string | null {
+  const { containers, definitions } = project;
   const all = [containers.server, containers.agent].filter((each) => each !== null);
   const unguarded = all.find((each) => !probe[each.role].enforcesRole);
   if (!replacesEntrypoint && unguarded !== undefined) {
@@ -196,33 +213,45 @@ function obstacleOf(
   }
   const service = (definitions.server ?? definitions.agent)?.service;
   if (service === undefined) return 'The Compose files define no service that runs k3s server or k3s agent.';
-  return all.length > 0
-    ? null
-    : `The host has no k3s container whose entrypoint can be checked. ${createContainerAdvice(service)}.`;
+  if (all.length > 0) return null;
+  const command = startCommand(host, project) ?? composeCommand(host, project, 'up', '--no-start', service);
+  return `The host has no k3s container. Run "${command}" there.`;
 }
 
-const createContainerAdvice = (service: string): string =>
-  `Run "docker compose up --no-start ${service}" in the project directory to create one without starting it`;
+type DatastoreLocation =
+  | { readonly kind: Role | 'none' }
+  | { readonly kind: 'volume'; readonly source: string; readonly image: string }
+  | { readonly kind: 'unreadable'; readonly source: string };
 
-/** The state of the datastore, read from the server container or from an agent container that shares its volume. */
-function dataOf(
-  project: Project,
-  probe: { readonly [R in Role]: Probe },
-): { readonly datastore: Known<DatastoreObservation>; readonly tombstone: Known<boolean> } {
-  const { containers, definitions, volumes } = project;
+/** Where the datastore can be read: in the server container, in an agent that shares its volume, or in the volume. */
+function datastoreLocation({ containers, definitions, volumes }: Project): DatastoreLocation {
+  if (containers.server !== null) return { kind: 'server' };
   const volume = (role: Role) => definitions[role]?.volumes.find(({ target }) => target === DATA)?.source;
-  const source = volume('server');
-  const container = containers.server ?? (source === volume('agent') ? containers.agent : null);
-  if (container === null) {
-    if (source === undefined || (!source.includes('/') && !volumes.has(source))) {
-      return { datastore: known('none'), tombstone: known(false) };
-    }
-    const why = unknown(
-      `the volume ${source} cannot be inspected without a container. ${createContainerAdvice(definitions.server?.service ?? 'k3s')}`,
+  const declared = volume('server');
+  if (declared === volume('agent') && containers.agent !== null) return { kind: 'agent' };
+  const source = declared === undefined || /[/$]/.test(declared) ? declared : volumes.get(declared);
+  if (source === undefined) return { kind: 'none' };
+  return containers.agent === null || source.includes('$')
+    ? { kind: 'unreadable', source }
+    : { kind: 'volume', source, image: containers.agent.image };
+}
+
+type Data = Pick<ReachedHost, 'datastore' | 'tombstone'>;
+
+const unknownData = (why: string): Data => ({ datastore: unknown(why), tombstone: unknown(why) });
+
+function dataOf(host: Host, project: Project, probeOutput: string): Data {
+  const location = datastoreLocation(project);
+  if (location.kind === 'none') return { datastore: known('none'), tombstone: known(false) };
+  const unreadable = (source: string): Data => {
+    const create = composeCommand(host, project, 'up', '--no-start', project.definitions.server?.service ?? 'k3s');
+    return unknownData(
+      `the volume ${source} cannot be inspected without a container. Run "${startCommand(host, project) ?? create}" there`,
     );
-    return { datastore: why, tombstone: why };
-  }
-  const { has } = probe[container.role];
+  };
+  if (location.kind === 'unreadable') return unreadable(location.source);
+  const { has, isComplete } = parseProbe(location.kind, probeOutput);
+  if (location.kind === 'volume' && !isComplete) return unreadable(location.source);
   const [etcd, sqlite] = [has(DATASTORE_PATHS.etcd), has(DATASTORE_PATHS.sqlite)];
   const datastore = (): Known<DatastoreObservation> => {
     if (etcd.kind === 'unknown') return etcd;

@@ -3,7 +3,7 @@ import { type Known, known, SPLIT_FLAGS, unknown } from '../../plan/observation.
 import { ROLE_KEYS } from '../../plan/taint.js';
 import { nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
 import { firstLine } from '../output.js';
-import { NODE_PASSWORD, quote } from '../scripts.js';
+import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../scripts.js';
 import { type Container, DATA, ROLE_MOUNT } from './project.js';
 
 /** The paths, relative to the server directory, that show the state of the datastore. */
@@ -16,6 +16,10 @@ const FIND_SPLIT_FLAGS = `grep -E '^(--|.?)(${SPLIT_FLAGS.join('|')})(=true|.?: 
 const FIND_TAINTS = `sed 's/#.*//' | grep -oE '${ROLE_KEYS}(=[A-Za-z0-9._-]*)?:(NoSchedule|PreferNoSchedule|NoExecute)' | sed 's/^/taint /'`;
 
 const FIND_PORT = `sed -nE 's/^(--|.?)https-listen-port[^0-9]+([0-9]+).*/port \\2/p'`;
+const DATASTORE_PROBE = `cd ${DATA}/server 2>/dev/null && for marker in ${Object.values(DATASTORE_PATHS).join(' ')}; do
+  [ ! -e "$marker" ] || echo "there $marker"
+done
+echo end`;
 
 /** Runs in a container. Prints the names of PID 1 and its children, and the datastore paths that exist. */
 const CONTAINER_PROBE = `for process in /proc/[0-9]*; do
@@ -31,10 +35,9 @@ config | ${FIND_PORT}
 node_facts ${DATA}
 sed 's/.*) //' /proc/1/stat | cut -d ' ' -f 20 | sed 's/^/started /'
 if [ -e ${NODE_PASSWORD} ]; then password=$(cat ${NODE_PASSWORD}) && echo "password $password"; else echo 'password '; fi
-cd ${DATA}/server 2>/dev/null && for marker in ${Object.values(DATASTORE_PATHS).join(' ')}; do
-  [ ! -e "$marker" ] || echo "there $marker"
-done
-echo end`;
+[ ! -f ${DATA}/${REGRADE_LEVEL} ] || echo "level $(head -n 1 ${DATA}/${REGRADE_LEVEL})"
+if [ -f ${ROLE_MOUNT}/role ]; then echo "allows $(cat ${ROLE_MOUNT}/role)"; else echo 'allows server'; fi
+${DATASTORE_PROBE}`;
 
 /**
  * Prints each container's processes and datastore paths, and whether its entrypoint enforces the role file, in lines
@@ -70,8 +73,16 @@ ${containers.map(scriptFor).join('\n')}
 `;
 }
 
+/** Probes the datastore of a server that has no container, through a temporary container of `image`. */
+export function volumeProbeScript(source: string, image: string): string {
+  const run = `docker run --rm --network none --user 0 --volume ${quote(`${source}:${DATA}:ro`)} --entrypoint /bin/sh ${image} -c ${quote(DATASTORE_PROBE)}`;
+  // Docker would create a missing source. A directory may exist in Docker's virtual machine only, so it stays unknown.
+  const exists = `${source.startsWith('/') ? 'ls -d' : 'docker volume inspect'} ${quote(source)} >/dev/null`;
+  return `{ ${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
+}
+
 /** Parses the output of `probeScript` for one container. */
-export function parseProbe(role: Role, text: string) {
+export function parseProbe(role: Role | 'volume', text: string) {
   const lines = text.split('\n').flatMap((line) => (line.startsWith(`${role} `) ? [line.slice(role.length + 1)] : []));
   const has = (marker: string): Known<boolean> => {
     const copy = lines.find((line) => line.startsWith(`copy ${marker} `))?.slice(`copy ${marker} `.length);
@@ -98,6 +109,9 @@ export function parseProbe(role: Role, text: string) {
     taints: lines.includes('end') && lines.includes('inspected') ? valuesOf('taint') : undefined,
     /** Empty if the container has none; undefined if it could not be read. */
     nodePassword: valuesOf('password')[0],
+    regradeLevel: valuesOf('level')[0],
+    /** The role file, as a running container reads it, lets a server start. */
+    allowsServer: valuesOf('allows')[0] === 'server',
     enforcesRole: lines.includes('obeys'),
     isOwnEntrypoint: lines.includes('own'),
     splitFlag: SPLIT_FLAGS.find((flag) => lines.some((line) => line.startsWith('split ') && line.includes(flag))),

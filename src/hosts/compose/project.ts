@@ -24,7 +24,9 @@ export const ROLE_FILES: readonly string[] = [
 export interface Container {
   readonly id: string;
   readonly name: string;
+  /** The ID of the image, and the name by which the container was created from it. */
   readonly image: string;
+  readonly imageName: string;
   readonly role: Role;
   /** The program that the container runs, ignoring any shell that wraps it. */
   readonly entrypoint: string;
@@ -34,6 +36,8 @@ export interface Container {
   readonly restarts: number;
   readonly nodeName: string;
   readonly joinUrl: string;
+  /** K3S_TLS_SAN_LIST; null if the container does not have the variable. */
+  readonly tlsSans: string | null;
   readonly token: boolean;
   readonly hostsHeadscale: boolean;
   readonly mounts: readonly { readonly Source: string; readonly Destination: string }[];
@@ -58,8 +62,13 @@ export interface Project {
   readonly env: readonly EnvVariable[];
   readonly containers: { readonly [R in Role]: Container | null };
   readonly definitions: { readonly [R in Role]: Definition | null };
-  /** The existing volumes, by their names in the Compose files. */
-  readonly volumes: ReadonlySet<string>;
+  /** Docker's names of the existing volumes, by their names in the Compose files. */
+  readonly volumes: ReadonlyMap<string, string>;
+  /** The engine has a volume that Compose created for this project. */
+  readonly hasOwnVolumes: boolean;
+  readonly hasDirectory: boolean;
+  /** The Docker context in use. Only read if it has no container of the project. */
+  readonly context: string;
   /** The error message if Docker is unavailable. */
   readonly dockerError: string | null;
   /** The error message if the Compose project is unusable. */
@@ -89,11 +98,11 @@ ${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE='
 /** A Go template that prints one line of JSON per container. It omits secrets and only shows whether a token is set. */
 const CONTAINER =
   `container {"id":{{json .Id}},"name":{{json .Name}},"image":{{json .Image}},"state":{{json .State.Status}},
-"startedAt":{{json .State.StartedAt}},"restarts":{{.RestartCount}},"hostname":{{json .Config.Hostname}},
+"imageName":{{json .Config.Image}},"startedAt":{{json .State.StartedAt}},"restarts":{{.RestartCount}},"hostname":{{json .Config.Hostname}},
 "mounts":{{json .Mounts}},"labels":{{json .Config.Labels}},
 "command":[{{json .Path}}{{range $i, $word := .Args}}{{if lt $i 2}},{{json $word}}{{end}}{{end}}],
 "environment":{ {{- range .Config.Env}}{{$pair := split . "="}}{{$name := index $pair 0}}
-{{- if eq $name "K3S_URL" "K3S_JOIN_SERVER_URL" "K3S_NODE_NAME"}}{{json $name}}:{{json (index $pair 1)}},{{end}}
+{{- if eq $name "K3S_URL" "K3S_JOIN_SERVER_URL" "K3S_NODE_NAME" "K3S_TLS_SAN_LIST"}}{{json $name}}:{{json (index $pair 1)}},{{end}}
 {{- if eq $name "K3S_MESH_SELF_HOSTED_HEALTH_URL"}}{{if index $pair 1}}"headscale":"yes",{{end}}{{end}}
 {{- if eq $name "K3S_TOKEN" "K3S_TOKEN_FILE"}}{{if index $pair 1}}"token":"yes",{{end}}{{end}}{{end -}} "":""}}`.replaceAll(
     '\n',
@@ -104,7 +113,7 @@ const CONTAINER =
 export function inspectScript(host: Host): string {
   const names = [host.containers.k3s, host.containers['k3s-agent']].map(quote).join(' ');
   const label = '--filter "label=com.docker.compose.project=$project"';
-  return `${projectPreamble(host, `{ echo 'project the project directory does not exist'; cd /; }`)}
+  return `${projectPreamble(host, `{ printf 'missing %s\\n' ${quote(host.directory)}; cd /; }`)}
 for file in ${ROLE_FILES.join(' ')}; do
   [ ! -e "fleet-role.d/$file" ] || printf '%s %s\\n' "$file" "$(tr -s '[:space:]' ' ' <"fleet-role.d/$file")"
 done
@@ -113,7 +122,8 @@ ${INSPECT_FORMAT_1}
 grep -nsE '^ *(export +)?(${ENV_NAMES.join('|')})=' .env | sed 's/^/env /'
 found=$(docker ps -aq --no-trunc ${label} 2>&1) || { printf 'docker %s\\n' "$found"; exit 0; }
 docker inspect --type container --format ${quote(CONTAINER)} ${names} $found 2>/dev/null
-docker volume ls --format 'volume {{.Label "com.docker.compose.volume"}}' ${label}
+[ -n "$found" ] || echo "context $(docker context inspect --format '{{.Name}}' 2>/dev/null)"
+docker volume ls --format 'volume {{.Label "com.docker.compose.volume"}} {{.Name}}' ${label}
 [ "$PWD" != / ] || exit 0
 echo config
 { errors=$(compose --profile '*' config --no-interpolate --format json 2>&1 >&3) || printf '\\nproject %s\\n' "$errors"; } 3>&1
@@ -124,12 +134,13 @@ export function parseProject(result: Result & { readonly kind: 'done' }): Projec
   const [before = '', json = ''] = result.stdout.split(/^config$/m);
   const [text = '', configError = ''] = json.split(/^project /m);
   const project = text.trim() === '' ? {} : JSON.parse(text);
-  const external = Object.entries<{ external?: unknown } | null>(project.volumes ?? {}).filter(
+  const external = Object.entries<{ external?: unknown; name?: string } | null>(project.volumes ?? {}).filter(
     ([, each]) => each?.external,
   );
   const lines = before.split('\n');
   const valuesOf = (key: string): string[] =>
     lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1).trim());
+  const [missing] = valuesOf('missing');
   const containers = valuesOf('container').map(readContainer);
   const byRole = <T extends { readonly role: Role }>(all: readonly (T | null)[]) => {
     const of = (role: Role): T | null => all.find((each) => each?.role === role) ?? null;
@@ -148,9 +159,16 @@ export function parseProject(result: Result & { readonly kind: 'done' }): Projec
     }),
     containers: byRole(containers),
     definitions: byRole(readServices(project.services ?? {})),
-    volumes: new Set([...valuesOf('volume'), ...external.map(([name]) => name)]),
+    volumes: new Map([
+      ...valuesOf('volume').map((line) => line.split(' ') as [string, string]),
+      ...external.map(([key, volume]): [string, string] => [key, volume?.name ?? key]),
+    ]),
+    hasOwnVolumes: valuesOf('volume').length > 0,
+    hasDirectory: missing === undefined,
+    context: valuesOf('context')[0] || 'in use',
     dockerError: firstLine(valuesOf('docker').join('\n')) || null,
-    composeError: firstLine(valuesOf('project').join('\n') + configError) || null,
+    composeError:
+      missing !== undefined ? `the project directory ${missing} does not exist` : firstLine(configError) || null,
   };
 }
 
@@ -181,6 +199,7 @@ function readContainer(text: string): Container | null {
     restarts: inspected.restarts - (inspected.state === 'restarting' ? 1 : 0),
     nodeName: environment.K3S_NODE_NAME || hostname,
     joinUrl: (runs.role === 'server' ? environment.K3S_JOIN_SERVER_URL : environment.K3S_URL) ?? '',
+    tlsSans: environment.K3S_TLS_SAN_LIST ?? null,
     token: environment.token === 'yes',
     hostsHeadscale: environment.headscale === 'yes',
     files: labels?.['com.docker.compose.project.config_files']?.split(',') ?? [],

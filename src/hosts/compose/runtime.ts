@@ -1,3 +1,4 @@
+import { asset } from '../../assets.js';
 import { assertNever } from '../../errors.js';
 import { dockerCommand, type Host, type Role } from '../../fleet/fleet.js';
 import { type ReachedHost, type ServiceObservation, valueOr } from '../../plan/observation.js';
@@ -10,19 +11,21 @@ import { describeFailure, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
 import { upgradeScript } from '../upgrade/compose.js';
 import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './env.js';
 import { editEnv, listOverride, removeManagedFiles, writeRoleFiles } from './files.js';
+import { BUILD_SECONDS, inspectStart } from './image.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { currentContainer, inspectProject, instanceOf, isUp, observe, otherRole } from './observe.js';
 import { type Container, DATA, type Project, projectDirectory, projectPreamble } from './project.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
+import { editsForServerSettings, serverUrlInEnv } from './server-settings.js';
 
 /** k3s stops etcd first and the rest five seconds later. Pods on a busy node can take longer. */
 const STOP = 'docker stop -t 60';
-/** Allows for Compose having to build the image first. */
-const BUILD_SECONDS = 900;
 
 /** k3s in the containers of a Compose project, one service for each role. */
 export const compose: Runtime = {
   observe,
+
+  inspectStart,
 
   checkConfig: (connection, host, step, template) => checkProject({ connection, host }, step, template),
 
@@ -34,14 +37,15 @@ export const compose: Runtime = {
       const directory =
         step.action === 'write-role' && step.role === 'nobody' ? `mkdir -p ${projectDirectory(host)}\n` : '';
       const result = await connection.run(`${directory}${projectPreamble(host)}${script}`, '', seconds);
-      return result.kind === 'done' ? OK : failed(sentence(describeFailure(result)));
+      return result.kind === 'done' ? OK : failed(sentence(describeFailure(result), host));
     };
     switch (step.action) {
       case 'write-role': {
         const role = step.role === 'nobody' ? '' : step.role;
         // The servers to probe before a first bootstrap, for projects without K3S_TLS_SAN_LIST.
         const servers = role === null ? null : host.tlsSans.join(' ');
-        return run(writeRoleFiles({ servers, 'applied-role': host.eligible === true ? role : null, role }));
+        const write = writeRoleFiles({ servers, 'applied-role': host.eligible === true ? role : null, role });
+        return run(write + readBackScript(role, observed), 120);
       }
       case 'write-identity':
         return run(writeRoleFiles({ cluster: step.identity }));
@@ -82,8 +86,16 @@ export const compose: Runtime = {
   },
 };
 
-function sentence(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+/** A host name keeps its case. */
+function sentence(text: string, { name }: Host): string {
+  return text.startsWith(name) ? `${text}.` : `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+}
+
+/** Waits until the container that the role file concerns reads its new content. A fence concerns the server. */
+function readBackScript(role: Role | '' | null, { services }: ReachedHost): string {
+  const service = valueOr(services, null)?.[role || 'server'];
+  if (role === null || !service?.guarded || service.name === '') return '';
+  return `${asset('hosts/compose/role-read-back.sh')}await_role ${quote(service.name)} ${quote(role)}`;
 }
 
 type Work = { readonly script: string; readonly seconds?: number } | { readonly result: StepResult };
@@ -168,8 +180,7 @@ function workFor(
           ),
         };
       }
-      // The collection gives its bootstrap server no URL in .env. The file takes precedence there.
-      const inEnv = role === 'server' && host.bootstrap ? '' : step.url;
+      const inEnv = role === 'server' ? serverUrlInEnv(host, step.url) : step.url;
       return { script: writeRoleFiles({ 'join-url': step.url }) + editEnv(editsForJoinUrl(project.env, role, inEnv)) };
     }
     case 'prepare-service': {
@@ -214,7 +225,8 @@ function workFor(
       }
       const stop = container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
       if (step.action === 'stop-service') return stop === '' ? { result: OK } : { script: stop, seconds: 120 };
-      return { script: `${make(step.role, stop)}docker restart -t 60 "$new"`, seconds: BUILD_SECONDS };
+      const edits = step.role === 'server' ? editEnv(editsForServerSettings(host, project)) : '';
+      return { script: `${edits}${make(step.role, stop)}docker restart -t 60 "$new"`, seconds: BUILD_SECONDS };
     }
     case 'set-datastore-aside': {
       if (isRunning('server'))

@@ -3,7 +3,7 @@ import type { Host, Role } from '../../fleet/fleet.js';
 import { nodeFactsFunction } from '../node-facts.js';
 import { podFunctions } from '../pod-processes.js';
 import { RESET_JOB } from '../recovery/datastore.js';
-import { NODE_PASSWORD } from '../scripts.js';
+import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../scripts.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
 import { containerdOf, DEFAULT_CONFIG, type K3sService, valueOfFlag } from './derive-config.js';
@@ -64,6 +64,7 @@ export async function inspectMachine(connection: Connection, host: Host): Promis
   );
   const script = `${podFunctions(containerdOf(units))}[ -z "$(shims)" ] || print_entry pods </dev/null
 read -r role && echo "$role" | texts
+printf '%s\\n' ${quote(`${dataDir}/${REGRADE_LEVEL}`)} | texts
 ${nodeFactsFunction()}IFS= read -r data && node_facts "$data" | print_entry facts
 while IFS= read -r path; do [ ! -e "$path" ] || print_entry "$path" </dev/null; done`;
   for (const [path, file] of await collectFiles(connection, script, [ownRoleFile ?? '-', dataDir, ...markerPaths]))

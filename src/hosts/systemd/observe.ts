@@ -1,11 +1,18 @@
 import type { Role } from '../../fleet/fleet.js';
 import type { ServiceObservation, ServiceState } from '../../plan/observation.js';
-import { known, type ReachedHost, type RoleFile, SPLIT_FLAGS, unknown } from '../../plan/observation.js';
+import {
+  known,
+  type ReachedHost,
+  type RoleFile,
+  regradeLevelOf,
+  SPLIT_FLAGS,
+  unknown,
+} from '../../plan/observation.js';
 import { hasRoleKey } from '../../plan/taint.js';
 import { isCrashLooping } from '../crash-loop.js';
 import { type NodeFacts, parseNodeFacts } from '../node-facts.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
-import { NODE_PASSWORD } from '../scripts.js';
+import { NODE_PASSWORD, REGRADE_LEVEL } from '../scripts.js';
 import { hasConflictingRoleFiles, needsUpgrade } from '../upgrade/systemd.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { isFlagOn, valueOfFlag, valuesOfFlag } from './derive-config.js';
@@ -131,6 +138,10 @@ function serviceOf(machine: Machine, role: Role): ServiceObservation {
     program: unit.files.filter(({ kind }) => kind === 'command').map(programOf)[0],
     snapshotDir: valueOfFlag(unit, 'etcd-snapshot-dir') ?? undefined,
     taints: valuesOfFlag(unit, 'node-taint').filter(hasRoleKey),
+    regradeLevel:
+      unit.runs === 'server'
+        ? regradeLevelOf(machine.files.get(`${machine.dataDir}/${REGRADE_LEVEL}`)?.text)
+        : undefined,
     splitFlag: SPLIT_FLAGS.find((flag) => isFlagOn(unit, flag)),
   };
 }

@@ -107,6 +107,8 @@ interface Preparation {
   readonly files: readonly TextFile[];
   /** The old role's unit, if `files` deletes it. */
   readonly obsoleteUnit: string | null;
+  /** The token that k3s will take from its configuration; null if it uses the one that fleet-role supplies. Secret. */
+  readonly configuredToken: string | null;
   /** Problems that the operator may choose to ignore. */
   readonly problems: readonly ConfigProblem[];
 }
@@ -157,9 +159,30 @@ export async function planPreparation(
   return {
     machine: { ...machine, files: new Map([...machine.files, ...read]) },
     files: [...referenced.files, join, ...files, ...(uninstall?.files ?? []), ...obsolete],
+    configuredToken: configuredToken(service, [...referenced.files, ...referenced.existing], token !== null),
     obsoleteUnit: isRemoved ? former.unit : null,
     problems: [...variables, ...referenced.problems, ...snapshots],
   };
+}
+
+/** A token file takes precedence over a token. The join file overrides only a token from the environment. */
+function configuredToken(service: K3sService, named: readonly TextFile[], hasJoinToken: boolean): string | null {
+  const file = valueOfFlag(service, 'token-file');
+  if (file !== null) return named.find(({ path }) => path === file)?.text ?? null;
+  const source = service.files.findLast(({ settings }) => settings.some(({ flag }) => flag === 'token'));
+  return hasJoinToken && source?.kind !== 'config' && source?.kind !== 'command' ? null : valueOfFlag(service, 'token');
+}
+
+/** The token in the configuration that `prepare` would write; null if there is none to check. Secret. */
+export async function preparedToken(machine: Machine, step: PrepareStep, peer: Machine | null): Promise<string | null> {
+  if (step.toEtcd || restoresAgent(machine, step)) return null;
+  try {
+    return (await planPreparation(machine, step, peer, step.role === 'server')).configuredToken;
+  } catch (error) {
+    // `checkPreparation` reports it.
+    if (error instanceof ConfigError) return null;
+    throw error;
+  }
 }
 
 /** A variable on a command line hides flags, which therefore cannot be divided between the role and the node. */

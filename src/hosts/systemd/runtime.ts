@@ -2,22 +2,24 @@ import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { ConfigProblem } from '../../plan/config-problem.js';
 import { type HostObservation, type Known, known, type ReachedHost, unknown } from '../../plan/observation.js';
+import type { StartEvidence } from '../../plan/preflight/evidence.js';
 import type { SourceEvidence } from '../../plan/recovery/request.js';
 import type { HostAction, Step } from '../../plan/step.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
 import type { DatastoreQuery } from '../recovery/datastore.js';
 import { recoveryFileOf } from '../recovery/files.js';
-import type { Peer, PrepareStep } from '../runtime.js';
+import type { Peer, PrepareStep, StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
+import { parseTokenDigest, TOKEN_DIGEST } from '../token-digest.js';
 import { NO_AGENT_BACKUP } from './agent-backup.js';
-import { HostError } from './commands.js';
+import { HostError, run } from './commands.js';
 import { ensureFiles } from './files.js';
 import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgraded } from './guards.js';
 import { inspectMachine } from './inspect.js';
 import { writeJoinUrl } from './join-url.js';
 import { type Machine, ROLE_DIRECTORY } from './machine.js';
 import { observationOf, obstacleOf, unknownObservation } from './observe.js';
-import { checkPreparation, joinFile, joinFileOf, prepare } from './prepare.js';
+import { checkPreparation, joinFile, joinFileOf, prepare, preparedToken } from './prepare.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
 import { cleanAgent } from './server-leftovers.js';
 import { restartService, setDatastoreAside, startService, stopPods, stopService } from './service.js';
@@ -53,6 +55,23 @@ export const systemd = {
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
       return failed(error.message);
+    }
+  },
+
+  async inspectStart(
+    { connection, host }: Peer,
+    { step }: StartRequest,
+    peer: Peer | null,
+  ): Promise<Known<StartEvidence>> {
+    if (step.action !== 'prepare-service') return known({ image: null, token: null });
+    try {
+      const [machine, template] = await Promise.all([inspectMachine(connection, host), templateOf(peer, step.role)]);
+      const token = await preparedToken(machine, step, template);
+      const digest = token === null ? null : await run(connection, `${TOKEN_DIGEST}token_digest token`, [token.trim()]);
+      return known({ image: null, token: digest === null ? null : parseTokenDigest(digest, 'token', 'it is empty') });
+    } catch (error) {
+      if (!(error instanceof HostError)) throw error;
+      return unknown(error.message.replace(/\.$/, ''));
     }
   },
 

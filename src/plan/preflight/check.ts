@@ -9,6 +9,8 @@ export const CHECKS = {
   'runner-selector': { title: 'Runner selector', level: 'blocking' },
   ports: { title: 'API and etcd ports', level: 'blocking' },
   'disk-space': { title: 'Free disk space', level: 'blocking' },
+  image: { title: 'Container image', level: 'blocking' },
+  token: { title: 'Join token', level: 'blocking' },
   'version-skew': { title: 'k3s version skew', level: 'blocking' },
   'clock-skew': { title: 'Clock skew', level: 'blocking' },
   configuration: { title: 'Configuration of the new role', level: 'blocking' },

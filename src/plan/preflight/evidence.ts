@@ -1,3 +1,4 @@
+import type { Role } from '../../fleet/fleet.js';
 import { type Known, unknown } from '../observation.js';
 
 export interface Endpoint {
@@ -37,6 +38,37 @@ export interface HostEvidence {
   /** Bounds on how many milliseconds the host's clock is ahead of the runner's. */
   readonly clockOffset: Known<{ readonly min: number; readonly max: number }>;
   readonly etcd: Known<EtcdHealth>;
+  /** The tokens with which each role can join this server. */
+  readonly tokens: { readonly [R in Role]: Known<TokenDigest> };
+}
+
+/** Identifies a join token. It is never reported, because a weak password can be guessed from its hash. */
+export interface TokenDigest {
+  readonly password: string;
+  /** The hash of the cluster CA that the token pins. */
+  readonly authority: string | null;
+  /** The token has the form of `k3s token create`, so no file on a server holds it. */
+  readonly isBootstrap: boolean;
+}
+
+export interface ImageEvidence {
+  readonly name: string;
+  readonly source: 'build' | 'pull';
+  /** A `stale` image belongs to a role that the host does not run, and has another k3s version than the servers. */
+  readonly state: 'ready' | 'missing' | 'stale';
+  readonly version: Known<string>;
+  /** The shell command that builds or pulls the image. */
+  readonly command: string;
+  /** Why this run could not build or pull the image. */
+  readonly error: string | null;
+}
+
+/** What a service will start with. */
+export interface StartEvidence {
+  /** Null under systemd. */
+  readonly image: ImageEvidence | null;
+  /** Null if there is nothing to check, as when fleet-role takes the token from a server. */
+  readonly token: Known<TokenDigest> | null;
 }
 
 /** A Plan of system-upgrade-controller. */

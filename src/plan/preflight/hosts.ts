@@ -1,3 +1,4 @@
+import { parseK3sVersion } from '../../fleet/k3s-version.js';
 import type { ConfigProblem } from '../config-problem.js';
 import type { HostFacts } from '../host-facts.js';
 import { type Known, valueOr } from '../observation.js';
@@ -53,34 +54,53 @@ export function checkDiskSpace(scope: Scope, probes: HostProbes): readonly Check
   });
 }
 
-/** `1.33` of `v1.33.6+k3s1`. */
-function minorOf(version: string): string | undefined {
-  return /\d+\.\d+/.exec(version)?.[0];
+/**
+ * Each server brings its own etcd and applies its own packaged manifests, so all must run one minor version. This checks
+ * the binary that is installed on `hosts`.
+ */
+export function checkVersionSkew(
+  scope: Scope,
+  probes: HostProbes,
+  hosts: readonly HostFacts[],
+): readonly CheckResult[] {
+  return hosts.map((host) => {
+    const { name } = host;
+    const installed = measured(probes, name, ({ version }) => version);
+    if (installed.kind === 'unknown') return notMeasured('version-skew', host, 'k3s version', installed.why);
+    const fix = `Install the same k3s version on ${name} and the servers.`;
+    return compareWithServers(scope, probes, { name, subject: name, installed: installed.value, maxLag: 0, fix });
+  });
 }
 
-/** Each server brings its own etcd and applies its own packaged manifests, so all must run one minor version. */
-export function checkVersionSkew(scope: Scope, probes: HostProbes): readonly CheckResult[] {
+interface Installation {
+  readonly name: string;
+  /** What has the version, as the start of a sentence. */
+  readonly subject: string;
+  readonly installed: string;
+  /** How many minor versions it may be behind the servers. */
+  readonly maxLag: number;
+  readonly fix: string;
+}
+
+export function compareWithServers(scope: Scope, probes: HostProbes, installation: Installation): CheckResult {
+  const { name, subject, installed, maxLag, fix } = installation;
   const result = resultsOf('version-skew');
-  const installedOn = ({ name }: HostFacts): Known<string> => measured(probes, name, ({ version }) => version);
-  const peers = scope.servers.map((peer) => ({
-    peer,
-    version: peer.node?.version ?? valueOr(installedOn(peer), null),
-  }));
+  const versionOf = (peer: HostFacts): string | null =>
+    peer.node?.version ??
+    valueOr(
+      measured(probes, peer.name, ({ version }) => version),
+      null,
+    );
   // A server that leaves matters only if every server is replaced.
-  const staying = peers.filter(({ peer }) => peer.desiredRole === 'server');
-  const versions = [...new Set((staying.length > 0 ? staying : peers).map(({ version }) => version))];
-  return scope.joining.map((host) => {
-    const { name } = host;
-    const installed = installedOn(host);
-    if (installed.kind === 'unknown') return notMeasured('version-skew', host, 'k3s version', installed.why);
-    if (versions.length === 0 || !versions.every((version) => version !== null))
-      return result('unknown', [name], "A server's k3s version is unknown.", 'Check that every server has a Node.');
-    const evidence = `${name} has k3s ${installed.value}, and the servers run ${versions.join(' and ')}.`;
-    if (versions.every((version) => version === installed.value)) return result('pass', [name], evidence);
-    const isSameMinor = versions.some((version) => minorOf(version) === minorOf(installed.value));
-    const fix = `Install the same k3s version on ${name} and the servers.`;
-    return result(isSameMinor ? 'warning' : 'failure', [name], evidence, fix);
-  });
+  const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
+  const versions = [...new Set((staying.length > 0 ? staying : scope.servers).map(versionOf))];
+  if (versions.length === 0 || !versions.every((version) => version !== null))
+    return result('unknown', [name], "A server's k3s version is unknown.", 'Check that every server has a Node.');
+  const evidence = `${subject} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
+  if (versions.every((version) => version === installed)) return result('pass', [name], evidence);
+  const minorOf = (version: string): number => parseK3sVersion(version)?.minor ?? Number.NaN;
+  const lags = versions.map((version) => minorOf(version) - minorOf(installed));
+  return result(lags.some((lag) => lag >= 0 && lag <= maxLag) ? 'warning' : 'failure', [name], evidence, fix);
 }
 
 /** etcd warns about a peer beyond one second. Service account tokens have one minute of leeway. */

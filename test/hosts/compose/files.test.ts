@@ -68,3 +68,16 @@ test('an exported COMPOSE_FILE with another separator is edited in place', async
   sh(removeManagedFiles(host, inspect()));
   expect(read('.env')).toBe(env);
 });
+
+test.each([
+  { inContainer: 'https://retired:6443', kept: ['join-url'] },
+  { inContainer: 'https://n2:6443', kept: [] },
+  { inContainer: '', kept: [] },
+])('controller off keeps $kept for a server container with the URL $inContainer', async ({ inContainer, kept }) => {
+  const { dir, host, sh, inspect } = await adoptedProject();
+  const server = { joinUrl: inContainer, mounts: [{ Destination: '/etc/github-runner' }] };
+  const project = () => ({ ...inspect(), containers: { server, agent: null } });
+  sh(removeManagedFiles(host, project()));
+  expect(readdirSync(join(dir, 'fleet-role.d'))).toEqual(kept);
+  expect(managedFilesOf(host, project())).toBe('none');
+});

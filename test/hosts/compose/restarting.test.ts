@@ -23,3 +23,9 @@ test.each([
   });
   expect(await observe({ run }, desiredOf(['SS']).hosts[0].host)).toMatchObject({ datastore });
 });
+
+test('a local host without the project directory is unknown, not unprovisioned', async () => {
+  const run = async () => ({ kind: 'done', stdout: 'missing /srv/node\n' });
+  const host = { ...desiredOf(['SS']).hosts[0].host, directory: '/srv/node', connection: { type: 'local' } };
+  expect(await observe({ run }, host)).toMatchObject({ services: { why: expect.stringContaining('/srv/node') } });
+});

@@ -1,0 +1,70 @@
+import { asset } from '../../assets.js';
+import { versionsDiffer } from '../../fleet/k3s-version.js';
+import { type Known, known, unknown, valueOr } from '../../plan/observation.js';
+import type { ImageEvidence, StartEvidence } from '../../plan/preflight/evidence.js';
+import { installedVersion } from '../preflight.js';
+import type { Peer, StartRequest } from '../runtime.js';
+import { describeFailure, quote } from '../scripts.js';
+import { parseTokenDigest, TOKEN_DIGEST } from '../token-digest.js';
+import { composeCommand } from './advice.js';
+import { currentContainer, inspectProject } from './observe.js';
+import { type Project, projectPreamble } from './project.js';
+
+export const BUILD_SECONDS = 900;
+const INSPECT_SECONDS = 90;
+const IN_IMAGE = `${TOKEN_DIGEST}token_digest token\necho "version $(k3s --version 2>&1 | head -n 1)"`;
+
+type Inspection = StartEvidence & { readonly image: ImageEvidence };
+
+/** Reads the image and the token that a service will start with. No node container is touched. */
+export async function inspectStart(peer: Peer, request: StartRequest): Promise<Known<StartEvidence>> {
+  const project = await inspectProject(peer);
+  if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
+  const service = project.definitions[request.step.role]?.service;
+  // The configuration check reports a missing service.
+  if (service === undefined) return known({ image: null, token: null });
+  const found = await inspectImage(peer, project, service, request);
+  if (found.kind === 'unknown' || found.value.image.state === 'ready' || !request.builds) return found;
+
+  const { image } = found.value;
+  request.progress(
+    `${image.source === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${peer.host.name}.`,
+  );
+  const script = `${projectPreamble(peer.host)}compose ${image.source} ${quote(service)} >&2`;
+  const result = await peer.connection.run(script, '', BUILD_SECONDS);
+  if (result.kind !== 'done') return known({ ...found.value, image: { ...image, error: describeFailure(result) } });
+  const built = await inspectImage(peer, project, service, { ...request, versions: [] });
+  const isMissing = built.kind === 'known' && built.value.image.state === 'missing';
+  return isMissing ? unknown(`the image ${image.name} does not exist after "docker compose ${image.source}"`) : built;
+}
+
+async function inspectImage(
+  { host, connection }: Peer,
+  project: Project,
+  service: string,
+  { step, versions }: StartRequest,
+): Promise<Known<Inspection>> {
+  const current = currentContainer(project);
+  const args = [host.composeProject, service, current?.image ?? '', IN_IMAGE].map(quote).join(' ');
+  const script = `${projectPreamble(host)}${asset('hosts/compose/image.sh')}inspect_image ${args}`;
+  const result = await connection.run(script, '', INSPECT_SECONDS);
+  if (result.kind !== 'done') return unknown(describeFailure(result));
+  const field = (key: string): string => new RegExp(`^${key} (.*)$`, 'm').exec(result.stdout)?.[1] ?? '';
+  const source = field('source') === 'build' ? 'build' : 'pull';
+  const exists = field('id') !== '';
+  const version = exists ? installedVersion(field('version')) : unknown('its image does not exist yet');
+  // Compose never rebuilds an image, so that of an unused role misses upgrades. An image in use is left alone.
+  const isUnused = current?.role !== step.role && current?.imageName !== field('image');
+  const differs = versions.length > 0 && versions.every((each) => versionsDiffer(each, valueOr(version, '')));
+  return known({
+    image: {
+      name: field('image'),
+      source,
+      state: !exists ? 'missing' : source === 'build' && isUnused && differs ? 'stale' : 'ready',
+      version,
+      command: composeCommand(host, project, source, service),
+      error: null,
+    },
+    token: parseTokenDigest(result.stdout, 'token', `the service ${service} does not take it from K3S_TOKEN`),
+  });
+}

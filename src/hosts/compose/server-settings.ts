@@ -1,0 +1,45 @@
+import type { Host } from '../../fleet/fleet.js';
+import { type EnvEdit, type EnvVariable, isLiteral, joinUrlIn } from './env.js';
+import type { Project } from './project.js';
+
+// A move changes two variables of the servers that stay. When the collection's playbook writes them, Compose recreates
+// those servers without a drain. A rollout does that first.
+
+interface Setting {
+  readonly variable: EnvVariable;
+  readonly inContainer: string;
+  readonly desired: string;
+}
+
+function settingsOf(host: Host, { env, files, containers: { server } }: Project): readonly Setting[] {
+  if (server === null || host.role !== 'server') return [];
+  const settings: Setting[] = [];
+  const sans = env.findLast(({ name }) => name === 'K3S_TLS_SAN_LIST');
+  // The operator maintains a list that lacks the host's own address, and the .env of a project that selects a profile.
+  const isTemplated = !env.some(({ name }) => name === 'COMPOSE_PROFILES');
+  if (isTemplated && sans?.value.split(' ').includes(host.address) && server.tlsSans !== null)
+    settings.push({ variable: sans, inContainer: server.tlsSans, desired: host.tlsSans.join(' ') });
+  const url = joinUrlIn(env, 'server');
+  const written = files.get('join-url');
+  if (url !== undefined && written !== undefined)
+    settings.push({ variable: url, inContainer: server.joinUrl, desired: serverUrlInEnv(host, written) });
+  return settings.filter(({ variable }) => isLiteral(variable));
+}
+
+/** The collection gives its bootstrap server no URL in .env unless one is declared. The join-url file applies there. */
+export function serverUrlInEnv(host: Host, url: string): string {
+  return host.bootstrap && !host.serverUrl ? '' : url;
+}
+
+/** The variables whose value in the server container is outdated. */
+export function staleServerSettings(host: Host, project: Project): readonly string[] {
+  return settingsOf(host, project).flatMap(({ variable, inContainer, desired }) =>
+    inContainer === desired ? [] : variable.name,
+  );
+}
+
+export function editsForServerSettings(host: Host, project: Project): readonly EnvEdit[] {
+  return settingsOf(host, project).flatMap(({ variable: { line, name, value }, desired }) =>
+    value === desired ? [] : { line, text: `${name}=${desired}` },
+  );
+}

@@ -1,0 +1,154 @@
+import { afterAll, beforeAll, expect } from 'vitest';
+import type { ActionResult } from '../helpers/action.js';
+import { plainEvent } from '../helpers/events.js';
+import type { Fleet } from '../test-fleet/fleet.js';
+import { DIRECTORY, K3S_PIN, publishBaseImage } from '../test-fleet/tools/collection-compose.js';
+import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
+import { CONTAINERS, expectAsProvisioned, instances } from './host-state.js';
+import { ManagedFleet } from './managed-fleet.js';
+import { expectResult, stages, stepsOf } from './scenario.js';
+
+// What goes wrong on the collection's own hosts: images, tokens, regrading, Docker contexts and sleep.
+
+const TOOL = 'collection-mac';
+const MOVE = { 'mini-1': 'agent', 'mini-4': 'server' } as const;
+const LEVEL = '/var/lib/rancher/k3s/regrade-level';
+const stage = stages();
+
+let managed: ManagedFleet;
+let fleet: Fleet;
+let adoption: string;
+beforeAll(async () => {
+  managed = await ManagedFleet.start({ tool: TOOL, servers: 3, agents: 1 });
+  fleet = managed.fleet;
+  expectResult(await managed.dispatch({}), 'applied');
+  adoption = await managed.git('rev-parse', 'HEAD');
+});
+afterAll(() => managed?.close());
+
+const shell = (name: string, script: string) => fleet.machine(name).run('su fleet', `cd ${DIRECTORY} && ${script}`);
+const setVariable = (name: string, variable: string, value: string) =>
+  shell(name, `sed -i 's/^${variable}=.*/${variable}=${value}/' .env`);
+const clusterOf = (run: ActionResult) => JSON.parse(run.outputs.plan ?? '').clusters[0];
+const findings = (run: ActionResult, wanted: string) =>
+  clusterOf(run)
+    .preflight.results.filter(({ status, code }) => status === wanted && /image|token|version/.test(code))
+    .map(({ code, hosts }) => `${code} ${hosts}`);
+
+stage('a dry run builds nothing, and says what it could not check', async () => {
+  const objects = () => shell('mini-4', 'docker images -q && docker volume ls -q && docker ps -aq');
+  const before = await objects();
+  const run = await managed.dispatch(MOVE, { 'dry-run': 'true' });
+  expectResult(run, 'planned');
+  expect(findings(run, 'warning')).toEqual([
+    'image mini-1',
+    'image mini-4',
+    'version-skew mini-1',
+    'version-skew mini-4',
+  ]);
+  expect(findings(run, 'pass')).toEqual(['token mini-1', 'token mini-4']);
+  expect(clusterOf(run).notes).toContainEqual(
+    expect.objectContaining({ code: 'restart-pending', hosts: ['mini-2', 'mini-3'] }),
+  );
+  expect(await objects()).toBe(before);
+});
+
+stage('a failed build, another k3s version and a wrong token each stop the move before the drain', async () => {
+  const before = await instances(fleet, TOOL);
+  await shell('mini-1', 'mv k3s/Dockerfile Dockerfile');
+  await publishBaseImage(fleet.machine('mini-4'), 'v1.35.0-k3s1');
+  await setVariable('mini-4', 'K3S_VERSION', 'v1.35.0-k3s1');
+  await setVariable('mini-4', 'K3S_TOKEN', 'mistyped');
+  const run = await managed.dispatch(MOVE);
+  expect(run.outputs.result, run.log).toBe('refused');
+  expect(findings(run, 'failure')).toEqual(['image mini-1', 'token mini-4', 'version-skew mini-4']);
+  expect(run.log + run.outputs.plan).not.toMatch(new RegExp(`mistyped|${fleet.cluster.token}`));
+  expect(await instances(fleet, TOOL)).toEqual(before);
+
+  await shell('mini-1', 'mv Dockerfile k3s/');
+  await shell('mini-1', /run "([^"]+ build k3s-agent)" on mini-1/.exec(run.log)?.[1] ?? 'false');
+  // The server image of mini-4 stays stale.
+  await setVariable('mini-4', 'K3S_VERSION', K3S_PIN);
+  await setVariable('mini-4', 'K3S_TOKEN', fleet.cluster.token);
+});
+
+stage('an etcd-only server is named as regraded', async () => {
+  await shell('mini-1', `docker exec ${CONTAINERS.server} sh -c 'echo etcd-only >${LEVEL}'`);
+  expect(clusterOf(await managed.dispatch(MOVE)).refusals).toMatchObject([
+    { code: 'unsupported-server', hosts: ['mini-1'], message: expect.stringContaining('fleet-regrade up') },
+  ]);
+});
+
+stage('a stale image is rebuilt, and no member is removed while its container misses the fence', async () => {
+  // The container keeps the directory that it mounted, as it would keep a cached file.
+  await shell('mini-1', 'mv fleet-role.d mounted && cp -a mounted fleet-role.d');
+  await shell('mini-1', `docker exec ${CONTAINERS.server} sh -c 'echo control-plane >${LEVEL}'`);
+  const run = await managed.dispatch(MOVE);
+  expect(run.exitCode).toBe(1);
+  expect(run.log).toContain('does not see the change to fleet-role.d/role');
+  expect(await fleet.voters()).toEqual(['mini-1', 'mini-2', 'mini-3', 'mini-4']);
+  expect(await shell('mini-4', `docker exec ${CONTAINERS.server} k3s --version`)).toContain(K3S_PIN.replace('-', '+'));
+  await shell('mini-1', `docker restart ${CONTAINERS.server}`);
+  await fleet.until('mini-1 serves the API', async () => (await fleet.kubectl('get --raw /readyz')) === 'ok');
+});
+
+stage("a demotion ends regrading's level, cordon and taint", async () => {
+  await fleet.kubectl('taint node mini-1 node-role.kubernetes.io/control-plane=true:NoSchedule');
+  await fleet.kubectl('cordon mini-1');
+  const run = await managed.dispatch(MOVE);
+  expectResult(run, 'applied');
+  expect(run.log).toContain('fleet-role apply --rollout');
+  expect(await fleet.kubectl('get node mini-1 -o jsonpath={.spec}', 'mini-2')).not.toMatch(
+    /unschedulable|control-plane/,
+  );
+  const levels = await fleet.machine('mini-1').run('cd /var/lib/docker/volumes/*_k3s-data/_data && ls regrade*');
+  expect(levels).toBe('regrade-level.demoted\n');
+});
+
+stage('after a rollout, the playbook recreates no container', async () => {
+  const run = await managed.dispatch(MOVE, { rollout: 'true' });
+  expectResult(run, 'applied');
+  expect(stepsOf(run)).toEqual(expect.arrayContaining(['drain mini-2', 'drain mini-3']));
+  const before = await instances(fleet, TOOL);
+  for (const { name, role } of fleet.declared(MOVE).nodes) {
+    await expectAsProvisioned(fleet, name, MOVE, role === 'server' ? ['K3S_AGENT_SERVER_URL'] : []);
+    await shell(name, `docker compose --profile ${role} up -d`);
+  }
+  expect(await instances(fleet, TOOL)).toEqual(before);
+});
+
+stage('a sleeping agent fails neither an apply nor the refusal of an older commit', async () => {
+  await fleet.machine('mini-1').run('systemctl stop ssh');
+  const run = await managed.dispatch(MOVE);
+  expectResult(run, 'unchanged');
+  expect(clusterOf(run).notes).toContainEqual(expect.objectContaining({ hosts: ['mini-1'] }));
+  const older = await managed.run(plainEvent('workflow_dispatch', adoption), { inputs: { mode: 'apply' } });
+  expect(clusterOf(older).refusals).toMatchObject([{ code: 'rollback' }]);
+  await fleet.machine('mini-1').run('systemctl start ssh');
+});
+
+stage('after "compose down" on two servers, the printed command restores quorum', async () => {
+  const down = ['mini-3', 'mini-4'];
+  await Promise.all(down.map((name) => shell(name, "docker compose --profile '*' down")));
+  const { log } = await managed.dispatch(MOVE, { mode: 'status' });
+  expect(log).not.toContain('fleet-role recover');
+  for (const name of down) await shell(name, /cd \S+ && docker [\w -]+ up --detach k3s/.exec(log)?.[0] ?? 'false');
+  await fleet.until('status is healthy', async () => (await managed.dispatch(MOVE, { mode: 'status' })).exitCode === 0);
+});
+
+stage('an engine without the project leaves the state unknown', async () => {
+  // To Compose, another project name is as empty as another engine.
+  const elsewhere = { github_runner_cluster_compose_project: 'elsewhere' };
+  for (const name of fleet.machines.keys()) {
+    await managed.setHostVariables(name, elsewhere);
+    await shell(
+      name,
+      `for each in ${Object.values(CONTAINERS).join(' ')}; do docker rename $each hidden-$each || :; done`,
+    );
+  }
+  const { log, exitCode } = await managed.dispatch(MOVE, { mode: 'status' });
+  expect(exitCode).toBe(1);
+  expect(log).toContain('the Docker context colima has no container or volume');
+  expect(log).not.toMatch(/fleet-role recover|lost quorum/);
+  expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
+});

@@ -1,4 +1,5 @@
-// Conventional Commits determine the version. A release updates the changelog, tags vX.Y.Z and moves the major tag.
+// Conventional Commits determine the version. A release commits it with the changelog, tags vX.Y.Z, attaches the
+// tarball and moves the major tag.
 // Pass this file by absolute path, so that semantic-release resolves the plugins next to it.
 export default {
   branches: ['main'],
@@ -8,10 +9,12 @@ export default {
     ['@semantic-release/commit-analyzer', { preset: 'conventionalcommits' }],
     ['@semantic-release/release-notes-generator', { preset: 'conventionalcommits' }],
     '@semantic-release/changelog',
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in
+    ['@semantic-release/exec', { prepareCmd: 'bash .github/release/pack.sh "${nextRelease.version}"' }],
     [
       '@semantic-release/git',
       {
-        assets: ['CHANGELOG.md'],
+        assets: ['CHANGELOG.md', 'package.json', 'package-lock.json'],
         // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in
         message: 'chore(release): ${nextRelease.version} [skip ci]\n\n${nextRelease.notes}',
       },
@@ -19,7 +22,13 @@ export default {
     // Comments on issues and pull requests would need further permissions.
     [
       '@semantic-release/github',
-      { successComment: false, failComment: false, failTitle: false, releasedLabels: false },
+      {
+        assets: ['fleet-role-*.tgz'],
+        successComment: false,
+        failComment: false,
+        failTitle: false,
+        releasedLabels: false,
+      },
     ],
     [
       '@semantic-release/exec',

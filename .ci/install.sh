@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Installs what the tests need and a new Debian machine lacks: packages, Docker Compose v2, a running Docker Engine,
+# Installs what the tests need and a new Debian machine lacks: packages, Docker Compose v2, etcd, a running Docker Engine,
 # and Kubernetes, act, actionlint and sops from conda-forge (with micromamba).
 # Safe to run again: it does only what is missing. Needs root, or sudo without a password.
 set -euo pipefail
 
-PACKAGES=(docker.io iptables openssh-server openssh-client busybox-static ansible-core shellcheck dash etcd-server
-  etcd-client git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins time age
+PACKAGES=(docker.io iptables openssh-server openssh-client busybox-static ansible-core shellcheck dash
+  git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins time age
   zsh libarchive-tools libreadline8)
 CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-client=1.34.3 act=0.2.87 actionlint=1.7.12
   go-sops=3.13.1)
@@ -13,8 +13,10 @@ CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-clien
 TOOLS=/opt/fleet-role-tools
 # The sh of the macOS-like hosts. It has its own prefix so that it is never on the PATH.
 MAC_TOOLS=/opt/fleet-role-mac
-# Debian 12 has only Compose 1, which is another program. The plugin binary of the next release runs here as it is.
-COMPOSE_SUITE=trixie
+# Debian 12 has only Compose 1 and etcd 3.4. The binaries of the next release run here as they are.
+NEXT_SUITE=trixie
+ETCD_VERSION=3.5.16
+ETCD=/opt/fleet-role-etcd
 PLUGINS=/usr/local/lib/docker/cli-plugins
 ENGINE_LOG=${FLEET_ROLE_ENGINE_LOG:-/tmp/fleet-role-dockerd.log}
 # Whoever started the engine may stop it: the process id is written only when this script started it.
@@ -61,26 +63,40 @@ install_conda_packages() {
 
 compose_is_v2() { docker compose version --short 2>/dev/null | grep -Eq '^v?([2-9]|[1-9][0-9])\.'; }
 
-# The machine's own package sources with the suite changed, in a folder of their own: the machine keeps its release.
-install_compose() {
-  compose_is_v2 && return 0
-  local work codename
+# unpack_next PATH DESTINATION PACKAGE...: copies the programs in PATH out of packages of the next Debian release.
+# The package lists are temporary, so the machine keeps its own release.
+unpack_next() {
+  local work codename archive path=$1 destination=$2
+  shift 2
   work=$(mktemp -d)
   # apt's download runs as the user _apt, which must be able to write here.
   chmod 755 "$work"
   mkdir -p "$work/parts" "$work/lists/partial" "$work/cache/archives/partial" "$work/files"
   # shellcheck source=/dev/null
   codename=$(. /etc/os-release && printf '%s' "$VERSION_CODENAME")
-  say "Compose v2 from Debian $COMPOSE_SUITE"
-  sed -e "s/$codename-updates//g; s/$codename-backports//g; s/$codename/$COMPOSE_SUITE/g" \
+  say "Debian $NEXT_SUITE: $*"
+  sed -e "s/$codename-updates//g; s/$codename-backports//g; s/$codename/$NEXT_SUITE/g" \
     /etc/apt/sources.list.d/debian.sources >"$work/parts/debian.sources"
   local options=(-q -o Dir::Etc::sourcelist=/dev/null -o "Dir::Etc::sourceparts=$work/parts"
     -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work/cache" -o APT::Sandbox::User=root)
   as_root apt-get "${options[@]}" update >&2
-  (cd "$work" && as_root apt-get "${options[@]}" download docker-compose >&2)
-  dpkg -x "$work"/docker-compose_*.deb "$work/files"
-  as_root install -D -m 0755 "$work/files/usr/libexec/docker/cli-plugins/docker-compose" "$PLUGINS/docker-compose"
+  (cd "$work" && as_root apt-get "${options[@]}" download "$@" >&2)
+  for archive in "$work"/*.deb; do dpkg -x "$archive" "$work/files"; done
+  as_root install -D -m 0755 -t "$destination" "$work/files$path"/*
   as_root rm -rf "$work"
+}
+
+etcd_is_pinned() { [[ $("$ETCD/etcd" --version 2>/dev/null) == "etcd Version: $ETCD_VERSION"$'\n'* ]]; }
+
+install_etcd() {
+  etcd_is_pinned && return 0
+  unpack_next /usr/bin "$ETCD" "etcd-server=$ETCD_VERSION-*" "etcd-client=$ETCD_VERSION-*"
+  etcd_is_pinned || { say "$ETCD/etcd does not run, or is not version $ETCD_VERSION"; return 1; }
+}
+
+install_compose() {
+  compose_is_v2 && return 0
+  unpack_next /usr/libexec/docker/cli-plugins "$PLUGINS" docker-compose
   compose_is_v2 || { say "docker compose is still not v2: $(docker compose version 2>&1 | head -1)"; return 1; }
 }
 
@@ -101,10 +117,27 @@ start_engine() {
   return 1
 }
 
+# The tests mount local files into containers. An engine on another machine would mount empty directories instead.
+check_engine() {
+  local work image found
+  work=$(mktemp -d)
+  echo "$work" >"$work/proof"
+  image=$(tar -C /bin -ch busybox | docker import -)
+  found=$(docker run --rm --network none --volume "$work:/work:ro" "$image" /busybox cat /work/proof) || true
+  docker rmi "$image" >/dev/null
+  rm -r "$work"
+  [ "$found" != "$work" ] || return 0
+  say "a container could not read a file in $work. The tests need an engine that shares this file system:"
+  say 'unset DOCKER_HOST, or in a job container unmount /var/run/docker.sock, and run this again'
+  return 1
+}
+
 [ -r /etc/debian_version ] || { say 'this script knows Debian only; install the packages it lists by hand'; exit 1; }
 install_packages
 install_conda_packages
 install_compose
+install_etcd
 start_engine
+check_engine
 as_root mkdir -p /run/sshd
 say "ready: engine $(docker version --format '{{.Server.Version}}'), compose $(docker compose version --short)"

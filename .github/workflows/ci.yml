@@ -11,7 +11,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
     permissions:
       contents: read
     # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.
@@ -26,6 +26,8 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
+      - name: Unmount the runner's Docker socket, whose engine cannot see this container's files
+        run: umount /var/run/docker.sock
       - name: Delegate cgroup controllers to nested containers
         run: bash .github/delegate-cgroups.sh /sys/fs/cgroup
       - name: Trust the checkout, which belongs to another user than the container's

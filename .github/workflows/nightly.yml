@@ -37,9 +37,13 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
+      - name: Unmount the runner's Docker socket, whose engine cannot see this container's files
+        run: umount /var/run/docker.sock
       - name: Delegate cgroup controllers to nested containers
         run: bash .github/delegate-cgroups.sh /sys/fs/cgroup
       - name: Install
         run: bash .ci/install.sh && npm ci --no-audit --no-fund
+      - name: Install semantic-release for the rehearsal
+        run: npm ci --ignore-scripts --prefix .github/release
       - name: Run the check
         run: npm run "$COMMAND" -- ${SHARD:+"--shard=$SHARD"}

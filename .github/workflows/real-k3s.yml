@@ -26,6 +26,9 @@ jobs:
       matrix:
         layout: [collection-compose, k3s-ansible]
         scenario: [lifecycle, recover]
+        include:
+          # Starts with one server on SQLite.
+          - { layout: k3s-ansible, scenario: resize }
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -41,6 +44,7 @@ jobs:
       FLEET_ROLE_K3S_BINARY: /opt/real-k3s/k3s
       SCENARIO: ${{ matrix.scenario }}
       FLEET_ROLE_TOOLS: ${{ matrix.layout }}
+      FLEET_ROLE_E2E_LOGS: logs
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
@@ -49,6 +53,8 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
+      - name: Unmount the runner's Docker socket, whose engine cannot see this container's files
+        run: umount /var/run/docker.sock
       - name: Delegate cgroup controllers to nested containers
         run: bash .github/delegate-cgroups.sh /sys/fs/cgroup
       - name: Install
@@ -65,3 +71,10 @@ jobs:
           docker run --rm --network none "$FLEET_ROLE_K3S_IMAGE" --version | grep -F "$K3S_VERSION"
       - name: Run the scenario
         run: npm run e2e -- "$SCENARIO"
+      - name: Upload the logs of the nodes and of fleet-role
+        if: failure()
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: logs-${{ matrix.layout }}-${{ matrix.scenario }}-${{ github.run_attempt }}
+          path: logs
+          retention-days: 14

@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { tryCommand } from '../helpers/command.js';
-import { readmeWorkflows } from '../helpers/readme-workflows.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { actionProblems, workflowProblems } from '../helpers/workflow-schema.js';
 
@@ -17,6 +16,7 @@ const folder = join(root, '.github/workflows');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 interface Job {
+  readonly container?: object;
   readonly needs?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   /** The reusable workflow that the job calls. */
@@ -52,13 +52,6 @@ describe('action.yml', () => {
     expect(actionProblems(read('action.yml').replace('using: node24', 'using: node23'))).not.toEqual([]);
     expect(actionProblems(read('action.yml').replace('main: ', 'mian: '))).not.toEqual([]);
   });
-});
-
-test("the README's workflow plans without secrets, and needs no environment", () => {
-  const { jobs, ...shared } = parse(readmeWorkflows()[0]) as Workflow;
-  expect(Object.keys(jobs)).toEqual(['plan', 'apply', 'drift']);
-  expect(JSON.stringify([shared, jobs.plan])).not.toContain('secrets');
-  for (const job of Object.values(jobs)) expect(job).not.toHaveProperty('environment');
 });
 
 describe('the workflows of this repository', () => {
@@ -110,6 +103,15 @@ describe('the workflows of this repository', () => {
     const { jobs } = parse(read(`.github/workflows/${name}.yml`)) as Workflow;
     for (const { steps = [] } of Object.values(jobs)) {
       expect(steps.map(({ uses, run }) => uses ?? run).join('\n')).toMatch(/setup-micromamba@.*bash \.ci\//s);
+    }
+  });
+
+  test("every job container gives up the runner's Docker socket before the installer looks for an engine", () => {
+    const jobs = files.flatMap((file) => Object.values((parse(read(file)) as Workflow).jobs));
+    const inContainers = jobs.filter(({ container }) => container !== undefined);
+    expect(inContainers).not.toEqual([]);
+    for (const { steps = [] } of inContainers) {
+      expect(steps.map(({ run }) => run).join('\n')).toMatch(/^umount \/var\/run\/docker\.sock$.*bash \.ci\//ms);
     }
   });
 

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { readFile, rm } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { command, tryCommand, until } from '../helpers/command.js';
@@ -206,7 +206,7 @@ export class Fleet {
     this.machines.set(name, machine);
     const login = {
       '/etc/ssh/fleet-keys': file(await readFile(`${this.privateKeyFile}.pub`, 'utf8')),
-      '/etc/ssh/sshd_config.d/fleet.conf': file('AuthorizedKeysFile /etc/ssh/fleet-keys\n'),
+      '/etc/ssh/sshd_config.d/fleet.conf': file('AuthorizedKeysFile .ssh/authorized_keys /etc/ssh/fleet-keys\n'),
     };
     const { files, enabled } = this.#tool.begins?.(this.cluster, node)?.left ?? this.leaves(name);
     const settings = this.#options.k3sConfig?.(node) ?? {};
@@ -465,19 +465,20 @@ export class Fleet {
         WAIT_TIMEOUT,
       );
     } catch (error) {
-      const logs = [...this.machines.values()].map(async (machine) => {
-        const services = "journalctl --no-pager -o cat -n 15 -u 'k3s*'";
-        const { stdout } = await machine.try(
-          `${services}; tail -n 3 /var/log/stand-in/*; for id in $(docker ps -aq); do docker logs -n 15 $id 2>&1; done`,
-        );
-        return `--- ${machine.name}\n${stdout}`;
-      });
+      const logs = [...this.machines.values()].map(async (each) => `--- ${each.name}\n${await each.logs(10)}`);
       throw new Error(`${what}: waited in vain\n${(await Promise.all(logs)).join('')}`, { cause: error });
     }
   }
 
-  /** Removes the machines, their volumes and the network. */
+  /** Removes the machines, their volumes and the network. Keeps their logs if FLEET_ROLE_E2E_LOGS names a directory. */
   async close(): Promise<void> {
+    const directory = process.env.FLEET_ROLE_E2E_LOGS;
+    if (directory) {
+      await mkdir(directory, { recursive: true });
+      for (const machine of this.machines.values()) {
+        await writeFile(join(directory, `${machine.container}.log`), await machine.logs(20_000));
+      }
+    }
     await removeNetwork(this.#network);
     await rm(this.#folder, { recursive: true, force: true });
   }

@@ -134,6 +134,14 @@ export class Machine {
     return code === 0 ? stdout : null;
   }
 
+  /** The last lines of each log of k3s and its components. Empty if the machine is off. */
+  async logs(lines: number): Promise<string> {
+    const { stdout } = await this.try(`journalctl --no-pager -o cat -n ${lines} -u 'k3s*' -u 'fleet-role*'
+      tail -n ${lines} /var/log/stand-in/* /var/lib/rancher/k3s/agent/containerd/containerd.log
+      for id in $(docker ps -aq); do docker logs -n ${lines} $id 2>&1; done`);
+    return stdout;
+  }
+
   async isListening(port: number): Promise<boolean> {
     const socket = connect({ host: this.address, port, signal: AbortSignal.timeout(5000) });
     return once(socket, 'connect')

@@ -1,7 +1,6 @@
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import type { Refusal } from './refusal.js';
-import { APPLY, MANUAL, quoteCommands, type Remedy, rejoin, remedyOf, STATUS } from './remedy.js';
+import { type Advice, APPLY, advise, rejoin, withFallback } from './remedy.js';
 import type { Step } from './step.js';
 
 // A declared server without k3s. Provisioning tools start k3s as they install it, which bootstraps a second cluster on
@@ -12,7 +11,7 @@ export function isBareServer(host: HostFacts): boolean {
 }
 
 function isFenced({ current }: HostFacts): boolean {
-  return current?.hasGuards === true && current.roleFile === 'nobody';
+  return current?.hasGuards === true && current.roleFile === 'nobody' && current.obstacle === null;
 }
 
 /** systemd applies a drop-in to a unit that is installed later. A host without a Compose project has an obstacle. */
@@ -35,38 +34,26 @@ export function planBareServers(facts: Facts): readonly Step[] {
 }
 
 /** The installation is advised only once the fence has been observed. */
-export function refuseBareServer(facts: Facts, host: HostFacts): Refusal {
+export function adviseBareServer(facts: Facts, host: HostFacts): Advice {
   const { name } = host;
-  const refuse = (fix: string, remedy: Remedy): Refusal => ({
-    code: 'not-provisioned',
-    message: `k3s is not installed on the server ${name}. ${fix}`,
-    hosts: [name],
-    remedy,
-  });
-  const join = host.isMember ? rejoin(name) : APPLY;
-  const install = `install k3s with your provisioning tool, for that host only (--limit ${name}). k3s will not start, so the tool may fail while it waits for it. Then run ${quoteCommands(join)}.`;
+  const cause = `k3s is not installed on ${name}.`;
   const risk = host.host.bootstrap
     ? 'would bootstrap a second cluster'
     : 'could start a second cluster or join etcd unchecked';
-  const warning = `Do not run your playbook yet: it ${risk} there.`;
-  if (facts.members.identity === null)
-    return refuse(`${warning} Restore the cluster first, then run ${quoteCommands(STATUS)}.`, remedyOf(STATUS));
+  const warning = `${cause} Do not run your playbook yet: it ${risk} there.`;
+  if (facts.members.identity === null) return advise(`${warning} Restore the cluster's API first.`);
+  const join = host.isMember ? rejoin(name) : APPLY;
   if (isFenced(host)) {
-    // A dry run only predicts the fence that it plans.
-    const lead =
-      host.did('write-role') || host.did('install-guards')
-        ? `Once the step that fences it is done, and not after a dry run,`
-        : 'It is fenced, so';
-    return refuse(`${lead} ${install}`, remedyOf({ kind: 'install', host: name }, join));
+    // A plan only predicts its steps.
+    const isNew = host.did('write-role') || host.did('install-guards');
+    const lead = isNew
+      ? 'This run fences it against starting a second cluster; a dry run does not. Once it is fenced,'
+      : 'It is fenced, so';
+    const text = `${cause} ${lead} install k3s with your provisioning tool, for that host only (--limit ${name}). k3s will not start, so the tool may fail while it waits for it. Then run:`;
+    return advise(text, { kind: 'install', host: name }, join);
   }
-  if (canFence(facts, host))
-    return refuse(
-      `${warning} First run ${quoteCommands(join)}, which fences the host and stops with the next step.`,
-      remedyOf(join),
-    );
-  const cause = host.current?.obstacle ?? 'The input install-guards is never.';
-  return refuse(
-    `${warning} The host cannot be fenced. ${cause} Fix that, or declare ${name} as an agent, install k3s and promote it in a later commit.`,
-    { ...MANUAL, fallback: [{ kind: 'declare', host: name, role: 'agent' }, APPLY] },
-  );
+  if (canFence(facts, host)) return advise(`${warning} To fence the host and get the next step, run:`, join);
+  const obstacle = host.current?.obstacle ?? 'The input install-guards is never.';
+  const text = `${warning} The host cannot be fenced. ${obstacle} Fix that, or list a surviving server first and declare ${name} as an agent. Then install k3s, and promote it in a later commit.`;
+  return withFallback(advise(text), { kind: 'declare', host: name, role: 'agent' }, APPLY);
 }

@@ -27,7 +27,11 @@ export function startService(host: HostFacts, role: Role): RemedyAction {
 }
 
 export function stopServer(host: HostFacts): HostCommand {
-  return onService('stop', host, 'server', (name) => ({
+  return stopService(host, 'server');
+}
+
+export function stopService(host: HostFacts, role: Role): HostCommand {
+  return onService('stop', host, role, (name) => ({
     unit: ['systemctl', 'stop', name],
     container: ['stop', name],
   }));
@@ -45,4 +49,42 @@ export function readLog(host: HostFacts): HostCommand {
     unit: ['journalctl', '--lines=50', `--unit=${name}`],
     container: ['logs', '--tail=50', name],
   }));
+}
+
+/** Null unless the host's Compose project was taken down. */
+export function startProject({ current, host }: HostFacts): HostCommand | null {
+  const command = current?.startCommand;
+  return command === undefined ? null : { kind: 'start', host: host.name, role: host.role, command };
+}
+
+/** The command does not take the port from the server's configuration. */
+export function saveSnapshot(host: HostFacts, declaredPort = 6443): HostCommand {
+  const port = host.current?.apiPort ?? declaredPort;
+  const save = ['etcd-snapshot', 'save', ...(port === 6443 ? [] : [`--etcd-server=https://127.0.0.1:${port}`])];
+  return onService('save-snapshot', host, 'server', (name) => ({
+    unit: [host.service('server')?.program ?? 'k3s', ...save, `--data-dir=${host.current?.dataDir}`],
+    container: ['exec', name, 'k3s', ...save],
+  }));
+}
+
+export function createDirectory(host: HostFacts, path: string): HostCommand {
+  const unit = ['mkdir', '-p', '-m', '700', path];
+  return onService('create-directory', host, 'server', (name) => ({ unit, container: ['exec', name, ...unit] }));
+}
+
+/** Removes the files by which the guards hold k3s. Their scripts stay, and let k3s start as it would without them. */
+export function releaseGuards(subject: HostFacts): HostCommand {
+  const { host, current, isProvisioned } = subject;
+  const isSystemd = isProvisioned ? subject.isUnit('server') || subject.isUnit('agent') : host.runtime === 'native';
+  const directory = isSystemd ? '/etc/github-runner' : `${host.directory}/fleet-role.d`;
+  const files = [
+    ...(current?.keepsRoleFile ? [] : ['role']),
+    ...(isSystemd ? ['join.env', 'agent-backup.json'] : ['join-url']),
+    'applied-role',
+    'cluster',
+    'recovering',
+    'recovered',
+  ];
+  const command = `cd ${shellWords([directory]).replace(/^\\~/, '~')} && rm -f ${shellWords(files)}`;
+  return { kind: 'remove-guards', host: host.name, role: host.role, command };
 }

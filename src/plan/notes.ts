@@ -1,8 +1,12 @@
+import { parseK3sVersion } from '../fleet/k3s-version.js';
 import { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
+import { hostsWithLeftoverGuards } from './outage.js';
 import { pendingRestartNotes } from './pending-restarts.js';
 import { recoveryNotes, supersededNotes } from './recovery/notes.js';
 import type { Note } from './refusal.js';
+import { APPLY, inline, quoteCommands, type RemedyAction } from './remedy.js';
+import { adviseInstallation } from './repairs.js';
 import { SAFETY_RULES } from './rules/membership.js';
 import { type ClusterState, hostsToContact } from './state.js';
 
@@ -11,8 +15,8 @@ const MARCH_2025_PATCH: Readonly<Record<string, number>> = { 30: 11, 31: 7, 32: 
 
 /** Earlier releases compare a restarting server's keys with the files on the server it joins (k3s pull request 11844). */
 function comparesKeysOnDisk(version: string): boolean {
-  const [, minor, patch] = /^v1\.(\d+)\.(\d+)/.exec(version) ?? [];
-  return minor !== undefined && (Number(minor) < 30 || Number(patch) < (MARCH_2025_PATCH[minor] ?? 0));
+  const parsed = parseK3sVersion(version);
+  return parsed !== null && (parsed.minor < 30 || parsed.patch < (MARCH_2025_PATCH[parsed.minor] ?? 0));
 }
 
 export function notesOf(state: ClusterState): readonly Note[] {
@@ -41,13 +45,12 @@ export function notesOf(state: ClusterState): readonly Note[] {
     host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;
   if (hosts.length > 0 && hosts.every(needsProvisioning)) {
     const message = `Cluster ${cluster.name} does not exist yet. Bootstrap it with your provisioning tool, then run fleet-role to adopt it.`;
-    notes.push({ code: 'no-cluster', message, hosts: cluster.servers });
+    if (hostsWithLeftoverGuards(facts).length === 0)
+      notes.push({ code: 'no-cluster', message, hosts: cluster.servers });
   } else {
-    addNote(
-      'not-provisioned',
-      needsProvisioning,
-      (names) => `k3s is not installed on ${names}. Install it with your provisioning tool.`,
-    );
+    // A server without k3s is refused instead.
+    for (const host of hosts.filter((each) => needsProvisioning(each) && each.desiredRole === 'agent'))
+      notes.push({ code: 'not-provisioned', hosts: [host.name], ...inline(adviseInstallation(facts, host)) });
   }
   addNote(
     'guards-not-in-force',
@@ -74,8 +77,15 @@ export function notesOf(state: ClusterState): readonly Note[] {
   const unmatched = facts.members.all.filter((member) => member.name !== '' && facts.members.hostOf(member) === null);
   if (unmatched.length > 0) {
     const names = unmatched.map(({ nodeName, name }) => nodeName ?? name).join(', ');
-    const message = `The etcd member list includes ${names}, but the inventory does not. To remove a member, declare its host as an agent. If the machine no longer exists, also set force-unreachable: true.`;
-    notes.push({ code: 'ghost-member', message, hosts: [] });
+    const message = `The etcd member list includes ${names}, but the inventory does not. If the removal is committed but not applied, run ${quoteCommands(APPLY)}. Otherwise, declare its host as an agent first. If the machine no longer exists, also set force-unreachable: true.`;
+    const declarations = unmatched.map(
+      ({ nodeName, name }): RemedyAction => ({ kind: 'declare', host: nodeName ?? name, role: 'agent' }),
+    );
+    const remedy =
+      state.intent.mode === 'status'
+        ? { actions: [APPLY], fallback: [...declarations, APPLY] }
+        : { actions: [...declarations, APPLY] };
+    notes.push({ code: 'ghost-member', message, hosts: [], remedy });
   }
   return notes;
 }

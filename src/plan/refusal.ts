@@ -83,6 +83,7 @@ export const NOTE_CODES = [
   'unlisted-node',
   'pending-change',
   'guards-outdated',
+  'join-url',
 ] as const;
 
 export type NoteCode = (typeof NOTE_CODES)[number];
@@ -92,4 +93,5 @@ export interface Note {
   readonly code: NoteCode;
   readonly message: string;
   readonly hosts: readonly string[];
+  readonly remedy?: Remedy;
 }

@@ -101,3 +101,26 @@ export function quoteCommands(...actions: readonly RemedyAction[]): string {
     .map(({ host, command }) => `"${command}"${host === null ? '' : ` on ${host}`}`)
     .join(', then ');
 }
+
+/** A fix in words and as a remedy. A `text` that ends with a colon introduces the commands of `shown`. */
+export interface Advice {
+  readonly text: string;
+  readonly remedy: Remedy;
+  readonly shown: readonly RemedyAction[];
+}
+
+export function advise(text: string, ...actions: readonly RemedyAction[]): Advice {
+  return { text, remedy: actions.length === 0 ? MANUAL : { actions }, shown: actions };
+}
+
+export function withFallback(advice: Advice, ...fallback: readonly RemedyAction[]): Advice {
+  return { ...advice, remedy: { ...advice.remedy, fallback } };
+}
+
+/** A status lists the commands below the text. A refusal has them in its message, which is also shown on its own. */
+export function inline({ text, remedy, shown }: Advice): { readonly message: string; readonly remedy: Remedy } {
+  return {
+    message: text.endsWith(':') ? `${text.replace(/(?<=run):$/, '')} ${quoteCommands(...shown)}.` : text,
+    remedy,
+  };
+}

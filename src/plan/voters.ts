@@ -37,22 +37,35 @@ export const membershipOf = memoize((facts: Facts): Membership => {
  * nothing out, because a committed demotion may never have been applied.
  */
 export function mayBeServer(host: HostFacts): boolean {
+  // A host gets the role file of an agent only after its member has been removed.
+  const isRuledOut = isObserved(host) || host.runningRole === 'agent' || host.current?.roleFile === 'agent';
+  return hasSignOfServer(host) || !isRuledOut;
+}
+
+/** The inventory or the host itself suggests that it is, or has been, a server. */
+export function hasSignOfServer(host: HostFacts): boolean {
   if (host.runningRole === 'agent') return false;
   const roles = [host.host.role, host.entry.before?.role, host.current?.roleFile];
-  if (roles.includes('server') || host.hasServerData || host.isUp('server')) return true;
-  // A host gets the role file of an agent only after its member has been removed.
-  return !isObserved(host) && host.current?.roleFile !== 'agent';
+  return roles.includes('server') || host.hasServerData || host.isUp('server');
 }
 
 export function isObserved(host: HostFacts): boolean {
   return host.current !== null && host.unknownState === null;
 }
 
-/** Whether the host serves another cluster, is superseded, or has a datastore with another recorded identity. */
+/** Whether the host serves another cluster, is superseded, or has a datastore with another identity or CA. */
 export function isForeign({ members, hosts }: Facts, host: HostFacts): boolean {
   if (members.servesForeignCluster(host.name) || host.isSuperseded) return true;
+  if (!host.hasDatastore || host.runningRole === 'agent') return false;
   const recorded = host.current?.cluster ?? null;
-  if (recorded === null || !host.hasDatastore || host.runningRole === 'agent') return false;
+  // A reinstalled host has lost its record, but a cluster that it bootstrapped has a CA of its own.
+  if (recorded === null) {
+    const own = host.current?.serverCa;
+    const known = hosts.flatMap(
+      ({ current, hasDatastore }) => (hasDatastore && current?.cluster && current.serverCa) || [],
+    );
+    return own !== undefined && known.length > 0 && !known.includes(own) && !host.isHealthyVoter;
+  }
   if (members.identity !== null)
     return recorded !== members.identity && !members.apiServers.some(({ name }) => name === host.name);
   const counts = Map.groupBy(

@@ -3,7 +3,7 @@ import { Facts } from '../plan/facts.js';
 import { type Known, valueOr } from '../plan/observation.js';
 import type { EtcdHealth } from '../plan/preflight/evidence.js';
 import { canProbe } from '../plan/preflight/scope.js';
-import { expectedIdentity, runningMajority } from '../plan/recovery/checks.js';
+import { expectedIdentity } from '../plan/recovery/checks.js';
 import {
   NO_EVIDENCE,
   type RecoveryEvidence,
@@ -13,6 +13,7 @@ import {
 import { recoveryId } from '../plan/recovery/steps.js';
 import { isWritable } from '../plan/recovery/superseded.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
+import { runningMajority } from '../plan/voters.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit } from './observe.js';
 
@@ -59,7 +60,7 @@ async function gatherEvidence(facts: Facts, options: RecoveryOptions, clients: C
     if (each.runningRole !== 'agent' && (isSurvivor || each.hasDatastore)) {
       const found = await hosts.inspectDatastore(host, {
         snapshot: isSurvivor ? options.snapshot : null,
-        identity: isSurvivor ? expectedIdentity(facts, each) : null,
+        identity: expectedIdentity(facts, each),
         timeoutSeconds: options.timeoutSeconds,
       });
       datastores.set(name, found);

@@ -4,6 +4,7 @@ import { quorumOf } from '../plan/members.js';
 import { type ClusterPlan, type Plan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import type { CheckOutcome } from '../plan/preflight/check.js';
 import type { Note, Refusal } from '../plan/refusal.js';
+import { commandsOf, MANUAL } from '../plan/remedy.js';
 import type { Problem, Warning } from '../problem.js';
 import { describeStep } from './text.js';
 
@@ -42,7 +43,7 @@ function clusterToJson(
     hosts: hosts.map((host) => hostToJson(host, controller === true)),
     changes: changes.map(changeToJson),
     steps: steps.map((step) => stepToJson(step, observed)),
-    refusals: refusals.map(reasonToJson),
+    refusals: refusals.map(refusalToJson),
     notes: notes.map(reasonToJson),
     preflight: { ran: preflight.ran, results: preflight.results.map(checkToJson) },
   };
@@ -130,4 +131,9 @@ function checkToJson({ code, status, effect, hosts, evidence, fix }: CheckOutcom
 
 function reasonToJson({ code, message, hosts }: Refusal | Note): object {
   return { code, message, hosts };
+}
+
+function refusalToJson(refusal: Refusal): object {
+  const { remedy = MANUAL } = refusal;
+  return { ...reasonToJson(refusal), commands: commandsOf(remedy.actions), remedy };
 }

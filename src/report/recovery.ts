@@ -35,6 +35,6 @@ export function recoverySummary(
   if (refusals.length > 0) return [...refusals, `Unfinished: ${action}`];
   const next = request.abandons
     ? 'Run fleet-role status for the next step.'
-    : 'Next, replace any lost server in the inventory, and run fleet-role apply.';
+    : 'Next, replace any lost server in the inventory, and run fleet-role apply. Do not run your playbook until a live server is listed first.';
   return [`Done: ${action}`, ...servers, ...risks, next];
 }

@@ -2,6 +2,7 @@ import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { type NextSteps, step } from '../host-steps.js';
 import type { RecoveryMarker } from '../observation.js';
+import { MANUAL } from '../remedy.js';
 import type { HostAction, Step } from '../step.js';
 import { checkAccess } from './checks.js';
 import { datastoreAction, type RecoveryRequest } from './request.js';
@@ -27,9 +28,17 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
 
   const isForced = survivor.current === null && facts.state.intent.forceUnreachable;
   const hint = 'Its reset cannot be undone meanwhile. If the machine is powered off, add --force-unreachable.';
+  const fallback = [
+    { kind: 'power-off', host: survivor.name },
+    { kind: 'recover', host: survivor.name, abandon: true, forceUnreachable: true },
+  ] as const;
   const refused = isForced
     ? []
-    : checkAccess(facts, survivor).map((each) => ({ ...each, message: `${each.message} ${hint}` }));
+    : checkAccess(facts, survivor).map((each) => ({
+        ...each,
+        message: `${each.message} ${hint}`,
+        remedy: { ...(each.remedy ?? MANUAL), fallback },
+      }));
   if (refused.length > 0) return { steps: [], refused };
   const recorded = marked.filter((host) => host.recovery.record?.id === marker.id);
   const fenced = marked.filter((host) => host.current?.roleFile === 'nobody');
@@ -40,7 +49,9 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
   // A container that its guards hold is still up.
   const held = mayBeReset.filter((host) => host.service('server')?.state === 'held' && !host.isUnit('server'));
   return firstOf([
-    stepsOn(recorded, { action: 'record-recovery', record: null }),
+    recorded.flatMap((host) =>
+      stepsOn([host], { action: 'record-recovery', record: host.recovery.marker?.previous ?? null }),
+    ),
     stepsOn(held, { action: 'stop-service', role: 'server' }),
     stepsOn(mayBeReset, datastoreAction('undo-reset', { ...request, id: marker.id })),
     stepsOn(intact, { action: 'write-role', role: 'server' }),

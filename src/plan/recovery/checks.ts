@@ -1,77 +1,112 @@
 import type { Facts } from '../facts.js';
+import { readLog, stopServer, stopService } from '../host-commands.js';
 import type { HostFacts } from '../host-facts.js';
+import { listOf } from '../host-names.js';
 import { quorumOf } from '../members.js';
 import { unknown, valueOr } from '../observation.js';
+import { startServers } from '../outage.js';
 import type { Refusal, RefusalCode } from '../refusal.js';
+import { advise, type FleetRoleCommand, inline, MANUAL, quoteCommands, type RemedyAction, STATUS } from '../remedy.js';
 import { accessBlocker, identityBlocker } from '../rules/blockers.js';
+import { adviseForeignClusters } from '../rules/foreign-clusters.js';
 import { checkKubectl, checkSplitServers } from '../rules/unknown-state.js';
-import { listOf } from '../status/fixes.js';
+import { hasSignOfServer, isForeign, isObserved, mayBeServer, membershipOf, votersToStart } from '../voters.js';
 import { formatTime } from './history.js';
 import type { RecoveryRequest } from './request.js';
-import { describeSuperseded } from './superseded.js';
+import { abandonment, describeSuperseded } from './superseded.js';
 
 // The reasons not to reset a cluster. All are checked before the first write.
 
 type Check = (facts: Facts, survivor: HostFacts, request: RecoveryRequest) => readonly Refusal[];
 
-function refuse(code: RefusalCode, hosts: readonly HostFacts[], message: string): readonly Refusal[] {
-  return [{ code, message, hosts: hosts.map(({ name }) => name) }];
+function refuse(
+  code: RefusalCode,
+  hosts: readonly HostFacts[],
+  text: string,
+  ...actions: readonly RemedyAction[]
+): readonly Refusal[] {
+  return [{ code, hosts: hosts.map(({ name }) => name), ...inline(advise(text, ...actions)) }];
 }
 
-/** Without an API there is no member list, so any host that is or was a server may have an etcd member. */
-export function mayBeMember(host: HostFacts): boolean {
-  if (host.runningRole === 'agent') return false;
-  const roles = [host.host.role, host.entry.before?.role];
-  // The collection's controller may have promoted an eligible host.
-  const mayBeSwapped = host.service('server') === null && host.host.eligible === true && host.host.collectionController;
-  return roles.includes('server') || host.hasServerData || host.isUp('server') || mayBeSwapped;
+function orElse(refusals: readonly Refusal[], ...fallback: readonly RemedyAction[]): readonly Refusal[] {
+  return refusals.map((each) => ({ ...each, remedy: { ...(each.remedy ?? MANUAL), fallback } }));
 }
 
-/** The servers that run with a datastore, if they are enough for quorum; otherwise none. */
-export function runningMajority({ hosts }: Facts): readonly HostFacts[] {
-  const members = hosts.filter((host) => mayBeMember(host) && !host.isSuperseded);
-  const running = members.filter((host) => host.hasDatastore && host.isUp('server'));
-  return running.length >= quorumOf(members.length) ? running : [];
+function forcedRecovery({ name }: HostFacts, { snapshot }: RecoveryRequest): FleetRoleCommand {
+  return { kind: 'recover', host: name, ...(snapshot !== null && { snapshot }), forceUnreachable: true };
+}
+
+/** The certain voters, without those whose database turned out to be another cluster's. */
+function intactVoters(facts: Facts, { evidence, snapshot }: RecoveryRequest): readonly HostFacts[] {
+  return membershipOf(facts).certain.filter(({ name }) => {
+    const isOfSnapshot = snapshot !== null && name === facts.state.intent.host;
+    return isOfSnapshot || !valueOr(evidence.datastores.get(name) ?? NOT_INSPECTED, null)?.isForeign;
+  });
+}
+
+/** Names a server that passes the checks which the chosen one failed. */
+function withOtherSurvivor(facts: Facts, survivor: HostFacts, request: RecoveryRequest, refusal: Refusal): Refusal {
+  if (refusal.code !== 'unusable-survivor') return refusal;
+  const other = intactVoters(facts, request).find(
+    (host) =>
+      host !== survivor &&
+      host.desiredRole === 'server' &&
+      [checkSurvivor, checkSource].every((check) => check(facts, host, { ...request, snapshot: null }).length === 0),
+  );
+  if (other === undefined) return refusal;
+  return {
+    ...refusal,
+    ...inline(advise(`${refusal.message} To use ${other.name}, run:`, { kind: 'recover', host: other.name })),
+  };
 }
 
 /** The identity that the recovered cluster must have; null if no host has recorded one. */
 export function expectedIdentity({ hosts }: Facts, survivor: HostFacts): string | null {
-  return [survivor, ...hosts.filter(mayBeMember)].find((host) => host.current?.cluster)?.current?.cluster ?? null;
+  return [survivor, ...hosts.filter(mayBeServer)].find((host) => host.current?.cluster)?.current?.cluster ?? null;
 }
 
 /** Why no step can run on this host; empty if steps can. */
 export function checkAccess(facts: Facts, host: HostFacts): readonly Refusal[] {
-  if (host.observation?.kind === 'unreachable') return refuse('unreachable', [host], host.observation.message);
+  if (host.observation?.kind === 'unreachable')
+    return refuse('unreachable', [host], host.observation.message, { kind: 'reconnect', host: host.name });
   const blocker = accessBlocker(facts, host) ?? identityBlocker(facts, host);
   if (blocker !== null) return [blocker];
-  if (host.unknownState === null) return [];
+  if (host.unknownState === null || host.runningRole === 'agent') return [];
   const message = `The k3s data directory on ${host.name} could not be inspected: ${host.unknownState}. Fix that, then run this again.`;
   return refuse('unknown-state', [host], message);
 }
 
-const checkSurvivorAccess: Check = (facts, survivor) => {
+export const checkSurvivorAccess: Check = (facts, survivor) => {
   const other = facts.hosts.find((host) => host !== survivor && host.hasDatastore);
   const hint =
     survivor.current === null && other ? ` Name a surviving server to recover from, such as ${other.name}.` : '';
-  return checkAccess(facts, survivor).map((each) => ({ ...each, message: each.message.replace(/\.?$/, '.') + hint }));
+  const exit = facts.members.recoveries.pending.length > 0 ? [abandonment(facts, survivor.name)] : [];
+  const first = exit.length > 0 ? ` To give up this recovery first, run ${quoteCommands(...exit)}.` : '';
+  const refusals = checkAccess(facts, survivor).map((each) => ({
+    ...each,
+    message: each.message.replace(/\.?$/, '.') + hint + first,
+  }));
+  return orElse(refusals, ...exit, STATUS);
 };
 
-const checkNoQuorum: Check = ({ members, hosts, state }, survivor, { evidence }) => {
+const checkNoQuorum: Check = (facts, survivor, { evidence }) => {
+  const { members, hosts, state } = facts;
   const serving = hosts.filter(({ name }) => members.apiServers.some((server) => server.name === name));
   const { name } = state.desired.cluster;
   if (serving.length > 0) {
-    const fix =
-      members.recoveries.pending.length > 0
-        ? `To keep that cluster, run fleet-role recover ${survivor.name} --abandon.`
-        : 'To repair one server, run fleet-role rejoin HOST.';
-    return refuse('has-quorum', serving, `${name} has quorum: its API responds on ${listOf(serving)}. ${fix}`);
+    const cause = `${name} has quorum: its API responds on ${listOf(serving)}.`;
+    return members.recoveries.pending.length > 0
+      ? refuse('has-quorum', serving, `${cause} To keep that cluster, run:`, abandonment(facts, survivor.name))
+      : refuse('has-quorum', serving, `${cause} To see whether a server needs a start or a rejoin, run:`, STATUS);
   }
   const foreign = hosts.filter(
     (host) => members.recoveries.oldServers.has(host.name) || members.servesForeignCluster(host.name),
   );
   if (foreign.length > 0) {
     const message = `A cluster that may not be ${name} responds on ${listOf(foreign)}. Check the addresses in the inventory, stop k3s on the servers of the wrong cluster, then run this again.`;
-    return refuse('two-identities', foreign, message);
+    const old = foreign.filter((host) => members.recoveries.oldServers.has(host.name));
+    const stops = old.length > 0 ? old.map(stopServer) : adviseForeignClusters(facts).shown;
+    return refuse('two-identities', foreign, stops.length > 0 ? `${message} To stop them, run:` : message, ...stops);
   }
   // A restore is the remedy for a CORRUPT alarm, but not for NOSPACE.
   const healthy = hosts.filter((host) => {
@@ -79,8 +114,8 @@ const checkNoQuorum: Check = ({ members, hosts, state }, survivor, { evidence })
     return !host.isSuperseded && (health === 'healthy' || health === 'NOSPACE');
   });
   if (healthy.length === 0) return [];
-  const message = `etcd has quorum on ${listOf(healthy)}, although the API does not respond. A reset would not help. Check the k3s log there.`;
-  return refuse('has-quorum', healthy, message);
+  const message = `etcd has quorum on ${listOf(healthy)}, although the API does not respond. A reset would not help. Check the k3s log there:`;
+  return refuse('has-quorum', healthy, message, ...healthy.map(readLog));
 };
 
 const NOT_INSPECTED = unknown('it was not inspected');
@@ -92,21 +127,24 @@ const checkQuorumKnown: Check = (facts, _survivor, { evidence }) =>
     return health.kind === 'unknown' && !/Connection refused|is restarting|is not running/.test(health.why);
   });
 
-const checkNotRestorable: Check = ({ hosts }, survivor) => {
-  const members = hosts.filter((host) => mayBeMember(host) && !host.isSuperseded);
+const checkNotRestorable: Check = (facts, survivor, request) => {
+  const members = membershipOf(facts).expected;
   // An interrupted restore may have given the survivor a datastore that was never part of the old cluster.
   const wasEmpty = survivor.recovery.marker?.formerMember === null;
-  const intact = members.filter((host) => host.hasDatastore && !(host === survivor && wasEmpty));
-  const stopped = intact.filter((host) => !host.isUp('server'));
+  const intact = intactVoters(facts, request).filter((host) => !(host === survivor && wasEmpty));
+  const stopped = votersToStart(facts).filter((host) => intact.includes(host));
   const unmarked = intact.filter((host) => host.recovery.marker === null);
   // This recovery may have stopped the servers itself. They count again once a lost server is back.
   if (stopped.length === 0 || unmarked.length === 0 || intact.length < quorumOf(members.length)) return [];
-  const fix =
-    unmarked.length < intact.length
-      ? `Run fleet-role recover ${survivor.name} --abandon, which starts the servers that it stopped.`
-      : 'Start k3s there, or run fleet-role apply.';
-  const message = `Starting k3s on ${listOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers. ${fix}`;
-  return refuse('quorum-restorable', stopped, message);
+  const cause = `Starting k3s on ${listOf(stopped)} would restore quorum without losing data: the datastore is still on ${intact.length} of ${members.length} servers.`;
+  return facts.members.recoveries.pending.length > 0
+    ? refuse(
+        'quorum-restorable',
+        stopped,
+        `${cause} To start the servers that this recovery stopped, run:`,
+        abandonment(facts, survivor.name),
+      )
+    : refuse('quorum-restorable', stopped, `${cause} To start k3s there, run:`, ...startServers(stopped));
 };
 
 /** The inventory may still list the lost servers after a recovery, so a repeated command would pass the other checks. */
@@ -116,8 +154,8 @@ const checkNotRepeated: Check = ({ members }, survivor, { snapshot }) => {
   if (record?.host !== name || !survivor.hasDatastore || survivor.isSuperseded) return [];
   const time = formatTime(record.id);
   if (!survivor.isUp('server')) {
-    const message = `${name} may be the only member since the recovery at ${time}, so starting it may restore quorum. Start k3s there first.`;
-    return refuse('quorum-restorable', [survivor], message);
+    const message = `${name} may be the only member since the recovery at ${time}, so starting it may restore quorum. Start k3s there first:`;
+    return refuse('quorum-restorable', [survivor], message, ...startServers([survivor]));
   }
   if (snapshot === null || snapshot !== record.snapshot) return [];
   const message = `The snapshot ${snapshot} was already restored on ${name} at ${time}. To discard every change since, copy it to another name and restore the copy.`;
@@ -144,13 +182,21 @@ const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
     return unusable(`${name} runs the cluster's own Headscale, so it has no mesh address during a reset.`);
   const differs = (own: string | null | undefined, witnesses: readonly string[]): boolean =>
     own != null && witnesses.length > 0 && !witnesses.includes(own);
-  const identities = others.filter(mayBeMember).flatMap((host) => host.current?.cluster ?? []);
-  const authorities = others.flatMap((host) => evidence.authorities.get(host.name) ?? []);
+  const identities = others.filter(mayBeServer).flatMap((host) => host.current?.cluster ?? []);
+  const witnesses = others.filter((host) => evidence.authorities.has(host.name) && !isForeign(facts, host));
+  const authorities = witnesses.flatMap((host) => evidence.authorities.get(host.name) ?? []);
   const fix = 'Check its address in the inventory, or choose another server.';
   if (differs(current?.cluster, identities))
     return unusable(`${name} belongs to another cluster: the other servers have recorded a different identity.`, fix);
-  if (survivor.hasDatastore && differs(evidence.authorities.get(name), authorities))
-    return unusable(`${name} belongs to another cluster: the other nodes trust a different CA.`, fix);
+  // Agents follow whichever cluster their join URL leads to, so another server's record outweighs them.
+  const isConfirmed = identities.includes(current?.cluster ?? '');
+  if (survivor.hasDatastore && !isConfirmed && differs(evidence.authorities.get(name), authorities)) {
+    const cause = `${name} may belong to another cluster: the other nodes (${listOf(witnesses)}) trust a different CA.`;
+    const agents = witnesses.filter((host) => host.runningRole === 'agent');
+    if (agents.length === 0) return unusable(cause, fix);
+    const text = `${cause} ${fix} If it is these agents that joined a second cluster, stop them and run this again. The recovery starts them:`;
+    return refuse('unusable-survivor', [survivor], text, ...agents.map((host) => stopService(host, 'agent')));
+  }
   return [];
 };
 
@@ -193,12 +239,60 @@ const checkSource: Check = (_facts, survivor, { snapshot, evidence }) => {
   return refuseAs('no-space', message);
 };
 
-const checkFencing: Check = (facts) => {
+/** The node names of the members in the survivor's database that no inventory host accounts for. */
+export function unlistedMembers(
+  { hosts }: Facts,
+  survivor: HostFacts,
+  { evidence }: RecoveryRequest,
+): readonly string[] {
+  const members = valueOr(evidence.datastores.get(survivor.name) ?? NOT_INSPECTED, null)?.members ?? [];
+  const names = new Set(members.filter(Boolean).map((member) => member.replace(/-[\da-f]+$/, '')));
+  return [...names].filter((name) => !hosts.some(({ host }) => (host.nodeName ?? host.name) === name));
+}
+
+/** Deleting a lost server from the inventory does not remove its member. */
+const checkUnlisted: Check = (facts, survivor, request) => {
+  if (facts.state.intent.forceUnreachable) return [];
+  const names = unlistedMembers(facts, survivor, request);
+  const isListed = valueOr(request.evidence.datastores.get(survivor.name) ?? NOT_INSPECTED, null)?.members?.length;
+  // The only member of a cluster cannot lose quorum.
+  const isSuspect = !isListed && request.snapshot === null && membershipOf(facts).possible.length === 1;
+  if (names.length === 0 && !isSuspect) return [];
+  const cause = isSuspect
+    ? `${survivor.name} is the only server in the inventory, but may not be the only etcd member.`
+    : `The datastore on ${survivor.name} lists ${names.join(', ')} in etcd, but the inventory does not.`;
+  const text = `${cause} Such servers cannot be fenced, and may still be running behind a network partition. Put them back in the inventory, or make sure that they are powered off and run:`;
+  const powerOff = names.map((host): RemedyAction => ({ kind: 'power-off', host }));
+  return refuse(
+    'unreachable',
+    [survivor],
+    text,
+    ...(isSuspect ? MANUAL.actions : powerOff),
+    forcedRecovery(survivor, request),
+  );
+};
+
+const checkFencing: Check = (facts, survivor, request) => {
   const { forceUnreachable, skipGuards } = facts.state.intent;
-  return facts.hosts.filter(mayBeMember).flatMap((host) => {
-    if (host.observation?.kind === 'unreachable') {
-      const message = `${host.observation.message.replace(/\.?$/, '.')} ${host.name} cannot be fenced, and may still be running behind a network partition. Make sure that it is powered off, then run this again with --force-unreachable.`;
-      return forceUnreachable ? [] : refuse('unreachable', [host], message);
+  const servers = facts.hosts.filter(mayBeServer);
+  // A server that can be reached must be fenced, so the flag does not cover one that cannot be inspected.
+  const unfenced = servers.filter((host) => host.current === null || !(isObserved(host) || hasSignOfServer(host)));
+  const lost = [...unfenced.map(({ name }) => name), ...unlistedMembers(facts, survivor, request)];
+  const forced = [
+    ...lost.map((host): RemedyAction => ({ kind: 'power-off', host })),
+    forcedRecovery(survivor, request),
+  ];
+  return servers.flatMap((host) => {
+    if (unfenced.includes(host)) {
+      const risk = hasSignOfServer(host)
+        ? 'may still be running behind a network partition. Make sure that it is powered off'
+        : 'may be a server whose demotion was never applied. Make sure that it is powered off or runs only an agent';
+      const fix = `${host.name} cannot be fenced, and ${risk}, then run ${quoteCommands(...forced)}.`;
+      const refusals = checkAccess(facts, host).map((each) => ({
+        ...each,
+        message: `${each.message.replace(/\.?$/, '.')} ${fix}`,
+      }));
+      return forceUnreachable ? [] : orElse(refusals, ...forced);
     }
     if (skipGuards && host.isProvisioned && host.service('server')?.guarded === false)
       return refuse(
@@ -222,10 +316,11 @@ export function checkReset(facts: Facts, survivor: HostFacts, request: RecoveryR
     checkNotRestorable,
     ...ofSurvivor,
     checkFencing,
+    checkUnlisted,
   ];
   for (const check of checks) {
     const refusals = check(facts, survivor, request);
-    if (refusals.length > 0) return refusals;
+    if (refusals.length > 0) return refusals.map((each) => withOtherSurvivor(facts, survivor, request, each));
   }
   return [];
 }

@@ -1,14 +1,16 @@
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
+import { listOf } from '../host-names.js';
 import { valueOr } from '../observation.js';
 import type { Note } from '../refusal.js';
-import { listOf } from '../status/fixes.js';
-import { checkReset, mayBeMember, runningMajority } from './checks.js';
+import { APPLY, remedyOf } from '../remedy.js';
+import { isObserved, mayBeServer, runningMajority } from '../voters.js';
+import { checkAccess, checkReset, unlistedMembers } from './checks.js';
 import { formatTime } from './history.js';
 import { backupName, type RecoveryRequest } from './request.js';
 import { describeSuperseded, isWritable } from './superseded.js';
 
-function noteOn(code: Note['code'], hosts: readonly HostFacts[], message: string): readonly Note[] {
+function noteOn(code: Note['code'], hosts: readonly { readonly name: string }[], message: string): readonly Note[] {
   return hosts.length === 0 ? [] : [{ code, message, hosts: hosts.map(({ name }) => name) }];
 }
 
@@ -24,7 +26,7 @@ export function supersededNotes(facts: Facts): readonly Note[] {
     'superseded',
     hosts,
     `${cause} To fence such servers and set their datastores aside, run fleet-role apply.`,
-  );
+  ).map((note) => ({ ...note, remedy: remedyOf(APPLY) }));
 }
 
 /** What a recovery may lose, what it keeps, and which hosts it leaves out. */
@@ -34,7 +36,8 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   if (survivor?.current == null || request.abandons) return [];
   const isReset = members.recoveries.record?.id === request.id;
   if (!isReset && checkReset(facts, survivor, request).length > 0) return [];
-  const unfenced = hosts.filter((host) => host.current === null && mayBeMember(host));
+  const unfenced = hosts.filter((host) => !isObserved(host) && mayBeServer(host));
+  const lost = [...unfenced, ...unlistedMembers(facts, survivor, request).map((name) => ({ name }))];
   const old = hosts.filter(({ name }) => members.recoveries.oldServers.has(name));
   const skipped = hosts.filter((host) => !isWritable(host) && !unfenced.includes(host));
   return [
@@ -47,14 +50,17 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
       : noteOn('data-loss', [survivor], describeLoss(facts, survivor, request))),
     ...noteOn(
       'unfenced',
-      unfenced,
-      `${listOf(unfenced)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run fleet-role apply right after they boot.`,
+      lost,
+      `${listOf(lost)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run fleet-role apply right after they boot.`,
     ),
-    ...noteOn(
-      'unreachable',
-      skipped,
-      `The recovery leaves out ${listOf(skipped)}, where k3s cannot be reached or changed. Fix that, then run fleet-role apply.`,
-    ),
+    ...skipped.flatMap((host) => {
+      const cause = checkAccess(facts, host)[0]?.message ?? 'k3s is not installed there.';
+      return noteOn(
+        'unreachable',
+        [host],
+        `The recovery leaves out ${host.name}. ${cause} Afterwards, run fleet-role status.`,
+      );
+    }),
     ...noteOn(
       'datastore-copy',
       [survivor],
@@ -70,7 +76,7 @@ function describeLoss(facts: Facts, survivor: HostFacts, { snapshot, evidence }:
     return modified == null ? 'an unknown time' : formatTime(modified);
   };
   const others = facts.hosts.filter(
-    (host) => host !== survivor && mayBeMember(host) && host.hasDatastore && !host.isSuperseded,
+    (host) => host !== survivor && mayBeServer(host) && host.hasDatastore && !host.isSuperseded,
   );
   // A reset that has begun writes to the log itself.
   const written = survivor.recovery.marker === null ? ` Its etcd log was last written at ${timeOf(survivor)}.` : '';

@@ -1,18 +1,36 @@
 import type { Facts } from '../facts.js';
+import { readLog, stopServer } from '../host-commands.js';
 import type { HostFacts } from '../host-facts.js';
 import { type NextSteps, planFiles, planHost, step } from '../host-steps.js';
 import type { Refusal } from '../refusal.js';
-import { hostBlocker, identityBlocker } from '../rules/blockers.js';
+import { advise, inline, MANUAL, quoteCommands, remedyOf, STATUS } from '../remedy.js';
+import { hostBlocker, identityBlocker, versionBlocker } from '../rules/blockers.js';
 import { checkClusterLists } from '../rules/unknown-state.js';
 import type { Step } from '../step.js';
-import { checkAccess, mayBeMember } from './checks.js';
-import { isWritable, planSuperseded } from './superseded.js';
+import { trustsForeignCa } from '../trust.js';
+import { hasSignOfServer } from '../voters.js';
+import { checkAccess } from './checks.js';
+import { abandonment, isWritable, planSuperseded } from './superseded.js';
 
 /**
  * Once the survivor responds: repoints every host, rejoins the other servers one at a time, and verifies every node.
  * Role changes in the inventory are left to the next apply. The result is empty when the recovery is complete.
  */
 export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
+  const { steps, refused } = planStages(facts, survivor);
+  return { steps, refused: refused.map((refusal) => withExit(facts, survivor, refusal)) };
+}
+
+/** The markers keep out the apply or rejoin that a refusal may ask for. By now, abandoning only removes them. */
+function withExit(facts: Facts, survivor: HostFacts, refusal: Refusal): Refusal {
+  const exit = [abandonment(facts, survivor.name), STATUS];
+  const actions = refusal.remedy?.actions ?? MANUAL.actions;
+  const isKeptOut = actions.some(({ kind }) => kind === 'apply' || kind === 'rejoin');
+  const message = `${refusal.message} ${isKeptOut ? 'Before that' : 'If that is not possible'}, end the recovery, which keeps the recovered cluster: ${quoteCommands(...exit)}.`;
+  return { ...refusal, message, remedy: isKeptOut ? remedyOf(...exit) : { actions, fallback: exit } };
+}
+
+function planStages(facts: Facts, survivor: HostFacts): NextSteps {
   const untrusted = [...checkSingleCluster(facts), ...checkClusterLists(facts)];
   if (untrusted.length > 0) return { steps: [], refused: untrusted };
   const superseded = planSuperseded(facts);
@@ -25,7 +43,7 @@ export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
   const rejoins = planRejoins(facts, survivor, servers);
   const changes = [...rejoins.steps, ...agents.flatMap((host) => planFiles(facts, host))];
   if (changes.length + rejoins.refused.length > 0) return { ...rejoins, steps: changes };
-  const steps = [...servers, ...agents].flatMap(planVerification);
+  const steps = [...servers, ...agents].flatMap((host) => planVerification(facts, host));
   return { steps, refused: steps.length > 0 ? [] : checkVoters(facts) };
 }
 
@@ -35,10 +53,10 @@ function planRejoins(facts: Facts, survivor: HostFacts, servers: readonly HostFa
   // A join that has begun blocks all others.
   const rank = (host: HostFacts): number => (host === survivor ? 0 : host.isMember ? 1 : host.isUp('server') ? 2 : 3);
   const refused = facts.hosts
-    .filter((host) => host.current !== null && host.isProvisioned && mayBeMember(host))
+    .filter((host) => host.current !== null && host.isProvisioned && hasSignOfServer(host))
     .flatMap((host) => checkAccess(facts, host));
   for (const host of servers.toSorted((a, b) => rank(a) - rank(b))) {
-    const blocker = hostBlocker(facts, host);
+    const blocker = hostBlocker(facts, host) ?? (host.isMember ? null : versionBlocker(facts, survivor));
     const next = blocker === null ? planHost(facts, host) : { steps: [], refused: blocker };
     const snapshot = next.steps.find(({ action }) => action === 'snapshot');
     if (next.steps.length > 0) return { steps: snapshot === undefined ? next.steps : [snapshot], refused };
@@ -56,7 +74,7 @@ function isAgent(host: HostFacts): boolean {
 }
 
 /** An agent finds the survivor by itself if it knew that server. A kubelet registers its Node only when it starts. */
-function planVerification(host: HostFacts): readonly Step[] {
+function planVerification(facts: Facts, host: HostFacts): readonly Step[] {
   if (host.did('await-ready')) return [];
   const why = 'Every node must work with the recovered cluster.';
   if (!isAgent(host)) return [step(host, { action: 'await-ready', role: 'server' }, why)];
@@ -66,26 +84,32 @@ function planVerification(host: HostFacts): readonly Step[] {
   if (host.isReplacement) steps.push(step(host, { action: 'reset-node-password' }, why));
   // Pods outlive the restart of a unit, but not that of a container.
   const loadsJoinUrl = host.isUnit('agent') && host.did('write-join-url');
-  if (loadsJoinUrl || !host.node?.ready || host.service('agent')?.state !== 'running') {
+  if (loadsJoinUrl || trustsForeignCa(facts, host) || !host.node?.ready || host.service('agent')?.state !== 'running') {
     steps.push(step(host, { action: 'stop-service', role: 'agent' }, why));
     steps.push(step(host, { action: 'start-service', role: 'agent' }, why));
   }
   return [...steps, step(host, { action: 'await-ready', role: 'agent' }, why)];
 }
 
-function checkSingleCluster({ members }: Facts): readonly Refusal[] {
+function checkSingleCluster(facts: Facts): readonly Refusal[] {
+  const { members } = facts;
   const isExpected = (members.recoveries.record?.identity ?? members.identity) === members.identity;
   const hosts = isExpected
     ? members.foreignClusters.flatMap((each) => each.hosts)
     : members.apiServers.map(({ name }) => name);
-  const message = `A cluster other than the recovered one responds on ${hosts.join(', ')}. Stop k3s there, then run this again.`;
-  return hosts.length === 0 ? [] : [{ code: 'two-identities', message, hosts }];
+  const message = `A cluster other than the recovered one responds on ${hosts.join(', ')}. Stop k3s there before you run this again:`;
+  const stops = hosts.flatMap((name) => facts.host(name) ?? []).map(stopServer);
+  return hosts.length === 0 ? [] : [{ code: 'two-identities', hosts, ...inline(advise(message, ...stops)) }];
 }
 
-function checkVoters({ members }: Facts): readonly Refusal[] {
+function checkVoters(facts: Facts): readonly Refusal[] {
+  const { members } = facts;
   const hosts = members.all
     .filter((member) => member.learner || !members.isHealthy(member))
     .map((member) => members.hostOf(member) ?? member.name);
   const message = `The recovered cluster has an unhealthy etcd member on ${hosts.join(', ')}. Check the k3s log there, then run this again.`;
-  return hosts.length === 0 ? [] : [{ code: 'unhealthy-voter', message, hosts, retryable: true }];
+  const logs = facts.hosts.filter(({ name, current }) => hosts.includes(name) && current !== null).map(readLog);
+  return hosts.length === 0
+    ? []
+    : [{ code: 'unhealthy-voter', hosts, ...inline(advise(message, ...logs)), retryable: true }];
 }

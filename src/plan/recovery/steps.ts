@@ -1,15 +1,19 @@
 import type { Facts } from '../facts.js';
+import { readLog } from '../host-commands.js';
 import type { HostFacts } from '../host-facts.js';
+import { listOf } from '../host-names.js';
 import { type NextSteps, step } from '../host-steps.js';
 import { type RecoveryRecord, valueOr } from '../observation.js';
 import type { Refusal } from '../refusal.js';
-import { listOf } from '../status/fixes.js';
+import { quoteCommands, remedyOf, STATUS } from '../remedy.js';
 import type { Step } from '../step.js';
+import { mayBeServer } from '../voters.js';
 import { planAbandonment } from './abandon.js';
-import { checkAccess, checkReset, expectedIdentity, mayBeMember } from './checks.js';
+import { checkReset, checkSurvivorAccess, expectedIdentity } from './checks.js';
 import { planRebuild } from './rebuild.js';
 import { datastoreAction, type RecoveryRequest } from './request.js';
 import {
+  abandonment,
   checkRecoveryFiles,
   isWritable,
   planRecoveryFiles,
@@ -49,19 +53,22 @@ export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps 
   const hosts = facts.hosts.filter(isWritable);
   const isReset = record !== null && record.id >= request.id;
   if (isReset && pending.length === 0) return proceed(unmark(hosts));
-  const refused = isReset ? checkAccess(facts, survivor) : checkReset(facts, survivor, request);
+  const refused = isReset ? checkSurvivorAccess(facts, survivor, request) : checkReset(facts, survivor, request);
   if (refused.length > 0) return stop(refused);
 
   const recovery = describeRecovery(facts, survivor, request);
-  const marker = { ...recovery, run: request.run };
   const filesOf = (host: HostFacts): readonly Step[] => {
     if (host.recovery.marker?.run === request.run) return isReset ? planRecoveryFiles(facts, host) : [];
+    // This recovery overwrites the host's record, which abandoning it must bring back.
+    const own = host.recovery;
+    const previous = own.record?.id === request.id ? own.marker?.previous : own.record;
+    const marker = { ...recovery, run: request.run, ...(previous && { previous }) };
     return [step(host, { action: 'mark-recovery', marker }, 'The marker keeps other runs out.')];
   };
   const files = hosts.flatMap(filesOf);
   const busy = new Set(files.map(({ host }) => host));
   // The control plane does not wait for an agent whose files cannot be written.
-  if (hosts.some((host) => busy.has(host.name) && mayBeMember(host))) return proceed(files);
+  if (hosts.some((host) => busy.has(host.name) && mayBeServer(host))) return proceed(files);
   const next = planControlPlane(facts, survivor, request, isReset ? null : recovery);
   const steps = [...files, ...next.steps.filter(({ host }) => !busy.has(host))];
   return steps.length + next.refused.length > 0 ? { ...next, steps } : proceed(unmark(hosts));
@@ -78,7 +85,7 @@ function planControlPlane(
   const isOld = (host: HostFacts): boolean =>
     record !== null || !(facts.members.recoveries.isCurrent(host.name) || host.isMember);
   const shutdown = hosts
-    .filter((host) => mayBeMember(host) && isOld(host))
+    .filter((host) => mayBeServer(host) && isOld(host))
     .flatMap((host) => planShutdown(facts, host, 'No server of the old cluster may run.'));
   if (shutdown.length > 0) return proceed(shutdown);
 
@@ -114,11 +121,12 @@ function checkOwnership({ hosts }: Facts, { run }: RecoveryRequest): readonly Re
   );
   if (lost.length === 0) return [];
   const message = `Another run has taken over or abandoned the recovery on ${listOf(lost)}. Let it finish, then run fleet-role status.`;
-  return [{ code: 'recovery-pending', message, hosts: [] }];
+  return [{ code: 'recovery-pending', message, hosts: [], remedy: remedyOf({ kind: 'wait' }, STATUS) }];
 }
 
 /** Starts the survivor, and any server that has already joined it. */
-function planStart({ hosts, members }: Facts, survivor: HostFacts): NextSteps {
+function planStart(facts: Facts, survivor: HostFacts): NextSteps {
+  const { hosts, members } = facts;
   const why = 'The recovered cluster needs this server.';
   const servers = hosts.filter(
     (host) => isWritable(host) && host.hasDatastore && members.recoveries.isCurrent(host.name),
@@ -136,6 +144,7 @@ function planStart({ hosts, members }: Facts, survivor: HostFacts): NextSteps {
       ];
     });
   if (steps.length > 0) return proceed(steps);
-  const message = `The reset on ${survivor.name} has finished, but the recovered cluster does not respond. Check the k3s log there, then run this again. To start over, run it with --abandon first.`;
-  return stop([{ code: 'no-majority', message, hosts: [survivor.name], retryable: true }]);
+  const remedy = { actions: [readLog(survivor)], fallback: [abandonment(facts, survivor.name)] };
+  const message = `The reset on ${survivor.name} has finished, but the recovered cluster does not respond. Check the k3s log with ${quoteCommands(...remedy.actions)}, then run this again. To start over, run ${quoteCommands(...remedy.fallback)}.`;
+  return stop([{ code: 'no-majority', message, hosts: [survivor.name], retryable: true, remedy }]);
 }

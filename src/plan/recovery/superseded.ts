@@ -1,18 +1,35 @@
 import type { Facts } from '../facts.js';
+import { stopServer } from '../host-commands.js';
 import type { HostFacts } from '../host-facts.js';
 import { step } from '../host-steps.js';
 import type { RecoveryMarker } from '../observation.js';
 import type { Refusal } from '../refusal.js';
+import {
+  type Advice,
+  APPLY,
+  advise,
+  commandsOf,
+  type FleetRoleCommand,
+  quoteCommands,
+  type RemedyAction,
+  remedyOf,
+  STATUS,
+  withFallback,
+} from '../remedy.js';
 import { identityBlocker } from '../rules/blockers.js';
-import { fleetRole } from '../status/fixes.js';
 import type { Step } from '../step.js';
+import { isObserved, mayBeServer } from '../voters.js';
 import { formatTime } from './history.js';
 
 // What every run does about a recovery: it stays out of an unfinished one, and fences the servers that one left behind.
 
-/** Whether the host's state is known, and steps can run on it. */
+/** Whether the host's state is known, and steps can run on it. No step touches the datastore of a running agent. */
 export function isWritable(host: HostFacts): boolean {
-  return host.current?.obstacle === null && host.unknownState === null && host.isProvisioned;
+  return (
+    host.current?.obstacle === null &&
+    (host.unknownState === null || host.runningRole === 'agent') &&
+    host.isProvisioned
+  );
 }
 
 export function checkRecoveryFiles({ hosts }: Facts): readonly Refusal[] {
@@ -23,25 +40,36 @@ export function checkRecoveryFiles({ hosts }: Facts): readonly Refusal[] {
   });
 }
 
-/** The arguments of the command that continues a recovery. */
-export function continuation({ hosts }: Facts, { host, snapshot }: RecoveryMarker): readonly string[] {
-  const isForced = hosts.some(({ current, desiredRole }) => current === null && desiredRole === 'server');
-  return [
-    'recover',
-    host,
-    ...(snapshot === null ? [] : ['--snapshot', snapshot]),
-    ...(isForced ? ['--force-unreachable'] : []),
-  ];
+/** The command that continues a recovery. */
+function continuation({ hosts }: Facts, { host, snapshot }: RecoveryMarker): FleetRoleCommand {
+  const forceUnreachable = hosts.some((each) => !isObserved(each) && mayBeServer(each));
+  return { kind: 'recover', host, ...(snapshot !== null && { snapshot }), forceUnreachable };
 }
 
-export function describePending({ host, id }: RecoveryMarker): string {
-  const abandon = fleetRole('recover', host, '--abandon').command;
-  return `A recovery from ${host} began at ${formatTime(id)} and has not finished. To give it up, run "${abandon}". To continue it, run:`;
+/** The command needs a host of the inventory, which the survivor may have left. */
+export function abandonment(facts: Facts, survivor: string): FleetRoleCommand {
+  const host =
+    facts.host(survivor)?.entry.leaving === false ? survivor : (facts.state.desired.cluster.servers[0] ?? survivor);
+  return { kind: 'recover', host, abandon: true };
+}
+
+export function advisePending(facts: Facts, marker: RecoveryMarker): Advice {
+  const cause = `A recovery from ${marker.host} began at ${formatTime(marker.id)} and has not finished.`;
+  const abandon = abandonment(facts, marker.host);
+  if (facts.host(marker.host)?.desiredRole !== 'server')
+    return advise(`${cause} That host is no longer declared as a server. To give the recovery up, run:`, abandon);
+  const unfenced = facts.hosts.filter(
+    (host) => host.current === null && host.name !== marker.host && !host.isMember && mayBeServer(host),
+  );
+  const powerOff = unfenced.map(({ name }): RemedyAction => ({ kind: 'power-off', host: name }));
+  const text = `${cause} To give it up, run ${quoteCommands(abandon)}. To continue it${unfenced.length > 0 ? ' with every unreachable server powered off' : ''}, run:`;
+  return withFallback(advise(text, ...powerOff, continuation(facts, marker)), abandon);
 }
 
 export function refusePending(facts: Facts, marker: RecoveryMarker): Refusal {
-  const message = `${describePending(marker)} ${fleetRole(...continuation(facts, marker)).command}`;
-  return { code: 'recovery-pending', message, hosts: [marker.host] };
+  const { text, remedy, shown } = advisePending(facts, marker);
+  const message = [text, ...commandsOf(shown).map(({ command }) => command)].join(' ');
+  return { code: 'recovery-pending', message, hosts: [marker.host], remedy };
 }
 
 /** Why a recovery keeps an ordinary run from changing the cluster. */
@@ -53,17 +81,25 @@ export function checkRecoveries(facts: Facts): readonly Refusal[] {
   if (pending[0] !== undefined) return [refusePending(facts, pending[0])];
   if (record === null) return [];
   const names = hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)).map(({ name }) => name);
-  const refuse = (fix: string): Refusal => ({
+  const refuse = (fix: string, ...actions: readonly RemedyAction[]): Refusal => ({
     code: 'superseded',
     message: `${describeSuperseded(facts, names)} ${fix}`,
     hosts: names,
+    remedy: remedyOf(...actions),
   });
   if (names.length > 0 && state.desired.cluster.controller !== true)
-    return [refuse('Apply once with fleet_role_enabled: true, which fences these servers, before you turn it off.')];
+    return [
+      refuse(
+        'Apply once with fleet_role_enabled: true, which fences these servers, before you turn it off.',
+        { kind: 'enable' },
+        APPLY,
+      ),
+    ];
   if (oldServers.size === 0 || members.identity !== null) return [];
   const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
-  const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')} and start the recovered servers, then run fleet-role apply.`;
-  return [{ ...refuse(fix), ...retryable }];
+  const actions = [...hosts.filter(({ name }) => oldServers.has(name)).map(stopServer), STATUS];
+  const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')}, and find out what the recovered servers need: ${quoteCommands(...actions)}.`;
+  return [{ ...refuse(fix, ...actions), ...retryable }];
 }
 
 export function describeSuperseded({ members }: Facts, names: readonly string[]): string {

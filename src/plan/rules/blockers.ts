@@ -1,11 +1,29 @@
 import { keepsNodeName } from '../../fleet/diff/compare-clusters.js';
 import { withArticle } from '../../fleet/fleet.js';
+import { isOlderThan } from '../../fleet/k3s-version.js';
+import { adviseBareServer, isBareServer } from '../bare-servers.js';
 import type { Facts } from '../facts.js';
+import { readLog, startService } from '../host-commands.js';
 import type { HostFacts } from '../host-facts.js';
 import { valueOr } from '../observation.js';
+import { adviseOutage, hostsWithLeftoverGuards } from '../outage.js';
 import type { Refusal, RefusalCode } from '../refusal.js';
+import {
+  type Advice,
+  APPLY,
+  advise,
+  inline,
+  MANUAL,
+  quoteCommands,
+  type Remedy,
+  rejoin,
+  remedyOf,
+  STATUS,
+} from '../remedy.js';
+import { adviseTakenDown, adviseUnreachable, isUninstalled } from '../repairs.js';
+import { isForeign, isObserved, membershipOf } from '../voters.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
-import { FORCE_HINT } from './membership.js';
+import { checkForeignClusters } from './foreign-clusters.js';
 import { checkPolicies } from './policy.js';
 import { checkClusterLists, checkKubectl, checkSplitServers } from './unknown-state.js';
 
@@ -31,85 +49,86 @@ function checkIdentityAndRecord(facts: Facts): readonly Refusal[] {
   const { cluster } = state.desired;
   const { intent, observed } = state;
   if (!observed.observed) return [];
-  const refuse = (code: RefusalCode, message: string, affected = hosts.map(({ name }) => name)): readonly Refusal[] => [
-    { code, message, hosts: affected },
-  ];
-  const rejoins = intent.mode === 'rejoin' ? intent.host : null;
-  const foreign = members.foreignClusters.filter((partition) => partition.hosts.some((name) => name !== rejoins));
-  if (foreign.length > 0 || (members.identity === null && members.foreignClusters.length > 0)) {
-    const foreignHosts = members.foreignClusters.map((partition) => partition.hosts.join(' and ')).join('; ');
-    const message =
-      members.identity === null
-        ? `fleet-role cannot determine which cluster is ${cluster.name}, because its servers disagree on the cluster identity or members (${foreignHosts}). Stop k3s on the servers of the wrong cluster, then run this again.`
-        : `${foreignHosts} ${foreignHosts.includes(' and ') ? 'belong' : 'belongs'} to a different cluster than the rest of ${cluster.name}. Run mode: rejoin for each affected host.`;
-    return refuse(
-      'two-identities',
-      message,
-      foreign.flatMap((partition) => partition.hosts),
-    );
-  }
-  if (members.identity === null) return explainUnavailableApi(facts, refuse);
+  const foreign = checkForeignClusters(facts);
+  if (foreign.length > 0) return foreign;
+  if (members.identity === null) return explainUnavailableApi(facts);
   const { record } = members;
   const follows = ['none', 'same', 'forward'].includes(intent.relation);
   if (!follows && !intent.allowRollback) {
     const last =
-      record === null ? null : `the last applied commit (${record.commit.slice(0, 12)} of ${record.repository})`;
+      record === null
+        ? null
+        : `the last applied commit (${(record.pending?.latest ?? record.commit).slice(0, 12)} of ${record.repository})`;
     const message =
       last === null
         ? `The last applied commit of ${cluster.name} could not be read from the ConfigMap kube-system/fleet-role. Run this again. If the error persists, set allow-rollback: true for one run.`
         : intent.relation === 'behind'
           ? `This commit is older than ${last}, so applying it would undo later changes. Revert them in a new commit, or set allow-rollback: true for this run.`
           : `This commit is not known to descend from ${last}, so applying it could undo changes that its history lacks. Apply a descendant of that commit, or set allow-rollback: true for this run.`;
-    return refuse('rollback', message);
+    const remedy = { ...MANUAL, fallback: [{ ...APPLY, allowRollback: true }] };
+    return [{ code: 'rollback', message, hosts: hosts.map(({ name }) => name), remedy }];
   }
   return checkClusterLists(facts);
 }
 
-function explainUnavailableApi(
-  facts: Facts,
-  refuse: (code: RefusalCode, message: string) => readonly Refusal[],
-): readonly Refusal[] {
+function explainUnavailableApi(facts: Facts): readonly Refusal[] {
   const { hosts, state } = facts;
   const { cluster } = state.desired;
   // A server that could not be observed may be healthy. For example, every host may have rejected the SSH key.
-  const unobserved = hosts.filter((host) => host.observation !== null && host.service('server') === null);
+  const { expected } = membershipOf(facts);
+  const unobserved = hosts.filter(
+    (host) =>
+      host.observation !== null && (host.service('server') === null || (expected.includes(host) && !isObserved(host))),
+  );
   const unreached = unobserved.flatMap((host) => hostBlocker(facts, host) ?? []);
-  const servers = hosts.filter((host) => (host.entry.before ?? host.host).role === 'server' || host.isUp('server'));
   // Quorum is reported as lost only if a server's API was queried, or every server was observed.
-  const isUnproven = state.observed.servers.size === 0 && servers.some((host) => unobserved.includes(host));
+  const isUnproven = state.observed.servers.size === 0 && expected.some((host) => unobserved.includes(host));
   if (isUnproven && unreached.length > 0) return unreached;
-  const withData = hosts.filter((host) => host.hasDatastore && !host.isSuperseded).map(({ name }) => name);
-  const isNew = hosts.every((host) => host.current !== null && !host.isProvisioned);
   // The provisioning tool bootstraps a new cluster; fleet-role never does.
-  if (isNew) return [];
+  if (isUninstalled(facts) && hostsWithLeftoverGuards(facts).length === 0) return [];
   const [apiError] = [...state.observed.servers.values()].flatMap(({ identity }) =>
     identity.kind === 'unknown' ? [identity.why] : [],
   );
   const detail = apiError === undefined ? '' : ` (${apiError})`;
-  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. To restore quorum, bring back a majority of the servers; fleet-role status shows which are missing. Only if a majority is permanently lost, run fleet-role recover ${withData[0] ?? 'HOST --snapshot FILE'}.`;
+  const { message: fix, remedy } = inline(adviseOutage(facts));
+  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. ${fix}`;
   const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
-  return [...unreached, ...refuse('no-majority', message).map((each) => ({ ...each, ...retryable }))];
+  return [...unreached, { code: 'no-majority', message, hosts: hosts.map(({ name }) => name), remedy, ...retryable }];
 }
 
-/** Returns the code and message of a blocker, or null if the check passes. */
-type HostCheck = (facts: Facts, host: HostFacts) => readonly [RefusalCode, string] | null;
+/** Returns the code, message and remedy of a blocker, or null if the check passes. */
+type HostCheck = (facts: Facts, host: HostFacts) => Blocker | null;
+type Blocker = readonly [RefusalCode, string, Remedy?];
+
+function blockerOf(code: RefusalCode, advice: Advice): Blocker {
+  const { message, remedy } = inline(advice);
+  return [code, message, remedy];
+}
 
 /** An unreachable host is never assumed to match the inventory. */
-const checkReachable: HostCheck = ({ state }, { observation, member, desiredRole, name, isMember, node }) => {
+const checkReachable: HostCheck = (facts, host) => {
+  const { state } = facts;
+  const { observation, member, desiredRole, name, isMember, node } = host;
   if (observation?.kind !== 'unreachable') return null;
   // A removed host that is down and has no etcd member needs no connection. Neither does a forced removal.
   if (desiredRole === 'nobody' && member === 'none' && (!node?.ready || state.intent.forceUnreachable)) return null;
   if (isMember && state.intent.forceUnreachable && (desiredRole !== 'server' || state.intent.host === name))
     return null;
-  return [
-    'unreachable',
-    isMember && desiredRole !== 'server'
-      ? `${observation.message.replace(/\.?$/, '.')} ${FORCE_HINT}`
-      : observation.message,
-  ];
+  const { text, remedy } = adviseUnreachable(facts, host);
+  // Without an API, the cause is often on the runner, and the error has its own fix.
+  if (facts.members.identity === null) return ['unreachable', observation.message, { ...remedy, fallback: [STATUS] }];
+  return ['unreachable', `${observation.message.replace(/\.?$/, '.')} ${text}`, remedy];
 };
 
-const checkServices: HostCheck = (_facts, { current, name }) => {
+const checkInstalled: HostCheck = (facts, host) =>
+  facts.state.observed.observed && isBareServer(host)
+    ? blockerOf('not-provisioned', adviseBareServer(facts, host))
+    : null;
+
+const checkServices: HostCheck = (_facts, host) => {
+  const { current, name } = host;
+  const takenDown = adviseTakenDown(host);
+  if (takenDown !== null) return blockerOf('obstacle', takenDown);
   if (current === null) return null;
   if (current.services.kind === 'unknown') {
     return [
@@ -193,7 +212,8 @@ const checkNodeRegistered: HostCheck = (facts, subject) => {
   const names = [...members.nodes.keys()].slice(0, 20).join(', ');
   return [
     'unknown-node',
-    `k3s is running on ${name}, but the cluster has no Node ${declared === null ? 'for it' : `named ${declared}`}. The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise set github_runner_cluster_node_name for the host.`,
+    `k3s is running on ${name}, but the cluster has no Node ${declared === null ? 'for it' : `named ${declared}`}. The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise check its log with ${quoteCommands(readLog(subject))}, or set github_runner_cluster_node_name for the host.`,
+    remedyOf({ kind: 'wait' }, readLog(subject)),
   ];
 };
 
@@ -214,14 +234,18 @@ const checkAdoption: HostCheck = (facts, host) => {
   const runs = host.runningRole;
   if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;
   const status = runs === null ? 'is not running k3s' : `runs as ${withArticle(runs)}`;
-  const fix =
-    runs === null
-      ? 'Start k3s there, then run this again'
-      : `Declare ${host.name} as ${withArticle(runs)} and apply, then make this change in a separate commit`;
-  return [
-    'adoption',
-    `${host.name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles. ${fix}.`,
-  ];
+  const cause = `${host.name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
+  if (runs !== null) {
+    const fix = `Declare ${host.name} as ${withArticle(runs)} and apply, then make this change in a separate commit.`;
+    return ['adoption', `${cause} ${fix}`, remedyOf({ kind: 'declare', host: host.name, role: runs }, APPLY)];
+  }
+  // Without its datastore and its guards, a server could bootstrap a second cluster.
+  const start = host.hasDatastore && host.isMember ? startService(host, 'server') : APPLY;
+  const advice =
+    start === APPLY
+      ? advise(`${cause} To join it first, run:`, rejoin(host.name))
+      : advise(`${cause} Start k3s there:`, start, APPLY);
+  return blockerOf('adoption', advice);
 };
 
 /** A SQLite server can pass its data on only by migrating to etcd and replicating to other servers. */
@@ -232,28 +256,35 @@ const checkSqliteMove: HostCheck = ({ sqliteServer: owner }, host) => {
   return [
     'sqlite-moves',
     `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server. ${fix} An offline plan assumes SQLite for a single server; if it runs etcd, set github_runner_cluster_datastore: etcd.`,
+    remedyOf({ kind: 'declare', host: owner.name, role: 'server' }, APPLY),
   ];
 };
 
-const checkDatastoreLost: HostCheck = (_facts, host) => {
+const checkDatastoreLost: HostCheck = (facts, host) => {
   if (host.desiredRole !== 'server' || !host.isMember || host.needsRejoin || host.current === null) return null;
-  if (host.hasDatastore || host.isHealthyVoter || host.did('start-service')) return null;
+  if ((host.hasDatastore && !isForeign(facts, host)) || host.isHealthyVoter || host.did('start-service')) return null;
   if (host.isUp('server') && host.member !== 'voter') return null;
   return [
     'needs-rejoin',
-    `${host.name} is an etcd member, but its datastore is ${host.hasServerData ? 'stale' : 'missing'}. Run fleet-role with mode: rejoin and host: ${host.name}.`,
+    `${host.name} is an etcd member, but its datastore is ${host.hasServerData ? 'stale' : 'missing'}. Run ${quoteCommands(rejoin(host.name))}, or a workflow with mode: rejoin and host: ${host.name}.`,
+    remedyOf(rejoin(host.name)),
   ];
 };
 
-/** Older k3s releases do not reliably track members that leave and rejoin. */
+/** Older k3s releases do not reliably track members that leave and rejoin, or lack `etcd-snapshot --etcd-server`. */
+const OLDEST_K3S = 'v1.30.3';
+
 const checkK3sVersion: HostCheck = (_facts, { node, name }) => {
-  const [, major = '0', minor = '0'] = /^v?(\d+)\.(\d+)/.exec(node?.version ?? 'v1.30') ?? [];
-  if (Number(major) > 1 || Number(minor) >= 30) return null;
-  return ['old-k3s', `${name} runs k3s ${node?.version}, but role changes require 1.30 or later. Upgrade k3s first.`];
+  if (!isOlderThan(node?.version ?? '', OLDEST_K3S)) return null;
+  return [
+    'old-k3s',
+    `${name} runs k3s ${node?.version}, but role changes require ${OLDEST_K3S.slice(1)} or later. Upgrade k3s first.`,
+  ];
 };
 
 const HOST_CHECKS: readonly HostCheck[] = [
   checkReachable,
+  checkInstalled,
   checkServices,
   checkRename,
   checkNodeIdentity,
@@ -286,10 +317,16 @@ export function disruptionBlocker(facts: Facts, host: HostFacts): Refusal | null
   return firstBlocker(DISRUPTION_CHECKS, facts, host);
 }
 
+/** Why this host's k3s is too old for a membership change; null if it is not. */
+export function versionBlocker(facts: Facts, host: HostFacts): Refusal | null {
+  return firstBlocker([checkK3sVersion], facts, host);
+}
+
 function firstBlocker(checks: readonly HostCheck[], facts: Facts, host: HostFacts): Refusal | null {
   for (const check of checks) {
     const reason = check(facts, host);
-    if (reason !== null) return { code: reason[0], message: reason[1], hosts: [host.name] };
+    if (reason !== null)
+      return { code: reason[0], message: reason[1], hosts: [host.name], remedy: reason[2] ?? MANUAL };
   }
   return null;
 }

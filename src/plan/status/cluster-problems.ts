@@ -1,14 +1,19 @@
+import { versionsDiffer } from '../../fleet/k3s-version.js';
 import type { Facts } from '../facts.js';
+import { createDirectory, readLog, restartService, saveSnapshot } from '../host-commands.js';
+import { listOf, namesOf } from '../host-names.js';
 import { notesOf } from '../notes.js';
 import { valueOr } from '../observation.js';
+import { adviseOutage, hostsWithLeftoverGuards } from '../outage.js';
 import { supersededNotes } from '../recovery/notes.js';
-import { checkRecoveries, continuation, describePending } from '../recovery/superseded.js';
+import { advisePending, checkRecoveries } from '../recovery/superseded.js';
 import type { NoteCode, RefusalCode } from '../refusal.js';
+import { APPLY, quoteCommands, STATUS } from '../remedy.js';
 import { clusterBlockers } from '../rules/blockers.js';
+import { isObserved, membershipOf, votersToStart } from '../voters.js';
 import type { StatusEvidence } from './evidence.js';
-import { fleetRole, listOf, logCommand, namesOf, snapshotCommand } from './fixes.js';
-import { isObserved, presumedVoters, quorumProblem } from './quorum.js';
-import { type ClusterReadings, error, type StatusProblem, warning } from './status.js';
+import { quorumProblem } from './quorum.js';
+import { type ClusterReadings, error, errorOf, refusalError, type StatusProblem, warning } from './status.js';
 
 type Check = (facts: Facts, readings: ClusterReadings, evidence: StatusEvidence) => readonly StatusProblem[];
 
@@ -22,18 +27,19 @@ const checkAvailability: Check = (facts, { quorum, datastore }, evidence) => {
   const { members, hosts } = facts;
   // Any other advice would interfere with the recovery.
   const [marker] = members.recoveries.pending;
-  if (marker !== undefined)
-    return [
-      error('recovery-pending', [marker.host], describePending(marker), fleetRole(...continuation(facts, marker))),
-    ];
-  const ofRecovery = checkRecoveries(facts).map(({ code, hosts, message }) => error(code, hosts, message));
+  if (marker !== undefined) return [errorOf('recovery-pending', [marker.host], advisePending(facts, marker))];
+  const ofRecovery = checkRecoveries(facts).map(refusalError);
   if (ofRecovery.length > 0) return ofRecovery;
   const blockers = [...supersededNotes(facts), ...clusterBlockers(facts)]
     .filter(({ code }) => !REPLACED.includes(code))
-    .map(({ code, hosts, message }) => error(code, hosts, message));
+    .map(refusalError);
   if (quorum === true && members.identity !== null) return blockers;
+  // A recovery would be refused for the same reason.
+  if (blockers.some(({ code }) => code === 'unsupported-server') && votersToStart(facts).length === 0) return blockers;
   if (blockers.length > 0 && quorum !== false) return blockers;
-  const servers = presumedVoters(facts);
+  const guarded = hostsWithLeftoverGuards(facts);
+  if (guarded.length > 0) return [errorOf('no-majority', namesOf(guarded), adviseOutage(facts, evidence))];
+  const servers = membershipOf(facts).expected;
   if (servers.length === 0) {
     const message =
       'No host in the inventory is a server, so the cluster cannot be read. Add its servers to the inventory.';
@@ -45,18 +51,24 @@ const checkAvailability: Check = (facts, { quorum, datastore }, evidence) => {
   const running = hosts.filter((host) => host.isUp('server'));
   if (running.length === 0) return blockers;
   const message = `The Kubernetes API is not ready${quorum ? ', although etcd has a leader' : ''}. Fix the errors in the k3s log:`;
-  return [error('api-unavailable', namesOf(running), message, ...running.map(logCommand))];
+  return [error('api-unavailable', namesOf(running), message, ...running.map(readLog))];
 };
 
-const ALARMS = {
-  NOSPACE:
-    'etcd has a NOSPACE alarm and rejects writes. Compact and defragment it or raise its quota-backend-bytes, then run "etcdctl alarm disarm".',
-  CORRUPT:
-    'etcd has a CORRUPT alarm. Find the member with "etcdctl alarm list", stop k3s there, and run "etcdctl alarm disarm" and "fleet-role rejoin HOST".',
-};
+/** k3s ships no etcdctl. At each start, it defragments its member and clears that member's NOSPACE alarm. */
+function alarmError(facts: Facts, alarm: 'NOSPACE' | 'CORRUPT'): StatusProblem {
+  const servers = membershipOf(facts).certain.filter((host) => host.isUp('server'));
+  const restarts = servers.map((host) => restartService(host, 'server'));
+  const messages = {
+    NOSPACE: `etcd has a NOSPACE alarm and rejects writes. A restart of k3s defragments its member and clears its alarm. If the alarm returns, raise quota-backend-bytes in the servers' etcd-arg. Restart one server at a time, and wait until it is back before the next: ${quoteCommands(...restarts)}.`,
+    CORRUPT:
+      'etcd has a CORRUPT alarm. Install etcdctl, which k3s does not include. Find the member with "etcdctl alarm list", stop k3s there, and run "etcdctl alarm disarm" and "fleet-role rejoin HOST".',
+  };
+  // The restarts are not listed as a block, because running them all at once would lose quorum.
+  return { ...error('etcd-alarm', [], messages[alarm], ...(alarm === 'NOSPACE' ? restarts : [])), commands: [] };
+}
 
-const checkDatabase: Check = (_facts, { alarms, databaseBytes, quotaBytes }) => {
-  if (alarms?.length) return alarms.map((alarm) => error('etcd-alarm', [], ALARMS[alarm]));
+const checkDatabase: Check = (facts, { alarms, databaseBytes, quotaBytes }) => {
+  if (alarms?.length) return alarms.map((alarm) => alarmError(facts, alarm));
   const ratio = databaseBytes && quotaBytes ? databaseBytes / quotaBytes : 0;
   if (ratio < QUOTA_WARNING_RATIO) return [];
   const message = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota. Restart the servers one at a time to defragment it, or raise quota-backend-bytes in their etcd-arg.`;
@@ -75,32 +87,35 @@ const checkProbes: Check = ({ hosts }, _readings, { datastores }) =>
       const message = `etcd's metrics listener on ${name} could not be read: ${unread.why}. Include http://127.0.0.1:2381 in listen-metrics-urls in its etcd-arg.`;
       problems.push(error('unknown-state', [name], message));
     } else if (host.isHealthyVoter && valueOr(probe.health, null) === 'unhealthy') {
-      const message = `etcd fails its health check on ${name}. Check "etcdctl alarm list", and fix the error in the log:`;
-      problems.push(error('etcd-alarm', [name], message, logCommand(host)));
+      const message = `etcd fails its health check on ${name}. Fix the error in the log:`;
+      problems.push(error('etcd-alarm', [name], message, readLog(host)));
     }
-    if (probe.snapshots.kind === 'unknown' && host.runningRole !== 'agent' && host.isProvisioned) {
+    if (probe.missingSnapshotDir !== undefined && host.isUp('server')) {
+      const message = `${name} cannot save snapshots: its etcd-snapshot-dir ${probe.missingSnapshotDir} does not exist, and k3s does not create it. Mount it, or run:`;
+      problems.push(warning('snapshot-directory', [name], message, createDirectory(host, probe.missingSnapshotDir)));
+    } else if (probe.snapshots.kind === 'unknown' && host.runningRole !== 'agent' && host.isProvisioned) {
       const message = `The snapshots on ${name} could not be listed: ${probe.snapshots.why}. Fix that, or correct its etcd-snapshot-dir.`;
       problems.push(error('unknown-state', [name], message));
     }
     return problems;
   });
 
-const checkSnapshot: Check = ({ hosts }, { snapshot }) => {
+const checkSnapshot: Check = ({ hosts, state }, { snapshot }) => {
   const server = hosts.find((host) => host.isHealthyVoter);
   const isRecent = snapshot.state === 'found' && snapshot.ageSeconds <= SNAPSHOT_MAX_AGE_SECONDS;
   if (server === undefined || isRecent) return [];
   const message = 'No etcd snapshot of the last day was found. Check etcd-snapshot-schedule-cron, and save one now:';
-  return [warning('no-recent-snapshot', [], message, snapshotCommand(server))];
+  return [warning('no-recent-snapshot', [], message, saveSnapshot(server, state.desired.cluster.settings?.apiPort))];
 };
 
 const checkUnlisted: Check = ({ state, hosts, members }) => {
   // An unidentified host may be the owner.
   if (hosts.some(({ host }) => host.nodeName === null) && hosts.some(({ current }) => current === null)) return [];
   const ghosts = notesOf(state).filter(({ code }) => code === 'ghost-member');
-  const problems = ghosts.map(({ code, message }) => error(code, [], message));
+  const problems = ghosts.map(refusalError);
   for (const member of members.all.filter((each) => each.name === '' && members.hostOf(each) === null)) {
     const message = `An etcd member at ${member.addresses.join(', ')} was added but has not started. Start k3s there, or wait for k3s to evict the member.`;
-    problems.push(error('pending-change', [], message));
+    problems.push(error('pending-change', [], message, { kind: 'wait' }));
   }
   const listed = new Set([...hosts.map(({ host }) => host), ...members.all].map(({ nodeName }) => nodeName));
   const nodes = [...(members.nodes?.keys() ?? [])].filter((name) => !listed.has(name));
@@ -115,11 +130,11 @@ const checkAdoption: Check = ({ hosts, members, state }, { enabled, lastApplied 
     return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
   if (!enabled || lastApplied.state === 'unknown') return [];
   if (lastApplied.state === 'none')
-    return [warning('not-adopted', [], 'No apply is on record. To adopt the cluster, run:', fleetRole('apply'))];
+    return [warning('not-adopted', [], 'No apply is on record. To adopt the cluster, run:', APPLY)];
   const unguarded = hosts.filter((host) => host.isUp('server') && !host.service('server')?.guarded);
   if (unguarded.length === 0) return [];
   const message = `The guards are not active on ${listOf(unguarded)}. To activate them, which may restart one server at a time, run:`;
-  return [warning('guards-not-in-force', namesOf(unguarded), message, fleetRole('apply', '--rollout'))];
+  return [warning('guards-not-in-force', namesOf(unguarded), message, { ...APPLY, rollout: true })];
 };
 
 const checkLock: Check = ({ members }, readings, { lock }) => {
@@ -130,7 +145,22 @@ const checkLock: Check = ({ members }, readings, { lock }) => {
   if (readings.lock.state !== 'held') return [];
   const message =
     'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
-  return [warning('locked', [], message, fleetRole('status'))];
+  return [warning('locked', [], message, { kind: 'wait' }, STATUS)];
+};
+
+const checkVersions: Check = ({ hosts }, _readings, { versions }) => {
+  const differences = hosts.flatMap(({ name, node, host: { k3sVersion: declared } }) => {
+    const running = node?.version ?? versions.get(name);
+    if (!declared || !running || !versionsDiffer(declared.text, running)) return [];
+    return { name, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
+  });
+  return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, group]) =>
+    warning(
+      'version-differs',
+      namesOf(group),
+      `${cause} on ${listOf(group)}. An apply does not upgrade k3s. Run your playbook once the cluster is healthy.`,
+    ),
+  );
 };
 
 const CHECKS: readonly Check[] = [
@@ -141,6 +171,7 @@ const CHECKS: readonly Check[] = [
   checkUnlisted,
   checkSnapshot,
   checkAdoption,
+  checkVersions,
 ];
 
 export const clusterProblems: Check = (...input) => CHECKS.flatMap((check) => check(...input));

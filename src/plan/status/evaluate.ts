@@ -1,5 +1,6 @@
 import type { Problem } from '../../problem.js';
 import { Facts } from '../facts.js';
+import { hostsWithLeftoverGuards } from '../outage.js';
 import { SAFETY_RULES } from '../rules/membership.js';
 import type { ClusterState } from '../state.js';
 import { clusterProblems } from './cluster-problems.js';
@@ -30,10 +31,12 @@ export function evaluateStatus(
   const { cluster } = facts.state.desired;
   const readings = clusterReadings(facts, evidence, enabled);
   const hosts = cluster.valid ? facts.hosts : [];
+  // Without a cluster, the problems of its hosts would only bury the cause.
+  const judged = hosts.length > 0 && hostsWithLeftoverGuards(facts).length > 0 ? [] : hosts;
   const problems = [
     ...(cluster.valid ? clusterProblems(facts, readings, evidence) : cluster.problems.map(inventoryError)),
-    ...hosts.flatMap((host) => hostProblem(facts, readings, host) ?? []),
-  ];
+    ...judged.flatMap((host) => hostProblem(facts, readings, host) ?? []),
+  ].map((problem) => (enabled ? problem : afterEnabling(problem)));
   const { error: errors = [], warning: warnings = [] } = Object.groupBy(problems, ({ severity }) => severity);
   return {
     name: cluster.name,
@@ -42,6 +45,17 @@ export function evaluateStatus(
     hosts: hosts.map((host) => hostReadings(facts, evidence, host)),
     candidates,
     problems: [...errors, ...warnings],
+  };
+}
+
+/** The commands that change hosts need fleet-role to be enabled. */
+function afterEnabling(problem: StatusProblem): StatusProblem {
+  const { message, remedy } = problem;
+  if (!remedy.actions.some(({ kind }) => ['apply', 'rejoin', 'recover'].includes(kind))) return problem;
+  return {
+    ...problem,
+    message: message.replace(/[.:]?$/, ' (commit fleet_role_enabled: true first)$&'),
+    remedy: { ...remedy, actions: [{ kind: 'enable' }, ...remedy.actions] },
   };
 }
 

@@ -2,17 +2,17 @@ import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { quorumOf } from '../members.js';
 import { valueOr } from '../observation.js';
+import { isForeign, isObserved, membershipOf } from '../voters.js';
 import { metricsOf, newestSnapshot, type StatusEvidence } from './evidence.js';
-import { hasQuorum, isForeign, isObserved, presumedVoters } from './quorum.js';
+import { hasQuorum } from './quorum.js';
 import type { ClusterReadings, HostStatus } from './status.js';
 
 /** The values that describe the whole cluster. Servers of another cluster contribute nothing. */
 export function clusterReadings(facts: Facts, evidence: StatusEvidence, enabled: boolean): ClusterReadings {
   const { members } = facts;
-  const servers = presumedVoters(facts).filter((host) => !isForeign(facts, host));
+  const { datastore, expected } = membershipOf(facts);
+  const servers = expected.filter((host) => !isForeign(facts, host));
   const probes = servers.flatMap(({ name }) => evidence.datastores.get(name) ?? []);
-  const isEtcd = members.all.length > 0 || servers.some((host) => host.hasDatastore);
-  const datastore = isEtcd ? 'etcd' : servers.some((host) => host.isOnSqlite) ? 'sqlite' : null;
   const quorum = hasQuorum(facts, evidence);
   const isListed = members.voters.length > 0 && members.untrustedReason === null;
   const voters = isListed ? { total: members.voters.length, healthy: members.healthyVoters.length } : null;

@@ -1,7 +1,8 @@
 import type { Datastore, Role } from '../../fleet/fleet.js';
 import type { ProblemCode } from '../../problem.js';
 import type { MemberState } from '../members.js';
-import type { NoteCode, RefusalCode } from '../refusal.js';
+import type { Note, NoteCode, Refusal, RefusalCode } from '../refusal.js';
+import { type Advice, advise, commandsOf, type FixCommand, MANUAL, type Remedy, type RemedyAction } from '../remedy.js';
 import type { Relation } from '../state.js';
 
 // These types are the JSON output, which docs/status.schema.json describes. Null means unknown unless stated otherwise.
@@ -88,6 +89,8 @@ export const STATUS_CODES = [
   'left-cordoned',
   'unlisted-node',
   'locked',
+  'version-differs',
+  'snapshot-directory',
 ] as const;
 
 export interface StatusProblem {
@@ -98,22 +101,31 @@ export interface StatusProblem {
   /** The cause, and then the fix or the introduction to `commands`. */
   readonly message: string;
   readonly commands: readonly FixCommand[];
+  readonly remedy: Remedy;
 }
 
-export interface FixCommand {
-  /** Where to run it, as root. Null for the fleet repository. */
-  readonly host: string | null;
-  readonly command: string;
+export type { FixCommand };
+
+type Code = StatusProblem['code'];
+
+export function errorOf(code: Code, hosts: readonly string[], { text, remedy, shown }: Advice): StatusProblem {
+  return { code, severity: 'error', hosts, message: text, commands: commandsOf(shown), remedy };
 }
 
-function problemOf(severity: StatusProblem['severity']) {
-  return (
-    code: StatusProblem['code'],
-    hosts: readonly string[],
-    message: string,
-    ...commands: readonly FixCommand[]
-  ): StatusProblem => ({ code, severity, hosts, message, commands });
+/** The message of a refusal or note has its commands already. */
+export function refusalError({ code, hosts, message, remedy = MANUAL }: Refusal | Note): StatusProblem {
+  return errorOf(code, hosts, { text: message, remedy, shown: [] });
 }
 
-export const error = problemOf('error');
-export const warning = problemOf('warning');
+export function error(
+  code: Code,
+  hosts: readonly string[],
+  message: string,
+  ...actions: readonly RemedyAction[]
+): StatusProblem {
+  return errorOf(code, hosts, advise(message, ...actions));
+}
+
+export function warning(...problem: Parameters<typeof error>): StatusProblem {
+  return { ...error(...problem), severity: 'warning' };
+}

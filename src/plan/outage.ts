@@ -1,0 +1,144 @@
+import type { Facts } from './facts.js';
+import { readLog, releaseGuards, startProject, startService } from './host-commands.js';
+import type { HostFacts } from './host-facts.js';
+import { listOf, namesOf } from './host-names.js';
+import { quorumOf } from './members.js';
+import { valueOr } from './observation.js';
+import { type Advice, APPLY, advise, quoteCommands, type RemedyAction, STATUS, withFallback } from './remedy.js';
+import { metricsOf, newestSnapshot, type StatusEvidence } from './status/evidence.js';
+import { isForeign, isObserved, membershipOf, runningMajority, votersToStart } from './voters.js';
+
+/** The least destructive way to bring back a cluster whose API does not respond. Only a status has `evidence`. */
+export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
+  const { datastore, expected, possible } = membershipOf(facts);
+  const takenDown = possible.filter((host) => startProject(host) !== null);
+  const sqlite = datastore === 'sqlite' ? possible.filter((host) => host.isOnSqlite) : [];
+  const stopped = [
+    ...new Set([...takenDown, ...votersToStart(facts), ...sqlite.filter((host) => !host.isUp('server'))]),
+  ];
+  if (stopped.length > 0) return advise(`Start ${listOf(stopped)} to restore it:`, ...startServers(stopped));
+  if (sqlite.length > 0) return advise('Fix the error in the k3s log:', ...sqlite.map(readLog));
+  const uninspected = expected.filter((host) => host.current !== null && !isObserved(host));
+  if (uninspected.length > 0)
+    return advise(
+      `The state of ${listOf(uninspected)} is unknown, and the cluster may be intact. Fix the error reported there first.`,
+    );
+  const leftover = adviseLeftoverGuards(facts, evidence);
+  if (leftover !== null) return leftover;
+
+  const missing = possible.filter((host) => host.current === null);
+  const reconnect = missing.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name }));
+  const rebuild = adviseRebuild(facts, evidence);
+  const forced = [
+    ...missing.map(({ name }): RemedyAction => ({ kind: 'power-off', host: name })),
+    ...rebuild.shown.map((each) =>
+      each.kind === 'recover' && missing.length > 0 ? { ...each, forceUnreachable: true } : each,
+    ),
+  ];
+  const running = runningMajority(facts);
+  if (running.length > 0) {
+    const mayLackVoters = running.length < quorumOf(possible.length) && missing.length > 0;
+    const text = [
+      mayLackVoters
+        ? `Bring back ${listOf(missing)}, which may still be in etcd whatever the inventory declares.`
+        : 'If servers were deleted from the inventory during the outage, put them back.',
+      'Check that TCP port 2380 is open between the servers, and fix the errors in their logs:',
+    ].join(' ');
+    const lastResort = mayLackVoters
+      ? `Only if a majority is permanently lost, run ${quoteCommands(...rebuild.shown)}. `
+      : '';
+    return withFallback(
+      advise(lastResort + text, ...(mayLackVoters ? reconnect : []), ...running.map(readLog)),
+      ...forced,
+    );
+  }
+  if (missing.length === 0) return { ...rebuild, text: `Rebuild the control plane ${rebuild.text}` };
+  // The printed command lacks the flag, so that pasting it cannot start a second cluster.
+  const text = `Bring back ${listOf(missing)} if you can. Otherwise, keep ${missing.length === 1 ? 'it' : 'them'} powered off and add --force-unreachable to rebuild the control plane ${rebuild.text}`;
+  return { text, shown: rebuild.shown, remedy: { actions: reconnect, fallback: forced } };
+}
+
+/** One apply starts all fenced servers. */
+export function startServers(hosts: readonly HostFacts[]): readonly RemedyAction[] {
+  const starts = hosts.map((host) => startProject(host) ?? startService(host, 'server'));
+  return [...starts.filter((each) => each !== APPLY), ...(starts.includes(APPLY) ? [APPLY] : [])];
+}
+
+/** The text continues "Rebuild the control plane". */
+function adviseRebuild(facts: Facts, evidence: StatusEvidence | undefined): Advice {
+  const { certain, expected } = membershipOf(facts);
+  if (evidence === undefined && certain.length !== 1)
+    return advise('with fleet-role recover. To find the newest datastore or snapshot, run:', STATUS);
+  const [best] = evidence === undefined ? certain : freshestFirst(certain, evidence);
+  if (best !== undefined) {
+    const recover = { kind: 'recover', host: best.name } as const;
+    if (best.desiredRole === 'server') return advise(`from the datastore of ${best.name}:`, recover);
+    const declare = { kind: 'declare', host: best.name, role: 'server' } as const;
+    return advise(
+      `from the datastore of ${best.name}. Declare it as a server again, commit that and run:`,
+      declare,
+      recover,
+    );
+  }
+  const own = expected.filter((host) => isObserved(host) && !isForeign(facts, host));
+  const usable = own.filter(
+    ({ current, isProvisioned }) => isProvisioned && current && !valueOr(current.tombstone, true),
+  );
+  const snapshot = evidence === undefined ? null : newestSnapshot(evidence, own);
+  const cause = 'because no reachable server has a usable datastore';
+  if (snapshot !== null && namesOf(usable).includes(snapshot.host))
+    return advise(`from the newest snapshot, ${cause}:`, {
+      kind: 'recover',
+      host: snapshot.host,
+      snapshot: snapshot.path,
+    });
+  const source = snapshot === null ? 'one from your backups' : `${snapshot.path} from ${snapshot.host}`;
+  return advise(
+    `from a snapshot, ${cause}. Copy ${source} to ${usable[0]?.name ?? 'a server that has k3s and no tombstone'}, then run:`,
+    { kind: 'manual' },
+    { kind: 'recover', host: usable[0]?.name ?? 'HOST', snapshot: 'FILE' },
+  );
+}
+
+/** Declared servers come first. Commit indexes decide only if all are known, and the time of the last write otherwise. */
+function freshestFirst(survivors: readonly HostFacts[], evidence: StatusEvidence): readonly HostFacts[] {
+  const index = ({ name }: HostFacts): number => metricsOf(evidence, name)?.commitIndex ?? 0;
+  const written = ({ name }: HostFacts): number => evidence.datastores.get(name)?.walModified ?? 0;
+  const progress = [index, written].find((measure) => survivors.every((host) => measure(host) > 0)) ?? index;
+  const isDeclared = (host: HostFacts): number => Number(host.desiredRole === 'server');
+  return survivors.toSorted((a, b) => isDeclared(b) - isDeclared(a) || progress(b) - progress(a));
+}
+
+/** The hosts whose guards still belong to a cluster of which no datastore is left, as after an uninstall. */
+export function hostsWithLeftoverGuards(facts: Facts): readonly HostFacts[] {
+  const { hosts, members } = facts;
+  if (members.identity !== null || members.foreignClusters.length > 0) return [];
+  const { possible } = membershipOf(facts);
+  if (possible.length === 0 || !possible.every(isObserved) || hosts.some((host) => host.hasServerData)) return [];
+  return hosts.filter(({ current, recovery }) => {
+    if (current?.managedFiles !== 'own') return false;
+    return (
+      current.cluster !== null || recovery.record !== null || (current.roleFile !== null && !current.keepsRoleFile)
+    );
+  });
+}
+
+function adviseLeftoverGuards(facts: Facts, evidence: StatusEvidence | undefined): Advice | null {
+  const guarded = hostsWithLeftoverGuards(facts);
+  if (guarded.length === 0) return null;
+  const rebuild = adviseRebuild(facts, evidence);
+  const removal = guarded.map(releaseGuards);
+  const cause =
+    'No host has a datastore, and the guards keep k3s from bootstrapping a new cluster. If a disk is not mounted, mount it.';
+  if (evidence !== undefined && newestSnapshot(evidence, facts.hosts) !== null) {
+    const text = `${cause} If k3s was uninstalled on purpose, remove fleet-role's files (docs/stored-formats.md#manual-removal). Otherwise, rebuild the control plane ${rebuild.text}`;
+    return withFallback({ ...rebuild, text }, ...removal);
+  }
+  const restore = {
+    kind: 'recover',
+    host: facts.state.desired.cluster.servers[0] ?? 'HOST',
+    snapshot: 'FILE',
+  } as const;
+  const text = `${cause} To get the cluster back from a snapshot, run ${quoteCommands(restore)} once k3s is installed. If k3s was uninstalled on purpose, remove fleet-role's files before you run your playbook`;
+  return evidence === undefined ? advise(`${text}. For the commands, run:`, STATUS) : advise(`${text}:`, ...removal);
+}

@@ -1,0 +1,34 @@
+import type { Facts } from '../facts.js';
+import { stopServer } from '../host-commands.js';
+import { listOf, namesOf } from '../host-names.js';
+import type { Refusal } from '../refusal.js';
+import { type Advice, APPLY, advise, inline, rejoin, STATUS } from '../remedy.js';
+
+/** A second cluster blocks everything except the rejoin of one of its servers. */
+export function checkForeignClusters(facts: Facts): readonly Refusal[] {
+  const { members, state } = facts;
+  if (members.foreignClusters.length === 0) return [];
+  const { mode, host: target } = state.intent;
+  if (members.identity !== null && mode === 'rejoin' && members.servesForeignCluster(target ?? '')) return [];
+  const hosts = members.foreignClusters.flatMap((partition) => partition.hosts);
+  return [{ code: 'two-identities', hosts, ...inline(adviseForeignClusters(facts)) }];
+}
+
+export function adviseForeignClusters({ members, state, hosts }: Facts): Advice {
+  const { name } = state.desired.cluster;
+  const groups = members.foreignClusters.map((partition) => partition.hosts.join(' and ')).join('; ');
+  const foreign = hosts.filter((host) => members.servesForeignCluster(host.name));
+  if (members.identity !== null) {
+    const servers = foreign.filter(({ desiredRole }) => desiredRole === 'server');
+    const stops = foreign.filter((host) => !servers.includes(host)).map(stopServer);
+    const text = `${groups} ${foreign.length > 1 ? 'belong' : 'belongs'} to a different cluster than the rest of ${name}. To move that datastore aside, run:`;
+    return advise(text, ...stops, ...(servers.length > 0 ? namesOf(servers).map(rejoin) : [APPLY]));
+  }
+  const cause = `fleet-role cannot determine which cluster is ${name}, because its servers disagree on the cluster identity or members (${groups}).`;
+  const recorded = new Set(hosts.flatMap(({ current }) => current?.cluster ?? []));
+  const unrecorded = members.foreignClusters.filter(({ identity }) => recorded.size > 0 && !recorded.has(identity));
+  const wrong = foreign.filter((host) => unrecorded.some((partition) => partition.hosts.includes(host.name)));
+  if (wrong.length === 0) return advise(`${cause} Stop k3s on the servers of the wrong cluster, then run this again.`);
+  const fix = `No host has recorded the cluster on ${listOf(wrong)}. Stop k3s there, if the addresses in the inventory are right:`;
+  return advise(`${cause} ${fix}`, ...wrong.map(stopServer), STATUS);
+}

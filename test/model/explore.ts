@@ -195,16 +195,13 @@ function checkTransition(change: Change, before: State, label: string): string |
 
 /** The invariant that a step violated; null if there is none. */
 export function violationOf(before: State, after: State, step: Step): string | null {
-  const { server, agent, data, trusts } = machineOf(before, step.host);
+  const { server, agent, data } = machineOf(before, step.host);
   const isAnnounced = step.action === 'restart-service' || votersOf(before, 0).length < 3;
   if (hasQuorum(before, 0) && !hasQuorum(after, 0) && !isAnnounced) return 'quorum is lost';
   const stops = step.action === 'stop-service' || step.action === 'restart-service';
   const runs = step.action !== 'stop-service' || step.role === 'server' ? server === 'runs' : agent === 'runs';
   const node = before.nodes[step.host];
-  // Another cluster's node has none of this cluster's jobs, and neither has a member that has lost its datastore.
-  const wasVoter = node?.previouslyRemoved || votersOf(before, 0).some(({ host }) => host === step.host);
-  const hasNoJobs = server !== 'runs' ? Boolean(trusts) : data === null ? wasVoter : data.cluster !== 0;
-  if (stops && runs && !hasNoJobs && node !== undefined && !node.cordoned) return 'jobs are interrupted';
+  if (stops && runs && node !== undefined && !node.cordoned) return 'jobs are interrupted';
   const isMember = data !== null && before.clusters[data.cluster]?.some(({ id }) => id === data.member);
   return step.action === 'set-datastore-aside' && isMember && data?.cluster === 0
     ? 'the datastore of a member is moved'

@@ -263,8 +263,8 @@ function serverOf(state: State, cluster: number): ServerObservation {
   }));
   const nodes = Object.entries(state.nodes).map(([name, node]) => {
     const { server, at, data, systemd } = machineOf(state, name);
-    // Ready outlasts the kubelet for a while. Containers that wait to join show that stale value.
-    const isServing = at === 'up' && server === 'runs' && (data === null ? !systemd : data.cluster === cluster);
+    // Ready outlasts the kubelet for a while. Server containers show that stale value.
+    const isServing = at === 'up' && server === 'runs' && (!systemd || data?.cluster === cluster);
     const ready = isServing || hasKubelet(state, name);
     return [
       name,

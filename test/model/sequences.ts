@@ -1,0 +1,200 @@
+import fc from 'fast-check';
+import * as events from './events.js';
+import { machineOf, quiesce, reboot, type State, start, withMachine } from './fleet.js';
+import { type Roles, withRoles } from './history.js';
+import { followAdvice } from './operator.js';
+import { hasData, Violation } from './oracles.js';
+import { killedAt } from './recover.js';
+import { fleetOf, nameOf } from './run.js';
+import { type Command, type RunOptions, World } from './world.js';
+
+// Random sequences of faults, edits and commands, after which an operator follows fleet-role's advice.
+
+/** Each host's role: S for server, A for agent, - for a machine outside the inventory. */
+const FLEETS = ['SSSA-', 'SSSAA-', 'SAA-', 'SSSSSA-'];
+
+type Fault = (state: State, name: string, inventory: events.Inventory) => State;
+
+const FAULTS = {
+  'is cut off': (state, name) => withMachine(state, name, { at: 'cut' }),
+  dies: events.powerOff,
+  reboots: reboot,
+  'is stopped': (state, name) => events.stop(state, name),
+  'loses its datastore': events.loseDatastore,
+  'crashes as a server': (state, name) => events.crashLoop(state, name, 'server'),
+  'crashes as an agent': (state, name) => events.crashLoop(state, name, 'agent'),
+} satisfies Record<string, Fault>;
+
+/** These happen only between runs. */
+const MISTAKES = {
+  'has its server started': (state, name) => start(state, name, 'server'),
+  'has an old state.db': (state, name) => {
+    const { data, server } = machineOf(state, name);
+    return data === null && server !== 'runs' ? events.leftoverSqlite(state, name) : state;
+  },
+} satisfies Record<string, Fault>;
+
+/** These apply only under systemd. */
+const PROVISIONING = {
+  'is wiped': events.wipe,
+  'gets reset.yml': events.uninstall,
+  'gets the installer without a URL': events.straySqlite,
+  'gets site.yml': (state, name, inventory) => events.playbook(state, inventory, [name]),
+  'and all others get site.yml': (state, _name, inventory) => events.playbook(state, inventory),
+} satisfies Record<string, Fault>;
+
+const keyOf = <T extends object>(table: T) => fc.constantFrom(...(Object.keys(table) as (keyof T)[]));
+/** An index into whichever hosts qualify at the time, so that every shortened sequence is valid too. */
+const choice = fc.nat(29);
+const pick = (names: readonly string[], index: number): string => names[index % names.length] ?? '';
+
+const faultEvent = fc.record({ fault: keyOf({ ...FAULTS, ...MISTAKES, ...PROVISIONING }), host: choice });
+const returnEvent = fc.record({ returns: choice });
+const editEvent = fc.record({
+  edit: fc.constantFrom('swap', 'replace', 'grow', 'shrink', 'add agent', 'remove agent', 'revert'),
+  host: choice,
+  other: choice,
+});
+const commandEvent = fc.record({
+  command: fc.constantFrom('apply', 'push', 'push', 'push', 'rejoin', 'recover', 'recover', 'abandon', 'drift'),
+  host: choice,
+  isForced: fc.boolean(),
+  trouble: fc.constantFrom('none', 'none', 'kill', 'kill', 'fail', 'lost', 'fault'),
+  step: fc.nat(24),
+  fault: keyOf(FAULTS),
+});
+const sequence = fc.record({
+  events: fc.array(
+    fc.oneof(
+      { arbitrary: faultEvent, weight: 7 },
+      { arbitrary: editEvent, weight: 5 },
+      { arbitrary: commandEvent, weight: 7 },
+      { arbitrary: returnEvent, weight: 1 },
+    ),
+    { minLength: 1, maxLength: 10, size: 'max' },
+  ),
+  roles: fc.constantFrom(...FLEETS),
+  systemd: fc.constantFrom(true, true, false),
+  sqlite: fc.boolean(),
+});
+
+type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
+type Sequence = ValueOf<typeof sequence>;
+
+/** A healthy, adopted fleet. Under systemd, the machines outside the inventory have no k3s. */
+export function worldOf(roles: string, { systemd = true, sqlite = false } = {}): World {
+  const named = (letter: string) => [...roles].flatMap((each, index) => (each === letter ? nameOf(index) : []));
+  const isSqlite = sqlite && named('S').length === 1;
+  const fleet = fleetOf(
+    [...roles].map((letter) => letter.repeat(2)),
+    { systemd },
+  );
+  const state = systemd ? named('-').reduce(events.wipe, fleet) : fleet;
+  const world = new World(isSqlite ? events.onSqlite(state, 'n1') : state, { servers: named('S'), agents: named('A') });
+  world.story.push(`${roles} ${systemd ? 'under systemd' : 'in containers'}${isSqlite ? ' on SQLite' : ''}`);
+  return world;
+}
+
+function inflict(world: World, state: State, { fault, host }: ValueOf<typeof faultEvent>, when = ''): State {
+  const { inventory } = world;
+  const name = pick([...inventory.servers, ...inventory.agents], host);
+  const { at, systemd } = machineOf(state, name);
+  if (at !== 'up' || (fault in PROVISIONING && !systemd)) return state;
+  const after = { ...FAULTS, ...MISTAKES, ...PROVISIONING }[fault](state, name, inventory);
+  // Only a backup could repair the loss of the last datastore.
+  if (!hasData(after)) return state;
+  world.story.push(`! ${name} ${fault}${when}`);
+  return after;
+}
+
+async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<void> {
+  const { inventory, history, state } = world;
+  const { servers, agents } = inventory;
+  const spares = Object.keys(state.machines).filter((name) => ![...servers, ...agents].includes(name));
+  const server = (offset = 0) => pick(servers, event.host + offset);
+  const other = (offset = 0) => pick([...agents, ...spares], event.other + offset);
+  const edits: Record<typeof event.edit, Roles> = {
+    swap: { [server()]: 'agent', [other()]: 'server' },
+    replace: { [server()]: 'nobody', [other()]: 'server' },
+    grow: { [other()]: 'server', [other(1)]: 'server' },
+    shrink: { [server()]: 'agent', [server(1)]: 'agent' },
+    'add agent': { [pick(spares, event.other)]: 'agent' },
+    'remove agent': { [pick(agents, event.other)]: 'nobody' },
+    revert: {},
+  };
+  const roles = edits[event.edit];
+  const edited = event.edit === 'revert' ? history.inventory(history.parent) : withRoles(inventory, roles);
+  if (!('' in roles) && edited.servers.length > 0) await world.commit(edited);
+}
+
+function troubleOf(world: World, event: ValueOf<typeof commandEvent>): RunOptions {
+  const { trouble, step } = event;
+  if (trouble === 'none') return {};
+  if (trouble === 'kill') return killedAt(step);
+  if (trouble !== 'fault') return { inject: (_step, index) => (index === step ? trouble : undefined) };
+  let index = 0;
+  return {
+    beforeStep: (state, { action, host }) =>
+      index++ === step ? inflict(world, state, event, ` in the next run, before ${action} ${host}`) : state,
+  };
+}
+
+async function runCommand(world: World, event: ValueOf<typeof commandEvent>): Promise<void> {
+  const { command, isForced: forceUnreachable } = event;
+  if (command === 'drift') return world.drift();
+  const host = pick(world.inventory.servers, event.host);
+  const commands: Record<typeof command, Command> = {
+    apply: { kind: 'apply', forceUnreachable },
+    push: { kind: 'apply' },
+    rejoin: { kind: 'rejoin', host, forceUnreachable },
+    recover: { kind: 'recover', host, forceUnreachable },
+    abandon: { kind: 'recover', host, abandon: true },
+  };
+  await world.run(commands[command], { ...troubleOf(world, event), isPush: command === 'push' });
+}
+
+export interface Failure {
+  readonly violation: Violation;
+  readonly story: readonly string[];
+}
+
+async function play({ roles, events: list, ...options }: Sequence): Promise<Failure | null> {
+  const world = worldOf(roles, options);
+  try {
+    for (const event of list) {
+      if ('command' in event) await runCommand(world, event);
+      else if ('edit' in event) await edit(world, event);
+      else if ('fault' in event) world.state = inflict(world, world.state, event);
+      else {
+        const away = Object.entries(world.state.machines).flatMap(([name, { at }]) => (at === 'up' ? [] : name));
+        const name = pick(away, event.returns);
+        if (name === '') continue;
+        world.story.push(`! ${name} returns`);
+        world.state = events.reconnect(world.state, name);
+      }
+      // The next event may overtake what a killed run has set in motion.
+      if (!('command' in event)) world.state = quiesce(world.state);
+    }
+    world.story.push('The operator follows the advice.');
+    await followAdvice(world);
+    return null;
+  } catch (error) {
+    if (error instanceof Violation) return { violation: error, story: world.story };
+    throw new Error(world.story.join('\n'), { cause: error });
+  }
+}
+
+/** Plays the sequence of a seed. With `shrinks`, a failure is reduced to a short sequence that fails in the same way. */
+export async function playSeed(seed: number, shrinks = true): Promise<Failure | null> {
+  let shortest: Failure | null = null;
+  const signature = ({ violation }: Failure) => violation.message.replace(/n\d|(?<=^dead end[^,]*),.*/g, '');
+  const holds = fc.asyncProperty(sequence, async (each) => {
+    const failure = await play(each);
+    if (failure === null || signature(failure) !== signature(shortest ?? failure)) return true;
+    shortest = failure;
+    return false;
+  });
+  const { failed, errorInstance } = await fc.check(holds, { seed, numRuns: 1, unbiased: true, endOnFailure: !shrinks });
+  if (failed && shortest === null) throw errorInstance;
+  return shortest;
+}

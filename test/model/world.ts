@@ -1,0 +1,170 @@
+import type { ClusterPlan } from '../../src/plan/plan.js';
+import { type Base, NO_BASE, type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
+import type { FleetRoleCommand } from '../../src/plan/remedy.js';
+import type { Intent } from '../../src/plan/state.js';
+import type { ClusterStatus } from '../../src/plan/status/status.js';
+import { assess } from '../../src/reconcile/assess.js';
+import { type ApplyResult, applyCluster } from '../../src/reconcile/execute.js';
+import { skipLeaderless } from '../../src/reconcile/leaderless.js';
+import type { Clients } from '../../src/reconcile/observe.js';
+import { planWithPreflight } from '../../src/reconcile/preflight.js';
+import type { Fleets } from '../../src/reconcile/read-fleets.js';
+import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery.js';
+import { readStatus } from '../../src/reconcile/status.js';
+import { verdictOf } from '../../src/report/result.js';
+import type { RunReport } from '../../src/report/run.js';
+import { advance, type Hooks, Simulation } from './clients.js';
+import type { Inventory } from './events.js';
+import { INTENT } from './explore.js';
+import { isActive, machineOf, type State } from './fleet.js';
+import { History } from './history.js';
+import type { Backend } from './kubectl.js';
+import { checkStep, defectsOf, hasData, mayBeSkipped, serverDefect, Violation } from './oracles.js';
+
+export type Command = Exclude<FleetRoleCommand, { kind: 'status' }>;
+
+export interface RunOptions extends Hooks {
+  /** A push knows the previous commit even if the last-applied record cannot be read. */
+  readonly isPush?: boolean;
+}
+
+/** An adopted fleet and its repository. Every command is checked against the oracles, and throws a `Violation`. */
+export class World {
+  state: State;
+  readonly history: History;
+  /** What has happened so far. */
+  readonly story: string[] = [];
+  #configMap: Backend['configMap'];
+  #now = 1_800_000_000_000;
+
+  constructor(state: State, inventory: Inventory) {
+    this.state = state;
+    this.history = new History(inventory);
+    this.#configMap = { commit: this.history.head, repository: INTENT.repository };
+  }
+
+  get inventory(): Inventory {
+    return this.history.inventory();
+  }
+
+  async commit(inventory: Inventory): Promise<boolean> {
+    const isMerged = await this.history.merge(inventory);
+    if (isMerged) this.story.push(`commit servers ${inventory.servers} agents ${inventory.agents}`);
+    return isMerged;
+  }
+
+  async status(): Promise<ClusterStatus> {
+    const run = await this.#begin({ mode: 'status' }, await this.history.at(this.history.head));
+    const status = await readStatus((probing) => run.assess(run.input, probing), run.clients);
+    const errors = status.problems.filter(({ severity }) => severity === 'error');
+    this.story.push(`status: ${status.healthy ? 'healthy' : summarize(errors)}`);
+    if (status.healthy) this.#requireNone('status', defectsOf(this.state, this.inventory));
+    return status;
+  }
+
+  async drift(): Promise<void> {
+    const run = await this.#begin({ mode: 'drift' }, NO_BASE);
+    const plan = await planWithPreflight(await run.assess(run.input), run.clients);
+    const { result, exitCode } = verdictFor('drift', { plan, failures: [] });
+    this.story.push(`drift: ${result}`);
+    if (exitCode === 0)
+      this.#requireNone('drift', this.#unreported(plan, this.history.inventory(this.#configMap?.commit)));
+  }
+
+  async run(command: Command, options: RunOptions = {}): Promise<ApplyResult & { readonly succeeded: boolean }> {
+    const { kind: mode, ...switches } = command;
+    const base = options.isPush ? await this.history.at(this.history.parent) : NO_BASE;
+    const run = await this.#begin({ mode, ...switches }, base, { onWait: advance, ...options });
+    const { simulation } = run;
+    const { signal, trace, log } = simulation;
+    const clients = mode === 'recover' ? skipLeaderless(run.clients) : run.clients;
+    let recovery: RecoveryOptions = {
+      run: `run ${this.story.length}`,
+      snapshot: (command.kind === 'recover' && command.snapshot) || null,
+      abandons: command.abandon === true,
+      timeoutSeconds: 60,
+    };
+    const reassess = async (input: PlanInput) => {
+      const assessment = await run.assess(input, clients);
+      if (mode !== 'recover') return assessment;
+      const found = await assessRecovery(assessment, recovery, clients);
+      recovery = found.request;
+      return found;
+    };
+    const settings = { assess: reassess, signal, retryTimeoutSeconds: 15, progress() {} };
+    const applied = await applyCluster(await reassess(run.input), { ...clients, ...settings });
+    this.state = simulation.state;
+    this.#configMap = simulation.configMap;
+    this.#now = simulation.now + 60_000;
+
+    const { plan, failures } = applied;
+    const { result, exitCode } = verdictFor(mode, applied, signal.aborted);
+    const words = Object.entries(command).flatMap(([key, value]) => (value === true ? key : value || []));
+    this.story.push(
+      `${words.join(' ')}: ${signal.aborted ? 'killed' : result} ${summarize([...plan.cluster.problems, ...plan.refusals])}`,
+      ...(log.length > 0 ? [`    ${log.join(', ')}`] : []),
+      ...(signal.aborted ? [] : failures).map(({ step, reason }) => `    failed ${step?.action ?? 'run'}: ${reason}`),
+    );
+    for (const { before, after, step } of trace.filter((each) => hasData(each.before)))
+      checkStep(before, after, step, command.forceUnreachable === true);
+    if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan));
+    return { ...applied, succeeded: exitCode === 0 };
+  }
+
+  /** A rejoin and a recovery answer for their host and for the members. An apply answers for the whole inventory. */
+  #unfinished(command: Command, plan: ClusterPlan): readonly string[] {
+    const { state, inventory } = this;
+    if (command.abandon) return [];
+    if (command.kind !== 'apply') {
+      const voters = (state.clusters[0] ?? []).flatMap(({ host, votes }) => (votes ? host : []));
+      return [command.host, ...voters].flatMap((name) => serverDefect(state, name) ?? []);
+    }
+    const declared = [...inventory.servers, ...inventory.agents];
+    const forgotten = Object.keys(state.nodes).filter(
+      (name) => !declared.includes(name) && isActive(machineOf(state, name).agent) && !isNoted(plan, name),
+    );
+    const cordoned = declared.filter((name) => state.nodes[name]?.cordoned && !mayBeSkipped(state, name));
+    return [
+      ...this.#unreported(plan, inventory),
+      ...forgotten.map((name) => `${name} is still a node`),
+      ...cordoned.map((name) => `${name} stays cordoned`),
+    ];
+  }
+
+  #unreported(plan: ClusterPlan, { servers, agents }: Inventory): readonly string[] {
+    const isSkipped = (name: string) => mayBeSkipped(this.state, name) && isNoted(plan, name);
+    return defectsOf(this.state, { servers, agents: agents.filter((name) => !isSkipped(name)) });
+  }
+
+  #requireNone(mode: string, [defect]: readonly string[]): void {
+    // Once the cluster's data is gone, a new cluster may rightly take its place.
+    if (defect !== undefined && hasData(this.state)) throw new Violation('false success', `${mode}, but ${defect}`);
+  }
+
+  async #begin(request: Partial<Intent>, base: Base, hooks: Hooks = {}) {
+    const { history } = this;
+    const simulation = new Simulation(this.state, hooks);
+    simulation.configMap = this.#configMap;
+    simulation.now = this.#now;
+    const intent: Intent = { ...INTENT, ...request, head: history.head, relation: 'none' };
+    const clients = simulation.clients({ commit: intent.head, repository: intent.repository });
+    const fleets = { head: (await history.at(history.head)).fleet, base, at: history.at } as unknown as Fleets;
+    const context = { repository: history, fleets, intent, usesLastAppliedBase: intent.mode !== 'status' };
+    return {
+      simulation,
+      clients,
+      input: planInputs(fleets.head, base)[0] as PlanInput,
+      assess: (input: PlanInput, through: Clients = clients) => assess(input, { ...through, ...context }),
+    };
+  }
+}
+
+const isNoted = ({ notes }: ClusterPlan, name: string): boolean => notes.some(({ message }) => message.includes(name));
+
+function verdictFor(mode: Intent['mode'], { plan, failures }: ApplyResult, cancelled = false) {
+  return verdictOf({ plan: { mode, clusters: [plan] }, failures, cancelled } as unknown as RunReport);
+}
+
+export function summarize(problems: readonly { code: string; hosts: readonly string[] }[]): string {
+  return problems.map(({ code, hosts }) => `${code}(${hosts})`).join(' ');
+}

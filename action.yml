@@ -78,6 +78,9 @@ inputs:
   check-name:
     description: "Name of the check run. Defaults to fleet-role followed by the mode and the inventory input."
     default: ""
+  comment:
+    description: "Keep one comment with the plan up to date on a pull request that affects a cluster. Requires pull-requests: write."
+    default: "false"
   rollout:
     description: "Restart servers with inactive guards and agents with a stale join URL, one at a time. Set to all to also restart agents with inactive guards."
     default: "false"

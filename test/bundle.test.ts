@@ -145,11 +145,13 @@ test('inventory text cannot inject content into the check run, summary, outputs,
   const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   const tree = { 'inventory.yml': inventory.replace(/[\u0085\u2028\u2029]/g, escaped) };
   const head = await fleet.repository.commit(tree, { branch: 'hostile', from: sha.base });
+  const withoutOwnLinks = (markdown: string): string =>
+    markdown.replaceAll(`](${fleet.git.url}/octo/fleet/blob/${head}/inventory.yml#L1)`, '');
   // Without the checks: write permission, annotations are written to the log.
   for (const token of ['full-token', 'read-token']) {
     const result = await fleet.run(pullRequest({ headSha: head }), { token });
     expect(planOf(result).clusters[0]?.problems.length).toBeGreaterThan(5);
-    expect(forgedIn(result.summary)).toEqual([]);
+    expect(forgedIn(withoutOwnLinks(result.summary))).toEqual([]);
     expect(hiddenIn(result.outputs['failure-reason'] ?? '')).toEqual([]);
     for (const [, command] of result.log.matchAll(/^\s*::([^\s:]*)|##\[/gm)) {
       expect(['add-mask', 'debug', 'notice', 'warning', 'error']).toContain(command);
@@ -158,7 +160,7 @@ test('inventory text cannot inject content into the check run, summary, outputs,
   }
   const [check, ...others] = fleet.github.checkRuns;
   expect(others).toEqual([]);
-  expect([...forgedIn(check?.summary ?? ''), ...hiddenIn(check?.title ?? '')]).toEqual([]);
+  expect([...forgedIn(withoutOwnLinks(check?.summary ?? '')), ...hiddenIn(check?.title ?? '')]).toEqual([]);
 });
 
 test('the CLI reads INPUT_* variables, lets options override them and writes GITHUB_OUTPUT', async () => {

@@ -6,6 +6,7 @@ import { planToJson } from '../report/plan-json.js';
 import { readAnsibleConfig } from './ansible-config.js';
 import { type Options, readCommandLine } from './arguments.js';
 import { runDemo } from './demo.js';
+import { withFlagNames } from './flag-names.js';
 import { unsupportedNode } from './node-version.js';
 import { confirm, repeatSummary, reserveStdout } from './output.js';
 import { readPassword } from './passwords.js';
@@ -25,9 +26,9 @@ export async function runCli(args: readonly string[]): Promise<number> {
       return await runDemo((inputs) => invoke({ readInput: (name) => inputs[name] ?? '', finish }), logger);
     }
     const usesShortOption = args.some((arg) => arg.startsWith('-i'));
-    return await invoke({ ...(await prepare(options, usesShortOption, logger)), finish });
+    return await invoke({ ...(await prepare(options, usesShortOption, logger)), finish, reword: withFlagNames });
   } catch (error) {
-    logger.error(messageOf(error));
+    logger.error(withFlagNames(messageOf(error)));
     return 1;
   }
 }

@@ -1,9 +1,11 @@
 import { terminalOptions } from '../github/logger.js';
+import { type Block, rewordBlocks } from '../report/block.js';
 import { documentOf, titleOf } from '../report/document.js';
 import { visible } from '../report/escape.js';
 import type { RunReport } from '../report/run.js';
 import { summaryOf } from '../report/summary.js';
 import { toTerminal, wrap } from '../report/terminal.js';
+import { withFlagNames } from './flag-names.js';
 import { ask } from './prompt.js';
 
 /** Sends all further output, including that of libraries, to stderr. Returns the only way to write to stdout. */
@@ -13,20 +15,24 @@ export function reserveStdout(): (text: string) => void {
   return write;
 }
 
+/** Renders blocks for this terminal. */
+export function render(blocks: readonly Block[]): string {
+  return toTerminal(rewordBlocks(blocks, withFlagNames), terminalOptions());
+}
+
 /** Leaves room for a warning and a prompt below the report. */
 const RESERVED_ROWS = 8;
 
 /** Repeats the summary if the report has scrolled it off the screen. */
 export function repeatSummary(report: RunReport, stream: NodeJS.WriteStream): void {
   if (!stream.isTTY || report.status !== undefined) return;
-  const options = terminalOptions();
   const fits = (text: string): boolean => text.split('\n').length <= (stream.rows || 24) - RESERVED_ROWS;
-  if (fits(toTerminal(documentOf(report), options))) return;
+  if (fits(render(documentOf(report)))) return;
   const title = [titleOf(report)];
   const [only, ...others] = report.explanation === null ? report.plan.clusters : [];
   const lines = only === undefined || others.length > 0 ? title : summaryOf(report, only);
-  const summary = toTerminal([{ kind: 'text', lines }], options);
-  stream.write(`\n${fits(summary) ? summary : toTerminal([{ kind: 'text', lines: title }], options)}\n`);
+  const summary = render([{ kind: 'text', lines }]);
+  stream.write(`\n${fits(summary) ? summary : render([{ kind: 'text', lines: title }])}\n`);
 }
 
 /** Shows the plan and asks. Both go to stderr, so that they stay visible if stdout is redirected. */
@@ -37,7 +43,7 @@ export async function confirm(
   phrase?: string,
 ): Promise<boolean> {
   const options = terminalOptions();
-  process.stderr.write(`${toTerminal(documentOf(report), options)}\n`);
+  process.stderr.write(`${render(documentOf(report))}\n`);
   repeatSummary(report, process.stderr);
   const answer = await ask(
     `\n${wrap(question, options.columns, '').join('\n')}\nType ${visible(phrase ?? 'yes')} to continue: `,

@@ -1,6 +1,6 @@
 import { UserError } from '../errors.js';
 import type { Repository } from '../git/repository.js';
-import type { RunContext } from '../github/events.js';
+import { type RunContext, repositoryUrl } from '../github/events.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
 import type { Intent } from '../plan/state.js';
@@ -59,7 +59,7 @@ export async function createContext(
 
 /** Builds the report of a run in progress. Commands add their results to it. */
 export function createReport(
-  { event, fleets, settings, io }: CommandContext,
+  { event, fleets, settings, io, repository }: CommandContext,
   clusters: readonly ClusterPlan[],
 ): RunReport {
   const { commit: head, inventory, clusters: declared } = fleets.head;
@@ -77,6 +77,7 @@ export function createReport(
     isWorkTree: event.head === null,
     outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !nodes.has(name)),
     isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
+    repositoryUrl: repositoryUrl(io.env, repository.name),
     sameInventory: fleets.sameInventory,
     movedBase: fleets.movedBase,
     explanation: null,

@@ -1,11 +1,11 @@
 import { tmpdir } from 'node:os';
 import { context } from '@actions/github';
 import { messageOf, UserError } from '../errors.js';
-import type { CheckRun, OpenCheckRun } from '../github/check-run.js';
+import type { OpenCheckRun } from '../github/check-run.js';
 import { type Payload, readEvent } from '../github/events.js';
 import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../github/logger.js';
 import { checkRunOutput, type Destinations, publishFailure, publishReport, publishSkipped } from '../github/publish.js';
-import { connectWorkflow, docsUrl } from '../github/workflow.js';
+import { connectWorkflow, docsUrl, type Workflow } from '../github/workflow.js';
 import type { Logger } from '../log.js';
 import { changesHosts } from '../plan/state.js';
 import type { Verdict } from '../report/result.js';
@@ -25,20 +25,23 @@ export interface FrontEnd {
   /** Receives the check run when it opens, and null when it closes. */
   readonly onCheckRun?: (open: OpenCheckRun | null) => void;
   readonly operator?: Operator;
+  /** Adapts a message that names the Action's inputs before it is logged. */
+  readonly reword?: (message: string) => string;
   /** Called after the report is published. Returns the exit code. */
   readonly finish?: (report: RunReport, verdict: Verdict) => number;
 }
 
 /** Validates the inputs, runs the command and publishes its report. Returns the exit code. */
 export async function invoke(frontEnd: FrontEnd): Promise<number> {
-  const { readInput, onSecretFiles = () => {}, onCheckRun, operator, finish } = frontEnd;
+  const { readInput, onSecretFiles = () => {}, onCheckRun, operator, finish, reword } = frontEnd;
   for (const secret of secretsOf(readInput)) maskSecret(secret);
   const logger = processLogger();
   const signal = handleInterrupts(logger);
-  let checkRun: CheckRun | null = null;
+  let workflow: Workflow | null = null;
   const pullRequest = context.payload.pull_request?.number;
   const destinations = (): Destinations => ({
-    checkRun,
+    checkRun: workflow?.checkRun ?? null,
+    reword,
     pullRequest,
     logger,
     terminal: terminalOptions(),
@@ -46,14 +49,14 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
   });
   try {
     const settings = readSettings(readInput);
-    for (const notice of deprecationNotices(readInput, isOnRunner())) logger.warning(notice);
+    for (const notice of deprecationNotices(readInput, isOnRunner())) logger.warning(reword?.(notice) ?? notice);
     const event = readEvent(process.env, context.payload as object as Payload, settings);
     if (event.kind === 'nothing') {
       await publishSkipped(event.reason, destinations());
       return 0;
     }
-    const workflow = connectWorkflow(settings, event, logger, signal, onCheckRun);
-    checkRun = workflow?.checkRun ?? null;
+    workflow = connectWorkflow(settings, event, logger, signal, onCheckRun);
+    const checkRun = workflow?.checkRun ?? null;
     // Only commands that change hosts run long enough to need a check run in progress.
     if (changesHosts(event.mode) && !settings.dryRun) {
       await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
@@ -75,11 +78,15 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     });
     logger.group(null);
     const verdict = await publishReport(report, event.isOwnRepository, destinations());
+    if (!signal.aborted) await workflow?.commentPlan(report);
     if (settings.driftIssue && event.mode === 'drift') await workflow?.updateDriftIssue(report, verdict);
     return finish?.(report, verdict) ?? verdict.exitCode;
   } catch (error) {
     logger.group(null);
-    await publishFailure(toFailure(error, logger), destinations());
+    const failure = toFailure(error, logger);
+    await publishFailure(failure, destinations());
+    // A newer run may have cancelled this one, and its comment must stay.
+    if (!signal.aborted) await workflow?.commentFailure(failure);
     return 1;
   }
 }

@@ -219,6 +219,12 @@ function fullRef(branch: string | null): string | null {
   return branch === null || branch.startsWith(HEADS) ? branch : `${HEADS}${branch}`;
 }
 
+/** The page of a repository, given as `owner/name` or a URL; null unless it is on the workflow's server. */
+export function repositoryUrl({ GITHUB_SERVER_URL: server }: Environment, repository: string): string | null {
+  const name = repository.replace(`${server}/`, '').replace(/\.git$/, '');
+  return server && /^\w[\w-]*\/[\w.-]+$/.test(name) ? `${server}/${name}` : null;
+}
+
 /** The page of this workflow run; null outside GitHub. */
 export function runUrl(env: Environment): string | null {
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;

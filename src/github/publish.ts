@@ -1,9 +1,9 @@
 import type { Logger } from '../log.js';
 import { annotationsOf } from '../report/annotations.js';
-import type { Block } from '../report/block.js';
+import { type Block, rewordBlocks } from '../report/block.js';
 import { documentOf, titleOf } from '../report/document.js';
 import { visible } from '../report/escape.js';
-import { LIMITS, toMarkdown, truncate } from '../report/markdown.js';
+import { LIMITS, toMarkdown, truncate, type WebSource } from '../report/markdown.js';
 import { planToJson } from '../report/plan-json.js';
 import { type Verdict, verdictOf } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
@@ -25,6 +25,8 @@ export interface Destinations {
   readonly terminal: TerminalOptions;
   /** The URL of the message reference, if known. */
   readonly docs: string | null;
+  /** Adapts the messages in the log to the front end. */
+  readonly reword?: ((message: string) => string) | undefined;
 }
 
 /** Keeps the title short enough for GitHub's list of checks. */
@@ -32,7 +34,13 @@ const TITLE_BYTES = 200;
 
 export function checkRunOutput(report: RunReport, docs: string | null): CheckRunOutput {
   const title = truncate(visible(titleOf(report)), TITLE_BYTES);
-  return { title, summary: toMarkdown(documentOf(report), LIMITS.checkRun, docs) };
+  return { title, summary: toMarkdown(documentOf(report), LIMITS.checkRun, docs, sourceOf(report)) };
+}
+
+function sourceOf({ repositoryUrl, isWorkTree, plan }: RunReport): WebSource | null {
+  // A drift check reads the inventory of the last applied commit.
+  const commit = plan.mode === 'drift' ? (plan.base ?? plan.head) : plan.head;
+  return repositoryUrl && !isWorkTree ? { repositoryUrl, commit } : null;
 }
 
 /**
@@ -44,7 +52,7 @@ export async function publishReport(
   annotate: boolean,
   destinations: Destinations,
 ): Promise<Verdict> {
-  const { checkRun, logger, terminal, docs, pullRequest } = destinations;
+  const { checkRun, logger, terminal, docs, pullRequest, reword } = destinations;
   const verdict = verdictOf(report);
   const { mode, clusters } = report.plan;
   const annotations = annotate && mode !== 'explain' ? annotationsOf(report.plan) : [];
@@ -59,7 +67,7 @@ export async function publishReport(
   const { status } = report;
   const cause = status === undefined ? reason?.message : firstError(status);
   const failed = verdict.exitCode === 1;
-  await write(blocks, mode, docs, logger, {
+  await write((bytes) => toMarkdown(blocks, bytes, docs, sourceOf(report)), mode, logger, {
     result: verdict.result,
     changed: verdict.changed,
     plan: status === undefined ? planToJson(report.plan) : null,
@@ -68,7 +76,8 @@ export async function publishReport(
     failedStep: failure?.step ?? '',
     failureReason: failed ? visible(failure?.reason ?? cause ?? titleOf(report)) : '',
   });
-  const text = status === undefined ? toTerminal(blocks, terminal) : statusToTerminal(blocks, terminal);
+  const shown = reword === undefined ? blocks : rewordBlocks(blocks, reword);
+  const text = status === undefined ? toTerminal(shown, terminal) : statusToTerminal(shown, terminal);
   // The text is already sanitized, and the logger would escape its colour codes.
   if (terminal.colours) process.stdout.write(`${text}\n`);
   else logger.info(text);
@@ -76,15 +85,15 @@ export async function publishReport(
   return verdict;
 }
 
-/** Renders a report within GitHub's size limit for issues. */
+/** Renders a report within GitHub's size limit for issues and comments. */
 export function renderIssue(report: RunReport, docs: string | null): { readonly title: string; readonly body: string } {
   const { title } = checkRunOutput(report, docs);
-  return { title, body: toMarkdown(documentOf(report), LIMITS.issue, docs) };
+  return { title, body: toMarkdown(documentOf(report), LIMITS.issue, docs, sourceOf(report)) };
 }
 
 /** Publishes an error that ended the run without a report. */
 export async function publishFailure({ reason, advice }: Failure, destinations: Destinations): Promise<void> {
-  const { checkRun, logger, docs } = destinations;
+  const { checkRun, logger, docs, reword } = destinations;
   const blocks: readonly Block[] = [{ kind: 'text', lines: [reason, ...(advice === null ? [] : [advice])] }];
   const output = { title: truncate(visible(reason), TITLE_BYTES), summary: toMarkdown(blocks, LIMITS.checkRun, docs) };
   await checkRun?.close({ output, annotations: [], conclusion: 'failure' });
@@ -94,25 +103,28 @@ export async function publishFailure({ reason, advice }: Failure, destinations: 
     checkRunUrl: checkRun?.url ?? null,
     failureReason: visible(reason),
   } as const;
-  await write(blocks, 'failed', docs, logger, outputs);
-  logger.error(advice === null ? reason : `${reason} ${advice}`);
+  await write((bytes) => toMarkdown(blocks, bytes, docs), 'failed', logger, outputs);
+  const message = advice === null ? reason : `${reason} ${advice}`;
+  logger.error(reword?.(message) ?? message);
 }
 
 /** Publishes the result of an event that requires no work. */
 export async function publishSkipped(reason: string, { logger, docs }: Destinations): Promise<void> {
   const text = `Nothing to do: ${reason}.`;
-  await write([{ kind: 'text', lines: [text] }], '', docs, logger, { ...EMPTY_OUTPUTS, result: 'unchanged' });
+  await write((bytes) => toMarkdown([{ kind: 'text', lines: [text] }], bytes, docs), '', logger, {
+    ...EMPTY_OUTPUTS,
+    result: 'unchanged',
+  });
   logger.info(text);
 }
 
 async function write(
-  blocks: readonly Block[],
+  markdown: (bytes: number) => string,
   heading: string,
-  docs: string | null,
   logger: Logger,
   outputs: Omit<Parameters<typeof writeOutputs>[0], 'summary'>,
 ): Promise<void> {
-  const render = (bytes: number): string => `## fleet-role ${heading}\n\n${toMarkdown(blocks, bytes - 100, docs)}\n`;
+  const render = (bytes: number): string => `## fleet-role ${heading}\n\n${markdown(bytes - 100)}\n`;
   const full = render(LIMITS.jobSummary);
   const isTooLarge = isOnRunner() && Buffer.byteLength(full) > SUMMARY_OUTPUT_BYTES;
   const values = { ...outputs, summary: isTooLarge ? render(SUMMARY_OUTPUT_BYTES) : full };

@@ -1,13 +1,16 @@
 import { context } from '@actions/github';
 import type { Logger } from '../log.js';
 import type { Review } from '../plan/state.js';
+import { isUnchanged } from '../report/document.js';
+import { prose } from '../report/escape.js';
 import type { Verdict } from '../report/result.js';
-import type { RunReport } from '../report/run.js';
+import type { Failure, RunReport } from '../report/run.js';
 import type { Settings } from '../settings/settings.js';
 import { CheckRun, type OpenCheckRun } from './check-run.js';
 import { connectGitHub } from './client.js';
 import { syncDriftIssue } from './drift-issue.js';
 import { type RunContext, runUrl } from './events.js';
+import { syncPlanComment } from './plan-comment.js';
 import { renderIssue } from './publish.js';
 import { findReview } from './reviewed-plan.js';
 
@@ -16,6 +19,10 @@ export interface Workflow {
   readonly checkRun: CheckRun | null;
   readonly findReview: (commit: string, inventory: string | null) => Promise<Review>;
   updateDriftIssue(report: RunReport, verdict: Verdict): Promise<void>;
+  /** Does nothing unless the input `comment` is set and the run plans a pull request. */
+  commentPlan(report: RunReport): Promise<void>;
+  /** Replaces the plan in an existing comment, which no longer describes the pull request. */
+  commentFailure(failure: Failure): Promise<void>;
 }
 
 /** Returns null outside a workflow or without a token. */
@@ -33,8 +40,23 @@ export function connectWorkflow(
   const name = checkName ?? ['fleet-role', event.mode, settings.inventory ?? ''].join(' ').trim();
   const target = { name, headSha: event.checkCommit, detailsUrl: runUrl(process.env) };
   const checkRun = settings.checkRun ? new CheckRun(github, { ...context.repo, ...target }, logger, onCheckRun) : null;
+  const comment = async (render: () => string, isRelevant: boolean): Promise<void> => {
+    const pullRequest = context.payload.pull_request?.number;
+    if (!settings.comment || event.mode !== 'plan' || pullRequest === undefined) return;
+    const key = [name, repository, settings.inventory, ...settings.clusterGroups].join(' ').trim();
+    const link = target.detailsUrl === null ? '' : `\n\n[Workflow run](${target.detailsUrl})`;
+    const markdown = `### ${prose(name)}\n\n${render()}${link}`;
+    await syncPlanComment({ github, logger, ...context.repo, pullRequest, key, markdown, isRelevant });
+  };
   return {
     checkRun,
+    commentPlan(report: RunReport) {
+      const { sameInventory, plan } = report;
+      const isEdited = !sameInventory && (event.isOwnRepository || plan.base !== null);
+      return comment(() => renderIssue(report, docsUrl()).body, isEdited && !plan.clusters.every(isUnchanged));
+    },
+    commentFailure: ({ reason }: Failure) =>
+      comment(() => prose(`The latest commit could not be planned. ${reason}`), false),
     findReview(commit: string, inventory: string | null) {
       const branch = context.ref.replace(/^refs\/heads\//, '');
       return findReview(github, { ...context.repo, commit, branch, inventory, appId: checkRun?.appId ?? null });

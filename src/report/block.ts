@@ -1,4 +1,5 @@
 import type { FixCommand } from '../plan/status/status.js';
+import type { SourceLocation } from '../problem.js';
 
 /**
  * A part of a report. The check run, job summary, issue and terminal all render the same blocks. The text is untrusted,
@@ -7,8 +8,8 @@ import type { FixCommand } from '../plan/status/status.js';
 export type Block =
   | { readonly kind: 'heading'; readonly text: string }
   | { readonly kind: 'text'; readonly lines: readonly Line[] }
-  /** Preformatted text in a monospace font. */
-  | { readonly kind: 'preformatted'; readonly lines: readonly string[] }
+  /** Preformatted text in a monospace font. A diff is coloured by the first character of each line. */
+  | { readonly kind: 'preformatted'; readonly lines: readonly string[]; readonly isDiff?: boolean }
   | { readonly kind: 'list'; readonly title: string; readonly items: readonly Item[] }
   /** Details, which are collapsed in Markdown unless `isExpanded` is set. */
   | {
@@ -17,6 +18,8 @@ export type Block =
       readonly isExpanded?: boolean;
       readonly head: readonly string[];
       readonly rows: readonly (readonly string[])[];
+      /** The indexes of the rows that a shortened table keeps first. */
+      readonly keyRows?: readonly number[];
     };
 
 export interface Item {
@@ -25,9 +28,26 @@ export interface Item {
   readonly text: string;
   /** The commands that follow the text of a problem in a status. */
   readonly commands?: readonly FixCommand[];
+  /** The places that the text names. */
+  readonly locations?: readonly ItemLocation[];
+}
+
+export interface ItemLocation extends SourceLocation {
+  /** Absent for the commit that the report is about. */
+  readonly commit?: string;
 }
 
 export type Line = string | Item;
+
+/** Rewrites the messages in text blocks and lists. Commands, tables and preformatted text are kept. */
+export function rewordBlocks(blocks: readonly Block[], reword: (message: string) => string): readonly Block[] {
+  const item = (each: Item): Item => ({ ...each, text: reword(each.text) });
+  return blocks.map((block) => {
+    if (block.kind === 'list') return { ...block, items: block.items.map(item) };
+    if (block.kind !== 'text') return block;
+    return { ...block, lines: block.lines.map((line) => (typeof line === 'string' ? reword(line) : item(line))) };
+  });
+}
 
 /** A line as plain text, followed by its code if it has one. */
 export function lineText(line: Line): string {

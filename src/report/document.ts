@@ -4,11 +4,12 @@ import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js
 import { type Block, type Item, lineText } from './block.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
+import { nodeDiff } from './node-diff.js';
 import { preflightBlocks } from './preflight.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { statusBlocks, statusTitle } from './status.js';
-import { summaryOf } from './summary.js';
+import { headlineOf, summaryOf } from './summary.js';
 import { count, describeStep, formatList, locationOf } from './text.js';
 import { timelineOf } from './timeline.js';
 
@@ -52,15 +53,17 @@ export function titleOf(report: RunReport): string {
   if (failure !== undefined) return `Failed${failure.step === null ? '' : ` at ${failure.step}`}: ${failure.reason}`;
   if (report.cancelled) return 'Cancelled';
   const changed = plan.clusters.filter((cluster) => !isUnchanged(cluster));
-  const [first] = changed.length > 0 ? changed : plan.clusters;
+  const failing = changed.find(({ cluster, refusals }) => !cluster.valid || refusals.length > 0);
+  const first = failing ?? changed.find(({ steps }) => steps.length > 0) ?? changed[0] ?? plan.clusters[0];
   if (first === undefined) return 'No cluster was found.';
-  const [summary = ''] = summaryOf(report, first).map(lineText);
+  const summary = headlineOf(report, first);
   return changed.length > 1
     ? `${first.cluster.name}: ${summary} The report covers ${count(changed.length - 1, 'more cluster')}.`
     : summary;
 }
 
-function isUnchanged({ cluster, steps, refusals, changes }: ClusterPlan): boolean {
+/** Whether a cluster's report has nothing for a reviewer. */
+export function isUnchanged({ cluster, steps, refusals, changes }: ClusterPlan): boolean {
   return cluster.valid && steps.length + refusals.length + changes.length + cluster.warnings.length === 0;
 }
 
@@ -76,13 +79,17 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
   const picture = timelineOf(plan);
   return [
     { kind: 'text', lines: summary },
+    ...nodeDiff(plan),
     ...(picture.length === 0 ? [] : [{ kind: 'preformatted', lines: picture } as const]),
     ...list('Inventory errors', groupFindings(cluster.problems, cluster)),
     ...list('Refused', groupFindings(refusals, cluster)),
     ...list(
       'Causes',
       cluster.valid && plan.base !== null
-        ? causes(plan.changes.filter(({ cause }) => !summaryText.includes(cause.reason)))
+        ? causes(
+            plan.changes.filter(({ cause }) => !summaryText.includes(cause.reason)),
+            plan.base,
+          )
         : [],
     ),
     ...list('Warnings', groupFindings(cluster.warnings, cluster)),
@@ -94,19 +101,20 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
 }
 
 /** Lists each inventory line that caused a change once, with the affected hosts. */
-function causes(changes: readonly Change[]): readonly Item[] {
+function causes(changes: readonly Change[], base: string): readonly Item[] {
   const groups = Map.groupBy(changes, ({ host, cause }) =>
     JSON.stringify([locationOf(cause), cause.reason.replaceAll(host, '')]),
   );
   return [...groups.values()].map((group) => {
     const [first] = group as [Change, ...Change[]];
-    const { commit, reason } = first.cause;
+    const { commit, reason, file, line } = first.cause;
     const location = locationOf(first.cause);
     const at = location === null ? '' : ` (${location}${commit === 'base' ? ', before the edit' : ''})`;
     const hosts = [...new Set(group.map(({ host }) => host))];
     const prefix = hosts.length === 1 && reason.includes(first.host) ? '' : `${formatList(hosts)}: `;
     const likewise = hosts.length > 1 && reason.includes(first.host) ? '; the same applies to the others' : '';
-    return { code: null, text: `${prefix}${reason}${likewise}${at}` };
+    const locations = [{ file, line, ...(commit === 'base' && { commit: base }) }];
+    return { code: null, text: `${prefix}${reason}${likewise}${at}`, locations };
   });
 }
 
@@ -131,7 +139,19 @@ function stepTable(report: RunReport, steps: readonly PlannedStep[]): Block {
   });
   const head = ['', 'step', ...(shown ? ['state'] : []), ...(isCounted ? ['servers', 'fault tolerance'] : [])];
   const title = report.plan.mode === 'drift' ? 'Steps to correct the drift' : 'Steps';
-  return { kind: 'table', title: `${title}: ${steps.length}`, head, rows };
+  return { kind: 'table', title: `${title}: ${steps.length}`, head, rows, keyRows: keySteps(steps) };
+}
+
+/** What a shortened table keeps, in order of priority. */
+const KEY_STEPS: readonly ((step: PlannedStep) => boolean)[] = [
+  ({ state }) => state === 'failed',
+  ({ action }) => ['remove-member', 'confirm-removed', 'await-voter', 'reset-cluster'].includes(action),
+  ({ action }) => action === 'snapshot' || action === 'delete-node',
+  ({ action }) => !['write-join-url', 'write-role', 'write-identity', 'install-guards'].includes(action),
+];
+
+function keySteps(steps: readonly PlannedStep[]): readonly number[] {
+  return KEY_STEPS.flatMap((isKey) => steps.flatMap((step, index) => (isKey(step) ? index : [])));
 }
 
 function formatTolerance(tolerance: number): string {
@@ -180,7 +200,7 @@ function explanationBlocks(explanation: Explanation): readonly Block[] {
     rows: rows.map((row) => row.slice(0, width)),
   } as const;
   const items = [...cluster.problems, ...cluster.warnings].map(({ code, message, ...location }) => {
-    return { code, text: `${locationOf(location) ?? cluster.name}: ${message}` };
+    return { code, text: `${locationOf(location) ?? cluster.name}: ${message}`, locations: [location] };
   });
   return [
     { kind: 'text', lines: roleLines(explanation) },

@@ -43,11 +43,17 @@ export function code(text: string): string {
  * and text between backticks, become code spans.
  */
 export function prose(text: string): string {
+  return linkedProse(text, new Map());
+}
+
+/** Like `prose`, but each word that is a key of `links` links to its value, which must be an encoded URL. */
+export function linkedProse(text: string, links: ReadonlyMap<string, string>): string {
   const parts = visible(text).split('`');
   let markdown = '';
   for (const [index, part] of parts.entries()) {
     const closed = index < parts.length - 1;
-    const piece = index % 2 === 0 ? words(part, markdown === '') : closed ? quoted(part) : words(`\`${part}`, false);
+    const piece =
+      index % 2 === 0 ? words(part, markdown === '', links) : closed ? quoted(part) : words(`\`${part}`, false, links);
     // Adjacent code spans would be parsed as one span with a longer delimiter.
     markdown += markdown.endsWith('`') && piece.startsWith('`') ? ` ${piece}` : piece;
   }
@@ -84,9 +90,9 @@ function quoted(part: string): string {
 /** Splits text into words, but keeps a setting such as `github_runner_cluster_node_role: server` together. */
 const PIECES = /[a-z]+(?:_[a-z]+)+: (?:server|agent|true|false)\b|\S+/g;
 
-function words(part: string, first: boolean): string {
+function words(part: string, first: boolean, links: ReadonlyMap<string, string>): string {
   let at = 0;
-  return part.replace(PIECES, (token) => word(token, first && at++ === 0));
+  return part.replace(PIECES, (token) => word(token, first && at++ === 0, links));
 }
 
 /** Punctuation that has no Markdown meaning before or after a word. */
@@ -99,13 +105,15 @@ const PLAIN_NUMBER = /^\d{1,6}(?:[a-z]{1,2}|%)?$/;
 /** GitHub links such words to commits. */
 const LIKE_A_COMMIT = /^[0-9a-f]{7,}$/i;
 
-function word(token: string, first: boolean): string {
+function word(token: string, first: boolean, links: ReadonlyMap<string, string>): string {
   let start = 0;
   while (start < token.length && BEFORE.has(token.charAt(start))) start++;
   let end = token.length;
   while (end > start && AFTER.has(token.charAt(end - 1))) end--;
   const core = token.slice(start, end);
   const after = token.slice(end);
+  const url = links.get(core);
+  if (url !== undefined) return `${token.slice(0, start)}[${code(core)}](${url})${after}`;
   const plainWord =
     SIGNS.has(core) ||
     (core === '-' && !first) ||

@@ -30,7 +30,9 @@ export function groupFindings(findings: readonly Finding[], cluster: Cluster): r
     const [first, ...rest] = group as [Finding, ...Finding[]];
     const text = textOf(first);
     const others = [...new Set(rest.map(hostAndLocation))];
+    const locations = group.flatMap(({ file = null, line = null }) => (file === null ? [] : [{ file, line }]));
     return {
+      ...(locations.length > 0 && { locations }),
       code: first.code,
       text: others.length === 0 ? text : `${sentence(text)} The same applies to ${formatList(others, others.length)}.`,
     };

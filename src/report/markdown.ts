@@ -1,27 +1,39 @@
-import type { Block, Item } from './block.js';
-import { code, prose, visible } from './escape.js';
+import type { Block, Item, Line } from './block.js';
+import { code, linkedProse, prose, visible } from './escape.js';
+import { locationOf } from './text.js';
 
 /** Size limits in UTF-8 bytes, which is also safe for the limits that GitHub counts in characters. */
 export const LIMITS = {
   /** Each of `output.summary` and `output.text` of a check run allows 65,535 characters. */
   checkRun: 60_000,
-  /** An issue's body allows 65,536 characters. */
+  /** The body of an issue or a comment allows 65,536 characters. */
   issue: 60_000,
   /** The runner discards a job summary larger than 1,048,576 bytes. */
   jobSummary: 1_000_000,
 } as const;
+
+/** Where the inventory can be read on the web. */
+export interface WebSource {
+  readonly repositoryUrl: string;
+  readonly commit: string;
+}
 
 /** These limits are tried in order until the text fits. */
 const ROW_LIMITS = [10_000, 1_000, 200, 50, 10, 3, 0];
 
 /**
  * Renders at most `bytes` bytes of Markdown. A shortened list or table shows how many rows were omitted. Message codes
- * link to the URL `docs` unless it is null.
+ * link to the URL `docs`, and locations to `source`, unless these are null.
  */
-export function toMarkdown(blocks: readonly Block[], bytes: number, docs: string | null): string {
+export function toMarkdown(
+  blocks: readonly Block[],
+  bytes: number,
+  docs: string | null,
+  source: WebSource | null = null,
+): string {
   let text = '';
   for (const maxRows of ROW_LIMITS) {
-    text = blocks.map((block) => render(block, maxRows, docs)).join('\n\n');
+    text = blocks.map((block) => render(block, maxRows, docs, source)).join('\n\n');
     if (Buffer.byteLength(text) <= bytes) return text;
   }
   return truncate(text, bytes);
@@ -40,25 +52,36 @@ export function truncate(text: string, bytes: number): string {
   return words.length > whole.length / 2 ? `${words} …` : `${whole}…`;
 }
 
-function render(block: Block, maxRows: number, docs: string | null): string {
+function render(block: Block, maxRows: number, docs: string | null, source: WebSource | null): string {
   switch (block.kind) {
     case 'heading':
       return `### ${code(block.text)}`;
     case 'text':
-      return block.lines
-        .map((line) => (typeof line === 'string' ? prose(line) : `${link(line, docs)}${prose(line.text)}`))
-        .join('  \n');
-    case 'preformatted':
-      return ['```text', ...block.lines.map((line) => line.replaceAll('`', "'")), '```'].join('\n');
+      return block.lines.map((line) => summaryLine(line, docs, source)).join('  \n');
+    case 'preformatted': {
+      // The first line of a diff has the counts.
+      const shown = block.isDiff ? block.lines.slice(0, maxRows + 1) : block.lines;
+      const lines = shown.map((line) => line.replaceAll('`', "'"));
+      return [
+        block.isDiff ? '```diff' : '```text',
+        ...lines,
+        '```',
+        ...missing(block.lines.length - shown.length),
+      ].join('\n');
+    }
     case 'list': {
       const items = block.items
         .slice(0, maxRows)
-        .map((item) => `- ${link(item, docs)}${prose(item.text)}${commandsOf(item)}`);
+        .map(
+          (item) =>
+            `- ${item.code === null ? '' : `${link(item.code, docs)}: `}${itemText(item, source)}${commandsOf(item)}`,
+        );
       return [`**${block.title}**`, '', ...items, ...missing(block.items.length - maxRows)].join('\n');
     }
     case 'table': {
       const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-      const rows = block.rows.slice(0, maxRows).map((cells) => row(cells.map(prose)));
+      const kept = new Set([...new Set([...(block.keyRows ?? []), ...block.rows.keys()])].slice(0, maxRows));
+      const rows = block.rows.filter((_, index) => kept.has(index)).map((cells) => row(cells.map(prose)));
       const table = [
         row(block.head),
         row(block.head.map(() => '---')),
@@ -87,7 +110,30 @@ function missing(rows: number): readonly string[] {
   return rows > 0 ? [`_and ${rows} more_`] : [];
 }
 
-function link({ code: kind }: Item, docs: string | null): string {
-  if (kind === null) return '';
-  return docs === null ? `**${kind}**: ` : `[**${kind}**](${docs}#${kind}): `;
+function link(messageCode: string, docs: string | null): string {
+  return docs === null ? `**${messageCode}**` : `[**${messageCode}**](${docs}#${messageCode})`;
+}
+
+/** The code comes last, because the text already starts with a severity and a location. */
+function summaryLine(line: Line, docs: string | null, source: WebSource | null): string {
+  if (typeof line === 'string') return prose(line);
+  return `${itemText(line, source)}${line.code === null ? '' : ` (${link(line.code, docs)})`}`;
+}
+
+function itemText({ text, locations = [] }: Item, source: WebSource | null): string {
+  const links = locations.flatMap(({ file, line, commit }): (readonly [label: string, url: string])[] => {
+    if (source === null || file === null) return [];
+    const url = `${source.repositoryUrl}/blob/${commit ?? source.commit}/${encodePath(file)}${line === null ? '' : `#L${line}`}`;
+    const label = locationOf({ file, line }) ?? file;
+    return [[text.includes(label) ? label : file, url]];
+  });
+  const markdown = linkedProse(text, new Map(links));
+  const [first] = links;
+  // A path with spaces is not one word.
+  return first === undefined || markdown.includes(first[1]) ? markdown : `${markdown} [${code(first[0])}](${first[1]})`;
+}
+
+/** Also encodes parentheses, which would end a Markdown link. */
+function encodePath(path: string): string {
+  return encodeURIComponent(path.toWellFormed()).replaceAll('%2F', '/').replaceAll('(', '%28').replaceAll(')', '%29');
 }

@@ -22,6 +22,8 @@ export interface RunReport {
   readonly sameInventory: boolean;
   /** The run checks a pull request, directly or in a merge queue. */
   readonly isPullRequest?: boolean;
+  /** The fleet repository's page, if it is on the workflow's GitHub server. */
+  readonly repositoryUrl?: string | null;
   /** Hosts of the head's inventory that are in no cluster. */
   readonly outside: readonly string[];
   /** Set if the inventory changed on a pull request's base branch after the merge base. */

@@ -3,13 +3,14 @@ import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import { isBlocked } from '../plan/preflight/check.js';
 import type { Action } from '../plan/step.js';
-import type { Line } from './block.js';
+import { type Line, lineText } from './block.js';
 import { groupFindings } from './findings.js';
 import { preflightSummary } from './preflight.js';
 import { describeRecovery, recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { count, describeStep, formatList, secondsOf, sentence } from './text.js';
+import { describeTopology, describeUnmanaged } from './topology.js';
 
 /**
  * The first lines of a cluster's report: the change, its effect on workloads and availability, the first warning, and
@@ -40,13 +41,12 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
   if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(({ action }) => RESTARTS.includes(action)))) {
     return warnings;
   }
-  if (steps.length === 0) return [explainNoSteps(report, plan), ...warnings];
+  if (steps.length === 0) {
+    const isUnmanaged = report.plan.mode === 'plan' && cluster.controller === false;
+    return [explainNoSteps(report, plan), ...warnings, ...(isUnmanaged ? describeUnmanaged(cluster) : [])];
+  }
   const isDisabling = plan.changes.some(({ kind }) => kind === 'controller-off');
-  const preview = plan.preview
-    ? [
-        'This is a preview: nothing is written until fleet_role_enabled is true. Enable it in a separate merge before this edit.',
-      ]
-    : [];
+  const preview = plan.preview ? [PREVIEW] : [];
   if (!report.isFinished || failed) return [describeChanges(plan), ...progress(report, plan), ...warnings];
   if (executesSteps(report)) {
     const done = `Applied: ${describeChanges(rest)}`;
@@ -66,6 +66,15 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
   ];
 }
 
+/** The one line of a cluster's summary that states the result, or the error itself. */
+export function headlineOf(report: RunReport, plan: ClusterPlan): string {
+  const [first = '', second = ''] = summaryOf(report, plan).map(lineText);
+  if (!plan.cluster.valid) return second || first;
+  return first === PREVIEW ? `Preview: ${second}` : first;
+}
+
+const PREVIEW =
+  'This is a preview: nothing is written until fleet_role_enabled is true. Enable it in a separate merge before this edit.';
 const OFFLINE =
   'Offline plan: preflight checks have not run, so the effect on pods is unknown. The apply runs them first.';
 
@@ -174,11 +183,6 @@ function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, cha
   if (base === null) return because('there is no base commit to compare with');
   if (changes.length === 0) return because('the edit does not change any host, role or address');
   return `${describeChanges({ cluster, base, changes, steps: [] })} No steps are needed on the hosts.`;
-}
-
-function describeTopology({ name, servers, hosts }: ClusterPlan['cluster']): string {
-  const agents = hosts.length - servers.length;
-  return `${name} has ${count(servers.length, 'server')} (${formatList(servers)}) and ${count(agents, 'agent')}.`;
 }
 
 // --- Disruption and availability
@@ -297,9 +301,15 @@ function next(report: RunReport, { cluster, steps, preview, refusals, changes }:
   const waits = hostsOf(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
   const time = `The apply takes about ${minutesOf(steps)}${waits}.`;
   if (refusals.length > 0) return `The other changes can be applied. ${time}`;
-  const added = changes.filter(({ kind }) => kind === 'added').map(({ host }) => host);
+  const added = changes.filter(({ kind }) => kind === 'added');
   if (mode === 'plan' && !report.plan.observed && added.length > 0) {
-    return `Install k3s by running your playbook from this branch, limited to ${formatList(added)}. Then merge to apply. ${time}`;
+    const names = (list: readonly Change[]): string => formatList(list.map(({ host }) => host));
+    const servers = added.filter(addsServer);
+    if (servers.length === 0)
+      return `Install k3s by running your playbook from this branch, limited to ${names(added)}. Then merge to apply. ${time}`;
+    const isOrdered = cluster.hosts.some((host) => roleReason(host) === BY_ORDER);
+    const role = `${added.length > 1 ? 'agents' : 'an agent'}${isOrdered ? ' (github_runner_cluster_node_role: agent)' : ''}`;
+    return `First add ${names(added)} as ${role} in a separate pull request, and install k3s from that branch. Then update this one to promote ${names(servers)}. A playbook run with this inventory would change etcd without the lock, preflight checks or a snapshot.`;
   }
   if (preview) return time;
   const cannotConnect = cluster.warnings.some(({ code }) => code === 'cannot-connect');

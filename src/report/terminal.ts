@@ -19,7 +19,9 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
         return [...(isFirst ? first.map(bold) : first), ...others.flat()];
       }
       case 'preformatted':
-        return block.lines.map((line) => `  ${logText(line)}`);
+        return block.lines.map(
+          (line) => `  ${block.isDiff && colours ? colourDiffLine(logText(line)) : logText(line)}`,
+        );
       case 'list': {
         const items = block.items.flatMap((item) => wrap(`- ${lineText(item)}`, columns, '  '));
         return [bold(block.title), ...items];
@@ -48,6 +50,13 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
     }
   };
   return blocks.map((block, index) => lines(block, index === 0).join('\n')).join('\n\n');
+}
+
+const DIFF_COLOURS: Readonly<Record<string, number>> = { '-': 31, '+': 32, '!': 33, '@': 36 };
+
+function colourDiffLine(line: string): string {
+  const colour = DIFF_COLOURS[line.charAt(0)];
+  return colour === undefined ? line : `\x1b[${colour}m${line}\x1b[0m`;
 }
 
 /** A row of a table that is too wide for the terminal, with one labelled cell per line. */

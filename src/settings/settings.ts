@@ -36,6 +36,7 @@ export interface Settings {
   readonly becomePassword: string | null;
   readonly checkRun: boolean;
   readonly checkName: string | null;
+  readonly comment: boolean;
   readonly rollout: 'none' | 'servers' | 'all';
   readonly installGuards: 'auto' | 'always' | 'never';
   readonly drain: 'wait' | 'evict' | 'none';
@@ -112,6 +113,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     becomePassword: becomePassword(text('become-password')),
     checkRun: boolean('check-run', true),
     checkName: line('check-name'),
+    comment: boolean('comment', false),
     rollout: text('rollout') === 'all' ? 'all' : boolean('rollout', false, 'true, false or all') ? 'servers' : 'none',
     installGuards: choice('install-guards', ['auto', 'always', 'never'], 'auto'),
     drain: choice('drain', ['wait', 'evict', 'none'], 'wait'),

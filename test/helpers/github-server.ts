@@ -75,6 +75,13 @@ export interface Issue {
   readonly comments: string[];
 }
 
+export interface Comment {
+  readonly id: number;
+  readonly pullRequest: number;
+  readonly user: { readonly login: string };
+  body: string;
+}
+
 interface Answer {
   readonly status: number;
   readonly body: unknown;
@@ -86,6 +93,10 @@ export class GitHubServer {
   readonly checkRuns: CheckRun[] = [];
   readonly pulls: PullRequest[] = [];
   readonly issues: Issue[] = [];
+  /** Comments on pull requests. */
+  readonly comments: Comment[] = [];
+  /** The account of the tokens. That of an app ends in `[bot]`. */
+  login = 'github-actions[bot]';
   /** Requests that GitHub would have rejected. */
   readonly violations: string[] = [];
   #faults: { readonly method: string; readonly answer: Answer; left: number }[] = [];
@@ -126,7 +137,8 @@ export class GitHubServer {
 
   /** Clears the recorded requests and the created objects. */
   reset(): void {
-    for (const list of [this.requests, this.checkRuns, this.pulls, this.issues, this.violations]) list.length = 0;
+    for (const list of [this.requests, this.checkRuns, this.pulls, this.issues, this.comments, this.violations])
+      list.length = 0;
     this.#faults = [];
   }
 
@@ -137,6 +149,8 @@ export class GitHubServer {
 
   // biome-ignore lint/suspicious/noExplicitAny: Octokit's types check the request body
   #answer(method: string, path: string, body: any, writes: boolean): Answer {
+    if (path === '/user') return this.login.endsWith('[bot]') ? DENIED : { status: 200, body: { login: this.login } };
+    if (path === '/graphql') return { status: 200, body: { data: { viewer: { login: this.login } } } };
     const [, commit, list] = /^\/repos\/[^/]+\/[^/]+\/commits\/(\w+)\/(pulls|check-runs)$/.exec(path) ?? [];
     if (list === 'pulls') {
       return {
@@ -153,8 +167,20 @@ export class GitHubServer {
     const [, owner, repo, kind, id, part] =
       /^\/repos\/([^/]+)\/([^/]+)\/([^/]+)(?:\/(\d+))?(?:\/(\w+))?$/.exec(path) ?? [];
     const done = { status: method === 'POST' ? 201 : 200 };
-    if (method !== 'GET' && !writes)
-      return { status: 403, body: { message: 'Resource not accessible by integration' } };
+    if (method !== 'GET' && !writes) return DENIED;
+    if (body?.body?.length > 65_536) return { status: 422, body: { message: 'Body is too long' } };
+    const edited = this.comments.find((each) => path.endsWith(`/issues/comments/${each.id}`));
+    if (edited !== undefined && method === 'PATCH') return { ...done, body: Object.assign(edited, body) };
+    // Issues and pull requests share their numbers.
+    if (part === 'comments' && !this.issues.some(({ number }) => `${number}` === id)) {
+      if (method === 'GET')
+        return this.#page(
+          path,
+          body,
+          this.comments.filter(({ pullRequest }) => `${pullRequest}` === id),
+        );
+      return { ...done, body: this.addComment(Number(id), this.login, body.body) };
+    }
     if (kind === 'check-runs') {
       const run =
         id === undefined
@@ -179,6 +205,23 @@ export class GitHubServer {
     if (part === 'comments') issue.comments.push(body.body);
     else Object.assign(issue, body);
     return { ...done, body: {} };
+  }
+
+  addComment(pullRequest: number, login: string, body: string): Comment {
+    const comment = { id: 5000 + this.comments.length, pullRequest, user: { login }, body };
+    this.comments.push(comment);
+    return comment;
+  }
+
+  #page(path: string, query: URLSearchParams, all: readonly unknown[]): Answer {
+    const size = Math.min(100, Number(query.get('per_page') ?? 30));
+    const page = Number(query.get('page') ?? 1);
+    const link = `<${this.url}${path}?per_page=${size}&page=${page + 1}>; rel="next"`;
+    return {
+      status: 200,
+      body: all.slice((page - 1) * size, page * size),
+      headers: all.length > page * size ? { link } : {},
+    };
   }
 
   #newCheckRun(repository: string, { name, head_sha: headSha, details_url: detailsUrl }: CheckRunBody): CheckRun {
@@ -213,4 +256,5 @@ export class GitHubServer {
 }
 
 const BAD: Answer = { status: 401, body: { message: 'Bad credentials' } };
+const DENIED: Answer = { status: 403, body: { message: 'Resource not accessible by integration' } };
 const GONE: Answer = { status: 404, body: { message: 'Not Found' } };

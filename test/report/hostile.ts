@@ -118,7 +118,8 @@ const OWN_TAGS = /<\/?(?:details|summary|br|code)>/g;
 /** Everything in the text that Markdown or GitHub would interpret as markup. */
 export function forgedIn(markdown: string): string[] {
   const found = hiddenIn(markdown);
-  for (const line of markdown.split('\n')) {
+  // A fenced block is literal up to the first line that could close it.
+  for (const line of markdown.replace(/^```diff\n[\s\S]*?^ {0,3}```/gm, '').split('\n')) {
     // Raw HTML is not parsed as Markdown, so only its tags are checked.
     const rest = (line.startsWith('<') ? line.replace(/<code>[^<>]*<\/code>/g, '\ufffc') : outsideCode(line)).replace(
       OWN_TAGS,

@@ -1,0 +1,24 @@
+import type { Cluster } from '../fleet/fleet.js';
+import { count, formatList } from './text.js';
+
+export function describeTopology({ name, servers, hosts }: Cluster): string {
+  const agents = hosts.length - servers.length;
+  return `${name} has ${count(servers.length, 'server')} (${formatList(servers)}) and ${count(agents, 'agent')}.`;
+}
+
+export function agentsOf({ hosts }: Cluster): readonly string[] {
+  return hosts.filter(({ role }) => role === 'agent').map(({ name }) => name);
+}
+
+/** The distinct join URLs that the inventory declares or implies. */
+export function joinUrlsOf({ hosts }: Cluster): readonly string[] {
+  return [...new Set(hosts.flatMap(({ joinUrl }) => joinUrl ?? []))];
+}
+
+/** What a user should check before fleet-role manages the cluster, and how to proceed. */
+export function describeUnmanaged(cluster: Cluster): readonly string[] {
+  return [
+    `Agents: ${formatList(agentsOf(cluster))}. Join address: ${formatList(joinUrlsOf(cluster))}. Datastore: ${cluster.datastore}.`,
+    'fleet-role is not enabled for this cluster. To set it up, run `fleet-role init`.',
+  ];
+}

@@ -1,0 +1,81 @@
+import { marked } from 'marked';
+import { expect, test } from 'vitest';
+import { checkRunOutput } from '../../src/github/publish.js';
+import { documentOf } from '../../src/report/document.js';
+import { toMarkdown } from '../../src/report/markdown.js';
+import { toTerminal } from '../../src/report/terminal.js';
+import { withEdit } from '../helpers/edits.js';
+import { runHere } from '../helpers/run-here.js';
+import { clusterPlanOf, planOf, reportOf, stepOf, unreadableOf } from './builders.js';
+import { HOSTILE } from './hostile.js';
+
+const repositoryUrl = 'https://github.example/octo/fleet';
+
+/** Each inventory is `SERVERS | AGENTS`. */
+async function check(before: string, after: string, isEnabled = true) {
+  const files = (roles: string) => ({
+    'hosts.ini': `[server] ${roles.replace('|', '[agent]')} [all:vars] fleet_role_enabled=${isEnabled} `.replaceAll(
+      ' ',
+      '\n',
+    ),
+  });
+  const { report, verdict } = await withEdit({ base: files(before), head: files(after) }, runHere);
+  return { report, verdict, ...checkRunOutput({ ...report, repositoryUrl }, 'messages.md') };
+}
+
+test('a diff counts and colours the changes, with removals first', async () => {
+  const { summary, report } = await check('a b c | d e', 'a b d | c f');
+  expect(/```diff\n([^`]*)\n```/.exec(summary)?.[1]?.split('\n')).toEqual([
+    '@@ 1 removal, 2 role changes, 1 addition @@',
+    '- e  agent → removed from the cluster',
+    '! d  agent → server',
+    '! c  server → agent',
+    '+ f  new agent',
+  ]);
+  expect(toTerminal(documentOf(report), { columns: 80, colours: true })).toContain('\x1b[31m- e');
+  expect(summary).toContain(`[\`hosts.ini:7\`](${repositoryUrl}/blob/${report.plan.base}/hosts.ini#L7)`);
+  expect(summary).toContain(`[\`hosts.ini:4\`](${repositoryUrl}/blob/${report.plan.head}/hosts.ini#L4)`);
+});
+
+test('the advice for a new server leads to its promotion, and never to a playbook run as a server', async () => {
+  const { summary } = await check('a b c | d', 'a b z | d');
+  expect(summary).toContain('First add z as an agent');
+  expect(summary).not.toContain('playbook from this branch');
+  expect((await check('a b c | d', 'a b c | d z')).summary).toContain('playbook from this branch, limited to z');
+  expect(await check('a b c | d z', 'a b z | d')).toMatchObject({
+    title: expect.stringContaining('Promote z'),
+    verdict: { result: 'planned' },
+  });
+});
+
+test('a title states the result or the error', async () => {
+  expect((await check('a | b c', 'a | b', false)).title).toBe('Preview: Remove c from the cluster.');
+  const { title, report } = await check('a b c | d', 'a b | c d');
+  expect(title).toContain(report.plan.clusters[0]?.cluster.problems[0]?.message.slice(0, 60));
+  const clusters = [clusterPlanOf({ steps: [stepOf(1, 'node1')] }), clusterPlanOf({ cluster: unreadableOf() })];
+  expect(checkRunOutput(reportOf(planOf({ clusters })), null).title).toContain('is no YAML');
+});
+
+test('a first plan shows what was found and the next step, unless fleet-role is enabled', async () => {
+  expect((await check('a | b', 'a | b', false)).summary).toMatch(/Agents: b.*a:6443.*sqlite.*fleet-role init/s);
+  expect((await check('a | b', 'a | b')).summary).not.toContain('fleet-role init');
+});
+
+test('a shortened table keeps the membership steps, in their order', () => {
+  const steps = [
+    ...Array.from({ length: 1_000 }, (_, index) => stepOf(index + 1, `runner-${index}`)),
+    stepOf(1_001, 'old', { action: 'drain' }),
+    stepOf(1_002, 'old', { action: 'remove-member' }),
+  ];
+  const { summary } = checkRunOutput(reportOf(planOf({ clusters: [clusterPlanOf({ steps })] })), null);
+  expect(summary).toMatch(/\| 1 \|.*drain old.*Remove old from etcd.*and 802 more/s);
+});
+
+test('any file name links into the repository and nowhere else', () => {
+  for (const file of ['my lab (old)/hosts', ...HOSTILE.map((text) => text.slice(0, 100))]) {
+    const item = { code: null, text: `${file}:3: Wrong.`, locations: [{ file, line: 3 }] };
+    const markdown = toMarkdown([{ kind: 'text', lines: [item] }], 9_000, null, { repositoryUrl, commit: 'c' });
+    const targets = [...marked(markdown, { async: false }).matchAll(/(?:href|src)="([^"]*)"/g)].map(([, url]) => url);
+    expect(targets, markdown).toEqual([expect.stringMatching(new RegExp(`^${repositoryUrl}/blob/c/[^#]*#L3$`))]);
+  }
+});

@@ -132,6 +132,9 @@ export class Simulation implements Backend {
         return known({
           ...DATASTORE,
           member: data && `${name}-${data.member}`,
+          members: data
+            ? this.state.clusters[data.cluster]?.map(({ host, id }) => k3sMemberName(`${host}-${id}`))
+            : undefined,
           authority: authorityOf(identity),
           isForeign: query.snapshot === null && query.identity !== null && query.identity !== `cluster ${identity}`,
         });

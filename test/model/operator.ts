@@ -1,7 +1,7 @@
 import { assertNever } from '../../src/errors.js';
-import type { HostCommand, ManualAction, Remedy, RemedyAction } from '../../src/plan/remedy.js';
+import type { HostCommand, Remedy, RemedyAction } from '../../src/plan/remedy.js';
 import { playbook, powerOff, reconnect, repair, restart, stop } from './events.js';
-import { machineOf, quiesce, type State, start, UNMANAGED, withMachine } from './fleet.js';
+import { machineOf, quiesce, type State, start, UNMANAGED, votersOf, withMachine } from './fleet.js';
 import { type Roles, withRoles } from './history.js';
 import { checkNoSecondCluster, Violation } from './oracles.js';
 import type { Command, World } from './world.js';
@@ -52,11 +52,12 @@ class Operator {
   /** Works through the advice in order, until something changes. */
   async follow(advice: readonly Advice[], depth = 0): Promise<void> {
     const before = this.situation;
-    for (const actions of advice.flatMap(({ remedy }) => [remedy?.actions ?? [], remedy?.fallback ?? []])) {
+    const remedies = advice.flatMap(({ remedy }) => remedy ?? []);
+    for (const actions of [...remedies.map((each) => each.actions), ...remedies.map((each) => each.fallback ?? [])]) {
       const key = JSON.stringify(actions) + before;
       if (this.#tried.has(key)) continue;
       this.#tried.add(key);
-      for (const action of actions) if (!(await this.#perform(action, depth))) break;
+      for (const action of actions) if (!(await this.#perform(action, actions, depth))) break;
       if (this.situation !== before) return;
     }
   }
@@ -72,7 +73,7 @@ class Operator {
   }
 
   /** Returns whether the remedy's next action applies. */
-  async #perform(action: RemedyAction, depth: number): Promise<boolean> {
+  async #perform(action: RemedyAction, all: readonly RemedyAction[], depth: number): Promise<boolean> {
     const world = this.#world;
     switch (action.kind) {
       case 'apply':
@@ -96,13 +97,15 @@ class Operator {
           world.story.push(`reconnect ${action.host}`);
           world.state = quiesce(reconnect(world.state, action.host));
         }
-        return machineOf(world.state, action.host).at === 'up';
+        return true;
       case 'power-off':
         return this.#change(`power-off ${action.host}`, powerOff(world.state, action.host));
       case 'install':
         return this.#change(`install ${action.host}`, playbook(world.state, world.inventory, [action.host]));
       case 'declare':
-        return this.#declare(action);
+        return this.#declare(
+          Object.fromEntries(all.flatMap((each) => (each.kind === 'declare' ? [[each.host, each.role]] : []))),
+        );
       default:
         if (machineOf(world.state, action.host).at !== 'up') return false;
         return this.#change(`${action.kind} ${action.host}`, runOnHost(world.state, action));
@@ -118,21 +121,24 @@ class Operator {
     return true;
   }
 
-  /** If the edit is rejected, a second host keeps the server count odd: a replacement if there is one. */
-  async #declare({ host, role }: Extract<ManualAction, { kind: 'declare' }>): Promise<boolean> {
+  /** If the edit is rejected, one more host keeps the server count odd, preferably by keeping the role that it has. */
+  async #declare(roles: Roles): Promise<boolean> {
     const { state, inventory } = this.#world;
     const { servers, agents } = inventory;
-    if (role === (servers.includes(host) ? 'server' : agents.includes(host) ? 'agent' : 'nobody')) return true;
+    if (JSON.stringify(withRoles(inventory, roles)) === JSON.stringify(inventory)) return true;
     const isUp = (name: string) => machineOf(state, name).at === 'up';
+    const isVoter = (name: string) => votersOf(state, 0).some(({ host }) => host === name);
     const others = [...agents, ...Object.keys(state.machines)].filter((name) => !servers.includes(name) && isUp(name));
+    const as = (role: Roles[string], names: readonly string[]) => names.map((name) => ({ [name]: role }));
     const partners: readonly Roles[] = [
       {},
-      ...others.map((name) => ({ [name]: 'server' }) as const),
-      ...servers.filter((name) => !isUp(name)).map((name) => ({ [name]: 'nobody' }) as const),
-      ...servers.toReversed().map((name) => ({ [name]: 'agent' }) as const),
+      ...as('server', others.filter(isVoter)),
+      ...as('agent', Object.values(roles).includes('server') ? servers.filter((name) => !isVoter(name)) : []),
+      ...as('server', others),
+      ...as('agent', [...servers.filter((name) => !isUp(name) || !isVoter(name)), ...servers.toReversed()]),
     ];
     for (const partner of partners) {
-      const edited = withRoles(inventory, { [host]: role, ...(host in partner ? {} : partner) });
+      const edited = withRoles(inventory, { ...partner, ...roles });
       if (edited.servers.length > 0 && (await this.#world.commit(edited))) return true;
     }
     return false;
@@ -140,6 +146,7 @@ class Operator {
 }
 
 function runOnHost(state: State, { kind, host, role }: HostCommand): State {
+  const { guarded, lacksGuards } = machineOf(state, host);
   switch (kind) {
     case 'start':
       return start(state, host, role);
@@ -150,7 +157,7 @@ function runOnHost(state: State, { kind, host, role }: HostCommand): State {
     case 'read-log':
       return machineOf(state, host).crashes === role ? repair(state, host) : state;
     case 'remove-guards':
-      return withMachine(state, host, UNMANAGED);
+      return withMachine(state, host, { ...UNMANAGED, guarded, lacksGuards });
     case 'save-snapshot':
     case 'create-directory':
       return state;

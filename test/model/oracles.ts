@@ -13,11 +13,12 @@ export class Violation extends Error {
   }
 }
 
-/** A voter's datastore is on a machine that is not permanently lost. */
-export function hasData(state: State): boolean {
+/** A voter's datastore is on a machine that is not permanently lost, and that `inventory` lists if it is given. */
+export function hasData(state: State, inventory?: Inventory): boolean {
+  const listed = inventory ? [...inventory.servers, ...inventory.agents] : Object.keys(state.machines);
   return votersOf(state, 0).some(({ host, id }) => {
     const { at, data } = machineOf(state, host);
-    return at !== 'dead' && data?.member === id;
+    return at !== 'dead' && data?.member === id && listed.includes(host);
   });
 }
 

@@ -102,7 +102,7 @@ function inflict(world: World, state: State, { fault, host }: ValueOf<typeof fau
   if (at !== 'up' || (fault in PROVISIONING && !systemd)) return state;
   const after = { ...FAULTS, ...MISTAKES, ...PROVISIONING }[fault](state, name, inventory);
   // Only a backup could repair the loss of the last datastore.
-  if (!hasData(after)) return state;
+  if (!hasData(after, inventory)) return state;
   world.story.push(`! ${name} ${fault}${when}`);
   return after;
 }
@@ -124,7 +124,8 @@ async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<voi
   };
   const roles = edits[event.edit];
   const edited = event.edit === 'revert' ? history.inventory(history.parent) : withRoles(inventory, roles);
-  if (!('' in roles) && edited.servers.length > 0) await world.commit(edited);
+  // fleet-role cannot find a cluster if the inventory lists none of its datastores.
+  if (!('' in roles) && edited.servers.length > 0 && hasData(state, edited)) await world.commit(edited);
 }
 
 function troubleOf(world: World, event: ValueOf<typeof commandEvent>): RunOptions {

@@ -16,6 +16,7 @@ export const PROBLEM_CODES = [
   'bad-range',
   'bad-host-name',
   'group-loop',
+  'group-as-host',
   'undefined-group',
   'vault-locked',
   'too-big',
@@ -40,6 +41,7 @@ export const PROBLEM_CODES = [
   'new-first-server',
   'other-runtime',
   'servers-stay',
+  'etcd-lan-address',
   'nothing-to-join',
   'joins-itself',
   'duplicate-node-name',
@@ -69,4 +71,12 @@ export interface Warning extends SourceLocation {
   readonly code: string;
   readonly message: string;
   readonly hosts: readonly string[];
+}
+
+const MAX_LISTED_NAMES = 10;
+
+/** Names for a message, shortened if there are many. */
+export function listNames(names: readonly string[]): string {
+  const more = names.length - MAX_LISTED_NAMES;
+  return names.slice(0, MAX_LISTED_NAMES).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }

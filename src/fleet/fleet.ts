@@ -28,6 +28,8 @@ export interface Cluster {
   readonly valid: boolean;
   /** A one-line summary of how servers and agents were detected; empty if the cluster is unreadable. */
   readonly discoverySummary: string;
+  /** A pin or the inputs name the cluster's groups, so they were not guessed. */
+  readonly hasExplicitGroups?: boolean;
   /** Cluster-wide settings; null if the cluster is unreadable. */
   readonly settings: ClusterSettings | null;
   readonly controller: boolean | null;
@@ -95,6 +97,10 @@ export interface Host {
   readonly collectionController: boolean;
   /** The collection runs an in-cluster Headscale on this host. */
   readonly hostsHeadscale: boolean;
+  /** Set if the collection runs the mesh's Headscale. `host` is null if that is on the bootstrap server. */
+  readonly headscale: { readonly isInCluster: boolean; readonly host: string | null } | null;
+  /** Set if etcd peers connect over the LAN instead of the mesh. `address` is null if it is unset or unresolvable. */
+  readonly etcdLan: { readonly isDeclared: boolean; readonly address: string | null } | null;
   readonly runtime: Runtime;
   readonly connection: HostConnection;
   /** An inventory problem that prevents connecting to the host, if any. */

@@ -11,6 +11,9 @@ export interface K3sVersion {
   readonly text: string;
 }
 
+/** The first release on which roles can change. */
+export const OLDEST_SUPPORTED = '1.30.3';
+
 const VERSION = /^v?(\d+)\.(\d+)\.(\d+)(?:-rc\.?(\d+))?(?:(?:[+-]|%2B)k3s(\d+))?(?:[+-][\w.+-]+)?$/i;
 
 /** Parses a release (`v1.33.4+k3s1`) or an image tag (`v1.33.4-k3s1`). Null for a channel: `stable` or `v1.33`. */

@@ -19,11 +19,11 @@ import {
 import type { SopsDecrypter } from '../inventory/sops.js';
 import type { Problem, Warning } from '../problem.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
-import type { GroupInputs } from './discovery/find-clusters.js';
+import { type GroupInputs, likelyCollectionGroups } from './discovery/find-clusters.js';
 import { isK3sName, roleName } from './discovery/role-groups.js';
 import type { Cluster, Fleet } from './fleet.js';
 import { declareClusters, unreadableFleet } from './topology/clusters.js';
-import { isOneTypo } from './variables.js';
+import { isOneTypo, PINS } from './variables.js';
 
 /** Read-only access to one commit's files. */
 export interface CommitFiles {
@@ -127,7 +127,7 @@ async function find(
     const message =
       skipped.length === 0 ? selected.message : `${selected.message} ${describeSkipped(entries, skipped)}`;
     const read = [...scanned.values()].flatMap(({ paths }) => paths);
-    return { ...selected, message, paths: [...configs, ...read, ...rounds.skipped.byName] };
+    return { ...selected, message, paths: [...configs, ...read, ...(selected.paths ?? []), ...rounds.skipped.byName] };
   }
   const { location } = selected;
   const isConfigured = rounds.configured.includes(location);
@@ -170,6 +170,7 @@ async function select(
   const { entries } = files;
   const before = previousPath === null ? null : inventoryAt(entries, previousPath);
   const scans: ScanResult[] = [];
+  let withoutPinnedGroups: Candidate | null = null;
   let examples: readonly Candidate[] = [];
   for (const round of [configured, before === null ? [] : [before], byName, others]) {
     const result = await scan(files, inputs, round, round === others);
@@ -182,14 +183,24 @@ async function select(
     const [one] = best;
     if (one === undefined) {
       // Report errors in a configured or previously used inventory instead of selecting another file.
-      if (result.broken !== null && round !== byName && round !== others) return result.broken;
+      if (result.broken !== null && round !== byName && round !== others)
+        return withStaticAlternatives(files, inputs, result.broken, { byName, others });
+      continue;
+    }
+    // A pin in shared variables also applies to a configured inventory of other machines.
+    if (round === configured && !one.isCertain && one.inventory.defines(PINS) && one.clusters.every(lacksGroup)) {
+      withoutPinnedGroups = one;
       continue;
     }
     // A configured inventory that enables fleet-role is in use, whatever its name.
     const isInUse = round === configured && one.clusters.some(({ controller }) => controller === true);
-    if (isInUse || !isExample(one.location.path)) return best.length > 1 ? ambiguousInventories(best) : one;
+    if (isInUse || !isExample(one.location.path))
+      return best.length > 1
+        ? ambiguousInventories(best)
+        : withStaticAlternatives(files, inputs, one, { byName, others });
     if (examples.length === 0) examples = best;
   }
+  if (withoutPinnedGroups !== null) return withoutPinnedGroups;
   // A file with only structure errors is probably not an inventory. It could be a playbook, for example, which
   // is rejected at line 1.
   const isInventory = (candidate: Candidate): boolean =>
@@ -213,6 +224,32 @@ async function select(
   const message =
     'No inventory with a k3s cluster was found in this commit. Expected server and agent groups (such as master and node), hosts with k3s_control_node, or the group github_runner_cluster. Set the inventory, server-groups and agent-groups inputs. Files that .gitignore excludes are not searched.';
   return { code: 'no-inventory', message, file: null };
+}
+
+/** If the inventory is dynamic, the k3s playbook may be run with a static one. It could be outdated, so it is only named. */
+async function withStaticAlternatives(
+  files: CommitFiles,
+  inputs: FindInputs,
+  selected: Candidate,
+  { byName, others }: Pick<SearchRounds, 'byName' | 'others'>,
+): Promise<Candidate | NotFound> {
+  const dynamicIn = ({ inventory }: Candidate): Problem | undefined =>
+    inventory.problems.find(({ code }) => code === 'not-read');
+  const dynamic = dynamicIn(selected);
+  if (dynamic === undefined) return selected;
+  const found = [...(await scan(files, inputs, byName)).found, ...(await scan(files, inputs, others, true)).found];
+  const usable = bestCandidates(
+    found.filter(
+      (each) =>
+        dynamicIn(each) === undefined &&
+        !isExample(each.location.path) &&
+        each.clusters.some(({ readable }) => readable),
+    ),
+  );
+  if (usable.length === 0) return selected;
+  const choices = usable.map(({ location }) => `"inventory: ${location.path}"`).join(' or ');
+  const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the input ${choices}. Otherwise commit the output of ansible-inventory --list.`;
+  return { code: 'not-read', message, file: dynamic.file, paths: usable.flatMap(({ paths }) => paths) };
 }
 
 /** Several provisioning tools ship an example inventory and list the real one in .gitignore. */
@@ -271,7 +308,10 @@ async function scan(
     });
     const clusters = declared.clusters.map((each) => ({ ...each, warnings: [...each.warnings, ...links, ...ignored] }));
     const candidate: Candidate = { location, inventory, paths, ...declared, clusters };
-    if (candidate.clusters.length > 0) found.push(candidate);
+    // Other YAML files, such as Helm values, also have keys like `server` and `hosts`.
+    const isOtherYaml =
+      areGuesses && inventory.skipped.length > 0 && !clusters.some(({ valid }) => valid) && !hasK3sGroup(candidate);
+    if (candidate.clusters.length > 0 && !isOtherYaml) found.push(candidate);
     else if (inventory.problems.length > 0) broken ??= candidate;
     else if (
       inventory.groups.hosts.size > 0 &&
@@ -281,6 +321,10 @@ async function scan(
     }
   }
   return { found, broken, unclear, paths: filesToRead(files.entries, plausible, playbookDir) };
+}
+
+function lacksGroup({ problems }: Cluster): boolean {
+  return problems.some(({ code }) => code === 'no-such-group');
 }
 
 function hasK3sGroup({ inventory }: Candidate): boolean {
@@ -293,8 +337,7 @@ function hasK3sGroup({ inventory }: Candidate): boolean {
  */
 function bestCandidates(candidates: readonly Candidate[]): readonly Candidate[] {
   // Prefer inventories that contain the groups from the inputs.
-  const lacks = ({ problems }: Cluster): boolean => problems.some(({ code }) => code === 'no-such-group');
-  const whole = candidates.filter(({ clusters }) => !clusters.some(lacks));
+  const whole = candidates.filter(({ clusters }) => !clusters.some(lacksGroup));
   const all = whole.length > 0 ? whole : candidates;
   const hasAgents = ({ clusters, isCertain }: Candidate): boolean =>
     isCertain && clusters.some(({ hosts }) => hosts.some(({ role }) => role === 'agent'));
@@ -334,6 +377,11 @@ function noClusterProblem(path: string, candidate: Candidate | null): NotFound {
   const typo = named.find(({ name }) => isTypo(name));
   if (typo !== undefined) {
     const message = `No server group was found in ${path}. Did you mean ${SERVER_GROUP_NAMES.find((word) => isOneTypo(typo.name, word))} instead of ${typo.name}?`;
+    return { code: 'no-cluster', message, file: path };
+  }
+  const sites = candidate === null ? [] : likelyCollectionGroups(candidate.inventory);
+  if (sites.length > 0) {
+    const message = `${path} has variables of exadev.github_runner, but no group github_runner_cluster. Name each cluster's group with the input "cluster-groups: ${sites.join(',')}". Groups and host counts: ${shown.join(', ')}.`;
     return { code: 'no-cluster', message, file: path };
   }
   const message = `No server group with hosts was found in ${path}. Groups and host counts: ${shown.join(', ')}. Set the server-groups and agent-groups inputs, or set k3s_control_node: true on each server.`;

@@ -159,3 +159,8 @@ export function joinVariablesOf({ sources }: Host): { readonly address: string; 
   if (!sources.has(ROLE_SOURCE)) return { address: `${PREFIX}server_url`, port: `${PREFIX}api_port` };
   return { address: ENDPOINT_VARIABLES.find((name) => sources.has(name)) ?? 'api_endpoint', port: 'api_port' };
 }
+
+/** Whether the variable is set for the group `all`. */
+export function isGlobal(variable: Variable | undefined): boolean {
+  return /^group all$|(?:^|\/)group_vars\/all(?:[./]|$)/.test(variable?.source ?? '');
+}

@@ -17,6 +17,8 @@ export interface Layer {
 /** An encrypted variables file that could not be read. */
 export interface LockedFile {
   readonly file: string;
+  /** The encrypted content. */
+  readonly text: string;
   /** The cause and the fix. It completes a sentence about the file. */
   readonly why: string;
   /** The encrypted variables; null if their names are encrypted too. */
@@ -82,11 +84,19 @@ export class CommitReader {
           ? new InventoryParseError('too-big', 'the file is nested too deeply. Reduce the nesting', null)
           : error;
       if (!(known instanceof InventoryParseError)) throw error;
-      const { code, line } = known;
-      const hint = code === 'bad-syntax' || code === 'bad-structure' ? noBreakSpaceHint(this.#files.get(path)) : '';
-      const message = `${path}${line === null ? '' : `, line ${line}`}: ${known.message}.${hint}`;
-      return { code, message, file: path, line, hosts: [] };
+      return this.problemIn(path, known);
     }
+  }
+
+  problemIn(path: string, { code, line, message }: InventoryParseError): Problem {
+    const hint = code === 'bad-syntax' || code === 'bad-structure' ? noBreakSpaceHint(this.#files.get(path)) : '';
+    return {
+      code,
+      message: `${path}${line === null ? '' : `, line ${line}`}: ${message}.${hint}`,
+      file: path,
+      line,
+      hosts: [],
+    };
   }
 
   /** The variables of a file below `group_vars` or `host_vars`. */
@@ -98,7 +108,7 @@ export class CommitReader {
       const isLocked = isEncrypted(written);
       if (isLocked && this.#password === null) {
         const why = 'is encrypted with Ansible Vault and was not read. Set the vault-password input';
-        this.locked.set(path, { file: path, why, names: null });
+        this.locked.set(path, { file: path, text: written, why, names: null });
         return;
       }
       const yaml = new Yaml(isLocked ? withLineFeeds(this.open(written)) : written, budget);
@@ -121,7 +131,7 @@ export class CommitReader {
     const result = this.#sops(text);
     if ('failure' in result) {
       const why = `is encrypted with SOPS, and ${result.failure}`;
-      this.locked.set(file, { file, why, names: encrypted.map(([name]) => name) });
+      this.locked.set(file, { file, text, why, names: encrypted.map(([name]) => name) });
       for (const [name, entry] of encrypted) variables.set(name, { ...entry, value: lockValues(entry.value, why) });
       return;
     }

@@ -1,10 +1,10 @@
 import { split } from 'shlex';
 import { isMap, isSeq, type YAMLMap } from 'yaml';
-import type { SourceLocation } from '../problem.js';
+import type { Problem, SourceLocation } from '../problem.js';
 import type { Group, Groups } from './groups.js';
 import { expandHostPattern } from './host-names.js';
 import { hasCiphertext } from './sops.js';
-import { type Budget, InventoryParseError, show, type Value, type Variables } from './value.js';
+import { type Budget, InventoryParseError, isValueMap, show, type Value, type Variables } from './value.js';
 import { type Pair, Yaml, type YamlNode } from './yaml.js';
 
 /** An inventory file and the state that its parser updates. */
@@ -13,6 +13,23 @@ export interface InventoryFile {
   readonly text: string;
   readonly groups: Groups;
   readonly budget: Budget;
+  /** Records an error after which the rest of the file can still be read. `entry` is set if Ansible only warns. */
+  readonly report: (error: InventoryParseError, entry?: Omit<SkippedEntry, 'problem'>) => void;
+}
+
+/** A misplaced YAML entry that Ansible skips with a warning. */
+export interface SkippedEntry {
+  readonly problem: Problem;
+  readonly group: string;
+  /** The keys and list items in the entry, any of which may be meant as a host, a group or a variable. */
+  readonly names: readonly string[];
+  /** The entry has the form `name: value`. */
+  readonly isScalar: boolean;
+}
+
+function namesIn(value: Value): readonly string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => (typeof item === 'string' ? item : namesIn(item)));
+  return isValueMap(value) ? Object.entries(value).flatMap(([key, item]) => [key, ...namesIn(item)]) : [];
 }
 
 /**
@@ -45,9 +62,14 @@ const YAML_START = /^(?:---|\s*\{|[^[\s][^=\s]*:\s*(?:#.*)?$)/;
 /** A section header, or a host with a variable. */
 const INI_START = /^\s*(?:\[[\w.:-]+\]\s*(?:#.*)?$|[\w.-]+\s+\w+=)/;
 
+/** Identifies `ansible-inventory --list` output from which `_meta` was removed. */
+const EXPORT_ROOT = /"children":\s*\[[^[\]]*"ungrouped"/;
+
 class YamlInventory {
   readonly #file: InventoryFile;
   readonly #yaml: Yaml;
+  /** The file is the output of `ansible-inventory --list` or of an inventory script, which has lists of names. */
+  #isExport = false;
 
   constructor(file: InventoryFile) {
     this.#file = file;
@@ -72,6 +94,7 @@ class YamlInventory {
       throw new InventoryParseError('not-read', message, null);
     }
     const meta = pairs.find(({ key }) => key === '_meta');
+    this.#isExport = meta !== undefined || EXPORT_ROOT.test(this.#file.text);
     for (const pair of pairs) if (pair !== meta) this.#group(pair);
     if (meta !== undefined) this.#hostVariables(meta);
   }
@@ -82,21 +105,28 @@ class YamlInventory {
 
   #group({ key, line, node }: Pair): Group {
     const group = this.#file.groups.add(key, this.#place(line));
-    // `ansible-inventory --list` writes a group without children and variables as the list of its hosts.
-    if (isSeq(node)) this.#hosts(group, node, line);
+    if (isSeq(node) && this.#isExport) this.#hosts(group, node, line);
     else if (isMap(node)) {
       for (const section of this.#yaml.pairs(node)) this.#section(group, section);
     } else if (this.#yaml.value(node) !== null) {
-      throw new InventoryParseError(
-        'bad-structure',
-        `the group ${key} has a scalar value. Use a mapping with the key hosts, children or vars`,
-        line,
-      );
+      const message = `the group ${key} ${isSeq(node) ? 'is a list, which Ansible ignores' : 'has a scalar value'}. Use a mapping with the key hosts, children or vars`;
+      this.#skip(group, { key, line, node }, message);
     }
     return group;
   }
 
+  #skip(group: Group, { key, line, node }: Pair, message: string): void {
+    const value = this.#yaml.value(node);
+    const entry = { group: group.name, names: [key, ...namesIn(value)], isScalar: typeof value !== 'object' };
+    this.#file.report(new InventoryParseError('bad-structure', message, line), entry);
+  }
+
   #section(group: Group, { key, line, node }: Pair): void {
+    if ((key === 'hosts' || key === 'children') && isSeq(node) && !this.#isExport) {
+      const message = `the group ${group.name} has a list under ${key}, so Ansible rejects the file. Write each entry as \`name:\` without a dash`;
+      this.#file.report(new InventoryParseError('bad-structure', message, line));
+      if (node.items.some(isMap)) return;
+    }
     if (key === 'vars') this.#variables(group.variables, node, line);
     else if (key === 'hosts') this.#hosts(group, node, line);
     else if (key === 'children') {
@@ -106,7 +136,7 @@ class YamlInventory {
       }
     } else {
       const message = `the group ${group.name} has the key ${key}, which Ansible ignores. Correct its indentation, or use hosts, children or vars`;
-      throw new InventoryParseError('bad-structure', message, line);
+      this.#skip(group, { key, line, node }, message);
     }
   }
 

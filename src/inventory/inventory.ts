@@ -1,7 +1,7 @@
 import type { Problem, SourceLocation } from '../problem.js';
 import { type CommitReader, isEncrypted, type Layer, type LockedFile } from './commit-reader.js';
 import { type Group, Groups } from './groups.js';
-import { addInventoryFile } from './inventory-files.js';
+import { addInventoryFile, type InventoryFile, type SkippedEntry } from './inventory-files.js';
 import { hasSopsName, joinPath, variablesFiles, variablesFolders } from './paths.js';
 import { SopsValue } from './sops.js';
 import { isTemplate, Missing, resolveTemplate, type TemplateScope, Unresolved } from './templates.js';
@@ -23,6 +23,9 @@ export type Resolved =
   /** `why` is a predicate that completes a sentence about the variable. */
   | (Variable & { readonly kind: 'unresolved'; readonly why: string; readonly code: Problem['code'] });
 
+/** A file with more errors is probably no inventory, and is not read further. */
+const MAX_ERRORS = 50;
+
 const NO_VALUES: readonly Variable[] = [];
 
 /**
@@ -33,6 +36,8 @@ export class Inventory {
   readonly groups = new Groups();
   /** Problems in the inventory files, excluding variables files. */
   readonly problems: readonly Problem[];
+  /** The entries behind those problems about which Ansible only warns. */
+  readonly skipped: SkippedEntry[] = [];
   readonly #reader: CommitReader;
   readonly #folders: readonly string[];
   readonly #variablesFiles: ReadonlyMap<string, readonly string[]>;
@@ -59,14 +64,23 @@ export class Inventory {
     this.#reader = reader;
     this.#folders = variablesFolders(paths, reader.paths, playbookDir);
     this.#variablesFiles = variablesFiles(reader.paths);
-    const problems = paths.map((path) =>
-      reader.read(path, (written, budget) => {
-        const text = isEncrypted(written) ? withLineFeeds(reader.open(written)) : written;
-        addInventoryFile({ path, text, groups: this.groups, budget });
-        if (text !== written) this.#keepSecrets();
-      }),
-    );
-    this.problems = [...problems.filter((problem) => problem !== null), ...this.groups.finish()];
+    this.problems = [...paths.flatMap((path) => this.#addFile(path)), ...this.groups.finish()];
+  }
+
+  #addFile(path: string): readonly Problem[] {
+    const problems: Problem[] = [];
+    const report: InventoryFile['report'] = (error, entry) => {
+      if (problems.length >= MAX_ERRORS) throw error;
+      const problem = this.#reader.problemIn(path, error);
+      problems.push(problem);
+      if (entry !== undefined) this.skipped.push({ ...entry, problem });
+    };
+    const fatal = this.#reader.read(path, (written, budget) => {
+      const text = isEncrypted(written) ? withLineFeeds(this.#reader.open(written)) : written;
+      addInventoryFile({ path, text, groups: this.groups, budget, report });
+      if (text !== written) this.#keepSecrets();
+    });
+    return fatal === null ? problems : [...problems, fatal];
   }
 
   #keepSecrets(): void {

@@ -1,4 +1,5 @@
 import type { Comparison } from '../fleet/diff/compare-clusters.js';
+import { renameHint } from '../fleet/diff/renames.js';
 import type { Cluster } from '../fleet/fleet.js';
 import { ROLE_SOURCE } from '../fleet/topology/declared-host.js';
 import { PREFIX } from '../fleet/variables.js';
@@ -11,6 +12,7 @@ export function validateEdit(before: Cluster, cluster: Cluster, comparison: Comp
     rejectEvenServers,
     rejectNewBootstrapServer,
     rejectRuntimeChange,
+    rejectServerWithoutLanAddress,
     rejectRemovalWhileDisabling,
   ];
   return checks.reduce((checked, check) => check(before, checked, comparison), cluster);
@@ -47,7 +49,7 @@ function rejectEvenServers(before: Cluster, cluster: Cluster, { changes }: Compa
  * Provisioning tools bootstrap a cluster on the first listed server, or on the collection's bootstrap host. On a new
  * machine, that would create a second cluster before fleet-role runs.
  */
-function rejectNewBootstrapServer(before: Cluster, cluster: Cluster, { pairs }: Comparison): Cluster {
+function rejectNewBootstrapServer(before: Cluster, cluster: Cluster, { pairs, leaving }: Comparison): Cluster {
   const listed = cluster.hosts.find(({ role }) => role === 'server');
   const first = listed?.sources.has(ROLE_SOURCE)
     ? listed
@@ -61,7 +63,8 @@ function rejectNewBootstrapServer(before: Cluster, cluster: Cluster, { pairs }: 
       : first.declaredBootstrap === true
         ? `Set ${PREFIX}bootstrap: true for ${stays.name} instead`
         : `List ${first.name} after ${stays.name}`;
-  const message = `${first.name} is a new host and would be the first server, so your provisioning tool would bootstrap a second cluster on it. ${fix}.`;
+  const hint = renameHint(leaving, [first, ...cluster.hosts.filter((host) => host !== first && !pairs.has(host.name))]);
+  const message = `${first.name} is a new host and would be the first server, so your provisioning tool would bootstrap a second cluster on it.${hint}${hint && ' If it is a new machine:'} ${fix}.`;
   const problem: Problem = { code: 'new-first-server', message, ...first.location, hosts: [first.name] };
   return { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
 }
@@ -74,6 +77,27 @@ function rejectRuntimeChange(_: Cluster, cluster: Cluster, { pairs }: Comparison
   const message = `This edit changes ${PREFIX}node_mode for ${host.name}, so your provisioning tool would start a second k3s there. Remove ${host.name} from the inventory and apply, then add it again in a separate commit.`;
   const problem: Problem = { code: 'other-runtime', message, file, line, hosts: [host.name] };
   return { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
+}
+
+/** An etcd member has one peer URL, so the collection requires a LAN address of every server or of none. */
+function rejectServerWithoutLanAddress(_: Cluster, cluster: Cluster, { pairs }: Comparison): Cluster {
+  const problems = cluster.hosts
+    .filter(
+      ({ name, role, etcdLan, runtime }) =>
+        role === 'server' &&
+        pairs.get(name)?.role !== 'server' &&
+        etcdLan !== null &&
+        (!etcdLan.isDeclared || runtime === 'native'),
+    )
+    .map(({ name, runtime, location }): Problem => {
+      const fix =
+        runtime === 'native'
+          ? 'The collection does not support that on a native host. Promote a Compose host instead'
+          : `Keep it an agent, set that variable and ${PREFIX}voter_eligible: true for it, and run the playbook. Then promote it in a separate commit`;
+      const message = `With ${PREFIX}etcd_peers_over_lan, ${name} needs a ${PREFIX}etcd_lan_address to become a server. ${fix}.`;
+      return { code: 'etcd-lan-address', message, ...location, hosts: [name] };
+    });
+  return !cluster.valid || problems.length === 0 ? cluster : { ...cluster, valid: false, problems, warnings: [] };
 }
 
 function rejectReturnToSqlite(before: Cluster, cluster: Cluster): Cluster {

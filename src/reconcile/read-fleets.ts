@@ -1,7 +1,8 @@
 import { checkEdit } from '../fleet/diff/check-edit.js';
 import { withContinuityProblems, withOrphanedVarsWarnings, withVaultProblems } from '../fleet/diff/continuity.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
-import type { Fleet } from '../fleet/fleet.js';
+import { hasLeftItsGroup } from '../fleet/diff/removals.js';
+import type { Fleet, Host } from '../fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.js';
 import { CommitError, type CommitFiles, type Repository } from '../git/repository.js';
 import { type BaseSpec, fleetHead } from '../github/events.js';
@@ -100,7 +101,9 @@ export async function readFleets(
   // Try the base's inventory path first, so that a broken inventory does not make discovery pick another file.
   const atHead = await read(files, atBase?.fleet.inventory ?? null, settings, isEdited);
   const changed = atBase === null ? [] : changedFiles([...atHead.paths, ...atBase.paths], atBase.files, files);
-  const isListed = (host: string): boolean => atHead.inventory?.groups.hosts.has(host) === true;
+  const isListed = (name: string, host: Host): boolean =>
+    atHead.inventory?.groups.hosts.has(name) === true &&
+    !(atBase?.inventory && hasLeftItsGroup(atBase.inventory, atHead.inventory, host));
   // Explicitly configured groups are not checked for typos.
   const known =
     settings.serverGroups.length > 0 ? atHead.fleet : withContinuityProblems(atHead.fleet, before.fleet, isListed);

@@ -3,7 +3,7 @@ import type { Cluster, Host } from '../fleet.js';
 import { joinUrlOf } from '../join-url.js';
 import { assignRoles, type Roles } from '../topology/assign-roles.js';
 import { ROLE_SOURCE } from '../topology/declared-host.js';
-import { ENDPOINT_VARIABLES, HOST_ROLE_VARIABLES, PREFIX } from '../variables.js';
+import { ENDPOINT_VARIABLES, FLAG_VARIABLES, HOST_ROLE_VARIABLES, PREFIX } from '../variables.js';
 import type { Cause } from './change.js';
 
 /** Maps a host's name in the head commit to the same host in the base commit. */
@@ -87,8 +87,11 @@ export class CauseFinder {
     const before = now && this.#pairs.get(now.name);
     if (now !== undefined && before !== undefined && before === previous) {
       return (
-        findVariableEdit(previous, now, [...ADDRESS_VARIABLES, 'api_port']) ??
-        causeAtHost(affected, `the address of ${now.name} changed`)
+        findVariableEdit(previous, now, [
+          ...ADDRESS_VARIABLES,
+          'api_port',
+          ...FLAG_VARIABLES.filter((name) => [previous, now].some((host) => host.joinPortVariable === name)),
+        ]) ?? causeAtHost(affected, `the address of ${now.name} changed`)
       );
     }
     const after = this.#head.hosts.find((host) => this.#pairs.get(host.name) === previous);
@@ -194,7 +197,12 @@ const FALLBACK_VARIABLES: Readonly<Record<string, string>> = {
 };
 
 function namesOf(short: string, before: Host, after: Host): readonly string[] {
-  if (/^(?:ansible_|k3s_|fleet_role_)/.test(short) || ENDPOINT_VARIABLES.includes(short)) return [short];
+  if (
+    /^(?:ansible_|k3s_|fleet_role_)/.test(short) ||
+    ENDPOINT_VARIABLES.includes(short) ||
+    FLAG_VARIABLES.includes(short)
+  )
+    return [short];
   const own = PREFIX + short;
   const deprecated = DEPRECATED_NAMES.get(own);
   if (deprecated !== undefined) return [own, deprecated];

@@ -91,7 +91,7 @@ const IDENTITY_KEYS: readonly ((host: Host) => string | null)[] = [
   ({ nodeName }) => nodeName,
 ];
 
-function pairHosts(base: Cluster, head: Cluster): HostPairs {
+export function pairHosts(base: Cluster, head: Cluster): HostPairs {
   const pairs = new Map<string, Host>();
   const kept = new Set<Host>();
   for (const keyOf of IDENTITY_KEYS) {
@@ -107,7 +107,7 @@ function pairHosts(base: Cluster, head: Cluster): HostPairs {
   return pairs;
 }
 
-function removedHosts(base: Cluster, pairs: HostPairs): readonly Host[] {
+export function removedHosts(base: Cluster, pairs: HostPairs): readonly Host[] {
   if (pairs.size === base.hosts.length) return [];
   const kept = new Set(pairs.values());
   return base.hosts.filter((host) => !kept.has(host));
@@ -318,7 +318,7 @@ function addressWarning(head: Cluster, pairs: HostPairs, host: Host): readonly W
     return other.role === 'server' && previous?.role === 'server' && !hasNewServerAddress(previous, other);
   };
   const fix = head.hosts.some(keeps)
-    ? 'install k3s there and rejoin the server (mode: rejoin)'
+    ? `rejoin the server (mode: rejoin and host: ${host.name}). On a new machine, first install k3s as an agent only`
     : 'the cluster will stay down, because no server keeps its address. Change one address at a time';
   const message = `The address of server ${host.name} changed. If this is a new machine, or etcd uses the old address, ${fix}.`;
   return [{ code: 'server-address', message, file, line, hosts: [host.name] }];
@@ -335,6 +335,7 @@ function portWarning(base: Cluster, head: Cluster): readonly Warning[] {
   if (previous === now) return [];
   const [first] = head.hosts;
   const { file, line } = first?.sources.get(`${PREFIX}api_port`) ??
+    first?.sources.get(first.joinPortVariable ?? '') ??
     first?.sources.get('api_port') ?? { file: null, line: null };
   const message = `Nodes will join on port ${now} instead of ${previous}, but fleet-role does not change the port that servers listen on. Change it with your provisioning tool first.`;
   return [{ code: 'api-port', message, file, line, hosts: [] }];

@@ -2,6 +2,7 @@ import type { Problem, Warning } from '../../problem.js';
 import type { Cluster, Fleet, Host } from '../fleet.js';
 import { unreadableCluster } from '../topology/clusters.js';
 import { machineOf } from '../topology/connection.js';
+import { renameHint } from './renames.js';
 
 // Clusters are discovered separately in each commit, from file and group names. A typo or an unrelated new group can
 // therefore select different hosts. These checks keep such accidents from being applied.
@@ -23,9 +24,14 @@ function shareHost(one: Cluster, other: Cluster): boolean {
 
 /**
  * Adds a problem for each managed cluster that disappeared, or whose hosts would be removed or change role because
- * different groups were discovered. `isListed` tests whether a host is still in the head's inventory.
+ * different groups were discovered. `isListed` tests whether the head's inventory still has a base host, other than
+ * after an edit that takes it out of its group.
  */
-export function withContinuityProblems(head: Fleet, base: Fleet | null, isListed: (host: string) => boolean): Fleet {
+export function withContinuityProblems(
+  head: Fleet,
+  base: Fleet | null,
+  isListed: (name: string, host: Host) => boolean,
+): Fleet {
   const managed = base?.clusters.filter(({ controller }) => controller === true) ?? [];
   const clusters = head.clusters.map((cluster) => {
     const before = findBaseCluster(cluster, head, base);
@@ -36,16 +42,18 @@ export function withContinuityProblems(head: Fleet, base: Fleet | null, isListed
   });
   const stillExists = (gone: Cluster): boolean =>
     head.clusters.some(
-      (each) => !each.readable || (findBaseCluster(each, head, base) === gone && shareHost(gone, each)),
+      (each) =>
+        !each.readable || (findBaseCluster(each, head, base) === gone && (!each.valid || shareHost(gone, each))),
     );
-  const vanished = managed.filter((cluster) => !stillExists(cluster)).map((gone) => missingCluster(head, gone));
+  const vanished = managed.filter((cluster) => !stillExists(cluster)).map((gone) => missingCluster(head, gone, base));
   const others = clusters.filter(({ name }) => !vanished.some((gone) => gone.name === name));
   return vanished.length === 0 ? { ...head, clusters } : { ...head, clusters: [...others, ...vanished] };
 }
 
-function missingCluster({ inventory }: Fleet, gone: Cluster): Cluster {
+function missingCluster({ inventory, clusters }: Fleet, gone: Cluster, base: Fleet | null): Cluster {
+  const added = clusters.find((each) => !base?.clusters.some((old) => shareHost(old, each)))?.hosts ?? [];
   const hosts = gone.hosts.map(({ name }) => name).join(', ');
-  const message = `Cluster ${gone.name} (${hosts}) is managed by fleet-role but is missing from the inventory. Restore it. To stop managing a cluster or to rename all of its hosts, set fleet_role_enabled: false first.`;
+  const message = `Cluster ${gone.name} (${hosts}) is managed by fleet-role but is missing from the inventory. Restore it. To stop managing a cluster, set fleet_role_enabled: false first.${renameHint(gone.hosts, added)}`;
   return unreadableCluster(gone.name, [{ code: 'no-such-group', message, file: inventory, line: null, hosts: [] }]);
 }
 
@@ -54,15 +62,19 @@ function groupsOf({ discoverySummary }: Cluster): readonly string[] {
   return discoverySummary.replace(/ \(\d+\)/g, '').split(/(?<=\.) (?=Agents)/);
 }
 
-function regroupingProblem(before: Cluster, now: Cluster, isListed: (host: string) => boolean): Problem | null {
+function regroupingProblem(
+  before: Cluster,
+  now: Cluster,
+  isListed: (name: string, host: Host) => boolean,
+): Problem | null {
   const [previous, current] = [groupsOf(before), groupsOf(now)];
-  if (!now.valid || !before.readable || previous.join() === current.join()) return null;
+  if (!now.valid || now.hasExplicitGroups || !before.readable || previous.join() === current.join()) return null;
   const roles = new Map(now.hosts.map(({ name, role }) => [name, role]));
-  const isAffected = ({ name, role }: Host): boolean =>
-    roles.has(name) ? previous[0] !== current[0] && roles.get(name) !== role : isListed(name);
+  const isAffected = (host: Host): boolean =>
+    roles.has(host.name) ? previous[0] !== current[0] && roles.get(host.name) !== host.role : isListed(host.name, host);
   const hosts = before.hosts.filter(isAffected).map(({ name }) => name);
   if (hosts.length === 0) return null;
-  const message = `${hosts.join(', ')} would be removed from ${now.name} or change role only because different groups were detected. Before: ${previous.join(' ')} Now: ${current.join(' ')} Correct the group names, or set the server-groups and agent-groups inputs. To remove a host, delete it from the inventory.`;
+  const message = `${hosts.join(', ')} would be removed from ${now.name} or change role only because different groups were detected. Before: ${previous.join(' ')} Now: ${current.join(' ')} Correct the group names, pin the groups in fleet_role_clusters, or set the server-groups and agent-groups inputs. To remove a host, delete it from the inventory.`;
   const location = now.hosts[0]?.location ?? { file: null, line: null };
   return { code: 'other-groups', message, ...location, hosts };
 }
@@ -72,6 +84,9 @@ function regroupingProblem(before: Cluster, now: Cluster, isListed: (host: strin
  * `has` test whether a group exists in the base and in the head.
  */
 export function withOrphanedVarsWarnings(head: Fleet, paths: readonly string[], had: IsGroup, has: IsGroup): Fleet {
+  // Without a readable inventory, no group is known to be gone.
+  if (!has('all') || head.clusters.some(({ problems }) => problems.some(({ code }) => code === 'bad-syntax')))
+    return head;
   const warnings = paths.flatMap((file): readonly Warning[] => {
     const group = /(?:^|\/)group_vars\/([^/]+?)(?:\.ya?ml|\.json)?(?:\/|$)/.exec(file)?.[1] ?? '';
     if (!had(group) || has(group)) return [];

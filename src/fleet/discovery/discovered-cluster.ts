@@ -25,6 +25,8 @@ export interface DiscoveredCluster {
   readonly problems: readonly Problem[];
   /** The groups that were used; absent if discovery failed. */
   readonly pin?: Pin;
+  /** A pin or the inputs name the groups. */
+  readonly isExplicit?: boolean;
 }
 
 /** The name of a cluster whose role groups have no parent group. */

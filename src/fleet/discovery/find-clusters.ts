@@ -156,6 +156,27 @@ function usesCollection(inventory: Inventory, group: string): boolean {
   return inventory.groups.namesOf(group).some((host) => inventory.namesOf(host).some(isCollectionVariable));
 }
 
+/** Disjoint groups that look like clusters of the collection. A playbook can select them without the inventory. */
+export function likelyCollectionGroups(inventory: Inventory): readonly string[] {
+  const { groups } = inventory;
+  const using = groups.named.map(({ name }) => name).filter((name) => usesCollection(inventory, name));
+  const setsVariables = (name: string): boolean => {
+    const [host = ''] = groups.namesOf(name);
+    const sources = inventory
+      .namesOf(host)
+      .filter((each) => each.startsWith(PREFIX))
+      .flatMap((each) => inventory.valuesOf(host, each));
+    return sources.some(
+      ({ source }) => source === `group ${name}` || /group_vars\/([^/.]+)/.exec(source)?.[1] === name,
+    );
+  };
+  const likely = using.some(setsVariables) ? using.filter(setsVariables) : using;
+  const parents = new Set(likely.flatMap((name) => [...groups.ancestorsOf(name)]));
+  const innermost = likely.filter((name) => !parents.has(name));
+  const hosts = innermost.flatMap((name) => groups.namesOf(name));
+  return new Set(hosts).size === hosts.length ? innermost : innermost.slice(0, 1);
+}
+
 /** The collection's cluster groups; empty if the inventory does not use the collection. */
 function collectionGroups(inventory: Inventory): readonly string[] {
   const { groups } = inventory;
@@ -280,6 +301,7 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
     members: [...servers.values(), ...agents.values()],
     discoverySummary: `Servers: ${count(chosen, servers.size)}. Agents: ${agents.size === 0 ? 'none' : count(agentGroups.concat(rest), agents.size)}.`,
     pin: { servers: chosen, agents: pinned, ...(exclude.length > 0 && { exclude }) },
+    isExplicit: isNamed,
     isCertain: isNamed || agents.size > 0 || isK3sSpecific,
     problems: [],
   };

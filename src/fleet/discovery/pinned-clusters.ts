@@ -1,7 +1,7 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem } from '../../problem.js';
 import { VariableReader } from '../variable-reader.js';
-import { PINS } from '../variables.js';
+import { isGlobal, PINS } from '../variables.js';
 import {
   DEFAULT_CLUSTER_NAME,
   DISABLE_HINT,
@@ -12,7 +12,7 @@ import {
   notFound,
 } from './discovered-cluster.js';
 import { memberGroupsOf, type NamedPin, type Pin, type Pins } from './pins.js';
-import { isGlobal, roleFromVariable } from './role-variables.js';
+import { roleFromVariable } from './role-variables.js';
 
 // Builds clusters from `fleet_role_clusters`. Nothing here interprets a group's name.
 
@@ -60,6 +60,7 @@ export function pinnedCluster(inventory: Inventory, { name, pin, location }: Nam
     members,
     discoverySummary: `${summary} Pinned by ${PINS}.`,
     isCertain: true,
+    isExplicit: true,
     problems,
     pin,
   };

@@ -1,5 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Role } from '../fleet.js';
+import { isGlobal } from '../variables.js';
 
 /** The k3s role that a group name implies. */
 export interface RoleName {
@@ -71,15 +72,84 @@ export function isAuxiliaryGroup(group: string): boolean {
   return AUXILIARY.test(group) && roleName(group) === null;
 }
 
+/** Words for machines that are out of service, and for software that merely has a role word in its name. */
+const NOT_NODES =
+  /(?:^|[_ -])(?:old|former|retired?|removed?|delete[d]?|decommission(?:ed)?|disabled|offline|spares?|unused|uninstall(?:ed)?|reset|exporters?)(?:[_ -]|$)/i;
+const ENVIRONMENT = /\b(?:prod(?:uction)?|stag(?:e|ing)|dev(?:elopment)?|test(?:ing)?|qa)\b/;
+
+/** Whether a group such as `gpu_workers` or `k3s_gpu` could be meant for k3s nodes. */
+export function suggestsNodes(group: string): boolean {
+  return !NOT_NODES.test(group) && !isAuxiliaryGroup(group) && (isK3sName(group) || roleName(`k3s_${group}`) !== null);
+}
+
+const rankedGroups = new WeakMap<Inventory, readonly string[]>();
+
 /** The groups for a role under `scope`, or in the whole inventory if it is null. */
 export function roleGroups(inventory: Inventory, role: Role, scope: string | null): readonly string[] {
-  const { groups } = inventory;
-  const found = groups.named
-    .map(({ name }) => name)
-    .filter((name) => roleName(name)?.role === role && name !== scope && !isAnsibleControlNode(inventory, name))
-    .filter((name) => ![name, ...groups.ancestorsOf(name)].some((each) => OTHER_SYSTEMS.test(each)))
-    .filter((name) => scope === null || groups.ancestorsOf(name).has(scope));
+  const ranked = rankedGroups.get(inventory) ?? rankRoleGroups(inventory);
+  rankedGroups.set(inventory, ranked);
+  const found = ranked
+    .filter((name) => name !== scope && (scope === null || inventory.groups.ancestorsOf(name).has(scope)))
+    .filter((name) => roleName(name)?.role === role);
   return found.every((name) => roleName(name)?.isFirst) ? [] : found;
+}
+
+/** The groups that are named after a role, without the generic ones that a k3s group of the same role outranks. */
+function rankRoleGroups(inventory: Inventory): readonly string[] {
+  const { groups } = inventory;
+  const lineOf = (name: string): readonly string[] => [name, ...groups.ancestorsOf(name)];
+  const all = groups.named
+    .map(({ name }) => name)
+    .filter((name) => roleName(name) !== null && !isAnsibleControlNode(inventory, name))
+    .filter((name) => !lineOf(name).some((each) => OTHER_SYSTEMS.test(each)));
+  const isServer = (name: string): boolean => roleName(name)?.role === 'server';
+  const specific = all.filter((name) => lineOf(name).some(isK3sName));
+  // `k3s_first_master` and `k3s_nfs_server` do not replace `masters`.
+  const servers = specific.filter(
+    (name) => isServer(name) && groups.namesOf(name).length > 0 && !marksFirst(name) && !AUXILIARY.test(name),
+  );
+  if (servers.length === 0) return all;
+  const kinds = servers.map((name) => roleName(name)?.qualifier);
+  const serverHosts = new Set(servers.flatMap((name) => groups.namesOf(name)));
+  // Nor do `k3s_gpu_workers`, or a `k3s_nodes` that lists the servers too, replace `workers`.
+  const hasAgents = specific.some(
+    (name) =>
+      !isServer(name) &&
+      kinds.includes(roleName(name)?.qualifier) &&
+      !groups.namesOf(name).some((host) => serverHosts.has(host)),
+  );
+  const nodes = new Set(
+    groups.named.filter(({ name }) => isWholeCluster(name)).flatMap(({ name }) => groups.namesOf(name)),
+  );
+  // The variables of a second cluster show that it runs k3s.
+  const runsK3s = (host: string): boolean =>
+    nodes.has(host) ||
+    inventory
+      .namesOf(host)
+      .some(
+        (name) =>
+          /^(?:k3s_|fleet_role_|api(?:server)?_endpoint$)/.test(name) && !isGlobal(inventory.valuesOf(host, name)[0]),
+      );
+  // Next to a `master` with one of its hosts, `k3s_servers` may mean all machines.
+  const overlaps = (name: string): boolean =>
+    isServer(name) && groups.namesOf(name).some((host) => serverHosts.has(host));
+  const generic = all.filter(
+    (name) => !specific.includes(name) && !overlaps(name) && !groups.namesOf(name).every(runsK3s),
+  );
+  const parentsOf = (names: readonly string[]): ReadonlySet<string> =>
+    new Set(names.flatMap((name) => [...groups.ancestorsOf(name)]));
+  const [own, foreign] = [parentsOf(servers), parentsOf(generic.filter(isServer))];
+  const second = parentsOf(all.filter((name) => isServer(name) && !generic.includes(name)));
+  const isBelow = (name: string, parents: ReadonlySet<string>): boolean =>
+    lineOf(name).some((above) => parents.has(above) && !own.has(above));
+  const outranked = generic.filter(
+    (name) => isServer(name) || (!isBelow(name, second) && (hasAgents || isBelow(name, foreign))),
+  );
+  return all.filter((name) => !outranked.includes(name));
+}
+
+function marksFirst(group: string): boolean {
+  return group.split(/[^A-Za-z]+/).some((word) => FIRST.test(word.toLowerCase()));
 }
 
 /** A `controller` group with only local connections is Ansible's control node, unless there are no other hosts. */
@@ -92,7 +162,7 @@ function isAnsibleControlNode(inventory: Inventory, name: string): boolean {
 
 /**
  * The agent groups that belong to these server groups. Groups under `scope` are preferred. A parent group with no hosts
- * of its own is dropped in favour of its children.
+ * of its own is dropped in favour of its children, if it contains servers or adds no agents.
  */
 export function agentGroupsOf(
   inventory: Inventory,
@@ -110,9 +180,36 @@ export function agentGroupsOf(
       : roleGroups(inventory, 'agent', null).filter((name) => name !== scope && !isInOtherCluster(name));
   const kinds = servers.map((name) => roleName(name)?.qualifier);
   const matching = found.filter((name) => kinds.includes(roleName(name)?.qualifier));
-  const left = (matching.length > 0 ? matching : found).filter((name) => groups.namesOf(name).length > 0);
-  const hasOwn = (name: string): boolean => (groups.get(name)?.hosts.size ?? 0) > 0;
-  return left.filter((name) => hasOwn(name) || !left.some((other) => groups.ancestorsOf(other).has(name)));
+  const otherKinds = others.map((name) => roleName(name)?.qualifier);
+  const serverHosts = new Set(servers.flatMap((name) => groups.namesOf(name)));
+  const hasServers = (name: string): boolean => groups.namesOf(name).some((host) => serverHosts.has(host));
+  // `k3s_gpu_workers` adds to `k3s_workers`, but `k3s_staging_workers` and `k3s_old_workers` do not.
+  const isAdditional = (name: string): boolean => {
+    const qualifier = roleName(name)?.qualifier ?? '';
+    if (matching.some((each) => each === name || groups.ancestorsOf(name).has(each)) || hasServers(name)) return false;
+    if (NOT_NODES.test(name) || otherKinds.includes(qualifier) || (AUXILIARY.test(name) && !/worker|agent/i.test(name)))
+      return false;
+    const words = qualifier.split(' ');
+    return kinds.some((kind = '') => {
+      const shared = kind.split(' ').filter((word) => word !== '');
+      return (
+        shared.every((word) => words.includes(word)) &&
+        !words.some((word) => !shared.includes(word) && ENVIRONMENT.test(word))
+      );
+    });
+  };
+  const left = (matching.length > 0 ? [...matching, ...found.filter(isAdditional)] : found).filter(
+    (name) => groups.namesOf(name).length > 0,
+  );
+  const isOnlyParent = (name: string): boolean => {
+    const children = left.filter((other) => groups.ancestorsOf(other).has(name));
+    if (children.length === 0 || (groups.get(name)?.hosts.size ?? 0) > 0) return false;
+    return (
+      hasServers(name) ||
+      groups.namesOf(name).every((host) => children.some((child) => groups.hostsOf(child).has(host)))
+    );
+  };
+  return left.filter((name) => !isOnlyParent(name));
 }
 
 /**
@@ -153,7 +250,7 @@ export function serverGroupsOf(
   const kinds = new Set(chosen.map((name) => roleName(name)?.qualifier));
   if (scope === null && kinds.size > 1) return null;
   // When server groups partly overlap, the extra hosts could be either servers or the rest of the fleet.
-  const counted = chosen.filter((name) => !name.split(/[^A-Za-z]+/).some((word) => FIRST.test(word.toLowerCase())));
+  const counted = chosen.filter((name) => !marksFirst(name));
   const claims = new Map<string, number>();
   for (const host of counted.flatMap(hostsOf)) claims.set(host, (claims.get(host) ?? 0) + 1);
   const isAmbiguous = (name: string): boolean => new Set(hostsOf(name).map((host) => claims.get(host) === 1)).size > 1;

@@ -3,6 +3,7 @@ import { show } from '../../inventory/value.js';
 import type { Problem } from '../../problem.js';
 import type { Role } from '../fleet.js';
 import { VariableReader } from '../variable-reader.js';
+import { isGlobal } from '../variables.js';
 import {
   DEFAULT_CLUSTER_NAME,
   type DiscoveredCluster,
@@ -99,11 +100,6 @@ export function byControlNodes(
     problems,
     pin,
   };
-}
-
-/** Whether the variable is set for the group `all`. */
-export function isGlobal(variable: Variable | undefined): boolean {
-  return /^group all$|(?:^|\/)group_vars\/all(?:[./]|$)/.test(variable?.source ?? '');
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem } from '../../problem.js';
 import { DEFAULT_CLUSTER_NAME, type DiscoveredCluster } from '../discovery/discovered-cluster.js';
+import { discoveryDoubts } from '../discovery/doubts.js';
 import { findClusters, type GroupInputs } from '../discovery/find-clusters.js';
 import type { Cluster, Fleet } from '../fleet.js';
 import { PREFIX } from '../variables.js';
@@ -8,7 +9,9 @@ import { declareCluster } from './assign-roles.js';
 import { machineOf } from './connection.js';
 import { type DeclaredHost, declareHost } from './declared-host.js';
 import { encryptedFileWarnings, encryptedRoleProblems } from './encrypted-files.js';
+import { groupsListedAsHosts, isUnrelated } from './misplaced-entries.js';
 import { typoProblems, typoWarnings } from './typos.js';
+import { inactiveHosts, undeclaredEndpoint } from './unread-settings.js';
 import { mergeByLocation } from './validate.js';
 
 /** An inventory's clusters, and whether it is certain that they are k3s clusters. */
@@ -34,7 +37,16 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
   const shared = sharedHostProblems(declared);
   const clusters = declared.map(({ cluster, hosts }): Cluster => {
     const variableProblems = new Set(hosts.flatMap(({ name }) => inventory.problemsOf(name)));
-    const problems = [...inventory.problems, ...variableProblems, ...encrypted, ...cluster.problems];
+    const unrelated = inventory.skipped
+      .filter((entry) => isUnrelated(inventory, cluster, entry))
+      .map(({ problem }) => problem);
+    const problems = [
+      ...inventory.problems.filter((problem) => !unrelated.includes(problem)),
+      ...groupsListedAsHosts(inventory, cluster),
+      ...variableProblems,
+      ...encrypted,
+      ...cluster.problems,
+    ];
     if (cluster.members.length === 0) return unreadableCluster(cluster.name, problems);
     if (cluster.members.length > MAX_HOSTS) {
       const message = `${cluster.name} has ${cluster.members.length} hosts, but at most ${MAX_HOSTS} are supported. Check its groups and host ranges.`;
@@ -55,7 +67,23 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
       inventory,
       hosts.map(({ name }) => name),
     );
-    return { ...result, warnings: [...typoWarnings(inventory, hosts), ...result.warnings, ...locked] };
+    const doubts = result.valid
+      ? [
+          ...discoveryDoubts(inventory, cluster, inputs.clusterGroups.length > 0 ? [] : found),
+          ...inactiveHosts(hosts),
+          ...undeclaredEndpoint(inventory, hosts),
+        ]
+      : [];
+    return {
+      ...result,
+      warnings: [
+        ...typoWarnings(inventory, hosts, cluster.isExplicit === true),
+        ...result.warnings,
+        ...doubts,
+        ...unrelated,
+        ...locked,
+      ],
+    };
   });
   return { clusters, isCertain: found.some(({ isCertain }) => isCertain) };
 }

@@ -64,6 +64,8 @@ type HostProperties = Pick<
   | 'containers'
   | 'dockerContext'
   | 'dataDir'
+  | 'headscale'
+  | 'etcdLan'
   | 'k3sVersion'
   | 'location'
   | 'sources'
@@ -81,6 +83,7 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
   const reader = new VariableReader(inventory, name, location);
   // Reads the variables that are needed only to connect to the host.
   const connectionReader = new VariableReader(inventory, name, location);
+  const lenientReader = new VariableReader(inventory, name, location);
   const byGroup = member.role !== null;
   const text = (short: string): string | undefined => reader.text(prefixed(short));
   const flag = (short: string): boolean | null =>
@@ -128,6 +131,8 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
     dataDir:
       readRenamed(reader, 'k3s_server_location', (variable) => connectionReader.text(variable)) ??
       '/var/lib/rancher/k3s',
+    headscale: readHeadscale(reader),
+    etcdLan: readEtcdLan(lenientReader),
     k3sVersion: readVersion(reader),
     connectionProblem: connectionReader.problems[0] ?? null,
     sources: sourcesOf(inventory, member),
@@ -147,7 +152,7 @@ export function declareHost(inventory: Inventory, member: Member): DeclaredHost 
       declaresDatastore: datastore !== null || hasEtcd || !byGroup,
       database: databaseOf(inventory, reader, k3s),
       reader,
-      lenientReader: new VariableReader(inventory, name, location),
+      lenientReader,
     },
   };
 }
@@ -187,6 +192,20 @@ function readAddress(reader: VariableReader, nodeName: string | null, role: Role
     if (reader.isSet(variable)) reader.problem('bad-value', variable, message);
   }
   return address;
+}
+
+function readHeadscale(reader: VariableReader): Host['headscale'] {
+  const mesh = reader.textIfKnown(prefixed('mesh'));
+  if (mesh === 'headscale_in_cluster') return { isInCluster: true, host: null };
+  return mesh === 'headscale_hosted'
+    ? { isInCluster: false, host: reader.textIfKnown(prefixed('headscale_host')) || null }
+    : null;
+}
+
+function readEtcdLan(reader: VariableReader): Host['etcdLan'] {
+  if (!reader.boolean(prefixed('etcd_peers_over_lan'), false)) return null;
+  const variable = prefixed('etcd_lan_address');
+  return { isDeclared: reader.isSet(variable), address: reader.matching(variable, isJoinable, 'an IP address') };
 }
 
 function readVersion(reader: VariableReader): DeclaredVersion | null {

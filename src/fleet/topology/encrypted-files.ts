@@ -1,20 +1,30 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Problem, Warning } from '../../problem.js';
+import { listNames, type Problem, type Warning } from '../../problem.js';
 import { HOST_ROLE_VARIABLES, isKnownVariable } from '../variables.js';
 
-/** One warning for each encrypted variables file that applies to these hosts and could not be read. */
+/** Warns about the encrypted variables files of these hosts that could not be read, once for each cause. */
 export function encryptedFileWarnings(inventory: Inventory, hosts: readonly string[]): readonly Warning[] {
   const uses = hosts.flatMap((host) => inventory.lockedFilesOf(host).map((locked) => ({ host, locked })));
-  return [...Map.groupBy(uses, ({ locked }) => locked)].map(([{ file, why, names }, users]) => {
-    const needed = names?.filter(isKnownVariable);
+  return [...Map.groupBy(uses, ({ locked }) => locked.why)].map(([why, users]) => {
+    const files = [...new Set(users.map(({ locked }) => locked))];
+    const needed = files.some(({ names }) => names === null)
+      ? undefined
+      : [...new Set(files.flatMap(({ names }) => names ?? []).filter(isKnownVariable))];
+    const paths = files.map(({ file }) => file);
     const effect =
       needed === undefined
         ? 'Any roles or addresses in it are ignored.'
         : needed.length === 0
           ? 'It sets no encrypted variable that fleet-role reads directly.'
           : `fleet-role needs these encrypted values: ${needed.join(', ')}.`;
-    const message = `${file} ${why}. ${effect}`;
-    return { code: 'encrypted-file', message, file, line: null, hosts: users.map(({ host }) => host) };
+    const message = `${paths.length > 1 ? 'Each of ' : ''}${listNames(paths)} ${why}. ${effect}`;
+    return {
+      code: 'encrypted-file',
+      message,
+      file: paths[0] ?? null,
+      line: null,
+      hosts: [...new Set(users.map(({ host }) => host))],
+    };
   });
 }
 

@@ -12,8 +12,13 @@ export function typoProblems(inventory: Inventory, hosts: readonly DeclaredHost[
   return mergeByLocation([...misspeltVariables(inventory, hosts), ...hosts.flatMap(malformedAddress)]);
 }
 
-export function typoWarnings(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Warning[] {
-  return hosts[0]?.sources.has(ROLE_SOURCE) ? misspeltGroups(inventory) : missingPrefixes(hosts);
+export function typoWarnings(
+  inventory: Inventory,
+  hosts: readonly DeclaredHost[],
+  hasExplicitGroups: boolean,
+): readonly Warning[] {
+  if (!hosts[0]?.sources.has(ROLE_SOURCE)) return missingPrefixes(hosts);
+  return hasExplicitGroups ? [] : misspeltGroups(inventory);
 }
 
 function misspeltVariables(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Problem[] {

@@ -7,8 +7,31 @@ import type { Refusal } from '../refusal.js';
 
 // Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.
 
+export function checkHeadscale(facts: Facts): readonly Refusal[] {
+  const refusals = checkHeadscaleServer(facts);
+  return refusals.length > 0 ? refusals : checkHeadscalePlacement(facts);
+}
+
+/** By default the playbook sets Headscale up on whichever server bootstraps the cluster, and moves no data there. */
+function checkHeadscalePlacement({ hosts, state }: Facts): readonly Refusal[] {
+  const next = hosts.find(({ host, entry }) => host.bootstrap && !entry.leaving);
+  const former = state.desired.base?.hosts.find(({ bootstrap }) => bootstrap);
+  const [from, to] = [former?.headscale, next?.host.headscale];
+  if (!former || !next || !from || !to || to.host !== null || from.isInCluster !== to.isInCluster) return [];
+  const oldName = from.host ?? former.name;
+  const owner = hosts.find(({ entry }) => entry.before?.name === oldName);
+  if (owner === next || next.current?.hostsHeadscale || (owner?.current === null && state.intent.forceUnreachable))
+    return [];
+  const name = owner?.name ?? oldName;
+  const fix = to.isInCluster
+    ? `Set ${PREFIX}bootstrap: true for ${name} only`
+    : `Keep ${name} in the inventory, and set ${PREFIX}headscale_host: ${name} for the whole cluster`;
+  const message = `${name} runs Headscale, but the next playbook run would set Headscale up on the bootstrap server ${next.name}, away from its data and its DNS name. ${fix}.`;
+  return [{ code: 'hosts-headscale', message, hosts: [name] }];
+}
+
 /** An in-cluster Headscale is a static pod of one server, and its data does not move with the role. */
-export function checkHeadscale({ hosts, state }: Facts): readonly Refusal[] {
+function checkHeadscaleServer({ hosts, state }: Facts): readonly Refusal[] {
   return hosts.flatMap((host): readonly Refusal[] => {
     const { name, current, entry, desiredRole } = host;
     const isHost = entry.before?.hostsHeadscale === true || current?.hostsHeadscale === true;

@@ -1,0 +1,13 @@
+import type { Inventory } from '../../inventory/inventory.js';
+import type { Cluster, Host } from '../fleet.js';
+
+/** One cluster and its inventory at both commits. */
+export interface Edit {
+  readonly before: Cluster;
+  readonly after: Cluster;
+  readonly baseInventory: Inventory;
+  readonly inventory: Inventory;
+  /** The hosts that are in the cluster at both commits. */
+  readonly kept: readonly { readonly old: Host; readonly host: Host }[];
+  readonly removed: readonly Host[];
+}

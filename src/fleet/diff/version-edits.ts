@@ -1,0 +1,48 @@
+import type { Warning } from '../../problem.js';
+import type { VersionChange } from '../fleet.js';
+import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
+import { checkUpgradePath } from '../upgrade-path.js';
+import type { Edit } from './edit.js';
+
+/** The changes to declared k3s versions, and the warnings about them. */
+export function versionEdits({ before, kept }: Edit): {
+  readonly changes: readonly VersionChange[];
+  readonly warnings: readonly Warning[];
+} {
+  const changes: VersionChange[] = [];
+  const warnings: Warning[] = [];
+  for (const pairs of Map.groupBy(
+    kept,
+    ({ old, host }) => `${old.k3sVersion?.text} ${host.k3sVersion?.text}`,
+  ).values()) {
+    const [previous, now] = [pairs[0]?.old.k3sVersion, pairs[0]?.host.k3sVersion];
+    const [from, to] = [previous?.text ?? null, now?.text ?? null];
+    if (!isChanged(from, to)) continue;
+    const hosts = pairs.map(({ host }) => host.name);
+    changes.push({ from, to, hosts });
+    const place = { file: now?.file ?? null, line: now?.line ?? null, hosts };
+    const hasEtcd = before.datastore === 'etcd' && pairs.some(({ old }) => old.role === 'server');
+    for (const { message } of checkUpgradePath(from ?? '', to ?? '', hasEtcd))
+      warnings.push({ code: 'upgrade-path', message, ...place });
+    const message = `${(now ?? previous)?.variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`}. fleet-role apply does not upgrade k3s. Use your provisioning tool, servers first and one at a time.`;
+    warnings.push({ code: 'version-change', message, ...place });
+  }
+  return { changes, warnings };
+}
+
+function isChanged(from: string | null, to: string | null): boolean {
+  return from && to && parseK3sVersion(from) && parseK3sVersion(to) ? versionsDiffer(from, to) : from !== to;
+}
+
+/** An apply checks the running version. An offline plan has only the declared one. */
+export function oldVersion({ kept }: Edit): readonly Warning[] {
+  for (const { old, host } of kept) {
+    if (old.role === host.role || host.k3sVersion === null) continue;
+    const { text, variable, file, line } = host.k3sVersion;
+    const isOldMinor = (minorReleaseOf(text) ?? Infinity) < (minorReleaseOf(OLDEST_SUPPORTED) ?? 0);
+    if (!isOldMinor && !isOlderThan(text, OLDEST_SUPPORTED)) continue;
+    const message = `${variable} is ${text}, but role changes require k3s ${OLDEST_SUPPORTED} or later. Upgrade k3s first, or the apply will be refused.`;
+    return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
+  }
+  return [];
+}

@@ -1,0 +1,49 @@
+import type { Inventory } from '../../inventory/inventory.js';
+import { listNames, type Warning } from '../../problem.js';
+import { HOST_ROLE_VARIABLES, isGlobal, PINS } from '../variables.js';
+import type { DiscoveredCluster } from './discovered-cluster.js';
+import { roleName } from './role-groups.js';
+
+const PIN_HINT = `pin the groups in ${PINS}, which "fleet-role init" writes`;
+
+/** Warnings about choices that discovery made from names alone. `all` is empty if only some clusters were selected. */
+export function discoveryDoubts(
+  inventory: Inventory,
+  cluster: DiscoveredCluster,
+  all: readonly DiscoveredCluster[],
+): readonly Warning[] {
+  if (cluster.isExplicit || cluster.pin?.roles === 'order') return [];
+  return [...assumedAgents(inventory, cluster), ...(cluster === all[0] ? ignoredGroups(inventory, all) : [])];
+}
+
+/** Next to groups for both roles, a playbook may skip the hosts that are only in their parent. */
+function assumedAgents(inventory: Inventory, { name, members }: DiscoveredCluster): readonly Warning[] {
+  const { groups } = inventory;
+  const roles = new Map(groups.named.map((group) => [group.name, roleName(group.name)?.role]));
+  const grouped = new Set(
+    members.filter((member) => groups.chainOf(member.name).some((group) => roles.get(group.name) === member.role)),
+  );
+  if (new Set([...grouped].map(({ role }) => role)).size < 2) return [];
+  const hasOwnRole = (host: string): boolean =>
+    HOST_ROLE_VARIABLES.some((variable) => inventory.valuesOf(host, variable).some((each) => !isGlobal(each)));
+  const assumed = members.filter(
+    (member) => member.role === 'agent' && !grouped.has(member) && !hasOwnRole(member.name),
+  );
+  if (assumed[0] === undefined) return [];
+  const hosts = assumed.map((member) => member.name);
+  const listed = [...new Set(hosts.flatMap((host) => groups.directGroupsOf(host)))];
+  const message = `${listNames(hosts)} (in ${listNames(listed)}) ${hosts.length === 1 ? 'counts as an agent' : 'count as agents'} only through the parent group ${name}. List each k3s node in an agent group, and move other machines out of ${name}. Or ${PIN_HINT}.`;
+  return [{ code: 'assumed-agent', message, ...assumed[0].location, hosts }];
+}
+
+function ignoredGroups({ groups }: Inventory, clusters: readonly DiscoveredCluster[]): readonly Warning[] {
+  if (!clusters.every(({ pin }) => pin?.servers !== undefined)) return [];
+  const members = new Set(clusters.flatMap((cluster) => cluster.members.map(({ name }) => name)));
+  const ignored = groups.named.filter(({ name }) => {
+    const hosts = roleName(name)?.isClear ? groups.namesOf(name) : [];
+    return hosts.length > 0 && !hosts.some((host) => members.has(host));
+  });
+  if (ignored[0] === undefined) return [];
+  const message = `The hosts in ${listNames(ignored.map(({ name }) => name))} are not counted as k3s nodes, because other groups match better. To confirm or change that, ${PIN_HINT}.`;
+  return [{ code: 'ignored-group', message, ...ignored[0].location, hosts: [] }];
+}

@@ -1,0 +1,52 @@
+import type { Inventory } from '../../inventory/inventory.js';
+import { listNames, type Warning } from '../../problem.js';
+import { isJoinable, isLoopback, parseJoinUrl } from '../join-url.js';
+import { PREFIX, ROLE_SOURCE } from '../variables.js';
+import type { DeclaredHost } from './declared-host.js';
+
+// Variables that probably mean something to the user's playbook, but do not change what fleet-role does.
+
+/** The values of `k3s_state` with which the PyratLabs role leaves a host without a running k3s. */
+const INACTIVE_STATES = ['uninstalled', 'stopped', 'downloaded'];
+
+export function inactiveHosts(hosts: readonly DeclaredHost[]): readonly Warning[] {
+  const byState = Map.groupBy(hosts, ({ read }) => read.reader.textIfKnown('k3s_state')?.toLowerCase() ?? '');
+  return [...byState].flatMap(([state, users]): readonly Warning[] => {
+    if (!INACTIVE_STATES.includes(state) || users[0] === undefined) return [];
+    const names = users.map(({ name }) => name);
+    const message = `k3s_state is ${state} for ${listNames(names)}, but fleet-role still counts every host of the cluster as a running node. To remove a node with a drain, and a server from etcd, take it out of the cluster's groups and apply that before you run the playbook.`;
+    return [{ code: 'k3s-state', message, ...users[0].read.reader.location('k3s_state'), hosts: names }];
+  });
+}
+
+const SHARED_ADDRESS =
+  /(?:^|_)(?:(?:kube)?vip|virtual_(?:ip|ipaddress|address)|floating_ip|endpoint|lb|load_?balancer|registration|server_url|k3s_url)(?:_|$)/i;
+const API =
+  /(?:^|_)(?:k3s|k8s|kube\w*|api(?:server)?|control_?plane|cluster|master|keepalived)(?:_|$)|^(?:vip|virtual|lb)(?:_|$)/i;
+const OTHER_PURPOSE =
+  /ingress|traefik|metal_?lb|service|dns|datastore|etcd|s3|registry|proxmox|bgp|range|pool|cidr|version|tag|image|interface|iface/i;
+
+/** Warns if nodes would join a single server although a variable seems to hold a shared API address. */
+export function undeclaredEndpoint(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Warning[] {
+  const isDeclared = ({ read, serverUrl, sources }: DeclaredHost): boolean =>
+    !sources.has(ROLE_SOURCE) || serverUrl !== null || read.reader.isSet(read.endpointVariable);
+  if (hosts.length < 2 || hosts.some(isDeclared)) return [];
+  const own = new Set(hosts.flatMap(({ name, address }) => [name, address]));
+  // The first host is a server, and the last an agent if there is one.
+  for (const { name: host, read } of [...hosts.slice(0, 1), ...hosts.slice(-1)]) {
+    for (const name of inventory.namesOf(host)) {
+      if (!SHARED_ADDRESS.test(name) || !API.test(name) || OTHER_PURPOSE.test(name) || name.startsWith(PREFIX))
+        continue;
+      const text = read.reader.textIfKnown(name)?.replace(/\/\d+$/, '') ?? '';
+      const address = (parseJoinUrl(text) ?? parseJoinUrl(`https://${text}`))?.host ?? text;
+      if (!/[.:]/.test(address) || !isJoinable(address) || isLoopback(address) || own.has(address)) continue;
+      const fix =
+        address === read.reader.textIfKnown(name)
+          ? `api_endpoint: "{{ ${name} }}"`
+          : 'api_endpoint to its hostname or IP address';
+      const message = `${name} looks like a shared address of the API, but fleet-role does not read it, so an offline plan assumes that nodes join one server. If they join through that address, set ${fix}.`;
+      return [{ code: 'undeclared-endpoint', message, ...read.reader.location(name), hosts: [] }];
+    }
+  }
+  return [];
+}

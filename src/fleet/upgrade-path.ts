@@ -1,0 +1,77 @@
+import { compareK3sVersions, isOlderThan, type K3sVersion, minorReleaseOf, parseK3sVersion } from './k3s-version.js';
+
+export interface UpgradeFault {
+  readonly kind: 'downgrade' | 'skipped-minor' | 'etcd-stepping-stone';
+  /** The cause and the fix, in whole sentences. */
+  readonly message: string;
+}
+
+/** An etcd minor release that may only follow a late patch of the previous one. */
+interface EtcdBoundary {
+  /** The first k3s release with the new etcd. */
+  readonly since: string;
+  readonly etcd: string;
+  readonly requires: string;
+  /** The first release of each k3s minor that has the required etcd, oldest first. */
+  readonly steppingStones: readonly string[];
+  readonly risk: string;
+}
+
+const ETCD_BOUNDARIES: readonly EtcdBoundary[] = [
+  {
+    since: 'v1.33.11-rc1',
+    etcd: '3.6',
+    requires: '3.5.26',
+    steppingStones: ['v1.32.11+k3s3', 'v1.33.7+k3s3'],
+    risk: 'removed members may reappear',
+  },
+  {
+    since: 'v1.37.0-rc1',
+    etcd: '3.7',
+    requires: '3.6.11',
+    steppingStones: ['v1.33.13+k3s1', 'v1.34.9+k3s1', 'v1.35.6+k3s1', 'v1.36.2+k3s1'],
+    risk: 'the rolling upgrade of etcd may fail',
+  },
+];
+
+/**
+ * Why a node cannot go from one k3s version to another in a single step. A channel such as `v1.33` is compared by its
+ * minor release only, and one such as `stable` not at all.
+ */
+export function checkUpgradePath(from: string, to: string, hasEtcd: boolean): readonly UpgradeFault[] {
+  const [fromMinor, toMinor] = [minorReleaseOf(from), minorReleaseOf(to)];
+  if (fromMinor === null || toMinor === null) return [];
+  if (toMinor < fromMinor || isOlderThan(to, from)) {
+    const fix =
+      toMinor < fromMinor
+        ? `Keep ${from}, or restore a datastore backup from v1.${toMinor} together with the old release`
+        : `Keep ${from}, or back up the datastore first`;
+    return [
+      {
+        kind: 'downgrade',
+        message: `${from} to ${to} is a downgrade, and the older release may not read the datastore. ${fix}.`,
+      },
+    ];
+  }
+  const faults: UpgradeFault[] = [];
+  if (toMinor > fromMinor + 1) {
+    const message = `${from} to ${to} skips a minor release, which Kubernetes does not support. Upgrade to v1.${fromMinor + 1} first.`;
+    faults.push({ kind: 'skipped-minor', message });
+  }
+  const [start, end] = [parseK3sVersion(from), parseK3sVersion(to) ?? parseK3sVersion(`${to}.0`)];
+  if (!hasEtcd || start === null || end === null) return faults;
+  for (const boundary of ETCD_BOUNDARIES) {
+    const stone =
+      isOlderThan(from, boundary.since) && !isOlderThan(end.text, boundary.since) ? missedStone(start, boundary) : null;
+    if (stone === null) continue;
+    const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. Upgrade to ${stone.text} on the way.`;
+    faults.push({ kind: 'etcd-stepping-stone', message });
+  }
+  return faults;
+}
+
+function missedStone(from: K3sVersion, { steppingStones }: EtcdBoundary): K3sVersion | null {
+  const stone = steppingStones.flatMap((text) => parseK3sVersion(text) ?? []).find(({ minor }) => minor >= from.minor);
+  // Without a revision, the version may be the first one.
+  return stone !== undefined && compareK3sVersions({ ...from, revision: from.revision ?? 1 }, stone) < 0 ? stone : null;
+}

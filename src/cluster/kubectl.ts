@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { isLoopback, parseJoinUrl } from '../fleet/join-url.js';
 import type { K3sCommands } from '../hosts/hosts.js';
+import { redactSecrets } from '../hosts/redact.js';
 import type { Connection, Result } from '../hosts/ssh/connection.js';
 import { type Known, known, unknown, valueOr } from '../plan/observation.js';
 
@@ -135,7 +136,12 @@ function scriptFailure(host: string, result: Result): KubectlResult {
 
 function callFailure(kind: 'refused' | 'unreachable' | 'timed-out', why: string): KubectlResult {
   // Remote output is untrusted, so it is reduced to one short line without control characters.
-  return { kind, why: why.replace(/\p{Cc}+/gu, ' ').slice(0, 400) };
+  return {
+    kind,
+    why: redactSecrets(why)
+      .replace(/\p{Cc}+/gu, ' ')
+      .slice(0, 400),
+  };
 }
 
 /** `object` must include `apiVersion` and `kind`. */

@@ -1,8 +1,10 @@
+import { redactSecrets } from './redact.js';
+
 const NON_PRINTING = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
 
-/** The first non-empty line of a program's output, truncated and without control characters. */
+/** The first non-empty line of a program's output, truncated and without secrets or control characters. */
 export function firstLine(text: string): string {
-  const line = text
+  const line = redactSecrets(text)
     .split(/\r\n|\r|\n/)
     .map((each) => each.replace(NON_PRINTING, ' ').trim())
     .find((each) => each !== '');

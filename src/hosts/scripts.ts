@@ -1,4 +1,5 @@
 import { firstLine } from './output.js';
+import { redactSecrets } from './redact.js';
 import type { Result } from './ssh/connection.js';
 
 export const NODE_PASSWORD = '/etc/rancher/node/password';
@@ -19,7 +20,9 @@ export function describeFailure(result: Exclude<Result, { kind: 'done' }>): stri
       return `the command timed out after ${result.seconds} seconds`;
     case 'exited': {
       // The error usually follows the progress output.
-      const lines = result.stderr.split('\n').filter((line) => line.trim() !== '');
+      const lines = redactSecrets(result.stderr)
+        .split('\n')
+        .filter((line) => line.trim() !== '');
       return firstLine(lines.at(-1) ?? '') || `the command exited with status ${result.code}`;
     }
   }

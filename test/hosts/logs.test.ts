@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { redactSecrets, relevantLines } from '../../src/hosts/logs.js';
+import { relevantLines } from '../../src/hosts/logs.js';
+import { redactSecrets } from '../../src/hosts/redact.js';
 
 test.each([
   'joining with K10abc::server:hidden',

@@ -13,6 +13,7 @@ import {
 } from '../../plan/observation.js';
 import { isCrashLooping } from '../crash-loop.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
+import { withoutSwallowedText } from '../redact.js';
 import type { Peer } from '../runtime.js';
 import { describeFailure } from '../scripts.js';
 import type { Connection, Result } from '../ssh/connection.js';
@@ -108,7 +109,9 @@ function joinUrlOf(
   const fromFile = container.role === 'server' || isOwnEntrypoint ? files.get('join-url') : undefined;
   if (fromFile) return { joinUrl: fromFile };
   const variable = joinUrlIn(env, container.role);
-  const joinUrl = variable !== undefined && isLiteral(variable) ? variable.value : container.joinUrl;
+  const joinUrl = withoutSwallowedText(
+    variable !== undefined && isLiteral(variable) ? variable.value : container.joinUrl,
+  );
   return { joinUrl, hasStaleJoinUrl: container.role === 'agent' && isUp(container) && joinUrl !== container.joinUrl };
 }
 

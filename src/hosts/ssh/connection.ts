@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { messageOf } from '../../errors.js';
 import type { HostConnection } from '../../fleet/fleet.js';
 import type { Unreachable } from '../../plan/observation.js';
+import { redactSecrets } from '../redact.js';
 import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.js';
 import { loginFailure, oneLine, unreachable } from './failures.js';
 import type { ConnectorOptions } from './options.js';
@@ -20,7 +21,7 @@ import {
 /** The outcome of a script. Failures are returned, never thrown. */
 export type Result =
   | { readonly kind: 'done'; readonly stdout: string }
-  /** The script ended with a status other than 0. */
+  /** The script ended with a status other than 0. `stderr` is redacted. */
   | { readonly kind: 'exited'; readonly code: number; readonly stdout: string; readonly stderr: string }
   | Unreachable
   | { readonly kind: 'timed-out'; readonly seconds: number };
@@ -154,7 +155,8 @@ function resultOf({ code, ...output }: ProcessResult, mark: string): Result | Su
   const [before = '', stdout] = output.stdout.split(`\n${mark}\n`);
   const [errorsBefore = '', stderr = ''] = output.stderr.split(`\n${mark}\n`);
   if (code === null || code === 255) return stdout === undefined ? loginFailure(errorsBefore) : LOST;
-  if (stdout !== undefined) return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr };
+  if (stdout !== undefined)
+    return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr: redactSecrets(stderr) };
   const detail = oneLine(errorsBefore) || oneLine(before) || `exit status ${code}`;
   return /sudo/i.test(detail) ? { kind: 'sudo-failed', output: detail } : shellFailure(detail);
 }

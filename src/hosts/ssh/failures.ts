@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Unreachable } from '../../plan/observation.js';
+import { redactSecrets } from '../redact.js';
 
 /** `message` gives the cause and the fix. The connector prefixes it with the host name. */
 export function unreachable(message: string): Unreachable {
@@ -70,6 +71,8 @@ export function hostKeyFailure(log: string, line: string, usesUserSshConfig: boo
 
 /** Collapses output to one line without control characters. Long output is truncated from the start. */
 export function oneLine(text: string): string {
-  const line = text.replace(/[\p{C}\p{Z}]+/gu, ' ').trim();
+  const line = redactSecrets(text)
+    .replace(/[\p{C}\p{Z}]+/gu, ' ')
+    .trim();
   return line.length > 600 ? `…${line.slice(-600)}` : line;
 }

@@ -3,10 +3,11 @@ import type { Host, Role } from '../../fleet/fleet.js';
 import { nodeFactsFunction } from '../node-facts.js';
 import { podFunctions } from '../pod-processes.js';
 import { RESET_JOB } from '../recovery/datastore.js';
+import { rememberSecret, withoutSwallowedText } from '../redact.js';
 import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../scripts.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
-import { containerdOf, DEFAULT_CONFIG, type K3sService, valueOfFlag } from './derive-config.js';
+import { containerdOf, DEFAULT_CONFIG, type K3sService, settingsOf, valueOfFlag } from './derive-config.js';
 import { collectFiles } from './files.js';
 import type { Machine, Unit } from './machine.js';
 import { CONFIG_DIRECTORY, JOIN_FILE, ROLE_DIRECTORY } from './machine.js';
@@ -53,6 +54,7 @@ export async function inspectMachine(connection: Connection, host: Host): Promis
     const environment = all('EnvironmentFiles').filter((path) => path.startsWith('/'));
     const service = serviceIn(files, unit, [...all('FragmentPath'), ...all('DropInPaths')], environment);
     if (service === null) return [];
+    for (const { flag, values } of settingsOf(service)) for (const value of values) rememberSecret(flag, value);
     // With `log` set, the main process is a supervisor titled "k3s init", and the node is its child.
     const title = / (server|agent|init) /.exec(`${contentOf(`runs ${unit}`)} `)?.[1] ?? null;
     return { ...service, properties: new Map(lines), runs: title === 'init' ? service.role : (title as Role | null) };
@@ -109,7 +111,7 @@ export function serviceIn(
     DEFAULT_CONFIG;
   if (!config.startsWith(`${CONFIG_DIRECTORY}/`))
     throw new HostError(
-      `${unit} reads ${config}, but fleet-role only supports configuration in ${CONFIG_DIRECTORY}. Move the file there and update --config or K3S_CONFIG_FILE.`,
+      `${unit} reads ${withoutSwallowedText(config)}, but fleet-role only supports configuration in ${CONFIG_DIRECTORY}. Move the file there and update --config or K3S_CONFIG_FILE.`,
     );
   const configDropIns = [...files.keys()].filter((path) => path.startsWith(`${config}.d/`)).sort();
   const parse = (parser: typeof parseConfig, path: string): SettingsFile => {

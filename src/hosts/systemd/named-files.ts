@@ -65,7 +65,8 @@ export async function namedFiles(
     .map(({ source, path }) =>
       configFailure(
         'relative-path',
-        `${source} names the relative path ${path}, which cannot be copied.`,
+        // The value may be the secret itself, under the wrong key.
+        `${source} names ${/token|auth/.test(source) ? 'a relative path' : `the relative path ${path}`}, which cannot be copied.`,
         'Use an absolute path.',
       ),
     );

@@ -12,6 +12,7 @@ import { hasRoleKey } from '../../plan/taint.js';
 import { isCrashLooping } from '../crash-loop.js';
 import { type NodeFacts, parseNodeFacts } from '../node-facts.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
+import { withoutSwallowedText } from '../redact.js';
 import { NODE_PASSWORD, REGRADE_LEVEL } from '../scripts.js';
 import { hasConflictingRoleFiles, needsUpgrade } from '../upgrade/systemd.js';
 import { AGENT_BACKUP } from './agent-backup.js';
@@ -54,10 +55,10 @@ export function observationOf(machine: Machine): ReachedHost {
     keepsRoleFile: machine.hasOwnGuards,
     hasAgentBackup: files.has(AGENT_BACKUP),
     needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && isComplete(each)),
-    joinUrl: flag('server') ?? join.url,
+    joinUrl: withoutSwallowedText(flag('server') ?? join.url),
     cluster: files.get(IDENTITY_FILE)?.text?.trim() || null,
     recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),
-    nodeName: hasNodeIdSuffix ? null : (flag('node-name') ?? hostname).toLowerCase(),
+    nodeName: hasNodeIdSuffix ? null : withoutSwallowedText(flag('node-name') ?? hostname).toLowerCase(),
     dataDir,
     datastore: knownIfRoot(exists('db/etcd/member/wal') ? 'etcd' : exists('db/state.db') ? 'sqlite' : 'none'),
     tombstone: knownIfRoot(exists('db/etcd/tombstone')),

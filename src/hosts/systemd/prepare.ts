@@ -2,6 +2,7 @@ import type { Role } from '../../fleet/fleet.js';
 import { type ConfigProblem, configFailure } from '../../plan/config-problem.js';
 import type { HostAction } from '../../plan/step.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
+import { redactSecrets, rememberSecret } from '../redact.js';
 import type { PrepareStep } from '../runtime.js';
 import { checkSnapshotDir, customSnapshotDir } from '../snapshot-files.js';
 import { AGENT_BACKUP, restoreAgentBackup, saveAgentBackup } from './agent-backup.js';
@@ -190,7 +191,8 @@ function checkVariables({ host }: Machine, service: K3sService | null): readonly
   const words = service?.files.at(-1)?.settings.map(({ text }) => text.replaceAll('$$', '')) ?? [];
   const [variable] = /(?<=\s)\$\w+(?=\s|$)|\$\{\w+\}/.exec(words.join('')) ?? [];
   if (variable === undefined) return [];
-  const evidence = `The command line of ${service?.unit} on ${host.name} contains ${variable}, which fleet-role does not expand.`;
+  const isSecret = !redactSecrets(words.join('')).includes(variable) && !/^\$\{?[A-Z\d_]+\}?$/.test(variable);
+  const evidence = `The command line of ${service?.unit} on ${host.name} contains ${isSecret ? 'a variable' : variable}, which fleet-role does not expand.`;
   return [configFailure('unexpanded-variable', evidence, 'Move those flags into the unit or into config.yaml.')];
 }
 
@@ -273,6 +275,7 @@ async function deriveWithoutPeer(
 async function tokenOf({ connection, dataDir, host }: Machine, names: readonly string[] = ['token']): Promise<string> {
   const paths = names.map((name) => `${dataDir}/server/${name}`);
   const token = [...(await readFiles(connection, paths)).values()].map(({ text }) => text.trim()).find(Boolean);
+  rememberSecret('token', token ?? '');
   if (token !== undefined) return token;
   const evidence = `The join token was not found: ${paths.at(-1)} is missing or empty on ${host.name}.`;
   throw new ConfigError(configFailure('no-token', evidence, 'Restore the file from another server.'));

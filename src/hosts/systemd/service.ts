@@ -1,7 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Role } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../plan/observation.js';
-import { redactSecrets } from '../logs.js';
 import { firstLine } from '../output.js';
 import { releaseVirtualAddressScript, stopPodsScript } from '../pod-processes.js';
 import { SET_DATASTORE_ASIDE } from '../scripts.js';
@@ -77,7 +76,7 @@ async function startError({ connection }: Machine, unit: string, problem: string
   const line = journal
     .split('\n')
     .findLast((each) => /fleet-role: |level=(fatal|error)|^(Error|FATA|flag|Incorrect)/.test(each));
-  const output = firstLine(redactSecrets(line ?? ''));
+  const output = firstLine(line ?? '');
   return new HostError(
     `${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run "journalctl -u ${unit}" for details.`,
   );

@@ -1,4 +1,4 @@
-import { isMap, isNode, isScalar, parseDocument } from 'yaml';
+import { isMap, isNode, isScalar, parseDocument, visit } from 'yaml';
 import type { Role } from '../../fleet/fleet.js';
 
 /** The actual or desired state of a text file on a host. */
@@ -109,9 +109,17 @@ export function unquoted(word: string): string {
 export function parseConfig(path: string, mode: string | null, text: string): SettingsFile {
   const file = { kind: 'config', path, mode, tail: '' } as const;
   // k3s accepts repeated keys.
-  const document = parseDocument(text, { uniqueKeys: false });
+  const document = parseDocument(text, { uniqueKeys: false, logLevel: 'error' });
+  // The parser's own messages and warnings quote the source, which may be the token.
+  const invalidAt = (offset = 0): Error =>
+    new Error(`${path} is not valid YAML: the error is at or before line ${text.slice(0, offset).split('\n').length}`);
   const [error] = document.errors;
-  if (error !== undefined) throw new Error(`${path} is not valid YAML: ${error.message.split('\n')[0]}`);
+  if (error !== undefined) throw invalidAt(error.pos[0]);
+  visit(document, {
+    Alias(_, alias) {
+      if (alias.resolve(document) === undefined) throw invalidAt(alias.range?.[0]);
+    },
+  });
   const map = document.contents;
   if (map === null || !isMap(map)) return { ...file, head: text, settings: [] };
   const keys = map.items.flatMap(({ key, value }) =>

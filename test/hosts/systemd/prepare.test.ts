@@ -1,53 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { Host, Role } from '../../../src/fleet/fleet.js';
+import type { Role } from '../../../src/fleet/fleet.js';
 import type { PrepareStep } from '../../../src/hosts/runtime.js';
-import type { Connection } from '../../../src/hosts/ssh/connection.js';
 import { filesOf, valueOfFlag, valuesOfFlag, withJoinUrl } from '../../../src/hosts/systemd/derive-config.js';
-import { inspectMachine } from '../../../src/hosts/systemd/inspect.js';
-import type { Machine, Unit } from '../../../src/hosts/systemd/machine.js';
+import type { Unit } from '../../../src/hosts/systemd/machine.js';
 import { observationOf } from '../../../src/hosts/systemd/observe.js';
 import { checkPreparation, planPreparation } from '../../../src/hosts/systemd/prepare.js';
 import { parseConfig } from '../../../src/hosts/systemd/settings.js';
+import { CONFIG, DATA, machineOf, type Setup, UNITS } from './machine.js';
 
-const DATA = '/var/lib/rancher/k3s';
-const CONFIG = '/etc/rancher/k3s/config.yaml';
-const UNITS = { server: '/etc/systemd/system/k3s.service', agent: '/etc/systemd/system/k3s-agent.service' };
 const JOIN_URL = 'https://10.0.0.1:6443';
 const MASTER = 'node-role.kubernetes.io/master=true:NoSchedule';
-
-interface Setup {
-  readonly flags?: string;
-  /** Lines of the unit in front of ExecStart. */
-  readonly lines?: string;
-  readonly env?: string;
-  readonly files?: Readonly<Record<string, string>>;
-}
-
-/** The host nNUMBER at 10.0.0.NUMBER, inspected over a connection that serves files from memory. */
-function machineOf(number: number, role: Role, { flags = '', lines = '', env, files }: Setup = {}): Promise<Machine> {
-  const path = UNITS[role];
-  const entries: Record<string, string> = {
-    user: 'root',
-    systemd: '252',
-    hostname: `n${number}`,
-    addresses: `2: eth0    inet 10.0.0.${number}/24 scope global\n3: en${number}    inet 10.9.0.${number}/24 scope global\n`,
-    [`unit ${path.split('/').at(-1)}`]: `ActiveState=active\nFragmentPath=${path}\n${env === undefined ? '' : `EnvironmentFiles=${path}.env`}`,
-    [path]: `[Service]\n${lines}ExecStart=/usr/local/bin/k3s ${`${role} ${flags}`.trim()}\n`,
-    [`${path}.env`]: env ?? '',
-    [`${DATA}/server/token`]: 'server-token',
-    ...files,
-  };
-  const connection: Connection = {
-    async run(script, input) {
-      const names = script.includes('id -un')
-        ? Object.keys(entries)
-        : input.split('\n').filter((name) => name in entries);
-      return { kind: 'done', stdout: names.map((name) => `600 =${btoa(entries[name] ?? '')} ${name}\n`).join('') };
-    },
-  };
-  return inspectMachine(connection, { name: `n${number}`, address: `10.0.0.${number}`, dataDir: DATA } as Host);
-}
 
 const stepTo = (role: Role): PrepareStep => ({
   action: 'prepare-service',

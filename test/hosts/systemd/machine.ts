@@ -1,0 +1,51 @@
+import type { Host, Role } from '../../../src/fleet/fleet.js';
+import type { Connection } from '../../../src/hosts/ssh/connection.js';
+import { inspectMachine } from '../../../src/hosts/systemd/inspect.js';
+import type { Machine } from '../../../src/hosts/systemd/machine.js';
+
+export const DATA = '/var/lib/rancher/k3s';
+export const CONFIG = '/etc/rancher/k3s/config.yaml';
+export const UNITS = { server: '/etc/systemd/system/k3s.service', agent: '/etc/systemd/system/k3s-agent.service' };
+
+export interface Setup {
+  readonly flags?: string;
+  /** Lines of the unit in front of ExecStart. */
+  readonly lines?: string;
+  readonly env?: string;
+  readonly files?: Readonly<Record<string, string>>;
+}
+
+/** The host nNUMBER at 10.0.0.NUMBER, inspected over a connection that keeps files in memory. */
+export function machineOf(
+  number: number,
+  role: Role,
+  { flags = '', lines = '', env, files }: Setup = {},
+): Promise<Machine> {
+  const path = UNITS[role];
+  const entries: Record<string, string> = {
+    user: 'root',
+    systemd: '252',
+    hostname: `n${number}`,
+    addresses: `2: eth0    inet 10.0.0.${number}/24 scope global\n3: en${number}    inet 10.9.0.${number}/24 scope global\n`,
+    [`unit ${path.split('/').at(-1)}`]: `ActiveState=active\nFragmentPath=${path}\n${env === undefined ? '' : `EnvironmentFiles=${path}.env`}`,
+    [path]: `[Service]\n${lines}ExecStart=/usr/local/bin/k3s ${`${role} ${flags}`.trim()}\n`,
+    [`${path}.env`]: env ?? '',
+    [`${DATA}/server/token`]: 'server-token',
+    ...files,
+  };
+  const connection: Connection = {
+    async run(script, input) {
+      if (script.includes('base64 -d')) {
+        for (const [, text = '', name = ''] of input.matchAll(/^\d+ (\S+) (.*)$/gm)) {
+          if (text === '-') delete entries[name];
+          else entries[name] = atob(text.slice(1));
+        }
+      }
+      const names = script.includes('id -un')
+        ? Object.keys(entries)
+        : input.split('\n').filter((name) => name in entries);
+      return { kind: 'done', stdout: names.map((name) => `600 =${btoa(entries[name] ?? '')} ${name}\n`).join('') };
+    },
+  };
+  return inspectMachine(connection, { name: `n${number}`, address: `10.0.0.${number}`, dataDir: DATA } as Host);
+}

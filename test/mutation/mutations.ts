@@ -394,7 +394,7 @@ const RECOVERY: readonly Mutation[] = [
   {
     name: 'recovery: servers keep running during the reset',
     file: 'src/plan/recovery/steps.ts',
-    from: 'mayBeMember(host) && isOld(host)',
+    from: 'mayBeServer(host) && isOld(host)',
     to: 'host === survivor && isOld(host)',
     test: modelTest('five servers.*planned steps'),
   },

@@ -122,6 +122,21 @@ describe.each(SHELLS)('%s', (shell) => {
     expect([read('copy/etcd/name'), read('token')]).toEqual(['n1-0badcafe', 'K10abc::server:pass:word']);
   });
 
+  test("a reset does not make the collection's Tailscale wrapper wait for the join host", async () => {
+    const { run, reset, read } = await server({ k3s: `echo "[$GITHUB_RUNNER_JOIN_HOST]" >awaited\n${K3S}` });
+    run('back-up', ['copy', '']);
+    reset([], { GITHUB_RUNNER_JOIN_HOST: 'lost' });
+    expect(read('awaited')).toBe('[]\n');
+  });
+
+  test('inspect lists the members in the database', async () => {
+    const members = ['n1-0badcafe', 'n2-0badcafe', 'n1-0badcafe'].map((name, id) =>
+      JSON.stringify({ id, peerURLs: ['https://[fd00::1]:2380'], name }),
+    );
+    const { inspect } = await server({ 'db/etcd/member/snap/db': `\0${members.join('8e9e05c5')}\0{"name":"a pod"}` });
+    expect(inspect()?.members).toEqual(['n1-0badcafe', 'n2-0badcafe']);
+  });
+
   test('a restore uses an unpacked copy of the snapshot', async () => {
     const { run, reset, read, cwd } = await server({ 'db/snapshots/a.zip': zip(SNAPSHOT) });
     expect([run('back-up', ['copy', 'a.zip']).status, reset().status]).toEqual([0, 0]);

@@ -4,6 +4,7 @@ import { type Known, known, unknown } from '../../plan/observation.js';
 import { failed, OK, type StepResult } from '../../plan/step-result.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
 import type { Peer, PrepareStep } from '../runtime.js';
+import { checkSnapshotDir, listSnapshotFiles } from '../snapshot-files.js';
 import { HostError } from '../systemd/commands.js';
 import { inspectProject } from './observe.js';
 import { type Container, DATA, type Project } from './project.js';
@@ -67,15 +68,38 @@ export async function checkProject(
 ): Promise<Known<readonly ConfigProblem[]>> {
   if (step.toEtcd) return known([]);
   try {
-    const [{ containers, definitions }, peer] = await Promise.all([projectOf(own), templateDirectory(template, step)]);
+    const [project, peer] = await Promise.all([projectOf(own), templateDirectory(template, step)]);
+    const { containers, definitions } = project;
     if (definitions[step.role] === null) {
       const evidence = `The Compose files on ${own.host.name} define no service that runs k3s ${step.role}.`;
       return known([configFailure('no-template', evidence, 'Add that service.')]);
     }
     const container = containers.server ?? containers.agent;
-    return known(await checkDataDirectory(step, container && directoryOf(own, container), peer));
+    return known([
+      ...(await checkDataDirectory(step, container && directoryOf(own, container), peer)),
+      ...(step.role === 'server' ? await checkSnapshots(own, project, template) : []),
+    ]);
   } catch (error) {
     if (!(error instanceof HostError)) throw error;
     return unknown(error.message);
   }
+}
+
+/** Without a server container, the setting is assumed to be the peer's, so a missing directory is only a warning. */
+async function checkSnapshots(
+  own: Peer,
+  { containers, definitions }: Project,
+  template: Peer | null,
+): Promise<readonly ConfigProblem[]> {
+  const source = containers.server === null ? template : own;
+  const container = containers.server ?? containers.agent;
+  if (source?.host.runtime !== 'compose' || container === null) return [];
+  const server = containers.server ?? (await projectOf(source)).containers.server;
+  if (server === null) return [];
+  const state = server.state === 'running' ? 'running' : 'stopped';
+  const { snapshotDir } = await listSnapshotFiles(source.connection, source.host, { name: server.name, state });
+  // Docker creates a mount point.
+  if (definitions.server?.volumes.some(({ target }) => target === snapshotDir)) return [];
+  const problems = await checkSnapshotDir(directoryOf(own, container), snapshotDir);
+  return source === own ? problems : problems.map((problem) => ({ ...problem, severity: 'warning' }));
 }

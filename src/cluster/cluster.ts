@@ -1,5 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
-import type { Known, ServerObservation } from '../plan/observation.js';
+import type { Known, PendingWork, ServerObservation } from '../plan/observation.js';
 import type { DisruptedNode } from '../plan/preflight/check.js';
 import type { ClusterEvidence } from '../plan/preflight/evidence.js';
 import { NO_WORKLOADS, type Workloads } from '../plan/preflight/workloads.js';
@@ -9,7 +9,7 @@ import { type AcquireResult, acquireLock, type LockState, readLockState } from '
 import { observeServer } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
 import { probeCluster } from './preflight.js';
-import { record } from './record.js';
+import { record, recordPending } from './record.js';
 import { Servers } from './servers.js';
 import { type SnapshotResult, saveSnapshot } from './snapshot.js';
 import { executeStep } from './steps.js';
@@ -34,7 +34,9 @@ export interface ClusterApi {
   /** Saves an etcd snapshot on this server, and on no other. */
   snapshot(server: Host, node: string): Promise<SnapshotResult>;
   /** Writes the last-applied record, or deletes it if the cluster is no longer managed. */
-  record(through: readonly Host[], isManaged: boolean): Promise<StepResult>;
+  record(through: readonly Host[], isManaged: boolean, pending?: PendingWork): Promise<StepResult>;
+  /** Replaces the record's pending work, and keeps its commit. */
+  recordPending(through: readonly Host[], pending: PendingWork): Promise<StepResult>;
   /** Acquires the cluster lock, waiting while another run holds it. `through` is called for every request. */
   acquire(through: () => readonly Host[]): Promise<AcquireResult>;
   /** Reads the cluster lock without acquiring it. */
@@ -51,13 +53,23 @@ export interface ClusterApi {
 
 /** No server is contacted until a method is called. */
 export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: ClusterOptions): ClusterApi {
+  const lockLoss = new AbortController();
   return {
     observe: (server) => observeServer(kubectlOf(server)),
     snapshot: (server, node) => saveSnapshot(kubectlOf(server), node, options.stepTimeoutSeconds),
     executeStep: (through, step, node, voters) =>
-      executeStep({ through: through.map(kubectlOf), step, node, voters: voters.map(kubectlOf) }, options),
-    record: (through, isManaged) => record(new Servers(() => through.map(kubectlOf)), isManaged, options),
-    acquire: (through) => acquireLock(new Servers(() => through().map(kubectlOf)), options),
+      executeStep(
+        { through: through.map(kubectlOf), step, node, voters: voters.map(kubectlOf), lockLoss: lockLoss.signal },
+        options,
+      ),
+    record: (through, isManaged, pending) =>
+      record(new Servers(() => through.map(kubectlOf)), isManaged, options, pending),
+    recordPending: (through, pending) => recordPending(new Servers(() => through.map(kubectlOf)), pending),
+    acquire: (through) =>
+      acquireLock(new Servers(() => through().map(kubectlOf)), {
+        ...options,
+        onLost: (reason) => lockLoss.abort(reason),
+      }),
     lockState: (through) => readLockState(new Servers(() => through.map(kubectlOf))),
     probe: (through) => probeCluster(new Servers(() => through.map(kubectlOf))),
     ownNodes: (through) => findOwnNodes(new Servers(() => through.map(kubectlOf)), options.runner),

@@ -7,8 +7,11 @@ import { list, type Row } from './table.js';
 
 /** A lock on a cluster that this run holds. */
 export interface ClusterLock {
-  /** Confirms with the API that the lock is still held. After a failure, the run must make no more changes. */
-  verify(): Promise<StepResult>;
+  /**
+   * Confirms with the API that the lock is still held. After a failure, the run must make no more changes. `nodes`
+   * replaces the list of nodes on which the run may stop k3s.
+   */
+  verify(nodes?: readonly string[]): Promise<StepResult>;
   /** Also succeeds if the lock was already lost. After a failure, the lock expires within a minute. */
   release(): Promise<StepResult>;
 }
@@ -33,15 +36,19 @@ export interface LockOptions {
   readonly signal: AbortSignal;
   /** Receives a sentence that describes the current wait. */
   readonly progress: (text: string) => void;
+  /** Called as soon as a renewal finds that another client has taken or released the lock. */
+  readonly onLost?: (reason: string) => void;
 }
 
 /** Prevents two fleet-role runs from changing a cluster at the same time. */
 const OWN_LEASE = 'fleet-role';
 /**
- * The exadev.github_runner collection holds this Lease for regrading, its role controller and playbook restarts. It
- * changes no node while the Lease has another holder.
+ * The exadev.github_runner collection holds this Lease for regrading, its role controller and Colima resizes, which wait
+ * for any other holder. Its playbook stops only for its own controller, so this lock does not keep a playbook run out.
  */
 const COLLECTION_LEASE = 'fleet-regrade';
+/** The collection's node recovery does not mark the nodes in this comma-separated list as out of service. */
+const SWAP_NODES = 'github-runner.exadev.com/swap-nodes';
 /** If this namespace exists, the collection's Lease is required even if it has not been created yet. */
 const COLLECTION_NAMESPACE = 'github-runner-platform';
 
@@ -134,10 +141,13 @@ function hold(
   holder: string,
   acquired: readonly Lease[],
   renewedAt: number,
-  { clock, sleep, signal }: LockOptions,
+  { clock, sleep, signal, onLost }: LockOptions,
 ): ClusterLock {
   const held = new Set(acquired.map(({ name }) => name));
   let lostReason: string | null = null;
+  let wantedNodes = '';
+  let writtenNodes = '';
+  const isAnnotated = (): boolean => wantedNodes === writtenNodes || !held.has(COLLECTION_LEASE);
   let pendingCheck: Promise<boolean> | null = null;
 
   /** Whether this run holds the Leases, which are renewed if due. False if their state is unknown. */
@@ -150,11 +160,15 @@ function hold(
     if (taken !== undefined) {
       const cause = taken.holder === '' ? 'another client released it' : `${runOf(taken.holder)} acquired it`;
       lostReason ??= `The cluster lock (Lease kube-system/${taken.name}) was lost: ${cause}.`;
+      onLost?.(lostReason);
     }
     if (lostReason !== null) return false;
-    if (leases.kind === 'known' && added === undefined && now - renewedAt < RENEW_SECONDS * 1000) return true;
+    if (leases.kind === 'known' && added === undefined && isAnnotated() && now - renewedAt < RENEW_SECONDS * 1000)
+      return true;
+    const nodes = wantedNodes;
     // An expired Lease is safe to renew as long as it still names this run.
-    if (leases.kind === 'known' && (await write(servers, leases.value, heldBy(holder, now))).ok) {
+    if (leases.kind === 'known' && (await write(servers, leases.value, heldBy(holder, now), nodes)).ok) {
+      writtenNodes = nodes;
       renewedAt = now;
       for (const { name } of leases.value) held.add(name);
       return true;
@@ -177,9 +191,10 @@ function hold(
   }, POLL_SECONDS * 1000).unref();
 
   return {
-    async verify() {
+    async verify(nodes) {
+      wantedNodes = nodes?.join() ?? wantedNodes;
       for (;;) {
-        if (await confirm()) return OK;
+        if ((await confirm()) && isAnnotated()) return OK;
         if (lostReason !== null) return failed(lostReason);
         if (signal.aborted) return failed('The run was cancelled.');
         // The API may be unavailable during a leader election or a restart.
@@ -246,11 +261,12 @@ async function readLeases(servers: Servers): Promise<Known<readonly Lease[]>> {
 }
 
 /** Updates each Lease only if it is unchanged since it was read, so only one of two competing runs succeeds. */
-async function write(servers: Servers, leases: readonly Lease[], spec: object): Promise<StepResult> {
+async function write(servers: Servers, leases: readonly Lease[], spec: object, nodes = ''): Promise<StepResult> {
   const calls = leases.map((lease): KubectlCall => {
-    const metadata = { name: lease.name, namespace: 'kube-system' };
+    const annotated = lease.name === COLLECTION_LEASE && { annotations: { [SWAP_NODES]: nodes || null } };
+    const metadata = { name: lease.name, namespace: 'kube-system', ...(nodes !== '' && annotated) };
     if (lease.version === '') return create({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
-    const patch = JSON.stringify({ metadata: { resourceVersion: lease.version }, spec });
+    const patch = JSON.stringify({ metadata: { resourceVersion: lease.version, ...annotated }, spec });
     const args = ['leases.coordination.k8s.io', lease.name, '--namespace=kube-system'];
     return { args: ['patch', ...args, '--type=merge', `--patch=${patch}`] };
   });

@@ -11,6 +11,7 @@ import {
 import { formatTaint, hasRoleKey } from '../plan/taint.js';
 import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
 import { passwordSecretOf, passwordVerifier } from './node-password.js';
+import { parseRecord } from './record.js';
 import { type Row, rowsIn, table } from './table.js';
 import { parseTaints, TAINTS } from './taints.js';
 
@@ -57,7 +58,7 @@ const NODE_FIELDS = [
   ...SERVER_FIELDS,
 ];
 const PASSWORD_FIELDS = ['.metadata.name', '.data.hash'];
-const OBJECT_FIELDS = ['.kind', '.metadata.uid', '.data.commit', '.data.repository'];
+const OBJECT_FIELDS = ['.kind', '.metadata.uid', '.data.commit', '.data.repository', '.data.pending'];
 
 /** Nodes are read before members: a member that is listed after its removal request was cleared was not removed. */
 const QUERIES = {
@@ -180,15 +181,9 @@ function identityIn(objects: readonly Row[]): Known<string> {
   return uid ? known(uid) : unknown('the API did not return the UID of the kube-system namespace');
 }
 
-/** A ConfigMap without a commit counts as no record. */
 function recordIn(objects: readonly Row[]): Known<LastAppliedRecord | null> {
   const identity = identityIn(objects);
   if (identity.kind === 'unknown') return identity;
   const row = objects.find((each) => each.get('.kind') === 'ConfigMap');
-  const [commit = '', repository = ''] = [row?.get('.data.commit'), row?.get('.data.repository')];
-  if (commit === '') return known(null);
-  if (/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(commit) && repository !== '') return known({ commit, repository });
-  return unknown(
-    'the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it',
-  );
+  return parseRecord(row?.get('.data.commit'), row?.get('.data.repository'), row?.get('.data.pending'));
 }

@@ -1,3 +1,5 @@
+import { type Known, known, type LastAppliedRecord, type PendingWork, unknown } from '../plan/observation.js';
+import { isSameWork, NO_PENDING_WORK } from '../plan/pending-work.js';
 import type { StepResult } from '../plan/step-result.js';
 import { create } from './kubectl.js';
 import type { ClusterOptions } from './options.js';
@@ -7,15 +9,58 @@ import { WITHOUT_FORMAT_1_KEYS } from './upgrade.js';
 const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
 
 /** Writes the last-applied record, or deletes it if the cluster is no longer managed. */
-export async function record(
+export function record(
   servers: Servers,
   isManaged: boolean,
   { record: applied, run }: ClusterOptions,
+  pending = NO_PENDING_WORK,
 ): Promise<StepResult> {
   if (!isManaged) return servers.execute(['delete', ...RECORD, '--ignore-not-found']);
-  const data = { ...WITHOUT_FORMAT_1_KEYS, ...applied, run };
+  return write(servers, { ...WITHOUT_FORMAT_1_KEYS, ...applied, run, pending: formatPending(pending) });
+}
+
+/** Replaces the pending work, and keeps the last applied commit. */
+export function recordPending(servers: Servers, pending: PendingWork): Promise<StepResult> {
+  return write(servers, { pending: formatPending(pending) });
+}
+
+async function write(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
   const metadata = { name: 'fleet-role', namespace: 'kube-system' };
   // This fails if the ConfigMap exists. The patch below reports any real error.
   await servers.run([create({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
   return servers.execute(['patch', ...RECORD, '--type=merge', `--patch=${JSON.stringify({ data })}`]);
+}
+
+function formatPending(pending: PendingWork): string | null {
+  return isSameWork(pending, NO_PENDING_WORK) ? null : JSON.stringify(pending);
+}
+
+/** Parses the ConfigMap's keys. Without a commit, it counts as no record. */
+export function parseRecord(commit = '', repository = '', pendingText = ''): Known<LastAppliedRecord | null> {
+  if (commit === '') return known(null);
+  const pending = pendingText === '' ? undefined : parsePending(pendingText);
+  if (isCommit(commit) && repository !== '' && pending !== null)
+    return known({ commit, repository, ...(pending && { pending }) });
+  return unknown(
+    'the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it',
+  );
+}
+
+/** Null if the text is malformed. */
+function parsePending(text: string): PendingWork | null {
+  try {
+    const { commits, latest, unverified, deferred, removed }: PendingWork = JSON.parse(text);
+    const isValid =
+      [commits, unverified, deferred].every(Array.isArray) &&
+      (latest === null || isCommit(latest)) &&
+      [...commits, ...removed.map(({ commit }) => commit)].every(isCommit) &&
+      [...unverified, ...deferred, ...removed.map(({ host }) => host)].every((name) => typeof name === 'string');
+    return isValid ? { commits, latest, unverified, deferred, removed } : null;
+  } catch {
+    return null;
+  }
+}
+
+function isCommit(value: unknown): boolean {
+  return typeof value === 'string' && /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(value);
 }

@@ -27,7 +27,10 @@ export interface StepContext {
   readonly step: ClusterStep;
   /** The host's node name, or null if it is unknown. */
   readonly node: string | null;
+  /** The servers whose own API must be ready. */
   readonly voters: readonly Kubectl[];
+  /** Aborted, with a sentence as its reason, when the run loses the cluster lock. */
+  readonly lockLoss?: AbortSignal;
 }
 
 /** Steps are idempotent: one that is already complete succeeds. */
@@ -37,8 +40,13 @@ export async function executeStep(context: StepContext, options: ClusterOptions)
   if (step.action === 'settle') return settle(voters, step.seconds, options);
   if (node === null) return failed(`The node name of ${step.host} is unknown because k3s has never run on it.`);
   switch (step.action) {
-    case 'drain':
-      return drain(servers, node, step.waits, options, step.takesCordon);
+    case 'drain': {
+      // A drain can last for hours, so losing the lock ends it as a cancellation does.
+      const { lockLoss } = context;
+      const signal = lockLoss === undefined ? options.signal : AbortSignal.any([options.signal, lockLoss]);
+      const result = await drain(servers, node, step.waits, { ...options, signal }, step.takesCordon);
+      return lockLoss?.aborted ? failed(String(lockLoss.reason)) : result;
+    }
     case 'uncordon':
       // A cancelled run has no time to wait for an unresponsive server.
       return options.signal.aborted ? servers.race((server) => uncordon(server, node)) : uncordon(servers, node);
@@ -137,8 +145,8 @@ function awaitVoter(context: StepContext, identity: string, options: ClusterOpti
 }
 
 /**
- * Waits until the Node is Ready and, for an agent, has no server metadata. Ready may be left over from the previous k3s
- * process, so the Node's Lease must be renewed too. A running kubelet does that every ten seconds.
+ * Waits until the Node is Ready, a server's own API is ready, and an agent has no server metadata. Ready may be left
+ * over from the previous k3s process, so the Node's Lease must be renewed too. A kubelet does that every ten seconds.
  */
 function awaitReady(
   servers: Servers,
@@ -152,6 +160,8 @@ function awaitReady(
     const node = nodeIn(await queryServer(servers, ['nodes'], context.node), context);
     const rows = await list(servers, [...lease, `--field-selector=metadata.name=${context.node}`], ['.spec.renewTime']);
     for (const row of valueOr(rows, [])) renewals.add(row.get('.spec.renewTime') ?? '');
+    const [silent] = await unhealthyAmong(context.voters);
+    if (silent !== undefined) return failed(`The API server on ${silent} is not ready. Check the k3s log there`);
     if (!node?.ready || renewals.size < 2)
       return failed(`The Node ${context.node} is not Ready. Check the k3s log on ${context.step.host}`);
     return isAgent && node.hasServerMetadata
@@ -164,10 +174,7 @@ function awaitReady(
 function settle(voters: readonly Kubectl[], seconds: number, options: ClusterOptions): Promise<StepResult> {
   let since: number | null = null;
   return poll(options.stepTimeoutSeconds, options, async () => {
-    const isHealthy = await Promise.all(
-      voters.map(async (each) => valueOr((await queryServer(each, ['ready'])).ready, false)),
-    );
-    const unhealthy = voters.filter((_, index) => !isHealthy[index]).map((voter) => voter.host);
+    const unhealthy = await unhealthyAmong(voters);
     if (unhealthy.length > 0 || voters.length === 0) {
       since = null;
       return failed(
@@ -179,6 +186,13 @@ function settle(voters: readonly Kubectl[], seconds: number, options: ClusterOpt
       ? OK
       : failed(`The servers have not stayed healthy for ${seconds} seconds`);
   });
+}
+
+async function unhealthyAmong(servers: readonly Kubectl[]): Promise<readonly string[]> {
+  const responses = await Promise.all(
+    servers.map(async (each) => (valueOr((await queryServer(each, ['ready'])).ready, false) ? [] : [each.host])),
+  );
+  return responses.flat();
 }
 
 function queryAllServers(

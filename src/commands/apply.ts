@@ -1,9 +1,15 @@
 import { unreviewed } from '../github/reviewed-plan.js';
+import { Facts } from '../plan/facts.js';
 import { makePlan } from '../plan/make-plan.js';
+import type { ClusterPlan } from '../plan/plan.js';
+import { APPLY, remedyOf } from '../plan/remedy.js';
+import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { Review } from '../plan/state.js';
-import { applyCluster, type StepFailure } from '../reconcile/execute.js';
+import type { Assessment } from '../reconcile/assess.js';
+import { type ApplyResult, applyCluster, type StepFailure } from '../reconcile/execute.js';
 import { isFullyBlocked, planWithPreflight } from '../reconcile/preflight.js';
 import type { Failure, RunReport } from '../report/run.js';
+import { describeStep } from '../report/text.js';
 import { withClients } from './clients.js';
 import { confirmPlans, limitTo } from './confirmation.js';
 import { type CommandContext, createReport } from './context.js';
@@ -51,9 +57,30 @@ export async function reconcileFleet(context: CommandContext): Promise<RunReport
       });
       plans[index] = applied.plan;
       failures.push(...applied.failures);
+      if (!isLeftUnfinished(assessment, applied)) continue;
+      for (const [later, plan] of plans.entries()) if (later > index) plans[later] = heldBack(plan, applied.plan);
+      break;
     }
     return { ...report(), isFinished: true, cancelled: io.signal.aborted };
   });
+}
+
+/** A refusal that precedes every change to its cluster says nothing about the other clusters. */
+function isLeftUnfinished({ input, intent, observed }: Assessment, { plan, failures }: ApplyResult): boolean {
+  const { record } = new Facts({ desired: input.desired, intent, observed }, SAFETY_RULES).members;
+  const hasBegun =
+    plan.steps.some(({ state }) => state !== 'to-come') || record?.pending?.commits.includes(intent.head) === true;
+  return failures.length > 0 || (plan.refusals.length > 0 && hasBegun);
+}
+
+function heldBack(plan: ClusterPlan, { cluster: earlier }: ClusterPlan): ClusterPlan {
+  if (plan.steps.length === 0) return plan;
+  const message = `${plan.cluster.name} was not changed, because the apply to ${earlier.name} did not finish. Resolve that, then run this again.`;
+  const hosts = [...new Set([...plan.steps, ...plan.changes].map(({ host }) => host))];
+  return {
+    ...plan,
+    refusals: [{ code: 'earlier-cluster', message, hosts, remedy: remedyOf(APPLY) }, ...plan.refusals],
+  };
 }
 
 async function loadReview({ fleets: { head }, io }: CommandContext): Promise<Review> {
@@ -62,5 +89,6 @@ async function loadReview({ fleets: { head }, io }: CommandContext): Promise<Rev
 }
 
 export function toFailure({ step, reason }: StepFailure, advice: string): Failure {
-  return { step: step === null ? null : `${step.action} ${step.host}`, reason, advice };
+  if (step === null) return { step, reason, advice };
+  return { step: `${step.action} ${step.host}`, reason: `${describeStep(step)}: ${reason}`, advice };
 }

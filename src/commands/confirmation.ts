@@ -1,5 +1,8 @@
 import { UserError } from '../errors.js';
+import { Facts } from '../plan/facts.js';
+import { isSameWork, storedWork, workAfterSuccess } from '../plan/pending-work.js';
 import type { ClusterPlan } from '../plan/plan.js';
+import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { Action, Step } from '../plan/step.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
 import type { Assessment } from '../reconcile/assess.js';
@@ -20,8 +23,8 @@ export async function confirmPlans(
   if (confirm === undefined) return true;
   const hasSteps = plans.some(({ steps }) => steps.length > 0);
   const changesRecord = plans.some(({ cluster, refusals }, index) => {
-    const upToDate = cluster.controller ? 'same' : 'none';
-    return cluster.valid && refusals.length === 0 && assessments[index]?.intent.relation !== upToDate;
+    const assessment = assessments[index];
+    return cluster.valid && refusals.length === 0 && assessment !== undefined && !isRecorded(assessment);
   });
   if (signal.aborted || !(hasSteps || changesRecord)) return false;
   const source = await describeSource(context);
@@ -30,6 +33,12 @@ export async function confirmPlans(
   const question = warning === null ? action : `Warning: ${warning} ${action}`;
   if (await confirm({ ...createReport(context, plans), dryRun: true, isFinished: true }, question, signal)) return true;
   throw new UserError('The plan was not confirmed. Nothing was changed.');
+}
+
+function isRecorded({ input: { desired, baseCommit }, intent, observed }: Assessment): boolean {
+  if (!desired.cluster.controller) return intent.relation === 'none';
+  const facts = new Facts({ desired, intent, observed }, SAFETY_RULES);
+  return intent.relation === 'same' && isSameWork(storedWork(facts), workAfterSuccess(facts, baseCommit));
 }
 
 const INTERRUPTS = 1;

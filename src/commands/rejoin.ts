@@ -19,5 +19,8 @@ export async function rejoin(context: CommandContext): Promise<RunReport> {
       throw new UserError(`fleet-role does not manage ${name}. Set fleet_role_enabled: true and apply it first.`);
     }
   }
-  return reconcileFleet(context);
+  const inputs = context.inputs.filter(({ desired }) =>
+    desired.cluster.hosts.some(({ name }) => name === settings.host),
+  );
+  return reconcileFleet({ ...context, inputs });
 }

@@ -141,8 +141,55 @@ export class HostFacts {
     return recoveryFilesOf(this.current);
   }
 
+  /** The host has the managed cluster's SQLite datastore. Any other `state.db` is only stale server data. */
   get isOnSqlite(): boolean {
-    return this.current !== null && valueOr(this.current.datastore, 'none') === 'sqlite';
+    if (this.current === null || valueOr(this.current.datastore, 'none') !== 'sqlite') return false;
+    const { isSqlite, identity } = this.#members;
+    return isSqlite && (identity === null ? this.runningRole !== 'agent' : this.#servesApi);
+  }
+
+  get #servesApi(): boolean {
+    return this.#members.apiServers.some(({ name }) => name === this.name);
+  }
+
+  /** The host's own API server responds for the managed cluster, and is ready. */
+  get isApiReady(): boolean {
+    const server = this.#state.observed.servers.get(this.name);
+    return server !== undefined && this.#servesApi && valueOr(server.ready, false);
+  }
+
+  /** k3s has finished starting, and does not keep exiting. */
+  get isSteady(): boolean {
+    const service = this.runningRole === null ? null : this.service(this.runningRole);
+    return service?.state === 'running' && !service.isCrashLooping;
+  }
+
+  /** The node works in the role that it runs. */
+  get isInService(): boolean {
+    return this.isSteady && this.node?.ready === true && (this.runningRole === 'agent' || this.isApiReady);
+  }
+
+  /** A voter that only has to be started. */
+  get isStoppedVoter(): boolean {
+    return this.member === 'voter' && !this.needsMemberRemoval && this.hasDatastore && !this.isUp('server');
+  }
+
+  /** This run has started or restarted k3s here. */
+  get wasStarted(): boolean {
+    return this.did('start-service') || this.did('restart-service');
+  }
+
+  /** An earlier run or this one has stopped or started k3s here, and has not seen the node work since. */
+  get isUnverified(): boolean {
+    return this.#members.record?.pending?.unverified.includes(this.name) === true && !this.did('await-ready');
+  }
+
+  /** The edit gives the host a role, or this run or an unfinished one has taken it out of service. */
+  get isConcerned(): boolean {
+    const { desired, intent } = this.#state;
+    const isEdited = desired.base !== null && this.entry.before?.role !== this.desiredRole;
+    const isTouched = this.wasStarted || this.did('await-ready') || this.isUnverified || this.isCordonedByUs;
+    return isEdited || isTouched || intent.host === this.name;
   }
 
   /**

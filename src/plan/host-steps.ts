@@ -1,11 +1,15 @@
 import type { Role } from '../fleet/fleet.js';
+import { agentRepairReason, needsAgentRollout, planAgentRollout, restartAgent } from './agent-restarts.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
+import { type HostPlan, NO_STEPS, proceed, step } from './host-plan.js';
 import type { ReachedHost } from './observation.js';
 import type { Refusal } from './refusal.js';
 import { nextTaintAction } from './role-taints.js';
-import { checkMemberJoin, checkMemberRemoval, checkServerRestart } from './rules/membership.js';
-import type { ClusterAction, HostAction, Step } from './step.js';
+import { checkMemberJoin, checkMemberRemoval, checkServerRestart, checkWaitingJoin } from './rules/membership.js';
+import type { Step } from './step.js';
+
+export { step } from './host-plan.js';
 
 /** The steps that can run now, and the refused changes. Both are empty if the cluster matches the inventory. */
 export interface NextSteps {
@@ -14,16 +18,6 @@ export interface NextSteps {
   readonly refused: readonly Refusal[];
 }
 
-/**
- * The next steps for a host, or the reason why they are refused. The steps run in order, and the host is then observed
- * again. If there are no steps and no refusal, the host matches the inventory.
- */
-export interface HostPlan {
-  readonly steps: readonly Step[];
-  readonly refused: Refusal | null;
-}
-
-const NO_STEPS: HostPlan = { steps: [], refused: null };
 const ROLES: readonly Role[] = ['server', 'agent'];
 /** etcd rejects a membership change until its voters have been connected for five seconds. */
 const SETTLE_AFTER_START = { action: 'settle', seconds: 5 } as const;
@@ -60,9 +54,7 @@ function isAsDeclared(host: HostFacts): boolean {
   const other = host.desiredRole === 'server' ? 'agent' : 'server';
   if (!host.isUp(host.desiredRole) || host.isUp(other)) return false;
   // A running server that is not a voter is either still joining or blocked by a stale datastore.
-  return host.desiredRole === 'server'
-    ? host.member === 'voter' || host.member === 'unknown'
-    : !host.node?.hasServerMetadata;
+  return host.desiredRole === 'server' ? host.member === 'voter' || host.isOnSqlite : !host.node?.hasServerMetadata;
 }
 
 /** A SQLite server must migrate to etcd before other servers can join. */
@@ -135,7 +127,10 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
   }
   const joins = desiredRole === 'server' && !host.isMember;
   // A running server that is not yet a member may still be joining.
-  if (joins && host.isUp('server') && !host.hasServerData) return proceed(awaitMember(facts, host));
+  if (joins && host.isUp('server') && !host.hasServerData) {
+    const refused = checkWaitingJoin(facts, host);
+    return refused === null ? proceed([...ensureRoleFile(host), ...awaitMember(facts, host)]) : { steps: [], refused };
+  }
   if (host.isLearner && host.isUp('server') && !host.isUp('agent'))
     return proceed([...ensureRoleFile(host), ...awaitMember(facts, host)]);
   const hasStaleData = host.hasServerData && (joins || desiredRole !== 'server');
@@ -144,6 +139,9 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
     return state !== 'absent' && state !== 'stopped' && (role !== desiredRole || hasStaleData);
   });
   const refused = joins ? (checkMemberJoin(facts, host) ?? checkServerPeer(facts, host)) : null;
+  // A second cluster blocks every apply, including the one that would make the join possible.
+  if (refused !== null && facts.members.servesForeignCluster(host.name))
+    return proceed([fence(host), step(host, { action: 'stop-service', role: 'server' })]);
   if (refused !== null) return { steps: [], refused };
   if (rolesToStop.some((role) => host.isUp(role)) && !host.isDrained) return proceed([step(host, host.drain)]);
   const stopped = rolesToStop.map((role) => step(host, { action: 'stop-service', role }));
@@ -234,12 +232,30 @@ function ensureRoleFile(host: HostFacts): readonly Step[] {
 
 function awaitMember(facts: Facts, host: HostFacts): readonly Step[] {
   const identity = facts.members.identity ?? '';
-  // Stopped voters start one at a time, so only the last can wait for all the others.
-  const isOtherStopped = facts.hosts.some(
-    (other) => other !== host && other.member === 'voter' && other.current !== null && !other.isUp('server'),
-  );
-  const settles = host.member !== 'voter' || !isOtherStopped;
-  return [step(host, { action: 'await-voter', identity }), ...(settles ? [step(host, SETTLE_AFTER_START)] : [])];
+  // k3s serves its API only after it has become a voter.
+  return [
+    step(host, { action: 'await-voter', identity }),
+    step(host, { action: 'await-ready', role: 'server' }),
+    step(host, SETTLE_AFTER_START),
+  ];
+}
+
+/** Stops a server that cannot join before an unhealthy member is removed, and would join in the middle of that. */
+export function planJoinPause(facts: Facts, host: HostFacts): readonly Step[] {
+  if (host.isSteady && !host.isDrained) return [step(host, host.drain)];
+  // Membership is observed between the fence and the stop, in case the server has joined after all.
+  const steps =
+    host.current?.roleFile === 'nobody'
+      ? [step(host, { action: 'stop-service', role: 'server' })]
+      : [...planFiles(facts, host), ...(host.hasServerData ? [] : recordIdentity(facts, host)), fence(host)];
+  return steps.map((each) => ({ ...each, why: 'The server cannot join until an unhealthy member has been removed.' }));
+}
+
+/** While its removal is refused, quorum may depend on a fenced voter, so it must survive a reboot. */
+export function planUnfencing(host: HostFacts): readonly Step[] {
+  const isWaiting = host.needsMemberRemoval && host.isHealthyVoter && host.node?.removalRequested !== true;
+  if (!isWaiting || host.current?.roleFile !== 'nobody') return [];
+  return [step(host, { action: 'write-role', role: 'server' }, 'The server cannot leave etcd yet.')];
 }
 
 /** For a host that already runs its declared role: updates its files, rolls out pending restarts and uncordons it. */
@@ -256,31 +272,34 @@ function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   const isSwapAccepted = host.host.eligible === true && (current.appliedRole ?? desiredRole) !== desiredRole;
   if (current.roleFile !== desiredRole || isSwapAccepted)
     steps.push(step(host, { action: 'write-role', role: desiredRole }));
+  // The collection's playbook refuses a host on which both containers are up.
+  for (const role of ROLES.filter((each) => host.service(each)?.state === 'held' && !host.isUnit(each)))
+    steps.push(step(host, { action: 'stop-service', role, isIdle: true }));
   if (steps.length > 0) return proceed(steps);
+  const repair = agentRepairReason(facts, host);
+  if (repair !== null) return restartAgent(host, repair);
+  if (needsVerification(facts, host))
+    return proceed([
+      step(
+        host,
+        { action: 'await-ready', role: desiredRole },
+        'The node has not been seen to work since it was changed.',
+      ),
+    ]);
   const taintAction = nextTaintAction(facts, host);
   if (taintAction !== null) return proceed([step(host, taintAction, "The Node's taints must match its role.")]);
   if (host.needsServerRollout) return planServerRollout(facts, host);
-  if (needsAgentRollout(facts, host)) return restartAgent(host);
-  return host.isCordonedByUs ? proceed([step(host, { action: 'uncordon' }, 'The node can run pods again.')]) : NO_STEPS;
+  if (needsAgentRollout(facts, host)) return planAgentRollout(facts, host);
+  return host.isCordonedByUs && host.isInService
+    ? proceed([step(host, { action: 'uncordon' }, 'The node can run pods again.')])
+    : NO_STEPS;
 }
 
-/** A running agent that must restart to activate its guards or its new join URL. */
-export function needsAgentRollout({ state }: Facts, host: HostFacts): boolean {
-  if (host.desiredRole !== 'agent' || !host.isUp('agent')) return false;
-  const { rollout, rolloutAgents } = state.intent;
-  return (
-    (rolloutAgents === true && !host.service('agent')?.guarded) || (rollout && host.current?.hasStaleJoinUrl === true)
-  );
-}
-
-function restartAgent(host: HostFacts): HostPlan {
-  const why = `A restart activates the ${host.current?.hasStaleJoinUrl ? 'new join URL' : 'guards'}.`;
-  if (!host.isDrained) return proceed([step(host, host.drain, why)]);
-  return proceed([
-    step(host, { action: 'restart-service', role: 'agent' }, why),
-    step(host, { action: 'await-ready', role: 'agent' }, why),
-    ...(host.isCordonedByUs ? [step(host, { action: 'uncordon' }, why)] : []),
-  ]);
+/** A Node stays Ready for a while after its kubelet has stopped, so a resumed change waits for a new heartbeat. */
+export function needsVerification({ state: { intent } }: Facts, host: HostFacts): boolean {
+  if (host.wasStarted || host.did('await-ready') || intent.recovery !== undefined || intent.mode === 'drift')
+    return false;
+  return host.isUnverified || (host.isConcerned && !host.isInService);
 }
 
 function planServerRollout(facts: Facts, host: HostFacts): HostPlan {
@@ -301,8 +320,19 @@ export function planFiles(facts: Facts, host: HostFacts): readonly Step[] {
   if (current === null || !host.isProvisioned) return [];
   const url = facts.joinUrls.desiredFor(host);
   const steps: Step[] = [];
-  if (!current.hasGuards && !facts.state.intent.skipGuards)
-    steps.push(step(host, { action: 'install-guards' }, 'The guards prevent a removed server from starting again.'));
+  const { skipGuards, mode, rollsBack } = facts.state.intent;
+  if (!current.hasGuards && !skipGuards && !(current.hasEarlierGuards && mode === 'drift')) {
+    const why = current.hasEarlierGuards
+      ? 'The guards are from an earlier release.'
+      : 'The guards prevent a removed server from starting again.';
+    steps.push(step(host, { action: 'install-guards' }, why));
+  }
+  const isAgent =
+    host.runningRole === 'agent' || (host.runningRole === null && (current.roleFile ?? 'agent') === 'agent');
+  if (desiredRole === 'agent' && isAgent && !host.isMember && current.serverLeftovers?.length && !rollsBack) {
+    const like = peersOf(facts, host).find((peer) => !peer.current?.serverLeftovers?.length)?.name ?? null;
+    steps.push(step(host, { action: 'clean-agent', like }, "An agent cannot start with a server's configuration."));
+  }
   if (desiredRole !== 'nobody' && current.joinUrl !== url) {
     const changesBootstrap =
       desiredRole === 'server' && host.isUp('server') && wasBootstrap(host) !== host.host.bootstrap;
@@ -336,12 +366,4 @@ function recordIdentity({ members: { identity } }: Facts, host: HostFacts): read
 
 function fence(host: HostFacts): Step {
   return step(host, { action: 'write-role', role: 'nobody' });
-}
-
-function proceed(steps: readonly Step[]): HostPlan {
-  return { steps, refused: null };
-}
-
-export function step(host: HostFacts, action: HostAction | ClusterAction, why = host.reason): Step {
-  return { host: host.name, why, ...action };
 }

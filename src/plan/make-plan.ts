@@ -1,9 +1,11 @@
 import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
+import { Facts } from './facts.js';
 import { notesOf } from './notes.js';
 import type { Observation } from './observation.js';
 import { observedChanges } from './observed-changes.js';
 import { assumeBase } from './offline.js';
+import { pendingNotes } from './pending-notes.js';
 import { type ClusterPlan, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
 import { NOT_RUN } from './preflight/check.js';
@@ -31,7 +33,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const state = { desired, intent, observed: observed ?? assumeBase(desired) };
   // Without a base commit or an observation, the current state is unknown.
   const isStateUnknown = observed === null && desired.base === null;
-  const { steps, refused } = isStateUnknown ? { steps: [], refused: [] } : planSteps(state);
+  const { steps, refused, end } = isStateUnknown ? { steps: [], refused: [], end: state } : planSteps(state);
   const scope = new Scope(state, { steps, refusals: refused });
   const declared = [...input.changes, ...rejoinOf(input, intent)];
   return {
@@ -41,7 +43,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     changes: intent.recovery !== undefined ? [] : observed === null ? declared : observedChanges(declared, scope),
     steps,
     refusals: refused,
-    notes: [...input.notes, ...notesOf(state)],
+    notes: [...input.notes, ...notesOf(state), ...pendingNotes(new Facts(end, scope.facts.rules))],
     preflight: observed === null ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,
   };
 }

@@ -1,14 +1,30 @@
+import { agentRepairReason, needsAgentRollout } from './agent-restarts.js';
+import { planBareServers } from './bare-servers.js';
+import { checkClusterExists, checkEndState } from './end-state.js';
 import { Facts, type SafetyRules } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { type NextSteps, needsAgentRollout, needsEtcdMigration, planFiles, planHost, step } from './host-steps.js';
+import type { HostPlan } from './host-plan.js';
+import {
+  type NextSteps,
+  needsEtcdMigration,
+  needsVerification,
+  planFiles,
+  planHost,
+  planJoinPause,
+  planUnfencing,
+  step,
+} from './host-steps.js';
 import { planRecovery } from './recovery/steps.js';
 import { checkRecoveries, planRecoveryFiles, planSuperseded } from './recovery/superseded.js';
 import type { Refusal } from './refusal.js';
-import { clusterBlockers, disruptionBlocker, hostBlocker } from './rules/blockers.js';
+import { accessBlocker, clusterBlockers, disruptionBlocker, hostBlocker, identityBlocker } from './rules/blockers.js';
 import { SAFETY_RULES } from './rules/membership.js';
+import { isSleepingAgent } from './sleeping-agents.js';
 import { type ClusterState, hostsToContact } from './state.js';
-import type { Step } from './step.js';
-import { planFileRemoval } from './stop-managing.js';
+import { type Step, stopsIdleService } from './step.js';
+import { planStopManaging } from './stop-managing.js';
+import { trustsForeignCa } from './trust.js';
+import { membershipOf, votersToStart } from './voters.js';
 
 /**
  * Checks the cluster's blockers, then each host's, and returns the steps of the hosts that may change now. The function
@@ -26,13 +42,7 @@ export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES
     return { steps: mayRestore ? restoreQuorum(facts) : [], refused: unfinished };
   }
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
-  if (cluster.controller !== true) {
-    const removals = hosts.map((host) => planFileRemoval(facts, host));
-    const refused = removals.flatMap((removal) => removal.refused ?? []);
-    // A pending role change still needs the guards on every host.
-    const isBlocked = refused.some(({ code }) => code === 'running-role');
-    return { steps: isBlocked ? [] : removals.flatMap(({ steps }) => steps), refused };
-  }
+  if (cluster.controller !== true) return planStopManaging(facts, hosts);
   // A second cluster is stopped whatever else blocks this run.
   const fencing = state.intent.rollsBack ? [] : planSuperseded(facts);
   if (fencing.length > 0) return { steps: fencing, refused: [] };
@@ -41,15 +51,61 @@ export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES
     ({ code }) => code === 'no-majority' || code === 'unreachable' || code === 'obstacle',
   );
   if (blockers.length > 0) return { steps: mayRestore ? restoreQuorum(facts) : [], refused: blockers };
-  // The cluster does not exist yet. The provisioning tool bootstraps it.
-  if (facts.members.identity === null) return { steps: [], refused: [] };
+  if (facts.members.identity === null) return { steps: [], refused: checkClusterExists(facts) };
+  const bare = state.intent.rollsBack ? [] : planBareServers(facts);
+  if (bare.length > 0) return { steps: bare, refused: [] };
+  const next = planHosts(
+    facts,
+    hosts.filter((host) => !isSleepingAgent(facts, host)),
+  );
+  if (next.steps.length > 0 || !state.observed.observed || state.intent.rollsBack) return next;
+  // A drift check lists every difference, and has no change that a refusal could be holding back.
+  if (state.intent.mode === 'drift') {
+    const named = new Set(next.refused.flatMap((refusal) => refusal.hosts));
+    return {
+      steps: [],
+      refused: [
+        ...next.refused,
+        ...checkEndState(
+          facts,
+          hosts.filter(({ name }) => !named.has(name)),
+        ),
+      ],
+    };
+  }
+  if (next.refused.length > 0)
+    return { ...next, steps: hosts.filter((host) => hostBlocker(facts, host) === null).flatMap(planUnfencing) };
+  // A rejoin leaves other role changes to an apply.
+  const isStayingVoter = (host: HostFacts): boolean =>
+    host.member === 'voter' && !(host.needsMemberRemoval && host.isHealthyVoter);
+  return {
+    steps: [],
+    refused: checkEndState(
+      facts,
+      hosts.filter((host) => isTarget(facts, host) || isStayingVoter(host)),
+    ),
+  };
+}
 
-  const isTargeted = ({ name }: HostFacts): boolean =>
-    state.intent.rollsBack?.includes(name) ?? (state.intent.mode !== 'rejoin' || state.intent.host === name);
+/** Whether the run may stop and start k3s on the host. */
+function isTarget(facts: Facts, host: HostFacts): boolean {
+  const { rollsBack, mode, host: rejoined } = facts.state.intent;
+  if (rollsBack !== undefined) return rollsBack.includes(host.name);
+  if (mode !== 'rejoin' || rejoined === host.name) return true;
+  // Agents may have followed the rejoining server into a second cluster.
+  return (
+    host.desiredRole === 'agent' && host.runningRole === 'agent' && (trustsForeignCa(facts, host) || host.wasStarted)
+  );
+}
+
+function planHosts(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
+  const { state } = facts;
+  const isTargeted = (host: HostFacts): boolean => isTarget(facts, host);
   const blocked = new Map(hosts.filter(isTargeted).flatMap((host) => entryOf(host, hostBlocker(facts, host))));
-  // Skip hosts on which the provisioning tool has not installed k3s yet.
+  // A host without k3s can only leave etcd or the cluster.
   const unblocked = hosts.filter(
-    (host) => !blocked.has(host.name) && (host.isProvisioned || host.desiredRole === 'nobody'),
+    (host) =>
+      !blocked.has(host.name) && (host.isProvisioned || host.desiredRole === 'nobody' || host.needsMemberRemoval),
   );
   // A rollback must not depend on file changes that it does not need: one of them may be what failed.
   const needed =
@@ -60,19 +116,63 @@ export function nextSteps(state: ClusterState, rules: SafetyRules = SAFETY_RULES
     .flatMap((host) => [...planFiles(facts, host), ...(needed ? [] : planRecoveryFiles(facts, host))]);
   if (files.length > 0) return { steps: files, refused: [...blocked.values()] };
 
-  const runnable: Step[] = [];
-  const refused = [...blocked.values()];
   // The migration to etcd cannot be undone, so it waits until a host can be promoted.
   const promotions = hosts.filter((host) => host.desiredRole === 'server' && !host.isOnSqlite);
-  const defersMigration = promotions.every(({ name }) => blocked.has(name));
+  const defersMigration = promotions.every((host) => !unblocked.includes(host));
   const pending = unblocked
     .filter((host) => isTargeted(host) && !(defersMigration && needsEtcdMigration(facts, host)))
     .map((host) => ({ host, next: planHost(facts, host) }))
     .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
-  const queue = pending.map(({ host }) => host).filter((host) => mustRunSerially(facts, host));
-  const active = queue.toSorted((a, b) => rank(facts, a) - rank(facts, b))[0];
+  const { steps, refused } = schedule(facts, pending);
+  return { steps, refused: [...blocked.values(), ...refused] };
+}
+
+interface PendingHost {
+  readonly host: HostFacts;
+  readonly next: HostPlan;
+}
+
+/** Selects the hosts whose turn it is. */
+function schedule(facts: Facts, pending: readonly PendingHost[]): NextSteps {
+  const isRepair = ({ host }: PendingHost): boolean => agentRepairReason(facts, host) !== null;
+  const changes = pending.filter((each) => !isRepair(each));
+  const queue = changes.filter(({ host }) => mustRunSerially(facts, host));
+  const [active] = queue.toSorted((a, b) => rank(facts, a.host) - rank(facts, b.host));
+  const joiners = active?.host.needsMemberRemoval && !active.host.isHealthyVoter ? waitingJoiners(facts) : [];
+  if (joiners.length > 0)
+    return merge(
+      facts,
+      joiners.map((host) => ({ host, next: { steps: planJoinPause(facts, host), refused: null } })),
+    );
+  const next = merge(
+    facts,
+    changes.filter((each) => each === active || !queue.includes(each)),
+  );
+  if (next.steps.length > 0) return next;
+  // A broken agent must not hold up the control plane, so it comes last. Agents that run pods take turns.
+  const repairs = pending.filter(isRepair);
+  const drained = repairs.find(({ host }) => host.isInService);
+  const repair = merge(
+    facts,
+    repairs.filter((each) => each === drained || !each.host.isInService),
+  );
+  return { steps: repair.steps, refused: [...next.refused, ...repair.refused] };
+}
+
+/** The running servers that etcd does not list. */
+function waitingJoiners(facts: Facts): readonly HostFacts[] {
+  // A member that matches no host may be one of them under another name.
+  const isListComplete = facts.members.all.every((member) => facts.members.hostOf(member) !== null);
+  return facts.hosts
+    .filter((host) => host.member === 'none' && host.isUp('server') && host.unknownState === null)
+    .filter((host) => (isListComplete || !host.hasServerData) && facts.state.intent.rollsBack === undefined)
+    .filter((host) => (accessBlocker(facts, host) ?? identityBlocker(facts, host)) === null);
+}
+
+function merge(facts: Facts, pending: readonly PendingHost[]): NextSteps {
+  const runnable: Step[] = [];
+  const refused: Refusal[] = [];
   for (const { host, next } of pending) {
-    if (queue.includes(host) && host !== active) continue;
     const reason = next.refused ?? checkDisruption(facts, host, next.steps);
     if (reason !== null) refused.push(reason);
     else runnable.push(...next.steps);
@@ -94,8 +194,9 @@ function entryOf(host: HostFacts, blocker: Refusal | null): readonly (readonly [
 
 /** Disruption blockers do not apply to steps such as writing a file or uncordoning. */
 function checkDisruption(facts: Facts, host: HostFacts, steps: readonly Step[]): Refusal | null {
-  const isDisruptive = steps.some(({ action }) =>
-    ['drain', 'stop-service', 'restart-service', 'remove-member'].includes(action),
+  const isDisruptive = steps.some(
+    (each) =>
+      ['drain', 'stop-service', 'restart-service', 'remove-member'].includes(each.action) && !stopsIdleService(each),
   );
   return isDisruptive ? disruptionBlocker(facts, host) : null;
 }
@@ -103,7 +204,7 @@ function checkDisruption(facts: Facts, host: HostFacts, steps: readonly Step[]):
 /** Changes to servers run one at a time. Agents may start and stop concurrently. */
 function mustRunSerially(facts: Facts, host: HostFacts): boolean {
   // Agent restarts are serial too, so that a rollout never drains all agents at once.
-  if (needsAgentRollout(facts, host)) return true;
+  if (needsAgentRollout(facts, host) || (facts.state.intent.rollout && needsVerification(facts, host))) return true;
   if (
     host.needsMemberRemoval ||
     needsEtcdMigration(facts, host) ||
@@ -115,15 +216,15 @@ function mustRunSerially(facts: Facts, host: HostFacts): boolean {
 }
 
 /**
- * Lower ranks run first. A migration or pending join comes first. The removal of an unhealthy member is next, because
- * that member blocks joins. Interrupted changes follow, and then promotions before demotions.
+ * Lower ranks run first. A stopped voter, a migration or a pending join comes first. The removal of an unhealthy member
+ * is next, because that member blocks joins. Interrupted changes follow, and then promotions before demotions.
  */
 function rank(facts: Facts, host: HostFacts): number {
-  if (needsEtcdMigration(facts, host)) return 0;
+  if (host.isStoppedVoter || needsEtcdMigration(facts, host)) return 0;
   if (host.desiredRole === 'server' && host.isLearner) return 1;
   if (host.needsMemberRemoval && !host.isHealthyVoter) return 2;
   if (host.desiredRole === 'server' && host.isUp('server') && !host.isMember) return 3;
-  if (host.isCordonedByUs || host.current?.roleFile === 'nobody') return 4;
+  if (host.isCordonedByUs || host.isUnverified || host.current?.roleFile === 'nobody') return 4;
   if (host.desiredRole === 'server' && !host.isMember) return 5;
   return host.needsMemberRemoval ? 6 : 7;
 }
@@ -135,10 +236,12 @@ function rank(facts: Facts, host: HostFacts): number {
  */
 function restoreQuorum(facts: Facts): readonly Step[] {
   if (facts.members.foreignClusters.length > 0 || facts.members.identity !== null) return [];
+  const { certain } = membershipOf(facts);
+  const advised = votersToStart(facts);
   return facts.hosts
     .filter((host) => {
-      const wasMember = host.current?.cluster != null || host.recovery.record !== null;
-      const isRestartable = host.hasDatastore && !host.isSuperseded && wasMember && host.current?.roleFile !== null;
+      const wasMember = host.current?.cluster != null || host.recovery.record !== null || advised.includes(host);
+      const isRestartable = certain.includes(host) && wasMember && host.current?.roleFile !== null;
       return (isRestartable || isOnlySqliteServer(facts, host)) && host.unknownState === null && !host.isUp('server');
     })
     .flatMap((host) => {
@@ -153,7 +256,9 @@ function restoreQuorum(facts: Facts): readonly Step[] {
 /** The host has a SQLite datastore, and no other host shows any sign of being a server. */
 function isOnlySqliteServer({ hosts }: Facts, host: HostFacts): boolean {
   const mayBeServer = (other: HostFacts): boolean =>
-    other !== host && (other.hasServerData || other.isUp('server') || other.unknownState !== null);
+    other !== host &&
+    other.runningRole !== 'agent' &&
+    (other.hasServerData || other.isUp('server') || other.unknownState !== null);
   return (
     host.isOnSqlite && host.desiredRole === 'server' && host.current?.roleFile === 'server' && !hosts.some(mayBeServer)
   );

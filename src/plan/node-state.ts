@@ -21,7 +21,7 @@ export function nodeStateNote(host: HostFacts): Note {
         ? `k3s is not running on ${name}.`
         : `${name} runs as ${withArticle(runningRole)}.`;
   // A Node stays Ready for some time after its kubelet stops.
-  const isReady = runningRole !== null && node?.ready === true;
+  const isReady = host.isInService;
   const status =
     node === null
       ? 'Its Node was not found.'

@@ -1,8 +1,10 @@
 import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import { type Role, withArticle } from '../fleet/fleet.js';
+import { differencesOf } from './differences.js';
 import type { HostFacts } from './host-facts.js';
 import type { Scope } from './preflight/scope.js';
+import type { Action } from './step.js';
 
 /**
  * Corrects the changes between two commits by what the hosts run. The base commit does not describe the hosts if an
@@ -32,8 +34,10 @@ export function observedChanges(declared: readonly Change[], scope: Scope): read
     if (facts.isSuperseded && host.role === 'server')
       return change('rejoin', 'its datastore is from before a recovery');
     if (kinds.length > 0) return [];
-    if (!movesServer || !steps.every((step) => step.action === 'write-join-url'))
-      return change('repaired', 'the host has drifted from the inventory');
+    if (!movesServer || !steps.every((step) => step.action === 'write-join-url')) {
+      const differences = differencesOf(scope.facts, facts, steps);
+      return differences.length === 0 ? [] : change('repaired', differences.join('; '));
+    }
     const joinUrl = { from: facts.current?.joinUrl || null, to: steps.at(-1)?.url || null };
     return change('join-url', 'the join URL follows the change of servers', joinUrl);
   });
@@ -44,10 +48,21 @@ function observedRole(host: HostFacts): Role | null {
   return host.isMember ? 'server' : host.runningRole;
 }
 
+/** Steps that a host can need after its own change is complete. */
+const ROUTINE_ACTIONS: readonly Action[] = [
+  'snapshot',
+  'write-join-url',
+  'install-guards',
+  'record-recovery',
+  'unmark-recovery',
+];
+
 /** An earlier run has completed the host's change. */
 function isSettled(host: HostFacts, scope: Scope): boolean {
-  if (host.current === null || host.unknownState !== null || scope.facts.members.nodes === null) return false;
-  if (scope.stepsOf(host).some(({ action }) => action !== 'snapshot' && action !== 'write-join-url')) return false;
+  if (scope.facts.members.nodes === null) return false;
+  if (scope.stepsOf(host).some(({ action }) => !ROUTINE_ACTIONS.includes(action))) return false;
+  if (host.current === null) return host.entry.listedAt !== undefined && host.node === null && !host.isMember;
+  if (host.unknownState !== null && host.runningRole !== 'agent') return false;
   if (host.desiredRole === 'nobody') return observedRole(host) === null && host.node === null;
   return observedRole(host) === host.desiredRole;
 }

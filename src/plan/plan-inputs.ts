@@ -117,7 +117,7 @@ function invalidBaseReason(base: Cluster | null): string | null {
 }
 
 /** Finds the cluster at the base. If each commit has exactly one cluster, they match regardless of name. */
-function clusterIn(fleet: Fleet | null, cluster: Cluster, head: Fleet): Cluster | null {
+export function clusterIn(fleet: Fleet | null, cluster: Cluster, head: Fleet): Cluster | null {
   const [only, ...others] = fleet?.clusters ?? [];
   const isOnly = head.clusters.length === 1 && others.length === 0;
   const same = findBaseCluster(cluster, head, fleet) ?? (isOnly ? (only ?? null) : null);

@@ -30,6 +30,8 @@ export type PlannedStep = Step & {
   /** Null if the voters are unknown, or if the cluster joins a server outside the inventory. */
   readonly voters: Voters | null;
   readonly state: StepState;
+  /** The step returns a node to service after its change has failed. */
+  readonly isRollback?: boolean;
 };
 
 export type StepState = 'done' | 'running' | 'to-come' | 'failed';

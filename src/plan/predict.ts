@@ -79,7 +79,8 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
         ...services[role],
         guarded: services[role].guarded || isActive(role),
       });
-      return { onHost: { hasGuards: true, services: known({ server: guarded('server'), agent: guarded('agent') }) } };
+      const installed = { hasGuards: true, hasEarlierGuards: false, guardDifferences: [] };
+      return { onHost: { ...installed, services: known({ server: guarded('server'), agent: guarded('agent') }) } };
     }
     case 'remove-guards':
       return { onHost: { hasGuards: false, roleFile: null, managedFiles: 'none' } };
@@ -95,13 +96,21 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       return { onHost: { roleFile: step.role, containerAllowsServer: false, appliedRole: step.role ?? undefined } };
     case 'write-join-url':
       return { onHost: { joinUrl: step.url } };
+    case 'clean-agent':
+      return { onHost: { serverLeftovers: [] } };
     case 'write-identity':
       return { onHost: { cluster: step.identity, hasAgentBackup: false } };
     case 'prepare-service': {
       if (step.toEtcd) return {};
       const peer = facts.hosts.find(({ name }) => name === step.like);
       const taints = host.service(step.role)?.taints ?? peer?.service(step.role)?.taints ?? [];
-      return { onHost: { ...service(step.role, { state: 'stopped', guarded: true, taints }), joinUrl: step.joinUrl } };
+      return {
+        onHost: {
+          ...service(step.role, { state: 'stopped', guarded: true, taints }),
+          joinUrl: step.joinUrl,
+          serverLeftovers: [],
+        },
+      };
     }
     case 'sync-taints': {
       const kept = (host.node?.taints ?? []).filter((taint) => !step.remove.includes(taint));
@@ -114,12 +123,14 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
         onHost: {
           ...service(step.role, { state: current?.roleFile === 'nobody' ? 'held' : 'running', guarded: true }),
           hasStaleJoinUrl: false,
+          trustedCa: undefined,
           staleSettings: [],
         },
       };
     case 'set-datastore-aside':
       return { onHost: { datastore: known('none'), tombstone: known(false) } };
     case 'stop-service': {
+      if (step.isIdle) return { onHost: service(step.role, { state: 'stopped' }) };
       const servers = updateServers(host.node === null ? {} : node({ ready: false }));
       return {
         onHost: { ...service(step.role, { state: 'stopped' }), ...(step.stopsPods && { hasPods: false }) },
@@ -127,7 +138,11 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       };
     }
     case 'start-service': {
-      const started = service(step.role, { state: 'running', guarded: true });
+      const started = {
+        ...service(step.role, { state: 'running', guarded: true }),
+        trustedCa: undefined,
+        serverCa: undefined,
+      };
       if (step.role === 'agent')
         return { onHost: { ...started, hasStaleJoinUrl: false }, servers: updateServers(node({ ready: true })) };
       if (isOnlyRecoveredServer(facts, host))
@@ -144,9 +159,14 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
               : updateServers(joins),
       };
     }
-    case 'await-voter':
+    case 'await-voter': {
+      const all = members.all.map((member) => (member === own ? { ...member, learner: false } : member));
+      return { onHost: { datastore: known('etcd') }, servers: serving(own === null ? [...all, joined(false)] : all) };
+    }
+    case 'await-ready':
       return {
-        servers: serving(members.all.map((member) => (member === own ? { ...member, learner: false } : member))),
+        onHost: service(step.role, { state: 'running', isCrashLooping: false }),
+        servers: step.role === 'server' ? serving(members.all) : updateServers(node({ ready: true })),
       };
     case 'remove-member':
       return { servers: updateServers(node({ removalRequested: true, previouslyRemoved: false })) };
@@ -188,7 +208,6 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'undo-reset':
     case 'snapshot':
     case 'settle':
-    case 'await-ready':
       return {};
     default:
       return assertNever(step);

@@ -6,7 +6,7 @@ import type { ClusterState, DesiredHost } from './state.js';
 import type { Action } from './step.js';
 
 /** Steps that precede a role change. If one of them fails, there is nothing to roll back. */
-const PREPARATORY_ACTIONS: readonly Action[] = ['install-guards', 'write-join-url', 'drain'];
+const PREPARATORY_ACTIONS: readonly Action[] = ['install-guards', 'write-join-url', 'clean-agent', 'drain'];
 
 /** The hosts whose role change this run started and, because a step failed on any host, did not finish. */
 export function hostsToRollBack(
@@ -31,12 +31,12 @@ export function abandonedDrains(
 ): readonly HostFacts[] {
   // A drain that failed may have left its cordon behind. A cancelled one has lifted it.
   const effective = executed.filter(({ state, action }) => state === 'done' || (action === 'drain' && !isCancelled));
-  return hosts.filter(({ name, runningRole, current, isCordonedByUs }) => {
+  return hosts.filter(({ name, isSteady, node, current, isCordonedByUs }) => {
     const last = effective.findLast(
       ({ host, action }) => host === name && ['drain', 'uncordon', 'delete-node'].includes(action),
     );
-    // A fenced or stopped node stays cordoned after a failure, so that the next run resumes with it.
-    const isWorking = runningRole !== null && current?.roleFile !== 'nobody';
+    // A fenced or broken node stays cordoned after a failure, so that the next run resumes with it.
+    const isWorking = isSteady && node?.ready === true && current?.roleFile !== 'nobody';
     return last?.action === 'drain' && (isCancelled || (isWorking && isCordonedByUs));
   });
 }

@@ -18,6 +18,8 @@ export interface DesiredHost {
   readonly before: Host | null;
   /** The other cluster's name, if the edit moves this machine between clusters. */
   readonly movedAcross: string | null;
+  /** For a leaving host that the base does not list: a commit that does. */
+  readonly listedAt?: string;
 }
 
 /** The desired state of one cluster. */
@@ -104,5 +106,5 @@ export function desiredState(
 export function hostsToContact({ cluster, base, hosts }: Desired): readonly DesiredHost[] {
   const [wasOn, isOn] = [base?.controller === true, cluster.controller === true];
   if (!cluster.valid || !(wasOn || isOn)) return [];
-  return hosts.filter(({ leaving }) => !leaving || (wasOn && isOn));
+  return hosts.filter(({ leaving, listedAt }) => !leaving || (isOn && (wasOn || listedAt !== undefined)));
 }

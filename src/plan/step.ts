@@ -32,9 +32,11 @@ export type HostAction =
       /** The Node is already a server's, so the host's static pods are not those of an agent. */
       readonly wasServer?: true;
     }
+  /** Removes a server's settings and units from an agent, without a restart. `like` is another agent. */
+  | { readonly action: 'clean-agent'; readonly like: string | null }
   | { readonly action: 'start-service'; readonly role: Role }
-  /** With `stopsPods`, the pods that outlive k3s are stopped as well. */
-  | { readonly action: 'stop-service'; readonly role: Role; readonly stopsPods?: true }
+  /** With `stopsPods`, the pods that outlive k3s are stopped as well. `isIdle`: the container runs no k3s. */
+  | { readonly action: 'stop-service'; readonly role: Role; readonly stopsPods?: true; readonly isIdle?: true }
   /** Recreates the service with the guards and starts it from its existing datastore. */
   | { readonly action: 'restart-service'; readonly role: Role }
   /** Moves server/db to server/db.demoted and sets the certificates aside. An older copy gets a numeric suffix. */
@@ -81,3 +83,8 @@ export type ClusterAction =
   | { readonly action: 'clean-node'; readonly of: 'server' | 'removal' };
 
 export type Action = Step['action'];
+
+/** Unlike any other stop, this one interrupts nothing. */
+export function stopsIdleService(step: Step): boolean {
+  return step.action === 'stop-service' && step.isIdle === true;
+}

@@ -1,13 +1,43 @@
 import { withArticle } from '../fleet/fleet.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { type HostPlan, step } from './host-steps.js';
-import { accessBlocker } from './rules/blockers.js';
+import { type HostPlan, step } from './host-plan.js';
+import type { NextSteps } from './host-steps.js';
+import type { Refusal } from './refusal.js';
+import { APPLY, quoteCommands, remedyOf } from './remedy.js';
+import { accessBlocker, clusterBlockers } from './rules/blockers.js';
 
 const WHY = 'fleet-role is disabled for this cluster.';
 
-/** Plans the removal of fleet-role's files from one host. Nothing restarts. */
-export function planFileRemoval(facts: Facts, host: HostFacts): HostPlan {
+/** Plans the removal of fleet-role's files from the hosts. Nothing restarts. */
+export function planStopManaging(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
+  const older = clusterBlockers(facts).filter(({ code }) => code === 'rollback');
+  if (older.length > 0) return { steps: [], refused: older };
+  const removals = hosts.map((host) => planFileRemoval(facts, host));
+  const refused = removals.flatMap((removal) => removal.refused ?? []);
+  // A pending role change still needs the guards on every host.
+  const isBlocked = refused.some(({ code }) => code === 'running-role' || code === 'pending-change');
+  return { steps: isBlocked ? [] : removals.flatMap(({ steps }) => steps), refused };
+}
+
+/** Without its guards, a former server would join again or bootstrap a second cluster next to the remaining servers. */
+function checkGuardsUnneeded({ hosts }: Facts, host: HostFacts): Refusal | null {
+  const { name, current } = host;
+  const isLeaving = host.isMember && host.node?.removalRequested === true;
+  const hasOwnDatastore = host.isOnSqlite || (host.hasDatastore && host.member !== 'none' && !host.isSuperseded);
+  const isHeldBack =
+    host.runningRole === null &&
+    host.service('server')?.state !== 'absent' &&
+    current?.roleFile !== 'agent' &&
+    current?.roleFile !== null &&
+    !hasOwnDatastore;
+  if (!(isLeaving || isHeldBack) || !hosts.some((other) => other !== host && other.hasDatastore)) return null;
+  const cause = isLeaving ? 'is being removed from etcd' : 'has no usable datastore';
+  const message = `The server on ${name} ${cause}, and only its guards keep it from starting a second cluster. Commit fleet_role_enabled: true and run ${quoteCommands(APPLY)}. Disable fleet-role once that has succeeded.`;
+  return { code: 'pending-change', message, hosts: [name], remedy: remedyOf({ kind: 'enable' }, APPLY) };
+}
+
+function planFileRemoval(facts: Facts, host: HostFacts): HostPlan {
   const { current, runningRole, desiredRole, name } = host;
   if (current === null || current.services.kind === 'unknown')
     return { steps: [], refused: accessBlocker(facts, host) };
@@ -17,8 +47,13 @@ export function planFileRemoval(facts: Facts, host: HostFacts): HostPlan {
   const followsRoleFile = current.keepsRoleFile === true && host.host.eligible === true;
   if (runningRole !== null && runningRole !== desiredRole && !followsRoleFile) {
     const message = `${name} runs as ${withArticle(runningRole)} but is declared ${withArticle(host.host.role)}, and would start in the declared role without its role file. Declare it ${withArticle(runningRole)} in the same commit, or keep fleet-role enabled until the role change is applied.`;
-    return { steps: [], refused: { code: 'running-role', message, hosts: [name] } };
+    return {
+      steps: [],
+      refused: { code: 'running-role', message, hosts: [name], remedy: remedyOf({ kind: 'enable' }, APPLY) },
+    };
   }
+  const refused = checkGuardsUnneeded(facts, host);
+  if (refused !== null) return { steps: [], refused };
   // A role file that stays must not keep the fence of an interrupted role change.
   const isFenced = current.keepsRoleFile === true && current.roleFile === 'nobody' && runningRole !== null;
   const unfence = isFenced ? [step(host, { action: 'write-role', role: runningRole }, WHY)] : [];

@@ -1,5 +1,6 @@
 import type { Repository } from '../git/repository.js';
 import { Facts } from '../plan/facts.js';
+import { withFormerHosts, withoutStrangers } from '../plan/former-hosts.js';
 import type { LastAppliedRecord, Observation } from '../plan/observation.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
@@ -24,10 +25,10 @@ export interface AssessOptions extends Clients {
 
 /**
  * Observes a cluster and compares the head with the last applied commit, which picks up the changes of skipped or
- * interrupted runs. Drift mode compares the hosts with the last applied commit instead.
+ * interrupted runs. Drift mode compares the hosts with that commit, or with a later one that has changed a role.
  */
 export async function assess(declared: PlanInput, options: AssessOptions): Promise<Assessment> {
-  const { repository, intent } = options;
+  const { intent } = options;
   const first = await observe(declared.desired, options);
   const factsOf = ({ desired }: PlanInput, observed: Observation): Facts =>
     new Facts({ desired, observed, intent }, SAFETY_RULES);
@@ -35,27 +36,31 @@ export async function assess(declared: PlanInput, options: AssessOptions): Promi
   const record =
     members.record ??
     (first.hosts.size === 0 && options.usesLastAppliedBase ? await readLastApplied(declared.desired, options) : null);
-  const input = record === null ? declared : await withRecordedBase(declared, record, options);
-  const observed = input === declared ? first : await observe(input.desired, options, [], first.hosts);
+  const widest =
+    record === null
+      ? declared
+      : await withEarlierCommits(await withRecordedBase(declared, record, options), record, options);
+  const second = widest === declared ? first : await observe(widest.desired, options, [], first.hosts);
+  const input = withoutStrangers(widest, factsOf(widest, second));
+  const observed = input === widest ? second : await observe(input.desired, options, [], second.hosts);
   const { apiServers } = factsOf(input, observed).members;
   const isRecordKnown =
     record !== null || !apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');
-  const head = intent.mode === 'drift' && record !== null ? record.commit : intent.head;
-  const relation = isRecordKnown ? await compareWithLastApplied(repository, head, record) : 'unknown';
+  const relation = isRecordKnown ? await relationTo(record, options) : 'unknown';
   return { input, observed, intent: { ...intent, relation, runsOn: await options.cluster.ownNodes(apiServers) } };
 }
 
 /** Uses the recorded commit as the base if it is an ancestor of the head. */
 async function withRecordedBase(
   declared: PlanInput,
-  { commit }: LastAppliedRecord,
+  { commit, pending }: LastAppliedRecord,
   { repository, fleets, usesLastAppliedBase, intent }: AssessOptions,
 ): Promise<PlanInput> {
   const { name } = declared.desired.cluster;
   const selectCluster = (inputs: readonly PlanInput[]): PlanInput =>
     inputs.find(({ desired }) => desired.cluster.name === name) ?? declared;
   if (intent.mode === 'drift') {
-    const applied = await fleets.at(commit);
+    const applied = await fleets.at(pending?.latest ?? commit);
     if (applied.fleet !== null) return selectCluster(planInputs(applied.fleet, applied));
     const message = `${applied.unreadable ?? ''} The hosts are compared with the newest commit instead.`;
     return { ...declared, notes: [...declared.notes, { code: 'base-unreadable', message, hosts: [] }] };
@@ -72,18 +77,47 @@ async function withRecordedBase(
   return selectCluster(planInputs(fleets.head, (other) => (other === name ? applied : fleets.base)));
 }
 
-/** The head's position in git history relative to the last applied commit. */
-async function compareWithLastApplied(
-  repository: Pick<Repository, 'isAncestor'>,
-  head: string,
-  record: LastAppliedRecord | null,
-): Promise<Relation> {
+/** Adds the hosts that only the record's pending work, or the commit before a push, still lists. */
+async function withEarlierCommits(
+  input: PlanInput,
+  { commit: applied, pending }: LastAppliedRecord,
+  { repository, fleets, usesLastAppliedBase, intent }: AssessOptions,
+): Promise<PlanInput> {
+  const isDrift = intent.mode === 'drift';
+  const isRelevant =
+    intent.mode === 'plan' ? usesLastAppliedBase : isDrift || ['apply', 'rejoin'].includes(intent.mode);
+  if (!isRelevant) return input;
+  const target = isDrift ? (pending?.latest ?? applied) : intent.head;
+  const sources: { readonly commit: string; readonly host?: string }[] = [];
+  // The newest commit has the current connection settings.
+  for (const commit of new Set([...(pending?.commits ?? []).toReversed(), isDrift ? applied : fleets.base.commit])) {
+    if (commit === null || commit === target || commit === input.baseCommit) continue;
+    if ((await repository.isAncestor(commit, target)) === 'yes') sources.push({ commit });
+  }
+  let result = input;
+  for (const source of [...sources, ...(pending?.removed ?? [])]) {
+    const { fleet, unreadable } = await fleets.at(source.commit);
+    if (fleet !== null) result = withFormerHosts(result, fleets.head, { ...source, fleet });
+    else {
+      const message = `${unreadable ?? ''} If k3s still runs on ${source.host ?? 'a host that only that commit lists'}, stop it by hand.`;
+      result = { ...result, notes: [...result.notes, { code: 'base-unreadable', message, hosts: [] }] };
+    }
+  }
+  return result;
+}
+
+/** The head must also follow an unfinished commit that has changed a role. */
+async function relationTo(record: LastAppliedRecord | null, { repository, intent }: AssessOptions): Promise<Relation> {
   if (record === null) return 'none';
-  if (record.commit === head) return 'same';
-  const [behind, forward] = [
-    await repository.isAncestor(head, record.commit),
-    await repository.isAncestor(record.commit, head),
-  ];
+  if (intent.mode === 'drift') return 'same';
+  const toLatest = await compare(repository, intent.head, record.pending?.latest ?? intent.head);
+  return toLatest === 'same' || toLatest === 'forward' ? compare(repository, intent.head, record.commit) : toLatest;
+}
+
+/** The head's position in git history relative to a commit. */
+async function compare(repository: Pick<Repository, 'isAncestor'>, head: string, commit: string): Promise<Relation> {
+  if (commit === head) return 'same';
+  const [behind, forward] = [await repository.isAncestor(head, commit), await repository.isAncestor(commit, head)];
   if (behind === 'yes') return 'behind';
   if (forward === 'yes') return 'forward';
   return behind === 'unknown' || forward === 'unknown' ? 'unknown' : 'diverged';

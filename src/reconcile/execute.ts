@@ -7,7 +7,8 @@ import type { NextSteps } from '../plan/host-steps.js';
 import { makePlan } from '../plan/make-plan.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';
 import { nodeStateNote } from '../plan/node-state.js';
-import type { DoneStep, HostObservation } from '../plan/observation.js';
+import type { DoneStep, HostObservation, PendingWork } from '../plan/observation.js';
+import { isSameWork, storedWork, workAfterPartialRun, workAfterSuccess, workBefore } from '../plan/pending-work.js';
 import { type ClusterPlan, type PlannedStep, simulateStep, unguardedServers } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { isBlocked, type Preflight } from '../plan/preflight/check.js';
@@ -57,6 +58,7 @@ export interface ApplyResult {
 const POLL_MILLISECONDS = 5000;
 /** Ends the loop when a step keeps succeeding without having any effect. */
 const MAX_REPEATS = 10;
+const STOPS: readonly Step['action'][] = ['stop-service', 'restart-service', 'remove-member'];
 
 /**
  * Applies one cluster. Acquires the lock and reassesses, then plans, executes and observes in a loop until no permitted
@@ -80,6 +82,7 @@ class ClusterRun {
   #changes: ClusterPlan['changes'];
   readonly #gate: PreflightGate;
   #lock: ClusterLock | null = null;
+  #hasLostLock = false;
   readonly #options: ApplyOptions;
   readonly #steps: PlannedStep[] = [];
   readonly #failures: StepFailure[] = [];
@@ -127,8 +130,21 @@ class ClusterRun {
     if (!signal.aborted) this.#notes.push(...(await readFailureLogs(this.#facts(), this.#steps, this.#options.hosts)));
     if (!signal.aborted && !this.#hasFatalFailure) await this.#rollBack(agents);
     await this.#uncordonAbandoned();
-    if (this.#failures.length === 0 && !signal.aborted) await this.#record();
-    else if (!signal.aborted && this.#state.intent.recovery === undefined) this.#noteNodeStates();
+    if (signal.aborted || this.#state.intent.recovery !== undefined) return this.#result(refused);
+    const isSuccess = this.#failures.length === 0 && refused.length === 0;
+    if (isSuccess && isConverged(this.#state)) {
+      await this.#record();
+      // Waiting for the lock gives a newer observation.
+      return this.#result(this.#remaining.refusals);
+    }
+    if (!this.#hasFatalFailure)
+      await this.#recordPending(
+        workAfterPartialRun(
+          this.#facts(),
+          this.#failures.flatMap(({ step }) => step?.host ?? []),
+        ),
+      );
+    if (!isSuccess && this.#failures.length + this.#steps.length > 0) this.#noteNodeStates();
     return this.#result(refused);
   }
 
@@ -137,11 +153,13 @@ class ClusterRun {
     const { signal, clock, sleep, retryTimeoutSeconds } = this.#options;
     let next = nextSteps(this.#state);
     let retryDeadline: number | null = null;
+    let isFresh = true;
     while (!signal.aborted && !this.#hasFatalFailure) {
       next = await this.#admit(nextSteps(this.#state));
       const current = next.steps.filter(({ host }) => !this.#skipped.has(host));
       if (current.length > 0) {
         retryDeadline = null;
+        isFresh = false;
         // The lock needs the API. While the API is down, the plan only has steps that restore it.
         const isApiDown = this.#facts().members.identity === null;
         if (this.#lock !== null || isApiDown) await this.#executeBatch(current, isApiDown);
@@ -150,6 +168,11 @@ class ClusterRun {
       }
       // A failed host may be out of service, so its rollback must not wait for other hosts.
       if (this.#skipped.size > 0 && this.#state.intent.recovery === undefined) break;
+      if (!isFresh) {
+        isFresh = true;
+        await this.#observeStartedHosts();
+        continue;
+      }
       retryDeadline ??= clock() + retryTimeoutSeconds * 1000;
       if (!next.refused.some(({ retryable }) => retryable) || clock() >= retryDeadline) break;
       this.#reportProgress();
@@ -242,9 +265,18 @@ class ClusterRun {
       this.#failures.push({ step: null, reason: checked.reason });
       return;
     }
+    if (!isApiDown && this.#rollback === null && !(await this.#recordPending(workBefore(this.#facts(), steps)))) return;
     const batches = Map.groupBy(steps, ({ host }) => host);
     const observations = new Map(this.#assessment.observed.hosts);
     const done: DoneStep[] = [];
+    const nodes = this.#facts().hosts.flatMap(({ name, host, current, isCordonedByUs }) => {
+      const mayStop =
+        isCordonedByUs ||
+        current?.roleFile === 'nobody' ||
+        batches.get(name)?.some(({ action }) => STOPS.includes(action));
+      // The pods of a lost machine should be released.
+      return mayStop && current !== null ? (host.nodeName ?? []) : [];
+    });
     // All hosts share this state, so that voter counts follow the actual order of execution.
     let simulated = this.#state;
     await hostLimit(this.#options).map(batches, async ([name, batch]) => {
@@ -253,12 +285,18 @@ class ClusterRun {
         const isRestart =
           step.action === 'start-service' && done.findLast(({ host }) => host === name)?.action === 'stop-service';
         if (!isRestart && this.#options.signal.aborted) return;
-        if (!isRestart && !isApiDown && !(await this.#verifyLock()).ok) return;
+        if (!isRestart && !isApiDown && !(await this.#verifyLock(nodes)).ok) return;
         const planned = this.#remaining.steps.find((each) => isSame(each, step));
         this.#remaining = { ...this.#remaining, steps: this.#remaining.steps.filter((each) => each !== planned) };
         const { after, voters } = simulateStep(step, simulated);
         simulated = after;
-        const entry: PlannedStep = { ...step, number: 0, voters, state: 'running' };
+        const entry: PlannedStep = {
+          ...step,
+          number: 0,
+          voters,
+          state: 'running',
+          isRollback: this.#rollback !== null,
+        };
         const index = this.#steps.push(entry) - 1;
         this.#reportProgress();
         const result = this.#exceedsRepeatLimit(step)
@@ -286,8 +324,9 @@ class ClusterRun {
   }
 
   /** Records a lost lock as a fatal failure. Succeeds if the run has not acquired a lock. */
-  async #verifyLock(): Promise<StepResult> {
-    const result = this.#lock === null ? OK : await this.#lock.verify();
+  async #verifyLock(nodes?: readonly string[]): Promise<StepResult> {
+    const result = this.#lock === null ? OK : await this.#lock.verify(nodes);
+    this.#hasLostLock ||= !result.ok;
     if (!result.ok && !this.#hasFatalFailure) this.#failures.push({ step: null, reason: result.reason });
     return result;
   }
@@ -299,6 +338,8 @@ class ClusterRun {
     if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
     if (step.action === 'snapshot') return this.#snapshot(host.host);
     if (isClusterStep(step)) {
+      // The way to a new server's kubectl is known only once its service has been observed.
+      if (step.action === 'await-ready' && step.role === 'server') await this.#options.hosts.observe(host.host);
       const watched = watchedServers(facts, step).map((each) => each.host);
       return this.#options.cluster.executeStep(this.#apiServersFor(step.host), step, host.host.nodeName, watched);
     }
@@ -318,9 +359,8 @@ class ClusterRun {
   async #snapshot(server: Host): Promise<StepResult> {
     const result = await this.#options.cluster.snapshot(server, server.nodeName ?? server.name);
     if (result.kind === 'failed') return failed(result.reason);
-    const location = result.location ?? 'run "k3s etcd-snapshot list" there for its path';
     const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
-    const message = `An etcd snapshot was saved on ${server.name}: ${location}.${pruning}`;
+    const message = `An etcd snapshot was saved on ${server.name}: ${result.location}.${pruning}`;
     this.#notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
     return OK;
   }
@@ -331,11 +371,19 @@ class ClusterRun {
     this.#replan({ ...this.#assessment, observed: await observe(input.desired, this.#options, done, known) });
   }
 
+  /** A service that was started early in the run may have begun to crash since. */
+  async #observeStartedHosts(): Promise<void> {
+    const facts = this.#facts();
+    const { hosts } = this.#assessment.observed;
+    const others = new Map([...hosts].filter(([name]) => !facts.host(name)?.wasStarted));
+    if (others.size < hosts.size) await this.#observe(others);
+  }
+
   /** Lifts this run's cordons from nodes whose change was abandoned because of a failure, a refusal or a cancellation. */
   async #uncordonAbandoned(): Promise<void> {
     // After the lock is lost, the cordons may belong to another run.
     const { aborted } = this.#options.signal;
-    if (!aborted && this.#failures.some(({ step }) => step === null)) return;
+    if (!aborted && this.#hasLostLock) return;
     const abandoned = abandonedDrains(this.#facts(), this.#steps, aborted);
     await hostLimit(this.#options).map(abandoned, async ({ name }) => {
       const step = { action: 'uncordon', host: name, why: 'The role change was abandoned.' } as const;
@@ -346,19 +394,39 @@ class ClusterRun {
     if (abandoned.length > 0 && !aborted) await this.#observe(this.#assessment.observed.hosts);
   }
 
+  /** Returns false after a fatal failure. A cluster without a record cannot change roles, except by a recovery. */
+  async #recordPending(pending: PendingWork): Promise<boolean> {
+    const facts = this.#facts();
+    const { desired, intent } = facts.state;
+    const isRecorded = facts.isAdopted && desired.cluster.controller === true && intent.recovery === undefined;
+    if (this.#lock === null || !isRecorded || isSameWork(pending, storedWork(facts))) return true;
+    if (!(await this.#verifyLock()).ok) return false;
+    const result = await this.#options.cluster.recordPending(this.#apiServersFor(null), pending);
+    if (!result.ok)
+      this.#failures.push({ step: null, reason: `Could not record the change in progress: ${result.reason}` });
+    return result.ok;
+  }
+
   /** Records the commit once the cluster has converged, so that the next run can use it as its base. */
   async #record(): Promise<void> {
-    const { members, state } = this.#facts();
-    if (state.intent.recovery !== undefined || !isConverged(this.#state)) return;
+    const facts = this.#facts();
+    const { members, state } = facts;
+    if (members.apiServers.length === 0 || !isConverged(this.#state)) return;
     const isManaged = state.desired.cluster.controller === true;
-    if (members.apiServers.length === 0 || (isManaged && unguardedServers(state).length > 0)) return;
-    if (isManaged ? members.record?.commit === state.intent.head : members.record === null) return;
+    if (isManaged && unguardedServers(state).length > 0) {
+      await this.#recordPending(workAfterPartialRun(facts, []));
+      return;
+    }
+    const pending = workAfterSuccess(facts, this.#assessment.input.baseCommit);
+    const isCurrent = members.record?.commit === state.intent.head && isSameWork(pending, storedWork(facts));
+    if (isManaged ? isCurrent : members.record === null) return;
     if (this.#lock === null) {
       if (!(await this.#acquireLock())) return;
       // Another run may have applied a newer commit while this one waited.
       return this.#record();
     }
-    const result = await this.#options.cluster.record(this.#apiServersFor(null), isManaged);
+    if (!(await this.#verifyLock()).ok) return;
+    const result = await this.#options.cluster.record(this.#apiServersFor(null), isManaged, pending);
     if (!result.ok)
       this.#failures.push({ step: null, reason: `Could not record the applied commit: ${result.reason}` });
   }
@@ -404,6 +472,7 @@ const HOST_ACTIONS: { readonly [A in HostStep['action']]: true } = {
   'write-join-url': true,
   'write-identity': true,
   'prepare-service': true,
+  'clean-agent': true,
   'start-service': true,
   'stop-service': true,
   'restart-service': true,

@@ -63,9 +63,13 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
       `Configure the k3s ${role} on ${host}${like === null ? '' : `, based on ${like}`}`,
     seconds: 5,
   },
+  'clean-agent': { describe: ({ host }) => `Remove the server configuration from the agent ${host}`, seconds: 2 },
   'start-service': { describe: ({ host, role }) => `Start the k3s ${role} on ${host}`, seconds: 15 },
   'stop-service': {
-    describe: ({ host, role, stopsPods }) => `Stop the k3s ${role}${stopsPods ? ' and its pods' : ''} on ${host}`,
+    describe: ({ host, role, stopsPods, isIdle }) =>
+      isIdle
+        ? `Stop the idle ${role} container on ${host}`
+        : `Stop the k3s ${role}${stopsPods ? ' and its pods' : ''} on ${host}`,
     seconds: 10,
   },
   'restart-service': { describe: ({ host, role }) => `Restart the k3s ${role} on ${host}`, seconds: 30 },

@@ -205,3 +205,30 @@ describe("the collection's Lease", () => {
     expect(cluster.progress[0]).toBe('Waiting for n2 (Lease kube-system/fleet-regrade) to release the lock (0 min).');
   });
 });
+
+it("lists the changing nodes on the collection's Lease for as long as it is held", async () => {
+  const listed = () =>
+    cluster.get('leases.coordination.k8s.io', 'fleet-regrade', 'kube-system').metadata.annotations?.[
+      'github-runner.exadev.com/swap-nodes'
+    ];
+  regrade('', 900);
+  const lock = await take('run 1');
+  expect(await until(lock.verify(['n1', 'n2']))).toEqual(OK);
+  expect(listed()).toBe('n1,n2');
+  await seconds(120);
+  expect(listed()).toBe('n1,n2');
+  await lock.release();
+  expect(listed()).toBeUndefined();
+});
+
+it('ends a drain once the lock is lost', async () => {
+  regrade('', 900);
+  const api = cluster.api();
+  await until(api.acquire(() => [N1]));
+  cluster.intercept = (command) => (command.includes('get pods') ? { kind: 'refused', why: 'busy' } : null);
+  const drained = api.executeStep([N1], { action: 'drain', waits: false, host: 'n2', why: '' }, 'n2', []);
+  const startedAt = Date.now();
+  regrade('n1', 900);
+  expect(await until(drained)).toEqual(failed(expect.stringContaining('was lost: n1 acquired it')));
+  expect(Date.now() - startedAt).toBeLessThan(30_000);
+});

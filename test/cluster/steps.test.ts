@@ -169,3 +169,45 @@ it("finds the node that runs the runner's own pod", async () => {
   expect(await cluster.api({ runner: ['My Mac', 'other', 'runner-x'] }).ownNodes([N1])).toEqual(['n2']);
   expect(await cluster.api({ runner: ['other'] }).ownNodes([N1])).toEqual([]);
 });
+
+it("waits for a new server's own API, although its Node is Ready", async () => {
+  const step = { action: 'await-ready', role: 'server', host: 'n2', why: '' } as const;
+  const ready = () =>
+    until(cluster.api({ stepTimeoutSeconds: 60 }).executeStep([N1], step, 'n2', [N2]), () => cluster.heartbeat('n2'));
+  cluster.unhealthy.add('n2');
+  expect(await ready()).toEqual(failed(expect.stringContaining('The API server on n2 is not ready')));
+  cluster.unhealthy.clear();
+  expect(await ready()).toEqual(OK);
+});
+
+describe('pending work', () => {
+  const applied = { commit: 'a'.repeat(40), repository: 'o/fleet' };
+  const begun = 'b'.repeat(40);
+  const pending = {
+    commits: [begun],
+    latest: begun,
+    unverified: ['a\t"b"'],
+    deferred: [],
+    removed: [{ host: 'n5', commit: begun }],
+  };
+  const record = async () => (await cluster.api().observe(N1)).record;
+
+  it('is kept next to the last applied commit until an apply is complete', async () => {
+    await cluster.api().record([N1], true);
+    await cluster.api().recordPending([N1], pending);
+    expect(await record()).toEqual({ kind: 'known', value: { ...applied, pending } });
+    await cluster.api().record([N1], true);
+    expect(await record()).toEqual({ kind: 'known', value: applied });
+  });
+
+  it.each(['{', 'null', '{}', JSON.stringify({ ...pending, latest: '--all' })])(
+    'makes the record unknown if it is %s',
+    async (text) => {
+      cluster.put('configmaps', {
+        metadata: { name: 'fleet-role', namespace: 'kube-system' },
+        data: { ...applied, pending: text },
+      });
+      expect(await record()).toEqual({ kind: 'unknown', why: expect.stringContaining('damaged') });
+    },
+  );
+});

@@ -14,6 +14,8 @@ const MEMBERSHIP_RULES: readonly RefusalCode[] = [
   'no-peer',
 ];
 
+const AWAITS_OTHER_SERVER: readonly RefusalCode[] = ['unhealthy-voter', 'no-quorum'];
+
 /** The plan is simulated to its end, so its refusals include those that an apply would meet only half way. */
 export function checkMembership(scope: Scope): readonly CheckResult[] {
   const result = resultsOf('membership');
@@ -26,6 +28,16 @@ export function checkMembership(scope: Scope): readonly CheckResult[] {
     (refusal) =>
       moving.some(({ name }) => refusal.hosts.includes(name)) && (isStarted || MEMBERSHIP_RULES.includes(refusal.code)),
   );
+  // Two broken servers would each block the other's join, so the first half of a rejoin is allowed by itself.
+  const rejoined = hosts.find((host) => host.needsRejoin && scope.has(host, 'confirm-removed', 'stop-service'));
+  if (
+    rejoined !== undefined &&
+    refusals.length > 0 &&
+    refusals.every(({ code }) => AWAITS_OTHER_SERVER.includes(code))
+  ) {
+    const evidence = `${rejoined.name} is fenced and leaves etcd, but cannot join again yet.`;
+    return refusals.map(({ hosts, message }) => result('warning', hosts, evidence, message));
+  }
   if (isAdopted && refusals.length > 0) {
     return refusals.map(({ code, hosts, message }) =>
       result('failure', hosts, `The etcd membership change cannot be completed (${code}).`, message),

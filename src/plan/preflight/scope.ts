@@ -1,10 +1,11 @@
 import type { Host } from '../../fleet/fleet.js';
+import { isBareServer } from '../bare-servers.js';
 import { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import type { Refusal } from '../refusal.js';
 import { SAFETY_RULES } from '../rules/membership.js';
 import type { ClusterState } from '../state.js';
-import type { Action, Step } from '../step.js';
+import { type Action, type Step, stopsIdleService } from '../step.js';
 import type { DisruptedNode } from './check.js';
 
 const DISRUPTIONS: readonly Action[] = ['drain', 'stop-service', 'restart-service', 'delete-node'];
@@ -12,6 +13,7 @@ const DISRUPTIONS: readonly Action[] = ['drain', 'stop-service', 'restart-servic
 const PREREQUISITES: readonly Action[] = [
   'install-guards',
   'write-join-url',
+  'clean-agent',
   'record-recovery',
   'unmark-recovery',
   'snapshot',
@@ -49,7 +51,7 @@ export class Scope {
 
   /** Whether the plan has any of these actions for the host. */
   has(host: HostFacts, ...actions: readonly Action[]): boolean {
-    return this.stepsOf(host).some(({ action }) => actions.includes(action));
+    return this.stepsOf(host).some((step) => actions.includes(step.action) && !stopsIdleService(step));
   }
 
   /**
@@ -83,13 +85,16 @@ export class Scope {
   isRepair(host: HostFacts): boolean {
     const { current, node, member, desiredRole } = host;
     if (current === null) return this.facts.state.intent.forceUnreachable;
-    if (host.isSuperseded) return true;
+    if (host.isSuperseded || isBareServer(host)) return true;
     if (current.roleFile === 'nobody' && (node !== null || host.isMember)) return true;
     if (host.needsRejoin) return false;
     if (host.isMember && !host.isHealthyVoter) return true;
     if (host.isCordonedByUs && !isRunning(host)) return true;
     // A promotion that has not joined, or a server whose member was removed.
     if (member === 'none' && current.roleFile === 'server' && node !== null) return true;
+    // A server that waits to join must stop before an unhealthy member can be removed.
+    if (member === 'none' && host.isUp('server')) return true;
+    if (desiredRole === 'agent' && host.runningRole === 'agent' && !host.isInService) return true;
     if (this.has(host, ...DISRUPTIONS) && host.runningRole !== null) return false;
     return desiredRole === 'agent' ? this.has(host, 'start-service', 'uncordon') : this.#onlyCompletes(host);
   }

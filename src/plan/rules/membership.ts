@@ -3,19 +3,27 @@ import type { HostFacts } from '../host-facts.js';
 import { quorumOf } from '../members.js';
 import { valueOr } from '../observation.js';
 import type { Refusal, RefusalCode } from '../refusal.js';
+import { APPLY, MANUAL, quoteCommands, type Remedy, remedyOf, STATUS } from '../remedy.js';
+import { repairOf } from '../repairs.js';
 
 // The rules that keep etcd available during membership changes. They are checked immediately before each change.
 
-function refuse(code: RefusalCode, host: HostFacts, message: string, retryable = false): Refusal {
-  return { code, message, hosts: [host.name], ...(retryable && { retryable }) };
+const ROLLOUT = remedyOf({ ...APPLY, rollout: true });
+
+function refuse(code: RefusalCode, host: HostFacts, message: string, remedy: Remedy, retryable = false): Refusal {
+  return { code, message, hosts: [host.name], remedy, ...(retryable && { retryable }) };
 }
 
 /** etcd cannot change its membership without quorum. */
 const requireQuorum: SafetyRule = ({ members }, host) => {
   if (members.hasQuorum) return null;
+  if (members.isSqlite) {
+    const message = `${host.name} cannot join until the cluster has migrated from SQLite to etcd. Run ${quoteCommands(APPLY)}.`;
+    return refuse('no-quorum', host, message, remedyOf(APPLY));
+  }
   const [healthy, all] = [members.healthyVoters.length, members.voters.length];
-  const message = `${host.name} cannot be changed because etcd has lost quorum: ${healthy} of ${all} servers ${healthy === 1 ? 'is' : 'are'} healthy, and quorum requires ${quorumOf(all)}. Restore the unhealthy servers, then run this again.`;
-  return refuse('no-quorum', host, message, true);
+  const message = `${host.name} cannot be changed because etcd has lost quorum: ${healthy} of ${all} servers ${healthy === 1 ? 'is' : 'are'} healthy, and quorum requires ${quorumOf(all)}. Run ${quoteCommands(STATUS)} to see how to restore them.`;
+  return refuse('no-quorum', host, message, remedyOf(STATUS), true);
 };
 
 /** Concurrent membership changes can leave the members without a common majority. */
@@ -30,47 +38,48 @@ const requireNoPendingChange: SafetyRule = ({ members, hosts }, host) => {
   const changing =
     pending === undefined ? (leaving ?? joining)?.name : (members.hostOf(pending) ?? pending.addresses.join());
   if (changing === undefined) return null;
-  const message = `${host.name} cannot be changed while ${changing} is joining or leaving etcd. Wait for that change to finish, then run this again.`;
-  return refuse('pending-change', host, message, true);
+  const message = `${host.name} cannot be changed while ${changing} is joining or leaving etcd. Wait for that change to finish, then run this again. If it does not finish, run ${quoteCommands(STATUS)}.`;
+  return refuse('pending-change', host, message, { actions: [{ kind: 'wait' }], fallback: [STATUS] }, true);
 };
 
 /** The fix for an unreachable server that has to be removed. */
 export const FORCE_HINT = 'If the machine is permanently lost, run this again with force-unreachable: true.';
 
 /** An unhealthy voter must be repaired or removed before any other membership change. */
-const requireHealthyVoters: SafetyRule = ({ members, hosts }, host) => {
+const requireHealthyVoters: SafetyRule = (facts, host) => {
+  const { members } = facts;
   const own = members.memberOf(host.host);
   const unhealthy = members.voters.find((member) => member !== own && !members.isHealthy(member));
   // Removing an unhealthy member is allowed, because it cannot reduce fault tolerance.
   if (unhealthy === undefined || (host.needsMemberRemoval && !host.isHealthyVoter)) return null;
-  const name = members.hostOf(unhealthy);
-  const wanted = hosts.find((other) => other.name === name)?.desiredRole ?? 'nobody';
-  const fix =
-    wanted === 'server'
-      ? `Restore that server, or run fleet-role with mode: rejoin and host: ${name}.`
-      : name === null
-        ? `That server is not in the inventory. To remove it, declare its host as an agent. ${FORCE_HINT}`
-        : FORCE_HINT;
-  const message = `${host.name} cannot be changed while server ${name ?? unhealthy.name} is unhealthy. ${fix}`;
-  // A host that is not in the inventory is unlikely to recover, so there is no point in waiting.
-  return refuse('unhealthy-voter', host, message, wanted !== 'nobody');
+  const voter = facts.host(members.hostOf(unhealthy) ?? '');
+  const cause = `${host.name} cannot be changed while server ${voter?.name ?? unhealthy.name} is unhealthy.`;
+  if (voter === undefined) {
+    const fix = `That server is not in the inventory. To remove it, declare its host as an agent. ${FORCE_HINT}`;
+    const declare = { kind: 'declare', host: unhealthy.nodeName ?? unhealthy.name, role: 'agent' } as const;
+    return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedyOf(declare, APPLY));
+  }
+  const { fix, remedy } = repairOf(facts, voter);
+  const mayRecover =
+    voter.desiredRole !== 'nobody' && (voter.current === null || voter.unknownState !== null || voter.hasDatastore);
+  return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedy, mayRecover);
 };
 
 const requireToken: SafetyRule = (_facts, host) => {
   if (host.current === null || valueOr(host.current.token, false)) return null;
   const why = host.current.token.kind === 'unknown' ? ` (${host.current.token.why})` : '';
   const message = `${host.name} cannot join because no join token was found there${why}. Without a token, k3s would bootstrap a new cluster. Set K3S_TOKEN on the host.`;
-  return refuse('no-token', host, message);
+  return refuse('no-token', host, message, MANUAL);
 };
 
 /** New servers join before a healthy server leaves, which preserves fault tolerance. */
-const requireReplacementFirst: SafetyRule = ({ hosts }, host) => {
+const requireReplacementFirst: SafetyRule = (facts, host) => {
   if (!host.isHealthyVoter || host.needsRejoin) return null;
-  const missing = hosts.filter((other) => other.desiredRole === 'server' && !other.isMember);
-  if (missing.length === 0) return null;
+  const missing = facts.hosts.filter((other) => other.desiredRole === 'server' && !other.isMember);
+  if (missing[0] === undefined) return null;
   const names = missing.map(({ name }) => name).join(', ');
-  const message = `${host.name} cannot leave etcd until ${names} ${missing.length === 1 ? 'has' : 'have'} joined. Make ${names} reachable, or declare a different replacement.`;
-  return refuse('pending-change', host, message);
+  const message = `${host.name} cannot leave etcd until ${names} ${missing.length === 1 ? 'has' : 'have'} joined. Resolve what is reported for ${names}, or declare a different replacement.`;
+  return refuse('pending-change', host, message, repairOf(facts, missing[0]).remedy);
 };
 
 /** A removed server that restarts would join again or bootstrap a second cluster. */
@@ -79,7 +88,7 @@ const requireFencing: SafetyRule = ({ state }, host) => {
   const wouldJoin = host.isUp('server') && !host.hasDatastore;
   if ((host.isFenced && !wouldJoin) || (host.current === null && state.intent.forceUnreachable)) return null;
   const message = `${host.name} cannot leave etcd because nothing prevents it from restarting as a server. Activate its guards with rollout: true, then run this again.`;
-  return refuse('guards', host, message);
+  return refuse('guards', host, message, ROLLOUT);
 };
 
 /** A host whose join URL points to a removed server could not join at its next start. */
@@ -102,6 +111,7 @@ const requireNoDependentJoinUrls: SafetyRule = (facts, host) => {
     'joins-leaving',
     host,
     `${host.name} cannot leave etcd because the join URL of ${names} points to it. ${fix}`,
+    MANUAL,
   );
 };
 
@@ -123,6 +133,11 @@ export function checkMemberJoin(facts: Facts, host: HostFacts): Refusal | null {
   return firstRefusal(facts.rules.join, facts, host);
 }
 
+/** Why a server that is already trying to join cannot succeed; null if it can. */
+export function checkWaitingJoin(facts: Facts, host: HostFacts): Refusal | null {
+  return firstRefusal([requireQuorum, requireHealthyVoters], facts, host);
+}
+
 /** Why this member may not be removed now; null if it may. */
 export function checkMemberRemoval(facts: Facts, host: HostFacts): Refusal | null {
   return firstRefusal(facts.rules.leave, facts, host);
@@ -135,7 +150,7 @@ export function checkServerRestart(facts: Facts, host: HostFacts): Refusal | nul
   if (length > 2 || facts.state.intent.rollout)
     return firstRefusal([requireQuorum, requireNoPendingChange, requireHealthyVoters], facts, host);
   const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${length === 1 ? 'one server' : 'two servers'}. Run this once with rollout: true when a short outage is acceptable.`;
-  return refuse('guards', host, message);
+  return refuse('guards', host, message, ROLLOUT);
 }
 
 function firstRefusal(rules: readonly SafetyRule[], facts: Facts, host: HostFacts): Refusal | null {

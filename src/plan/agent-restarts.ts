@@ -1,0 +1,55 @@
+import { isTolerated, refuseShortfall, shortfallOf } from './end-state.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import { type HostPlan, proceed, step } from './host-plan.js';
+import { trustsForeignCa } from './trust.js';
+
+// Restarts of agents that keep their role: rollouts and repairs.
+
+function isPlainAgent(host: HostFacts): boolean {
+  return (
+    host.desiredRole === 'agent' && host.runningRole === 'agent' && !host.isMember && !host.node?.hasServerMetadata
+  );
+}
+
+/** A running agent that must restart to activate its guards or its new join URL. */
+export function needsAgentRollout({ state }: Facts, host: HostFacts): boolean {
+  if (host.desiredRole !== 'agent' || !host.isUp('agent')) return false;
+  const { rollout, rolloutAgents } = state.intent;
+  return (
+    (rolloutAgents === true && !host.service('agent')?.guarded) || (rollout && host.current?.hasStaleJoinUrl === true)
+  );
+}
+
+/** One bad shared setting would take every agent out of service, so a rollout waits for those that it has restarted. */
+export function planAgentRollout(facts: Facts, host: HostFacts): HostPlan {
+  for (const other of facts.hosts.filter((each) => isPlainAgent(each) && !needsAgentRollout(facts, each))) {
+    const shortfall = shortfallOf(facts, other);
+    if (shortfall === null || isTolerated(facts, other, shortfall)) continue;
+    const refusal = refuseShortfall(facts, other, shortfall);
+    return { steps: [], refused: { ...refusal, message: `The rollout of the agents has stopped. ${refusal.message}` } };
+  }
+  return restartAgent(host, `A restart activates the ${host.current?.hasStaleJoinUrl ? 'new join URL' : 'guards'}.`);
+}
+
+/** Why an agent needs a restart to work again; null if it does not. A run tries that once. */
+export function agentRepairReason(facts: Facts, host: HostFacts): string | null {
+  // A recovery verifies the agents itself.
+  if (!isPlainAgent(host) || host.wasStarted || facts.state.intent.recovery !== undefined) return null;
+  if (trustsForeignCa(facts, host)) return 'The agent trusts the CA of another cluster.';
+  if (!host.isSteady) return 'The agent keeps exiting, or cannot finish starting.';
+  if (host.node?.ready) return null;
+  if (host.did('write-join-url') || host.current?.hasStaleJoinUrl)
+    return 'The Node is not Ready, and the agent still uses an earlier join URL.';
+  return host.isConcerned && !host.did('await-ready') ? 'The Node has not become Ready since it was changed.' : null;
+}
+
+export function restartAgent(host: HostFacts, why: string): HostPlan {
+  // Without a kubelet, evicted pods would never terminate.
+  if (host.isSteady && !host.isDrained) return proceed([step(host, host.drain, why)]);
+  return proceed([
+    step(host, { action: 'restart-service', role: 'agent' }, why),
+    step(host, { action: 'await-ready', role: 'agent' }, why),
+    ...(host.isCordonedByUs ? [step(host, { action: 'uncordon' }, why)] : []),
+  ]);
+}

@@ -1,0 +1,63 @@
+import { shortfallOf } from './end-state.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import type { Step } from './step.js';
+
+/** What the steps correct on a host whose inventory entry has not changed, as clauses. An update of the guards is none. */
+export function differencesOf(facts: Facts, host: HostFacts, steps: readonly Step[]): readonly string[] {
+  const shortfall = shortfallOf(facts, host)?.cause.replace(/^The /, 'the ').replace(/\.$/, '');
+  // A restart takes the host through other states, which the later steps only undo.
+  const restart = steps.findIndex(({ action }) => action === 'drain');
+  const own = steps.filter(
+    ({ action }, index) => restart < 0 || index < restart || !['uncordon', 'write-role'].includes(action),
+  );
+  return [...new Set([shortfall ?? [], ...own.map((step) => differenceOf(host, step))].flat())];
+}
+
+function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
+  const { current, desiredRole } = host;
+  if (current === null) return [];
+  switch (step.action) {
+    case 'install-guards':
+      if (current.hasEarlierGuards) return [];
+      return current.guardDifferences?.length ? current.guardDifferences : 'the guards are not installed';
+    case 'write-role':
+      if (current.roleFile === desiredRole) return [];
+      if (current.roleFile === null) return 'the role file is missing';
+      return current.roleFile === 'nobody' ? 'the host is fenced' : `the role file says ${current.roleFile}`;
+    case 'write-join-url':
+      return `the join URL is ${current.joinUrl || 'empty'} instead of ${step.url || 'empty'}`;
+    case 'write-identity':
+      return current.cluster === step.identity
+        ? 'a promotion was not finished'
+        : "this cluster's identity is not recorded";
+    case 'clean-agent':
+      return host.isSteady
+        ? []
+        : (current.serverLeftovers ?? []).map((each) => `a server's configuration remains (${each})`);
+    case 'stop-service':
+      if (step.role === desiredRole) return [];
+      return step.isIdle ? `the ${step.role} container is up and idle` : `the k3s ${step.role} has been started`;
+    case 'restart-service':
+      if (!host.service(step.role)?.guarded) return 'the guards are not active';
+      return [...host.staleSettings, ...(current.hasStaleJoinUrl ? ['join URL'] : [])].map(
+        (each) => `k3s runs with an earlier ${each}`,
+      );
+    case 'sync-taints':
+      return [
+        ...step.add.map((each) => `the Node lacks the taint ${each}`),
+        ...step.remove.map((each) => `the Node has the taint ${each}`),
+      ];
+    case 'uncordon':
+      return 'fleet-role has left the Node cordoned';
+    case 'cancel-removal':
+      return 'its removal from etcd has been requested';
+    case 'reset-node-password':
+      return 'the cluster has the node password of another machine';
+    case 'record-recovery':
+    case 'unmark-recovery':
+      return 'the files of the latest recovery are out of date';
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,73 @@
+import { compareClusters, projectOf } from '../fleet/diff/compare-clusters.js';
+import type { Fleet } from '../fleet/fleet.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import { clusterIn, type PlanInput } from './plan-inputs.js';
+import type { DesiredHost } from './state.js';
+import { trustsForeignCa } from './trust.js';
+
+// Hosts that neither the base nor the head lists, but that may still be in the cluster: those of a commit in between,
+// and those that were unreachable when they were removed.
+
+export interface EarlierCommit {
+  readonly commit: string;
+  readonly fleet: Fleet;
+  /** Limits the search to one inventory name. */
+  readonly host?: string;
+}
+
+/** Adds the hosts of an earlier commit as leaving, unless some cluster lists their machine now. */
+export function withFormerHosts(
+  input: PlanInput,
+  head: Fleet,
+  { commit, fleet, host: only }: EarlierCommit,
+): PlanInput {
+  const { desired } = input;
+  const earlier = clusterIn(fleet, desired.cluster, head);
+  if (!desired.cluster.valid || !earlier?.valid || earlier.controller !== true) return input;
+  const planned = desired.hosts.map(({ host }) => host);
+  const machines = new Set([...planned, ...head.clusters.flatMap(({ hosts }) => hosts)].map(projectOf));
+  const { leaving, changes } = compareClusters(earlier, desired.cluster);
+  const former = leaving
+    .filter(({ name }) => name === (only ?? name) && !planned.some((other) => other.name === name))
+    .filter((host) => !machines.has(projectOf(host)))
+    .map((host): DesiredHost => ({ host, leaving: true, before: host, movedAcross: null, listedAt: commit }));
+  if (former.length === 0) return input;
+  const removals = changes
+    .filter((change) => former.some(({ host }) => host.name === change.host))
+    // The line is in neither of the commits that a report refers to.
+    .map((change) => ({ ...change, cause: { ...change.cause, line: null } }));
+  return {
+    ...input,
+    desired: { ...desired, hosts: [...desired.hosts, ...former] },
+    changes: [...input.changes, ...removals],
+  };
+}
+
+/** Drops the former hosts that show no sign of being this cluster's. Such a machine may have another use by now. */
+export function withoutStrangers(input: PlanInput, facts: Facts): PlanInput {
+  const strangers = facts.hosts.filter((host) => host.entry.listedAt !== undefined && !mayBelong(facts, host));
+  if (strangers.length === 0) return input;
+  const names = new Set(strangers.map(({ name }) => name));
+  const hosts = input.desired.hosts.filter(({ host }) => !names.has(host.name));
+  return {
+    ...input,
+    desired: { ...input.desired, hosts },
+    changes: input.changes.filter(({ host }) => !names.has(host)),
+  };
+}
+
+function mayBelong(facts: Facts, host: HostFacts): boolean {
+  const { nodeName } = host.host;
+  const isNameTaken = facts.hosts.some(
+    (other) => other.entry.listedAt === undefined && other.host.nodeName === nodeName,
+  );
+  if (nodeName !== null && isNameTaken) return false;
+  if (host.isMember) return true;
+  if (trustsForeignCa(facts, host) || facts.members.servesForeignCluster(host.name)) return false;
+  if (host.node !== null) return true;
+  if (host.service('agent') !== null) return host.runningRole !== null && host.current?.roleFile !== null;
+  const { commits = [], removed = [] } = facts.members.record?.pending ?? {};
+  const isOnRecord = commits.includes(host.entry.listedAt ?? '') || removed.some((each) => each.host === host.name);
+  return isOnRecord && !facts.state.intent.forceUnreachable;
+}

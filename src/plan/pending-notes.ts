@@ -1,0 +1,67 @@
+import { isTolerated, refuseShortfall, shortfallOf } from './end-state.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import type { Note } from './refusal.js';
+import { APPLY, quoteCommands, STATUS } from './remedy.js';
+import { hasDeferredFiles, isSleepingAgent } from './sleeping-agents.js';
+
+/** What a run leaves as it is without failing. `facts` is the state at its end. */
+export function pendingNotes(facts: Facts): readonly Note[] {
+  const { desired, observed, intent } = facts.state;
+  const isManaged = desired.cluster.controller === true && intent.recovery === undefined;
+  if (!observed.observed || !isManaged || facts.members.nodes === null) return [];
+  return [
+    ...facts.hosts.flatMap((host) => hostNote(facts, host) ?? []),
+    ...outdatedGuards(facts),
+    ...unlistedNodes(facts),
+  ];
+}
+
+function hostNote(facts: Facts, host: HostFacts): Note | null {
+  const { name, observation } = host;
+  const { intent } = facts.state;
+  const note = (code: Note['code'], message: string): Note => ({ code, message, hosts: [name] });
+  if (observation?.kind === 'unreachable' && isSleepingAgent(facts, host)) {
+    const work = hasDeferredFiles(facts, host)
+      ? `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`
+      : 'The inventory asks for no change there.';
+    const rollout = intent.rollout ? ' Repeat the rollout when it is back.' : '';
+    return note('unreachable', `The agent ${name} is skipped. ${work}${rollout} ${observation.message}`);
+  }
+  const shortfall = shortfallOf(facts, host);
+  if (shortfall === null) {
+    if (observation?.kind !== 'unreachable' || intent.forceUnreachable) return null;
+    const forget = quoteCommands({ ...APPLY, forceUnreachable: true });
+    return note(
+      'pending-change',
+      `The first apply that reaches ${name} stops k3s there. If the machine is permanently lost, run ${forget} to forget it.`,
+    );
+  }
+  if (isTolerated(facts, host, shortfall))
+    return shortfall.code === 'not-ready' ? note('not-ready', refuseShortfall(facts, host, shortfall).message) : null;
+  if (intent.mode !== 'rejoin' || intent.host === name) return null;
+  return note(
+    'pending-change',
+    `${shortfall.cause} The rejoin of ${intent.host} does not change that. Run ${quoteCommands(STATUS)} afterwards.`,
+  );
+}
+
+function outdatedGuards({ hosts, state }: Facts): readonly Note[] {
+  const names = hosts.filter(({ current }) => current?.hasEarlierGuards).map(({ name }) => name);
+  if (names.length === 0 || state.intent.skipGuards) return [];
+  const message = `The guards on ${names.join(', ')} are intact, but from an earlier release of fleet-role. The next apply updates them without a restart.`;
+  return [{ code: 'guards-outdated', message, hosts: names }];
+}
+
+const MAX_NAMES = 20;
+
+function unlistedNodes({ hosts, members, state }: Facts): readonly Note[] {
+  // Any Node may belong to a host whose node name is unknown.
+  if (state.desired.cluster.bootstrap === null || hosts.some(({ host }) => host.nodeName === null)) return [];
+  const listed = new Set([...hosts.map(({ host }) => host), ...members.all].map(({ nodeName }) => nodeName));
+  const names = [...(members.nodes?.keys() ?? [])].filter((name) => !listed.has(name));
+  if (names.length === 0) return [];
+  const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
+  const message = `The cluster has Nodes that the inventory lacks: ${names.slice(0, MAX_NAMES).join(', ')}${more}. fleet-role leaves them alone. To remove one, add its host to the inventory and apply, then remove it and apply again.`;
+  return [{ code: 'unlisted-node', message, hosts: [] }];
+}

@@ -1,0 +1,65 @@
+import { shortfallOf } from './end-state.js';
+import type { Facts } from './facts.js';
+import type { PendingWork } from './observation.js';
+import { hasDeferredFiles, isSleepingAgent } from './sleeping-agents.js';
+import { type Action, type Step, stopsIdleService } from './step.js';
+
+// What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
+
+export const NO_PENDING_WORK: PendingWork = { commits: [], latest: null, unverified: [], deferred: [], removed: [] };
+
+const SERVICE_ACTIONS: readonly Action[] = ['start-service', 'stop-service', 'restart-service'];
+const ROLE_ACTIONS: readonly Action[] = [
+  'start-service',
+  'stop-service',
+  'remove-member',
+  'await-voter',
+  'delete-node',
+];
+
+export function storedWork({ members }: Facts): PendingWork {
+  return members.record?.pending ?? NO_PENDING_WORK;
+}
+
+export function isSameWork(one: PendingWork, other: PendingWork): boolean {
+  const keys = [...Object.keys(NO_PENDING_WORK), 'host', 'commit'];
+  return JSON.stringify(one, keys) === JSON.stringify(other, keys);
+}
+
+/** Stored before the steps run, because a killed run stores nothing afterwards. */
+export function workBefore(facts: Facts, steps: readonly Step[]): PendingWork {
+  const stored = storedWork(facts);
+  const { head } = facts.state.intent;
+  const begun = head === facts.members.record?.commit ? null : head;
+  const hostsOf = (actions: readonly Action[]): readonly string[] =>
+    steps.filter((step) => actions.includes(step.action) && !stopsIdleService(step)).map(({ host }) => host);
+  return {
+    ...stored,
+    commits: begun === null ? stored.commits : [...new Set([...stored.commits, begun])],
+    latest: hostsOf(ROLE_ACTIONS).length > 0 ? begun : stored.latest,
+    unverified: [...new Set([...stored.unverified, ...hostsOf(SERVICE_ACTIONS)])],
+  };
+}
+
+/** After an incomplete run. The Node of a `failed` host may still be Ready from before the failure. */
+export function workAfterPartialRun(facts: Facts, failed: readonly string[]): PendingWork {
+  const stored = storedWork(facts);
+  const isVerified = (name: string): boolean => {
+    const host = facts.host(name);
+    if (host === undefined || failed.includes(name)) return false;
+    return host.did('await-ready') && shortfallOf(facts, host) === null;
+  };
+  return { ...stored, unverified: stored.unverified.filter((name) => !isVerified(name)) };
+}
+
+/** After a complete run, only unreachable hosts have work left. `force-unreachable` gives up the removed ones. */
+export function workAfterSuccess(facts: Facts, baseCommit: string | null): PendingWork {
+  const { hosts, state } = facts;
+  const deferred = hosts.filter((host) => isSleepingAgent(facts, host) && hasDeferredFiles(facts, host));
+  const removed = hosts.flatMap(({ name, entry, observation }) => {
+    const commit = entry.listedAt ?? baseCommit;
+    const isUnreached = entry.leaving && observation?.kind === 'unreachable' && !state.intent.forceUnreachable;
+    return isUnreached && commit !== null ? [{ host: name, commit }] : [];
+  });
+  return { ...NO_PENDING_WORK, deferred: deferred.map(({ name }) => name), removed };
+}

@@ -1,0 +1,181 @@
+import { rm } from 'node:fs/promises';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import * as clusterModule from '../../src/cluster/cluster.js';
+import * as hostsModule from '../../src/hosts/hosts.js';
+import { makePlan } from '../../src/plan/make-plan.js';
+import { unknown } from '../../src/plan/observation.js';
+import type { Step } from '../../src/plan/step.js';
+import * as executeModule from '../../src/reconcile/execute.js';
+import { GitRepository } from '../helpers/git-server.js';
+import { runHere } from '../helpers/run-here.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+import { KNOWN_HOSTS } from '../helpers/unreachable-fleet.js';
+import { Simulation } from '../model/clients.js';
+import { type Machine, machineOf, UNMANAGED, withMachine } from '../model/fleet.js';
+import { fleetOf } from '../model/run.js';
+
+const FIVE = '[server] n1 n2 n3 [agent] n4 n5';
+const FOUR = '[server] n1 n2 n3 [agent] n4';
+
+/** The real commands and a real git repository, with the model's three servers and two agents. */
+async function simulatedFleet(applied: string | null) {
+  const folder = await temporaryFolder('apply');
+  onTestFinished(() => void vi.restoreAllMocks());
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const repository = await GitRepository.create(folder);
+  const commit = (groups: string) =>
+    repository.commit({ 'hosts.ini': `${groups} [all:vars] fleet_role_enabled=true`.replaceAll(' ', '\n') });
+  const failing = new Set<string>();
+  const inject = ({ action, host }: Step) => (failing.has(`${action} ${host}`) ? 'fail' : undefined);
+  const simulation = new Simulation(fleetOf(['SS', 'SS', 'SS', 'AA', 'AA'], { systemd: true }), { inject });
+  const first = await commit(applied ?? FIVE);
+  simulation.configMap = applied === null ? null : { commit: first, repository: 'fleet' };
+  return {
+    first,
+    commit,
+    failing,
+    recorded: () => simulation.configMap,
+    machine: (name: string) => machineOf(simulation.state, name),
+    change(name: string, patch: Partial<Machine>) {
+      simulation.state = withMachine(simulation.state, name, patch);
+    },
+    async run(ref: string, inputs = {}) {
+      const { hosts, cluster } = simulation.clients({ commit: ref, repository: 'fleet' });
+      vi.spyOn(hostsModule, 'createHosts').mockReturnValue({ ...hosts, metrics: async () => unknown('not simulated') });
+      vi.spyOn(clusterModule, 'createClusterApi').mockReturnValue(cluster);
+      const { verdict, json } = await runHere({ mode: 'apply', repository: folder, ref, ...KNOWN_HOSTS, ...inputs });
+      return { ...json.clusters[0], result: verdict.result };
+    },
+  };
+}
+
+const noteOf = (code: string, text: string) =>
+  expect.arrayContaining([expect.objectContaining({ code, message: expect.stringContaining(text) })]);
+
+describe('a sleeping agent', () => {
+  test('does not fail a move, after which older commits are refused and drift reports only the agent', async () => {
+    const fleet = await simulatedFleet(FIVE);
+    fleet.change('n5', { at: 'cut' });
+    const moved = await fleet.commit('[server] n1 n2 n4 [agent] n3 n5');
+    expect(await fleet.run(moved)).toMatchObject({
+      result: 'applied',
+      notes: noteOf('unreachable', 'no change there'),
+    });
+    expect(await fleet.run(fleet.first)).toMatchObject({ steps: [], refusals: [{ code: 'rollback' }] });
+    expect(await fleet.run(moved, { mode: 'drift' })).toMatchObject({
+      steps: [],
+      refusals: [{ code: 'unreachable', hosts: ['n5'] }],
+    });
+  });
+
+  test('gets its new join URL when it is back, and every run until then says so', async () => {
+    const fleet = await simulatedFleet(FIVE);
+    fleet.change('n5', { at: 'cut' });
+    const moved = await fleet.commit('[server] n2 n3 n4 [agent] n1 n5');
+    for (const result of ['applied', 'unchanged'])
+      expect(await fleet.run(moved)).toMatchObject({
+        result,
+        notes: noteOf('unreachable', 'still have to be updated'),
+      });
+    fleet.change('n5', { at: 'up' });
+    expect(await fleet.run(moved)).toMatchObject({ result: 'applied' });
+    expect(fleet.machine('n5').join).toBe('n2');
+    expect(fleet.recorded()).not.toHaveProperty('pending');
+  });
+
+  test('does not block the adoption of the others', async () => {
+    const fleet = await simulatedFleet(null);
+    fleet.change('n4', UNMANAGED);
+    fleet.change('n5', { ...UNMANAGED, at: 'cut' });
+    expect(await fleet.run(fleet.first)).toMatchObject({
+      result: 'applied',
+      notes: noteOf('unreachable', 'still have to be'),
+    });
+    expect(fleet.recorded()).toMatchObject({ commit: fleet.first });
+    fleet.change('n5', { at: 'up' });
+    await fleet.run(fleet.first);
+    expect(fleet.machine('n5')).toMatchObject({ guarded: true, roleFile: 'agent' });
+  });
+
+  test('that was removed is stopped when it is back', async () => {
+    const fleet = await simulatedFleet(FIVE);
+    fleet.change('n5', { at: 'cut' });
+    expect(await fleet.run(await fleet.commit(FOUR))).toMatchObject({ result: 'applied' });
+    const later = await fleet.commit(`${FOUR} #later`);
+    expect(await fleet.run(later)).toMatchObject({
+      result: 'unchanged',
+      changes: [],
+      notes: noteOf('pending-change', 'n5'),
+    });
+    fleet.change('n5', { at: 'up' });
+    expect(await fleet.run(later)).toMatchObject({ result: 'applied', changes: [{ kind: 'removed', host: 'n5' }] });
+    expect(fleet.machine('n5')).toMatchObject({ agent: 'off', roleFile: 'nobody' });
+    expect(fleet.recorded()).not.toHaveProperty('pending');
+  });
+
+  test.each([
+    { name: 'with force-unreachable', patch: {}, inputs: { 'force-unreachable': 'true' } },
+    { name: 'if it comes back in another cluster', patch: { at: 'up', trusts: 1 } as const, inputs: {} },
+  ])('that was removed is forgotten $name', async ({ patch, inputs }) => {
+    const fleet = await simulatedFleet(FIVE);
+    fleet.change('n5', { at: 'cut' });
+    const removed = await fleet.commit(FOUR);
+    await fleet.run(removed);
+    expect(fleet.recorded()).toHaveProperty('pending');
+    fleet.change('n5', patch);
+    expect(await fleet.run(removed, inputs)).toMatchObject({ result: 'unchanged', steps: [] });
+    expect(fleet.recorded()).not.toHaveProperty('pending');
+  });
+});
+
+describe('after an unfinished commit', () => {
+  test('that changed a role, older commits are refused, and drift does not propose the reverse move', async () => {
+    const fleet = await simulatedFleet(FIVE);
+    const moved = await fleet.commit('[server] n1 n2 n4 [agent] n3 n5');
+    fleet.failing.add('uncordon n3');
+    expect(await fleet.run(moved)).toMatchObject({ result: 'failed' });
+    fleet.failing.clear();
+    expect(await fleet.run(fleet.first)).toMatchObject({ steps: [], refusals: [{ code: 'rollback' }] });
+    expect(await fleet.run(moved, { mode: 'drift' })).toMatchObject({ steps: [{ action: 'uncordon', host: 'n3' }] });
+    expect(await fleet.run(fleet.first, { 'allow-rollback': 'true' })).toMatchObject({ result: 'applied' });
+    expect(await fleet.run(fleet.first)).toMatchObject({ result: 'unchanged' });
+  });
+
+  test('that added a host, a later commit removes that host', async () => {
+    const fleet = await simulatedFleet(FOUR);
+    fleet.change('n5', UNMANAGED);
+    fleet.failing.add('install-guards n5');
+    expect(await fleet.run(await fleet.commit(FIVE))).toMatchObject({ result: 'failed' });
+    fleet.failing.clear();
+    expect(await fleet.run(await fleet.commit(FOUR))).toMatchObject({ result: 'applied' });
+    expect(fleet.machine('n5').agent).toBe('off');
+  });
+});
+
+test('a Node that no applied commit lists is reported', async () => {
+  const fleet = await simulatedFleet(FOUR);
+  expect(await fleet.run(fleet.first)).toMatchObject({ result: 'unchanged', notes: noteOf('unlisted-node', 'n5') });
+});
+
+test.each([
+  { name: 'a failure in one cluster stops the apply before the next', fails: true, inputs: {}, expected: ['alpha'] },
+  { name: 'a refusal that changed nothing does not', fails: false, inputs: {}, expected: ['alpha', 'beta'] },
+  {
+    name: "a rejoin runs only on its host's cluster",
+    fails: false,
+    inputs: { mode: 'rejoin', host: 'n5' },
+    expected: ['beta'],
+  },
+])('$name', async ({ fails, inputs, expected }) => {
+  const fleet = await simulatedFleet('[alpha] n4 [beta] n5 [all:vars] k3s_control_node=true');
+  const applied: string[] = [];
+  vi.spyOn(executeModule, 'applyCluster').mockImplementation(async ({ input, intent, observed }) => {
+    applied.push(input.desired.cluster.name);
+    return {
+      plan: makePlan(input, intent, observed),
+      failures: fails ? [{ step: null, reason: 'Quorum was lost.' }] : [],
+    };
+  });
+  await fleet.run(fleet.first, { 'cluster-groups': 'alpha,beta', ...inputs });
+  expect(applied).toEqual(expected);
+});

@@ -5,6 +5,7 @@ import {
   type Known,
   type ReachedHost,
   type ServiceObservation,
+  type UrlProbe,
   valueOr,
 } from '../plan/observation.js';
 import type { HostEvidence, StartEvidence } from '../plan/preflight/evidence.js';
@@ -17,6 +18,7 @@ import { readEtcdStatus } from './etcd-status.js';
 import { readLog } from './logs.js';
 import { readMetrics } from './metrics.js';
 import { type ProbeRequest, probeHost } from './preflight.js';
+import { reachUrl } from './reach.js';
 import { type DatastoreQuery, readAuthority } from './recovery/datastore.js';
 import type { HostStep, Peer, PrepareStep, Runtime, StartRequest } from './runtime.js';
 import { listSnapshotFiles } from './snapshot-files.js';
@@ -39,6 +41,8 @@ export interface Hosts {
   probe(host: Host, request: ProbeRequest): Promise<Known<HostEvidence>>;
   /** Reads the etcd state and the snapshots of an observed server, without the API. Writes nothing. */
   probeDatastore(host: Host): Promise<DatastoreEvidence>;
+  /** Connects to a join URL from a host that runs k3s in `role`. Absent for hosts that have no network. */
+  reach?(host: Host, url: string, role: Role): Promise<UrlProbe>;
   connection(host: Host): Connection;
   /** How to run kubectl and k3s on a server, according to its last observation. */
   commands(host: Host): K3sCommands;
@@ -132,6 +136,7 @@ export function createHosts(connector: Connector, { replaceEntrypoint = false } 
       ]);
       return { ...etcd, snapshots, missingSnapshotDir };
     },
+    reach: (host, url, role) => reachUrl({ connection: connection(host), execPrefix: execPrefixOf(host, role) }, url),
     commands(host) {
       const { runtime, dataDir } = withDetected(host);
       const prefix = execPrefixOf(host, 'server');

@@ -164,7 +164,7 @@ const PORT_STATES: readonly (readonly [PortState, RegExp])[] = [
   ['filtered', /status=143|timed out/],
 ];
 
-function portState(output: string): Known<PortState> {
+export function portState(output: string): Known<PortState> {
   const [state] = PORT_STATES.find(([, pattern]) => pattern.test(output)) ?? [];
   return state === undefined ? unexpected(output) : known(state);
 }

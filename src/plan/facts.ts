@@ -51,7 +51,7 @@ export class Facts {
   }
 
   get joinUrls(): JoinUrls {
-    this.#joinUrls ??= new JoinUrls(this.hosts, this.members, this.state.desired.cluster.settings?.apiPort ?? 6443);
+    this.#joinUrls ??= new JoinUrls(this.hosts, this.members, this.state);
     return this.#joinUrls;
   }
 

@@ -1,23 +1,30 @@
 import type { Host } from '../fleet/fleet.js';
 import { joinUrlOf, parseJoinUrl, sameJoinUrl } from '../fleet/join-url.js';
 import { hasNewSshAddress, isAddressAssumed } from '../fleet/ssh-address.js';
+import { apiPortOf } from './api-port.js';
+import { Endpoints } from './endpoints.js';
 import type { HostFacts } from './host-facts.js';
 import type { Members } from './members.js';
+import type { ClusterState } from './state.js';
 
 /** Resolves the hosts' current join URLs and chooses new ones. */
 export class JoinUrls {
   readonly #hosts: readonly HostFacts[];
   readonly #members: Members;
   readonly #apiPort: number;
+  readonly #endpoints: Endpoints;
+  readonly #isObserved: boolean;
   // Most hosts have the same few URLs, so each URL is resolved once.
   readonly #byAddress = new Map<string, HostFacts | undefined>();
   readonly #byAlias = new Map<string, HostFacts | undefined>();
   #knownDomain: string | null | undefined;
 
-  constructor(hosts: readonly HostFacts[], members: Members, apiPort: number) {
+  constructor(hosts: readonly HostFacts[], members: Members, state: ClusterState) {
     this.#hosts = hosts;
     this.#members = members;
-    this.#apiPort = apiPort;
+    this.#apiPort = apiPortOf({ hosts, members, state });
+    this.#endpoints = new Endpoints({ hosts, members, state });
+    this.#isObserved = state.observed.observed;
   }
 
   /** The URL of a server, by name or by address to match the cluster's existing join URLs. */
@@ -101,18 +108,63 @@ export class JoinUrls {
     return isNamed ? name.slice(host.nodeName?.length) : null;
   }
 
+  /** The inventory host that the URL names, on the API port. */
+  targetOf(url: string): HostFacts | undefined {
+    return this.#hostAt(url) ?? this.#hostByAlias(url);
+  }
+
+  /** The inventory's URL, with the port corrected by what the hosts show. */
+  #declaredFor(facts: HostFacts): string {
+    const { host } = facts;
+    const declared = host.joinUrlFile ?? '';
+    const target = parseJoinUrl(declared);
+    if (target === null || host.serverUrl !== null || !this.#isObserved) return declared;
+    const onApiPort = target.port === this.#apiPort ? declared : this.#urlAt(target.host);
+    if (this.#hostAt(onApiPort) !== undefined) return onApiPort;
+    if (host.joinPortVariable) return declared;
+    // A load balancer need not listen on the servers' port.
+    const uses = ({ current }: HostFacts): boolean =>
+      current !== null &&
+      parseJoinUrl(current.joinUrl)?.host === target.host &&
+      this.#endpoints.isUsable(current.joinUrl, facts);
+    return (uses(facts) ? facts : this.#hosts.find(uses))?.current?.joinUrl ?? onApiPort;
+  }
+
+  /** The working endpoint that the host joins through although the inventory does not declare it; null if none. */
+  undeclaredFor(facts: HostFacts): string | null {
+    const { host, current } = facts;
+    const declared = this.#declaredFor(facts);
+    if (!this.#isObserved || host.serverUrl !== null || this.#hostAt(declared) === undefined) return null;
+    // The bootstrap server's URL is always derived, even if the others have a declared endpoint.
+    const peers = host.bootstrap ? this.#hosts : [facts];
+    if (peers.some((each) => each.host.joinAddressVariable && each.host.serverUrl === null)) return null;
+    const isKept = (url: string): boolean => this.targetOf(url) === undefined && this.#endpoints.isUsable(url, facts);
+    const written = current?.joinUrl ?? '';
+    if (isKept(written)) return written;
+    // A host without a URL, and a server that becomes an agent, join as all the others do.
+    if (host.bootstrap || (written !== '' && !(facts.desiredRole === 'agent' && facts.isMember))) return null;
+    const others = this.#hosts.filter((other) => other !== facts && !(other.entry.before ?? other.host).bootstrap);
+    const [shared = '', ...more] = new Set(others.flatMap((other) => other.current?.joinUrl || []));
+    return more.length === 0 && isKept(shared) && this.#endpoints.answers(shared) === true ? shared : null;
+  }
+
+  /** Whether the URL is an endpoint that was observed not to answer. */
+  isDead(url: string): boolean {
+    return this.#endpoints.answers(url) === false;
+  }
+
   /** The reachable hosts whose join URL points to this host. */
   joiningThrough(host: HostFacts): readonly HostFacts[] {
     return this.#hosts.filter((other) => other !== host && this.#joinTarget(other) === host);
   }
 
   /**
-   * The join URL that a host should have now. In order of preference, it points to the declared server if that is a
-   * voter, to the current target if that remains a server, or to another remaining server. It is empty for the only
-   * etcd member.
+   * The join URL that a host should have now. In order of preference, it points to a shared endpoint, to the declared
+   * server if that is a voter, to the current target if that remains a server, or to another remaining server. It is
+   * empty for the only etcd member.
    */
   desiredFor(host: HostFacts): string {
-    const declared = host.host.joinUrlFile ?? '';
+    const declared = this.undeclaredFor(host) ?? this.#declaredFor(host);
     const written = host.current?.joinUrl ?? '';
     const [declaredTarget, currentTarget] = [this.#hostAt(declared), this.#joinTarget(host)];
     // An explicit server URL or a shared endpoint is used as declared.
@@ -121,7 +173,14 @@ export class JoinUrls {
     const isSuspect =
       this.#members.recoveries.pending.length > 0 &&
       (declaredTarget === undefined ? host.desiredRole === 'server' && !host.isMember : !declaredTarget.isMember);
-    if (isFixed && !isSuspect) return declared;
+    // A URL is reached before it is written, so a server that is down or not yet promoted has to wait.
+    const isDown = (server: HostFacts | undefined): boolean =>
+      this.#isObserved &&
+      server !== undefined &&
+      server !== currentTarget &&
+      !this.#members.isSqlite &&
+      !server.isHealthyVoter;
+    if (isFixed && !isSuspect && !(declaredTarget?.desiredRole === 'server' && isDown(declaredTarget))) return declared;
     // The server's address may be the setting that could not be read.
     if (declaredTarget?.current === null && declaredTarget.host.connectionProblem !== null && written !== '')
       return written;
@@ -139,7 +198,8 @@ export class JoinUrls {
       other !== host &&
       other.member === 'voter' &&
       other.desiredRole === 'server' &&
-      !other.needsRejoin;
+      !other.needsRejoin &&
+      !isDown(other);
     if (declaredTarget !== undefined && stays(declaredTarget)) return urlFor(declaredTarget);
     // A voter with a datastore does not use its join URL, so the update can wait.
     if (stays(currentTarget) || (host.member === 'voter' && host.hasDatastore && !host.needsMemberRemoval))

@@ -24,6 +24,7 @@ import { failed, OK, type StepResult } from '../plan/step-result.js';
 import { watchedServers } from '../plan/watched-servers.js';
 import type { Assessment } from './assess.js';
 import { readFailureLogs } from './failure-logs.js';
+import { reachBeforeWriting } from './join-url-checks.js';
 import { type Clients, hostLimit, observe } from './observe.js';
 import { runPreflight } from './preflight.js';
 import { PreflightGate } from './preflight-gate.js';
@@ -351,6 +352,8 @@ class ClusterRun {
     if (current.services.kind === 'known' && recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run)
       return failed(`Another run has begun, taken over or ended a recovery on ${step.host}.`);
     if (current.services.kind === 'unknown' && this.#lock === null) return failed(current.services.why);
+    const reached = await reachBeforeWriting(facts, step, this.#options);
+    if (!reached.ok) return reached;
     const like = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
     observations.delete(step.host);
     return hosts.executeStep(host.host, step, current, like?.host ?? null);

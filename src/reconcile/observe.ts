@@ -5,6 +5,7 @@ import type { Hosts } from '../hosts/hosts.js';
 import type { DoneStep, HostObservation, LastAppliedRecord, Observation } from '../plan/observation.js';
 import { valueOr } from '../plan/observation.js';
 import { type Desired, hostsToContact } from '../plan/state.js';
+import { observeEndpoints } from './endpoints.js';
 
 /** A run's access to the hosts, the cluster and the clock. */
 export interface Clients {
@@ -60,7 +61,8 @@ export async function observe(
     await clients.sleep(PROPAGATION_MILLISECONDS);
     servers = await observeServers();
   }
-  return { observed: true, hosts, servers, done };
+  const observed = { observed: true, hosts, servers, done };
+  return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts) };
 }
 
 function memberListsDiffer(servers: Observation['servers']): boolean {

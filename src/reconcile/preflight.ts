@@ -18,6 +18,7 @@ import { canProbe, Scope } from '../plan/preflight/scope.js';
 import { checkImages, checkTokens, type Start } from '../plan/preflight/starts.js';
 import { checkWorkloads } from '../plan/preflight/workloads.js';
 import type { Assessment } from './assess.js';
+import { checkNewJoinUrls } from './join-url-checks.js';
 import { type Clients, hostLimit } from './observe.js';
 
 /** Plans an observed cluster and checks the plan, without the lock. Drift mode proposes no change, so it has no checks. */
@@ -50,7 +51,12 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
     scope.changing.length === 0
       ? []
       : await Promise.all([checkHosts(scope, clients, builds), checkPods(scope, clients)]);
-  const results = evaluate(scope, [...checkMembership(scope), ...probed.flat(), ...checkClientEndpoints(scope)]);
+  const results = evaluate(scope, [
+    ...checkMembership(scope),
+    ...probed.flat(),
+    ...(await checkNewJoinUrls(scope, clients)),
+    ...checkClientEndpoints(scope),
+  ]);
   return { ran: results.length > 0, results };
 }
 

@@ -21,7 +21,7 @@ function effectOf(scope: Scope, { code, status, hosts }: CheckResult): CheckOutc
   const isWaived = (named.length > 0 ? named : scope.changing).every(
     (host) => scope.isRepair(host) || (host.needsRejoin && !isOwnFault),
   );
-  return isWaived ? 'waived' : 'blocks';
+  return isWaived && scope.changing.length > 0 ? 'waived' : 'blocks';
 }
 
 /** Adds the results to a plan, with a refusal for each one that blocks it. */

@@ -1,0 +1,64 @@
+import type { Hosts } from '../hosts/hosts.js';
+import { Facts } from '../plan/facts.js';
+import type { HostFacts } from '../plan/host-facts.js';
+import { type Observation, type UrlProbe, unknown, valueOr } from '../plan/observation.js';
+import { isRunning } from '../plan/preflight/scope.js';
+import { SAFETY_RULES } from '../plan/rules/membership.js';
+import type { Desired, Intent } from '../plan/state.js';
+
+const MAX_ORIGINS = 3;
+/** The intent has no bearing on which host a URL names. */
+const OBSERVING: Intent = {
+  mode: 'drift',
+  host: null,
+  rollout: false,
+  drain: 'none',
+  forceUnreachable: false,
+  allowRollback: false,
+  head: '',
+  repository: '',
+  relation: 'unknown',
+  runsOn: [],
+};
+
+/** A run keeps its first results, because its own steps can make a virtual address fail over. */
+const firstProbes = new WeakMap<Hosts, ReadonlyMap<string, UrlProbe>>();
+
+/** Probes each join URL that does not name a server's API port. */
+export async function observeEndpoints(
+  desired: Desired,
+  observed: Observation,
+  hosts: Hosts,
+): Promise<Observation['endpoints']> {
+  if (hosts.reach === undefined) return undefined;
+  const facts = new Facts({ desired, observed, intent: OBSERVING }, SAFETY_RULES);
+  const probes = new Map(observed.done.length === 0 ? [] : firstProbes.get(hosts));
+  const pending = [...Map.groupBy(facts.hosts, ({ current }) => current?.joinUrl ?? '')].filter(
+    ([url]) => url !== '' && !probes.has(url) && facts.joinUrls.targetOf(url) === undefined,
+  );
+  await Promise.all(pending.map(async ([url, users]) => probes.set(url, await probeUrl(facts, users, url, hosts))));
+  firstProbes.set(hosts, probes);
+  return probes;
+}
+
+/** Whether the URL answers any of its users. A host's mesh network comes up with k3s, so servers stand in until then. */
+export async function probeUrl(
+  facts: Facts,
+  users: readonly HostFacts[],
+  url: string,
+  hosts: Hosts,
+): Promise<UrlProbe> {
+  const isSteady = (host: HostFacts): boolean =>
+    isRunning(host) &&
+    !host.service(host.runningRole ?? 'agent')?.isCrashLooping &&
+    host.current?.roleFile !== 'nobody';
+  const own = users.filter(isSteady);
+  const origins = own.length > 0 ? own : facts.members.apiServers.flatMap(({ name }) => facts.host(name) ?? []);
+  let best: UrlProbe = { answers: unknown('no host runs k3s'), addresses: [] };
+  for (const { host, runningRole } of origins.slice(0, MAX_ORIGINS)) {
+    const probe = (await hosts.reach?.(host, url, runningRole ?? 'server')) ?? best;
+    if (valueOr(probe.answers, false)) return probe;
+    if (best.answers.kind === 'unknown') best = probe;
+  }
+  return best;
+}

@@ -1,0 +1,74 @@
+import { joinVariablesOf } from '../fleet/variables.js';
+import type { Facts } from '../plan/facts.js';
+import type { HostFacts } from '../plan/host-facts.js';
+import { valueOr } from '../plan/observation.js';
+import { type CheckResult, resultsOf } from '../plan/preflight/check.js';
+import type { Scope } from '../plan/preflight/scope.js';
+import type { Step } from '../plan/step.js';
+import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { probeUrl } from './endpoints.js';
+import { type Clients, hostLimit } from './observe.js';
+
+// A wrong join URL shows only at the node's next start, so each new one is reached before it is written.
+
+const ATTEMPTS = 4;
+const RETRY_MILLISECONDS = 5000;
+
+interface NewUrl {
+  readonly host: HostFacts;
+  readonly url: string;
+}
+
+/** The preflight check. The URL of a server that this plan starts can be checked only by `reachBeforeWriting`. */
+export async function checkNewJoinUrls(
+  { facts, steps, servers }: Scope,
+  clients: Clients,
+): Promise<readonly CheckResult[]> {
+  if (clients.hosts.reach === undefined) return [];
+  const written = steps.flatMap((step) => newUrlOf(facts, step) ?? []);
+  const testable = [...new Map(written.map((each) => [`${each.host.name} ${each.url}`, each])).values()].filter(
+    ({ url }) => {
+      const target = facts.joinUrls.targetOf(url);
+      return target?.desiredRole !== 'server' || servers.includes(target);
+    },
+  );
+  return (await hostLimit(clients).map(testable, (each) => check(facts, each, clients))).filter(
+    (each) => each !== null,
+  );
+}
+
+/** A recovery and a rollback are exempt: they restore what the URL leads to. */
+export async function reachBeforeWriting(facts: Facts, step: Step, clients: Clients): Promise<StepResult> {
+  const { recovery, rollsBack, ignorePreflight } = facts.state.intent;
+  const written = newUrlOf(facts, step);
+  if (written === null || clients.hosts.reach === undefined) return OK;
+  if (recovery !== undefined || rollsBack !== undefined || ignorePreflight?.includes('ports')) return OK;
+  for (let attempt = 1; ; attempt += 1) {
+    const problem = await check(facts, written, clients);
+    if (problem === null) return OK;
+    if (attempt === ATTEMPTS) return failed(`${problem.evidence} It was not written. ${problem.fix}`);
+    await clients.sleep(RETRY_MILLISECONDS);
+  }
+}
+
+function newUrlOf(facts: Facts, step: Step): NewUrl | null {
+  const url = step.action === 'write-join-url' ? step.url : step.action === 'prepare-service' ? step.joinUrl : '';
+  const host = facts.host(step.host);
+  return host === undefined || url === '' || url === host.current?.joinUrl ? null : { host, url };
+}
+
+/** Null if the URL answers. */
+async function check(facts: Facts, { host, url }: NewUrl, { hosts }: Clients): Promise<CheckResult | null> {
+  const { answers } = await probeUrl(facts, [host], url, hosts);
+  if (valueOr(answers, false)) return null;
+  const isDerived = facts.joinUrls.targetOf(url) !== undefined;
+  const variable =
+    host.host.joinAddressVariable ??
+    (isDerived ? "that server's github_runner_cluster_node_address" : joinVariablesOf(host.host).address);
+  return resultsOf('ports')(
+    answers.kind === 'known' ? 'failure' : 'unknown',
+    [host.name],
+    `The new join URL of ${host.name}, ${url}, ${answers.kind === 'known' ? 'does not answer' : `could not be tested: ${answers.why}`}.`,
+    `Make it reachable from ${host.name}, or set ${variable} to an address that is.`,
+  );
+}

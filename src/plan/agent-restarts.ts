@@ -23,7 +23,7 @@ export function needsAgentRollout({ state }: Facts, host: HostFacts): boolean {
 
 /** One bad shared setting would take every agent out of service, so a rollout waits for those that it has restarted. */
 export function planAgentRollout(facts: Facts, host: HostFacts): HostPlan {
-  for (const other of facts.hosts.filter((each) => isPlainAgent(each) && !needsAgentRollout(facts, each))) {
+  for (const other of facts.hosts.filter((each) => each !== host && isPlainAgent(each))) {
     const shortfall = shortfallOf(facts, other);
     if (shortfall === null || isTolerated(facts, other, shortfall)) continue;
     const refusal = refuseShortfall(facts, other, shortfall);

@@ -141,11 +141,11 @@ export class HostFacts {
     return recoveryFilesOf(this.current);
   }
 
-  /** The host has the managed cluster's SQLite datastore. Any other `state.db` is only stale server data. */
+  /** The host has a SQLite datastore that may be the cluster's. Any other `state.db` is only stale server data. */
   get isOnSqlite(): boolean {
     if (this.current === null || valueOr(this.current.datastore, 'none') !== 'sqlite') return false;
     const { isSqlite, identity } = this.#members;
-    return isSqlite && (identity === null ? this.runningRole !== 'agent' : this.#servesApi);
+    return identity === null ? this.runningRole !== 'agent' : isSqlite && this.#servesApi;
   }
 
   get #servesApi(): boolean {

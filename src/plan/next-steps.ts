@@ -254,12 +254,16 @@ function restoreQuorum(facts: Facts): readonly Step[] {
 }
 
 /** The host has a SQLite datastore, and no other host shows any sign of being a server. */
-function isOnlySqliteServer({ hosts }: Facts, host: HostFacts): boolean {
+function isOnlySqliteServer({ hosts, members }: Facts, host: HostFacts): boolean {
   const mayBeServer = (other: HostFacts): boolean =>
     other !== host &&
     other.runningRole !== 'agent' &&
     (other.hasServerData || other.isUp('server') || other.unknownState !== null);
   return (
-    host.isOnSqlite && host.desiredRole === 'server' && host.current?.roleFile === 'server' && !hosts.some(mayBeServer)
+    members.isSqlite &&
+    host.isOnSqlite &&
+    host.desiredRole === 'server' &&
+    host.current?.roleFile === 'server' &&
+    !hosts.some(mayBeServer)
   );
 }

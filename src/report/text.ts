@@ -104,7 +104,7 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
   'remove-member': { describe: ({ host }) => `Remove ${host} from etcd`, seconds: 2 },
   'confirm-removed': { describe: ({ host }) => `Verify that ${host} is no longer an etcd member`, seconds: 45 },
   'cancel-removal': { describe: ({ host }) => `Cancel the removal of ${host} from etcd`, seconds: 2 },
-  'await-voter': { describe: ({ host }) => `Wait for ${host} to become a voting etcd member`, seconds: 45 },
+  'await-voter': { describe: ({ host }) => `Wait for ${host} to become a voting etcd member`, seconds: 25 },
   'await-ready': { describe: ({ host, role }) => `Wait for the k3s ${role} on ${host} to be ready`, seconds: 20 },
   'clean-node': {
     describe: ({ host, of }) =>

@@ -40,11 +40,13 @@ async function simulatedFleet(applied: string | null) {
       simulation.state = withMachine(simulation.state, name, patch);
     },
     async run(ref: string, inputs = {}) {
+      // The simulation builds on the real cluster client.
+      vi.spyOn(clusterModule, 'createClusterApi').mockRestore();
       const { hosts, cluster } = simulation.clients({ commit: ref, repository: 'fleet' });
       vi.spyOn(hostsModule, 'createHosts').mockReturnValue({ ...hosts, metrics: async () => unknown('not simulated') });
       vi.spyOn(clusterModule, 'createClusterApi').mockReturnValue(cluster);
       const { verdict, json } = await runHere({ mode: 'apply', repository: folder, ref, ...KNOWN_HOSTS, ...inputs });
-      return { ...json.clusters[0], result: verdict.result };
+      return { ...json.clusters[0], result: verdict.result, later: json.clusters.slice(1) };
     },
   };
 }
@@ -138,7 +140,7 @@ describe('after an unfinished commit', () => {
     expect(await fleet.run(fleet.first)).toMatchObject({ steps: [], refusals: [{ code: 'rollback' }] });
     expect(await fleet.run(moved, { mode: 'drift' })).toMatchObject({ steps: [{ action: 'uncordon', host: 'n3' }] });
     expect(await fleet.run(fleet.first, { 'allow-rollback': 'true' })).toMatchObject({ result: 'applied' });
-    expect(await fleet.run(fleet.first)).toMatchObject({ result: 'unchanged' });
+    expect(await fleet.run(fleet.first)).toMatchObject({ result: 'unchanged', refusals: [] });
   });
 
   test('that added a host, a later commit removes that host', async () => {
@@ -178,4 +180,16 @@ test.each([
   });
   await fleet.run(fleet.first, { 'cluster-groups': 'alpha,beta', ...inputs });
   expect(applied).toEqual(expected);
+});
+
+test('a later cluster says why its steps did not run', async () => {
+  const fleet = await simulatedFleet('[alpha] n5 [beta] n1 n2 n3 [all:vars] k3s_control_node=true');
+  fleet.change('n2', { roleFile: null });
+  vi.spyOn(executeModule, 'applyCluster').mockImplementationOnce(async ({ input, intent, observed }) => ({
+    plan: makePlan(input, intent, observed),
+    failures: [{ step: null, reason: 'Quorum was lost.' }],
+  }));
+  const run = await fleet.run(fleet.first, { 'cluster-groups': 'alpha,beta' });
+  expect(run).toMatchObject({ result: 'failed', later: [{ refusals: [{ code: 'earlier-cluster' }] }] });
+  expect(fleet.machine('n2').roleFile).toBeNull();
 });

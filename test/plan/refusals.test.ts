@@ -178,7 +178,7 @@ const CASES: readonly Case[] = [
     hosts: 'n1 n2',
     intent: { relation: 'behind' },
   },
-  { code: 'unreachable', when: 'a host is down', change: 'SS AA', hosts: 'n2', fleet: dead('n2') },
+  { code: 'unreachable', when: 'a host that must change is down', change: 'SS AS AS', hosts: 'n2', fleet: dead('n2') },
   {
     code: 'obstacle',
     when: 'the services cannot be inspected',
@@ -356,7 +356,11 @@ describe('a SQLite server that migrates to etcd', () => {
     datastore('sqlite')(host('n1', { datastore: known('sqlite') })(clusterState));
 
   test('is started if an interrupted run left it stopped', () => {
-    const { steps } = planOf({ change: 'SS AS AS', fleet: machine('n1', { server: 'off' }), clusterState: alone });
+    const { steps } = planOf({
+      change: 'SS AS AS',
+      fleet: machine('n1', { server: 'off', written: null }),
+      clusterState: alone,
+    });
     expect(steps.map(({ action, host: name }) => `${action} ${name}`)).toContain('start-service n1');
   });
 
@@ -443,8 +447,14 @@ test.each([
   },
 );
 
-test('every refusal code has a case here, or in the tests of preflight and recovery', () => {
-  const others = ['../reconcile/preflight.test.ts', 'recovery.test.ts', '../e2e/recover.e2e.ts']
+test('every refusal code has a case here, or in the tests of preflight, the end state and recovery', () => {
+  const others = [
+    '../reconcile/preflight.test.ts',
+    '../reconcile/end-state.test.ts',
+    '../commands/apply.test.ts',
+    'recovery.test.ts',
+    '../e2e/recover.e2e.ts',
+  ]
     .map((path) => readFileSync(new URL(path, import.meta.url), 'utf8'))
     .join();
   const isTested = (code: string) => CASES.some((each) => each.code === code) || others.includes(`'${code}'`);

@@ -41,7 +41,10 @@ test.each(['wait', 'none'] as const)(
   'with drain: %s, a repeated rollout waits until the broken agent is repaired',
   async (drain) => {
     const change = ['SS', 'SS', 'SS', 'AA', 'AA'];
-    const start = withMachines(fleetOf(change), { n4: { dialled: 'n2', crashes: 'agent' }, n5: { dialled: 'n2' } });
+    const start = withMachines(fleetOf(change, { systemd: true }), {
+      n4: { dialled: { host: 'n2', answered: true }, crashes: 'agent' },
+      n5: { dialled: { host: 'n2', answered: true } },
+    });
     const rollOut = (state) => runOnModel(change, { start: state, intent: { ...intent, drain } });
     const first = await rollOut(start);
     const second = await rollOut(first.state);

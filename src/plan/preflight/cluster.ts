@@ -51,7 +51,7 @@ export function checkMembership(scope: Scope): readonly CheckResult[] {
 const ALARMS: Readonly<Record<Exclude<EtcdHealth, 'healthy'>, readonly [evidence: string, fix: string]>> = {
   NOSPACE: [
     'etcd has a NOSPACE alarm and rejects writes.',
-    'Compact and defragment etcd or raise its quota-backend-bytes, then run "etcdctl alarm disarm".',
+    'Restart the servers one at a time: k3s defragments its member and clears its alarm. If the alarm returns, raise quota-backend-bytes.',
   ],
   CORRUPT: [
     'etcd has a CORRUPT alarm.',

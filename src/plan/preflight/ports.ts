@@ -76,7 +76,7 @@ function addressOf({ facts }: Scope, { addresses }: ClusterEvidence, host: HostF
   const nodeAddress = valueOr(addresses, null)?.get(host.host.nodeName ?? '');
   // A Node that is not Ready may have the address of a machine that was replaced.
   const isCurrent = (host.node?.ready && isRunning(host)) || nodeAddress === host.host.address;
-  return peerAddress ?? (isCurrent ? nodeAddress : null) ?? null;
+  return peerAddress ?? host.host.etcdLan?.address ?? (isCurrent ? nodeAddress : null) ?? null;
 }
 
 export function checkPorts(scope: Scope, cluster: ClusterEvidence, probes: HostProbes): readonly CheckResult[] {

@@ -98,6 +98,12 @@ function readBackScript(role: Role | '' | null, { services }: ReachedHost): stri
   return `${asset('hosts/compose/role-read-back.sh')}await_role ${quote(service.name)} ${quote(role)}`;
 }
 
+/** Starts `$new`, which is already up if its guards block it. A server may rightly exit until etcd has quorum. */
+function startScript(role: Role): string {
+  const watch = role === 'agent' ? `${asset('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
+  return `docker restart -t 60 "$new" || exit 1\n${watch}`;
+}
+
 type Work = { readonly script: string; readonly seconds?: number } | { readonly result: StepResult };
 
 /**
@@ -211,8 +217,7 @@ function workFor(
           ),
         };
       }
-      // Use restart, because a container that is blocked by its guards is already up.
-      return { script: `${make(step.role)}docker restart -t 60 "$new"`, seconds: BUILD_SECONDS };
+      return { script: `${make(step.role)}${startScript(step.role)}`, seconds: BUILD_SECONDS };
     case 'stop-service':
     case 'restart-service': {
       const container = containers[step.role];
@@ -226,7 +231,7 @@ function workFor(
       const stop = container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
       if (step.action === 'stop-service') return stop === '' ? { result: OK } : { script: stop, seconds: 120 };
       const edits = step.role === 'server' ? editEnv(editsForServerSettings(host, project)) : '';
-      return { script: `${edits}${make(step.role, stop)}docker restart -t 60 "$new"`, seconds: BUILD_SECONDS };
+      return { script: `${edits}${make(step.role, stop)}${startScript(step.role)}`, seconds: BUILD_SECONDS };
     }
     case 'set-datastore-aside': {
       if (isRunning('server'))

@@ -145,7 +145,7 @@ const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
 
 function workFor(
   host: Host,
-  step: Exclude<HostStep, RecoveryFileAction | DatastoreAction> | { readonly action: 'clean-agent' },
+  step: Exclude<HostStep, RecoveryFileAction | DatastoreAction>,
   observed: ReachedHost,
   project: Project,
   peer: readonly EnvVariable[],

@@ -109,7 +109,7 @@ async function templateOf(peer: Peer | null, role: Role): Promise<Machine | null
 
 async function executeAction(
   machine: Machine,
-  step: HostAction | { readonly action: 'clean-agent' },
+  step: HostAction,
   observed: ReachedHost,
   templateFor: (role: Role) => Promise<Machine | null>,
 ): Promise<void> {

@@ -1,0 +1,34 @@
+import { joinVariablesOf } from '../fleet/variables.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import type { Note } from './refusal.js';
+
+/** Explains what happens to the join URLs that the inventory does not declare. */
+export function joinUrlNotes(facts: Facts): readonly Note[] {
+  const { desired, observed } = facts.state;
+  const [first] = desired.cluster.hosts;
+  if (first === undefined || !desired.cluster.valid || desired.cluster.controller !== true) return [];
+  const variable = joinVariablesOf(first).address;
+  if (!observed.observed) {
+    const message = `Adoption can change join URLs. A working URL that names no inventory host is kept, unless ${variable} declares another. All others follow the inventory. A dry run lists each change.`;
+    return desired.base?.controller === false ? [{ code: 'join-url', message, hosts: [] }] : [];
+  }
+  const { joinUrls, members } = facts;
+  if (members.identity === null) return [];
+  const describe = (host: HostFacts): string | null => {
+    const url = host.current?.joinUrl ?? '';
+    if (url === '' || host.desiredRole === 'nobody' || joinUrls.targetOf(url) !== undefined) return null;
+    const next = joinUrls.desiredFor(host);
+    if (next !== url)
+      return `changes from ${url}${joinUrls.isDead(url) ? ', which does not answer,' : ''} to ${next || 'none'}.`;
+    return joinUrls.undeclaredFor(host) === null
+      ? null
+      : `stays ${url}, which the inventory does not declare. Set ${variable} to declare or replace it.`;
+  };
+  return [...Map.groupBy(facts.hosts, describe)].flatMap(([outcome, group]): Note | [] => {
+    const hosts = group.map(({ name }) => name);
+    return outcome === null
+      ? []
+      : { code: 'join-url', message: `The join URL of ${hosts.join(', ')} ${outcome}`, hosts };
+  });
+}

@@ -6,6 +6,7 @@ import type { PlanInput } from '../plan/plan-inputs.js';
 import { applyCluster } from '../reconcile/execute.js';
 import { skipLeaderless } from '../reconcile/leaderless.js';
 import { assessRecovery, type RecoveryAssessment } from '../reconcile/recovery.js';
+import { verifyReplication } from '../reconcile/replication.js';
 import { documentOf } from '../report/document.js';
 import { EXPERIMENTAL } from '../report/recovery.js';
 import type { RunReport } from '../report/run.js';
@@ -17,6 +18,9 @@ import { checkSource } from './source.js';
 
 const ADVICE =
   'Fix the cause and run the same command again, which continues the recovery. To give it up, add --abandon.';
+
+const DIVERGENCE_ADVICE =
+  'Run fleet-role status. If the data differs, restore a snapshot of the survivor: see docs/recovery.md#if-the-servers-disagree-afterwards.';
 
 /** Rebuilds the control plane of a cluster that has lost quorum from one server, or from a snapshot on it. */
 export async function recover(context: CommandContext): Promise<RunReport> {
@@ -61,6 +65,12 @@ export async function recover(context: CommandContext): Promise<RunReport> {
       },
     });
     const failures = applied.failures.map((each) => toFailure(each, ADVICE));
+    if (!abandons && !io.signal.aborted && failures.length + applied.plan.refusals.length === 0) {
+      const voters = applied.plan.steps.findLast((step) => step.voters !== null)?.voters?.after ?? [];
+      const servers = declared.desired.cluster.hosts.filter((host) => voters.includes(host.name));
+      const verified = await verifyReplication(servers, clients);
+      if (!verified.ok) failures.push({ step: null, reason: verified.reason, advice: DIVERGENCE_ADVICE });
+    }
     return { ...reportOf(applied.plan), failures, isFinished: true, cancelled: io.signal.aborted };
   });
 }

@@ -6,7 +6,8 @@ import { planSteps } from '../../src/plan/plan.js';
 import { DATASTORE } from '../model/apply.js';
 import { INTENT } from '../model/explore.js';
 import { DEAD, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from '../model/recover.js';
-import { clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
+import { clusterStateOf, desiredOf, fleetOf, UNRESPONSIVE } from '../model/run.js';
+import { runOnModel } from '../model/support.js';
 
 const finds = (patch, snapshot = null) => ({
   recovery: { snapshot },
@@ -165,4 +166,45 @@ test('under systemd, a skipped unit counts as stopped, and a repointed agent res
     [],
     ['stop-service n2', 'stop-service n4'],
   ]);
+});
+
+test.each([
+  { edit: 'demoted', change: ['SS', 'AA', 'AA'], members: [], message: /demotion was never applied/ },
+  { edit: 'deleted', change: ['SS'], members: ['n1-0a', 'n2-0b', 'n3-0c'], message: /lists n2, n3 in etcd/ },
+  { edit: 'deleted without a trace', change: ['SS'], members: [], message: /may not be the only etcd member/ },
+])('servers that were cut off and then $edit still need --force-unreachable', async ({ change, members, message }) => {
+  const start = withMachines(fleetOf(['SS', 'SS', 'SS']), { n2: { at: 'cut' }, n3: { at: 'cut' } });
+  const recover = (forceUnreachable) =>
+    runOnModel(change, { ...finds({ members }), start, intent: { mode: 'recover', host: 'n1', forceUnreachable } });
+  const { log, plan } = await recover(false);
+  expect({ log, refusal: plan.refusals[0] }).toMatchObject({
+    log: [],
+    refusal: { code: 'unreachable', message: expect.stringMatching(message) },
+  });
+  expect((await recover(true)).log).toContain('reset-cluster n1');
+});
+
+test('abandoning a second recovery keeps the record of the first', async () => {
+  const { trace } = await recoverModel(recovered, {
+    recovery: { snapshot: 'nightly' },
+    ...observes('n2', UNRESPONSIVE, 'servers'),
+  });
+  const killed = trace.findLast(({ step }) => step.action === 'record-recovery').after;
+  const abandoned = await recoverModel(killed, { recovery: { abandons: true } });
+  expect(abandoned.log).toContain('undo-reset n2');
+  const run = await runOnModel(THREE, { start: revive(abandoned.state) });
+  expect(run.log, run.story).toContain('stop-service n1');
+});
+
+test('a running agent whose old volume cannot be inspected is included', async () => {
+  const { log } = await recoverModel(outage(), observes('n4', { datastore: unknown('no container') }));
+  expect(log).toEqual(expect.arrayContaining(['write-join-url n4', 'await-ready n4']));
+});
+
+test('agents that trust another CA are named, and stopping them lets the recovery proceed', async () => {
+  const scenario = { hosts: { authority: async () => 'other' } };
+  expect((await recoverModel(outage(), scenario)).plan.refusals).toMatchObject([
+    { message: expect.stringContaining('(n4)'), remedy: { actions: [{ kind: 'stop', host: 'n4', role: 'agent' }] } },
+  ]);
+  expect((await recoverModel(outage({ n4: { agent: 'off' } }), scenario)).log).toContain('start-service n4');
 });

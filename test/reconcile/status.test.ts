@@ -50,6 +50,7 @@ interface Scenario {
   readonly servers?: Patches<ServerObservation>;
   readonly datastores?: Patches<DatastoreEvidence>;
   readonly probes?: Patches<HostEvidence>;
+  readonly declared?: Partial<Host>;
   readonly filtered?: string;
   readonly lock?: StatusEvidence['lock'];
   readonly isDisabled?: boolean;
@@ -69,7 +70,11 @@ const render = (...clusters: ClusterStatus[]) =>
 async function statusOf(scenario: Scenario = {}) {
   const { change = FIVE, machines = {}, edit = (same) => same } = scenario;
   const state = edit(Object.entries(machines).reduce((all, each) => withMachine(all, ...each), fleetOf(change)));
-  const desired = desiredOf(change.map((move) => move.slice(1).repeat(2)));
+  const plain = desiredOf(change.map((move) => move.slice(1).repeat(2)));
+  const desired = {
+    ...plain,
+    hosts: plain.hosts.map((each) => ({ ...each, host: { ...each.host, ...scenario.declared } })),
+  };
   const intent = { ...INTENT, mode: 'status', relation: 'same' } as const;
   const { observed } = clusterStateOf(state, desired, intent, []);
   const calls: string[] = [];
@@ -171,6 +176,11 @@ describe('health', () => {
     ['no-recent-snapshot', { datastores: { all: snapshot('/old', NOW - 26 * HOUR) } }],
     ['database-size', { datastores: { n2: { bytes: 1800 * 2 ** 20 } } }],
     ['left-cordoned', { edit: (state) => withNode(state, 'n4', { cordoned: true }) }],
+    ['snapshot-directory', { datastores: { n2: { missingSnapshotDir: '/backup' } } }],
+    [
+      'version-differs',
+      { declared: { k3sVersion: { text: 'v1.34.1+k3s1', variable: 'k3s_version', file: null, line: null } } },
+    ],
     ['unlisted-node', { change: [...FIVE, 'A-'] }],
   ])('%s is a warning', async (code, scenario) => {
     expect((await statusOf(scenario)).status).toMatchObject({ healthy: true, problems: [{ code }] });
@@ -214,6 +224,22 @@ describe('health', () => {
     ['an unknown lock', { lock: FAILED }, 'unknown-state', []],
   ])('%s is an error', async (_, scenario, code, fixes) => {
     expect(await statusOf(scenario)).toMatchObject({ status: { healthy: false }, codes: [code], fixes });
+  });
+
+  test('the snapshot command names a custom API port', async () => {
+    const { fixes } = await statusOf({
+      hosts: { all: { apiPort: 7443 } },
+      datastores: { all: { snapshots: known([]) } },
+    });
+    expect(fixes).toEqual([expect.stringContaining('save --etcd-server=https://127.0.0.1:7443 ')]);
+  });
+
+  test('a NOSPACE alarm is cleared by restarts, without etcdctl', async () => {
+    const { status, text } = await statusOf({ datastores: { all: { health: known('NOSPACE') } } });
+    expect(status.problems[0]?.remedy.actions).toMatchObject(
+      ['n1', 'n2', 'n3'].map((host) => ({ kind: 'restart', host })),
+    );
+    expect(text).not.toContain('etcdctl');
   });
 
   test('a server of another cluster contributes no reading', async () => {
@@ -267,6 +293,16 @@ describe('without an API', () => {
     [
       'the freshest member is chosen',
       { change: Array(5).fill('SS'), machines: { n3: DEAD, n4: DEAD, n5: DEAD }, datastores: { n2: leaderless(9) } },
+      false,
+      recover('n2'),
+    ],
+    [
+      'a restarted member is ranked by its log',
+      {
+        change: Array(5).fill('SS'),
+        machines: { n3: DEAD, n4: DEAD, n5: DEAD },
+        datastores: { n1: { ...leaderless(9), walModified: 100 }, n2: { ...leaderless(0), walModified: 200 } },
+      },
       false,
       recover('n2'),
     ],

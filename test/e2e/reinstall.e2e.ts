@@ -1,0 +1,91 @@
+import { split } from 'shlex';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { type TerminalResult, unwrapped, Workstation } from '../helpers/workstation.js';
+import { createFleet, type Fleet } from '../test-fleet/fleet.js';
+import { stages } from './scenario.js';
+
+// An operator reinstalls machines, and then runs only the commands that fleet-role prints.
+
+const SERVERS = ['mini-1', 'mini-2', 'mini-3'];
+/** What k3s's uninstall scripts remove. Drop-in directories stay. */
+const UNINSTALL = `for unit in k3s k3s-agent; do
+  systemctl disable --now $unit; rm -f /etc/systemd/system/$unit.service /etc/systemd/system/$unit.service.env
+done; rm -rf /etc/rancher/k3s /var/lib/rancher/k3s; systemctl daemon-reload`;
+const WIPE = `${UNINSTALL}; rm -rf /etc/rancher /etc/github-runner /etc/systemd/system/k3s*; systemctl daemon-reload`;
+const stage = stages();
+
+let fleet: Fleet;
+let user: Workstation;
+let identity: string;
+let advice: string;
+
+const type = (command: string): Promise<TerminalResult> =>
+  user.terminal(split(command).slice(1), [['Type yes to continue: ', 'yes\r']]);
+const identityOn = (name: string): Promise<string> =>
+  fleet.machine(name).run("k3s kubectl get namespace kube-system --output='jsonpath={.metadata.uid}'");
+
+/** The commands under the errors of a status, as they would be pasted. */
+function commandsIn(status: string): readonly { host: string | undefined; command: string }[] {
+  const [errors = ''] = status.slice(status.indexOf('\nErrors\n')).split('\nWarnings\n');
+  const found = errors.matchAll(/^(?: {4}# on (.+)\n)? {4}((?:.*\\\n)*.+)$/gm);
+  return [...found].map(([, host, command = '']) => ({ host, command }));
+}
+
+beforeAll(async () => {
+  user = await Workstation.create();
+  fleet = await createFleet({ tool: 'k3s-ansible', servers: 3, agents: 1 });
+  await user.write('../.ssh/config', `IdentityFile ${fleet.privateKeyFile}\n`);
+  await user.write('../.ssh/known_hosts', await fleet.knownHosts());
+  await user.commit({ 'inventory.yml': fleet.inventory({}), 'group_vars/all.yml': 'fleet_role_enabled: true\n' });
+  const { code, output } = await type('fleet-role apply');
+  expect(code, output).toBe(0);
+  identity = await identityOn('mini-2');
+});
+afterAll(() => Promise.all([fleet?.close(), user?.close()]));
+
+stage('the command that status prints for a wiped first server fences it', async () => {
+  await fleet.machine('mini-1').run(WIPE);
+  await fleet.untilVoters(SERVERS, 'mini-2');
+  const { output: status } = await type('fleet-role status');
+  expect(unwrapped(status)).toContain('Do not run your playbook yet: it would bootstrap a second cluster');
+  const { code, output } = await type(commandsIn(status)[0]?.command ?? '');
+  expect(code, output).toBe(1);
+  advice = unwrapped(output);
+  expect(await fleet.machine('mini-1').read('/etc/github-runner/role'), output).toMatch(/^nobody/);
+});
+
+stage('the playbook starts no second cluster, and the next command rejoins the server', async () => {
+  const [, limit = '', command = ''] = /\(--limit (\S+)\).*? Then run "(.+?)"/.exec(advice) ?? [];
+  expect(limit, advice).toBe('mini-1');
+  await fleet.provision(limit, {});
+  expect(
+    await fleet.machine(limit).run('systemctl is-active k3s; ls /var/lib/rancher/k3s/server/db 2>/dev/null; :'),
+  ).toMatch(/^inactive\s*$/);
+
+  for (const next of [command, 'fleet-role status', 'fleet-role drift']) {
+    const { code, output } = await type(next);
+    expect(code, output).toBe(0);
+  }
+  expect({ identity: await identityOn('mini-1'), voters: await fleet.voters(), ready: await fleet.ready() }).toEqual({
+    identity,
+    voters: SERVERS,
+    ready: [...SERVERS, 'mini-4'],
+  });
+});
+
+stage('after an uninstall of every host, the printed commands let the playbook bootstrap a cluster', async () => {
+  await Promise.all([...fleet.machines.values()].map((machine) => machine.run(UNINSTALL)));
+  await fleet.provision('mini-1', {});
+  expect(await fleet.machine('mini-1').run('journalctl -u k3s -o cat -n 9')).toContain('not started');
+
+  const { output } = await type('fleet-role status');
+  const commands = commandsIn(output);
+  expect(
+    commands.map(({ host }) => host),
+    output,
+  ).toEqual([...SERVERS, 'mini-4']);
+  for (const { host = '', command } of commands) await fleet.machine(host).run(command);
+  await fleet.provision('mini-1', {});
+  await fleet.untilVoters(['mini-1'], 'mini-1');
+  expect(await identityOn('mini-1')).not.toBe(identity);
+});

@@ -3,7 +3,7 @@ import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan } from '../../fleet/k3s-version.js';
 import { adviseBareServer, isBareServer } from '../bare-servers.js';
 import type { Facts } from '../facts.js';
-import { readLog, startService } from '../host-commands.js';
+import { readLog, startService, stopService } from '../host-commands.js';
 import type { HostFacts } from '../host-facts.js';
 import { valueOr } from '../observation.js';
 import { adviseOutage, hostsWithLeftoverGuards } from '../outage.js';
@@ -206,14 +206,18 @@ const checkNodeRegistered: HostCheck = (facts, subject) => {
   const { members } = facts;
   const { host, current, name, node, isMember, desiredRole } = subject;
   if (current === null || (node === null && isRemovedServer(facts, subject))) return null;
+  // A server registers its Node only once it has joined, which a dead member or a second cluster prevents.
+  const isJoining = subject.runningRole === 'server' && subject.unknownState === null && !subject.hasServerData;
+  if (isJoining || (subject.needsRejoin && members.servesForeignCluster(name))) return null;
   const declared = host.nodeName;
   const runs = Object.values(valueOr(current.services, {})).some(({ state }) => state === 'running');
   if (!runs || node !== null || isMember || members.nodes === null || desiredRole === 'nobody') return null;
+  const fallback = [stopService(subject, subject.runningRole ?? host.role), APPLY];
   const names = [...members.nodes.keys()].slice(0, 20).join(', ');
   return [
     'unknown-node',
-    `k3s is running on ${name}, but the cluster has no Node ${declared === null ? 'for it' : `named ${declared}`}. The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise check its log with ${quoteCommands(readLog(subject))}, or set github_runner_cluster_node_name for the host.`,
-    remedyOf({ kind: 'wait' }, readLog(subject)),
+    `k3s is running on ${name}, but the cluster has no Node ${declared === null ? 'for it' : `named ${declared}`}. The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise check its log with ${quoteCommands(readLog(subject))}, or set github_runner_cluster_node_name for the host. If it is the right machine but has the wrong join URL, run ${quoteCommands(...fallback)}.`,
+    { actions: [{ kind: 'wait' }, readLog(subject)], fallback },
   ];
 };
 

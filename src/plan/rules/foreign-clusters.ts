@@ -8,8 +8,9 @@ import { type Advice, APPLY, advise, inline, rejoin, STATUS } from '../remedy.js
 export function checkForeignClusters(facts: Facts): readonly Refusal[] {
   const { members, state } = facts;
   if (members.foreignClusters.length === 0) return [];
-  const { mode, host: target } = state.intent;
-  if (members.identity !== null && mode === 'rejoin' && members.servesForeignCluster(target ?? '')) return [];
+  const target = state.intent.mode === 'rejoin' ? facts.host(state.intent.host ?? '') : undefined;
+  const isRepair = target !== undefined && (members.servesForeignCluster(target.name) || target.did('stop-service'));
+  if (members.identity !== null && isRepair) return [];
   const hosts = members.foreignClusters.flatMap((partition) => partition.hosts);
   return [{ code: 'two-identities', hosts, ...inline(adviseForeignClusters(facts)) }];
 }

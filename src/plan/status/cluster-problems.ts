@@ -33,7 +33,8 @@ const checkAvailability: Check = (facts, { quorum, datastore }, evidence) => {
   const blockers = [...supersededNotes(facts), ...clusterBlockers(facts)]
     .filter(({ code }) => !REPLACED.includes(code))
     .map(refusalError);
-  if (quorum === true && members.identity !== null) return blockers;
+  // Each server of a second cluster then has an error of its own.
+  if (quorum === true && members.identity !== null) return blockers.filter(({ code }) => code !== 'two-identities');
   // A recovery would be refused for the same reason.
   if (blockers.some(({ code }) => code === 'unsupported-server') && votersToStart(facts).length === 0) return blockers;
   if (blockers.length > 0 && quorum !== false) return blockers;

@@ -1,6 +1,6 @@
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { type Advice, APPLY, advise, rejoin, withFallback } from './remedy.js';
+import { type Advice, APPLY, advise, rejoin } from './remedy.js';
 import type { Step } from './step.js';
 
 // A declared server without k3s. Provisioning tools start k3s as they install it, which bootstraps a second cluster on
@@ -54,6 +54,6 @@ export function adviseBareServer(facts: Facts, host: HostFacts): Advice {
   }
   if (canFence(facts, host)) return advise(`${warning} To fence the host and get the next step, run:`, join);
   const obstacle = host.current?.obstacle ?? 'The input install-guards is never.';
-  const text = `${warning} The host cannot be fenced. ${obstacle} Fix that, or list a surviving server first and declare ${name} as an agent. Then install k3s, and promote it in a later commit.`;
-  return withFallback(advise(text), { kind: 'declare', host: name, role: 'agent' }, APPLY);
+  const text = `${warning} The host cannot be fenced. ${obstacle} Swap ${name} with an agent in the inventory, or reduce the servers to an odd number without it, and list a surviving server first. Install k3s there as an agent, for that host only (--limit ${name}). You can promote it again after you run:`;
+  return advise(text, { kind: 'declare', host: name, role: 'agent' }, { kind: 'install', host: name }, APPLY);
 }

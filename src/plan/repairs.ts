@@ -75,9 +75,9 @@ export const accessFault: Check = (facts, host) => {
     const fix = obstacle ?? 'Fix that on the host, or set ansible_become: true if it is a permission error.';
     return fault('unknown-state', `${name} could not be inspected: ${unknownState.replace(/\.$/, '')}. ${fix}`);
   }
-  return host.isProvisioned || (host.needsMemberRemoval && !host.needsRejoin)
-    ? null
-    : { ...adviseInstallation(facts, host), code: 'not-provisioned' };
+  // A former server's member is removed before k3s is installed, if the host can be fenced.
+  const leavesFirst = host.isMember && host.desiredRole !== 'server' && current?.obstacle === null;
+  return host.isProvisioned || leavesFirst ? null : { ...adviseInstallation(facts, host), code: 'not-provisioned' };
 };
 
 export function adviseInstallation(facts: Facts, host: HostFacts): Advice {

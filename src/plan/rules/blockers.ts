@@ -1,6 +1,6 @@
 import { keepsNodeName } from '../../fleet/diff/compare-clusters.js';
 import { withArticle } from '../../fleet/fleet.js';
-import { isOlderThan } from '../../fleet/k3s-version.js';
+import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
 import { adviseBareServer, isBareServer } from '../bare-servers.js';
 import type { Facts } from '../facts.js';
 import { readLog, startService, stopService } from '../host-commands.js';
@@ -276,13 +276,11 @@ const checkDatastoreLost: HostCheck = (facts, host) => {
 };
 
 /** Older k3s releases do not reliably track members that leave and rejoin, or lack `etcd-snapshot --etcd-server`. */
-const OLDEST_K3S = 'v1.30.3';
-
 const checkK3sVersion: HostCheck = (_facts, { node, name }) => {
-  if (!isOlderThan(node?.version ?? '', OLDEST_K3S)) return null;
+  if (!isOlderThan(node?.version ?? '', OLDEST_SUPPORTED)) return null;
   return [
     'old-k3s',
-    `${name} runs k3s ${node?.version}, but role changes require ${OLDEST_K3S.slice(1)} or later. Upgrade k3s first.`,
+    `${name} runs k3s ${node?.version}, but role changes require ${OLDEST_SUPPORTED} or later. Upgrade k3s first.`,
   ];
 };
 

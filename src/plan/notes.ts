@@ -1,6 +1,7 @@
 import { parseK3sVersion } from '../fleet/k3s-version.js';
 import { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
+import { joinUrlNotes } from './join-url-notes.js';
 import { hostsWithLeftoverGuards } from './outage.js';
 import { pendingRestartNotes } from './pending-restarts.js';
 import { recoveryNotes, supersededNotes } from './recovery/notes.js';
@@ -21,10 +22,12 @@ function comparesKeysOnDisk(version: string): boolean {
 
 export function notesOf(state: ClusterState): readonly Note[] {
   const { cluster } = state.desired;
-  if (!cluster.valid || !state.observed.observed) return [];
+  if (!cluster.valid) return [];
+  if (!state.observed.observed)
+    return state.desired.base?.controller === false ? joinUrlNotes(new Facts(state, SAFETY_RULES)) : [];
   const facts = new Facts(state, SAFETY_RULES);
   if (state.intent.recovery !== undefined) return recoveryNotes(facts, state.intent.recovery);
-  const notes = [...supersededNotes(facts)];
+  const notes = [...supersededNotes(facts), ...joinUrlNotes(facts)];
   const contacted = new Set(hostsToContact(state.desired).map(({ host }) => host.name));
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
   const addNote = (

@@ -204,9 +204,11 @@ export class JoinUrls {
     // A voter with a datastore does not use its join URL, so the update can wait.
     if (stays(currentTarget) || (host.member === 'voter' && host.hasDatastore && !host.needsMemberRemoval))
       return written;
+    // If every voter leaves, the current target serves until its turn. An unhealthy one leaves first.
+    const leavesFirst = currentTarget?.needsMemberRemoval === true && !currentTarget.isHealthyVoter;
     const next =
       this.#hosts.find(stays) ??
-      (currentTarget !== host && currentTarget?.member === 'voter' ? currentTarget : undefined) ??
+      (currentTarget !== host && currentTarget?.member === 'voter' && !leavesFirst ? currentTarget : undefined) ??
       this.#hosts.find((other) => other !== host && other.isHealthyVoter);
     return next === undefined ? written : urlFor(next);
   }

@@ -19,6 +19,7 @@ interface EtcdBoundary {
 
 const ETCD_BOUNDARIES: readonly EtcdBoundary[] = [
   {
+    // v1.33.13 is known to have etcd 3.6. The two releases before it are included as a precaution.
     since: 'v1.33.11-rc1',
     etcd: '3.6',
     requires: '3.5.26',

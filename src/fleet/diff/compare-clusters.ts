@@ -318,7 +318,7 @@ function addressWarning(head: Cluster, pairs: HostPairs, host: Host): readonly W
     return other.role === 'server' && previous?.role === 'server' && !hasNewServerAddress(previous, other);
   };
   const fix = head.hosts.some(keeps)
-    ? `rejoin the server (mode: rejoin and host: ${host.name}). On a new machine, first install k3s as an agent only`
+    ? `rejoin the server (mode: rejoin and host: ${host.name}). On a new machine, do that before you run your playbook`
     : 'the cluster will stay down, because no server keeps its address. Change one address at a time';
   const message = `The address of server ${host.name} changed. If this is a new machine, or etcd uses the old address, ${fix}.`;
   return [{ code: 'server-address', message, file, line, hosts: [host.name] }];

@@ -11,7 +11,7 @@ import { type DeclaredHost, declareHost } from './declared-host.js';
 import { encryptedFileWarnings, encryptedRoleProblems } from './encrypted-files.js';
 import { groupsListedAsHosts, isUnrelated } from './misplaced-entries.js';
 import { typoProblems, typoWarnings } from './typos.js';
-import { inactiveHosts, undeclaredEndpoint } from './unread-settings.js';
+import { garbledValues, inactiveHosts, undeclaredEndpoint } from './unread-settings.js';
 import { mergeByLocation } from './validate.js';
 
 /** An inventory's clusters, and whether it is certain that they are k3s clusters. */
@@ -71,6 +71,7 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
       ? [
           ...discoveryDoubts(inventory, cluster, inputs.clusterGroups.length > 0 ? [] : found),
           ...inactiveHosts(hosts),
+          ...garbledValues(inventory, hosts),
           ...undeclaredEndpoint(inventory, hosts),
         ]
       : [];

@@ -1,8 +1,9 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import { listNames, type Warning } from '../../problem.js';
+import { listNames, type Problem, type Warning } from '../../problem.js';
 import { isJoinable, isLoopback, parseJoinUrl } from '../join-url.js';
-import { PREFIX, ROLE_SOURCE } from '../variables.js';
+import { FLAG_VARIABLES, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
+import { mergeByLocation } from './validate.js';
 
 // Variables that probably mean something to the user's playbook, but do not change what fleet-role does.
 
@@ -17,6 +18,40 @@ export function inactiveHosts(hosts: readonly DeclaredHost[]): readonly Warning[
     const message = `k3s_state is ${state} for ${listNames(names)}, but fleet-role still counts every host of the cluster as a running node. To remove a node with a drain, and a server from etcd, take it out of the cluster's groups and apply that before you run the playbook.`;
     return [{ code: 'k3s-state', message, ...users[0].read.reader.location('k3s_state'), hosts: names }];
   });
+}
+
+const GARBLED = [
+  {
+    names: FLAG_VARIABLES,
+    pattern: /\u00a0/,
+    text: 'contains a no-break space, which does not separate k3s settings. Replace it with an ordinary space',
+  },
+  {
+    names: VERSION_VARIABLES,
+    pattern: /^[\w.+-]+\s+[#;]/,
+    text: 'ends in a comment, which Ansible takes as part of the version. Put the comment on its own line',
+  },
+];
+
+/** Values that look right, but that neither k3s nor fleet-role can use. */
+export function garbledValues(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Warning[] {
+  const found = GARBLED.flatMap(({ names, pattern, text }) =>
+    hosts.flatMap((host) =>
+      names
+        .flatMap((name) => inventory.valuesOf(host.name, name)[0] ?? [])
+        .filter(({ written }) => typeof written === 'string' && pattern.test(written))
+        .map(
+          ({ name, file, line }): Problem => ({
+            code: 'bad-value',
+            message: `${name} ${text}.`,
+            file,
+            line,
+            hosts: [host.name],
+          }),
+        ),
+    ),
+  );
+  return mergeByLocation(found);
 }
 
 const SHARED_ADDRESS =

@@ -90,3 +90,11 @@ test.each([
 ])('k3s_state: %s warns about %j', async (state, hosts) => {
   expect((await withVariables({ k3s_state: state }, 'agent')).warning('k3s-state')?.hosts).toEqual(hosts);
 });
+
+test.each(['k3s_version=v1.33.4+k3s1 # pinned', 'extra_server_args=--debug\u00a0--cluster-init'])(
+  '%s causes a warning',
+  async (line) => {
+    const plan = await planEdit({ 'hosts.ini': `[master]\na\n[all:vars]\n${line}\n` });
+    expect(plan.warning('bad-value')).toMatchObject({ line: 4, hosts: ['a'] });
+  },
+);

@@ -64,7 +64,7 @@ function rejectNewBootstrapServer(before: Cluster, cluster: Cluster, { pairs, le
         ? `Set ${PREFIX}bootstrap: true for ${stays.name} instead`
         : `List ${first.name} after ${stays.name}`;
   const hint = renameHint(leaving, [first, ...cluster.hosts.filter((host) => host !== first && !pairs.has(host.name))]);
-  const message = `${first.name} is a new host and would be the first server, so your provisioning tool would bootstrap a second cluster on it.${hint}${hint && ' If it is a new machine:'} ${fix}.`;
+  const message = `${first.name} is a new host and would be the first server, so your provisioning tool would bootstrap a second cluster on it. ${fix}.${hint}`;
   const problem: Problem = { code: 'new-first-server', message, ...first.location, hosts: [first.name] };
   return { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
 }

@@ -9,6 +9,7 @@ import type { Edit } from './edit.js';
 import { encryptedEdits } from './encrypted-edits.js';
 import { recreatedContainers, strandedArcVariables } from './playbook-effects.js';
 import { removalProblems, stillListed } from './removals.js';
+import { possibleRenames } from './renames.js';
 import { oldVersion, versionEdits } from './version-edits.js';
 
 /** Adds the findings that need both commits' inventories. `changed` lists the files that differ. */
@@ -33,6 +34,7 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
     const warnings = [
       ...encryptedEdits(edit, changed),
       ...stillListed(edit),
+      ...possibleRenames(edit),
       ...oldVersion(edit),
       ...versions.warnings,
       ...sshAddresses(edit),

@@ -1,10 +1,35 @@
+import type { Warning } from '../../problem.js';
 import type { Host } from '../fleet.js';
+import type { Edit } from './edit.js';
 
 /** How to declare a rename, for an edit that replaces hosts by unknown ones. Empty, or a sentence after a space. */
 export function renameHint(removed: readonly Host[], added: readonly Host[]): string {
   const [host] = added;
-  const old = removed.find(({ role }) => role === host?.role);
+  const old = removed.find(({ role }) => role === host?.role) ?? removed[0];
   if (host === undefined || old === undefined) return '';
   const others = Math.min(removed.length, added.length) > 1 ? ', and likewise for each renamed host' : '';
   return ` If ${host.name} is the machine ${old.name} under a new name, set ansible_host: ${old.connection.host} for it${others}. That makes the edit a rename.`;
+}
+
+/** Warns if an added host has the address of a removed one in some variable, or its name in another domain. */
+export function possibleRenames({ after, kept, removed, inventory }: Edit): readonly Warning[] {
+  if (removed.length === 0) return [];
+  const known = new Set(kept.map(({ host }) => host));
+  return after.hosts
+    .filter((host) => !known.has(host))
+    .flatMap((host): readonly Warning[] => {
+      const own = inventory
+        .namesOf(host.name)
+        .flatMap((name) => inventory.valuesOf(host.name, name)[0] ?? [])
+        .filter(({ source }) => source === `host ${host.name}` || source.includes('host_vars/'));
+      const values = new Set(own.map(({ written }) => written));
+      const old = removed.find(
+        ({ name, connection }) =>
+          connection.host !== host.connection.host &&
+          (values.has(connection.host) || host.name.startsWith(`${name}.`) || name.startsWith(`${host.name}.`)),
+      );
+      if (old === undefined) return [];
+      const message = `This edit removes ${old.name} and adds ${host.name}.${renameHint([old], [host])}`;
+      return [{ code: 'possible-rename', message, ...host.location, hosts: [host.name, old.name] }];
+    });
 }

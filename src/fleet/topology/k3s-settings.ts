@@ -62,9 +62,9 @@ function entriesOf({ name, written }: Variable, render: Render): readonly Entry[
   if (!NAMES.some((each) => text.includes(each) || template.includes(each))) return [];
   // An expression such as `{{ '--cluster-init' if ha else '' }}` may produce a whole setting.
   const active = text.replace(/(?:^|\s)#.*/g, '');
-  const words = unresolved
-    .filter((_, index) => active.includes(`${UNKNOWN}${index}_`))
-    .flatMap((tag) => tag.match(/\w[\w-]*/g) ?? []);
+  const words = [...active.matchAll(new RegExp(`${UNKNOWN}(\\d+)_`, 'g'))].flatMap(
+    ([, index]) => unresolved[Number(index)]?.match(/\w[\w-]*/g) ?? [],
+  );
   const possible = words.map((word): Entry => [word, UNKNOWN]);
   return [...possible, ...(name.endsWith('_args') ? flagsIn(text) : keysIn(text))];
 }
@@ -86,11 +86,19 @@ function wordsIn(text: string): readonly string[] {
   }
 }
 
+/** Bounds the time to parse a document once for each host. */
+const MAX_DOCUMENT_LENGTH = 4096;
+
 /** The branches of a template can make the whole document invalid. Its lines are then read one by one. */
 function keysIn(text: string): readonly Entry[] {
   const read = (part: string): readonly Entry[] | null => {
     const value = parseValue(part) ?? null;
     return isValueMap(value) ? Object.entries(value) : null;
   };
-  return read(text) ?? text.split('\n').flatMap((line) => read(line) ?? []);
+  const lines = text.split('\n');
+  const whole = text.length > MAX_DOCUMENT_LENGTH ? null : read(text);
+  return (
+    whole ??
+    NAMES.flatMap((name) => read(lines.findLast((line) => line.trimStart().startsWith(`${name}:`)) ?? '') ?? [])
+  );
 }

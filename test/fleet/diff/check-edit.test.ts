@@ -31,6 +31,16 @@ describe('removals', () => {
     expect((await planEdit(base, `${head} [workers:children] ${group}`)).result).toBe('a | b c');
   });
 
+  test.each([
+    ['192.0.2.2', 'b ip=192.0.2.2'],
+    ['b', 'b.lan'],
+  ])('the agent %s may have been renamed to %s', async (old, now) => {
+    const plan = (agent: string) => planEdit(`[master] a [node] ${old}`, `[master] a [node] ${agent}`);
+    expect((await plan(now)).warning('possible-rename')?.message).toContain(`ansible_host: ${old}`);
+    expect((await plan(`${now} ansible_host=${old}`)).changes).toEqual([expect.stringMatching(/^renamed/)]);
+    expect((await plan('c')).warningCodes).toEqual([]);
+  });
+
   test('deleting k3s_role does not remove the host', async () => {
     const hosts = '[k3s] a k3s_role=server b k3s_role=agent c';
     expect((await planEdit(`${hosts} k3s_role=agent`, hosts)).result).toBe('unclear-roles');

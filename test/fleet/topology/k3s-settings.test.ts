@@ -88,7 +88,7 @@ test.each([
   ['stopped', ['b']],
   ['installed', undefined],
 ])('k3s_state: %s warns about %j', async (state, hosts) => {
-  expect((await withVariables({ k3s_state: state }, 'agent')).warning('k3s-state')?.hosts).toEqual(hosts);
+  expect((await withVariables({ k3s_state: state }, 'agent')).warning('inactive-host')?.hosts).toEqual(hosts);
 });
 
 test.each(['k3s_version=v1.33.4+k3s1 # pinned', 'extra_server_args=--debug\u00a0--cluster-init'])(

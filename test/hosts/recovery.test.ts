@@ -56,3 +56,12 @@ ExecStart=/bin/sh /run/fleet-role-reset.sh reset "/my data/server" db.before-rec
   --node-name %H $MORE
 `);
 });
+
+test('a marker keeps the previous record, and is damaged if that is', () => {
+  const previous = { id: 1, host: 'n1', snapshot: null, identity: null, formerMember: null, member: null };
+  const marker = { ...previous, id: 2, run: 'a run', previous };
+  const read = (value: object) =>
+    parseRecoveryFiles('.', (name) => (name === 'recovering' ? JSON.stringify(value) : undefined));
+  expect(read(marker)).toEqual({ kind: 'known', value: { marker, record: null } });
+  expect(read({ ...marker, previous: { id: 1 } })).toMatchObject({ kind: 'unknown' });
+});

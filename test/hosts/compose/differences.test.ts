@@ -1,0 +1,42 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { Host } from '../../../src/fleet/fleet.js';
+import { guardsOf, serverLeftovers } from '../../../src/hosts/compose/differences.js';
+import { parseProject, ROLE_MOUNT } from '../../../src/hosts/compose/project.js';
+
+const RELEASED = readFileSync('test/upgrade/format-2/node-entrypoint.sh', 'utf8').trimEnd();
+
+function projectOf(lines: string, target = ROLE_MOUNT) {
+  const services = { k3s: { image: 'k3s', command: ['server'], volumes: [{ target }] } };
+  return parseProject({ kind: 'done', stdout: `${lines}\nconfig\n${JSON.stringify({ services })}` });
+}
+
+test.each([
+  { name: 'intact', script: RELEASED, target: ROLE_MOUNT, differences: [] },
+  {
+    name: 'edited',
+    script: `${RELEASED} x`,
+    target: ROLE_MOUNT,
+    differences: ['fleet-role.d/node-entrypoint.sh was modified'],
+  },
+  {
+    name: 'unmounted',
+    script: RELEASED,
+    target: '/other',
+    differences: ['the service k3s does not mount fleet-role.d'],
+  },
+])("an earlier release's guards are $name", ({ script, target, differences }) => {
+  expect(guardsOf(projectOf(script.replace(/^/gm, 'format-1 node-entrypoint.sh '), target))).toEqual({
+    hasGuards: false,
+    hasEarlierGuards: differences.length === 0,
+    guardDifferences: differences,
+  });
+});
+
+test.each([
+  { role: 'agent', profiles: 'server,metrics', leftovers: ['COMPOSE_PROFILES=server in .env'] },
+  { role: 'agent', profiles: 'server,agent', leftovers: [] },
+  { role: 'server', profiles: 'server', leftovers: [] },
+])('the profiles $profiles on the $role', ({ role, profiles, leftovers }) => {
+  expect(serverLeftovers({} as Host, projectOf(`role ${role}\nenv 1:COMPOSE_PROFILES=${profiles}`))).toEqual(leftovers);
+});

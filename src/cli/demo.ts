@@ -5,6 +5,11 @@ import { join } from 'node:path';
 import type { Logger } from '../log.js';
 import type { Options } from './arguments.js';
 
+const VERSIONS = [
+  { sign: '-', servers: ['node1', 'node2', 'node3'], agents: ['node4', 'node5'] },
+  { sign: '+', servers: ['node1', 'node3', 'node4'], agents: ['node2', 'node5'] },
+];
+
 function inventory(servers: readonly string[], agents: readonly string[]): string {
   return ['[server]', ...servers, '[agent]', ...agents, '[all:vars]', 'fleet_role_enabled=true', ''].join('\n');
 }
@@ -24,10 +29,12 @@ export async function runDemo(plan: (inputs: Options) => Promise<number>, logger
   };
   try {
     git('init', '--quiet');
-    commit(inventory(['node1', 'node2', 'node3'], ['node4', 'node5']));
-    commit(inventory(['node1', 'node3', 'node4'], ['node2', 'node5']));
-    logger.info('This demo plans an edit of an example inventory. No host is contacted.\n');
-    logger.info(git('diff', '--unified=20', 'HEAD~1').split('@@\n').at(-1) ?? '');
+    logger.info('This demo plans an edit of an example inventory. No host is contacted.');
+    for (const { sign, servers, agents } of VERSIONS) {
+      commit(inventory(servers, agents));
+      logger.info(`${sign} [server] ${servers.join(' ')}   [agent] ${agents.join(' ')}`);
+    }
+    logger.info('');
     return await plan({ mode: 'plan', repository: directory, ref: 'HEAD', 'base-ref': 'HEAD~1' });
   } finally {
     rmSync(directory, { recursive: true, force: true });

@@ -7,6 +7,7 @@ import { readAnsibleConfig } from './ansible-config.js';
 import { type Options, readCommandLine } from './arguments.js';
 import { runDemo } from './demo.js';
 import { withFlagNames } from './flag-names.js';
+import { runInit } from './init/init.js';
 import { unsupportedNode } from './node-version.js';
 import { confirm, repeatSummary, reserveStdout } from './output.js';
 import { readPassword } from './passwords.js';
@@ -23,10 +24,16 @@ export async function runCli(args: readonly string[]): Promise<number> {
     if (unsupported !== null) throw new UserError(unsupported);
     const finish = createFinish(options);
     if (options.mode === 'demo') {
-      return await runDemo((inputs) => invoke({ readInput: (name) => inputs[name] ?? '', finish }), logger);
+      return await runDemo(
+        (inputs) => invoke({ readInput: (name) => inputs[name] ?? '', finish, isBrief: true }),
+        logger,
+      );
     }
     const usesShortOption = args.some((arg) => arg.startsWith('-i'));
-    return await invoke({ ...(await prepare(options, usesShortOption, logger)), finish, reword: withFlagNames });
+    const frontEnd = await prepare(options, usesShortOption, logger);
+    if (options.mode !== 'init') return await invoke({ ...frontEnd, finish, reword: withFlagNames });
+    await runInit(options, frontEnd, logger);
+    return 0;
   } catch (error) {
     logger.error(withFlagNames(messageOf(error)));
     return 1;
@@ -70,8 +77,8 @@ async function prepare(options: Options, usesShortOption: boolean, logger: Logge
 function createFinish(options: Options): NonNullable<FrontEnd['finish']> {
   const writeJson = options.json ? reserveStdout() : null;
   return (report, { result, exitCode }) => {
-    if (writeJson === null) repeatSummary(report, process.stdout);
-    else writeJson(`${JSON.stringify(report.status ?? planToJson(report.plan), null, 2)}\n`);
+    if (writeJson === null && options.mode !== 'demo') repeatSummary(report, process.stdout);
+    writeJson?.(`${JSON.stringify(report.status ?? planToJson(report.plan), null, 2)}\n`);
     const hasChanges = result === 'planned' || result === 'applied' || result === 'drifted';
     return options['detailed-exitcode'] && (hasChanges || result === 'unhealthy') ? 2 : exitCode;
   };

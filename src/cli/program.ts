@@ -6,32 +6,51 @@ const GROUPS = {
   Inventory:
     'inventory repository ref base-ref branch playbook-dir cluster-groups server-groups agent-groups vault-password-file ask-vault-pass',
   Connection: 'ssh-config ssh-user ssh-private-key ssh-known-hosts ask-become-pass become-password-file parallelism',
-  Output: 'json detailed-exitcode',
 };
-const READS = `${GROUPS.Inventory} json`;
-const CONNECTS = `${READS} ${GROUPS.Connection} detailed-exitcode`;
+const CONNECTS = `${GROUPS.Inventory} ${GROUPS.Connection} json detailed-exitcode`;
 const PLANS = `${CONNECTS} drain runner-selector rollout force-unreachable allow-rollback ignore-preflight`;
-const WRITES = `${PLANS} yes dry-run drain-timeout step-timeout lock-timeout`;
+const WRITES = `${PLANS} drain-timeout step-timeout lock-timeout`;
 
-/** Every command accepts every option. Its help lists only those that matter to it. */
-const COMMANDS: readonly (readonly [usage: string, description: string, options: string])[] = [
-  ['plan', 'Preview inventory changes, including uncommitted ones', `${PLANS} observe measure`],
-  ['apply', 'Change the hosts to match the committed inventory', WRITES],
-  ['rejoin HOST', 'Rejoin a server to its cluster as a new etcd member', WRITES],
+/** Every command accepts every option. Its help lists only those that matter to it, the common ones first. */
+const COMMANDS: readonly (readonly [usage: string, description: string, common: string, others: string])[] = [
+  [
+    'init',
+    'Set up this repository: pin its groups, add the workflow',
+    'inventory observe network action yes dry-run',
+    `${GROUPS.Inventory.replace(' ref base-ref', '')} ${GROUPS.Connection} comment overwrite`,
+  ],
+  [
+    'plan',
+    'Preview inventory changes, including uncommitted ones',
+    'inventory base-ref observe json',
+    `${PLANS} measure`,
+  ],
+  ['apply', 'Change the hosts to match the committed inventory', 'inventory dry-run yes', WRITES],
+  ['rejoin HOST', 'Rejoin a server to its cluster as a new etcd member', 'inventory dry-run yes', WRITES],
   [
     'recover HOST',
     'Restore quorum from the surviving HOST (experimental)',
-    `${CONNECTS} snapshot confirm force-unreachable abandon dry-run step-timeout lock-timeout`,
+    'inventory snapshot confirm force-unreachable abandon dry-run',
+    `${CONNECTS} step-timeout lock-timeout`,
   ],
-  ['drift', 'Compare the hosts with the last applied commit', `${CONNECTS} measure`],
+  ['drift', 'Compare the hosts with the last applied commit', 'inventory json', `${CONNECTS} measure`],
   [
     'status',
     'Show the health of each cluster and its hosts',
+    'inventory json',
     `${CONNECTS.replace(' base-ref branch', '')} drain runner-selector ignore-preflight`,
   ],
-  ['explain HOST', 'Show why a host has its role', READS],
-  ['demo', 'Plan a server move in an example inventory', ''],
+  ['explain HOST', 'Show why a host has its role', 'inventory json', GROUPS.Inventory],
+  ['demo', 'Plan a server move in an example inventory', '', ''],
 ];
+
+/** Descriptions that replace those of action.yml in the help of init. */
+const INIT_HELP: Readonly<Record<string, string>> = {
+  observe: 'Compare the inventory with the running cluster, and test SSH and sudo.',
+  'dry-run': 'Show the changes without writing them.',
+  branch: 'Branch whose pushes the workflow applies. Defaults to the default branch.',
+  comment: 'Make the workflow post each plan as a pull request comment.',
+};
 
 /** The options that the Action does not have, or that mean more on a command line. */
 const OPTIONS: Readonly<Record<string, string>> = {
@@ -46,6 +65,10 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--ssh-known-hosts <path>': 'Host keys to trust instead of ~/.ssh/known_hosts.',
   '-K, --ask-become-pass': 'Ask for the sudo password.',
   '--become-password-file <path>': 'File that contains the sudo password, or a program that prints it.',
+  '--network <route>':
+    'How the workflow reaches the hosts: tailscale, self-hosted or public. Suggested from their addresses.',
+  '--action <reference>': 'OWNER/REPOSITORY@REF of the Action. Defaults to the origin of this copy.',
+  '--overwrite': 'Replace a workflow file that has other changes.',
   '-y, --yes': 'Do not ask for confirmation.',
   '--json': 'Print the plan or status as JSON, and everything else to standard error.',
   '--detailed-exitcode':
@@ -65,28 +88,35 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
     .allowExcessArguments()
     .exitOverride();
   for (const option of allOptions()) program.addOption(option);
-  const listing = (names: string): Partial<Help> => ({
+  const listing = (common: string, others: string): Partial<Help> => ({
     subcommandTerm: (command) => `${command.name()} ${command.usage().replace('[options]', '').trim()}`.trim(),
     formatHelp(command, helper) {
       // Only the listing is filtered. Suggestions for typos still draw on all options.
       const all = new Help().visibleOptions(program);
-      helper.visibleOptions = () =>
-        `${names} help`.split(' ').flatMap((name) => all.filter((each) => each.name() === name));
+      const first = `${common} help`.split(' ');
+      const names = [...new Set([...first, ...others.split(' ')])];
+      const listed = names.flatMap((name) => all.filter((each) => each.name() === name));
+      for (const option of listed) {
+        const name = option.name();
+        option.helpGroup(first.includes(name) ? 'Options:' : headingOf(name));
+        if (command.name() === 'init') option.description = INIT_HELP[name] ?? option.description;
+      }
+      helper.visibleOptions = () => listed;
       return Help.prototype.formatHelp.call(helper, command, helper);
     },
   });
   const run = (_options: unknown, command: Command): void => onCommand(command.name(), command.args);
-  for (const [usage, description, options] of COMMANDS) {
+  for (const [usage, description, common, others] of COMMANDS) {
     const [name = '', ...operands] = usage.split(' ');
     program
       .command(name)
       .usage([...operands, '[options]'].join(' '))
       .description(description)
-      .configureHelp(listing(options))
+      .configureHelp(listing(common, others))
       .action(run);
   }
   program.command('auto', { hidden: true }).action(run);
-  return program.configureHelp(listing('version'));
+  return program.configureHelp(listing('version', ''));
 }
 
 function allOptions(): readonly Option[] {
@@ -101,8 +131,10 @@ function allOptions(): readonly Option[] {
       options.push(new Option(`--${name} <value>`, input.description + suffix));
     }
   }
-  for (const [group, names] of Object.entries(GROUPS)) {
-    for (const option of options) if (names.split(' ').includes(option.name())) option.helpGroup(`${group}:`);
-  }
   return options;
+}
+
+function headingOf(option: string): string {
+  const [group = 'Advanced'] = Object.entries(GROUPS).find(([, names]) => names.split(' ').includes(option)) ?? [];
+  return `${group}:`;
 }

@@ -27,13 +27,15 @@ export interface FrontEnd {
   readonly operator?: Operator;
   /** Adapts a message that names the Action's inputs before it is logged. */
   readonly reword?: (message: string) => string;
+  /** Logs only the summary, the diff and the chart of a plan. */
+  readonly isBrief?: boolean;
   /** Called after the report is published. Returns the exit code. */
   readonly finish?: (report: RunReport, verdict: Verdict) => number;
 }
 
 /** Validates the inputs, runs the command and publishes its report. Returns the exit code. */
 export async function invoke(frontEnd: FrontEnd): Promise<number> {
-  const { readInput, onSecretFiles = () => {}, onCheckRun, operator, finish, reword } = frontEnd;
+  const { readInput, onSecretFiles = () => {}, onCheckRun, operator, finish, reword, isBrief = false } = frontEnd;
   for (const secret of secretsOf(readInput)) maskSecret(secret);
   const logger = processLogger();
   const signal = handleInterrupts(logger);
@@ -42,6 +44,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
   const destinations = (): Destinations => ({
     checkRun: workflow?.checkRun ?? null,
     reword,
+    isBrief,
     pullRequest,
     logger,
     terminal: terminalOptions(),

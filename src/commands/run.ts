@@ -1,6 +1,6 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { openRepository } from '../git/repository.js';
+import { openRepository, type Repository } from '../git/repository.js';
 import type { RunContext } from '../github/events.js';
 import type { Mode } from '../plan/state.js';
 import type { RunReport } from '../report/run.js';
@@ -29,7 +29,18 @@ const COMMANDS: Readonly<Record<Mode, (context: CommandContext) => RunReport | P
  * Opens the fleet repository and runs the command that `event.mode` selects. Host failures are part of the report.
  * @throws UserError if an input is invalid or the head commit cannot be read.
  */
-export async function run(settings: Settings, event: RunContext, io: Io): Promise<RunReport> {
+export function run(settings: Settings, event: RunContext, io: Io): Promise<RunReport> {
+  return withRepository(settings, io, async (repository) =>
+    COMMANDS[event.mode](await createContext(settings, event, io, repository)),
+  );
+}
+
+/** Runs `work` with the fleet repository, then deletes anything that was fetched. */
+export async function withRepository<T>(
+  settings: Settings,
+  io: Io,
+  work: (repository: Repository) => Promise<T>,
+): Promise<T> {
   const repository = openRepository({
     repository: settings.repository,
     token: settings.token,
@@ -44,7 +55,7 @@ export async function run(settings: Settings, event: RunContext, io: Io): Promis
     signal: io.signal,
   });
   try {
-    return await COMMANDS[event.mode](await createContext(settings, event, io, repository));
+    return await work(repository);
   } finally {
     await repository.close();
   }

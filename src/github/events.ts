@@ -106,7 +106,8 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
   };
 }
 
-function localRun(inputs: EventInputs): RunContext {
+/** The context of a run outside a workflow. */
+export function localRun(inputs: EventInputs): RunContext {
   const mode = inputs.mode === 'auto' ? 'plan' : inputs.mode;
   const contactsHosts = needsHosts(mode, inputs);
   // Uncommitted changes can be planned but not applied, because later runs must be able to read the applied commit.

@@ -25,6 +25,8 @@ export interface Destinations {
   readonly terminal: TerminalOptions;
   /** The URL of the message reference, if known. */
   readonly docs: string | null;
+  /** Limits the log to the summary, the diff and the chart. */
+  readonly isBrief?: boolean;
   /** Adapts the messages in the log to the front end. */
   readonly reword?: ((message: string) => string) | undefined;
 }
@@ -52,7 +54,7 @@ export async function publishReport(
   annotate: boolean,
   destinations: Destinations,
 ): Promise<Verdict> {
-  const { checkRun, logger, terminal, docs, pullRequest, reword } = destinations;
+  const { checkRun, logger, terminal, docs, pullRequest, reword, isBrief } = destinations;
   const verdict = verdictOf(report);
   const { mode, clusters } = report.plan;
   const annotations = annotate && mode !== 'explain' ? annotationsOf(report.plan) : [];
@@ -76,7 +78,8 @@ export async function publishReport(
     failedStep: failure?.step ?? '',
     failureReason: failed ? visible(failure?.reason ?? cause ?? titleOf(report)) : '',
   });
-  const shown = reword === undefined ? blocks : rewordBlocks(blocks, reword);
+  const logged = blocks.filter(({ kind }, index) => !isBrief || index === 0 || kind === 'preformatted');
+  const shown = reword === undefined ? logged : rewordBlocks(logged, reword);
   const text = status === undefined ? toTerminal(shown, terminal) : statusToTerminal(shown, terminal);
   // The text is already sanitized, and the logger would escape its colour codes.
   if (terminal.colours) process.stdout.write(`${text}\n`);

@@ -66,11 +66,18 @@ describe('output', () => {
     expect((await user.run(['help', 'apply'])).stdout).toContain('--yes');
     const { stdout } = await user.run(['plan', '--help']);
     expect([stdout.includes('--observe'), stdout.includes('--yes')]).toEqual([true, false]);
+    expect(stdout.split('\n').slice(0, 20).join()).toMatch(/--inventory.*--base-ref.*--observe.*--json/);
     expect(await user.run(['plna'])).toMatchObject({ code: 1, stderr: expect.stringContaining('Did you mean plan?') });
   });
 
   test('demo plans a move outside any repository', async () => {
     expect(await user.run(['demo'], '..')).toMatchObject({ code: 0, stdout: expect.stringContaining('Promote node4') });
+  });
+
+  test('the whole demo fits a screen', async () => {
+    const { output } = await user.terminal(['demo']);
+    expect(output).toMatch(/\[server\].*Promote node4.*joins etcd/s);
+    expect(output.split('\n').length).toBeLessThanOrEqual(24);
   });
 
   test('an old Node.js gets help and a way to run the command', async () => {

@@ -1,0 +1,96 @@
+import { spawnSync } from 'node:child_process';
+import { chmodSync, lstatSync, mkdirSync, readFileSync, renameSync, rmSync, type Stats, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { messageOf, UserError } from '../../errors.js';
+
+export interface FileEdit {
+  /** From the repository root. */
+  readonly path: string;
+  /** Null for a new file. */
+  readonly before: string | null;
+  readonly after: string;
+}
+
+/** A git working tree as it is on disk. Unlike a commit, it includes ignored files, which Ansible reads too. */
+export class Checkout {
+  readonly root: string;
+
+  constructor(root: string) {
+    this.root = root;
+  }
+
+  /** The output of a git command; null if it fails. */
+  git(...args: readonly string[]): string | null {
+    const { status, stdout } = spawnSync('git', ['-c', 'core.fsmonitor=false', ...args], {
+      cwd: this.root,
+      encoding: 'utf8',
+    });
+    return status === 0 ? stdout.trim() : null;
+  }
+
+  /** The remote's default branch, else `main` or `master`, else the current branch. */
+  defaultBranch(): string | null {
+    const remote = this.git('symbolic-ref', '--short', 'refs/remotes/origin/HEAD');
+    const usual = ['origin/main', 'origin/master', 'main', 'master'];
+    const name = remote ?? usual.find((each) => this.git('rev-parse', '--verify', each) !== null);
+    return name?.replace(/^origin\//, '') ?? this.currentBranch();
+  }
+
+  currentBranch(): string | null {
+    return this.git('symbolic-ref', '--short', 'HEAD');
+  }
+
+  isIgnored(path: string): boolean {
+    return this.git('check-ignore', '--', path) !== null;
+  }
+
+  isUncommitted(path: string): boolean {
+    return this.git('--literal-pathspecs', 'status', '--porcelain', '--untracked-files=all', '--', path) !== '';
+  }
+
+  stat(path: string): Stats | undefined {
+    const isReachable = dirname(path) === '.' || this.stat(dirname(path))?.isDirectory();
+    return isReachable ? lstatSync(join(this.root, path), { throwIfNoEntry: false }) : undefined;
+  }
+
+  /** Whether the path is, or could become, a regular file that git commits. Symbolic links are not followed. */
+  isEditable(path: string): boolean {
+    for (let parent = dirname(path); parent !== '.'; parent = dirname(parent)) {
+      if (this.stat(parent)?.isDirectory() === false) return false;
+    }
+    return this.stat(path)?.isFile() !== false && !this.isIgnored(path);
+  }
+
+  read(path: string): string | null {
+    return this.stat(path)?.isFile() ? readFileSync(join(this.root, path), 'utf8') : null;
+  }
+
+  /** Replaces each file atomically and keeps its mode. Writes nothing if a file is no longer as it was shown. */
+  write(edits: readonly FileEdit[]): void {
+    const stale = edits.find(({ path, before }) => this.read(path) !== before);
+    if (stale !== undefined)
+      throw new UserError(`${stale.path} has changed in the meantime. Nothing was written. Run init again.`);
+    for (const edit of edits) {
+      try {
+        this.#replace(edit);
+      } catch (error) {
+        throw new UserError(`Cannot write ${edit.path}: ${messageOf(error)}. Fix that and run init again.`);
+      }
+    }
+  }
+
+  #replace({ path, after }: FileEdit): void {
+    const file = join(this.root, path);
+    // Ansible skips hidden files.
+    const temporary = join(dirname(file), `.${basename(file)}.${process.pid}`);
+    const mode = this.stat(path)?.mode;
+    mkdirSync(dirname(file), { recursive: true });
+    try {
+      writeFileSync(temporary, after, { flag: 'wx', mode });
+      if (mode !== undefined) chmodSync(temporary, mode);
+      renameSync(temporary, file);
+    } finally {
+      rmSync(temporary, { force: true });
+    }
+  }
+}

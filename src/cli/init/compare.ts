@@ -1,0 +1,46 @@
+import { withClients } from '../../commands/clients.js';
+import type { CommandContext } from '../../commands/context.js';
+import { status } from '../../commands/status.js';
+import { UserError } from '../../errors.js';
+import { terminalOptions } from '../../github/logger.js';
+import { rewordBlocks } from '../../report/block.js';
+import { documentOf } from '../../report/document.js';
+import { statusToTerminal } from '../../report/status-terminal.js';
+import { formatList } from '../../report/text.js';
+import { joinUrlsOf } from '../../report/topology.js';
+import { withFlagNames } from '../flag-names.js';
+import { print, show } from './display.js';
+
+/**
+ * Shows the running clusters, which also tests SSH and sudo. `context` must be that of a status.
+ * @throws UserError unless every host is healthy in its declared role.
+ */
+export async function compareWithCluster(context: CommandContext): Promise<void> {
+  const report = await status(context);
+  print(statusToTerminal(rewordBlocks(documentOf(report), withFlagNames), terminalOptions()));
+  if (report.status?.healthy !== true) {
+    throw new UserError(
+      'The hosts could not be confirmed to match the inventory, so nothing was written. Fix the problems above, or run init with --no-observe.',
+    );
+  }
+  const lines = ['SSH and any required sudo work on every host, and each runs in its declared role.'];
+  for (const { input, observed } of await withClients(context, (access) => access.assessAll())) {
+    const { cluster } = input.desired;
+    const datastore = report.status.clusters.find(({ name }) => name === cluster.name)?.datastore;
+    if (datastore && datastore !== cluster.datastore) {
+      lines.push(
+        `Warning: ${cluster.name} runs on ${datastore}, not ${cluster.datastore}. Set github_runner_cluster_datastore: ${datastore}.`,
+      );
+    }
+    const declared = ['', ...joinUrlsOf(cluster), ...cluster.hosts.map(({ joinUrlFile }) => joinUrlFile)];
+    const urls = [...observed.hosts.values()].flatMap((host) => (host.kind === 'reached' ? host.joinUrl : []));
+    const others = [...new Set(urls)].filter((url) => !declared.includes(url));
+    if (others.length > 0) {
+      lines.push(
+        `Warning: nodes of ${cluster.name} join through ${formatList(others)}, which the inventory does not declare. "fleet-role plan --observe" shows whether adoption changes that.`,
+      );
+    }
+  }
+  if (context.io.signal.aborted) throw new UserError('Cancelled. Nothing was written.');
+  show([{ kind: 'text', lines }]);
+}

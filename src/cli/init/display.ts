@@ -1,0 +1,56 @@
+import { structuredPatch } from 'diff';
+import type { Block } from '../../report/block.js';
+import { groupFindings } from '../../report/findings.js';
+import { agentsOf, joinUrlsOf } from '../../report/topology.js';
+import { render } from '../output.js';
+import type { FileEdit } from './checkout.js';
+import type { Project } from './project.js';
+
+/** Prints text that is already escaped, as a paragraph. */
+export function print(text: string): void {
+  process.stdout.write(`${text}\n\n`);
+}
+
+export function show(blocks: readonly Block[]): void {
+  if (blocks.length > 0) print(render(blocks));
+}
+
+export function say(message: string): void {
+  show([{ kind: 'text', lines: [message] }]);
+}
+
+/** What discovery found. Lists are never shortened, because the user is about to pin them. */
+export function discoveryBlocks({ fleet, inventory, source }: Project): readonly Block[] {
+  const list = (names: readonly string[]): string => names.join(', ') || 'none';
+  const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
+  const ignored = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
+  const clusters = fleet.clusters.map(
+    (cluster): Block => ({
+      kind: 'text',
+      lines: [
+        `Cluster: ${cluster.name}`,
+        `Servers: ${list(cluster.servers)}`,
+        `Agents: ${list(agentsOf(cluster))}`,
+        `Join address: ${list(joinUrlsOf(cluster))}`,
+        `Datastore: ${cluster.datastore}`,
+        cluster.discoverySummary,
+        ...groupFindings(cluster.warnings, cluster).map((item) => ({ ...item, text: `Warning: ${item.text}` })),
+      ],
+    }),
+  );
+  return [
+    { kind: 'text', lines: [`Inventory: ${list(source.files)}`, `Ignored hosts: ${list(ignored)}`] },
+    ...clusters,
+  ];
+}
+
+/** A diff without context, because neighbouring lines may hold the cluster token. */
+export function editBlocks({ path, before, after }: FileEdit): readonly Block[] {
+  const terminated = (text: string): string => text.replaceAll('\r\n', '\n').replace(/[^\n]$/, '$&\n');
+  const { hunks } = structuredPatch(path, path, terminated(before ?? ''), terminated(after), '', '', { context: 0 });
+  const lines = hunks.flatMap((hunk) => [...(before === null ? [] : [`@@ line ${hunk.newStart} @@`]), ...hunk.lines]);
+  return [
+    { kind: 'heading', text: `${before === null ? 'Create' : 'Edit'} ${path}` },
+    { kind: 'preformatted', isDiff: true, lines },
+  ];
+}

@@ -1,0 +1,127 @@
+import { tmpdir } from 'node:os';
+import { basename, dirname } from 'node:path';
+import { createContext } from '../../commands/context.js';
+import type { FrontEnd } from '../../commands/invoke.js';
+import type { Io } from '../../commands/io.js';
+import { withRepository } from '../../commands/run.js';
+import { UserError } from '../../errors.js';
+import { locate } from '../../git/location.js';
+import type { Repository } from '../../git/repository.js';
+import { localRun } from '../../github/events.js';
+import { maskSecret } from '../../github/logger.js';
+import type { Logger } from '../../log.js';
+import { createSops } from '../../reconcile/sops.js';
+import { formatList } from '../../report/text.js';
+import { readSettings, type Settings } from '../../settings/settings.js';
+import type { Options } from '../arguments.js';
+import { Checkout, type FileEdit } from './checkout.js';
+import { completeChoices, readChoices } from './choices.js';
+import { compareWithCluster } from './compare.js';
+import { discoveryBlocks, editBlocks, say, show } from './display.js';
+import { planAccess } from './logins.js';
+import { nextSteps } from './next-steps.js';
+import { readProject } from './project.js';
+import { createQuestions, type Questions } from './questions.js';
+import { filesWithVariables, planVariables } from './variables.js';
+import { choicesIn, renderWorkflow, WORKFLOW_PATH, type WorkflowSpec } from './workflow.js';
+
+/** Sets up a fleet repository: pins its groups, writes the workflow and prints what remains. No host is changed. */
+export async function runInit(options: Options, { readInput, operator }: FrontEnd, logger: Logger): Promise<void> {
+  const unsupported = ['ref', 'base-ref', 'json'].find((name) => name in options);
+  if (unsupported !== undefined) throw new UserError(`The init command does not accept --${unsupported}. Remove it.`);
+  // Towards the hosts, init is a status.
+  const settings = readSettings((name) => (name === 'mode' ? 'status' : readInput(name)));
+  const { isLocal, at } = locate(settings.repository, process.env);
+  if (!isLocal || basename(at) !== '.git')
+    throw new UserError(
+      'The init command edits a git working tree. Run it in a clone of the repository that holds your inventory.',
+    );
+  const io: Io = {
+    ...operator,
+    env: process.env,
+    logger,
+    signal: new AbortController().signal,
+    temp: tmpdir(),
+    mask: maskSecret,
+    onSecretFiles: () => {},
+    progress: () => {},
+  };
+  const questions = io.isInteractive && !options.yes ? await createQuestions() : null;
+  const checkout = new Checkout(dirname(at));
+  await withRepository(settings, io, (repository) => setUp({ options, settings, io, questions, checkout, repository }));
+}
+
+interface Session {
+  readonly options: Options;
+  readonly settings: Settings;
+  readonly io: Io;
+  /** Null without a terminal, and with --yes. */
+  readonly questions: Questions | null;
+  readonly checkout: Checkout;
+  readonly repository: Repository;
+}
+
+async function setUp(session: Session): Promise<void> {
+  const { options, settings, io, questions, checkout, repository } = session;
+  const chosen = { ...choicesIn(checkout.read(WORKFLOW_PATH) ?? ''), ...readChoices(options, settings) };
+  const sops = createSops({ env: io.env, temp: io.temp, isTrusted: true });
+  const project = await readProject(checkout, await repository.workTree(), { ...settings, sops });
+  show(discoveryBlocks(project));
+  const variables = await planVariables(project);
+  const question = 'Log in to the hosts to check this? Nothing is changed.';
+  if ('observe' in options ? settings.observe : await questions?.confirm(question, true)) await observe(session);
+  else say('The hosts were not contacted. To check them, add --observe.');
+  const access = planAccess(
+    project.fleet.clusters.flatMap(({ hosts }) => hosts),
+    io,
+    chosen.sshUser ?? null,
+  );
+  const spec = await completeChoices(chosen, project, access, settings, questions);
+  const workflow = await planWorkflow(session, spec);
+  if (variables !== null) show(editBlocks(variables));
+  const edits = [workflow, variables].filter((edit) => edit !== null);
+  if (settings.dryRun) return say('This was a dry run. Nothing was written.');
+  await write(session, edits);
+  const paths = [WORKFLOW_PATH, ...filesWithVariables(project), ...edits.map(({ path }) => path)];
+  const onDisk = { ...spec, ...choicesIn(checkout.read(WORKFLOW_PATH) ?? '') };
+  show(nextSteps(project, onDisk, access, paths, options));
+}
+
+/** An interrupt must close the SSH connections, which would otherwise outlive the process. */
+async function observe({ settings, io, repository }: Session): Promise<void> {
+  const cancel = new AbortController();
+  const abort = (): void => cancel.abort();
+  process.on('SIGINT', abort).on('SIGTERM', abort);
+  try {
+    await compareWithCluster(
+      await createContext(settings, localRun(settings), { ...io, signal: cancel.signal }, repository),
+    );
+  } finally {
+    process.off('SIGINT', abort).off('SIGTERM', abort);
+  }
+}
+
+/** Shows and returns the edit of the workflow. A file with the user's own changes is replaced only on request. */
+async function planWorkflow({ checkout, options, questions }: Session, spec: WorkflowSpec): Promise<FileEdit | null> {
+  if (!checkout.isEditable(WORKFLOW_PATH))
+    throw new UserError(
+      `${WORKFLOW_PATH} is ignored by git, or its path is not a regular one. Correct .gitignore or remove the link.`,
+    );
+  const edit = { path: WORKFLOW_PATH, before: checkout.read(WORKFLOW_PATH), after: renderWorkflow(spec) };
+  if (edit.before === edit.after) return null;
+  show(editBlocks(edit));
+  const isOurs = edit.before === null || edit.before === renderWorkflow({ ...spec, ...choicesIn(edit.before) });
+  if (isOurs || options.overwrite || (await questions?.confirm(`Replace your ${WORKFLOW_PATH}?`, false))) return edit;
+  say(`Your ${WORKFLOW_PATH} is kept. To replace it as shown, add --overwrite.`);
+  return null;
+}
+
+async function write({ checkout, options, questions }: Session, edits: readonly FileEdit[]): Promise<void> {
+  if (edits.length === 0) return say('No file needs to be written.');
+  if (!options.yes && !(await questions?.confirm('Write these changes?', true)))
+    throw new UserError(
+      `Nothing was written.${questions === null ? ' To confirm without a terminal, add --yes.' : ''}`,
+    );
+  checkout.write(edits);
+  say(`Wrote ${formatList(edits.map(({ path }) => path))}.`);
+}

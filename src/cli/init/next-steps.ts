@@ -1,0 +1,113 @@
+import { basename } from 'node:path';
+import { join, quote } from 'shlex';
+import type { Block } from '../../report/block.js';
+import { formatList, locationOf } from '../../report/text.js';
+import type { Options } from '../arguments.js';
+import { keyCommands } from './key-commands.js';
+import type { Access } from './logins.js';
+import type { Network } from './network.js';
+import { PLACEHOLDER_ACTION } from './own-action.js';
+import type { Project } from './project.js';
+import { disablingVariables } from './variables.js';
+import { PASSWORD_SECRETS, WORKFLOW_PATH, type WorkflowSpec } from './workflow.js';
+
+type Step = readonly [text: string, ...commands: readonly string[]];
+
+/** A command that prompts has a step of its own, because it would read a pasted second line as its answer. */
+const NETWORK_STEPS: Readonly<Record<Network, readonly Step[]>> = {
+  tailscale: [
+    [
+      'In Tailscale, let tag:ci reach the hosts over SSH, and create an OAuth client with that tag and the writable auth_keys scope. LAN addresses need a subnet router. Enter the client ID:',
+      'gh secret set TS_OAUTH_CLIENT_ID',
+    ],
+    ['Enter the client secret:', 'gh secret set TS_OAUTH_SECRET'],
+  ],
+  'self-hosted': [
+    [
+      'Register a self-hosted runner under Settings > Actions > Runners. It must reach the hosts and run outside the cluster. In a public repository, run init with --network tailscale instead.',
+    ],
+  ],
+  public: [],
+};
+
+/** What remains after init, as numbered steps with commands to paste. `paths` are the files to commit. */
+export function nextSteps(
+  project: Project,
+  spec: WorkflowSpec,
+  access: Access,
+  paths: readonly string[],
+  options: Options,
+): readonly Block[] {
+  const { root } = project.checkout;
+  const steps: Step[] = access.warnings.map((warning) => [`${warning} Then run init again.`]);
+  if (root !== process.cwd()) steps.push(['Go to the repository:', `cd ${quote(root)}`]);
+  if (spec.action === PLACEHOLDER_ACTION) {
+    steps.push([
+      `Replace ${PLACEHOLDER_ACTION} in ${WORKFLOW_PATH} with fleet-role's repository and a release, or run init again with --action.`,
+    ]);
+  }
+  if (project.needsSops) {
+    steps.push([
+      `Roles or addresses are encrypted with SOPS. In ${WORKFLOW_PATH}, install sops and set SOPS_AGE_KEY from a secret.`,
+    ]);
+  }
+  if (access.logins.length > 0) {
+    const keys = keyCommands(basename(root), access.logins, options);
+    steps.push(
+      ['Create a key for the workflow and authorise it on the hosts:', ...keys.authorise],
+      ['Collect the host keys. Check that every host is listed, with its true fingerprint:', ...keys.scan],
+      ['Store both on GitHub. Anyone with write access to the repository can then use the key:', ...keys.store],
+    );
+  }
+  steps.push(
+    ...spec.passwords.map(
+      (name): Step => [`Enter the ${name.replace('-', ' ')}:`, `gh secret set ${PASSWORD_SECRETS[name]}`],
+    ),
+    ...NETWORK_STEPS[spec.network],
+    ...mergeSteps(project, spec, paths),
+  );
+  return [
+    { kind: 'heading', text: 'Next steps' },
+    ...steps.flatMap(([text, ...lines], index): readonly Block[] => [
+      { kind: 'text', lines: [`${index + 1}. ${text}`] },
+      ...(lines.length === 0 ? [] : [{ kind: 'preformatted', lines } as const]),
+    ]),
+  ];
+}
+
+function mergeSteps(project: Project, { branch }: WorkflowSpec, paths: readonly string[]): readonly Step[] {
+  const { checkout, source } = project;
+  const uncommitted = [...new Set([...paths, ...source.files])].filter((path) => checkout.isUncommitted(path));
+  const current = checkout.currentBranch() ?? branch;
+  const head = current === branch && uncommitted.length > 0 ? unusedBranch(project) : current;
+  const steps: Step[] = [];
+  if (head !== branch) {
+    const commit = [
+      join(['git', 'add', '--', ...uncommitted]),
+      join(['git', 'commit', '-m', 'Set up fleet-role', '--', ...uncommitted]),
+    ];
+    steps.push([
+      'Open a pull request:',
+      ...(head === current ? [] : [`git switch -c ${head}`]),
+      ...(uncommitted.length > 0 ? commit : []),
+      'git push -u origin HEAD',
+      `gh pr create --fill --base ${quote(branch)}`,
+    ]);
+  }
+  steps.push([
+    `${head === branch ? 'Test' : 'Once its plan has run, test'} the runner's access. The result is in the Actions tab:`,
+    `gh workflow run ${basename(WORKFLOW_PATH)} --ref ${quote(head)} -f mode=status`,
+  ]);
+  const switches = new Set(disablingVariables(project).map((each) => `${each.name} (${locationOf(each)})`));
+  if (switches.size > 0) steps.push([`To adopt the cluster, set ${formatList([...switches])} to true, and merge.`]);
+  else if (head !== branch)
+    steps.push(['Merge the pull request. Its apply adopts the cluster with its current roles.']);
+  return steps;
+}
+
+function unusedBranch({ checkout }: Project): string {
+  for (let attempt = 1; ; attempt++) {
+    const name = `fleet-role-init${attempt === 1 ? '' : `-${attempt}`}`;
+    if (!checkout.git('branch', '--all', '--list', name, `origin/${name}`)) return name;
+  }
+}

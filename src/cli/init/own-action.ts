@@ -1,0 +1,31 @@
+import { realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { asset } from '../../assets.js';
+import { Checkout } from './checkout.js';
+
+/** Written if the origin of this copy is unknown and the user names none. */
+export const PLACEHOLDER_ACTION = 'OWNER/fleet-role@SHA';
+
+export function isActionReference(text: string): boolean {
+  return /^[\w.-]+\/[\w./-]+@[\w./-]+$/.test(text);
+}
+
+/** The `uses:` value for this copy of fleet-role: the commit of a clone, or else the tag of a release. */
+export function ownAction(): string | null {
+  const installation = new Checkout(dirname(dirname(realpathSync(process.argv[1] ?? '.'))));
+  if (installation.stat('.git') && installation.stat('action.yml')) {
+    const origin = gitHubName(installation.git('remote', 'get-url', 'origin'));
+    const commit = installation.git('rev-parse', 'HEAD');
+    if (origin !== null && commit !== null) return `${origin}@${commit}`;
+  }
+  const { version, repository } = JSON.parse(asset('../package.json')) as {
+    readonly version: string;
+    readonly repository?: string | { readonly url: string };
+  };
+  const name = gitHubName(typeof repository === 'object' ? repository.url : repository);
+  return name && `${name}@v${version}`;
+}
+
+function gitHubName(url: string | null | undefined): string | null {
+  return /(?:^github:|[/@]github\.com[:/])([\w.-]+\/[\w.-]+?)(?:\.git)?\/?$/.exec(url ?? '')?.[1] ?? null;
+}

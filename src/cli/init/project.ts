@@ -1,0 +1,57 @@
+import { UserError } from '../../errors.js';
+import type { Fleet } from '../../fleet/fleet.js';
+import { type CommitFiles, type FindInputs, readFleet } from '../../fleet/read-fleet.js';
+import type { Inventory } from '../../inventory/inventory.js';
+import { configPaths, type InventorySource, inventoryAt, searchRounds } from '../../inventory/paths.js';
+import { withLocation } from '../../report/text.js';
+import type { Checkout } from './checkout.js';
+
+/** A working tree with a valid inventory. */
+export interface Project {
+  readonly checkout: Checkout;
+  readonly files: CommitFiles;
+  /** `inventory` is set unless ansible.cfg merges several sources, which one path cannot name. */
+  readonly inputs: FindInputs;
+  readonly source: InventorySource;
+  readonly inventory: Inventory;
+  readonly fleet: Fleet;
+  /** Whether roles or addresses are encrypted. */
+  readonly needsVault: boolean;
+  readonly needsSops: boolean;
+}
+
+/** @throws UserError with the inventory's errors. */
+export async function readProject(checkout: Checkout, files: CommitFiles, inputs: FindInputs): Promise<Project> {
+  const { fleet, inventory } = await readFleet(files, inputs, null);
+  const errors = new Set(
+    fleet.clusters.flatMap(({ problems }) => problems.map((each) => `${withLocation(each)} [${each.code}]`)),
+  );
+  const named = inventoryAt(files.entries, fleet.inventory ?? '');
+  if (errors.size > 0 || inventory === null || named === null)
+    throw new UserError([...errors, 'Nothing was written.'].join('\n'));
+  const { configured } = searchRounds(files.entries, await files.read(configPaths(files.entries)));
+  const merged = configured.find(
+    ({ path, files: own }) => inputs.inventory === null && path === named.path && own.length > named.files.length,
+  );
+  const path = merged === undefined ? named.path || '.' : null;
+  const differs = async (change: Partial<FindInputs>): Promise<boolean> =>
+    inventory.secrets.size > 0 &&
+    topologyOf((await readFleet(files, { ...inputs, ...change }, null)).fleet) !== topologyOf(fleet);
+  return {
+    checkout,
+    files,
+    inputs: { ...inputs, inventory: path },
+    source: merged ?? named,
+    inventory,
+    fleet,
+    needsVault: await differs({ vaultPassword: null }),
+    needsSops: await differs({ sops: undefined }),
+  };
+}
+
+/** Equal for two readings that have the same hosts, roles and addresses. */
+export function topologyOf({ clusters }: Fleet): string {
+  return JSON.stringify(
+    clusters.map(({ valid, hosts }) => [valid, hosts.map(({ name, role, address }) => [name, role, address])]),
+  );
+}

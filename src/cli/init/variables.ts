@@ -1,0 +1,124 @@
+import { isDeepStrictEqual } from 'node:util';
+import { UserError } from '../../errors.js';
+import { DEPRECATED_NAMES, usesDeprecatedController } from '../../fleet/deprecated.js';
+import { proposePins } from '../../fleet/discovery/propose-pins.js';
+import { type CommitFiles, readFleet } from '../../fleet/read-fleet.js';
+import { ENABLED, PINS } from '../../fleet/variables.js';
+import { isEncrypted } from '../../inventory/commit-reader.js';
+import type { Inventory, Variable } from '../../inventory/inventory.js';
+import { folderOf, isExample, joinPath } from '../../inventory/paths.js';
+import type { FileEdit } from './checkout.js';
+import { insertIntoIni, insertIntoYaml, type NewVariables } from './insert-variables.js';
+import { type Project, topologyOf } from './project.js';
+
+/**
+ * The edit that pins the groups and enables fleet-role; null if both variables are set. Each possible place is tried
+ * in memory, and the first that changes nothing else is used.
+ * @throws UserError if there is no such place.
+ */
+export async function planVariables(project: Project): Promise<FileEdit | null> {
+  const { inventory, inputs, source } = project;
+  const pins = proposePins(inventory, inputs);
+  if (pins.kind === 'impossible') throw new UserError(`${pins.reason} Nothing was written.`);
+  const hasSwitch =
+    usesDeprecatedController(inventory) ||
+    nodesOf(project).every((host) => inventory.valuesOf(host, ENABLED).length > 0);
+  const variables = { ...(!hasSwitch && { [ENABLED]: true }), ...(pins.kind === 'proposed' && { [PINS]: pins.value }) };
+  if (Object.keys(variables).length === 0) return null;
+  for (const path of await candidateFiles(project)) {
+    const edit = editOf(project, path, variables);
+    if (edit !== null && (await addsOnly(project, edit, variables))) return edit;
+  }
+  throw new UserError(
+    `Neither ${source.path} nor its group_vars can be edited safely, so nothing was written. Set these variables for the group all, and run init again:\n${insertIntoYaml('', [], variables)}`,
+  );
+}
+
+function nodesOf({ fleet }: Project): readonly string[] {
+  return fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
+}
+
+/** The assignments that keep a cluster disabled. They are the user's decision, so init leaves them alone. */
+export function disablingVariables({ fleet, inventory }: Project): readonly Variable[] {
+  const names = [ENABLED, DEPRECATED_NAMES.get(ENABLED) ?? ENABLED];
+  return fleet.clusters.flatMap(({ controller, servers: [host = ''] }) =>
+    controller ? [] : names.flatMap((name) => inventory.valuesOf(host, name).slice(0, 1)),
+  );
+}
+
+/** The files that already set fleet-role's variables. */
+export function filesWithVariables(project: Project): readonly string[] {
+  const assignments = nodesOf(project).flatMap((host) =>
+    [ENABLED, PINS].flatMap((name) => project.inventory.valuesOf(host, name)),
+  );
+  return [...new Set(assignments.flatMap(({ file }) => file ?? []))];
+}
+
+async function candidateFiles(project: Project): Promise<readonly string[]> {
+  const { source, checkout } = project;
+  const folder = source.files.includes(source.path) ? folderOf(source.path) : source.path;
+  if (await hasOtherInventory(project, folder)) return source.files;
+  const all = joinPath(folder, 'group_vars/all');
+  // Ansible reads only the first of these that exists, so a new one could hide another.
+  const existing = ['', '.yml', '.yaml', '.json'].map((ending) => all + ending).find((path) => checkout.stat(path));
+  const groupVars = checkout.stat(all)?.isDirectory() ? `${all}/fleet-role.yml` : (existing ?? `${all}.yml`);
+  const beside = filesWithVariables(project).filter(
+    (path) => source.files.includes(path) || path.startsWith(`${all}/`),
+  );
+  return [...new Set([...beside, groupVars, ...source.files])];
+}
+
+/** Whether `group_vars` in this directory would also reach the cluster of another inventory. */
+async function hasOtherInventory({ files, source, inputs }: Project, folder: string): Promise<boolean> {
+  const isOther = (path: string): boolean =>
+    path.startsWith(joinPath(folder, '')) && !source.files.includes(path) && !isExample(path) && !path.endsWith('.cfg');
+  const entries = new Map([...files.entries].filter(([path]) => isOther(path)));
+  const { fleet } = await readFleet({ ...files, entries }, { ...inputs, inventory: null, playbookDir: null }, null);
+  return !fleet.clusters.some(({ problems }) => problems.some(({ code }) => code === 'no-inventory'));
+}
+
+function editOf({ checkout, source }: Project, path: string, variables: NewVariables): FileEdit | null {
+  const before = checkout.read(path);
+  const text = before ?? '---\n';
+  // U+FFFD stands for bytes that are not UTF-8, which could not be written back.
+  if (!checkout.isEditable(path) || isEncrypted(text) || text.includes('\uFFFD')) return null;
+  const after = source.files.includes(path)
+    ? (insertIntoYaml(text, ['all', 'vars'], variables) ?? insertIntoIni(text, variables))
+    : insertIntoYaml(text, [], variables);
+  return after === null ? null : { path, before, after };
+}
+
+/** Reads the edited tree as the workflow will: without the group options. */
+async function addsOnly(project: Project, edit: FileEdit, variables: NewVariables): Promise<boolean> {
+  const inputs = { ...project.inputs, serverGroups: [], agentGroups: [], layout: 'auto' } as const;
+  const { fleet, inventory } = await readFleet(withEdit(project.files, edit), inputs, null);
+  if (inventory === null || topologyOf(fleet) !== topologyOf(project.fleet)) return false;
+  const isSet = (host: string): boolean =>
+    Object.keys(variables).every((name) => inventory.namesOf(host).includes(name));
+  return (
+    proposePins(inventory, inputs).kind === 'pinned' &&
+    nodesOf(project).every(isSet) &&
+    isDeepStrictEqual(otherVariables(inventory), otherVariables(project.inventory)) &&
+    disablingVariables({ ...project, fleet, inventory }).length === disablingVariables(project).length
+  );
+}
+
+/** Each host, in order, with all of its variables except fleet-role's two. */
+function otherVariables(inventory: Inventory): unknown {
+  return inventory.groups.namesOf('all').map((host) => {
+    const names = inventory.namesOf(host).filter((name) => name !== ENABLED && name !== PINS);
+    return [host, new Map(names.map((name) => [name, inventory.valuesOf(host, name)[0]?.written]))];
+  });
+}
+
+function withEdit(files: CommitFiles, { path, after }: FileEdit): CommitFiles {
+  const bytes = Buffer.from(after);
+  return {
+    commit: files.commit,
+    entries: new Map(files.entries).set(path, { type: 'file', size: bytes.length }),
+    async read(paths) {
+      const contents = new Map(await files.read(paths));
+      return paths.includes(path) ? contents.set(path, bytes) : contents;
+    },
+  };
+}

@@ -1,0 +1,103 @@
+import { parseDocument } from 'yaml';
+import { asset } from '../../assets.js';
+import { UserError } from '../../errors.js';
+import { configPaths, folderOf, joinPath, normalizePath } from '../../inventory/paths.js';
+import type { Network } from './network.js';
+import type { Project } from './project.js';
+
+export const WORKFLOW_PATH = '.github/workflows/fleet-role.yml';
+
+/** The secret for each password input. */
+export const PASSWORD_SECRETS = {
+  'vault-password': 'FLEET_VAULT_PASSWORD',
+  'become-password': 'FLEET_BECOME_PASSWORD',
+} as const;
+export type Password = keyof typeof PASSWORD_SECRETS;
+
+export interface WorkflowSpec {
+  /** `OWNER/REPOSITORY@REF`. */
+  readonly action: string;
+  readonly network: Network;
+  readonly branch: string;
+  /** Filter patterns for the pushes that are applied. */
+  readonly paths: readonly string[];
+  /** The inputs of both jobs. Empty ones are omitted. */
+  readonly inputs: Readonly<Record<string, string>>;
+  readonly sshUser: string | null;
+  readonly comment: boolean;
+  readonly passwords: readonly Password[];
+  /** The plan job gets the Vault password only if roles or addresses depend on it. */
+  readonly plansWithVault: boolean;
+}
+
+/** Fills in workflow.yml. */
+export function renderWorkflow(spec: WorkflowSpec): string {
+  const { action, network, branch, paths, sshUser } = spec;
+  const expression = [branch, sshUser, ...Object.values(spec.inputs)].find((text) => text?.includes('${{'));
+  if (expression) throw new UserError(`GitHub would evaluate ${expression} as an expression. Rename it.`);
+  const document = parseDocument(asset('cli/init/workflow.yml'));
+  const fill = (step: readonly (string | number)[], inputs: object, passwords: readonly Password[]): void => {
+    document.setIn([...step, 'uses'], action);
+    const secrets = passwords.map((name) => [name, `\${{ secrets.${PASSWORD_SECRETS[name]} }}`]);
+    for (const [name, value] of [...Object.entries({ ...spec.inputs, ...inputs }), ...secrets]) {
+      if (value) document.setIn([...step, 'with', name], value);
+    }
+  };
+  document.addIn(['on', 'push', 'branches'], literal(branch));
+  document.setIn(['on', 'push', 'paths'], paths);
+  fill(['jobs', 'plan', 'steps', 0], { comment: spec.comment }, spec.plansWithVault ? ['vault-password'] : []);
+  fill(['jobs', 'hosts', 'steps', 1], { branch, 'ssh-user': sshUser }, spec.passwords);
+  if (spec.comment)
+    document.setIn(['jobs', 'plan', 'permissions'], { contents: 'read', checks: 'write', 'pull-requests': 'write' });
+  if (network !== 'tailscale') document.deleteIn(['jobs', 'hosts', 'steps', 0]);
+  if (network === 'self-hosted') document.setIn(['jobs', 'hosts', 'runs-on'], 'self-hosted');
+  return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+}
+
+/** The choices in a workflow that init wrote earlier. Empty for any other text. */
+export function choicesIn(text: string): Partial<WorkflowSpec> {
+  const document = parseDocument(text);
+  const textAt = (...path: readonly (string | number)[]): string => String(document.getIn(['jobs', ...path]) ?? '');
+  const usesTailscale = textAt('hosts', 'steps', 0, 'uses').startsWith('tailscale/');
+  const input = (name: string): string => textAt('hosts', 'steps', usesTailscale ? 1 : 0, 'with', name);
+  if (input('branch') === '') return {};
+  return {
+    action: textAt('plan', 'steps', 0, 'uses'),
+    network: usesTailscale ? 'tailscale' : textAt('hosts', 'runs-on') === 'ubuntu-latest' ? 'public' : 'self-hosted',
+    branch: input('branch'),
+    sshUser: input('ssh-user') || null,
+    comment: textAt('plan', 'steps', 0, 'with', 'comment') === 'true',
+    passwords: (Object.keys(PASSWORD_SECRETS) as Password[]).filter(input).sort(),
+  };
+}
+
+/** Every path that can affect a plan, including variables directories that do not exist yet. */
+export function triggerPaths({ source, inputs, files }: Project): readonly string[] {
+  const own = source.files.map(folderOf);
+  const parents = own.flatMap((folder) =>
+    folder === '' ? [] : folder.split('/').map((_, depth, names) => names.slice(0, depth).join('/')),
+  );
+  const playbooks =
+    inputs.playbookDir == null
+      ? parents.flatMap((parent) => [parent, joinPath(parent, 'playbooks')])
+      : [normalizePath(inputs.playbookDir) ?? ''];
+  const variables = [...own, ...playbooks].flatMap((folder) =>
+    ['group_vars', 'host_vars'].map((name) => joinPath(folder, name)),
+  );
+  const isMerged = inputs.inventory === null;
+  const isDirectory = !isMerged && !source.files.includes(source.path);
+  const named = isDirectory ? [] : [...source.files, ...(isMerged ? configPaths(files.entries) : [])];
+  const directories = isDirectory ? [source.path] : isMerged ? own.filter((folder) => folder !== '') : [];
+  return [
+    ...new Set([
+      ...named.map(literal),
+      ...[...directories, ...variables].map((path) => joinPath(literal(path), '**')),
+      WORKFLOW_PATH,
+    ]),
+  ];
+}
+
+/** Escapes the characters that are special in GitHub's filter patterns. */
+function literal(text: string): string {
+  return text.replace(/[*?+[\\]|^!/g, '\\$&');
+}

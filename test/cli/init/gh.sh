@@ -1,0 +1,12 @@
+#!/bin/sh
+# A stand-in for the GitHub CLI. It stores each request in the home directory.
+set -eu
+case "$*" in
+'secret set '* | 'variable set '*) [ $# = 3 ] && cat >"$HOME/$1.$3" && test -s "$HOME/$1.$3" ;;
+'pr create --fill --base '*) git rev-parse "origin/$5" '@{upstream}' >"$HOME/pull-request" ;;
+'workflow run '*' --ref '*' -f '*) git cat-file -e "origin/$5:.github/workflows/$3" && echo "$5 $7" >"$HOME/dispatch" ;;
+*)
+  echo "gh: unknown command: $*" >&2
+  exit 1
+  ;;
+esac

@@ -1,0 +1,17 @@
+"""Runs `ansible-inventory --list` for each JSON line [directory, inventory] on standard input.
+
+Each run is a fork, so that Ansible is imported only once. The result goes to DIRECTORY.json.
+"""
+import json
+import os
+import sys
+
+from ansible.cli.inventory import main
+
+for directory, inventory in [json.loads(line) for line in sys.stdin]:
+    if os.fork() == 0:
+        os.chdir(directory)
+        main(["ansible-inventory", "--list", "-i", inventory, "--playbook-dir", ".", "--output", f"{directory}.json"])
+        sys.exit()
+    if os.wait()[1] != 0:
+        sys.exit(f"ansible-inventory failed in {directory}")

@@ -1,0 +1,39 @@
+import { rm } from 'node:fs/promises';
+import { diffChars } from 'diff';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { Checkout } from '../../../src/cli/init/checkout.js';
+import { insertIntoYaml } from '../../../src/cli/init/insert-variables.js';
+import { planVariables } from '../../../src/cli/init/variables.js';
+import { temporaryFolder } from '../../helpers/temporary.js';
+import { initVariables, LAYOUTS, projectOf, writeFiles } from './layouts.js';
+
+let root: string;
+beforeEach(async () => {
+  root = await temporaryFolder('init');
+});
+afterEach(() => rm(root, { recursive: true }));
+
+test.each(LAYOUTS)('%s: text is only added, once, to %s', async (_, edited, files) => {
+  const [inventory = null] = Object.keys(files);
+  const { path, before, after } = await initVariables(root, files, inventory);
+  expect(path).toBe(edited);
+  expect(diffChars(before ?? '', after).filter(({ removed }) => removed)).toEqual([]);
+  const project = await projectOf(root, { ...files, [path]: after }, inventory);
+  expect(project.fleet.clusters).toMatchObject([{ controller: true, servers: ['n1'] }]);
+  expect(await planVariables(project)).toBeNull();
+});
+
+test('a SOPS file is never edited', () => {
+  expect(insertIntoYaml('a: 1\nsops: { mac: x }\n', [], { b: true })).toBeNull();
+});
+
+test('nothing is written if a file changed after it was shown', () => {
+  writeFiles(root, { edited: 'new' });
+  const checkout = new Checkout(root);
+  const edits = [
+    { path: 'first', before: null, after: 'x' },
+    { path: 'edited', before: 'old', after: 'x' },
+  ];
+  expect(() => checkout.write(edits)).toThrow('edited has changed');
+  expect(edits.map(({ path }) => checkout.read(path))).toEqual([null, 'new']);
+});

@@ -1,0 +1,67 @@
+import { matchesGlob } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { NETWORKS, type Network, suggestNetwork } from '../../../src/cli/init/network.js';
+import { choicesIn, renderWorkflow, triggerPaths, type WorkflowSpec } from '../../../src/cli/init/workflow.js';
+import { declaredInputs } from '../../../src/cli/inputs.js';
+import { workflowProblems } from '../../helpers/workflow-schema.js';
+import { INI, projectOf } from './layouts.js';
+
+const SPEC: WorkflowSpec = {
+  action: 'octo/fleet-role@v1',
+  network: 'public',
+  branch: '1.10',
+  paths: ['hosts.ini'],
+  inputs: { inventory: 'a: b #c' },
+  sshUser: 'ops',
+  comment: true,
+  passwords: ['become-password', 'vault-password'],
+  plansWithVault: false,
+};
+
+test.each(Object.keys(NETWORKS) as Network[])('the %s workflow plans every pull request without secrets', (network) => {
+  const text = renderWorkflow({ ...SPEC, network });
+  const { jobs, ...shared } = parse(text);
+  expect(workflowProblems(text)).toEqual([]);
+  expect(shared.on).toMatchObject({ pull_request: null, push: { branches: ['1.10'], paths: SPEC.paths } });
+  expect(JSON.stringify([shared, jobs.plan])).not.toMatch(/secrets|self-hosted/);
+  expect(jobs.plan.steps[0].with).toEqual({ ...SPEC.inputs, comment: true });
+  expect(jobs.hosts).not.toHaveProperty('environment');
+  expect(Object.keys(declaredInputs())).toEqual(expect.arrayContaining(Object.keys(jobs.hosts.steps.at(-1).with)));
+  const { paths, inputs, plansWithVault } = SPEC;
+  expect({ paths, inputs, plansWithVault, ...choicesIn(text) }).toEqual({ ...SPEC, network });
+});
+
+test('a path cannot become an expression', () => {
+  expect(() => renderWorkflow({ ...SPEC, inputs: { inventory: `\${{ 1 }}/hosts` } })).toThrow('expression');
+});
+
+test.each([
+  [
+    'a file',
+    { 'ops/lab/hosts.ini': INI },
+    null,
+    ['ops/lab/hosts.ini', 'ops/lab/host_vars/n1/a.yml', 'ops/playbooks/group_vars/all'],
+  ],
+  ['a directory', { 'ops/lab/hosts': INI }, 'ops/lab', ['ops/lab/new.yml', 'group_vars/all']],
+  [
+    'merged sources',
+    { 'ansible.cfg': '[defaults]\ninventory = a.ini,b.ini\n', 'a.ini': INI, 'b.ini': '[k3s_workers]\nn4\n' },
+    null,
+    ['a.ini', 'b.ini', 'ansible.cfg'],
+  ],
+])('with %s, only related pushes start the workflow', async (_, files, inventory, related) => {
+  const patterns = triggerPaths(await projectOf('.', files, inventory));
+  const pushed = [...related, 'README.md', 'ops/site.yml', 'ops/other/group_vars/all'];
+  expect(pushed.filter((path) => patterns.some((pattern) => matchesGlob(path, pattern)))).toEqual(related);
+});
+
+test.each([
+  ['tailscale', ['n1.example.ts.net']],
+  ['tailscale', ['100.100.1.2']],
+  ['self-hosted', ['203.0.113.1', '172.20.0.1']],
+  ['self-hosted', ['n1']],
+  ['public', ['203.0.113.1', '2001:db8::1']],
+])('suggests %s for %j', (network, addresses) => {
+  expect(suggestNetwork(addresses)).toBe(network);
+});

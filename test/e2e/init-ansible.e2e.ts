@@ -1,0 +1,61 @@
+import { globSync, readFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { initVariables, LAYOUTS, VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
+import { command } from '../helpers/command.js';
+import type { Files } from '../helpers/edits.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+import { ROOT } from '../helpers/workstation.js';
+
+// Ansible itself reads every example, fleet case and awkward layout before and after init's edit.
+
+const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
+const CASES: readonly { name: string; files: Files; inventory: string }[] = [
+  ...globSync('examples/*/inventory.yml', { cwd: ROOT })
+    .map(dirname)
+    .map((name) => {
+      const paths = globSync('**/*.yml', { cwd: join(ROOT, name) });
+      return {
+        name,
+        files: Object.fromEntries(paths.map((path) => [path, read(ROOT, name, path)])),
+        inventory: 'inventory.yml',
+      };
+    }),
+  ...read(ROOT, 'test/fleet/cases/fleets.jsonl')
+    .trim()
+    .split('\n')
+    .map((line) => {
+      const { id, files, expected } = JSON.parse(line);
+      return { name: id, files, inventory: expected.inventory };
+    }),
+  ...LAYOUTS.map(([name, , files]) => ({ name, files, inventory: Object.keys(files)[0] ?? '' })),
+];
+
+let root: string;
+beforeAll(async () => {
+  root = await temporaryFolder('ansible');
+  writeFiles(root, { password: VAULT_PASSWORD });
+  for (const { name, files, inventory } of CASES) {
+    writeFiles(join(root, name, 'before'), files);
+    await initVariables(join(root, name, 'after'), files, inventory);
+  }
+  const runs = CASES.flatMap(({ name, inventory }) =>
+    ['before', 'after'].map((side) => JSON.stringify([join(root, name, side), inventory])),
+  );
+  await command('/usr/bin/python3', [join(ROOT, 'test/cli/init/list_inventories.py')], {
+    input: runs.join('\n'),
+    env: { HOME: root, LC_ALL: 'C.UTF-8', ANSIBLE_VAULT_PASSWORD_FILE: join(root, 'password') },
+    timeout: 600_000,
+  });
+});
+afterAll(() => rm(root, { recursive: true }));
+
+test.each(CASES)('$name: ansible-inventory --list differs only by our variables', ({ name }) => {
+  const [before, after] = ['before', 'after'].map((side) => JSON.parse(read(root, name, `${side}.json`)));
+  const hosts = Object.values<{ hosts?: string[] }>(before).flatMap((group) => group.hosts ?? []);
+  expect(hosts).not.toEqual([]);
+  const ours = { fleet_role_enabled: true, fleet_role_clusters: expect.any(Object) };
+  const hostvars = Object.fromEntries(hosts.map((host) => [host, { ...ours, ...before._meta.hostvars[host] }]));
+  expect(after).toEqual({ ...before, _meta: { ...before._meta, hostvars } });
+});

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { rm } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
@@ -9,11 +9,12 @@ import { NOTE_CODES, REFUSAL_CODES } from '../src/plan/refusal.js';
 import { STATUS_CODES } from '../src/plan/status/status.js';
 import { PROBLEM_CODES } from '../src/problem.js';
 import { readSettings } from '../src/settings/settings.js';
-import { command, tryCommand } from './helpers/command.js';
+import { tryCommand } from './helpers/command.js';
 import { GitRepository } from './helpers/git-server.js';
 import { runHere } from './helpers/run-here.js';
 import { temporaryFolder } from './helpers/temporary.js';
 import { workflowProblems } from './helpers/workflow-schema.js';
+import { Workstation } from './helpers/workstation.js';
 
 // Checks the documentation against the code.
 
@@ -22,7 +23,9 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const readme = read('README.md');
 const pages = [
   'README.md',
-  ...readdirSync(join(root, 'docs')).map((name) => `docs/${name}`),
+  ...readdirSync(join(root, 'docs'))
+    .filter((name) => !name.endsWith('.png'))
+    .map((name) => `docs/${name}`),
   ...readdirSync(join(root, 'examples')).map((name) => `examples/${name}/README.md`),
 ];
 const blocks = (language: string, page = readme): readonly string[] =>
@@ -94,23 +97,32 @@ test.each(pages)('the links and npm scripts in %s exist', (page) => {
   for (const [, name = ''] of text.matchAll(/npm run ([a-z0-9-]+)/g)) expect(Object.keys(scripts)).toContain(name);
 });
 
-test('the plan and explain commands in README.md run as written', async () => {
-  const folder = await temporaryFolder('readme');
-  onTestFinished(() => rm(folder, { recursive: true, force: true }));
-  const git = (...args: string[]) =>
-    command('git', ['-C', folder, '-c', 'user.name=A', '-c', 'user.email=a@example.net', ...args]);
-  await writeFile(join(folder, 'inventory.yml'), 'github_runner_cluster:\n  hosts: { mini-4: }\n');
-  await git('init', '-q', '-b', 'main', '.');
-  await git('add', 'inventory.yml');
-  await git('commit', '-qm', 'one');
-  const text = blocks('sh').find((block) => block.includes('dist/index.js') && !block.includes('ssh'));
-  const filled = (text ?? 'exit 9')
-    .replaceAll('/path/to/repo', folder)
-    .replaceAll(/\bnode \S*\/dist\/index\.js/g, `"${process.execPath}" "${join(root, 'dist/index.js')}"`);
-  const clean = ['-i', `PATH=${process.env.PATH}`, `HOME=${folder}`];
-  const result = await tryCommand('env', [...clean, 'sh', '-ec', filled], { cwd: folder });
-  expect(result.code, result.stdout + result.stderr).toBe(0);
-  expect(result.stdout).toContain('github_runner_cluster');
+test("the README's workflow plans without secrets, and needs no environment", () => {
+  const { jobs, ...shared } = parse(blocks('yaml')[0] ?? '');
+  expect(Object.keys(jobs)).toEqual(['plan', 'hosts']);
+  expect(JSON.stringify([shared, jobs.plan])).not.toContain('secrets');
+  for (const job of Object.values(jobs)) expect(job).not.toHaveProperty('environment');
+});
+
+test('docs/README.md lists every page', () => {
+  const others = pages.filter((page) => page.startsWith('docs/') && page !== 'docs/README.md');
+  expect(others.filter((page) => !read('docs/README.md').includes(`(${basename(page)})`))).toEqual([]);
+});
+
+test('the fleet-role commands in README.md run', { timeout: 60_000 }, async () => {
+  const user = await Workstation.create();
+  onTestFinished(() => user.close());
+  await user.commit({ 'inventory.yml': 'github_runner_cluster:\n  hosts: { node4: }\n' });
+  const lines = [
+    ...blocks('sh')
+      .join('')
+      .matchAll(/^fleet-role (.*?) +#/gm),
+  ];
+  expect(lines).toHaveLength(3);
+  for (const [, words = ''] of lines) {
+    const result = await user.run([...words.split(' '), '--yes']);
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('github_runner_cluster') });
+  }
 });
 
 const procedures = read('docs/operations.md')

@@ -1,8 +1,10 @@
 import type { ClusterPlan, Plan } from '../plan/plan.js';
+import type { Note, Refusal } from '../plan/refusal.js';
 import type { SourceLocation } from '../problem.js';
+import { describeChanges } from './changes.js';
 import { plain, visible } from './escape.js';
 import { truncate } from './markdown.js';
-import { describeChanges } from './summary.js';
+import { isHostNote } from './warnings.js';
 
 /** A check annotation on a line at the head commit. The title and message are plain text. */
 export interface Annotation {
@@ -35,13 +37,15 @@ export function annotationsOf(plan: Plan): readonly Annotation[] {
   return unique.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level)).slice(0, MAX_ANNOTATIONS);
 }
 
-function findings({ cluster, refusals }: ClusterPlan): readonly Annotation[] {
+function findings({ cluster, refusals, notes }: ClusterPlan): readonly Annotation[] {
+  const atHost = ({ code, message, hosts }: Refusal | Note, level: AnnotationLevel): readonly Annotation[] => {
+    const host = cluster.hosts.find(({ name }) => hosts.includes(name));
+    return host === undefined ? [] : annotate(host.location, level, code, message);
+  };
   return [
     ...cluster.problems.flatMap((problem) => annotate(problem, 'failure', problem.code, problem.message)),
-    ...refusals.flatMap(({ code, message, hosts }) => {
-      const host = cluster.hosts.find(({ name }) => hosts.includes(name));
-      return host === undefined ? [] : annotate(host.location, 'failure', code, message);
-    }),
+    ...refusals.flatMap((refusal) => atHost(refusal, 'failure')),
+    ...notes.filter(isHostNote).flatMap((note) => atHost(note, 'warning')),
     ...cluster.warnings.flatMap((warning) => annotate(warning, 'warning', warning.code, warning.message)),
   ];
 }

@@ -12,6 +12,7 @@ import { statusBlocks, statusTitle } from './status.js';
 import { headlineOf, summaryOf } from './summary.js';
 import { count, describeStep, formatList, locationOf } from './text.js';
 import { timelineOf } from './timeline.js';
+import { isHostNote, warningsOf } from './warnings.js';
 
 /** The whole report, with the summary first and the details last. */
 export function documentOf(report: RunReport): readonly Block[] {
@@ -63,8 +64,9 @@ export function titleOf(report: RunReport): string {
 }
 
 /** Whether a cluster's report has nothing for a reviewer. */
-export function isUnchanged({ cluster, steps, refusals, changes }: ClusterPlan): boolean {
-  return cluster.valid && steps.length + refusals.length + changes.length + cluster.warnings.length === 0;
+export function isUnchanged(plan: ClusterPlan): boolean {
+  const { cluster, steps, refusals, changes } = plan;
+  return cluster.valid && steps.length + refusals.length + changes.length + warningsOf(plan).length === 0;
 }
 
 function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
@@ -92,8 +94,14 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
           )
         : [],
     ),
-    ...list('Warnings', groupFindings(cluster.warnings, cluster)),
-    ...list('Notes', groupFindings(notes, cluster)),
+    ...list('Warnings', groupFindings(warningsOf(plan), cluster)),
+    ...list(
+      'Notes',
+      groupFindings(
+        notes.filter((note) => !isHostNote(note)),
+        cluster,
+      ),
+    ),
     ...preflightBlocks(plan.preflight, summaryText),
     ...fitnessBlocks(plan, report.fitness.get(cluster.name) ?? []),
     ...(steps.length === 0 ? [] : [stepTable(report, steps)]),

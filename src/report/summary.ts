@@ -1,16 +1,20 @@
 import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
-import type { Change, ChangeKind } from '../fleet/diff/change.js';
-import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
+import type { Change } from '../fleet/diff/change.js';
+import type { ClusterPlan } from '../plan/plan.js';
 import { isBlocked } from '../plan/preflight/check.js';
-import type { Action } from '../plan/step.js';
 import { type Line, lineText } from './block.js';
+import { addsServer, describeChanges, hostsOf } from './changes.js';
 import { groupFindings } from './findings.js';
+import { availability, disruption, minutesOf, RESTARTS } from './impact.js';
 import { preflightSummary } from './preflight.js';
 import { describeRecovery, recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { count, describeStep, formatList, secondsOf, sentence } from './text.js';
+import { count, describeStep, formatList, sentence } from './text.js';
 import { describeTopology, describeUnmanaged } from './topology.js';
+import { isHostNote, warningsOf } from './warnings.js';
+
+export { describeChanges };
 
 /**
  * The first lines of a cluster's report: the change, its effect on workloads and availability, the first warning, and
@@ -93,74 +97,6 @@ function withoutRefused(plan: ClusterPlan): ClusterPlan {
   return { ...plan, changes: plan.changes.filter(({ host }) => !refused.has(host)) };
 }
 
-// --- What changes
-
-/** Builds an imperative clause from a formatted list of hosts. */
-type Clause = (hosts: string, isPlural: boolean) => string;
-
-const ADD_SERVER: Clause = (hosts, isPlural) => `add ${hosts} as ${isPlural ? 'servers' : 'a server'}`;
-const REPAIR: Clause = (hosts) => `correct the drift on ${hosts}`;
-const UPDATE_JOIN_URL: Clause = (hosts) => `update the join URL on ${hosts}`;
-const CLAUSES: Readonly<Partial<Record<ChangeKind, Clause>>> = {
-  promotion: (hosts) => `promote ${hosts} to server`,
-  demotion: (hosts) => `demote ${hosts} to agent`,
-  added: (hosts, isPlural) => `add ${hosts} as ${isPlural ? 'agents' : 'an agent'}`,
-  removed: (hosts) => `remove ${hosts} from the cluster`,
-  rejoin: (hosts) => `rejoin ${hosts} with an empty datastore`,
-  repaired: REPAIR,
-  'join-url': UPDATE_JOIN_URL,
-  connection: (hosts) => `use new connection settings for ${hosts}`,
-};
-/** These changes are mentioned only if there are no others. */
-const MINOR: readonly ChangeKind[] = ['join-url', 'connection'];
-
-/** Describes the changes to one cluster in one line. */
-export function describeChanges({
-  cluster,
-  base,
-  changes,
-  steps,
-}: Pick<ClusterPlan, 'cluster' | 'base' | 'changes' | 'steps'>): string {
-  const keepsRoles = hostsOf(steps, ['prepare-service', 'confirm-removed']).length === 0;
-  if (base === null && steps.length > 0 && keepsRoles) return `Adopt ${cluster.name} with its current roles.`;
-  const kinds = new Set(changes.map(({ kind }) => kind));
-  if (kinds.has('controller-off'))
-    return `Stop managing ${cluster.name} and remove fleet-role's files from its hosts. k3s keeps running.`;
-  const sentences = kinds.has('controller-on')
-    ? [
-        `Start managing ${cluster.name}. Inventory edits will change its roles, and guards on every host will prevent removed servers from restarting.`,
-      ]
-    : [];
-  sentences.push(...changes.filter(({ kind }) => kind === 'renamed').map(({ cause }) => sentence(cause.reason)));
-  const major = changes.filter(({ kind }) => !MINOR.includes(kind));
-  const clauses = [...Map.groupBy(major.length > 0 ? major : changes, clauseOf)].flatMap(([clause, group]) => {
-    const hosts = [...new Set(group.map(({ host }) => host))];
-    // The list of new servers is never shortened.
-    return clause?.(formatList(hosts, group.some(addsServer) ? hosts.length : undefined), hosts.length > 1) ?? [];
-  });
-  if (clauses.length > 0) sentences.push(imperative(clauses));
-  const newServers = new Set(changes.filter(addsServer).map(({ host }) => host));
-  const byOrder = cluster.hosts.filter((host) => newServers.has(host.name) && roleReason(host) === BY_ORDER);
-  if (byOrder.length > 0)
-    sentences.push(`The order of hosts assigns the server role to ${formatList(byOrder.map(({ name }) => name))}.`);
-  if (sentences.length > 0) return sentences.join(' ');
-  const hosts = [...new Set(steps.map(({ host }) => host))];
-  const clause = steps.every(({ action }) => action === 'write-join-url') ? UPDATE_JOIN_URL : REPAIR;
-  return hosts.length === 0 ? 'No host changes.' : imperative([clause(formatList(hosts), hosts.length > 1)]);
-}
-
-function addsServer({ kind, role }: Change): boolean {
-  return role.to === 'server' && (kind === 'promotion' || kind === 'added');
-}
-
-function clauseOf({ kind, role }: Change): Clause | undefined {
-  return kind === 'added' && role.to === 'server' ? ADD_SERVER : CLAUSES[kind];
-}
-
-function imperative(clauses: readonly string[]): string {
-  return `${formatList(clauses, clauses.length).replace(/^./, (letter) => letter.toUpperCase())}.`;
-}
-
 function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, changes, notes }: ClusterPlan): string {
   const because = (why: string): string => `Nothing to do: ${why}. ${describeTopology(cluster)}`;
   if (plan.mode === 'drift' && cluster.controller !== true) {
@@ -172,7 +108,17 @@ function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, cha
   if (plan.observed && cluster.controller === false) {
     return because(`fleet_role_enabled is not true, so fleet-role does not manage ${cluster.name}`);
   }
-  if (plan.observed && cluster.controller === true) return because('every host matches the inventory');
+  const versions = (cluster.versionChanges ?? []).map(
+    ({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${count(hosts.length, 'host')}`,
+  );
+  if (versions.length > 0)
+    return `No role changes. The k3s version (${formatList(versions)}) is left to your playbook.`;
+  if (plan.observed && cluster.controller === true) {
+    const exceptions = [...new Set(notes.filter(isHostNote).flatMap(({ hosts }) => hosts))];
+    return because(
+      `every host${exceptions.length === 0 ? '' : ` except ${formatList(exceptions)}`} matches the inventory`,
+    );
+  }
   if (sameInventory) {
     const before = base === plan.head ? ' since the last commit (use --base-ref HEAD~1 to plan that commit)' : '';
     return because(`${plan.inventory ?? 'the inventory'} and its variable files have not changed${before}`);
@@ -185,88 +131,10 @@ function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, cha
   return `${describeChanges({ cluster, base, changes, steps: [] })} No steps are needed on the hosts.`;
 }
 
-// --- Disruption and availability
-
-const RESTARTS: readonly Action[] = ['start-service', 'restart-service'];
-
-function hostsOf(steps: readonly PlannedStep[], actions: readonly Action[]): readonly string[] {
-  return [...new Set(steps.filter(({ action }) => actions.includes(action)).map(({ host }) => host))];
-}
-
-function disruption(plan: ClusterPlan): string {
-  const { steps } = plan;
-  const stopping = hostsOf(steps, ['stop-service', 'restart-service']);
-  const restarting = hostsOf(steps, RESTARTS).filter((host) => stopping.includes(host));
-  const drained = hostsOf(steps, ['drain']);
-  const stopped = stopping.filter((host) => !restarting.includes(host));
-  const undrained = restarting.filter((host) => !drained.includes(host));
-  if (stopping.length + drained.length === 0) return 'Nothing restarts, and no jobs are interrupted.';
-  const waits = steps.some((step) => step.action === 'drain' && step.waits);
-  return [
-    ...(drained.length === 0 ? [] : [describeDrains(plan, drained, restarting)]),
-    ...(undrained.length === 0 ? [] : [`k3s restarts on ${formatList(undrained)} without a drain.`]),
-    waits ? 'Running GitHub Actions jobs finish first.' : 'Running GitHub Actions jobs may be interrupted.',
-    ...(stopped.length === 0 ? [] : [`k3s stops on ${formatList(stopped)}.`]),
-  ].join(' ');
-}
-
-function describeDrains(
-  { changes, steps }: ClusterPlan,
-  drained: readonly string[],
-  restarting: readonly string[],
-): string {
-  if (drained.length === 1) return `${formatList(drained)} is drained.`;
-  const named = new Set(changes.filter(({ kind }) => !MINOR.includes(kind)).map(({ host }) => host));
-  const isBoth = drained.length === 2 && named.size === 2 && drained.every((host) => named.has(host));
-  // Agents that leave the cluster are drained concurrently.
-  const serial = [...restarting, ...hostsOf(steps, ['confirm-removed'])];
-  const order = drained.every((host) => serial.includes(host)) ? ', one at a time' : '';
-  return `${isBoth ? 'Both nodes' : formatList(drained)} are drained${order}.`;
-}
-
-/** Describes API outages and fault tolerance, based on the voters at each step. */
-function availability({ steps }: ClusterPlan): readonly string[] {
-  const counted = steps.flatMap((step) => (step.voters === null ? [] : [{ step, voters: step.voters }]));
-  const numbers = counted.flatMap(({ voters }) => [voters.before.length, voters.after.length]);
-  // With one or two servers, quorum requires all of them.
-  const outages = counted.filter(({ step, voters }) => {
-    const stops = step.action === 'restart-service' || step.action === 'stop-service';
-    return stops && voters.before.length <= 2 && voters.before.includes(step.host);
-  });
-  const names = [...new Set(outages.map(({ step }) => step.host))];
-  const restart = names.length === 1 ? 'restarts' : 'restart';
-  const migration = steps.some((step) => 'toEtcd' in step)
-    ? ' Back up its SQLite datastore first: the migration to etcd cannot be undone.'
-    : '';
-  const outage =
-    names.length === 0
-      ? []
-      : [`The API is unavailable for about a minute while ${formatList(names)} ${restart}.${migration}`];
-  const sizes = numbers.filter((number, index) => number !== numbers[index - 1]);
-  if (sizes.length < 2) return outage;
-  const withoutTolerance = counted.filter(({ voters }) => toleranceOf(voters) < 1).map(({ step }) => step);
-  const last = counted.at(-1);
-  const minimum = Math.min(...counted.map(({ voters }) => toleranceOf(voters)));
-  const tolerance =
-    withoutTolerance.length === 0
-      ? `The cluster tolerates ${minimum === 1 ? 'one server failure' : `${minimum} server failures`} throughout.`
-      : last !== undefined && toleranceOf(last.voters) < 1
-        ? 'Afterwards, any server failure makes the API unavailable.'
-        : `For about ${minutesOf(withoutTolerance)}, any server failure makes the API unavailable.`;
-  return [...outage, `etcd members: ${sizes.join(' → ')}. ${tolerance}`];
-}
-
-/** The typical total duration, such as `a minute` or `5 minutes`. */
-function minutesOf(steps: readonly PlannedStep[]): string {
-  const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + secondsOf(step), 0) / 60);
-  return minutes <= 1 ? 'a minute' : `${minutes} minutes`;
-}
-
-// --- Warnings, progress and next action
-
-function warningOf({ cluster, refusals }: ClusterPlan): readonly Line[] {
+function warningOf(plan: ClusterPlan): readonly Line[] {
+  const { cluster, refusals } = plan;
   const isRefused = refusals.length > 0;
-  const [first, ...others] = groupFindings(isRefused ? refusals : cluster.warnings, cluster);
+  const [first, ...others] = groupFindings(isRefused ? refusals : warningsOf(plan), cluster);
   if (first === undefined) return [];
   return [
     { ...first, text: `${isRefused ? 'Refused' : 'Warning'}: ${first.text}` },

@@ -1,6 +1,7 @@
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
 import { checkRunOutput } from '../../src/github/publish.js';
+import { annotationsOf } from '../../src/report/annotations.js';
 import { documentOf } from '../../src/report/document.js';
 import { toMarkdown } from '../../src/report/markdown.js';
 import { toTerminal } from '../../src/report/terminal.js';
@@ -54,6 +55,35 @@ test('a title states the result or the error', async () => {
   expect(title).toContain(report.plan.clusters[0]?.cluster.problems[0]?.message.slice(0, 60));
   const clusters = [clusterPlanOf({ steps: [stepOf(1, 'node1')] }), clusterPlanOf({ cluster: unreadableOf() })];
   expect(checkRunOutput(reportOf(planOf({ clusters })), null).title).toContain('is no YAML');
+});
+
+test('a removed host that is still in the inventory gets a warning on its line', async () => {
+  const { report, summary } = await check('a | b c', 'a | b [spare] c');
+  expect(annotationsOf(report.plan)[0]).toMatchObject({ level: 'warning', title: 'removed-still-listed', line: 6 });
+  expect(summary).toMatch(/^Warning: .*\(messages.md#removed-still-listed\)/m);
+});
+
+test('a version bump is not called nothing', async () => {
+  const { title } = await check(
+    'a | b [all:vars] k3s_version=v1.33.4+k3s1',
+    'a | b [all:vars] k3s_version=v1.34.3+k3s1',
+  );
+  expect(title).toMatch(/^No role changes.*v1.33.4.k3s1 → v1.34.3.k3s1 on 2 hosts/);
+});
+
+test('an unreachable agent in a successful run is a warning, and is not said to match', () => {
+  const notes = [{ code: 'unreachable', message: 'node3 is asleep.', hosts: ['node3'] }] as const;
+  const plan = planOf({ mode: 'apply', observed: true, clusters: [clusterPlanOf({ notes }), clusterPlanOf()] });
+  expect(checkRunOutput(reportOf(plan), null).summary).toMatch(/every host except node3.*\nWarning: node3 is asleep/);
+  expect(annotationsOf(plan)).toMatchObject([{ level: 'warning', title: 'unreachable' }]);
+});
+
+test('newer guards are not drift, and stopping an idle service interrupts nothing', () => {
+  const summaryWith = (step: Parameters<typeof stepOf>[2]) =>
+    checkRunOutput(reportOf(planOf({ clusters: [clusterPlanOf({ steps: [stepOf(1, 'node3', step)] })] })), null)
+      .summary;
+  expect(summaryWith({ action: 'install-guards' })).toMatch(/^Update the start-up guards on node3/);
+  expect(summaryWith({ action: 'stop-service', role: 'server', isIdle: true })).toContain('no jobs are interrupted');
 });
 
 test('a first plan shows what was found and the next step, unless fleet-role is enabled', async () => {

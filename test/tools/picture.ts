@@ -51,7 +51,7 @@ try {
     '--headless',
     '--no-sandbox',
     '--hide-scrollbars',
-    '--window-size=900,760',
+    '--window-size=900,710',
     '--force-device-scale-factor=1.5',
   ];
   const files = [`--user-data-dir=${directory}/profile`, `--screenshot=${join(ROOT, 'docs/check-run.png')}`, page];

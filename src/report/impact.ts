@@ -1,0 +1,75 @@
+import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
+import { type Action, stopsIdleService } from '../plan/step.js';
+import { hostsOf, MINOR } from './changes.js';
+import { formatList, secondsOf } from './text.js';
+
+export const RESTARTS: readonly Action[] = ['start-service', 'restart-service'];
+
+export function disruption(plan: ClusterPlan): string {
+  const { steps } = plan;
+  const stopping = hostsOf(steps, ['stop-service', 'restart-service']);
+  const restarting = hostsOf(steps, RESTARTS).filter((host) => stopping.includes(host));
+  const drained = hostsOf(steps, ['drain']);
+  const stopped = stopping.filter((host) => !restarting.includes(host));
+  const undrained = restarting.filter((host) => !drained.includes(host));
+  if (stopping.length + drained.length === 0) return 'Nothing restarts, and no jobs are interrupted.';
+  const waits = steps.some((step) => step.action === 'drain' && step.waits);
+  return [
+    ...(drained.length === 0 ? [] : [describeDrains(plan, drained, restarting)]),
+    ...(undrained.length === 0 ? [] : [`k3s restarts on ${formatList(undrained)} without a drain.`]),
+    waits ? 'Running GitHub Actions jobs finish first.' : 'Running GitHub Actions jobs may be interrupted.',
+    ...(stopped.length === 0 ? [] : [`k3s stops on ${formatList(stopped)}.`]),
+  ].join(' ');
+}
+
+function describeDrains(
+  { changes, steps }: ClusterPlan,
+  drained: readonly string[],
+  restarting: readonly string[],
+): string {
+  if (drained.length === 1) return `${formatList(drained)} is drained.`;
+  const named = new Set(changes.filter(({ kind }) => !MINOR.includes(kind)).map(({ host }) => host));
+  const isBoth = drained.length === 2 && named.size === 2 && drained.every((host) => named.has(host));
+  // Agents that leave the cluster are drained concurrently.
+  const serial = [...restarting, ...hostsOf(steps, ['confirm-removed'])];
+  const order = drained.every((host) => serial.includes(host)) ? ', one at a time' : '';
+  return `${isBoth ? 'Both nodes' : formatList(drained)} are drained${order}.`;
+}
+
+/** Describes API outages and fault tolerance, based on the voters at each step. */
+export function availability({ steps }: ClusterPlan): readonly string[] {
+  const counted = steps.flatMap((step) => (step.voters === null ? [] : [{ step, voters: step.voters }]));
+  const numbers = counted.flatMap(({ voters }) => [voters.before.length, voters.after.length]);
+  // With one or two servers, quorum requires all of them.
+  const outages = counted.filter(({ step, voters }) => {
+    const stops = step.action === 'restart-service' || (step.action === 'stop-service' && !stopsIdleService(step));
+    return stops && voters.before.length <= 2 && voters.before.includes(step.host);
+  });
+  const names = [...new Set(outages.map(({ step }) => step.host))];
+  const restart = names.length === 1 ? 'restarts' : 'restart';
+  const migration = steps.some((step) => 'toEtcd' in step)
+    ? ' Back up its SQLite datastore first: the migration to etcd cannot be undone.'
+    : '';
+  const outage =
+    names.length === 0
+      ? []
+      : [`The API is unavailable for about a minute while ${formatList(names)} ${restart}.${migration}`];
+  const sizes = numbers.filter((number, index) => number !== numbers[index - 1]);
+  if (sizes.length < 2) return outage;
+  const withoutTolerance = counted.filter(({ voters }) => toleranceOf(voters) < 1).map(({ step }) => step);
+  const last = counted.at(-1);
+  const minimum = Math.min(...counted.map(({ voters }) => toleranceOf(voters)));
+  const tolerance =
+    withoutTolerance.length === 0
+      ? `The cluster tolerates ${minimum === 1 ? 'one server failure' : `${minimum} server failures`} throughout.`
+      : last !== undefined && toleranceOf(last.voters) < 1
+        ? 'Afterwards, any server failure makes the API unavailable.'
+        : `For about ${minutesOf(withoutTolerance)}, any server failure makes the API unavailable.`;
+  return [...outage, `etcd members: ${sizes.join(' → ')}. ${tolerance}`];
+}
+
+/** The typical total duration, such as `a minute` or `5 minutes`. */
+export function minutesOf(steps: readonly PlannedStep[]): string {
+  const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + secondsOf(step), 0) / 60);
+  return minutes <= 1 ? 'a minute' : `${minutes} minutes`;
+}

@@ -17,7 +17,7 @@ function selectedTools(value: string): readonly ToolName[] | null {
 
 /** The files that run once per layout, with their layouts in the default suite and in the full suite. */
 const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolName[]>>> = {
-  lifecycle: { default: ['collection-compose', 'k3s-ansible'], full: TOOL_NAMES },
+  lifecycle: { default: ['collection-mac', 'k3s-ansible'], full: TOOL_NAMES },
   recover: { default: ['k3s-ansible'], full: TOOL_NAMES },
   'lost-server': { default: ['k3s-ansible'], full: TOOL_NAMES },
   rollback: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
@@ -26,11 +26,12 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   status: { default: [], full: ['k3s-ansible', 'collection-compose'] },
   systemd: { default: [], full: TOOL_NAMES.filter(isNative) },
 };
-const FULL_SUITE_ONLY = ['cluster', 'fitness', 'test-fleet'];
+const FULL_SUITE_ONLY = ['cluster', 'collection-hosts', 'fitness', 'test-fleet'];
 const SLOWEST_FIRST = [
   'lifecycle',
   'recover',
   'repairs',
+  'reinstall',
   'lost-server',
   'fitness',
   'rollback',

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
+import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { DOMAIN, type Role } from '../test-fleet/tools/tool.js';
 import {
   composeServices,
@@ -25,6 +26,9 @@ import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 const tool = inject('tool');
 const workloads = tool === 'k3s-ansible';
 const isCollection = tool.startsWith('collection-');
+const buildsImages = isCollection && !isNative(tool);
+/** The agent that is promoted is the collection's standby: it has the server's volume, but no image or container. */
+const eligible = tool === 'collection-mac' ? ['mini-4'] : [];
 const stage = stages();
 
 const HOSTS = ['mini-1', 'mini-2', 'mini-3', 'mini-4', 'mini-5'];
@@ -41,7 +45,7 @@ let fleet: Fleet;
 let move: ActionResult;
 let adoptionRecord: unknown;
 beforeAll(async () => {
-  managed = await ManagedFleet.start({ tool, servers: 3, agents: 2, workloads });
+  managed = await ManagedFleet.start({ tool, servers: 3, agents: 2, workloads, eligible });
   fleet = managed.fleet;
 });
 afterAll(() => managed?.close());
@@ -120,8 +124,7 @@ stage('status reports a healthy cluster whose agents could be promoted', async (
     ]);
 });
 
-// One layout per runtime.
-if (tool === 'k3s-ansible' || tool === 'collection-compose') {
+if (tool === 'k3s-ansible' || buildsImages) {
   stage('a server with disable-etcd is refused by name', async () => {
     const path = '/etc/rancher/k3s/config.yaml.d/split.yaml';
     const machine = fleet.machine('mini-2');
@@ -164,6 +167,7 @@ stage(
   `a push moves the first server${workloads ? ', waits for its runner and moves its Deployment' : ''}`,
   async () => {
     const passwords = [await nodePassword('mini-1', 'server'), await nodePassword('mini-4', 'agent')];
+    if (buildsImages) expect(await fleet.machine('mini-4').run('docker images --quiet github-runner-k3s')).toBe('');
     if (workloads) {
       await Promise.all([fleet.startRunner('job-1', 'mini-1'), fleet.deploy('web', 'mini-1')]);
       expect(await fleet.pods('web')).toMatchObject([{ node: 'mini-1' }]);
@@ -204,7 +208,7 @@ stage('the agents are repointed to the new first server', async () => {
   }
 });
 
-if (tool === 'collection-compose') {
+if (buildsImages) {
   stage('a rollout recreates the agent whose container still has the old K3S_URL', async () => {
     expect.soft(move.outputs.plan).toContain('restart-pending');
     expect.soft(await managed.apply(MOVED, { rollout: 'true' })).toMatch(/exit 0$/);
@@ -274,7 +278,7 @@ stage('a dispatched rejoin returns the first server to the same cluster after it
 
 stage("turning the controller off removes fleet-role's files and restarts nothing", async () => {
   const before = await instances(fleet, tool);
-  const kept = isCollection ? ['mini-2', 'mini-3'] : [];
+  const kept = isCollection ? ['mini-2', 'mini-3', ...eligible] : [];
   if (isCollection) {
     await managed.setHostVariables('mini-2', { github_runner_cluster_voter_pinned: true });
     await managed.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
@@ -289,7 +293,7 @@ stage("turning the controller off removes fleet-role's files and restarts nothin
     const machine = fleet.machine(name);
     const keeps = kept.includes(name);
     // The collection records an eligible host's role in that file, and its units do not start without it.
-    const keepsRole = (keeps && name === 'mini-3') || tool === 'collection-native';
+    const keepsRole = (keeps && name !== 'mini-2') || tool === 'collection-native';
     expect.soft(await roleFile(machine, tool), name).toBe(keepsRole ? role : null);
     if (isNative(tool)) {
       const left = await machine.try('ls -d /etc/github-runner /etc/systemd/system/*.d/fleet-role.conf');
@@ -317,5 +321,11 @@ if (!isNative(tool)) {
     expectResult(await push(MOVED), 'applied');
     expect(await instances(fleet, tool)).toEqual(before);
     for (const machine of fleet.machines.values()) await expectOverride(machine);
+  });
+}
+
+if (tool === 'collection-mac') {
+  stage('no script used an option that macOS lacks', async () => {
+    expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
   });
 }

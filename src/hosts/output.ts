@@ -9,6 +9,7 @@ export function firstLine(text: string): string {
     .map((each) => each.replace(NON_PRINTING, ' ').trim())
     .find((each) => each !== '');
   if (line === undefined) return '';
-  const short = line.length > 200 ? `${line.slice(0, 200)}…` : line;
+  // Go programs, such as Docker, put the cause at the end.
+  const short = line.length > 400 ? `${line.slice(0, 200)}…${line.slice(-200)}` : line;
   return short.replace(/^ssh: /, '').replace(/[.\s]+$/, '');
 }

@@ -56,6 +56,10 @@ async function relay(from: TcpAddress | UnixAddress, to: TcpAddress | UnixAddres
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [routes = '[]', program = '', ...args] = process.argv.slice(2);
   execFileSync('busybox', ['ip', 'link', 'set', 'lo', 'up']);
+  for (const host of new Set((JSON.parse(routes) as Route[]).map(({ tcp }) => tcp.host))) {
+    // The hosts of a test fleet keep their addresses.
+    if (!host.startsWith('127.')) execFileSync('busybox', ['ip', 'address', 'add', `${host}/32`, 'dev', 'lo']);
+  }
   await Promise.all((JSON.parse(routes) as Route[]).map(({ tcp, unix }) => relay(tcp, unix)));
   const [code] = await once(spawn(program, args, { stdio: 'inherit' }), 'exit');
   process.exit(code ?? 1);

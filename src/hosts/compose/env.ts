@@ -40,6 +40,7 @@ export const ENV_NAMES: readonly string[] = [
   ...Object.values(PAIRS).flatMap((pair) => [pair.server, pair.agent]),
   ...SERVER_SETTINGS,
   'K3S_URL',
+  'K3S_ETCD_PEER_ADDRESS',
   'K3S_TLS_SAN_LIST',
   'K3S_CONTAINER_NAME',
   'K3S_AGENT_CONTAINER_NAME',

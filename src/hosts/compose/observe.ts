@@ -10,6 +10,7 @@ import {
   type ServiceState,
   type Unreachable,
   unknown,
+  valueOr,
 } from '../../plan/observation.js';
 import { isCrashLooping } from '../crash-loop.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
@@ -32,7 +33,7 @@ import {
   parseProject,
   projectPreamble,
 } from './project.js';
-import { staleServerSettings } from './server-settings.js';
+import { missingPeerAddress, staleServerSettings } from './server-settings.js';
 
 const OBSERVE_SECONDS = 60;
 /** A container in a crash loop can exit between its inspection and its probe. */
@@ -176,8 +177,9 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     dataDir: DATA,
     obstacle:
       composeError !== null
-        ? `The Compose project cannot be used: $composeError.`
-        : obstacleOf(host, project, probe, replacesEntrypoint),
+        ? `The Compose project cannot be used: ${composeError}.`
+        : (obstacleOf(host, project, probe, replacesEntrypoint) ??
+          (valueOr(data.datastore, null) === 'none' ? missingPeerAddress(host, project) : null)),
   };
 }
 

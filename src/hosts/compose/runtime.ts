@@ -37,7 +37,7 @@ export const compose: Runtime = {
       const directory =
         step.action === 'write-role' && step.role === 'nobody' ? `mkdir -p ${projectDirectory(host)}\n` : '';
       const result = await connection.run(`${directory}${projectPreamble(host)}${script}`, '', seconds);
-      return result.kind === 'done' ? OK : failed(sentence(describeFailure(result), host));
+      return result.kind === 'done' ? OK : failed(`${describeFailure(result)}.`);
     };
     switch (step.action) {
       case 'write-role': {
@@ -85,11 +85,6 @@ export const compose: Runtime = {
     return [...dockerCommand(host), 'exec', '-i', container];
   },
 };
-
-/** A host name keeps its case. */
-function sentence(text: string, { name }: Host): string {
-  return text.startsWith(name) ? `${text}.` : `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
-}
 
 /** Waits until the container that the role file concerns reads its new content. A fence concerns the server. */
 function readBackScript(role: Role | '' | null, { services }: ReachedHost): string {

@@ -43,3 +43,11 @@ export function editsForServerSettings(host: Host, project: Project): readonly E
     value === desired ? [] : { line, text: `${name}=${desired}` },
   );
 }
+
+/** Why a new member would advertise the wrong etcd peer address; null if it would not. */
+export function missingPeerAddress({ role, etcdLan }: Host, { env }: Project): string | null {
+  if (role !== 'server' || !etcdLan) return null;
+  const address = env.findLast(({ name }) => name === 'K3S_ETCD_PEER_ADDRESS')?.value;
+  if (address && address === (etcdLan.address ?? address)) return null;
+  return "github_runner_cluster_etcd_peers_over_lan is on, but .env does not have this host's K3S_ETCD_PEER_ADDRESS. Declare the host as an eligible agent with its github_runner_cluster_etcd_lan_address, run the playbook, and then promote it.";
+}

@@ -27,5 +27,23 @@ test.each([
 test('a local host without the project directory is unknown, not unprovisioned', async () => {
   const run = async () => ({ kind: 'done', stdout: 'missing /srv/node\n' });
   const host = { ...desiredOf(['SS']).hosts[0].host, directory: '/srv/node', connection: { type: 'local' } };
-  expect(await observe({ run }, host)).toMatchObject({ services: { why: expect.stringContaining('/srv/node') } });
+  expect(await observe({ run }, host)).toMatchObject({
+    services: { why: expect.stringContaining('/srv/node') },
+    obstacle: expect.stringContaining('/srv/node'),
+  });
+});
+
+test.each([
+  { inEnv: '', obstacle: expect.stringContaining('K3S_ETCD_PEER_ADDRESS') },
+  { inEnv: '192.0.2.9', obstacle: expect.stringContaining('K3S_ETCD_PEER_ADDRESS') },
+  { inEnv: '192.0.2.4', obstacle: null },
+])('with etcd over the LAN, a new member needs its own peer address: $inEnv', async ({ inEnv, obstacle }) => {
+  const config = JSON.stringify({ services: { k3s: { command: 'server' } } });
+  const project = `env 1:K3S_ETCD_PEER_ADDRESS=${inEnv}\ncontainer ${JSON.stringify(CONTAINER)}\nconfig\n${config}`;
+  const run = async (script: string) => ({
+    kind: 'done',
+    stdout: script.includes('docker exec') ? 'server obeys\nserver end\n' : project,
+  });
+  const host = { ...desiredOf(['SS']).hosts[0].host, etcdLan: { isDeclared: true, address: '192.0.2.4' } };
+  expect(await observe({ run }, host)).toMatchObject({ obstacle });
 });

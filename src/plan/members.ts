@@ -32,6 +32,8 @@ export class Members {
   readonly untrustedReason: string | null;
   /** A foreign cluster blocks everything except a rejoin. */
   readonly foreignClusters: readonly Partition[];
+  /** The servers of the foreign clusters that cannot be the managed one, even if that does not respond. */
+  readonly strayServers: readonly string[];
   /** The hosts that serve the cluster's API, with declared servers first. */
   readonly apiServers: readonly Host[];
   readonly all: readonly Member[];
@@ -50,7 +52,14 @@ export class Members {
     this.recoveries = new RecoveryHistory({ desired, observed });
     const servers = new Map([...observed.servers].filter(([name]) => !this.recoveries.oldServers.has(name)));
     const partitions = partitionsOf(hostsNamed(desired.hosts, servers.keys()), servers);
-    const primary = primaryPartition(partitions, countRecordedIdentities(desired.hosts, observed, rejoined), rejoined);
+    const recorded = countRecordedIdentities(desired.hosts, observed, rejoined);
+    const strays = partitions.filter((partition) => isStray(partition, recorded, observed));
+    this.strayServers = strays.flatMap(({ hosts }) => hosts);
+    const primary = primaryPartition(
+      partitions.filter((partition) => !strays.includes(partition)),
+      recorded,
+      rejoined,
+    );
     this.identity = primary?.identity ?? null;
     this.foreignClusters = partitions.filter((partition) => partition !== primary);
     this.#servers = new Map([...observed.servers].filter(([name]) => primary?.hosts.includes(name)));
@@ -194,6 +203,24 @@ function countRecordedIdentities(
       recorded.set(current.cluster, (recorded.get(current.cluster) ?? 0) + 1);
   }
   return recorded;
+}
+
+/** Whether the hosts' files rule out that the partition is the managed cluster. */
+function isStray(
+  { identity, hosts }: Partition,
+  recorded: ReadonlyMap<string, number>,
+  observed: ClusterState['observed'],
+): boolean {
+  if (recorded.size > 0) return !recorded.has(identity);
+  // A SQLite server records no identity, but adoption leaves a role file there and a record in its cluster.
+  const isAdopted = hosts.some((name) => valueOr(observed.servers.get(name)?.record ?? NOT_QUERIED, true) !== null);
+  if (isAdopted) return false;
+  const owners = [...observed.hosts].flatMap(([name, current]) =>
+    current.kind === 'reached' && current.roleFile === 'server' && valueOr(current.datastore, 'none') === 'sqlite'
+      ? name
+      : [],
+  );
+  return owners.length > 0 && !owners.some((name) => hosts.includes(name));
 }
 
 /** The partition whose identity most declared servers have recorded. The number of servers breaks a tie. */

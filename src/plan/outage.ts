@@ -6,13 +6,13 @@ import { quorumOf } from './members.js';
 import { valueOr } from './observation.js';
 import { type Advice, APPLY, advise, quoteCommands, type RemedyAction, STATUS, withFallback } from './remedy.js';
 import { metricsOf, newestSnapshot, type StatusEvidence } from './status/evidence.js';
-import { isForeign, isObserved, membershipOf, runningMajority, votersToStart } from './voters.js';
+import { isForeign, isObserved, membershipOf, runningMajority, sqliteOwners, votersToStart } from './voters.js';
 
 /** The least destructive way to bring back a cluster whose API does not respond. Only a status has `evidence`. */
 export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
   const { datastore, expected, possible } = membershipOf(facts);
   const takenDown = possible.filter((host) => startProject(host) !== null);
-  const sqlite = datastore === 'sqlite' ? possible.filter((host) => host.isOnSqlite) : [];
+  const sqlite = datastore === 'sqlite' ? sqliteOwners(facts) : [];
   const stopped = [
     ...new Set([...takenDown, ...votersToStart(facts), ...sqlite.filter((host) => !host.isUp('server'))]),
   ];

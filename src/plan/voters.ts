@@ -91,3 +91,10 @@ export function runningMajority(facts: Facts): readonly HostFacts[] {
   const running = certain.filter((host) => host.isUp('server'));
   return running.length >= quorumOf(expected.length) ? running : [];
 }
+
+/** The hosts whose `state.db` may be the cluster's. The role file tells the server from a host with a stray one. */
+export function sqliteOwners(facts: Facts): readonly HostFacts[] {
+  const hosts = membershipOf(facts).possible.filter((host) => host.isOnSqlite && !isForeign(facts, host));
+  const adopted = hosts.filter(({ current }) => current?.roleFile === 'server');
+  return adopted.length > 0 ? adopted : hosts.filter(({ desiredRole }) => desiredRole === 'server');
+}

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { known, unknown } from '../../src/plan/observation.js';
 import { commandsOf } from '../../src/plan/remedy.js';
-import { crashLoop, loseDatastore, playbook, stop, straySqlite, uninstall, wipe } from '../model/events.js';
+import { crashLoop, loseDatastore, onSqlite, playbook, stop, straySqlite, uninstall, wipe } from '../model/events.js';
 import { quiesce, type State, votersOf } from '../model/fleet.js';
 import { followAdvice } from '../model/operator.js';
 import { DEAD, THREE, withMachines } from '../model/recover.js';
@@ -35,6 +35,15 @@ describe('following the remedies repairs', () => {
     ['a crash loop', (state) => crashLoop(state, 'n2', 'server')],
   ])('%s', async (_, damage) => {
     expect(await repaired(new World(damage(fleet()), INVENTORY))).toEqual(INVENTORY.servers);
+  });
+
+  test.each<[string, (state: State) => State]>([
+    ['a dead agent', (state) => withMachines(state, { n2: { at: 'dead', agent: 'off' } })],
+    ['an agent that was reinstalled as a cluster of its own', (state) => straySqlite(state, 'n2')],
+    ['such an agent next to the stopped server', (state) => stop(straySqlite(state, 'n2'), 'n1')],
+  ])('%s in a SQLite cluster', async (_, damage) => {
+    const state = damage(onSqlite(fleetOf(['SS', 'AA'], { systemd: true }), 'n1'));
+    expect(await repaired(new World(state, { servers: ['n1'], agents: ['n2'] }))).toEqual(['n1']);
   });
 
   test('a playbook run before the apply', async () => {

@@ -111,7 +111,8 @@ const checkReachable: HostCheck = (facts, host) => {
   const { observation, member, desiredRole, name, isMember, node } = host;
   if (observation?.kind !== 'unreachable') return null;
   // A removed host that is down and has no etcd member needs no connection. Neither does a forced removal.
-  if (desiredRole === 'nobody' && member === 'none' && (!node?.ready || state.intent.forceUnreachable)) return null;
+  const hasNoMember = member === 'none' || (facts.members.isSqlite && facts.members.identity !== null);
+  if (desiredRole === 'nobody' && hasNoMember && (!node?.ready || state.intent.forceUnreachable)) return null;
   if (isMember && state.intent.forceUnreachable && (desiredRole !== 'server' || state.intent.host === name))
     return null;
   const { text, remedy } = adviseUnreachable(facts, host);

@@ -27,8 +27,12 @@ export function adviseForeignClusters({ members, state, hosts }: Facts): Advice 
   }
   const cause = `fleet-role cannot determine which cluster is ${name}, because its servers disagree on the cluster identity or members (${groups}).`;
   const recorded = new Set(hosts.flatMap(({ current }) => current?.cluster ?? []));
-  const unrecorded = members.foreignClusters.filter(({ identity }) => recorded.size > 0 && !recorded.has(identity));
-  const wrong = foreign.filter((host) => unrecorded.some((partition) => partition.hosts.includes(host.name)));
+  // A server whose demotion is pending has a record too.
+  const unrecorded = members.foreignClusters.filter(({ identity }) => !recorded.has(identity));
+  const wrong = foreign.filter(
+    (host) =>
+      members.strayServers.includes(host.name) && unrecorded.some((partition) => partition.hosts.includes(host.name)),
+  );
   if (wrong.length === 0) return advise(`${cause} Stop k3s on the servers of the wrong cluster, then run this again.`);
   const fix = `No host has recorded the cluster on ${listOf(wrong)}. Stop k3s there, if the addresses in the inventory are right:`;
   return advise(`${cause} ${fix}`, ...wrong.map(stopServer), STATUS);

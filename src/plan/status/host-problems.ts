@@ -3,7 +3,7 @@ import type { HostFacts } from '../host-facts.js';
 import { APPLY } from '../remedy.js';
 import { accessFault, faultOf } from '../repairs.js';
 import { hostBlocker } from '../rules/blockers.js';
-import { mayBeServer } from '../voters.js';
+import { mayBeServer, sqliteOwners } from '../voters.js';
 import { type ClusterReadings, error, errorOf, refusalError, type StatusProblem, warning } from './status.js';
 
 function checkHealth(facts: Facts, host: HostFacts): StatusProblem | null {
@@ -37,7 +37,8 @@ function checkObstacle({ name, current }: HostFacts): StatusProblem | null {
 export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostFacts): StatusProblem | null {
   const { isSqlite, recoveries } = facts.members;
   // A problem of the whole cluster says what to do with these servers, and other advice could contradict it.
-  const awaitsQuorum = readings.quorum !== true && !(isSqlite && host.isOnSqlite) && mayBeServer(host);
+  const awaitsQuorum =
+    readings.quorum !== true && !(isSqlite && sqliteOwners(facts).includes(host)) && mayBeServer(host);
   const isSplit = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
   if (awaitsQuorum || isSplit || recoveries.pending.length > 0 || host.isSuperseded) {
     const fault = accessFault(facts, host);

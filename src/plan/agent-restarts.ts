@@ -1,7 +1,9 @@
-import { isTolerated, refuseShortfall, shortfallOf } from './end-state.js';
+import { checkHosts } from './end-state.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { type HostPlan, proceed, step } from './host-plan.js';
+import { memoize } from './memoize.js';
+import type { Refusal } from './refusal.js';
 import { trustsForeignCa } from './trust.js';
 
 // Restarts of agents that keep their role: rollouts and repairs.
@@ -21,14 +23,17 @@ export function needsAgentRollout({ state }: Facts, host: HostFacts): boolean {
   );
 }
 
-/** One bad shared setting would take every agent out of service, so a rollout waits for those that it has restarted. */
+/** One bad shared setting would take every agent out of service, so a rollout waits for any that is broken. */
+const checkRolloutContinues = memoize((facts: Facts): readonly Refusal[] =>
+  checkHosts(facts, facts.hosts.filter(isPlainAgent)).map((each) => ({
+    ...each,
+    message: `The rollout of the agents has stopped. ${each.message}`,
+  })),
+);
+
 export function planAgentRollout(facts: Facts, host: HostFacts): HostPlan {
-  for (const other of facts.hosts.filter((each) => each !== host && isPlainAgent(each))) {
-    const shortfall = shortfallOf(facts, other);
-    if (shortfall === null || isTolerated(facts, other, shortfall)) continue;
-    const refusal = refuseShortfall(facts, other, shortfall);
-    return { steps: [], refused: { ...refusal, message: `The rollout of the agents has stopped. ${refusal.message}` } };
-  }
+  const refused = checkRolloutContinues(facts).find(({ hosts }) => !hosts.includes(host.name));
+  if (refused !== undefined) return { steps: [], refused };
   return restartAgent(host, `A restart activates the ${host.current?.hasStaleJoinUrl ? 'new join URL' : 'guards'}.`);
 }
 

@@ -26,11 +26,15 @@ export interface Shortfall {
  * those that the run is responsible for. The cluster's member and Node lists must have been read.
  */
 export function checkEndState(facts: Facts, hosts: readonly HostFacts[] = facts.hosts): readonly Refusal[] {
-  const ofHosts = hosts.flatMap((host): readonly Refusal[] => {
+  return [...checkHosts(facts, hosts), ...checkUnlistedMembers(facts)];
+}
+
+/** The part of the check that concerns single hosts. */
+export function checkHosts(facts: Facts, hosts: readonly HostFacts[]): readonly Refusal[] {
+  return hosts.flatMap((host): readonly Refusal[] => {
     const shortfall = shortfallOf(facts, host);
     return shortfall === null || isTolerated(facts, host, shortfall) ? [] : [refuseShortfall(facts, host, shortfall)];
   });
-  return [...ofHosts, ...checkUnlistedMembers(facts)];
 }
 
 /** Null if the host is observed to work in its declared role, or to have left. */

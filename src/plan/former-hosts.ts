@@ -24,7 +24,8 @@ export function withFormerHosts(
 ): PlanInput {
   const { desired } = input;
   const earlier = clusterIn(fleet, desired.cluster, head);
-  if (!desired.cluster.valid || !earlier?.valid || earlier.controller !== true) return input;
+  if (earlier === null || ![earlier, desired.cluster].every(({ valid, controller }) => valid && controller))
+    return input;
   const planned = desired.hosts.map(({ host }) => host);
   const machines = new Set([...planned, ...head.clusters.flatMap(({ hosts }) => hosts)].map(projectOf));
   const { leaving, changes } = compareClusters(earlier, desired.cluster);

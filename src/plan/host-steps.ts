@@ -152,6 +152,9 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
       1,
       step(host, { action: 'stop-service', role: rolesToStop.at(-1) ?? host.host.role, stopsPods: true }),
     );
+  // A provisioning tool has installed an agent on a former server.
+  if (desiredRole === 'agent' && host.isUp('agent') && stopped.length === 0)
+    return proceed([...ensureRoleFile(host), step(host, { action: 'clean-node', of: 'server' })]);
   // Both roles are running, so only the undeclared one has to stop.
   if (desiredRole !== 'nobody' && host.isUp(desiredRole) && !rolesToStop.includes(desiredRole))
     return proceed([...ensureRoleFile(host), ...stopped]);

@@ -39,6 +39,8 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
   }
   if (isTolerated(facts, host, shortfall))
     return shortfall.code === 'not-ready' ? note('not-ready', refuseShortfall(facts, host, shortfall).message) : null;
+  if (intent.mode === 'apply' && observation?.kind === 'unreachable' && host.isConcerned && !host.isMember)
+    return note('pending-change', `The change to ${name} is pending. Run ${quoteCommands(APPLY)} when it is back.`);
   if (intent.mode !== 'rejoin' || intent.host === name) return null;
   return note(
     'pending-change',

@@ -85,6 +85,19 @@ describe('a sleeping agent', () => {
     expect(fleet.recorded()).not.toHaveProperty('pending');
   });
 
+  test('is promoted by a later run, and nothing changes until then', async () => {
+    const fleet = await simulatedFleet(FIVE);
+    fleet.change('n5', { at: 'cut' });
+    const moved = await fleet.commit('[server] n1 n2 n5 [agent] n3 n4');
+    expect(await fleet.run(moved)).toMatchObject({
+      result: 'refused',
+      steps: [],
+      notes: noteOf('pending-change', 'n5'),
+    });
+    fleet.change('n5', { at: 'up' });
+    expect(await fleet.run(moved)).toMatchObject({ result: 'applied' });
+  });
+
   test('does not block the adoption of the others', async () => {
     const fleet = await simulatedFleet(null);
     fleet.change('n4', UNMANAGED);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { nextSteps } from '../../src/plan/next-steps.js';
 import { leftoverSqlite, loseDatastore, onSqlite, playbook, restart, straySqlite, wipe } from '../model/events.js';
 import { INTENT } from '../model/explore.js';
-import { type State, withMachine } from '../model/fleet.js';
+import { type State, withMachine, withNode } from '../model/fleet.js';
 import { DEAD, killedAt, withMachines } from '../model/recover.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 import { runOnModel } from '../model/support.js';
@@ -82,6 +82,17 @@ test('the member of a demoted server is removed although its machine has no k3s'
     voters: ['n1', 'n2', 'n4'],
     plan: { refusals: [{ code: 'not-provisioned' }] },
   });
+});
+
+test('a former server on which the playbook has installed an agent loses its server labels', async () => {
+  const start = playbook(wipe(fleetOf(MOVE), 'n3'), { servers: ['n1', 'n2', 'n4'], agents: ['n3'] }, ['n3']);
+  const run = await runOnModel(MOVE, { start });
+  expect(run, run.story).toMatchObject({ result: 'applied', state: { nodes: { n3: { hasServerMetadata: false } } } });
+});
+
+test('a cordoned server that is to leave lets its replacement join first', async () => {
+  const run = await runOnModel(MOVE, { start: withNode(fleetOf(MOVE), 'n3', { cordoned: true }) });
+  expect(run, run.story).toMatchObject({ result: 'applied', voters: ['n1', 'n2', 'n4'] });
 });
 
 test('a stopped voter is started before a move', async () => {

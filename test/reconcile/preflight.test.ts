@@ -15,7 +15,7 @@ import type { Scope } from '../../src/plan/preflight/scope.js';
 import { NO_WORKLOADS, type Workloads } from '../../src/plan/preflight/workloads.js';
 import type { Clients } from '../../src/reconcile/observe.js';
 import { runPreflight } from '../../src/reconcile/preflight.js';
-import { describeChanges } from '../../src/report/summary.js';
+import { describeChanges } from '../../src/report/changes.js';
 import { applyToModel } from '../model/apply.js';
 import { INTENT } from '../model/explore.js';
 import { type State, withMachine } from '../model/fleet.js';

@@ -1,0 +1,105 @@
+import { agentRepairReason, needsAgentRollout } from './agent-restarts.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import type { HostPlan } from './host-plan.js';
+import { type NextSteps, needsEtcdMigration, needsVerification, planJoinPause } from './host-steps.js';
+import type { Refusal } from './refusal.js';
+import { accessBlocker, disruptionBlocker, identityBlocker } from './rules/blockers.js';
+import { type Step, stopsIdleService } from './step.js';
+
+interface PendingHost {
+  readonly host: HostFacts;
+  readonly next: HostPlan;
+}
+
+/** Selects the hosts whose turn it is. */
+export function schedule(facts: Facts, pending: readonly PendingHost[]): NextSteps {
+  const isRepair = ({ host }: PendingHost): boolean => agentRepairReason(facts, host) !== null;
+  const changes = pending.filter((each) => !isRepair(each));
+  const queue = changes.filter(({ host }) => mustRunSerially(facts, host));
+  const [active] = queue.toSorted((a, b) => rank(facts, a.host) - rank(facts, b.host));
+  const joiners = active?.host.needsMemberRemoval && !active.host.isHealthyVoter ? waitingJoiners(facts) : [];
+  if (joiners.length > 0)
+    return merge(
+      facts,
+      joiners.map((host) => ({ host, next: { steps: planJoinPause(facts, host), refused: null } })),
+    );
+  const next = merge(
+    facts,
+    changes.filter((each) => each === active || !queue.includes(each)),
+  );
+  if (next.steps.length > 0) return next;
+  // A broken agent must not hold up the control plane, so it comes last. Agents that run pods take turns.
+  const repairs = pending.filter(isRepair);
+  const drained = repairs.find(({ host }) => host.isInService);
+  const repair = merge(
+    facts,
+    repairs.filter((each) => each === drained || !each.host.isInService),
+  );
+  return { steps: repair.steps, refused: [...next.refused, ...repair.refused] };
+}
+
+/** The running servers that etcd does not list. */
+function waitingJoiners(facts: Facts): readonly HostFacts[] {
+  // A member that matches no host may be one of them under another name.
+  const isListComplete = facts.members.all.every((member) => facts.members.hostOf(member) !== null);
+  return facts.hosts
+    .filter((host) => host.member === 'none' && host.isUp('server') && host.unknownState === null)
+    .filter((host) => (isListComplete || !host.hasServerData) && facts.state.intent.rollsBack === undefined)
+    .filter((host) => (accessBlocker(facts, host) ?? identityBlocker(facts, host)) === null);
+}
+
+function merge(facts: Facts, pending: readonly PendingHost[]): NextSteps {
+  const runnable: Step[] = [];
+  const refused: Refusal[] = [];
+  for (const { host, next } of pending) {
+    const reason = next.refused ?? checkDisruption(facts, host, next.steps);
+    if (reason !== null) refused.push(reason);
+    else runnable.push(...next.steps);
+  }
+  // Steps on different hosts run concurrently, so the snapshot gets a round of its own.
+  const snapshot = runnable.find(({ action }) => action === 'snapshot');
+  return { steps: snapshot === undefined ? runnable : [snapshot], refused };
+}
+
+/** Disruption blockers do not apply to steps such as writing a file or uncordoning. */
+function checkDisruption(facts: Facts, host: HostFacts, steps: readonly Step[]): Refusal | null {
+  const isDisruptive = steps.some(
+    (each) =>
+      ['drain', 'stop-service', 'restart-service', 'remove-member'].includes(each.action) && !stopsIdleService(each),
+  );
+  return isDisruptive ? disruptionBlocker(facts, host) : null;
+}
+
+/** Changes to servers run one at a time. Agents may start and stop concurrently. */
+function mustRunSerially(facts: Facts, host: HostFacts): boolean {
+  // Agent restarts are serial too, so that a rollout never drains all agents at once.
+  if (needsAgentRollout(facts, host) || (facts.state.intent.rollout && needsVerification(facts, host))) return true;
+  if (
+    host.needsMemberRemoval ||
+    needsEtcdMigration(facts, host) ||
+    host.isUp('server') !== (host.desiredRole === 'server')
+  )
+    return true;
+  if (host.desiredRole === 'server') return !host.isHealthyVoter || host.needsServerRollout || host.isCordonedByUs;
+  return host.hasServerData && host.isFenced && !host.isUp(host.desiredRole === 'agent' ? 'agent' : 'server');
+}
+
+/**
+ * Lower ranks run first. A stopped voter, a migration or a pending join comes first. The removal of an unhealthy member
+ * is next, because that member blocks joins. Interrupted changes follow, and then promotions before demotions.
+ */
+function rank(facts: Facts, host: HostFacts): number {
+  if (host.isStoppedVoter || needsEtcdMigration(facts, host)) return 0;
+  if (host.desiredRole === 'server' && host.isLearner) return 1;
+  if (host.needsMemberRemoval && !host.isHealthyVoter) return 2;
+  if (host.desiredRole === 'server' && host.isUp('server') && !host.isMember) return 3;
+  const awaitsReplacement =
+    host.needsMemberRemoval &&
+    !host.node?.removalRequested &&
+    facts.hosts.some((other) => other.desiredRole === 'server' && !other.isMember);
+  if (awaitsReplacement) return 6;
+  if (host.isCordonedByUs || host.isUnverified || host.current?.roleFile === 'nobody') return 4;
+  if (host.desiredRole === 'server' && !host.isMember) return 5;
+  return host.needsMemberRemoval ? 6 : 7;
+}

@@ -1,10 +1,10 @@
 import { split } from 'shlex';
-import { isMap, isSeq, type YAMLMap } from 'yaml';
+import { isMap, isScalar, isSeq, type YAMLMap } from 'yaml';
 import type { Problem, SourceLocation } from '../problem.js';
 import type { Group, Groups } from './groups.js';
 import { expandHostPattern } from './host-names.js';
 import { hasCiphertext } from './sops.js';
-import { type Budget, InventoryParseError, isValueMap, show, type Value, type Variables } from './value.js';
+import { type Budget, InventoryParseError, show, type Value, type Variables } from './value.js';
 import { type Pair, Yaml, type YamlNode } from './yaml.js';
 
 /** An inventory file and the state that its parser updates. */
@@ -25,11 +25,6 @@ export interface SkippedEntry {
   readonly names: readonly string[];
   /** The entry has the form `name: value`. */
   readonly isScalar: boolean;
-}
-
-function namesIn(value: Value): readonly string[] {
-  if (Array.isArray(value)) return value.flatMap((item) => (typeof item === 'string' ? item : namesIn(item)));
-  return isValueMap(value) ? Object.entries(value).flatMap(([key, item]) => [key, ...namesIn(item)]) : [];
 }
 
 /**
@@ -116,8 +111,11 @@ class YamlInventory {
   }
 
   #skip(group: Group, { key, line, node }: Pair, message: string): void {
-    const value = this.#yaml.value(node);
-    const entry = { group: group.name, names: [key, ...namesIn(value)], isScalar: typeof value !== 'object' };
+    const entry = {
+      group: group.name,
+      names: [key, ...this.#yaml.namesIn(node)],
+      isScalar: isScalar(node) && node.value !== null,
+    };
     this.#file.report(new InventoryParseError('bad-structure', message, line), entry);
   }
 

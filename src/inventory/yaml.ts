@@ -143,6 +143,25 @@ export class Yaml {
     return isScalar(node) ? ((node.value as Value | undefined) ?? null) : null;
   }
 
+  /** The keys and plain list items at any depth. An aliased node is visited once. */
+  namesIn(root: YamlNode): readonly string[] {
+    const names: string[] = [];
+    const nodes = new Set([root]);
+    // Set iteration includes items that are added during the loop.
+    for (const node of nodes) {
+      for (const pair of isMap(node) ? this.pairs(node) : []) {
+        names.push(pair.key);
+        nodes.add(pair.node);
+      }
+      for (const item of isSeq(node) ? node.items.map((each) => this.#follow(each as Node | null)) : []) {
+        this.#budget.spend(1, null);
+        if (isScalar(item)) names.push(String(item.value));
+        else nodes.add(item);
+      }
+    }
+    return names;
+  }
+
   /** 1-based. */
   lineOf(node: Node | null): number {
     return this.#lines.linePos(node?.range?.[0] ?? 0).line;

@@ -66,6 +66,8 @@ const COMMITS = {
 
 const inputs = { clusterGroups: [], serverGroups: [], agentGroups: [], vaultPassword: null };
 for (const [name, make] of Object.entries(COMMITS)) {
+  // Otherwise the peak depends on how much garbage the earlier commits happen to leave.
+  globalThis.gc();
   const files = new Map(Object.entries(make()).map(([path, content]) => [path, Buffer.from(content)]));
   const [inventory] = files.keys();
   const entries = new Map([...files].map(([path, { length }]) => [path, { type: 'file', size: length }]));

@@ -13,7 +13,9 @@ interface Measurement {
 
 test('malicious files stay within CPU and memory limits and produce clear errors', async () => {
   const script = fileURLToPath(new URL('hostile.mjs', import.meta.url));
-  const result = await tryCommand(process.execPath, ['--max-old-space-size=350', script], { timeout: 110_000 });
+  const result = await tryCommand(process.execPath, ['--expose-gc', '--max-old-space-size=350', script], {
+    timeout: 110_000,
+  });
   expect(result.code, result.stderr).toBe(0);
   const measurements = result.stdout
     .trim()

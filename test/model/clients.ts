@@ -1,5 +1,6 @@
 import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
 import { queryServer } from '../../src/cluster/observe.js';
+import { parseJoinUrl } from '../../src/fleet/join-url.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
 import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/plan/observation.js';
 import { type Endpoint, formatEndpoint, type PortState } from '../../src/plan/preflight/evidence.js';
@@ -101,6 +102,10 @@ export class Simulation implements Backend {
       observe: async ({ name }) => this.#distorted()?.hosts.get(name) ?? observeHost(this.state, name),
       executeStep: (_host, step) => this.#execute(step),
       inspectStart: async () => known({ image: null, token: null }),
+      reach: async (_host, url) => {
+        const endpoint = parseJoinUrl(url);
+        return { answers: known(endpoint !== null && portState(this.state, endpoint) === 'open'), addresses: [] };
+      },
       checkConfig: async () => known([]),
       probe: async ({ name }, { endpoints }) =>
         known({

@@ -86,6 +86,20 @@ export function onSqlite(state: State, name: string): State {
   return withMachine(state, name, { data: data && { ...data, sqlite: true }, written: null });
 }
 
+/** Every host joins through a virtual address that the inventory does not mention. */
+export function behindLoadBalancer(state: State): State {
+  const host = 'api.example.com';
+  return Object.entries(state.machines).reduce<State>(
+    (next, [name, { join, joinFile, dialled }]) =>
+      withMachine(next, name, {
+        join: join && host,
+        joinFile: joinFile && { ...joinFile, host },
+        dialled: dialled && { ...dialled, host },
+      }),
+    { ...state, endpoint: host },
+  );
+}
+
 /**
  * `site.yml` configures and restarts each reachable host in `limit`. The first server gets no URL, and `cluster-init`
  * if there are other servers. Every other host joins it. The unit of a host's former role is left as it is.
@@ -99,7 +113,7 @@ export function playbook(state: State, { servers, agents }: Inventory, limit = [
     const configured = withMachine(before, name, {
       [role]: 'off',
       token: true,
-      join: name === first ? (joinFile?.host ?? '') : first,
+      join: name === first ? (joinFile?.host ?? '') : (state.endpoint ?? first),
       initsEtcd: name === first && servers.length > 1,
       serverConfig: role === 'server' && agent !== 'absent',
     });

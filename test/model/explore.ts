@@ -223,9 +223,9 @@ function runToEnd(
       const { steps, refused } = decide({ state, steps: [], done });
       if (trace.length > 400) return { description: 'the run does not terminate', trace: trace.slice(-30) };
       if (steps.length === 0) {
-        // A refusal is justified only if a machine or a disk was lost.
-        if (refused.length > 0)
-          return isIntact(state) ? { description: `the run is refused: ${refused[0]?.message}`, trace } : null;
+        const groundless = refused.find((refusal) => isIntact(state) || !isJustified(state, refusal));
+        if (groundless !== undefined) return { description: `the run is refused: ${groundless.message}`, trace };
+        if (refused.length > 0) return null;
         const left = checkFinalState(state, isRejoin);
         return left === null ? null : { description: left, trace };
       }
@@ -240,7 +240,31 @@ function runToEnd(
       if (failed) break;
     }
   }
-  return isIntact(state) ? { description: 'every run fails', trace } : null;
+  return { description: 'every run fails', trace };
+}
+
+/** The refusal has a remedy, and its cause is real. The random sequences test that remedies work. */
+function isJustified(state: State, { code, hosts, remedy }: Refusal): boolean {
+  if (remedy === undefined) return false;
+  const isAway = (name: string): boolean => machineOf(state, name).at !== 'up';
+  const broken = (state.clusters[0] ?? []).filter((member) => !isHealthy(state, 0, member));
+  switch (code) {
+    case 'unreachable':
+      return hosts.every(isAway);
+    case 'needs-rejoin':
+      return broken.some(({ host, id }) => hosts.includes(host) && machineOf(state, host).data?.member !== id);
+    case 'no-majority':
+    case 'no-quorum':
+      return !hasQuorum(state, 0);
+    case 'two-identities':
+      return state.clusters.some((_, cluster) => cluster > 0 && hasQuorum(state, cluster));
+    case 'unhealthy-voter':
+      return broken.length > 0;
+    case 'pending-change':
+      return broken.length > 0 || Object.keys(state.machines).some((name) => !hosts.includes(name) && isAway(name));
+    default:
+      return false;
+  }
 }
 
 /** Every machine is up, and every member has its datastore. */

@@ -70,6 +70,8 @@ export interface State {
   readonly nodes: Readonly<Record<string, ModelNode>>;
   readonly record: boolean;
   readonly pending?: PendingWork | undefined;
+  /** The load balancer that the playbook points hosts at, instead of the first server. */
+  readonly endpoint?: string;
   readonly nextId: number;
 }
 
@@ -150,7 +152,7 @@ function connectAgent(state: State, name: string, host: string): State {
   if (!systemd) return withMachine(withNode(state, name, {}), name, { agent: 'runs' });
   const answered = dialled?.host === host && dialled.answered;
   // An address that belongs to no machine is a load balancer in front of the managed cluster.
-  const direct = host in state.machines ? servedBy(state, host) : host === '' ? null : 0;
+  const direct = host in state.machines ? servedBy(state, host) : host !== '' && hasQuorum(state, 0) ? 0 : null;
   const cluster = direct ?? (answered && hasQuorum(state, trusts) ? trusts : null);
   if (cluster === null) return withMachine(state, name, { agent: 'waits', dialled: { host, answered } });
   const connected = { agent: 'runs', dialled: { host, answered: true }, trusts: identityOf(state, cluster) } as const;
@@ -217,12 +219,12 @@ export function transitions(state: State): readonly (readonly [string, State])[]
       if (machineOf(next, name)[role] !== service) found.push([`${name} retries its ${role}`, next]);
     }
     if (machine.server !== 'runs') continue;
-    const mayJoin = machine.data === null && machine.join !== '' && !state.machines[machine.join]?.data?.sqlite;
+    const mayJoin = machine.data === null && machine.join !== '';
     const target = !mayJoin ? null : machine.join in state.machines ? servedBy(state, machine.join) : 0;
     const members = target === null ? [] : (state.clusters[target] ?? []);
     // A join requires that there is no learner, no member with the same name and no unhealthy voter.
     const isBlocked =
-      members.some(({ votes, host }) => !votes || host === name) ||
+      members.some(({ votes, host }) => !votes || host === name || machineOf(state, host).data?.sqlite) ||
       !members.every((one) => isHealthy(state, target ?? 0, one));
     if (target !== null && !isBlocked) {
       const id = state.nextId;

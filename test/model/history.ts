@@ -44,9 +44,9 @@ export class History {
 
   readonly isAncestor = async (one: string, other: string) => (one <= other ? 'yes' : 'no');
 
-  /** Commits the inventory, unless the plan of its pull request would reject it. */
-  async merge(inventory: Inventory): Promise<boolean> {
-    const [input] = planInputs(await parse(inventory), await this.at(this.head));
+  /** Commits the inventory, unless a plan from `base` would reject it. */
+  async merge(inventory: Inventory, base = this.head): Promise<boolean> {
+    const [input] = planInputs(await parse(inventory), await this.at(base));
     const isValid = input?.desired.cluster.valid === true;
     if (isValid) this.#inventories.push(inventory);
     return isValid;

@@ -68,6 +68,17 @@ class Operator {
     const run = await world.run(command);
     for (const name of run.failures.flatMap(({ step }) => step?.host ?? []))
       if (machineOf(world.state, name).crashes) this.#change(`fix ${name}`, repair(world.state, name));
+    // An inventory error has no structured remedy. This one says to list one of the base commit's servers first.
+    if (run.plan.cluster.problems.some(({ code }) => code === 'new-first-server')) {
+      const { servers, agents } = world.inventory;
+      const base = world.history.inventory(run.plan.base ?? undefined);
+      const first = servers.find((name) => base.servers.includes(name));
+      if (first !== undefined) await world.commit({ servers: [...new Set([first, ...servers])], agents });
+      else {
+        const others = [...agents, ...servers].filter((name) => !base.servers.includes(name));
+        await world.commit({ servers: base.servers, agents: others }, run.plan.base ?? undefined);
+      }
+    }
     world.state = quiesce(world.state);
     return run;
   }

@@ -67,7 +67,10 @@ export function checkStep(before: State, after: State, { action, host }: Step, i
   const name = `${action} ${host}`;
   checkNoSecondCluster(before, after, name);
   if (hasData(before) && !hasData(after)) throw new Violation('harm', `${name} discards the last datastore`);
-  const { data } = machineOf(before, host);
+  const { data, join, agent } = machineOf(before, host);
+  // A recovery may point hosts at the survivor.
+  if (agent === 'runs' && join === before.endpoint && machineOf(after, host).join !== join && !before.former)
+    throw new Violation('harm', `${name} replaces a working virtual address`);
   if (action === 'set-datastore-aside' && votersOf(before, 0).some(({ id }) => id === data?.member))
     throw new Violation('harm', `${name} moves the datastore of a voter`);
   if (action !== 'reset-cluster' || before === after) return;

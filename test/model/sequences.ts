@@ -76,22 +76,43 @@ const sequence = fc.record({
   roles: fc.constantFrom(...FLEETS),
   systemd: fc.constantFrom(true, true, false),
   sqlite: fc.boolean(),
+  virtual: fc.constantFrom(false, false, false, false, true),
+  guarded: fc.constantFrom(true, true, false),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
 type Sequence = ValueOf<typeof sequence>;
 
-/** A healthy, adopted fleet. Under systemd, the machines outside the inventory have no k3s. */
-export function worldOf(roles: string, { systemd = true, sqlite = false } = {}): World {
+/**
+ * A healthy, adopted fleet. Under systemd, the machines outside the inventory have no k3s. Without `guarded`, server
+ * containers still need a restart to activate their guards.
+ */
+export function worldOf(
+  roles: string,
+  { systemd = true, sqlite = false, virtual = false, guarded = true } = {},
+): World {
   const named = (letter: string) => [...roles].flatMap((each, index) => (each === letter ? nameOf(index) : []));
-  const isSqlite = sqlite && named('S').length === 1;
+  const servers = named('S');
+  const traits: readonly (readonly [boolean, string, (state: State) => State])[] = [
+    [systemd, 'under systemd', (state) => named('-').reduce(events.wipe, state)],
+    [sqlite && servers.length === 1, 'on SQLite', (state) => events.onSqlite(state, 'n1')],
+    [virtual && systemd, 'behind a load balancer', events.behindLoadBalancer],
+    [
+      !guarded && !systemd,
+      'before a rollout',
+      (state) => servers.reduce((next, name) => withMachine(next, name, { guarded }), state),
+    ],
+  ];
+  const chosen = traits.filter(([applies]) => applies);
   const fleet = fleetOf(
     [...roles].map((letter) => letter.repeat(2)),
     { systemd },
   );
-  const state = systemd ? named('-').reduce(events.wipe, fleet) : fleet;
-  const world = new World(isSqlite ? events.onSqlite(state, 'n1') : state, { servers: named('S'), agents: named('A') });
-  world.story.push(`${roles} ${systemd ? 'under systemd' : 'in containers'}${isSqlite ? ' on SQLite' : ''}`);
+  const world = new World(
+    chosen.reduce((state, [, , change]) => change(state), fleet),
+    { servers, agents: named('A') },
+  );
+  world.story.push([roles, ...chosen.map(([, label]) => label)].join(' '));
   return world;
 }
 
@@ -145,7 +166,7 @@ async function runCommand(world: World, event: ValueOf<typeof commandEvent>): Pr
   if (command === 'drift') return world.drift();
   const host = pick(world.inventory.servers, event.host);
   const commands: Record<typeof command, Command> = {
-    apply: { kind: 'apply', forceUnreachable },
+    apply: { kind: 'apply', forceUnreachable, rollout: event.host % 2 === 1 },
     push: { kind: 'apply' },
     rejoin: { kind: 'rejoin', host, forceUnreachable },
     recover: { kind: 'recover', host, forceUnreachable },

@@ -47,8 +47,8 @@ export class World {
     return this.history.inventory();
   }
 
-  async commit(inventory: Inventory): Promise<boolean> {
-    const isMerged = await this.history.merge(inventory);
+  async commit(inventory: Inventory, base?: string): Promise<boolean> {
+    const isMerged = await this.history.merge(inventory, base);
     if (isMerged) this.story.push(`commit servers ${inventory.servers} agents ${inventory.agents}`);
     return isMerged;
   }
@@ -66,9 +66,9 @@ export class World {
     const run = await this.#begin({ mode: 'drift' }, NO_BASE);
     const plan = await planWithPreflight(await run.assess(run.input), run.clients);
     const { result, exitCode } = verdictFor('drift', { plan, failures: [] });
+    const applied = JSON.parse(this.#configMap?.pending ?? '{}').latest ?? this.#configMap?.commit;
     this.story.push(`drift: ${result}`);
-    if (exitCode === 0)
-      this.#requireNone('drift', this.#unreported(plan, this.history.inventory(this.#configMap?.commit)));
+    if (exitCode === 0) this.#requireNone('drift', this.#unreported(plan, this.history.inventory(applied)));
   }
 
   async run(command: Command, options: RunOptions = {}): Promise<ApplyResult & { readonly succeeded: boolean }> {

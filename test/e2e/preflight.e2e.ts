@@ -119,8 +119,9 @@ describe('a server move under systemd', () => {
   test('an etcd alarm is reported by name', async () => {
     const alarm = (action: string): string => {
       const body = JSON.stringify({ action, memberID: '1', alarm: 'NOSPACE' });
-      const request = 'fetch("http://127.0.0.1:2379/v3/maintenance/alarm", { method: "POST", body: process.argv[1] })';
-      return `/opt/stand-in/bin/node -e '${request}' '${body}'`;
+      const request = `const [cert, key, ca] = ["client.crt", "client.key", "server-ca.crt"].map((name) => fs.readFileSync(name));
+        https.request("https://127.0.0.1:2382/v3/maintenance/alarm", { method: "POST", cert, key, ca }).end(process.argv[1])`;
+      return `cd /var/lib/rancher/k3s/server/tls/etcd && /opt/stand-in/bin/node -e '${request}' '${body}'`;
     };
     await untilTestEnds('mini-1', alarm('ACTIVATE'), alarm('DEACTIVATE'));
     expect(expectBlocked(await managed.dispatch(MOVED, DRY_RUN), ['etcd-alarms'])).toContain('NOSPACE');

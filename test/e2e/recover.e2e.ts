@@ -3,6 +3,7 @@ import type { ActionResult } from '../helpers/action.js';
 import { plainEvent } from '../helpers/events.js';
 import { unwrapped, Workstation } from '../helpers/workstation.js';
 import { type Fleet, isNative } from '../test-fleet/fleet.js';
+import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { fileTimes, joinUrls, roleFile, runInNode } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
@@ -44,9 +45,12 @@ async function powerOff(): Promise<void> {
   // The read shows that the survivor has every write.
   expect(await objectsOn('mini-2')).toEqual(expect.arrayContaining(OBJECTS));
   await Promise.all(LOST.map((name) => fleet.machine(name).kill()));
+  // The collection's units wait for their join host, which may have left the tailnet.
+  if (tool === 'collection-native') await onSurvivor('echo mini-1 >/opt/stand-in/deleted-devices');
 }
 
 async function powerOn(): Promise<void> {
+  if (tool === 'collection-native') await onSurvivor('rm /opt/stand-in/deleted-devices');
   const isUp = 'systemctl is-active ssh && { ! systemctl is-enabled docker || systemctl is-active docker; }';
   await Promise.all(LOST.map((name) => fleet.machine(name).start()));
   for (const name of LOST)
@@ -213,3 +217,9 @@ stage('turning the controller off removes the record of the recovery', async () 
   expectResult(await managed.dispatch({}), 'applied');
   expect(String(await fileTimes(fleet))).not.toMatch(/\/recover|\/reset/);
 });
+
+if (tool === 'collection-mac') {
+  stage('no script used an option that macOS lacks', async () => {
+    expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
+  });
+}

@@ -68,6 +68,12 @@ it('migrates SQLite to etcd, and follows k3s on bind-address, snapshots and Node
   expect(await server.run(`ls ${DATABASE}/snapshots`)).toBe('theirs-mini-1-2\n');
   expect((await snapshot('save --etcd-server=https://127.0.0.1:7443')).stderr).toContain('failed to get CA certs');
 
+  expect(await snapshot('save --dir /missing')).toMatchObject({ code: 1 });
+  expect(await snapshot('save --dir /opt/stand-in/k3s')).toMatchObject({
+    code: 0,
+    stderr: expect.not.stringContaining('saved'),
+  });
+
   const secrets = () => server.run('kubectl get secrets -n kube-system -o name');
   expect(await secrets()).toContain('mini-2.node-password.k3s');
   await server.run('kubectl delete node mini-2');
@@ -79,7 +85,7 @@ it('resets the etcd membership and restores snapshots', async () => {
   const [lost, survivor] = [fleet.machine('mini-1'), fleet.machine('mini-2')];
   const directory = '/var/lib/rancher/k3s/server';
   const agentCa = '/var/lib/rancher/k3s/agent/server-ca.crt';
-  const etcdctl = '/opt/stand-in/bin/etcdctl';
+  const etcdctl = '/opt/stand-in/k3s/etcdctl';
   const reset = 'k3s server --cluster-reset --server=';
   const restore = `${reset} --cluster-reset-restore-path`;
   const done = 'membership has been reset';
@@ -117,7 +123,7 @@ it('resets the etcd membership and restores snapshots', async () => {
   await expectExit(`rm ${DATABASE}/reset-flag; ${reset} --node-ip=${fleet.cluster.virtual}`, 0, done);
   await survivor.run('systemctl start --no-block k3s');
   await fleet.until('the membership test fails', async () =>
-    (await survivor.run('journalctl -u k3s')).includes(`=http://${fleet.cluster.virtual}:2380], expect`),
+    (await survivor.run('journalctl -u k3s')).includes(`=https://${fleet.cluster.virtual}:2380], expect`),
   );
   await expectExit(`systemctl stop k3s; K3S_URL=https://mini-1:6443 ${reset}`, 0, done);
   await survivor.run('systemctl start k3s && kubectl get namespace later');
@@ -165,6 +171,34 @@ it.each(['k3s-ansible', 'collection-compose'] as const)('uses the supplied k3s o
     const parent = await server.run(`docker image inspect -f '{{.Parent}}' localhost/rancher/k3s:${K3S_PIN}`);
     expect(parent).toBe(await server.run(`docker image inspect -f '{{.Id}}' ${image}`));
   }
+});
+
+it('exits without quorum, restores its certificates from etcd, and distrusts another cluster', async () => {
+  const fleet = await startFleet({ tool: 'k3s-ansible', servers: 2, agents: 1 });
+  const [first, second, agent] = fleet.cluster.nodes.map(({ name }) => fleet.machine(name));
+  const directory = '/var/lib/rancher/k3s/server';
+  const untilLogged = (machine: typeof first, text: string) =>
+    fleet.until(`${machine.name} logs "${text}"`, async () => (await machine.logs(200)).includes(text));
+  const token = await first.read(`${directory}/token`);
+
+  await first.run(`systemctl stop k3s; rm -r ${directory}/tls; touch /opt/stand-in/api-down`);
+  await untilLogged(second, 'leaderelection lost');
+  await first.run('systemctl start --no-block k3s');
+  await fleet.untilVoters(['mini-1', 'mini-2']);
+  await second.run('systemctl start k3s');
+  expect(await first.read(`${directory}/token`)).toBe(token);
+  expect(await fleet.kubectl('get --raw /readyz')).toBeNull();
+
+  await second.run('systemctl stop k3s');
+  await first.run(`systemctl stop k3s; rm -r ${directory} /opt/stand-in/api-down; systemctl start k3s`);
+  const foreign = await second.try(`kubectl --server=https://${first.address}:6443 get --raw /readyz`);
+  expect(foreign.stderr).toContain('certificate signed by unknown authority');
+  const join = await second.try(`rm -r ${directory}; k3s server --token=${token}`);
+  expect(join.stderr).toContain('token CA hash does not match');
+  expect(await fleet.ready()).not.toContain(agent.name);
+
+  await fleet.uninstall(agent.name);
+  expect((await agent.try('command -v k3s; ls -d /var/lib/rancher/k3s /etc/systemd/system/k3s*')).stdout).toBe('');
 });
 
 it('has macOS-like hosts that build their own images and honour the regrading level', async () => {

@@ -71,7 +71,7 @@ WantedBy=multi-user.target
 export function dockerService(runsRealK3s: boolean): Left {
   const flags = runsRealK3s
     ? ''
-    : '--storage-driver vfs --add-runtime test=/usr/local/lib/runtime --default-runtime test';
+    : '--add-runtime test=/usr/local/lib/runtime --default-runtime test';
   return {
     files: { [`${SYSTEMD}/docker.service`]: file(service(flags)), '/usr/local/lib/runtime': file(RUNTIME, 0o755) },
     enabled: ['docker.service'],

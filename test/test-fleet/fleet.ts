@@ -6,7 +6,6 @@ import { command, tryCommand, until } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { isAlive, temporaryFolder } from '../helpers/temporary.js';
 import { type ApiResponse, type Credentials, credentialsIn, send } from './api-client.js';
-import { createCertificate } from './certificate.js';
 import { dockerService, loadNodeImage, mayRunDocker } from './engine.js';
 import { hostImage } from './image.js';
 import { Machine } from './machine.js';
@@ -140,8 +139,7 @@ export class Fleet {
     const { nodes } = this.cluster;
     const begin = first(this.cluster);
     const servers = nodes.filter((node) => node.role === 'server');
-    const certificate = await createCertificate(this.cluster, this.#folder);
-    const shared = { ...certificate, ...(this.#options.hasFastDisks && { '/opt/stand-in/fast-disk': file('') }) };
+    const shared = this.#options.hasFastDisks ? { '/opt/stand-in/fast-disk': file('') } : {};
     const create = await this.#createOptions();
     await Promise.all(nodes.map((node) => this.#make(node, shared, create)));
     if (this.#tool.hasVirtualAddress) await this.#addVirtualAddress();
@@ -324,6 +322,11 @@ export class Fleet {
     const node = cluster.nodes.find((each) => each.name === name) as Node;
     const start = `systemctl daemon-reload; systemctl restart ${enabled.join(' ')} || true`;
     await machine.run((this.#tool.compose && this.#tool.begins?.(cluster, node)?.run) ?? start);
+  }
+
+  /** Runs the installer's uninstall script, which leaves a host without k3s. Only for layouts that have one. */
+  async uninstall(name: string): Promise<void> {
+    await this.machine(name).run('for script in /usr/local/bin/k3s*-uninstall.sh; do "$script" || exit; done');
   }
 
   /** A server's disk is replaced: it starts again without the cluster's data. */

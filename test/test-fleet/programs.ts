@@ -7,6 +7,7 @@ import { command } from '../helpers/command.js';
 
 /** Installed by .ci/install.sh. */
 const KUBERNETES = '/opt/fleet-role-tools/bin';
+const ETCD = '/opt/fleet-role-etcd';
 /** The oldest bash that conda-forge has. macOS's `sh` is bash 3.2. */
 export const OLD_BASH = '/opt/fleet-role-mac/bin/bash';
 const KUBERNETES_PROGRAMS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubelet', 'kubectl'];
@@ -56,8 +57,8 @@ export function scriptMounts(): readonly string[] {
 export async function standInOptions(hasWorkloads: boolean): Promise<readonly string[]> {
   const mounts = [
     ...scriptMounts(),
-    mount('/usr/bin/etcd', 'bin/etcd'),
-    mount('/usr/bin/etcdctl', 'bin/etcdctl'),
+    mount('/usr/bin/openssl', 'bin/openssl'),
+    ...['etcd', 'etcdctl', 'etcdutl'].map((name) => mount(`${ETCD}/${name}`, `bin/${name}`)),
     ...KUBERNETES_PROGRAMS.map((name) => mount(`${KUBERNETES}/${name}`, `bin/${name}`)),
   ];
   if (!hasWorkloads) return mounts;

@@ -5,11 +5,11 @@ import { connect, createServer } from 'node:net';
 import { dirname } from 'node:path';
 import { pipeline } from 'node:stream';
 import { writeAgentCa } from './bootstrap.mjs';
-import { callSupervisor } from './client.mjs';
+import { callSupervisor, trustCluster } from './client.mjs';
 import { useApiToken } from './kubernetes.mjs';
 import { every, retry } from './loops.mjs';
 import { nodePassword } from './node-password.mjs';
-import { DATA, fatal, LOCAL_API_PORT, NODE, option, TIMES, token } from './settings.mjs';
+import { DATA, fatal, fullToken, LOCAL_API_PORT, NODE, option, TIMES, token } from './settings.mjs';
 
 /** The server addresses that the agent has learned. They apply only while its join URL stays the same. */
 const STATE = `${DATA}/agent/etc/k3s-agent-load-balancer.json`;
@@ -21,7 +21,7 @@ export async function runAgent(startNode) {
   if (token() === '') fatal('--token is required');
   const balancer = new LoadBalancer(option('server'));
   const node = { name: NODE, password: nodePassword() };
-  const { apiToken, serverCa } = await retry('a server', () => balancer.call('/v1-k3s/node', node));
+  const { apiToken, serverCa } = await retry('a server', () => balancer.call('/v1-k3s/node', node, true));
   writeAgentCa(serverCa);
   useApiToken(apiToken);
   balancer.listen();
@@ -53,11 +53,12 @@ class LoadBalancer {
     }).listen(LOCAL_API_PORT, '127.0.0.1');
   }
 
-  /** Calls the current server, and fails over to the others. */
-  async call(path, body) {
+  /** Calls the current server, and fails over to the others. Only a starting agent accepts another authority. */
+  async call(path, body, isStarting = false) {
     let failure;
     for (const url of new Set([this.#current, ...this.#addresses.map((each) => `https://${each}`), this.#url])) {
       try {
+        if (isStarting) await trustCluster(url, fullToken());
         const text = await callSupervisor(url, path, { auth: `node:${token()}`, body, timeout: 6000 });
         if (url !== this.#current) for (const connection of this.#connections) connection.destroy();
         this.#current = url;

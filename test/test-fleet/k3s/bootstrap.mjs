@@ -2,10 +2,19 @@
 
 import { createCipheriv, createDecipheriv, createHash, pbkdf2Sync, randomBytes } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { ETCD_CA, PEER_CA, SERVER_CA } from './certificates.mjs';
 import * as etcd from './etcd.mjs';
-import { DATA, fatal, IS_RESET, log, SERVER, secretOf, unixTime } from './settings.mjs';
+import { AGENT_CA, DATA, fatal, IS_RESET, log, SERVER, secretOf, unixTime } from './settings.mjs';
 
-const FILES = { ServerCA: `${SERVER}/tls/server-ca.crt`, PasswdFile: `${SERVER}/cred/passwd` };
+const FILES = {
+  ServerCA: SERVER_CA.cert,
+  ServerCAKey: SERVER_CA.key,
+  ETCDServerCA: ETCD_CA.cert,
+  ETCDServerCAKey: ETCD_CA.key,
+  ETCDPeerCA: PEER_CA.cert,
+  ETCDPeerCAKey: PEER_CA.key,
+  PasswdFile: `${SERVER}/cred/passwd`,
+};
 export const TOKEN_FILE = `${SERVER}/token`;
 const CLOCK_SKEW_MS = 3000;
 
@@ -13,6 +22,9 @@ const read = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : '');
 const sha256 = (text) => createHash('sha256').update(text).digest('hex');
 const keyOf = (secret) => btoa(`/bootstrap/${sha256(secret).slice(0, 12)}`);
 
+export const hasAllFiles = () => Object.values(FILES).every(existsSync);
+/** Replaces k3s's client certificates, and is the same on all servers of a cluster. */
+export const apiToken = () => sha256(read(FILES.ServerCAKey));
 export const serverCa = () => read(FILES.ServerCA);
 export const secretInTokenFile = () => secretOf(read(TOKEN_FILE));
 export const secretInPasswdFile = () => /^(.*),server,server,/m.exec(read(FILES.PasswdFile))?.[1] ?? '';
@@ -25,15 +37,11 @@ export function writeTokenFiles(secret) {
 
 export function writeAgentCa(content) {
   mkdirSync(`${DATA}/agent`, { recursive: true });
-  writeFileSync(`${DATA}/agent/server-ca.crt`, content, { mode: 0o600 });
+  writeFileSync(AGENT_CA, content, { mode: 0o600 });
 }
 
-/** Keeps an existing CA. A new one is random bytes, and signs nothing. */
-export function generateFiles(secret) {
+export function writePasswdFile(secret) {
   writeFileSync(FILES.PasswdFile, `${secret},server,server,k3s:server\n`, { mode: 0o600 });
-  if (existsSync(FILES.ServerCA)) return;
-  const body = randomBytes(48).toString('base64');
-  writeFileSync(FILES.ServerCA, `-----BEGIN CERTIFICATE-----\n${body}\n-----END CERTIFICATE-----\n`);
 }
 
 /** Null if the datastore has no bootstrap data. Exits if it belongs to another token. */
@@ -49,7 +57,7 @@ export async function loadBootstrap(secret, url) {
 export async function syncBootstrap(secret, url) {
   const stored = await loadBootstrap(secret, url);
   if (stored !== null) return reconcileFiles(stored);
-  generateFiles(secret);
+  writePasswdFile(secret);
   const entryOf = ([name, path]) => [name, { Timestamp: statSync(path).mtime, Content: readFileSync(path, 'base64') }];
   const data = JSON.stringify(Object.fromEntries(Object.entries(FILES).map(entryOf)));
   await etcd.call('kv/put', { key: keyOf(secret), value: btoa(encrypt(secret, data)) }, url);
@@ -68,7 +76,7 @@ export function reconcileFiles(stored) {
     const backup = `${SERVER}/tls-${unixTime()}`;
     log(`Cluster reset: backing up certificates directory to ${backup}`);
     cpSync(`${SERVER}/tls`, backup, { recursive: true });
-  } else if (Object.values(FILES).every(existsSync)) {
+  } else if (hasAllFiles()) {
     const newer = changed.find(({ path, time }) => statSync(path).mtime - time >= CLOCK_SKEW_MS);
     if (newer !== undefined) fatal(`${newer.path} newer than datastore and could cause a cluster outage`);
   }

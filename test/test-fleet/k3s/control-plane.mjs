@@ -1,10 +1,11 @@
 // A server's kube-apiserver, kube-controller-manager and kube-scheduler.
 
 import { writeFileSync } from 'node:fs';
+import { ETCD_CA, ETCD_CLIENT, SERVER_CA, SERVING } from './certificates.mjs';
 import { COMPONENT_KUBECONFIG, request } from './kubernetes.mjs';
 import { retry } from './loops.mjs';
 import { superviseProgram } from './processes.mjs';
-import { ADDRESS, HAS_WORKLOADS, LOCAL_API_PORT, RUN, TLS } from './settings.mjs';
+import { ADDRESS, HAS_WORKLOADS, LOCAL_API_PORT, RUN } from './settings.mjs';
 
 /** Each API group costs start-up time. */
 const UNUSED_GROUPS = [
@@ -38,6 +39,11 @@ export async function startControlPlane(datastoreUrl, apiToken) {
   writeFileSync(`${RUN}/tokens`, `${apiToken},system:admin,admin,system:masters\n`, { mode: 0o600 });
   superviseProgram('kube-apiserver', {
     'etcd-servers': datastoreUrl,
+    ...(datastoreUrl.startsWith('https:') && {
+      'etcd-cafile': ETCD_CA.cert,
+      'etcd-certfile': ETCD_CLIENT.cert,
+      'etcd-keyfile': ETCD_CLIENT.key,
+    }),
     'etcd-healthcheck-timeout': '5s',
     'etcd-readycheck-timeout': '5s',
     'etcd-count-metric-poll-period': 0,
@@ -45,14 +51,14 @@ export async function startControlPlane(datastoreUrl, apiToken) {
     'secure-port': LOCAL_API_PORT,
     'advertise-address': ADDRESS,
     'service-cluster-ip-range': '10.43.0.0/24',
-    'tls-cert-file': TLS.cert,
-    'tls-private-key-file': TLS.key,
+    'tls-cert-file': SERVING.cert,
+    'tls-private-key-file': SERVING.key,
     'token-auth-file': `${RUN}/tokens`,
     'anonymous-auth': false,
     'authorization-mode': 'AlwaysAllow',
     'service-account-issuer': 'https://127.0.0.1',
-    'service-account-key-file': TLS.cert,
-    'service-account-signing-key-file': TLS.key,
+    'service-account-key-file': SERVER_CA.cert,
+    'service-account-signing-key-file': SERVER_CA.key,
     'runtime-config': UNUSED_GROUPS.map((group) => `${group}=false`),
     'disable-admission-plugins': UNUSED_PLUGINS,
     'enable-priority-and-fairness': false,

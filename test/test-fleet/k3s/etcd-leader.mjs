@@ -13,9 +13,6 @@ async function isLeader() {
   return leader === header.member_id;
 }
 
-/** Null if the member does not respond. */
-const statusOf = async ({ clientUrls: [url] }) => (url === undefined ? null : etcd.status(url).catch(() => null));
-
 /** Promotes learners that have caught up, and removes those that have stalled. */
 export async function manageLearners() {
   if (!(await isLeader())) return progress.clear();
@@ -25,8 +22,8 @@ export async function manageLearners() {
       log(`promoted learner ${member.name}`);
       continue;
     }
-    const index = BigInt((await statusOf(member))?.raftIndex ?? 0);
-    if (index > (progress.get(member.id)?.index ?? -1n)) progress.set(member.id, { index, since: Date.now() });
+    const index = await etcd.raftIndex(member);
+    if (index > (progress.get(member.id)?.index ?? -1)) progress.set(member.id, { index, since: Date.now() });
     if (Date.now() - progress.get(member.id).since < TIMES.learnerStall) continue;
     log(`removing learner ${member.name || member.id} due to no raft progress`);
     await etcd.remove(member.id);
@@ -48,5 +45,5 @@ export async function updateVoterConditions() {
 async function conditionOf(member) {
   if (member === undefined) return ['False', 'NotAMember'];
   if (member.learner) return ['False', 'MemberIsLearner'];
-  return (await statusOf(member)) === null ? ['False', 'Unhealthy'] : ['True', 'MemberNotLearner'];
+  return (await etcd.responds(member)) ? ['True', 'MemberNotLearner'] : ['False', 'Unhealthy'];
 }

@@ -3,21 +3,44 @@
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { LOCAL_ETCD, members } from './etcd.mjs';
+import { parse, stringify } from 'yaml';
+import { ETCD_PEER, ETCD_SERVER } from './certificates.mjs';
+import { LOCAL_ETCD, LOCAL_GRPC, members, status } from './etcd.mjs';
+import { every } from './loops.mjs';
 import { startProgram } from './processes.mjs';
-import { ADDRESS, fatal, HAS_FAST_DISK, HOME, IS_RESET, log, NODE, optionList, SERVER, unixTime } from './settings.mjs';
+import {
+  ADDRESS,
+  fatal,
+  HAS_FAST_DISK,
+  HOME,
+  IS_RESET,
+  log,
+  NODE,
+  optionList,
+  SERVER,
+  TIMES,
+  unixTime,
+} from './settings.mjs';
 
-const DIRECTORY = `${SERVER}/db/etcd`;
+export const DIRECTORY = `${SERVER}/db/etcd`;
 const NAME = `${DIRECTORY}/name`;
 const TOMBSTONE = `${DIRECTORY}/tombstone`;
-export const PEER_URL = `http://${ADDRESS}:2380`;
+export const PEER_URL = `https://${ADDRESS}:2380`;
+const LOCAL_PEER = 'https://127.0.0.1:2380';
+
+const transportSecurity = ({ cert, key, ca }) => ({
+  'cert-file': cert,
+  'key-file': key,
+  'client-cert-auth': true,
+  'trusted-ca-file': ca.cert,
+});
 
 /** No other server can connect during a reset. */
 const RESET_FLAGS = {
   'force-new-cluster': true,
-  'listen-client-urls': LOCAL_ETCD,
-  'advertise-client-urls': LOCAL_ETCD,
-  'listen-peer-urls': 'http://127.0.0.1:2380',
+  'listen-client-urls': LOCAL_GRPC,
+  'advertise-client-urls': LOCAL_GRPC,
+  'listen-peer-urls': LOCAL_PEER,
 };
 
 /** What etcd logs when it learns that it was removed. */
@@ -60,7 +83,7 @@ export function restore(snapshot) {
     // k3s passes no token here, whereas a new cluster has etcd's default. The cluster IDs therefore differ.
     '--initial-cluster-token=',
   ];
-  const result = spawnSync(`${HOME}/bin/etcdctl`, ['snapshot', 'restore', snapshot, ...flags], {
+  const result = spawnSync(`${HOME}/bin/etcdutl`, ['snapshot', 'restore', snapshot, ...flags], {
     encoding: 'utf8',
     env: {},
   });
@@ -81,26 +104,34 @@ export async function checkMembership() {
  */
 export function startEtcd(peers = []) {
   const name = memberName();
-  const child = startProgram('etcd', {
+  const config = {
     name,
     'data-dir': DIRECTORY,
     logger: 'zap',
-    'log-outputs': 'stderr',
+    'log-outputs': ['stderr'],
     'log-level': 'warn',
-    'listen-client-urls': `${LOCAL_ETCD},http://${ADDRESS}:2379`,
-    'advertise-client-urls': `http://${ADDRESS}:2379`,
-    'listen-peer-urls': PEER_URL,
+    'listen-client-urls': `${LOCAL_GRPC},https://${ADDRESS}:2379`,
+    'listen-client-http-urls': LOCAL_ETCD,
+    'advertise-client-urls': `https://${ADDRESS}:2379`,
+    'listen-peer-urls': `${LOCAL_PEER},${PEER_URL}`,
+    'client-transport-security': transportSecurity(ETCD_SERVER),
+    'peer-transport-security': transportSecurity(ETCD_PEER),
     'initial-advertise-peer-urls': PEER_URL,
     'listen-metrics-urls': 'http://127.0.0.1:2381',
-    'initial-cluster': [...peers, `${name}=${PEER_URL}`],
+    'initial-cluster': [...peers, `${name}=${PEER_URL}`].join(),
     'initial-cluster-state': peers.length === 0 ? 'new' : 'existing',
-    'heartbeat-interval': 300,
-    'election-timeout': 3000,
-    'pre-vote': true,
+    'heartbeat-interval': 500,
+    'election-timeout': 5000,
     'unsafe-no-fsync': !HAS_FAST_DISK,
     ...(IS_RESET && RESET_FLAGS),
-    ...Object.fromEntries(optionList('etcd-arg').map((each) => each.split('='))),
-  });
+    ...Object.fromEntries(
+      optionList('etcd-arg')
+        .map((each) => each.split('='))
+        .map(([key, value]) => [key, parse(value)]),
+    ),
+  };
+  writeFileSync(`${DIRECTORY}/config`, stringify(config), { mode: 0o600 });
+  const child = startProgram('etcd', { 'config-file': `${DIRECTORY}/config` });
   let isRemoved = false;
   child.stderr.on('data', (text) => {
     if (isRemoved || !REMOVED.test(text)) return;
@@ -110,4 +141,13 @@ export function startEtcd(peers = []) {
     setTimeout(fatal, 2000, 'leaderelection lost for k3s');
   });
   child.once('close', (code) => isRemoved || fatal(`etcd exited with ${code}`));
+}
+
+/** Counts etcd's own reports instead of time, so that a busy or paused machine does not end k3s. */
+export function exitWithoutQuorum() {
+  let reports = 0;
+  every(TIMES.conditionTick, async () => {
+    reports = (await status()).leader === undefined ? reports + 1 : 0;
+    if (reports * TIMES.conditionTick > TIMES.leaderless) fatal('leaderelection lost for k3s');
+  });
 }

@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { stringify } from 'yaml';
 import { send } from './client.mjs';
-import { LOCAL_API_PORT, RUN, TLS } from './settings.mjs';
+import { AGENT_CA, LOCAL_API_PORT, RUN } from './settings.mjs';
 
 const LOCAL_API = `https://127.0.0.1:${LOCAL_API_PORT}`;
 export const COMPONENT_KUBECONFIG = `${RUN}/kubeconfig`;
@@ -26,7 +26,7 @@ export function writeKubeconfig(file, server, mode) {
     apiVersion: 'v1',
     kind: 'Config',
     'current-context': name,
-    clusters: [{ name, cluster: { 'certificate-authority-data': readFileSync(TLS.cert, 'base64'), server } }],
+    clusters: [{ name, cluster: { 'certificate-authority-data': readFileSync(AGENT_CA, 'base64'), server } }],
     contexts: [{ name, context: { cluster: name, user: name } }],
     users: [{ name, user: { token } }],
   };

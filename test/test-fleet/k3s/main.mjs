@@ -4,6 +4,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { runAgent } from './agent.mjs';
 import { startHollowNode } from './hollow-node.mjs';
 import { startKubelet } from './kubelet.mjs';
+import { addPodInterfaces, startVpn } from './network.mjs';
 import { shutDown } from './processes.mjs';
 import { runServer } from './server.mjs';
 import { args, command, fatal, HAS_WORKLOADS, HOME, log, program, RELEASE } from './settings.mjs';
@@ -11,8 +12,10 @@ import { runSnapshotCommand } from './snapshot-command.mjs';
 
 async function runNode(run) {
   log(`starts: ${command} ${args.join(' ').replace(/(token[= ])\S+/g, '$1***')}`);
+  startVpn();
   for (const signal of ['SIGTERM', 'SIGINT']) process.once(signal, shutDown);
   await run(HAS_WORKLOADS ? startKubelet : startHollowNode);
+  if (!HAS_WORKLOADS) addPodInterfaces();
   log(`k3s ${command === 'agent' ? 'agent ' : ''}is up and running`);
   if (process.env.NOTIFY_SOCKET) spawn('systemd-notify', ['--ready'], { stdio: 'inherit' });
 }

@@ -1,20 +1,23 @@
 // `k3s server`: starts the supervisor, the datastore, the control plane and the node, in that order.
 
-import { createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import * as bootstrap from './bootstrap.mjs';
+import { issueCertificates } from './certificates.mjs';
+import { trust } from './client.mjs';
 import { startControlPlane } from './control-plane.mjs';
 import { startControllers } from './controller.mjs';
-import { startDatastore } from './datastore.mjs';
-import { checkQuorum, LOCAL_ETCD } from './etcd.mjs';
+import { prepareDatastore, startDatastore } from './datastore.mjs';
+import { checkQuorum, LOCAL_ETCD, LOCAL_GRPC, reclaimSpace } from './etcd.mjs';
 import { manageLearners, updateVoterConditions } from './etcd-leader.mjs';
-import { checkMembership, memberName } from './etcd-member.mjs';
+import { checkMembership, exitWithoutQuorum, memberName } from './etcd-member.mjs';
 import { useApiToken, writeKubeconfig } from './kubernetes.mjs';
 import { every, retry } from './loops.mjs';
 import { deletePassword, nodePassword, verifyPassword } from './node-password.mjs';
 import { checkResetOptions, clearResetFlag, resetCluster } from './reset.mjs';
-import { IS_RESET, isOn, log, NODE, option, PORT, SERVER, TIMES, token } from './settings.mjs';
+import { API_DOWN, IS_RESET, isOn, log, NODE, option, PORT, SERVER, TIMES, token } from './settings.mjs';
 import { KINE_URL } from './sqlite.mjs';
 import { startSupervisor } from './supervisor.mjs';
 
@@ -23,29 +26,37 @@ const KUBECONFIG = '/etc/rancher/k3s/k3s.yaml';
 /** Resolves once the server is up. */
 export async function runServer(startNode) {
   checkResetOptions();
-  for (const folder of ['db', 'tls', 'cred', 'manifests']) mkdirSync(`${SERVER}/${folder}`, { recursive: true });
+  for (const folder of ['db', 'tls/etcd', 'cred', 'manifests']) mkdirSync(`${SERVER}/${folder}`, { recursive: true });
   const server = { ...loadTokens(), datastore: null, isApiReady: false };
-  if (IS_RESET) bootstrap.generateFiles(server.token);
+  if (IS_RESET) bootstrap.writePasswdFile(server.token);
+  const mode = IS_RESET ? null : await prepareDatastore(server.token);
+  issueCertificates();
+  trust(bootstrap.serverCa());
+  server.apiToken = bootstrap.apiToken();
   await startSupervisor(server);
   if (IS_RESET) return resetCluster(server.token);
   if (!existsSync(bootstrap.TOKEN_FILE)) bootstrap.writeTokenFiles(server.token);
+  bootstrap.writeAgentCa(bootstrap.serverCa());
   useApiToken(server.apiToken);
 
-  server.datastore = await startDatastore();
+  server.datastore = await startDatastore(mode);
   writeAdminKubeconfig();
   const hasEtcd = server.datastore === 'etcd';
   const wasReset = hasEtcd && clearResetFlag();
   const datastoreUrl = hasEtcd ? LOCAL_ETCD : KINE_URL;
   await retry('the datastore', () => checkQuorum(datastoreUrl));
+  if (hasEtcd) await retry('the defragmentation', reclaimSpace);
   await retry('the bootstrap data', () => bootstrap.syncBootstrap(server.token, datastoreUrl));
   bootstrap.writeTokenFiles(server.token);
-  bootstrap.writeAgentCa(bootstrap.serverCa());
   if (hasEtcd) await retry('etcd', checkMembership);
   if (hasEtcd) every(TIMES.learnerTick, manageLearners);
   if (isOn('disable-apiserver')) return;
 
-  await startControlPlane(datastoreUrl, server.apiToken);
+  if (mode === 'join') await sleep(TIMES.apiDelay);
+  while (existsSync(API_DOWN)) await sleep(TIMES.retry);
+  await startControlPlane(hasEtcd ? LOCAL_GRPC : KINE_URL, server.apiToken);
   server.isApiReady = true;
+  if (hasEtcd) exitWithoutQuorum();
   if (wasReset) await retry('the deletion of the node password', () => deletePassword(NODE));
   // Unlike an agent, a server starts even with a wrong node password.
   const isVerified = await retry('the node password', () => verifyPassword(NODE, nodePassword()));
@@ -55,13 +66,11 @@ export async function runServer(startNode) {
   if (hasEtcd) every(TIMES.conditionTick, updateVoterConditions);
 }
 
-/** `apiToken` replaces k3s's client certificates, and is the same on all servers of a cluster. */
 function loadTokens() {
   // A reset overwrites the token file before it reads it.
   const stored = IS_RESET ? bootstrap.secretInPasswdFile() : bootstrap.secretInTokenFile();
   const secret = token() || stored || randomBytes(16).toString('hex');
-  const apiToken = createHash('sha256').update(secret).digest('hex');
-  return { token: secret, agentToken: token('agent-token') || secret, apiToken };
+  return { token: secret, agentToken: token('agent-token') || secret };
 }
 
 function writeAdminKubeconfig() {

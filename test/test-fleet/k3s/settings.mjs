@@ -22,13 +22,14 @@ export const isOn = (name) => /^(true|1|t)$/i.test(option(name));
 /** The secret in a token file, in `K10…::server:SECRET` as in a plain one. */
 export const secretOf = (token) => token.trim().replace(/^K10[^:]*::[^:]*:/, '');
 /** The file takes precedence over the value. */
-export const token = (name = 'token') =>
-  secretOf(option(`${name}-file`) === '' ? option(name) : readFileSync(option(`${name}-file`), 'utf8'));
+export const fullToken = (name = 'token') =>
+  option(`${name}-file`) === '' ? option(name) : readFileSync(option(`${name}-file`), 'utf8');
+export const token = (name) => secretOf(fullToken(name));
 
 /** The default node IP: the address of the machine's own interface. */
 const ownAddress = () =>
   Object.entries(networkInterfaces())
-    .filter(([name]) => !/^(lo|docker|br-|veth)/.test(name))
+    .filter(([name]) => !/^(lo|docker|br-|veth|flannel|cni)/.test(name))
     .flatMap(([, addresses]) => addresses)
     .find((each) => each.family === 'IPv4')?.address;
 
@@ -46,7 +47,9 @@ export const SERVER = `${DATA}/server`;
 export const LOCAL_API_PORT = 6444;
 export const HOME = '/opt/stand-in';
 export const RUN = '/run/stand-in';
-export const TLS = { cert: `${HOME}/tls/crt`, key: `${HOME}/tls/key` };
+export const AGENT_CA = `${DATA}/agent/server-ca.crt`;
+/** While this file exists, a starting server does not start its API server. */
+export const API_DOWN = `${HOME}/api-down`;
 export const WORKLOAD_IMAGE = '/var/lib/rancher/k3s/agent/images/workload.tar';
 export const HAS_WORKLOADS = existsSync(`${HOME}/bin/containerd`);
 export const HAS_FAST_DISK = existsSync(`${HOME}/fast-disk`);
@@ -67,6 +70,7 @@ export const criticalOptions = () => ({
  */
 const RELEASES = {
   worst: { version: 'v1.33.6+k3s1', removeStays: false, removedFirst: 'new cluster' },
+  oldest: { version: 'v1.30.2+k3s2', removeStays: true, removedFirst: 'crash', lacksEtcdServerFlag: true },
   old: { version: 'v1.32.9+k3s1', removeStays: true, removedFirst: 'crash' },
   new: { version: 'v1.33.8+k3s1', removeStays: false, removedFirst: 'refuse' },
 };
@@ -91,6 +95,10 @@ export const TIMES = {
   heartbeatGrace: 30_000,
   /** How long a reset waits before it first checks the membership (5 s). */
   resetCheck: 1000,
+  /** How long etcd may have no leader before k3s exits (10 s or more, by the leases that it holds). */
+  leaderless: 15_000,
+  /** How long a new member votes before its API server starts (up to 5 s, and a defragmentation). */
+  apiDelay: 3000,
   retry: 500,
   shutdown: 4000,
 };

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
-import { callSupervisor } from './client.mjs';
+import { callSupervisor, trustCluster } from './client.mjs';
 import { readSnapshotOptions } from './options.mjs';
-import { args, fatal, log, secretOf } from './settings.mjs';
+import { args, fatal, log, RELEASE, secretOf } from './settings.mjs';
 
 const OPERATIONS = { save: 'save', prune: 'prune', delete: 'delete', list: 'list', ls: 'list', l: 'list' };
 
@@ -12,6 +12,7 @@ export async function runSnapshotCommand() {
   const operation = OPERATIONS[args[0]] ?? fatal(`No help topic for '${args[0]}'`);
   const { options, operands } = readSnapshotOptions(operation, args.slice(1));
   const { 'etcd-server': url = 'https://127.0.0.1:6443', 'data-dir': data = '/var/lib/rancher/k3s' } = options;
+  if (RELEASE.lacksEtcdServerFlag && 'etcd-server' in options) fatal('flag provided but not defined: -etcd-server');
   const { name = 'on-demand', output = 'table' } = options;
   if (operation === 'save' && operands.length > 0) fatal('this command does not take any arguments');
   if (operation === 'delete' && operands.length === 0) fatal('no snapshots given for removal');
@@ -19,8 +20,9 @@ export async function runSnapshotCommand() {
   for (const flag of ['etcd-s3', 'etcd-snapshot-compress']) {
     if (options[flag] === 'true') fatal(`stand-in: --${flag} is not implemented`);
   }
-  const auth = `server:${secretOf(options['etcd-token'] ?? readFileSync(`${data}/server/token`, 'utf8'))}`;
-  await callSupervisor(url, '/ping').catch((error) => fatal(`failed to get CA certs: ${error.message}`));
+  const token = options['etcd-token'] ?? readFileSync(`${data}/server/token`, 'utf8');
+  const auth = `server:${secretOf(token)}`;
+  await trustCluster(url, token);
   const body = {
     operation,
     names: operation === 'delete' ? operands : [name],

@@ -8,7 +8,7 @@ import { fatal, log, SERVER } from './settings.mjs';
 
 /** An empty file at k3s's path. The data in the directory beside it counts only while this file exists. */
 const DATABASE = `${SERVER}/db/state.db`;
-const DIRECTORY = `${SERVER}/db/kine`;
+export const DIRECTORY = `${SERVER}/db/kine`;
 export const KINE_URL = 'http://127.0.0.1:2399';
 
 export const hasSqlite = () => existsSync(DATABASE);
@@ -16,8 +16,13 @@ export const hasSqlite = () => existsSync(DATABASE);
 export function startKine() {
   if (!hasSqlite()) rmSync(DIRECTORY, { recursive: true, force: true });
   appendFileSync(DATABASE, '');
+  return startPrivateEtcd({ 'data-dir': DIRECTORY });
+}
+
+/** Starts an etcd at KINE_URL that no other server can reach. */
+export function startPrivateEtcd(flags) {
   return startProgram('etcd', {
-    'data-dir': DIRECTORY,
+    ...flags,
     'listen-client-urls': KINE_URL,
     'advertise-client-urls': KINE_URL,
     'listen-peer-urls': 'http://127.0.0.1:2398',

@@ -1,15 +1,15 @@
 // A server's port 6443: k3s's own endpoints, and a proxy to the API server for everything else.
 
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import https from 'node:https';
 import { json } from 'node:stream/consumers';
 import { loadBootstrap, serverCa } from './bootstrap.mjs';
+import { SERVING } from './certificates.mjs';
 import { HttpError } from './client.mjs';
 import * as etcd from './etcd.mjs';
 import * as api from './kubernetes.mjs';
 import { verifyPassword } from './node-password.mjs';
-import { criticalOptions, isOn, LOCAL_API_PORT, option, PORT, TLS } from './settings.mjs';
+import { criticalOptions, isOn, LOCAL_API_PORT, option, PORT } from './settings.mjs';
 import { handleSnapshot } from './snapshots.mjs';
 
 const REASONS = { 400: 'BadRequest', 401: 'Unauthorized', 403: 'Forbidden', 503: 'ServiceUnavailable' };
@@ -28,7 +28,7 @@ const ROUTES = {
 export async function startSupervisor(server) {
   const bound = option('bind-address');
   const hosts = ['', '0.0.0.0', '::'].includes(bound) ? [undefined] : new Set([bound, '127.0.0.1']);
-  const options = { cert: readFileSync(TLS.cert), key: readFileSync(TLS.key), keepAliveTimeout: 120_000 };
+  const options = { ...SERVING.tls, keepAliveTimeout: 120_000 };
   const listener = (request, response) => serve(server, request, response).catch((error) => sendError(response, error));
   for (const host of hosts) await once(https.createServer(options, listener).listen(PORT, host), 'listening');
 }
@@ -36,6 +36,7 @@ export async function startSupervisor(server) {
 async function serve(server, request, response) {
   const [path] = request.url.split('?');
   if (path === '/ping') return response.end('pong');
+  if (path === '/cacerts') return response.end(SERVING.tls.ca);
   const route = ROUTES[path];
   if (route !== undefined) authorize(server, request, route.roles);
   if (route?.needsEtcd && server.datastore === 'sqlite') throw new HttpError(400, 'etcd datastore disabled');
@@ -80,10 +81,8 @@ function proxy(request, response) {
 
 /** k3s's format: IDs are bare 64-bit numbers, and empty fields are omitted. */
 async function listMembers() {
-  // k3s's member list is linearizable, but that of etcd 3.4 is not.
   const { members } = await etcd
-    .checkQuorum()
-    .then(() => etcd.call('cluster/member/list'))
+    .call('cluster/member/list', { linearizable: true })
     .catch((error) => Promise.reject(new Error(`failed to get etcd MemberList: ${error.message}`)));
   return JSON.stringify({ members }).replace(/"ID":"(\d+)"/g, '"ID":$1');
 }

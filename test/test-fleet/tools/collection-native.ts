@@ -23,6 +23,7 @@ function unit(cluster: Cluster, node: Node, role: Node['role']): string {
 ExecCondition=${condition}
 ${role === 'server' ? nodeIp : ''}ExecStart=/usr/local/bin/k3s ${role} --config ${CONFIG}/${role}.yaml
 Environment="GITHUB_RUNNER_JOIN_HOST=${joinHost(cluster, node)}"
+Environment="PATH=${LIB}/bin:/usr/local/bin:/usr/sbin:/usr/bin"
 Type=exec
 Restart=always
 RestartSec=5
@@ -36,6 +37,11 @@ WantedBy=multi-user.target
 
 const HELPERS = {
   '/usr/bin/tailscale': '#!/bin/sh\nexec /opt/stand-in/k3s/tailscale "$@"\n',
+  [`${LIB}/bin/tailscale`]: `#!/bin/sh
+/usr/bin/tailscale "$@" || exit
+[ "$1" = up ] && [ -n "$GITHUB_RUNNER_JOIN_HOST" ] || exit 0
+until /usr/bin/tailscale ip -4 "$GITHUB_RUNNER_JOIN_HOST" >/dev/null 2>&1; do sleep 1; done
+`,
   [`${LIB}/fleet-role-is`]: `#!/bin/sh
 # ROLE ROLE_FILE [SERVER_DIRECTORY]
 [ "$(cat "$2" 2>/dev/null)" = "$1" ] || exit 1
@@ -81,6 +87,14 @@ function left(cluster: Cluster, node: Node, isNew: boolean): Left {
 
 /** The collection exadev.github_runner on hosts with `github_runner_cluster_node_mode: native`. */
 export const collectionNative: Tool = {
+  // The ordering keeps k3s.service loaded while it is stopped, so systemd does not forget its restart count.
+  platform: {
+    files: {
+      [`${SYSTEMD}/fleet-regrade.service`]: file('[Unit]\nAfter=k3s.service\n[Service]\nExecStart=sleep infinity\n'),
+    },
+    enabled: ['fleet-regrade.service'],
+    mounts: {},
+  },
   inventory: (cluster) => `all:
   children:
     github_runner_cluster:

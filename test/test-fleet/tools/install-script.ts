@@ -11,6 +11,17 @@ import {
   type Tool,
 } from './tool.js';
 
+/** Like the installer's, it keeps the binary and the data while another k3s unit exists, and ignores drop-ins. */
+const uninstallScript = (name: string): string => `#!/bin/sh
+systemctl stop 'k3s*.service'
+systemctl disable ${name}
+rm -f ${SYSTEMD}/${name}.service ${SYSTEMD}/${name}.service.env /usr/local/bin/${name}-uninstall.sh
+systemctl daemon-reload
+! ls ${SYSTEMD}/k3s*.service 2>/dev/null || exit 0
+rm -rf /etc/rancher/k3s /var/lib/rancher/k3s
+cd /usr/local/bin && rm -f k3s kubectl crictl ctr
+`;
+
 /**
  * What k3s's own install script leaves for `k3s server|agent WORDS`: a unit named for the role, and an environment file
  * of the `K3S_` variables that it was run with. It touches neither the configuration files nor the other role's unit.
@@ -28,7 +39,7 @@ After=network-online.target
 WantedBy=multi-user.target
 
 [Service]
-Type=${role === 'server' ? 'notify' : 'exec'}
+Type=notify
 EnvironmentFile=-/etc/default/%N
 EnvironmentFile=-/etc/sysconfig/%N
 EnvironmentFile=-${SYSTEMD}/${name}.service.env
@@ -43,6 +54,7 @@ ${quoted}
     files: {
       [`${SYSTEMD}/${name}.service`]: file(unit),
       [`${SYSTEMD}/${name}.service.env`]: file(environment.join(''), 0o600),
+      [`/usr/local/bin/${name}-uninstall.sh`]: file(uninstallScript(name), 0o755),
     },
     enabled: [`${name}.service`],
   };

@@ -44,7 +44,7 @@ export interface Tool {
   readonly begins?: (cluster: Cluster, node: Node) => { readonly left: Left; readonly run: string } | null;
   /** What it runs on such hosts once all servers have joined and `leaves` is in place. */
   readonly ends?: string;
-  /** What the hosts have before the tool runs. `mounts` maps paths on a host to local ones. */
+  /** What the hosts have in every role. `mounts` maps paths on a host to local ones. */
   readonly platform?: Left & { readonly mounts: Readonly<Record<string, string>> };
   /** Whether nodes join through `virtual`. */
   readonly hasVirtualAddress?: boolean;

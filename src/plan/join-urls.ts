@@ -134,7 +134,10 @@ export class JoinUrls {
   undeclaredFor(facts: HostFacts): string | null {
     const { host, current } = facts;
     const declared = this.#declaredFor(facts);
-    if (!this.#isObserved || host.serverUrl !== null || this.#hostAt(declared) === undefined) return null;
+    // The only server has no URL in the inventory, but needs one until it has joined.
+    const mustJoin = facts.member === 'none' || facts.isLearner || facts.runningRole === 'agent';
+    const isDerived = declared === '' ? mustJoin : this.#hostAt(declared) !== undefined;
+    if (!this.#isObserved || host.serverUrl !== null || !isDerived) return null;
     // The bootstrap server's URL is always derived, even if the others have a declared endpoint.
     const peers = host.bootstrap ? this.#hosts : [facts];
     if (peers.some((each) => each.host.joinAddressVariable && each.host.serverUrl === null)) return null;

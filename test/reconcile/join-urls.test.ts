@@ -183,3 +183,8 @@ test('an agent leaves an unhealthy server even if no current voter stays', async
   const { plan } = await situation({ url: at(1), unhealthy: 'n1', servers: [4] });
   expect(plan.steps.find(({ host }) => host === 'n5')).toMatchObject({ url: at(2) });
 });
+
+test('an agent that becomes the only server joins through its virtual address', async () => {
+  const { plan } = await situation({ url: VIRTUAL, servers: [4] });
+  expect(plan.steps).toContainEqual(expect.objectContaining({ host: 'n4', role: 'server', joinUrl: VIRTUAL }));
+});

@@ -4,6 +4,7 @@ import {
   type LastAppliedRecord,
   type Member,
   type NodeObservation,
+  type ReachedHost,
   type ServerObservation,
   valueOr,
 } from './observation.js';
@@ -189,19 +190,30 @@ function partitionsOf(
   return [...partitions.values()];
 }
 
-/** Counts the declared servers that have recorded each cluster identity, excluding the target of a rejoin. */
+/**
+ * Counts the declared servers that have recorded each cluster identity, excluding the target of a rejoin. If none of
+ * them is a managed server yet, the servers whose demotion is pending count instead.
+ */
 function countRecordedIdentities(
   hosts: readonly DesiredHost[],
-  { hosts: observations }: ClusterState['observed'],
+  { hosts: observations, observed }: ClusterState['observed'],
   rejoined: string | null,
 ): ReadonlyMap<string, number> {
+  const reached = (entries: readonly DesiredHost[]): readonly ReachedHost[] =>
+    entries.flatMap(({ host }) => {
+      const current = observations.get(host.name);
+      return current?.kind === 'reached' && host.name !== rejoined ? current : [];
+    });
+  const declared = reached(declaredServers(hosts));
+  const witnesses =
+    declared.some(({ cluster, roleFile }) => cluster !== null || roleFile === 'server') || !observed
+      ? declared
+      : reached(hosts).filter(
+          ({ datastore, tombstone, roleFile }) =>
+            valueOr(datastore, null) === 'etcd' && !valueOr(tombstone, true) && roleFile !== 'agent',
+        );
   const recorded = new Map<string, number>();
-  for (const { host } of declaredServers(hosts)) {
-    const current = observations.get(host.name);
-    if (host.name === rejoined) continue;
-    if (current?.kind === 'reached' && current.cluster !== null)
-      recorded.set(current.cluster, (recorded.get(current.cluster) ?? 0) + 1);
-  }
+  for (const { cluster } of witnesses) if (cluster !== null) recorded.set(cluster, (recorded.get(cluster) ?? 0) + 1);
   return recorded;
 }
 

@@ -46,6 +46,12 @@ describe('following the remedies repairs', () => {
     expect(await repaired(new World(state, { servers: ['n1'], agents: ['n2'] }))).toEqual(['n1']);
   });
 
+  test('a second cluster on the only declared server, while the others are yet to be demoted', async () => {
+    const world = new World(stop(straySqlite(fleet(), 'n1'), 'n2'), INVENTORY);
+    expect(await world.commit({ servers: ['n1'], agents: ['n2', 'n3', 'n4'] })).toBe(true);
+    expect(await repaired(world)).toEqual(['n1']);
+  });
+
   test('a playbook run before the apply', async () => {
     const world = new World(playbook(fleet(), MOVED), INVENTORY);
     await world.commit(MOVED);
@@ -125,4 +131,11 @@ describe.each([[['n2', 'n3']], [['n1', 'n2', 'n3']]])('no recovery is advised if
       expect(findings.flatMap(({ remedy }) => commandsOf(remedy.actions))).toEqual(expect.arrayContaining(commands));
     }
   });
+});
+
+test('a rejoin of the only server does not advise stopping it', async () => {
+  const { plan } = await runOnModel(['SS', 'AA'], { intent: { mode: 'rejoin', host: 'n1' } });
+  expect(plan.refusals).toMatchObject([
+    { message: expect.stringContaining('no other server'), remedy: { actions: [{ kind: 'status' }] } },
+  ]);
 });

@@ -33,6 +33,11 @@ export function adviseForeignClusters({ members, state, hosts }: Facts): Advice 
     (host) =>
       members.strayServers.includes(host.name) && unrecorded.some((partition) => partition.hosts.includes(host.name)),
   );
+  if (wrong.length === 0 && state.intent.mode === 'rejoin' && foreign.every((host) => host.name === state.intent.host))
+    return advise(
+      `${groups} cannot rejoin, because no other server of ${name} responds. Leave it running, and run:`,
+      STATUS,
+    );
   if (wrong.length === 0) return advise(`${cause} Stop k3s on the servers of the wrong cluster, then run this again.`);
   const fix = `No host has recorded the cluster on ${listOf(wrong)}. Stop k3s there, if the addresses in the inventory are right:`;
   return advise(`${cause} ${fix}`, ...wrong.map(stopServer), STATUS);

@@ -14,8 +14,6 @@ import { count, describeStep, formatList, sentence } from './text.js';
 import { describeTopology, describeUnmanaged } from './topology.js';
 import { isHostNote, warningsOf } from './warnings.js';
 
-export { describeChanges };
-
 /**
  * The first lines of a cluster's report: the change, its effect on workloads and availability, the first warning, and
  * what to do next.

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { initVariables, LAYOUTS, VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
+import { initVariables, LAYOUTS, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
 import { command } from '../helpers/command.js';
 import type { Files } from '../helpers/edits.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -27,6 +27,8 @@ const CASES: readonly { name: string; files: Files; inventory: string }[] = [
     .split('\n')
     .map((line) => {
       const { id, files, expected } = JSON.parse(line);
+      // The cases have placeholder ciphertext, which Ansible rejects.
+      for (const path of Object.keys(files)) if (files[path].startsWith('$ANSIBLE_VAULT')) files[path] = VAULT_FILE;
       return { name: id, files, inventory: expected.inventory };
     }),
   ...LAYOUTS.map(([name, , files]) => ({ name, files, inventory: Object.keys(files)[0] ?? '' })),

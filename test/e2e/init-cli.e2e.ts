@@ -94,7 +94,7 @@ test('carries over the SSH user and jump hosts, and names the settings that a wo
 });
 
 test.each([
-  ['even-servers', '[server]\nn1\nn2\n[agent]\nn3\n', []],
+  ['unknown-role', '[server]\nn1 github_runner_cluster_node_role=boss\n[agent]\nn2\n', []],
   ['unreachable', '[server]\nn1 ansible_host=127.0.9.1 ansible_port=1\n[agent]\n', ['--observe']],
   ['--network is', INI, ['--network', 'vpn']],
   ['--action is', INI, ['--action', 'main']],

@@ -112,7 +112,7 @@ async function planWorkflow({ checkout, options, questions }: Session, spec: Wor
   show(editBlocks(edit));
   const isOurs = edit.before === null || edit.before === renderWorkflow({ ...spec, ...choicesIn(edit.before) });
   if (isOurs || options.overwrite || (await questions?.confirm(`Replace your ${WORKFLOW_PATH}?`, false))) return edit;
-  say(`Your ${WORKFLOW_PATH} is kept. To replace it as shown, add --overwrite.`);
+  say(`Your ${WORKFLOW_PATH} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
   return null;
 }
 

@@ -8,7 +8,8 @@ import type { Files } from '../../helpers/edits.js';
 export const INI = '# Lab\n[k3s_servers]\nn1\n[k3s_workers]\nn2\nn3\n[storage]\nnas\n';
 export const VAULT_PASSWORD = 'password';
 const YAML = 'server:\n  hosts: { n1: }\nagent:\n  hosts:\n    n2:   # spare\n';
-const VAULTED = { 'group_vars/all.yml': new Vault({ password: VAULT_PASSWORD }).encryptSync('token: secret\n') };
+export const VAULT_FILE = new Vault({ password: VAULT_PASSWORD }).encryptSync('token: secret\n');
+const VAULTED = { 'group_vars/all.yml': VAULT_FILE };
 const ini = (others: Files): Files => ({ 'hosts.ini': INI, ...others });
 
 /** Repositories in which a careless edit would change other variables. The first file is the inventory. */

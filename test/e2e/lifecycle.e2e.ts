@@ -104,8 +104,10 @@ stage('a cluster that has never been managed is not written to', async () => {
 
 stage('turning the controller on adopts the running cluster', async () => {
   await managed.setController(true);
+  const before = await instances(fleet, tool);
   const run = await push({}, { rollout: 'true' });
   expectResult(run, 'applied');
+  if (buildsImages) expect.soft(await instances(fleet, tool), 'guarded nodes are not restarted').toEqual(before);
   expect.soft(run.log).toMatch(/\n::group::1\/\d+ +\S.*\n::endgroup::\n/s);
   expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
   for (const { name, role } of fleet.cluster.nodes) expect(await roleFile(fleet.machine(name), tool), name).toBe(role);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Machine } from '../machine.js';
-import { type Cluster, DOMAIN, file, first, type LeftFile, type Node, servers, type Tool } from './tool.js';
+import { type Cluster, DOMAIN, file, first, type LeftFile, type Node, type Tool } from './tool.js';
 
 /** The project directory of the user who provisions. */
 export const DIRECTORY = '/home/fleet/.github-runner';
@@ -28,7 +28,8 @@ function environment(cluster: Cluster, node: Node): string {
     K3S_VERSION: K3S_PIN,
     K3S_API_PORT: '6443',
     K3S_TOKEN: cluster.token,
-    K3S_TLS_SAN_LIST: servers(cluster)
+    K3S_TLS_SAN_LIST: cluster.nodes
+      .filter((each) => each.role === 'server' || each.isEligible)
       .map((each) => `${each.name}.${DOMAIN}`)
       .join(' '),
     // Edits of the file must preserve characters that are special to sed.

@@ -95,6 +95,18 @@ test('a cordoned server that is to leave lets its replacement join first', async
   expect(run, run.story).toMatchObject({ result: 'applied', voters: ['n1', 'n2', 'n4'] });
 });
 
+test('a server that never joined and is no longer wanted stops before another one joins', async () => {
+  const change = [...MOVE, 'AA'];
+  const start = withMachine(fleetOf(change), 'n5', {
+    agent: 'off',
+    server: 'loops',
+    crashes: 'server',
+    roleFile: 'server',
+  });
+  const run = await runOnModel(change, { start });
+  expect(run, run.story).toMatchObject({ result: 'applied', voters: ['n1', 'n2', 'n4'] });
+});
+
 test('a stopped voter is started before a move', async () => {
   const run = await runOnModel(MOVE, { start: withMachine(fleetOf(MOVE), 'n2', { server: 'off' }) });
   expect(run.result, run.story).toBe('applied');

@@ -4,6 +4,7 @@ import { nextSteps } from '../../src/plan/next-steps.js';
 import { known, unknown } from '../../src/plan/observation.js';
 import { planSteps } from '../../src/plan/plan.js';
 import { DATASTORE } from '../model/apply.js';
+import { stop, uninstall } from '../model/events.js';
 import { INTENT } from '../model/explore.js';
 import { DEAD, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from '../model/recover.js';
 import { clusterStateOf, desiredOf, fleetOf, UNRESPONSIVE } from '../model/run.js';
@@ -207,4 +208,15 @@ test('agents that trust another CA are named, and stopping them lets the recover
     { message: expect.stringContaining('(n4)'), remedy: { actions: [{ kind: 'stop', host: 'n4', role: 'agent' }] } },
   ]);
   expect((await recoverModel(outage({ n4: { agent: 'off' } }), scenario)).log).toContain('start-service n4');
+});
+
+test('a survivor that stops at the last step fails the recovery', async () => {
+  const beforeStep = (state, { action }) => (action === 'unmark-recovery' ? stop(state, 'n2') : state);
+  expect((await recoverModel(outage(), { beforeStep })).plan.refusals).toMatchObject([{ code: 'unhealthy-voter' }]);
+});
+
+test.each([false, true])('the marker of an uninstalled host is removed (abandons: %s)', async (abandons) => {
+  expect((await recoverModel(uninstall(interrupted, 'n4'), { recovery: { abandons } })).log).toContain(
+    'unmark-recovery n4',
+  );
 });

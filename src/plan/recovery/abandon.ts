@@ -23,7 +23,10 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
     return { steps: [], refused: [refusePending(facts, pending[0])] };
   // The servers start last, because one with a damaged datastore fails to.
   const unfenced = facts.hosts.filter((host) => host.did('write-role', 'start-service'));
-  const ending = [unmark(marked), stepsOn(unfenced, { action: 'start-service', role: 'server' })];
+  const ending = [
+    unmark(facts.hosts.filter((host) => isMeant(host.recovery.marker))),
+    stepsOn(unfenced, { action: 'start-service', role: 'server' }),
+  ];
   if (marker === undefined || mayHaveStarted(facts, marker)) return firstOf(ending);
 
   const isForced = survivor.current === null && facts.state.intent.forceUnreachable;

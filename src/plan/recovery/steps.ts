@@ -52,7 +52,7 @@ export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps 
 
   const hosts = facts.hosts.filter(isWritable);
   const isReset = record !== null && record.id >= request.id;
-  if (isReset && pending.length === 0) return proceed(unmark(hosts));
+  if (isReset && pending.length === 0) return planEnding(facts);
   const refused = isReset ? checkSurvivorAccess(facts, survivor, request) : checkReset(facts, survivor, request);
   if (refused.length > 0) return stop(refused);
 
@@ -71,7 +71,16 @@ export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps 
   if (hosts.some((host) => busy.has(host.name) && mayBeServer(host))) return proceed(files);
   const next = planControlPlane(facts, survivor, request, isReset ? null : recovery);
   const steps = [...files, ...next.steps.filter(({ host }) => !busy.has(host))];
-  return steps.length + next.refused.length > 0 ? { ...next, steps } : proceed(unmark(hosts));
+  return steps.length + next.refused.length > 0 ? { ...next, steps } : proceed(unmark(facts.hosts));
+}
+
+/** A server may fail while the markers are removed, so the last observation decides. */
+function planEnding({ hosts, members }: Facts): NextSteps {
+  const steps = unmark(hosts);
+  const isHealthy = members.hasQuorum && members.all.every((member) => members.isHealthy(member));
+  if (steps.length > 0 || isHealthy) return proceed(steps);
+  const message = `The recovery has ended, but a server is no longer healthy. Run ${quoteCommands(STATUS)}.`;
+  return stop([{ code: 'unhealthy-voter', message, hosts: [], retryable: true, remedy: remedyOf(STATUS) }]);
 }
 
 /** `record` is what to record after the reset, or null if that is done. */

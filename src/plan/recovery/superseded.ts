@@ -167,8 +167,11 @@ export function planRecoveryFiles({ members }: Facts, host: HostFacts): readonly
   return [...steps, ...(pending.length === 0 ? unmark([host]) : [])];
 }
 
+/** A marker outlives an uninstall of k3s, so the host need not have a service. */
 export function unmark(hosts: readonly HostFacts[]): readonly Step[] {
   return hosts
-    .filter((host) => host.recovery.marker !== null)
+    .filter(
+      (host) => host.recovery.marker !== null && host.current?.obstacle === null && host.service('server') !== null,
+    )
     .map((host) => step(host, { action: 'unmark-recovery' }, 'The recovery has ended.'));
 }

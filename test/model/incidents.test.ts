@@ -83,6 +83,19 @@ const INCIDENTS: Readonly<Record<string, readonly [roles: string, ...Event[]]>> 
     run({ kind: 'recover', host: 'n2', forceUnreachable: true }),
     playbook,
   ],
+  'a reinstalled server that became an agent': ['SSSA', on('n3', events.wipe), swap, apply, playbook],
+  'a dead agent of a SQLite cluster': ['SAA', on('n1', events.onSqlite), on('n3', events.powerOff)],
+  'a second SQLite cluster on an agent': ['SAA', on('n1', events.onSqlite), on('n2', events.straySqlite)],
+  'a lost datastore on the only server that stays': [
+    'SSSA',
+    declare({ n2: 'agent', n3: 'agent' }),
+    on('n1', events.loseDatastore),
+  ],
+  'a second cluster on the only server that stays': [
+    'SSSA',
+    declare({ n2: 'nobody', n3: 'agent' }),
+    on('n1', events.straySqlite),
+  ],
   'guards that reset.yml left on the first server': ['SSSA', on('n1', events.uninstall), playbook],
 };
 

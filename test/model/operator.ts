@@ -20,6 +20,8 @@ const MAX_ROUNDS = 25;
  */
 export async function followAdvice(world: World): Promise<void> {
   const operator = new Operator(world);
+  const { lastRun, history } = world;
+  if (lastRun?.state === world.state && lastRun.head === history.head) await operator.follow(lastRun.plan.refusals);
   for (let round = 1; ; round++) {
     world.state = quiesce(world.state);
     const { healthy, problems } = await world.status();

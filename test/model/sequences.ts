@@ -63,6 +63,15 @@ const commandEvent = fc.record({
   step: fc.nat(24),
   fault: keyOf(FAULTS),
 });
+/** Independent faults rarely cost quorum, so some sequences lose a majority at once and attempt a recovery. */
+const outage = fc.record({
+  before: fc.nat(3),
+  faults: fc.array(fc.constantFrom('dies', 'is cut off', 'loses its datastore', 'is wiped'), {
+    minLength: 3,
+    maxLength: 3,
+  }),
+  recovery: commandEvent,
+});
 const sequence = fc.record({
   events: fc.array(
     fc.oneof(
@@ -78,6 +87,7 @@ const sequence = fc.record({
   sqlite: fc.boolean(),
   virtual: fc.constantFrom(false, false, false, false, true),
   guarded: fc.constantFrom(true, true, false),
+  outage: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 3 }, outage),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
@@ -123,7 +133,7 @@ function inflict(world: World, state: State, { fault, host }: ValueOf<typeof fau
   if (at !== 'up' || (fault in PROVISIONING && !systemd)) return state;
   const after = { ...FAULTS, ...MISTAKES, ...PROVISIONING }[fault](state, name, inventory);
   // Only a backup could repair the loss of the last datastore.
-  if (!hasData(after, inventory)) return state;
+  if (!hasData(quiesce(after), inventory)) return state;
   world.story.push(`! ${name} ${fault}${when}`);
   return after;
 }
@@ -146,7 +156,7 @@ async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<voi
   const roles = edits[event.edit];
   const edited = event.edit === 'revert' ? history.inventory(history.parent) : withRoles(inventory, roles);
   // fleet-role cannot find a cluster if the inventory lists none of its datastores.
-  if (!('' in roles) && edited.servers.length > 0 && hasData(state, edited)) await world.commit(edited);
+  if (!('' in roles) && edited.servers.length > 0 && hasData(quiesce(state), edited)) await world.commit(edited);
 }
 
 function troubleOf(world: World, event: ValueOf<typeof commandEvent>): RunOptions {
@@ -175,6 +185,13 @@ async function runCommand(world: World, event: ValueOf<typeof commandEvent>): Pr
   await world.run(commands[command], { ...troubleOf(world, event), isPush: command === 'push' });
 }
 
+async function loseMajority(world: World, { faults, recovery }: ValueOf<typeof outage>): Promise<void> {
+  const { length } = world.inventory.servers;
+  for (const [index, fault] of faults.slice(0, Math.ceil(length / 2)).entries())
+    world.state = inflict(world, world.state, { fault, host: (recovery.host + 1 + index) % length });
+  await runCommand(world, { ...recovery, command: 'recover', isForced: true });
+}
+
 export interface Failure {
   readonly violation: Violation;
   readonly story: readonly string[];
@@ -183,7 +200,8 @@ export interface Failure {
 async function play({ roles, events: list, ...options }: Sequence): Promise<Failure | null> {
   const world = worldOf(roles, options);
   try {
-    for (const event of list) {
+    for (const [index, event] of list.entries()) {
+      if (index === options.outage?.before) await loseMajority(world, options.outage);
       if ('command' in event) await runCommand(world, event);
       else if ('edit' in event) await edit(world, event);
       else if ('fault' in event) world.state = inflict(world, world.state, event);

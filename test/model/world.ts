@@ -34,6 +34,8 @@ export class World {
   readonly history: History;
   /** What has happened so far. */
   readonly story: string[] = [];
+  /** The latest run, and the state in which it left the fleet. */
+  lastRun: { readonly plan: ClusterPlan; readonly state: State; readonly head: string } | null = null;
   #configMap: Backend['configMap'];
   #now = 1_800_000_000_000;
 
@@ -98,6 +100,7 @@ export class World {
     this.#now = simulation.now + 60_000;
 
     const { plan, failures } = applied;
+    this.lastRun = signal.aborted ? null : { plan, state: this.state, head: this.history.head };
     const { result, exitCode } = verdictFor(mode, applied, signal.aborted);
     const words = Object.entries(command).flatMap(([key, value]) => (value === true ? key : value || []));
     this.story.push(

@@ -123,7 +123,9 @@ const checkRole: Check = (facts, host) => {
   const actual = host.isUp(other) ? `runs as ${withArticle(other)}` : 'is an etcd member';
   const place = file === null ? 'the inventory' : `${file}:${line ?? 1}`;
   const message = `${name} is declared as ${withArticle(declared)}, but ${actual}. To keep that role, edit ${place} (${name} ${text}).`;
-  return facts.isAdopted || facts.members.recoveries.record !== null
+  // Without the API, the record cannot be read, but only a managed host has a role file.
+  const isManaged = facts.members.identity === null ? host.current?.roleFile != null : facts.isAdopted;
+  return isManaged || facts.members.recoveries.record !== null
     ? fault('role-differs', `${message} To apply the committed role, run:`, APPLY)
     : fault('role-differs', message, { kind: 'declare', host: name, role: other });
 };

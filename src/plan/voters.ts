@@ -94,7 +94,11 @@ export function runningMajority(facts: Facts): readonly HostFacts[] {
 
 /** The hosts whose `state.db` may be the cluster's. The role file tells the server from a host with a stray one. */
 export function sqliteOwners(facts: Facts): readonly HostFacts[] {
-  const hosts = membershipOf(facts).possible.filter((host) => host.isOnSqlite && !isForeign(facts, host));
+  const { possible } = membershipOf(facts);
+  const hosts = possible.filter((host) => host.isOnSqlite && !isForeign(facts, host));
   const adopted = hosts.filter(({ current }) => current?.roleFile === 'server');
-  return adopted.length > 0 ? adopted : hosts.filter(({ desiredRole }) => desiredRole === 'server');
+  if (adopted.length > 0) return adopted;
+  // In a managed cluster, the server has that role file, so it may be one of the hosts that were not observed.
+  const isManaged = facts.hosts.some(({ current }) => current?.roleFile != null);
+  return isManaged && !possible.every(isObserved) ? [] : hosts.filter(({ desiredRole }) => desiredRole === 'server');
 }

@@ -96,6 +96,29 @@ const INCIDENTS: Readonly<Record<string, readonly [roles: string, ...Event[]]>> 
     declare({ n2: 'nobody', n3: 'agent' }),
     on('n1', events.straySqlite),
   ],
+  'a second cluster on a new server, while another waits to join': [
+    'SAA-',
+    on('n3', events.straySqlite),
+    declare({ n2: 'server', n3: 'server' }),
+    declare({ n1: 'agent', n4: 'server' }),
+    on('n2', events.wipe),
+    (world) => on('n4', (state, name) => events.playbook(state, world.inventory, [name]))(world),
+  ],
+  'a stopped SQLite cluster on a new server, while the real one is cut off': [
+    'SAA',
+    on('n1', events.onSqlite),
+    on('n1', cut),
+    on('n2', events.straySqlite),
+    on('n2', events.stop),
+    declare({ n1: 'agent', n2: 'server' }),
+  ],
+  'a crash-looping joiner that is replaced': [
+    'SSSAA',
+    on('n4', (state, name) => events.crashLoop(state, name, 'server')),
+    swap,
+    run({ kind: 'apply' }, 'await-voter'),
+    declare({ n4: 'nobody', n5: 'server' }),
+  ],
   'guards that reset.yml left on the first server': ['SSSA', on('n1', events.uninstall), playbook],
 };
 

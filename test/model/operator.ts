@@ -41,6 +41,9 @@ class Operator {
   /** No remedy is tried twice in one situation. */
   readonly #tried = new Set<string>();
 
+  /** Machines that the operator turned off, and can therefore turn on again. */
+  readonly #poweredOff = new Set<string>();
+
   constructor(world: World) {
     this.#world = world;
   }
@@ -106,12 +109,13 @@ class Operator {
         return false;
       case 'reconnect':
         // A cluster that was running behind the partition is not one that this advice started.
-        if (machineOf(world.state, action.host).at === 'cut') {
+        if (machineOf(world.state, action.host).at === 'cut' || this.#poweredOff.delete(action.host)) {
           world.story.push(`reconnect ${action.host}`);
           world.state = quiesce(reconnect(world.state, action.host));
         }
         return true;
       case 'power-off':
+        if (machineOf(world.state, action.host).at !== 'dead') this.#poweredOff.add(action.host);
         return this.#change(`power-off ${action.host}`, powerOff(world.state, action.host));
       case 'install':
         return this.#change(`install ${action.host}`, playbook(world.state, world.inventory, [action.host]));

@@ -3,7 +3,8 @@ import { Facts } from '../plan/facts.js';
 import { isSameWork, storedWork, workAfterSuccess } from '../plan/pending-work.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { SAFETY_RULES } from '../plan/rules/membership.js';
-import type { Action, Step } from '../plan/step.js';
+import type { Step } from '../plan/step.js';
+import { changesRole, isDisruptive } from '../plan/step-properties.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
 import type { Assessment } from '../reconcile/assess.js';
 import { describeStep } from '../report/text.js';
@@ -43,15 +44,6 @@ function isRecorded({ input: { desired, baseCommit }, intent, observed }: Assess
 
 const INTERRUPTS = 1;
 const CHANGES_ROLE = 2;
-const IMPACT: Readonly<Partial<Record<Action, number>>> = {
-  drain: INTERRUPTS,
-  'stop-service': INTERRUPTS,
-  'restart-service': INTERRUPTS,
-  'prepare-service': CHANGES_ROLE,
-  'remove-member': CHANGES_ROLE,
-  'set-datastore-aside': CHANGES_ROLE,
-  'delete-node': CHANGES_ROLE,
-};
 
 /**
  * Holds an apply, which replans after every batch, to the confirmed steps. It starts only if all of its steps were
@@ -62,7 +54,7 @@ export function limitTo(
   confirmed: readonly Step[],
 ): (batch: readonly Step[], remaining: readonly Step[]) => StepResult {
   const keyOf = (step: Step): string => `${step.host} ${describeStep(step)}`;
-  const impactOf = ({ action }: Step): number => IMPACT[action] ?? 0;
+  const impactOf = (step: Step): number => (changesRole(step) ? CHANGES_ROLE : isDisruptive(step) ? INTERRUPTS : 0);
   const shown = new Set(confirmed.map(keyOf));
   const allowed = new Map<string, number>();
   for (const step of confirmed) allowed.set(step.host, Math.max(allowed.get(step.host) ?? 0, impactOf(step)));

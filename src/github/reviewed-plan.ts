@@ -1,20 +1,18 @@
 import { createHash } from 'node:crypto';
 import type { Plan } from '../plan/plan.js';
 import type { Review } from '../plan/state.js';
-import type { Action } from '../plan/step.js';
+import { showsRoleChange } from '../plan/step-properties.js';
 import { describeApiError, type GitHub } from './client.js';
 
 // A plan records its role changes in the `text` of its check run, which holds no user text. Later versions read
 // this record, so its format is fixed.
 const RECORD = /^<!-- fleet-role plan v1 pull=(\d+) inventory=(\w+) changes=([\w,]*) -->$/;
 
-const MEMBERSHIP_ACTIONS: readonly Action[] = ['prepare-service', 'await-voter', 'remove-member', 'delete-node'];
-
 /** The record of the role and membership changes that a pull request's plan shows. */
 export function recordPlan({ inventory, clusters }: Plan, pullRequest: number): string {
   const digests = clusters.flatMap(({ cluster, changes, steps }) => {
     // An observed plan also shows repairs, in which the declared role stays the same.
-    const repaired = new Set(steps.filter(({ action }) => MEMBERSHIP_ACTIONS.includes(action)).map(({ host }) => host));
+    const repaired = new Set(steps.filter(showsRoleChange).map(({ host }) => host));
     return changes
       .filter(({ host, role }) => role.from !== role.to || repaired.has(host))
       .map(({ host, role }) => digest(cluster.name, host, role.to ?? 'nobody'));

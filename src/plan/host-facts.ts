@@ -11,7 +11,7 @@ import {
 } from './observation.js';
 import { recoveryFilesOf } from './recovery/history.js';
 import type { ClusterState, DesiredHost } from './state.js';
-import type { ClusterAction } from './step.js';
+import type { Action, ClusterAction } from './step.js';
 
 const stepsByHost = memoize((done: ClusterState['observed']['done']) => Map.groupBy(done, ({ host }) => host));
 
@@ -243,11 +243,11 @@ export class HostFacts {
   }
 
   /** Whether this run executed `action` on the host, and has not executed `undoneBy` since. */
-  did(action: string, undoneBy?: string): boolean {
+  did(action: Action, undoneBy?: Action): boolean {
     const done =
       stepsByHost(this.#state.observed.done)
         .get(this.name)
         ?.map((step) => step.action) ?? [];
-    return done.lastIndexOf(action) > done.lastIndexOf(undoneBy ?? '-');
+    return done.lastIndexOf(action) > (undoneBy === undefined ? -1 : done.lastIndexOf(undoneBy));
   }
 }

@@ -1,4 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
+import type { RecoveryMarker, RecoveryRecord, RoleFile } from './host-files.js';
+import type { Action } from './step.js';
 
 /** A value that could not be observed. It never counts as healthy, absent or equal. */
 export interface Unknown {
@@ -80,31 +82,6 @@ export interface ServiceObservation {
 
 /** Determined by etcd's write-ahead log, or else the SQLite file. Their directories alone prove nothing. */
 export type DatastoreObservation = 'none' | 'sqlite' | 'etcd';
-
-/** The role that the guards allow to start. `nobody` allows neither; null (no role file) allows both. */
-export type RoleFile = Role | 'nobody' | null;
-
-/** Marks a recovery in progress. It replaces the cluster lock while there is no API. */
-export interface RecoveryMarker {
-  /** The start of the recovery in seconds since 1970. A later recovery always has a greater ID. */
-  readonly id: number;
-  /** The inventory name of the server that the cluster is recovered from. */
-  readonly host: string;
-  readonly snapshot: string | null;
-  /** The cluster identity; null if no host had recorded it. */
-  readonly identity: string | null;
-  /** That server's etcd member name before the reset. Only the old cluster still lists it. */
-  readonly formerMember: string | null;
-  /** Its member name after the reset; null until the recovered cluster has responded. */
-  readonly member: string | null;
-  /** The run that may take the next step. */
-  readonly run: string;
-  /** The host's record from before this recovery, which an abandoned recovery restores. */
-  readonly previous?: RecoveryRecord | undefined;
-}
-
-/** Records a finished reset. A host gets it only once it has no datastore from before that reset. */
-export type RecoveryRecord = Omit<RecoveryMarker, 'run' | 'previous'>;
 
 export interface RecoveryFiles {
   readonly marker: RecoveryMarker | null;
@@ -291,6 +268,6 @@ export interface Observation {
 }
 
 export interface DoneStep {
-  readonly action: string;
+  readonly action: Action;
   readonly host: string;
 }

@@ -4,7 +4,7 @@ import { type Role, withArticle } from '../fleet/fleet.js';
 import { differencesOf } from './differences.js';
 import type { HostFacts } from './host-facts.js';
 import type { Scope } from './preflight/scope.js';
-import type { Action } from './step.js';
+import { isRoutine } from './step-properties.js';
 
 /**
  * Corrects the changes between two commits by what the hosts run. The base commit does not describe the hosts if an
@@ -48,19 +48,10 @@ function observedRole(host: HostFacts): Role | null {
   return host.isMember ? 'server' : host.runningRole;
 }
 
-/** Steps that a host can need after its own change is complete. */
-const ROUTINE_ACTIONS: readonly Action[] = [
-  'snapshot',
-  'write-join-url',
-  'install-guards',
-  'record-recovery',
-  'unmark-recovery',
-];
-
 /** An earlier run has completed the host's change. */
 function isSettled(host: HostFacts, scope: Scope): boolean {
   if (scope.facts.members.nodes === null) return false;
-  if (scope.stepsOf(host).some(({ action }) => !ROUTINE_ACTIONS.includes(action))) return false;
+  if (!scope.stepsOf(host).every(isRoutine)) return false;
   if (host.current === null) return host.entry.listedAt !== undefined && host.node === null && !host.isMember;
   if (host.unknownState !== null && host.runningRole !== 'agent') return false;
   if (host.desiredRole === 'nobody') return observedRole(host) === null && host.node === null;

@@ -2,20 +2,12 @@ import { shortfallOf } from './end-state.js';
 import type { Facts } from './facts.js';
 import type { PendingWork } from './observation.js';
 import { hasDeferredFiles, isSleepingAgent } from './sleeping-agents.js';
-import { type Action, type Step, stopsIdleService } from './step.js';
+import { type Step, stopsIdleService } from './step.js';
+import { joinsOrLeaves, type StepTest, startsOrStopsService, startsService, stopsService } from './step-properties.js';
 
 // What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
 
 export const NO_PENDING_WORK: PendingWork = { commits: [], latest: null, unverified: [], deferred: [], removed: [] };
-
-const SERVICE_ACTIONS: readonly Action[] = ['start-service', 'stop-service', 'restart-service'];
-const ROLE_ACTIONS: readonly Action[] = [
-  'start-service',
-  'stop-service',
-  'remove-member',
-  'await-voter',
-  'delete-node',
-];
 
 export function storedWork({ members }: Facts): PendingWork {
   return members.record?.pending ?? NO_PENDING_WORK;
@@ -31,13 +23,13 @@ export function workBefore(facts: Facts, steps: readonly Step[]): PendingWork {
   const stored = storedWork(facts);
   const { head } = facts.state.intent;
   const begun = head === facts.members.record?.commit ? null : head;
-  const hostsOf = (actions: readonly Action[]): readonly string[] =>
-    steps.filter((step) => actions.includes(step.action) && !stopsIdleService(step)).map(({ host }) => host);
+  const hostsOf = (...tests: readonly StepTest[]): readonly string[] =>
+    steps.filter((step) => tests.some((test) => test(step)) && !stopsIdleService(step)).map(({ host }) => host);
   return {
     ...stored,
     commits: begun === null ? stored.commits : [...new Set([...stored.commits, begun])],
-    latest: hostsOf(ROLE_ACTIONS).length > 0 ? begun : stored.latest,
-    unverified: [...new Set([...stored.unverified, ...hostsOf(SERVICE_ACTIONS)])],
+    latest: hostsOf(startsOrStopsService, joinsOrLeaves).length > 0 ? begun : stored.latest,
+    unverified: [...new Set([...stored.unverified, ...hostsOf(startsService, stopsService)])],
   };
 }
 

@@ -3,10 +3,7 @@ import type { HostFacts } from './host-facts.js';
 import type { PlannedStep } from './plan.js';
 import { SAFETY_RULES } from './rules/membership.js';
 import type { ClusterState, DesiredHost } from './state.js';
-import type { Action } from './step.js';
-
-/** Steps that precede a role change. If one of them fails, there is nothing to roll back. */
-const PREPARATORY_ACTIONS: readonly Action[] = ['install-guards', 'write-join-url', 'clean-agent', 'drain'];
+import { isPreparatory } from './step-properties.js';
 
 /** The hosts whose role change this run started and, because a step failed on any host, did not finish. */
 export function hostsToRollBack(
@@ -17,7 +14,7 @@ export function hostsToRollBack(
   const failed = executed.filter((step) => step.state === 'failed').map(({ host }) => host);
   if (failed.length === 0 || state.intent.mode !== 'apply' || state.desired.cluster.controller !== true) return [];
   return hosts
-    .filter(({ name }) => executed.some(({ host, action }) => host === name && !PREPARATORY_ACTIONS.includes(action)))
+    .filter(({ name }) => executed.some((step) => step.host === name && !isPreparatory(step)))
     .filter((host) => failed.includes(host.name) || host.current?.roleFile === 'nobody' || host.isCordonedByUs)
     .filter((host) => needsRollback(host, formerAgents.includes(host.name)))
     .map(({ name }) => name);

@@ -5,7 +5,8 @@ import type { HostPlan } from './host-plan.js';
 import { type NextSteps, needsEtcdMigration, needsVerification, planJoinPause } from './host-steps.js';
 import type { Refusal } from './refusal.js';
 import { accessBlocker, disruptionBlocker, identityBlocker } from './rules/blockers.js';
-import { type Step, stopsIdleService } from './step.js';
+import type { Step } from './step.js';
+import { interruptsJobs } from './step-properties.js';
 
 interface PendingHost {
   readonly host: HostFacts;
@@ -64,11 +65,7 @@ function merge(facts: Facts, pending: readonly PendingHost[]): NextSteps {
 
 /** Disruption blockers do not apply to steps such as writing a file or uncordoning. */
 function checkDisruption(facts: Facts, host: HostFacts, steps: readonly Step[]): Refusal | null {
-  const isDisruptive = steps.some(
-    (each) =>
-      ['drain', 'stop-service', 'restart-service', 'remove-member'].includes(each.action) && !stopsIdleService(each),
-  );
-  return isDisruptive ? disruptionBlocker(facts, host) : null;
+  return steps.some(interruptsJobs) ? disruptionBlocker(facts, host) : null;
 }
 
 /** Changes to servers run one at a time. Agents may start and stop concurrently. */

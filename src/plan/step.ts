@@ -1,5 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
-import type { RecoveryMarker, RecoveryRecord, RoleFile } from './observation.js';
+import type { RecoveryMarker, RecoveryRecord, RoleFile } from './host-files.js';
 
 /** One action for one host, executed on the host or through the Kubernetes API. */
 export type Step = StepBase & (HostAction | ClusterAction);

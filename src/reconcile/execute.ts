@@ -1,7 +1,5 @@
 import type { ClusterLock } from '../cluster/lock.js';
-import type { ClusterStep } from '../cluster/options.js';
 import type { Host } from '../fleet/fleet.js';
-import type { HostStep } from '../hosts/runtime.js';
 import { Facts } from '../plan/facts.js';
 import type { NextSteps } from '../plan/host-steps.js';
 import { makePlan } from '../plan/make-plan.js';
@@ -20,6 +18,7 @@ import { abandonedDrains, hostsToRollBack, withRollback } from '../plan/rollback
 import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { ClusterState } from '../plan/state.js';
 import type { Step } from '../plan/step.js';
+import { endsK3s, isHostStep } from '../plan/step-properties.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
 import { watchedServers } from '../plan/watched-servers.js';
 import type { Assessment } from './assess.js';
@@ -59,7 +58,6 @@ export interface ApplyResult {
 const POLL_MILLISECONDS = 5000;
 /** Ends the loop when a step keeps succeeding without having any effect. */
 const MAX_REPEATS = 10;
-const STOPS: readonly Step['action'][] = ['stop-service', 'restart-service', 'remove-member'];
 
 /**
  * Applies one cluster. Acquires the lock and reassesses, then plans, executes and observes in a loop until no permitted
@@ -271,10 +269,7 @@ class ClusterRun {
     const observations = new Map(this.#assessment.observed.hosts);
     const done: DoneStep[] = [];
     const nodes = this.#facts().hosts.flatMap(({ name, host, current, isCordonedByUs }) => {
-      const mayStop =
-        isCordonedByUs ||
-        current?.roleFile === 'nobody' ||
-        batches.get(name)?.some(({ action }) => STOPS.includes(action));
+      const mayStop = isCordonedByUs || current?.roleFile === 'nobody' || batches.get(name)?.some(endsK3s);
       // The pods of a lost machine should be released.
       return mayStop && current !== null ? (host.nodeName ?? []) : [];
     });
@@ -338,7 +333,7 @@ class ClusterRun {
     const host = facts.hosts.find(({ name }) => name === step.host);
     if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
     if (step.action === 'snapshot') return this.#snapshot(host.host);
-    if (isClusterStep(step)) {
+    if (!isHostStep(step)) {
       // The way to a new server's kubectl is known only once its service has been observed.
       if (step.action === 'await-ready' && step.role === 'server') await this.#options.hosts.observe(host.host);
       const watched = watchedServers(facts, step).map((each) => each.host);
@@ -466,29 +461,4 @@ function isSame(one: Step, other: Step): boolean {
 
 function roleOf(step: Step): unknown {
   return 'role' in step ? step.role : null;
-}
-
-/** The actions that run on the host instead of through the API. */
-const HOST_ACTIONS: { readonly [A in HostStep['action']]: true } = {
-  'install-guards': true,
-  'write-role': true,
-  'write-join-url': true,
-  'write-identity': true,
-  'prepare-service': true,
-  'clean-agent': true,
-  'start-service': true,
-  'stop-service': true,
-  'restart-service': true,
-  'set-datastore-aside': true,
-  'remove-guards': true,
-  'mark-recovery': true,
-  'unmark-recovery': true,
-  'record-recovery': true,
-  'back-up-datastore': true,
-  'reset-cluster': true,
-  'undo-reset': true,
-};
-
-function isClusterStep(step: HostStep | ClusterStep): step is ClusterStep {
-  return !(step.action in HOST_ACTIONS);
 }

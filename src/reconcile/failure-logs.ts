@@ -2,9 +2,7 @@ import type { Hosts } from '../hosts/hosts.js';
 import type { Facts } from '../plan/facts.js';
 import type { PlannedStep } from '../plan/plan.js';
 import type { Note } from '../plan/refusal.js';
-import type { Action } from '../plan/step.js';
-
-const START_ACTIONS: readonly Action[] = ['start-service', 'restart-service', 'await-voter', 'await-ready'];
+import { expectsRunningService } from '../plan/step-properties.js';
 
 /** Quotes the log of each k3s service that failed to start or to join. */
 export async function readFailureLogs(
@@ -13,7 +11,7 @@ export async function readFailureLogs(
   hosts: Hosts,
 ): Promise<readonly Note[]> {
   const notes: Note[] = [];
-  for (const step of executed.filter(({ state, action }) => state === 'failed' && START_ACTIONS.includes(action))) {
+  for (const step of executed.filter((each) => each.state === 'failed' && expectsRunningService(each))) {
     const host = facts.hosts.find(({ name }) => name === step.host);
     const service = host?.service('role' in step && step.role === 'agent' ? 'agent' : 'server')?.name;
     if (host === undefined || !service) continue;

@@ -1,7 +1,8 @@
 import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
-import { type Action, stopsIdleService } from '../plan/step.js';
+import { stopsIdleService } from '../plan/step.js';
+import { matchesAny, type StepSelector } from '../plan/step-properties.js';
 import { formatList, sentence } from './text.js';
 
 /** Builds an imperative clause from a formatted list of hosts. */
@@ -73,10 +74,8 @@ function imperative(clauses: readonly string[]): string {
 }
 
 /** The hosts of these actions. Stopping an idle service does not count, because it interrupts nothing. */
-export function hostsOf(steps: readonly PlannedStep[], actions: readonly Action[]): readonly string[] {
+export function hostsOf(steps: readonly PlannedStep[], selectors: readonly StepSelector[]): readonly string[] {
   return [
-    ...new Set(
-      steps.filter((step) => actions.includes(step.action) && !stopsIdleService(step)).map(({ host }) => host),
-    ),
+    ...new Set(steps.filter((step) => matchesAny(step, selectors) && !stopsIdleService(step)).map(({ host }) => host)),
   ];
 }

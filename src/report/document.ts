@@ -1,6 +1,7 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Explanation } from '../fleet/explain.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
+import { changesMemberList } from '../plan/step-properties.js';
 import { type Block, type Item, lineText } from './block.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
@@ -153,7 +154,7 @@ function stepTable(report: RunReport, steps: readonly PlannedStep[]): Block {
 /** What a shortened table keeps, in order of priority. */
 const KEY_STEPS: readonly ((step: PlannedStep) => boolean)[] = [
   ({ state }) => state === 'failed',
-  ({ action }) => ['remove-member', 'confirm-removed', 'await-voter', 'reset-cluster'].includes(action),
+  changesMemberList,
   ({ action }) => action === 'snapshot' || action === 'delete-node',
   ({ action }) => !['write-join-url', 'write-role', 'write-identity', 'install-guards'].includes(action),
 ];

@@ -1,14 +1,13 @@
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
-import { type Action, stopsIdleService } from '../plan/step.js';
+import { stopsIdleService } from '../plan/step.js';
+import { startsService, stopsService } from '../plan/step-properties.js';
 import { hostsOf, MINOR } from './changes.js';
 import { formatList, secondsOf } from './text.js';
 
-export const RESTARTS: readonly Action[] = ['start-service', 'restart-service'];
-
 export function disruption(plan: ClusterPlan): string {
   const { steps } = plan;
-  const stopping = hostsOf(steps, ['stop-service', 'restart-service']);
-  const restarting = hostsOf(steps, RESTARTS).filter((host) => stopping.includes(host));
+  const stopping = hostsOf(steps, [stopsService]);
+  const restarting = hostsOf(steps, [startsService]).filter((host) => stopping.includes(host));
   const drained = hostsOf(steps, ['drain']);
   const stopped = stopping.filter((host) => !restarting.includes(host));
   const undrained = restarting.filter((host) => !drained.includes(host));
@@ -42,7 +41,7 @@ export function availability({ steps }: ClusterPlan): readonly string[] {
   const numbers = counted.flatMap(({ voters }) => [voters.before.length, voters.after.length]);
   // With one or two servers, quorum requires all of them.
   const outages = counted.filter(({ step, voters }) => {
-    const stops = step.action === 'restart-service' || (step.action === 'stop-service' && !stopsIdleService(step));
+    const stops = stopsService(step) && !stopsIdleService(step);
     return stops && voters.before.length <= 2 && voters.before.includes(step.host);
   });
   const names = [...new Set(outages.map(({ step }) => step.host))];

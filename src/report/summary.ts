@@ -2,6 +2,7 @@ import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { isBlocked } from '../plan/preflight/check.js';
+import { startsService, stopsService } from '../plan/step-properties.js';
 import { type Line, lineText } from './block.js';
 import { addsServer, describeChanges, hostsOf } from './changes.js';
 import { groupFindings } from './findings.js';
@@ -63,7 +64,7 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
     ...(isDisabling ? [] : availability(plan)),
     ...warnings,
     ...preflightSummary(plan.preflight),
-    ...(report.plan.observed || hostsOf(steps, ['drain', 'stop-service', ...RESTARTS]).length === 0 ? [] : [OFFLINE]),
+    ...(report.plan.observed || hostsOf(steps, ['drain', stopsService, startsService]).length === 0 ? [] : [OFFLINE]),
     next(report, plan),
   ];
 }

@@ -1,11 +1,5 @@
-import {
-  type Known,
-  known,
-  type RecoveryFiles,
-  type RecoveryMarker,
-  type RecoveryRecord,
-  unknown,
-} from '../../plan/observation.js';
+import type { RecoveryMarker, RecoveryRecord } from '../../plan/host-files.js';
+import { type Known, known, type RecoveryFiles, unknown } from '../../plan/observation.js';
 import type { RecoveryFileAction } from '../../plan/step.js';
 
 // The marker and the record of a recovery: one line of JSON each, in the role directory.

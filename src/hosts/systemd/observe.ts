@@ -1,13 +1,7 @@
 import type { Role } from '../../fleet/fleet.js';
+import type { RoleFile } from '../../plan/host-files.js';
 import type { ServiceObservation, ServiceState } from '../../plan/observation.js';
-import {
-  known,
-  type ReachedHost,
-  type RoleFile,
-  regradeLevelOf,
-  SPLIT_FLAGS,
-  unknown,
-} from '../../plan/observation.js';
+import { known, type ReachedHost, regradeLevelOf, SPLIT_FLAGS, unknown } from '../../plan/observation.js';
 import { hasRoleKey } from '../../plan/taint.js';
 import { isCrashLooping } from '../crash-loop.js';
 import { type NodeFacts, parseNodeFacts } from '../node-facts.js';

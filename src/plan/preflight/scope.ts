@@ -5,19 +5,9 @@ import type { HostFacts } from '../host-facts.js';
 import type { Refusal } from '../refusal.js';
 import { SAFETY_RULES } from '../rules/membership.js';
 import type { ClusterState } from '../state.js';
-import { type Action, type Step, stopsIdleService } from '../step.js';
+import { type Step, stopsIdleService } from '../step.js';
+import { displacesPods, isPrerequisite, matchesAny, type StepSelector, startsService } from '../step-properties.js';
 import type { DisruptedNode } from './check.js';
-
-const DISRUPTIONS: readonly Action[] = ['drain', 'stop-service', 'restart-service', 'delete-node'];
-/** The planner takes these steps before any other, so a repair depends on them. */
-const PREREQUISITES: readonly Action[] = [
-  'install-guards',
-  'write-join-url',
-  'clean-agent',
-  'record-recovery',
-  'unmark-recovery',
-  'snapshot',
-];
 
 /** The hosts that a plan affects, grouped as the preflight checks need them. */
 export class Scope {
@@ -38,7 +28,7 @@ export class Scope {
     this.refusals = plan.refusals;
     this.#stepsByHost = Map.groupBy(plan.steps, ({ host }) => host);
     const { hosts } = this.facts;
-    this.changing = hosts.filter((host) => this.has(host, ...DISRUPTIONS, 'start-service', 'confirm-removed'));
+    this.changing = hosts.filter((host) => this.has(host, displacesPods, startsService, 'confirm-removed'));
     this.joining = this.changing.filter(
       (host) => this.has(host, 'await-voter') && (!host.isMember || host.needsRejoin),
     );
@@ -49,9 +39,9 @@ export class Scope {
     return this.#stepsByHost.get(name) ?? [];
   }
 
-  /** Whether the plan has any of these actions for the host. */
-  has(host: HostFacts, ...actions: readonly Action[]): boolean {
-    return this.stepsOf(host).some((step) => actions.includes(step.action) && !stopsIdleService(step));
+  /** Whether the plan has any such step for the host. */
+  has(host: HostFacts, ...selectors: readonly StepSelector[]): boolean {
+    return this.stepsOf(host).some((step) => matchesAny(step, selectors) && !stopsIdleService(step));
   }
 
   /**
@@ -69,7 +59,7 @@ export class Scope {
 
   get disruptedNodes(): readonly DisruptedNode[] {
     return this.changing
-      .filter((host) => host.node !== null && this.has(host, ...DISRUPTIONS))
+      .filter((host) => host.node !== null && this.has(host, displacesPods))
       .map((host) => ({
         host: host.name,
         node: host.host.nodeName ?? host.name,
@@ -97,23 +87,22 @@ export class Scope {
     // A server that waits to join must stop before an unhealthy member can be removed.
     if (member === 'none' && host.isUp('server')) return true;
     if (desiredRole === 'agent' && host.runningRole === 'agent' && !host.isInService) return true;
-    if (this.has(host, ...DISRUPTIONS) && host.runningRole !== null) return false;
+    if (this.has(host, displacesPods) && host.runningRole !== null) return false;
     return desiredRole === 'agent' ? this.has(host, 'start-service', 'uncordon') : this.#onlyCompletes(host);
   }
 
   #onlyCompletes(host: HostFacts): boolean {
-    return !this.has(host, ...DISRUPTIONS, 'await-voter') && this.has(host, 'uncordon', 'cancel-removal');
+    return !this.has(host, displacesPods, 'await-voter') && this.has(host, 'uncordon', 'cancel-removal');
   }
 
   /** Those of the `next` steps that may run although a check blocks the plan. */
   repairSteps(next: readonly Step[]): readonly Step[] {
-    const hasOwnSteps = (host: HostFacts): boolean =>
-      this.stepsOf(host).some(({ action }) => !PREREQUISITES.includes(action));
+    const hasOwnSteps = (host: HostFacts): boolean => this.stepsOf(host).some((step) => !isPrerequisite(step));
     const repaired = new Set(
       this.facts.hosts.filter((host) => hasOwnSteps(host) && this.isRepair(host)).map(({ name }) => name),
     );
     if (repaired.size === 0) return [];
-    return next.filter(({ host, action }) => repaired.has(host) || PREREQUISITES.includes(action));
+    return next.filter(({ host, action }) => repaired.has(host) || isPrerequisite({ action }));
   }
 }
 

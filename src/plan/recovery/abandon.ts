@@ -1,7 +1,7 @@
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
+import type { RecoveryMarker } from '../host-files.js';
 import { type NextSteps, step } from '../host-steps.js';
-import type { RecoveryMarker } from '../observation.js';
 import { MANUAL } from '../remedy.js';
 import type { HostAction, Step } from '../step.js';
 import { checkAccess } from './checks.js';

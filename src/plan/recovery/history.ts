@@ -1,10 +1,9 @@
+import type { RecoveryMarker, RecoveryRecord } from '../host-files.js';
 import { hostsNamed } from '../host-index.js';
 import {
   type HostObservation,
   type Observation,
   type RecoveryFiles,
-  type RecoveryMarker,
-  type RecoveryRecord,
   type ServerObservation,
   valueOr,
 } from '../observation.js';

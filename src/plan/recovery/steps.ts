@@ -1,9 +1,10 @@
 import type { Facts } from '../facts.js';
 import { readLog } from '../host-commands.js';
 import type { HostFacts } from '../host-facts.js';
+import type { RecoveryRecord } from '../host-files.js';
 import { listOf } from '../host-names.js';
 import { type NextSteps, step } from '../host-steps.js';
-import { type RecoveryRecord, valueOr } from '../observation.js';
+import { valueOr } from '../observation.js';
 import type { Refusal } from '../refusal.js';
 import { quoteCommands, remedyOf, STATUS } from '../remedy.js';
 import type { Step } from '../step.js';

@@ -1,8 +1,8 @@
 import type { Facts } from '../facts.js';
 import { stopServer } from '../host-commands.js';
 import type { HostFacts } from '../host-facts.js';
+import type { RecoveryMarker } from '../host-files.js';
 import { step } from '../host-steps.js';
-import type { RecoveryMarker } from '../observation.js';
 import type { Refusal } from '../refusal.js';
 import {
   type Advice,

@@ -1,0 +1,108 @@
+import { type Action, type HostAction, type Step, stopsIdleService } from './step.js';
+
+/** What a step does. Confirmation, review, preflight, the runner check and rollbacks are all derived from this. */
+export interface StepProperties<A extends Action = Action> {
+  readonly runsOn: A extends HostAction['action'] ? 'host' : 'cluster';
+  /**
+   * Its place in a change.
+   * - `files`: keeps fleet-role's own files current, on any host and before any change.
+   * - `cleanup`: repairs a host's configuration before any change.
+   * - `records`: saves or records something on behalf of the whole cluster.
+   * - `drain`: empties the node, which an uncordon undoes.
+   * - `change`: anything else.
+   */
+  readonly phase: 'files' | 'cleanup' | 'records' | 'drain' | 'change';
+  /** What it takes out of service: the node's `pods`, the k3s `service`, the etcd `member` or the `node` object. */
+  readonly disrupts: 'pods' | 'service' | 'member' | 'node' | null;
+  /**
+   * Its part in a change of role or membership. It `prepares` a role, waits while a member `joins`, `removes` a member
+   * or a Node, `confirms` a removal, `discards` a member's datastore or `resets` the member list.
+   */
+  readonly membership: 'prepares' | 'joins' | 'removes' | 'confirms' | 'discards' | 'resets' | null;
+  /** What it does to the k3s service. */
+  readonly service: 'starts' | 'stops' | 'restarts' | 'awaits' | null;
+}
+
+const STEP_PROPERTIES: { readonly [A in Action]: StepProperties<A> } = {
+  'install-guards': { runsOn: 'host', phase: 'files', disrupts: null, membership: null, service: null },
+  'write-join-url': { runsOn: 'host', phase: 'files', disrupts: null, membership: null, service: null },
+  'clean-agent': { runsOn: 'host', phase: 'cleanup', disrupts: null, membership: null, service: null },
+  'write-role': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
+  'write-identity': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
+  'prepare-service': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'prepares', service: null },
+  'start-service': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: 'starts' },
+  'stop-service': { runsOn: 'host', phase: 'change', disrupts: 'service', membership: null, service: 'stops' },
+  'restart-service': { runsOn: 'host', phase: 'change', disrupts: 'service', membership: null, service: 'restarts' },
+  'set-datastore-aside': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'discards', service: null },
+  'remove-guards': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
+  'mark-recovery': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
+  'unmark-recovery': { runsOn: 'host', phase: 'records', disrupts: null, membership: null, service: null },
+  'record-recovery': { runsOn: 'host', phase: 'records', disrupts: null, membership: null, service: null },
+  'back-up-datastore': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
+  'reset-cluster': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'resets', service: null },
+  'undo-reset': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
+  snapshot: { runsOn: 'cluster', phase: 'records', disrupts: null, membership: null, service: null },
+  drain: { runsOn: 'cluster', phase: 'drain', disrupts: 'pods', membership: null, service: null },
+  uncordon: { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
+  'remove-member': { runsOn: 'cluster', phase: 'change', disrupts: 'member', membership: 'removes', service: null },
+  'confirm-removed': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: 'confirms', service: null },
+  'cancel-removal': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
+  'delete-node': { runsOn: 'cluster', phase: 'change', disrupts: 'node', membership: 'removes', service: null },
+  'await-voter': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: 'joins', service: 'awaits' },
+  'await-ready': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: 'awaits' },
+  settle: { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
+  'sync-taints': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
+  'reset-node-password': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
+  'clean-node': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
+};
+
+/** A test for the steps whose property has one of these values. */
+function where<K extends keyof StepProperties>(key: K, ...values: readonly StepProperties[K][]): StepTest {
+  return ({ action }) => values.includes((STEP_PROPERTIES[action] as StepProperties)[key]);
+}
+
+export type StepTest = (step: Pick<Step, 'action'>) => boolean;
+
+export function isHostStep(step: Step): step is Step & HostAction {
+  return STEP_PROPERTIES[step.action].runsOn === 'host';
+}
+
+/** The planner takes these steps before any other, so a repair depends on them. */
+export const isPrerequisite: StepTest = where('phase', 'files', 'cleanup', 'records');
+/** A host can need these steps after its own change is complete. */
+export const isRoutine: StepTest = where('phase', 'files', 'records');
+/** If one of these steps fails, there is nothing to roll back. */
+export const isPreparatory: StepTest = where('phase', 'files', 'cleanup', 'drain');
+
+export const isDisruptive: StepTest = where('disrupts', 'pods', 'service', 'member', 'node');
+/** The preflight checks cover the node's pods. A member's removal is followed by a stop, unless the host is lost. */
+export const displacesPods: StepTest = where('disrupts', 'pods', 'service', 'node');
+/** k3s stops running on the host. A removed member exits by itself. */
+export const endsK3s: StepTest = where('disrupts', 'service', 'member');
+
+/** The step would end a job on the host, such as the one that runs fleet-role. */
+export function interruptsJobs(step: Step): boolean {
+  return where('disrupts', 'pods', 'service', 'member')(step) && !stopsIdleService(step);
+}
+
+/** Confirming a restart of the host does not cover these steps. */
+export const changesRole: StepTest = where('membership', 'prepares', 'removes', 'discards');
+/** A pull request's plan with one of these steps counts as the review of that host's role. */
+export const showsRoleChange: StepTest = where('membership', 'prepares', 'joins', 'removes');
+export const joinsOrLeaves: StepTest = where('membership', 'joins', 'removes');
+/** The etcd member list changes, or is seen to have changed. */
+export const changesMemberList: StepTest = (step) =>
+  where('membership', 'joins', 'confirms', 'resets')(step) || where('disrupts', 'member')(step);
+
+export const startsService: StepTest = where('service', 'starts', 'restarts');
+export const stopsService: StepTest = where('service', 'stops', 'restarts');
+export const startsOrStopsService: StepTest = where('service', 'starts', 'stops');
+/** If the step fails, the service's log may say why. */
+export const expectsRunningService: StepTest = where('service', 'starts', 'restarts', 'awaits');
+
+/** Selects steps by their action or by a property. */
+export type StepSelector = Action | StepTest;
+
+export function matchesAny(step: Step, selectors: readonly StepSelector[]): boolean {
+  return selectors.some((each) => (typeof each === 'string' ? each === step.action : each(step)));
+}

@@ -1,6 +1,6 @@
 import { type Command, CommanderError } from 'commander';
 import { UserError } from '../errors.js';
-import { MODES_WITH_HOST } from '../settings/settings.js';
+import { commandNamed } from '../plan/command-properties.js';
 import { createProgram } from './program.js';
 
 /** Values by long option name, plus `mode` and `host`. A switch is `true` or `false`. */
@@ -33,7 +33,7 @@ export function readCommandLine(args: readonly string[]): Options | null {
 
 function readHost(mode: string, [host, ...more]: readonly string[]): Options {
   if (host === undefined) return {};
-  if (!MODES_WITH_HOST.includes(mode)) {
+  if ((commandNamed(mode)?.host ?? 'none') === 'none') {
     throw new UserError(`The ${mode} command takes no argument. To select an inventory, use -i ${host}.`);
   }
   if (more.length > 0) throw new UserError(`The ${mode} command takes one host. Remove ${more.join(' ')}.`);

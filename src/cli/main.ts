@@ -2,6 +2,7 @@ import { type FrontEnd, invoke } from '../commands/invoke.js';
 import { messageOf, UserError } from '../errors.js';
 import { processLogger } from '../github/logger.js';
 import type { Logger } from '../log.js';
+import { commandNamed, needsHosts } from '../plan/command-properties.js';
 import { planToJson } from '../report/plan-json.js';
 import { readAnsibleConfig } from './ansible-config.js';
 import { type Options, readCommandLine } from './arguments.js';
@@ -63,14 +64,14 @@ async function prepare(options: Options, usesShortOption: boolean, logger: Logge
   const starts = ['.', options.inventory ?? '.', readInput('repository')].map((path) => absolutePath(path));
   // A workflow's checkout may be a pull request.
   const config = isLocal ? readAnsibleConfig(starts, logger) : () => null;
-  const isOffline = options.mode === 'explain' || (options.mode === 'plan' && !/^true$/i.test(readInput('observe')));
+  const command = commandNamed(options.mode);
+  const isOffline = command !== undefined && !needsHosts(command, /^true$/i.test(readInput('observe')));
   const { inputs: files, ...ssh }: SshSettings = isOffline ? { inputs: {} } : readSshSettings(readInput, config);
   Object.assign(inputs, files);
   inputs['vault-password'] = await readPassword('vault', options, readInput, config, logger);
   if (!isOffline) inputs['become-password'] = await readPassword('become', options, readInput, config, logger);
   const isInteractive = isLocal && process.stdin.isTTY === true;
-  // A recovery is confirmed by the cluster's name, never by --yes.
-  const asks = isInteractive && (!options.yes || options.mode === 'recover');
+  const asks = isInteractive && (!options.yes || command?.isDestructive);
   return { readInput, operator: { ...ssh, isInteractive, ...(asks && { confirm }) } };
 }
 

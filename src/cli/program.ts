@@ -1,5 +1,6 @@
 import { Command, Help, Option } from 'commander';
 import { asset } from '../assets.js';
+import { type CommandProperties, commandNamed, type Mode } from '../plan/command-properties.js';
 import { declaredInputs, isSwitch } from './inputs.js';
 
 const GROUPS = {
@@ -12,37 +13,35 @@ const PLANS = `${CONNECTS} drain runner-selector rollout force-unreachable allow
 const WRITES = `${PLANS} drain-timeout step-timeout lock-timeout`;
 
 /** Every command accepts every option. Its help lists only those that matter to it, the common ones first. */
-const COMMANDS: readonly (readonly [usage: string, description: string, common: string, others: string])[] = [
-  [
-    'init',
+const HELP: Readonly<Record<Mode | 'init' | 'demo', readonly [description: string, common: string, others: string]>> = {
+  init: [
     'Set up this repository: pin its groups, add the workflow',
     'inventory observe network action yes dry-run',
     `${GROUPS.Inventory.replace(' ref base-ref', '')} ${GROUPS.Connection} comment overwrite`,
   ],
-  [
-    'plan',
+  plan: [
     'Preview inventory changes, including uncommitted ones',
     'inventory base-ref observe json',
     `${PLANS} measure`,
   ],
-  ['apply', 'Change the hosts to match the committed inventory', 'inventory dry-run yes', WRITES],
-  ['rejoin HOST', 'Rejoin a server to its cluster as a new etcd member', 'inventory dry-run yes', WRITES],
-  [
-    'recover HOST',
+  apply: ['Change the hosts to match the committed inventory', 'inventory dry-run yes', WRITES],
+  rejoin: ['Rejoin a server to its cluster as a new etcd member', 'inventory dry-run yes', WRITES],
+  recover: [
     'Restore quorum from the surviving HOST (experimental)',
     'inventory snapshot confirm force-unreachable abandon dry-run',
     `${CONNECTS} step-timeout lock-timeout`,
   ],
-  ['drift', 'Compare the hosts with the last applied commit', 'inventory json', `${CONNECTS} measure`],
-  [
-    'status',
+  drift: ['Compare the hosts with the last applied commit', 'inventory json', `${CONNECTS} measure`],
+  status: [
     'Show the health of each cluster and its hosts',
     'inventory json',
     `${CONNECTS.replace(' base-ref branch', '')} drain runner-selector ignore-preflight`,
   ],
-  ['explain HOST', 'Show why a host has its role', 'inventory json', GROUPS.Inventory],
-  ['demo', 'Plan a server move in an example inventory', '', ''],
-];
+  explain: ['Show why a host has its role', 'inventory json', GROUPS.Inventory],
+  demo: ['Plan a server move in an example inventory', '', ''],
+};
+
+const OPERANDS: Readonly<Record<CommandProperties['host'], string>> = { required: 'HOST ', none: '' };
 
 /** Descriptions that replace those of action.yml in the help of init. */
 const INIT_HELP: Readonly<Record<string, string>> = {
@@ -106,11 +105,10 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
     },
   });
   const run = (_options: unknown, command: Command): void => onCommand(command.name(), command.args);
-  for (const [usage, description, common, others] of COMMANDS) {
-    const [name = '', ...operands] = usage.split(' ');
+  for (const [name, [description, common, others]] of Object.entries(HELP)) {
     program
       .command(name)
-      .usage([...operands, '[options]'].join(' '))
+      .usage(`${OPERANDS[commandNamed(name)?.host ?? 'none']}[options]`)
       .description(description)
       .configureHelp(listing(common, others))
       .action(run);

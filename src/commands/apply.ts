@@ -3,10 +3,10 @@ import { Facts } from '../plan/facts.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { APPLY, remedyOf } from '../plan/remedy.js';
-import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { Review } from '../plan/state.js';
 import type { Assessment } from '../reconcile/assess.js';
-import { type ApplyResult, applyCluster, type StepFailure } from '../reconcile/execute.js';
+import type { RunFailure } from '../reconcile/ending.js';
+import { type ApplyResult, applyCluster } from '../reconcile/execute.js';
 import { isFullyBlocked, planWithPreflight } from '../reconcile/preflight.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { describeStep } from '../report/text.js';
@@ -34,7 +34,7 @@ export async function reconcileFleet(context: CommandContext): Promise<RunReport
     // An apply runs the checks under the lock. A plan that is shown beforehand needs them too.
     for (const [index, assessment] of settings.dryRun || io.confirm !== undefined ? assessments.entries() : [])
       plans[index] = await planWithPreflight(assessment, access.clients());
-    const failures: StepFailure[] = [];
+    const failures: RunFailure[] = [];
     const report = (): RunReport => ({
       ...createReport(context, plans),
       failures: failures.map((each) => toFailure(each, ADVICE)),
@@ -67,7 +67,7 @@ export async function reconcileFleet(context: CommandContext): Promise<RunReport
 
 /** A refusal that precedes every change to its cluster says nothing about the other clusters. */
 function isLeftUnfinished({ input, intent, observed }: Assessment, { plan, failures }: ApplyResult): boolean {
-  const { record } = new Facts({ desired: input.desired, intent, observed }, SAFETY_RULES).members;
+  const { record } = new Facts({ desired: input.desired, intent, observed }).members;
   const hasBegun =
     plan.steps.some(({ state }) => state !== 'to-come') || record?.pending?.commits.includes(intent.head) === true;
   return failures.length > 0 || (plan.refusals.length > 0 && hasBegun);
@@ -88,7 +88,8 @@ async function loadReview({ fleets: { head }, io }: CommandContext): Promise<Rev
   return unreviewed('Only a workflow of the fleet repository can look up the reviewed plan.');
 }
 
-export function toFailure({ step, reason }: StepFailure, advice: string): Failure {
-  if (step === null) return { step, reason, advice };
+export function toFailure(failure: RunFailure, advice: string): Failure {
+  if (failure.kind !== 'step') return { step: null, reason: failure.reason, advice };
+  const { step, reason } = failure;
   return { step: `${step.action} ${step.host}`, reason: `${describeStep(step)}: ${reason}`, advice };
 }

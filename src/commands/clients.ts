@@ -6,6 +6,7 @@ import { runUrl } from '../github/events.js';
 import { createHosts } from '../hosts/hosts.js';
 import { createConnector } from '../hosts/ssh/connection.js';
 import { readPrivateKeys } from '../hosts/ssh/private-key.js';
+import { COMMANDS } from '../plan/command-properties.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { hostsToContact } from '../plan/state.js';
 import { type Assessment, assess } from '../reconcile/assess.js';
@@ -55,7 +56,7 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
       drainTimeoutSeconds: settings.drainTimeout,
       stepTimeoutSeconds: settings.stepTimeout,
     });
-  const usesLastAppliedBase = event.base.kind === 'record' && event.mode !== 'status';
+  const usesLastAppliedBase = event.base.kind === 'record' && COMMANDS[event.mode].inventory !== 'present';
   const access: FleetAccess = {
     clients: (onWait = io.logger.debug) => ({ hosts, cluster: clusterApi(onWait), onWait, clock, sleep, parallelism }),
     assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),

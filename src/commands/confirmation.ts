@@ -2,7 +2,6 @@ import { UserError } from '../errors.js';
 import { Facts } from '../plan/facts.js';
 import { isSameWork, storedWork, workAfterSuccess } from '../plan/pending-work.js';
 import type { ClusterPlan } from '../plan/plan.js';
-import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { Step } from '../plan/step.js';
 import { changesRole, isDisruptive } from '../plan/step-properties.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
@@ -38,7 +37,7 @@ export async function confirmPlans(
 
 function isRecorded({ input: { desired, baseCommit }, intent, observed }: Assessment): boolean {
   if (!desired.cluster.controller) return intent.relation === 'none';
-  const facts = new Facts({ desired, intent, observed }, SAFETY_RULES);
+  const facts = new Facts({ desired, intent, observed });
   return intent.relation === 'same' && isSameWork(storedWork(facts), workAfterSuccess(facts, baseCommit));
 }
 

@@ -1,6 +1,7 @@
 import { UserError } from '../errors.js';
 import type { Repository } from '../git/repository.js';
 import { type RunContext, repositoryUrl } from '../github/events.js';
+import { COMMANDS } from '../plan/command-properties.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
 import type { Intent } from '../plan/state.js';
@@ -32,10 +33,10 @@ export async function createContext(
   const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops);
   // An observed plan also previews a disabled cluster, so that its hosts can be checked before opting in.
   const canConnect = event.trustsInventory && (io.workstation !== undefined || settings.sshKnownHosts !== null);
-  const preview = !event.contactsHosts || (event.mode === 'plan' && canConnect);
+  const preview = !event.contactsHosts || (COMMANDS[event.mode].access === 'optional' && canConnect);
   // A status concerns no edit, and covers disabled clusters too.
   const inputs =
-    event.mode === 'status'
+    COMMANDS[event.mode].inventory === 'present'
       ? planInputs(fleets.head, { commit: fleets.head.commit, fleet: fleets.head, unreadable: null }, { preview: true })
       : planInputs(fleets.head, fleets.base, { preview });
   const skipGuards = settings.installGuards === 'never';

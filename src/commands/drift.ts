@@ -1,7 +1,6 @@
 import { Facts } from '../plan/facts.js';
 import { makePlan } from '../plan/make-plan.js';
 import { valueOr } from '../plan/observation.js';
-import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { Assessment } from '../reconcile/assess.js';
 import { confirmDrift } from '../reconcile/confirm-drift.js';
 import type { RunReport } from '../report/run.js';
@@ -21,7 +20,7 @@ async function assessBetweenApplies(
   const clients = access.clients();
   const options = {
     async readLock({ input: { desired }, observed, intent }: Assessment) {
-      const { apiServers } = new Facts({ desired, observed, intent }, SAFETY_RULES).members;
+      const { apiServers } = new Facts({ desired, observed, intent }).members;
       return valueOr(await clients.cluster.lockState(apiServers), null);
     },
     sleep: clients.sleep,

@@ -7,7 +7,7 @@ import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../githu
 import { checkRunOutput, type Destinations, publishFailure, publishReport, publishSkipped } from '../github/publish.js';
 import { connectWorkflow, docsUrl, type Workflow } from '../github/workflow.js';
 import type { Logger } from '../log.js';
-import { changesHosts } from '../plan/state.js';
+import { COMMANDS, changesHosts } from '../plan/command-properties.js';
 import type { Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { deprecationNotices } from '../settings/deprecated-inputs.js';
@@ -82,7 +82,8 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     logger.group(null);
     const verdict = await publishReport(report, event.isOwnRepository, destinations());
     if (!signal.aborted) await workflow?.commentPlan(report);
-    if (settings.driftIssue && event.mode === 'drift') await workflow?.updateDriftIssue(report, verdict);
+    if (settings.driftIssue && COMMANDS[event.mode].report === 'drift')
+      await workflow?.updateDriftIssue(report, verdict);
     return finish?.(report, verdict) ?? verdict.exitCode;
   } catch (error) {
     logger.group(null);

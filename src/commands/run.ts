@@ -2,7 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { openRepository, type Repository } from '../git/repository.js';
 import type { RunContext } from '../github/events.js';
-import type { Mode } from '../plan/state.js';
+import type { Mode } from '../plan/command-properties.js';
 import type { RunReport } from '../report/run.js';
 import type { Settings } from '../settings/settings.js';
 import { apply } from './apply.js';
@@ -15,7 +15,7 @@ import { recover } from './recover.js';
 import { rejoin } from './rejoin.js';
 import { status } from './status.js';
 
-const COMMANDS: Readonly<Record<Mode, (context: CommandContext) => RunReport | Promise<RunReport>>> = {
+const HANDLERS: Readonly<Record<Mode, (context: CommandContext) => RunReport | Promise<RunReport>>> = {
   plan,
   apply,
   rejoin,
@@ -31,7 +31,7 @@ const COMMANDS: Readonly<Record<Mode, (context: CommandContext) => RunReport | P
  */
 export function run(settings: Settings, event: RunContext, io: Io): Promise<RunReport> {
   return withRepository(settings, io, async (repository) =>
-    COMMANDS[event.mode](await createContext(settings, event, io, repository)),
+    HANDLERS[event.mode](await createContext(settings, event, io, repository)),
   );
 }
 

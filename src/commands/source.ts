@@ -1,4 +1,5 @@
 import { UserError } from '../errors.js';
+import { commandNamed } from '../plan/command-properties.js';
 import { formatList } from '../report/text.js';
 import type { CommandContext } from './context.js';
 
@@ -42,7 +43,7 @@ export async function recordWarning(context: CommandContext): Promise<string | n
 async function riskOfRecording({ fleets, repository, settings }: CommandContext): Promise<string | null> {
   const { commit, clusters } = fleets.head;
   // A recovery records no commit.
-  if (settings.mode === 'recover' || !clusters.some(({ controller }) => controller)) return null;
+  if (commandNamed(settings.mode)?.run === 'recovery' || !clusters.some(({ controller }) => controller)) return null;
   if ((await repository.isPushed(commit)) === 'no') {
     return 'has not been pushed. Push it to the fleet branch unchanged, or applies from other clones will be refused.';
   }

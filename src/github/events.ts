@@ -1,5 +1,5 @@
 import { UserError } from '../errors.js';
-import { changesHosts, type Mode } from '../plan/state.js';
+import { COMMANDS, changesHosts, type Mode, modesWhere, needsHosts } from '../plan/command-properties.js';
 import type { Settings } from '../settings/settings.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -80,9 +80,9 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
   const defaultBranch = payload.repository?.default_branch ?? (event === 'schedule' ? ref : null);
   const fleetRef = fullRef(inputs.branch ?? defaultBranch);
   const mode = inputs.mode === 'auto' ? defaultMode(event, ref === fleetRef) : inputs.mode;
-  if (mode === 'recover' && event !== 'workflow_dispatch')
+  if (COMMANDS[mode].isDestructive && event !== 'workflow_dispatch')
     throw new UserError(
-      `Cannot run recover on the ${event} event. Start it by hand, with workflow_dispatch or the CLI.`,
+      `Cannot run ${mode} on the ${event} event. Start it by hand, with workflow_dispatch or the CLI.`,
     );
   const writes = changesHosts(mode);
   if (!writes && isPullRequest && payload.action === 'closed') {
@@ -92,7 +92,8 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
   if (writes) checkBranch(mode, event, isPullRequest, ref, fleetRef);
   const isOwnRepository = isOwn(env, inputs);
   const commit = commitOf(event, env, payload);
-  const contactsHosts = pull === undefined ? needsHosts(mode, inputs) : pullRequestContactsHosts(pull, mode, inputs);
+  const contactsHosts =
+    pull === undefined ? needsHosts(COMMANDS[mode], inputs.observe) : pullRequestContactsHosts(pull, mode, inputs);
   const base = isOwnRepository ? baseOf(payload, mode) : RECORD;
   return {
     kind: 'run',
@@ -109,9 +110,9 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
 /** The context of a run outside a workflow. */
 export function localRun(inputs: EventInputs): RunContext {
   const mode = inputs.mode === 'auto' ? 'plan' : inputs.mode;
-  const contactsHosts = needsHosts(mode, inputs);
+  const contactsHosts = needsHosts(COMMANDS[mode], inputs.observe);
   // Uncommitted changes can be planned but not applied, because later runs must be able to read the applied commit.
-  const head = mode === 'plan' || mode === 'explain' || mode === 'status' ? null : fleetHead(inputs);
+  const head = ['edit', 'present'].includes(COMMANDS[mode].inventory) ? null : fleetHead(inputs);
   const base = contactsHosts ? RECORD : ({ kind: 'fork' } as const);
   return {
     kind: 'run',
@@ -142,7 +143,9 @@ function defaultMode(event: string, isFleetBranch: boolean): Mode {
       return isFleetBranch ? 'apply' : 'plan';
     default:
       throw new UserError(
-        `The ${event} event has no default mode. Set the input mode to plan, apply, rejoin, drift, status or explain.`,
+        `The ${event} event has no default mode. Set the input mode to ${modesWhere((each) => !each.isDestructive)
+          .join(', ')
+          .replace(/, (?=\w+$)/, ' or ')}.`,
       );
   }
 }
@@ -163,10 +166,6 @@ function checkBranch(mode: Mode, event: string, isPullRequest: boolean, ref: str
   );
 }
 
-function needsHosts(mode: Mode, { observe }: EventInputs): boolean {
-  return mode === 'plan' ? observe : mode !== 'explain';
-}
-
 /** Requires `observe`. Forks are excluded because their inventory would control which addresses are contacted. */
 function pullRequestContactsHosts(
   { head, base }: NonNullable<Payload['pull_request']>,
@@ -175,7 +174,7 @@ function pullRequestContactsHosts(
 ): boolean {
   const isFork = head.repo?.full_name.toLowerCase() !== base.repo.full_name.toLowerCase();
   const allowed = observe && !isFork;
-  const requiresHosts = mode === 'drift' || mode === 'status';
+  const requiresHosts = COMMANDS[mode].access === 'reads';
   if (requiresHosts && !allowed) {
     throw new UserError(
       isFork
@@ -183,7 +182,7 @@ function pullRequestContactsHosts(
         : `Checking ${mode} on a pull request requires observe: true. Set that input, or run ${mode} on a schedule.`,
     );
   }
-  return allowed && (mode === 'plan' || requiresHosts);
+  return allowed && (COMMANDS[mode].access === 'optional' || requiresHosts);
 }
 
 function baseOf({ pull_request: pull, merge_group: group, before }: Payload, mode: Mode): BaseSpec {
@@ -191,7 +190,7 @@ function baseOf({ pull_request: pull, merge_group: group, before }: Payload, mod
   if (group !== undefined) return { kind: 'ref', ref: group.base_sha };
   // For a new branch, `before` is all zeros.
   if (before === undefined || /^0+$/.test(before)) return RECORD;
-  return mode === 'plan' || mode === 'explain' ? { kind: 'ref', ref: before } : { kind: 'record', before };
+  return COMMANDS[mode].inventory === 'edit' ? { kind: 'ref', ref: before } : { kind: 'record', before };
 }
 
 /** The event's commit, which is the default head and receives the check run. */

@@ -1,4 +1,5 @@
 import type { Logger } from '../log.js';
+import { COMMANDS } from '../plan/command-properties.js';
 import { annotationsOf } from '../report/annotations.js';
 import { type Block, rewordBlocks } from '../report/block.js';
 import { documentOf, titleOf } from '../report/document.js';
@@ -41,7 +42,7 @@ export function checkRunOutput(report: RunReport, docs: string | null): CheckRun
 
 function sourceOf({ repositoryUrl, isWorkTree, plan }: RunReport): WebSource | null {
   // A drift check reads the inventory of the last applied commit.
-  const commit = plan.mode === 'drift' ? (plan.base ?? plan.head) : plan.head;
+  const commit = COMMANDS[plan.mode].report === 'drift' ? (plan.base ?? plan.head) : plan.head;
   return repositoryUrl && !isWorkTree ? { repositoryUrl, commit } : null;
 }
 
@@ -57,8 +58,9 @@ export async function publishReport(
   const { checkRun, logger, terminal, docs, pullRequest, reword, isBrief } = destinations;
   const verdict = verdictOf(report);
   const { mode, clusters } = report.plan;
-  const annotations = annotate && mode !== 'explain' ? annotationsOf(report.plan) : [];
-  const record = mode === 'plan' && pullRequest !== undefined && { text: recordPlan(report.plan, pullRequest) };
+  const annotations = annotate && COMMANDS[mode].report !== 'explanation' ? annotationsOf(report.plan) : [];
+  const record = COMMANDS[mode].report === 'proposal' &&
+    pullRequest !== undefined && { text: recordPlan(report.plan, pullRequest) };
   const output = { ...checkRunOutput(report, docs), ...record };
   await checkRun?.close({ output, annotations, conclusion: verdict.conclusion });
   const url = checkRun?.url ?? null;

@@ -1,5 +1,6 @@
 import { context } from '@actions/github';
 import type { Logger } from '../log.js';
+import { COMMANDS } from '../plan/command-properties.js';
 import type { Review } from '../plan/state.js';
 import { isUnchanged } from '../report/document.js';
 import { prose } from '../report/escape.js';
@@ -42,7 +43,7 @@ export function connectWorkflow(
   const checkRun = settings.checkRun ? new CheckRun(github, { ...context.repo, ...target }, logger, onCheckRun) : null;
   const comment = async (render: () => string, isRelevant: boolean): Promise<void> => {
     const pullRequest = context.payload.pull_request?.number;
-    if (!settings.comment || event.mode !== 'plan' || pullRequest === undefined) return;
+    if (!settings.comment || COMMANDS[event.mode].report !== 'proposal' || pullRequest === undefined) return;
     const key = [name, repository, settings.inventory, ...settings.clusterGroups].join(' ').trim();
     const link = target.detailsUrl === null ? '' : `\n\n[Workflow run](${target.detailsUrl})`;
     const markdown = `### ${prose(name)}\n\n${render()}${link}`;

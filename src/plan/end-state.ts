@@ -1,8 +1,10 @@
+import { COMMANDS } from './command-properties.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import type { Refusal, RefusalCode } from './refusal.js';
 import { MANUAL } from './remedy.js';
 import { faultOf, repairOf } from './repairs.js';
+import { isDriftCheck } from './run.js';
 import { isSleepingAgent } from './sleeping-agents.js';
 import { trustsForeignCa } from './trust.js';
 
@@ -84,7 +86,7 @@ function agentShortfall(facts: Facts, host: HostFacts): Shortfall | null {
 
 /** Whether the run may succeed regardless. A drift check reports everything. */
 export function isTolerated(facts: Facts, host: HostFacts, { isMinor }: Shortfall): boolean {
-  if (facts.state.intent.mode === 'drift') return false;
+  if (isDriftCheck(facts.state.intent)) return false;
   return isSleepingAgent(facts, host) || (isMinor === true && !host.isConcerned);
 }
 
@@ -119,7 +121,7 @@ function checkUnlistedMembers({ members, state }: Facts): readonly Refusal[] {
 
 /** For a cluster on whose hosts k3s is not installed. A plan has no end state to miss. */
 export function checkClusterExists({ state: { desired, intent, observed } }: Facts): readonly Refusal[] {
-  if (!observed.observed || intent.mode === 'plan') return [];
+  if (!observed.observed || COMMANDS[intent.mode].report === 'proposal') return [];
   const { name, servers } = desired.cluster;
   const message = `k3s is not installed on any host of ${name}, and fleet-role never bootstraps a cluster. Create it with your provisioning tool, then run this again.`;
   return [{ code: 'not-provisioned', message, hosts: servers }];

@@ -24,12 +24,13 @@ export interface SafetyRules {
 export class Facts {
   readonly state: ClusterState;
   readonly members: Members;
-  readonly rules: SafetyRules;
+  /** Undefined selects the standard rules. */
+  readonly rules: SafetyRules | undefined;
   readonly #byName = new Map<string, HostFacts>();
   #hosts: readonly HostFacts[] | undefined;
   #joinUrls: JoinUrls | undefined;
 
-  constructor(state: ClusterState, rules: SafetyRules) {
+  constructor(state: ClusterState, rules?: SafetyRules) {
     this.rules = rules;
     this.state = withNodeNames(state);
     this.members = new Members(this.state);

@@ -10,6 +10,7 @@ import {
   valueOr,
 } from './observation.js';
 import { recoveryFilesOf } from './recovery/history.js';
+import { rejoinTarget } from './run.js';
 import type { ClusterState, DesiredHost } from './state.js';
 import type { Action, ClusterAction } from './step.js';
 
@@ -98,8 +99,7 @@ export class HostFacts {
 
   /** The host is the target of a rejoin, and this run has not restarted it yet. */
   get needsRejoin(): boolean {
-    const { mode, host } = this.#state.intent;
-    if (mode !== 'rejoin' || host !== this.name || this.did('start-service')) return false;
+    if (rejoinTarget(this.#state.intent) !== this.name || this.did('start-service')) return false;
     // A healthy voter needs no repair, and a joining server only needs time.
     const isJoining = this.isUp('server') && this.isLearner;
     return !this.isHealthyVoter && !isJoining;

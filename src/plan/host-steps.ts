@@ -7,6 +7,7 @@ import type { ReachedHost } from './observation.js';
 import type { Refusal } from './refusal.js';
 import { nextTaintAction } from './role-taints.js';
 import { checkMemberJoin, checkMemberRemoval, checkServerRestart, checkWaitingJoin } from './rules/membership.js';
+import { isDriftCheck } from './run.js';
 import type { Step } from './step.js';
 
 export { step } from './host-plan.js';
@@ -300,8 +301,7 @@ function planCompletion(facts: Facts, host: HostFacts): HostPlan {
 
 /** A Node stays Ready for a while after its kubelet has stopped, so a resumed change waits for a new heartbeat. */
 export function needsVerification({ state: { intent } }: Facts, host: HostFacts): boolean {
-  if (host.wasStarted || host.did('await-ready') || intent.recovery !== undefined || intent.mode === 'drift')
-    return false;
+  if (host.wasStarted || host.did('await-ready') || intent.recovery !== undefined || isDriftCheck(intent)) return false;
   return host.isUnverified || (host.isConcerned && !host.isInService);
 }
 
@@ -323,8 +323,8 @@ export function planFiles(facts: Facts, host: HostFacts): readonly Step[] {
   if (current === null || !host.isProvisioned) return [];
   const url = facts.joinUrls.desiredFor(host);
   const steps: Step[] = [];
-  const { skipGuards, mode, rollsBack } = facts.state.intent;
-  if (!current.hasGuards && !skipGuards && !(current.hasEarlierGuards && mode === 'drift')) {
+  const { skipGuards, rollsBack } = facts.state.intent;
+  if (!current.hasGuards && !skipGuards && !(current.hasEarlierGuards && isDriftCheck(facts.state.intent))) {
     const why = current.hasEarlierGuards
       ? 'The guards are from an earlier release.'
       : 'The guards prevent a removed server from starting again.';

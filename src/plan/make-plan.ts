@@ -12,6 +12,7 @@ import { NOT_RUN } from './preflight/check.js';
 import { checkClientEndpoints } from './preflight/clients.js';
 import { evaluate } from './preflight/evaluate.js';
 import { Scope } from './preflight/scope.js';
+import { rejoinTarget } from './run.js';
 import type { Intent } from './state.js';
 
 /** Plans one cluster. If `observed` is null, the plan is offline and assumes that the hosts match the base commit. */
@@ -43,14 +44,14 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     changes: intent.recovery !== undefined ? [] : observed === null ? declared : observedChanges(declared, scope),
     steps,
     refusals: refused,
-    notes: [...input.notes, ...notesOf(state), ...pendingNotes(new Facts(end, scope.facts.rules))],
+    notes: [...input.notes, ...notesOf(state), ...pendingNotes(new Facts(end))],
     preflight: observed === null ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,
   };
 }
 
 function rejoinOf({ desired }: PlanInput, intent: Intent): readonly Change[] {
-  const host = desired.hosts.find((entry) => entry.host.name === intent.host)?.host;
-  if (intent.mode !== 'rejoin' || host === undefined) return [];
+  const host = desired.hosts.find((entry) => entry.host.name === rejoinTarget(intent))?.host;
+  if (host === undefined) return [];
   const same = { role: { from: host.role, to: host.role }, joinUrl: { from: host.joinUrl, to: host.joinUrl } };
   return [{ host: host.name, kind: 'rejoin', cause: causeAtHost(host, 'a rejoin was requested'), ...same }];
 }

@@ -9,6 +9,7 @@ import {
   valueOr,
 } from './observation.js';
 import { RecoveryHistory } from './recovery/history.js';
+import { rejoinTarget } from './run.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
 /** A host's etcd membership; `unknown` if there is no trusted member list. */
@@ -49,7 +50,7 @@ export class Members {
 
   constructor({ desired, observed, intent }: ClusterState) {
     this.#hosts = desired.hosts;
-    const rejoined = intent.mode === 'rejoin' ? intent.host : null;
+    const rejoined = rejoinTarget(intent);
     this.recoveries = new RecoveryHistory({ desired, observed });
     const servers = new Map([...observed.servers].filter(([name]) => !this.recoveries.oldServers.has(name)));
     const partitions = partitionsOf(hostsNamed(desired.hosts, servers.keys()), servers);

@@ -1,4 +1,5 @@
 import { parseK3sVersion } from '../fleet/k3s-version.js';
+import { COMMANDS } from './command-properties.js';
 import { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { joinUrlNotes } from './join-url-notes.js';
@@ -8,7 +9,6 @@ import { recoveryNotes, supersededNotes } from './recovery/notes.js';
 import type { Note } from './refusal.js';
 import { APPLY, inline, quoteCommands, type RemedyAction } from './remedy.js';
 import { adviseInstallation } from './repairs.js';
-import { SAFETY_RULES } from './rules/membership.js';
 import { type ClusterState, hostsToContact } from './state.js';
 
 /** By minor version, the k3s patch release of March 2025. */
@@ -23,9 +23,8 @@ function comparesKeysOnDisk(version: string): boolean {
 export function notesOf(state: ClusterState): readonly Note[] {
   const { cluster } = state.desired;
   if (!cluster.valid) return [];
-  if (!state.observed.observed)
-    return state.desired.base?.controller === false ? joinUrlNotes(new Facts(state, SAFETY_RULES)) : [];
-  const facts = new Facts(state, SAFETY_RULES);
+  if (!state.observed.observed) return state.desired.base?.controller === false ? joinUrlNotes(new Facts(state)) : [];
+  const facts = new Facts(state);
   if (state.intent.recovery !== undefined) return recoveryNotes(facts, state.intent.recovery);
   const notes = [...supersededNotes(facts), ...joinUrlNotes(facts)];
   const contacted = new Set(hostsToContact(state.desired).map(({ host }) => host.name));
@@ -86,7 +85,7 @@ export function notesOf(state: ClusterState): readonly Note[] {
       ({ nodeName, name }): RemedyAction => ({ kind: 'declare', host: nodeName ?? name, role: 'agent' }),
     );
     const remedy =
-      state.intent.mode === 'status'
+      COMMANDS[state.intent.mode].report === 'status'
         ? { actions: [APPLY], fallback: [...declarations, APPLY] }
         : { actions: [...declarations, APPLY] };
     notes.push({ code: 'ghost-member', message, hosts: [], remedy });

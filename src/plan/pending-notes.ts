@@ -1,8 +1,10 @@
+import { changesHosts } from './command-properties.js';
 import { isTolerated, refuseShortfall, shortfallOf } from './end-state.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import type { Note } from './refusal.js';
 import { APPLY, quoteCommands, STATUS } from './remedy.js';
+import { rejoinTarget } from './run.js';
 import { hasDeferredFiles, isSleepingAgent } from './sleeping-agents.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
@@ -39,9 +41,15 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
   }
   if (isTolerated(facts, host, shortfall))
     return shortfall.code === 'not-ready' ? note('not-ready', refuseShortfall(facts, host, shortfall).message) : null;
-  if (intent.mode === 'apply' && observation?.kind === 'unreachable' && host.isConcerned && !host.isMember)
+  if (
+    changesHosts(intent.mode) &&
+    rejoinTarget(intent) === null &&
+    observation?.kind === 'unreachable' &&
+    host.isConcerned &&
+    !host.isMember
+  )
     return note('pending-change', `The change to ${name} is pending. Run ${quoteCommands(APPLY)} when it is back.`);
-  if (intent.mode !== 'rejoin' || intent.host === name) return null;
+  if (rejoinTarget(intent) === null || intent.host === name) return null;
   return note(
     'pending-change',
     `${shortfall.cause} The rejoin of ${intent.host} does not change that. Run ${quoteCommands(STATUS)} afterwards.`,

@@ -1,5 +1,6 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Cluster } from '../fleet/fleet.js';
+import type { Mode } from './command-properties.js';
 import { Facts } from './facts.js';
 import { quorumOf } from './members.js';
 import { nextSteps } from './next-steps.js';
@@ -7,8 +8,7 @@ import { valueOr } from './observation.js';
 import { predict } from './predict.js';
 import type { Preflight } from './preflight/check.js';
 import type { Note, Refusal } from './refusal.js';
-import { SAFETY_RULES } from './rules/membership.js';
-import type { ClusterState, Mode } from './state.js';
+import type { ClusterState } from './state.js';
 import type { Step } from './step.js';
 
 /** The etcd voters before and after a step, by inventory name. A member outside the inventory has its node name. */
@@ -107,7 +107,7 @@ const byName = new Intl.Collator('en', { numeric: true });
 
 /** The voters, sorted by name because etcd's order varies; null if they are unknown. */
 function votersIn(state: ClusterState): { readonly names: readonly string[]; readonly healthy: number } | null {
-  const { members } = new Facts(state, SAFETY_RULES);
+  const { members } = new Facts(state);
   if (members.isSqlite) return { names: members.apiServers.map(({ name }) => name), healthy: 1 };
   const joinsExternalServer = state.desired.cluster.bootstrap === null;
   if (
@@ -123,7 +123,7 @@ function votersIn(state: ClusterState): { readonly names: readonly string[]; rea
 
 /** The servers whose guards are not active. Adoption is complete only when there are none. */
 export function unguardedServers(state: ClusterState): readonly string[] {
-  const { hosts } = new Facts(state, SAFETY_RULES);
+  const { hosts } = new Facts(state);
   return hosts
     .filter(
       (host) =>

@@ -14,14 +14,13 @@ import {
   type ServiceObservation,
   valueOr,
 } from './observation.js';
-import { SAFETY_RULES } from './rules/membership.js';
 import type { ClusterState } from './state.js';
 import type { Step } from './step.js';
 
 /** The state that will be observed after a step succeeds. */
 export function predict(step: Step, state: ClusterState): ClusterState {
   const { observed } = state;
-  const facts = new Facts(state, SAFETY_RULES);
+  const facts = new Facts(state);
   const host = facts.host(step.host);
   const done = [...observed.done, { action: step.action, host: step.host }];
   if (host === undefined) return { ...state, observed: { ...observed, done } };

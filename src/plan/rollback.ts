@@ -1,18 +1,17 @@
 import { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import type { PlannedStep } from './plan.js';
-import { SAFETY_RULES } from './rules/membership.js';
 import type { ClusterState, DesiredHost } from './state.js';
 import { isPreparatory } from './step-properties.js';
 
 /** The hosts whose role change this run started and, because a step failed on any host, did not finish. */
 export function hostsToRollBack(
-  { hosts, state }: Facts,
+  { hosts }: Facts,
   executed: readonly PlannedStep[],
   formerAgents: readonly string[],
 ): readonly string[] {
   const failed = executed.filter((step) => step.state === 'failed').map(({ host }) => host);
-  if (failed.length === 0 || state.intent.mode !== 'apply' || state.desired.cluster.controller !== true) return [];
+  if (failed.length === 0) return [];
   return hosts
     .filter(({ name }) => executed.some((step) => step.host === name && !isPreparatory(step)))
     .filter((host) => failed.includes(host.name) || host.current?.roleFile === 'nobody' || host.isCordonedByUs)
@@ -71,9 +70,7 @@ function unchanged({ entry, isMember, runningRole }: HostFacts): DesiredHost {
  * it out. Membership can change meanwhile, so this is evaluated for each observation.
  */
 export function withRollback(state: ClusterState, names: readonly string[]): ClusterState {
-  const hosts = new Facts(state, SAFETY_RULES).hosts.map((host) =>
-    names.includes(host.name) ? fallback(host) : unchanged(host),
-  );
+  const hosts = new Facts(state).hosts.map((host) => (names.includes(host.name) ? fallback(host) : unchanged(host)));
   // A pull request's plan never shows a rollback, so require-reviewed-plan does not apply to it.
   const { review: _review, ...intent } = state.intent;
   return {

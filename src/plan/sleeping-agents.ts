@@ -1,6 +1,7 @@
 import { keepsNodeName } from '../fleet/diff/compare-clusters.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
+import { isDriftCheck } from './run.js';
 
 /**
  * An unreachable agent whose role does not have to change. The cluster's own lists show that it is no server, so a run
@@ -9,7 +10,7 @@ import type { HostFacts } from './host-facts.js';
 export function isSleepingAgent({ members, state }: Facts, host: HostFacts): boolean {
   const { observation, node, entry, name } = host;
   if (observation?.kind !== 'unreachable' || host.desiredRole !== 'agent') return false;
-  if (state.intent.mode === 'drift' || members.nodes === null || members.untrustedReason !== null) return false;
+  if (isDriftCheck(state.intent) || members.nodes === null || members.untrustedReason !== null) return false;
   // Waking the host would not correct the inventory.
   const isRenamed = entry.before !== null && !keepsNodeName(entry.before, host.host);
   if (host.host.connectionProblem !== null || entry.movedAcross !== null || isRenamed) return false;

@@ -1,13 +1,8 @@
 import type { HostPairs } from '../fleet/diff/causes.js';
 import type { Cluster, Host, Role } from '../fleet/fleet.js';
+import type { Mode } from './command-properties.js';
 import type { Observation } from './observation.js';
 import type { RecoveryRequest } from './recovery/request.js';
-
-export type Mode = 'plan' | 'apply' | 'rejoin' | 'recover' | 'drift' | 'status' | 'explain';
-
-export function changesHosts(mode: Mode): boolean {
-  return mode === 'apply' || mode === 'rejoin' || mode === 'recover';
-}
 
 /** A host that is declared at the head commit, or one that is leaving (declared only at the base). */
 export interface DesiredHost {

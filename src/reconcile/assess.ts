@@ -1,9 +1,9 @@
 import type { Repository } from '../git/repository.js';
+import { COMMANDS } from '../plan/command-properties.js';
 import { Facts } from '../plan/facts.js';
 import { withFormerHosts, withoutStrangers } from '../plan/former-hosts.js';
 import type { LastAppliedRecord, Observation } from '../plan/observation.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
-import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { Intent, Relation } from '../plan/state.js';
 import { type Clients, observe, readLastApplied } from './observe.js';
 import type { Fleets } from './read-fleets.js';
@@ -30,8 +30,7 @@ export interface AssessOptions extends Clients {
 export async function assess(declared: PlanInput, options: AssessOptions): Promise<Assessment> {
   const { intent } = options;
   const first = await observe(declared.desired, options);
-  const factsOf = ({ desired }: PlanInput, observed: Observation): Facts =>
-    new Facts({ desired, observed, intent }, SAFETY_RULES);
+  const factsOf = ({ desired }: PlanInput, observed: Observation): Facts => new Facts({ desired, observed, intent });
   const { members } = factsOf(declared, first);
   const record =
     members.record ??
@@ -59,7 +58,7 @@ async function withRecordedBase(
   const { name } = declared.desired.cluster;
   const selectCluster = (inputs: readonly PlanInput[]): PlanInput =>
     inputs.find(({ desired }) => desired.cluster.name === name) ?? declared;
-  if (intent.mode === 'drift') {
+  if (COMMANDS[intent.mode].inventory === 'applied') {
     const applied = await fleets.at(pending?.latest ?? commit);
     if (applied.fleet !== null) return selectCluster(planInputs(applied.fleet, applied));
     const message = `${applied.unreadable ?? ''} The hosts are compared with the newest commit instead.`;
@@ -83,14 +82,16 @@ async function withEarlierCommits(
   { commit: applied, pending }: LastAppliedRecord,
   { repository, fleets, usesLastAppliedBase, intent }: AssessOptions,
 ): Promise<PlanInput> {
-  const isDrift = intent.mode === 'drift';
-  const isRelevant =
-    intent.mode === 'plan' ? usesLastAppliedBase : isDrift || ['apply', 'rejoin'].includes(intent.mode);
-  if (!isRelevant) return input;
-  const target = isDrift ? (pending?.latest ?? applied) : intent.head;
+  const usesApplied = COMMANDS[intent.mode].inventory === 'applied';
+  const { includesFormerHosts, inventory } = COMMANDS[intent.mode];
+  if (!includesFormerHosts || (inventory === 'edit' && !usesLastAppliedBase)) return input;
+  const target = usesApplied ? (pending?.latest ?? applied) : intent.head;
   const sources: { readonly commit: string; readonly host?: string }[] = [];
   // The newest commit has the current connection settings.
-  for (const commit of new Set([...(pending?.commits ?? []).toReversed(), isDrift ? applied : fleets.base.commit])) {
+  for (const commit of new Set([
+    ...(pending?.commits ?? []).toReversed(),
+    usesApplied ? applied : fleets.base.commit,
+  ])) {
     if (commit === null || commit === target || commit === input.baseCommit) continue;
     if ((await repository.isAncestor(commit, target)) === 'yes') sources.push({ commit });
   }
@@ -109,7 +110,7 @@ async function withEarlierCommits(
 /** The head must also follow an unfinished commit that has changed a role. */
 async function relationTo(record: LastAppliedRecord | null, { repository, intent }: AssessOptions): Promise<Relation> {
   if (record === null) return 'none';
-  if (intent.mode === 'drift') return 'same';
+  if (COMMANDS[intent.mode].inventory === 'applied') return 'same';
   const toLatest = await compare(repository, intent.head, record.pending?.latest ?? intent.head);
   return toLatest === 'same' || toLatest === 'forward' ? compare(repository, intent.head, record.commit) : toLatest;
 }

@@ -3,7 +3,6 @@ import { Facts } from '../plan/facts.js';
 import type { HostFacts } from '../plan/host-facts.js';
 import { type Observation, type UrlProbe, unknown, valueOr } from '../plan/observation.js';
 import { isRunning } from '../plan/preflight/scope.js';
-import { SAFETY_RULES } from '../plan/rules/membership.js';
 import type { Desired, Intent } from '../plan/state.js';
 
 const MAX_ORIGINS = 3;
@@ -31,7 +30,7 @@ export async function observeEndpoints(
   hosts: Hosts,
 ): Promise<Observation['endpoints']> {
   if (hosts.reach === undefined) return undefined;
-  const facts = new Facts({ desired, observed, intent: OBSERVING }, SAFETY_RULES);
+  const facts = new Facts({ desired, observed, intent: OBSERVING });
   const probes = new Map(observed.done.length === 0 ? [] : firstProbes.get(hosts));
   const pending = [...Map.groupBy(facts.hosts, ({ current }) => current?.joinUrl ?? '')].filter(
     ([url]) => url !== '' && !probes.has(url) && facts.joinUrls.targetOf(url) === undefined,

@@ -1,5 +1,4 @@
 import type { ClusterLock } from '../cluster/lock.js';
-import type { Host } from '../fleet/fleet.js';
 import { Facts } from '../plan/facts.js';
 import type { NextSteps } from '../plan/host-steps.js';
 import { makePlan } from '../plan/make-plan.js';
@@ -12,21 +11,21 @@ import type { PlanInput } from '../plan/plan-inputs.js';
 import { isBlocked, type Preflight } from '../plan/preflight/check.js';
 import { withPreflight } from '../plan/preflight/evaluate.js';
 import { Scope } from '../plan/preflight/scope.js';
-import { recoveryFilesOf } from '../plan/recovery/history.js';
 import type { Note, Refusal } from '../plan/refusal.js';
 import { abandonedDrains, hostsToRollBack, withRollback } from '../plan/rollback.js';
-import { SAFETY_RULES } from '../plan/rules/membership.js';
+import { runOf } from '../plan/run.js';
 import type { ClusterState } from '../plan/state.js';
 import type { Step } from '../plan/step.js';
-import { endsK3s, isHostStep } from '../plan/step-properties.js';
+import { endsK3s } from '../plan/step-properties.js';
 import { failed, OK, type StepResult } from '../plan/step-result.js';
-import { watchedServers } from '../plan/watched-servers.js';
 import type { Assessment } from './assess.js';
+import { CLEANUP, type Cleanup, type Ending, endingOf, type RunFailure } from './ending.js';
+import { executeStep } from './execute-step.js';
 import { readFailureLogs } from './failure-logs.js';
-import { reachBeforeWriting } from './join-url-checks.js';
 import { type Clients, hostLimit, observe } from './observe.js';
 import { runPreflight } from './preflight.js';
 import { PreflightGate } from './preflight-gate.js';
+import { RUN_POLICIES, type RunPolicy } from './run-policy.js';
 
 export interface ApplyOptions extends Clients {
   /** Once aborted, no new step starts. */
@@ -43,16 +42,10 @@ export interface ApplyOptions extends Clients {
   readonly progress: (plan: ClusterPlan) => void;
 }
 
-/** `step` is null if the whole run failed. */
-export interface StepFailure {
-  readonly step: Step | null;
-  readonly reason: string;
-}
-
 export interface ApplyResult {
   /** Includes both executed and remaining steps. */
   readonly plan: ClusterPlan;
-  readonly failures: readonly StepFailure[];
+  readonly failures: readonly RunFailure[];
 }
 
 const POLL_MILLISECONDS = 5000;
@@ -81,10 +74,10 @@ class ClusterRun {
   #changes: ClusterPlan['changes'];
   readonly #gate: PreflightGate;
   #lock: ClusterLock | null = null;
-  #hasLostLock = false;
+  #refused: readonly Refusal[] = [];
   readonly #options: ApplyOptions;
   readonly #steps: PlannedStep[] = [];
-  readonly #failures: StepFailure[] = [];
+  readonly #failures: RunFailure[] = [];
   readonly #notes: Note[] = [];
   /** Hosts whose step failed. A rollback starts with none. */
   readonly #skipped = new Set<string>();
@@ -108,7 +101,7 @@ class ClusterRun {
     const released = (await this.#lock?.release()) ?? OK;
     if (!released.ok)
       this.#failures.push({
-        step: null,
+        kind: 'lock-not-released',
         reason: `Could not release the cluster lock: ${released.reason}. The lock expires within a minute.`,
       });
   }
@@ -121,39 +114,50 @@ class ClusterRun {
     return this.#rollback === null ? state : withRollback(state, this.#rollback);
   }
 
+  get #policy(): RunPolicy {
+    return RUN_POLICIES[runOf(this.#state).kind];
+  }
+
+  get #ending(): Ending {
+    return endingOf(this.#options.signal.aborted, this.#failures, this.#refused);
+  }
+
+  /** The ending can change during the cleanup itself, so this is read before each part. */
+  get #cleanup(): Cleanup {
+    return CLEANUP[this.#ending];
+  }
+
   async apply(): Promise<ApplyResult> {
-    const { signal } = this.#options;
     const agents = this.#facts().hosts.flatMap(({ name, runningRole }) => (runningRole === 'agent' ? name : []));
-    const refused = await this.#converge();
+    this.#refused = await this.#converge();
     // The rollback may delete the unit that failed.
-    if (!signal.aborted) this.#notes.push(...(await readFailureLogs(this.#facts(), this.#steps, this.#options.hosts)));
-    if (!signal.aborted && !this.#hasFatalFailure) await this.#rollBack(agents);
-    await this.#uncordonAbandoned();
-    if (signal.aborted || this.#state.intent.recovery !== undefined) return this.#result(refused);
-    const isSuccess = this.#failures.length === 0 && refused.length === 0;
-    if (isSuccess && isConverged(this.#state)) {
+    if (this.#cleanup.diagnoses)
+      this.#notes.push(...(await readFailureLogs(this.#facts(), this.#steps, this.#options.hosts)));
+    if (this.#cleanup.continues && this.#policy.afterFailure === 'rolls-back') await this.#rollBack(agents);
+    if (this.#cleanup.uncordons) await this.#uncordonAbandoned();
+    if (this.#policy.recordsOutcome) await this.#recordOutcome();
+    return this.#result(this.#refused);
+  }
+
+  async #recordOutcome(): Promise<void> {
+    if (this.#ending === 'finished' && isConverged(this.#state)) {
       await this.#record();
       // Waiting for the lock gives a newer observation.
-      return this.#result(this.#remaining.refusals);
+      this.#refused = this.#remaining.refusals;
+      return;
     }
-    if (!this.#hasFatalFailure)
-      await this.#recordPending(
-        workAfterPartialRun(
-          this.#facts(),
-          this.#failures.flatMap(({ step }) => step?.host ?? []),
-        ),
-      );
-    if (!isSuccess && this.#failures.length + this.#steps.length > 0) this.#noteNodeStates();
-    return this.#result(refused);
+    const { continues, diagnoses } = this.#cleanup;
+    if (continues) await this.#recordPending(workAfterPartialRun(this.#facts(), this.#failedHosts));
+    if (diagnoses && this.#failures.length + this.#steps.length > 0) this.#noteNodeStates();
   }
 
   /** Executes steps until none is permitted, and returns the refusals that remain. */
   async #converge(): Promise<readonly Refusal[]> {
-    const { signal, clock, sleep, retryTimeoutSeconds } = this.#options;
+    const { clock, sleep, retryTimeoutSeconds } = this.#options;
     let next = nextSteps(this.#state);
     let retryDeadline: number | null = null;
     let isFresh = true;
-    while (!signal.aborted && !this.#hasFatalFailure) {
+    while (this.#cleanup.continues) {
       next = await this.#admit(nextSteps(this.#state));
       const current = next.steps.filter(({ host }) => !this.#skipped.has(host));
       if (current.length > 0) {
@@ -165,8 +169,7 @@ class ClusterRun {
         else if (!(await this.#acquireLock())) break;
         continue;
       }
-      // A failed host may be out of service, so its rollback must not wait for other hosts.
-      if (this.#skipped.size > 0 && this.#state.intent.recovery === undefined) break;
+      if (this.#skipped.size > 0 && this.#policy.afterFailure !== 'waits') break;
       if (!isFresh) {
         isFresh = true;
         await this.#observeStartedHosts();
@@ -181,10 +184,9 @@ class ClusterRun {
     return next.refused;
   }
 
-  /** Applies the preflight checks once the lock is held. They never delay a rollback or a recovery. */
+  /** Applies the preflight checks once the lock is held. */
   async #admit(next: NextSteps): Promise<NextSteps> {
-    const isRepair = this.#rollback !== null || this.#state.intent.recovery !== undefined;
-    if (this.#lock === null || isRepair || next.steps.length === 0) return next;
+    if (this.#lock === null || !this.#policy.runsPreflight || next.steps.length === 0) return next;
     const scope = new Scope(this.#state, this.#remaining);
     if (scope.facts.members.identity === null) return next;
     const steps = await this.#gate.admit(scope, next.steps);
@@ -195,7 +197,8 @@ class ClusterRun {
   async #reportLockFailure(reason: string): Promise<void> {
     await this.#gate.check(new Scope(this.#state, this.#remaining));
     const alarms = this.#gate.latest.results.find(({ code }) => code === 'etcd-alarms');
-    if (alarms?.status !== 'failure' || alarms.effect !== 'blocks') this.#failures.push({ step: null, reason });
+    if (alarms?.status !== 'failure' || alarms.effect !== 'blocks')
+      this.#failures.push({ kind: 'lock-unavailable', reason });
   }
 
   async #rollBack(formerAgents: readonly string[]): Promise<void> {
@@ -220,35 +223,24 @@ class ClusterRun {
 
   #noteNodeStates(): void {
     const affected = this.#facts().hosts.filter(
-      (host) => this.#hasFailed(host.name) || host.isCordonedByUs || host.did('drain'),
+      (host) => this.#failedHosts.includes(host.name) || host.isCordonedByUs || host.did('drain'),
     );
     this.#notes.unshift(...affected.map(nodeStateNote));
   }
 
-  get #hasFatalFailure(): boolean {
-    return this.#failures.some(({ step }) => step === null || step.action === 'snapshot');
-  }
-
-  #hasFailed(host: string): boolean {
-    return this.#failures.some(({ step }) => step?.host === host);
+  get #failedHosts(): readonly string[] {
+    return this.#failures.flatMap((each) => (each.kind === 'step' ? each.step.host : []));
   }
 
   #facts(): Facts {
-    return new Facts(this.#state, SAFETY_RULES);
-  }
-
-  /** The servers to use for a request about `target`. The target itself is used only if no other server responds. */
-  #apiServersFor(target: string | null): readonly Host[] {
-    const { apiServers } = this.#facts().members;
-    const others = apiServers.filter(({ name }) => name !== target);
-    return others.length > 0 ? others : apiServers;
+    return new Facts(this.#state);
   }
 
   /** Returns whether the lock was acquired. */
   async #acquireLock(): Promise<boolean> {
-    const acquired = await this.#options.cluster.acquire(() => this.#apiServersFor(null));
+    const acquired = await this.#options.cluster.acquire(() => this.#facts().members.apiServers);
     if (acquired.kind !== 'held') {
-      if (acquired.kind === 'busy') this.#failures.push({ step: null, reason: acquired.message });
+      if (acquired.kind === 'busy') this.#failures.push({ kind: 'lock-unavailable', reason: acquired.message });
       else if (acquired.kind !== 'cancelled') await this.#reportLockFailure(acquired.message);
       return false;
     }
@@ -259,12 +251,12 @@ class ClusterRun {
 
   /** Executes each host's steps in order, with hosts in parallel, then observes those hosts again. */
   async #executeBatch(steps: readonly Step[], isApiDown: boolean): Promise<void> {
-    const checked = this.#rollback === null ? this.#options.checkSteps?.(steps, this.#remaining.steps) : OK;
+    const checked = this.#policy.needsConfirmation ? this.#options.checkSteps?.(steps, this.#remaining.steps) : OK;
     if (checked?.ok === false) {
-      this.#failures.push({ step: null, reason: checked.reason });
+      this.#failures.push({ kind: 'unconfirmed', reason: checked.reason });
       return;
     }
-    if (!isApiDown && this.#rollback === null && !(await this.#recordPending(workBefore(this.#facts(), steps)))) return;
+    if (!isApiDown && !(await this.#recordPending(workBefore(this.#facts(), steps)))) return;
     const batches = Map.groupBy(steps, ({ host }) => host);
     const observations = new Map(this.#assessment.observed.hosts);
     const done: DoneStep[] = [];
@@ -302,7 +294,7 @@ class ClusterRun {
           : await this.#executeStep(step, observations);
         this.#steps[index] = { ...entry, state: result.ok ? 'done' : 'failed' };
         if (!result.ok) {
-          this.#failures.push({ step, reason: result.reason });
+          this.#failures.push({ kind: 'step', step, reason: result.reason });
           this.#skipped.add(name);
           break;
         }
@@ -322,45 +314,20 @@ class ClusterRun {
   /** Records a lost lock as a fatal failure. Succeeds if the run has not acquired a lock. */
   async #verifyLock(nodes?: readonly string[]): Promise<StepResult> {
     const result = this.#lock === null ? OK : await this.#lock.verify(nodes);
-    this.#hasLostLock ||= !result.ok;
-    if (!result.ok && !this.#hasFatalFailure) this.#failures.push({ step: null, reason: result.reason });
+    if (!result.ok && !this.#failures.some(({ kind }) => kind === 'lock-lost'))
+      this.#failures.push({ kind: 'lock-lost', reason: result.reason });
     return result;
   }
 
-  /** A host step removes its host from `observations`, so that the next step observes it again. */
-  async #executeStep(step: Step, observations: Map<string, HostObservation>): Promise<StepResult> {
-    const facts = this.#facts();
-    const host = facts.hosts.find(({ name }) => name === step.host);
-    if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
-    if (step.action === 'snapshot') return this.#snapshot(host.host);
-    if (!isHostStep(step)) {
-      // The way to a new server's kubectl is known only once its service has been observed.
-      if (step.action === 'await-ready' && step.role === 'server') await this.#options.hosts.observe(host.host);
-      const watched = watchedServers(facts, step).map((each) => each.host);
-      return this.#options.cluster.executeStep(this.#apiServersFor(step.host), step, host.host.nodeName, watched);
-    }
-    const { hosts } = this.#options;
-    // Without the lock, only the marker on the host shows that another run has begun.
-    const cached = this.#lock === null ? undefined : observations.get(step.host);
-    const current = cached ?? (await hosts.observe(host.host));
-    if (current.kind !== 'reached') return failed(current.message);
-    if (current.services.kind === 'known' && recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run)
-      return failed(`Another run has begun, taken over or ended a recovery on ${step.host}.`);
-    if (current.services.kind === 'unknown' && this.#lock === null) return failed(current.services.why);
-    const reached = await reachBeforeWriting(facts, step, this.#options);
-    if (!reached.ok) return reached;
-    const like = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
-    observations.delete(step.host);
-    return hosts.executeStep(host.host, step, current, like?.host ?? null);
-  }
-
-  async #snapshot(server: Host): Promise<StepResult> {
-    const result = await this.#options.cluster.snapshot(server, server.nodeName ?? server.name);
-    if (result.kind === 'failed') return failed(result.reason);
-    const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
-    const message = `An etcd snapshot was saved on ${server.name}: ${result.location}.${pruning}`;
-    this.#notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
-    return OK;
+  #executeStep(step: Step, observations: Map<string, HostObservation>): Promise<StepResult> {
+    const holdsLock = this.#lock !== null;
+    return executeStep(step, {
+      facts: this.#facts(),
+      clients: this.#options,
+      holdsLock,
+      observations,
+      notes: this.#notes,
+    });
   }
 
   async #observe(known: ReadonlyMap<string, HostObservation>, more: readonly DoneStep[] = []): Promise<void> {
@@ -379,15 +346,13 @@ class ClusterRun {
 
   /** Lifts this run's cordons from nodes whose change was abandoned because of a failure, a refusal or a cancellation. */
   async #uncordonAbandoned(): Promise<void> {
-    // After the lock is lost, the cordons may belong to another run.
     const { aborted } = this.#options.signal;
-    if (!aborted && this.#hasLostLock) return;
     const abandoned = abandonedDrains(this.#facts(), this.#steps, aborted);
     await hostLimit(this.#options).map(abandoned, async ({ name }) => {
       const step = { action: 'uncordon', host: name, why: 'The role change was abandoned.' } as const;
       const result = await this.#executeStep(step, new Map());
       this.#steps.push({ ...step, number: 0, voters: null, state: result.ok ? 'done' : 'failed' });
-      if (!result.ok) this.#failures.push({ step, reason: result.reason });
+      if (!result.ok) this.#failures.push({ kind: 'step', step, reason: result.reason });
     });
     if (abandoned.length > 0 && !aborted) await this.#observe(this.#assessment.observed.hosts);
   }
@@ -395,13 +360,15 @@ class ClusterRun {
   /** Returns false after a fatal failure. A cluster without a record cannot change roles, except by a recovery. */
   async #recordPending(pending: PendingWork): Promise<boolean> {
     const facts = this.#facts();
-    const { desired, intent } = facts.state;
-    const isRecorded = facts.isAdopted && desired.cluster.controller === true && intent.recovery === undefined;
+    const isRecorded = facts.isAdopted && this.#policy.recordsPendingWork;
     if (this.#lock === null || !isRecorded || isSameWork(pending, storedWork(facts))) return true;
     if (!(await this.#verifyLock()).ok) return false;
-    const result = await this.#options.cluster.recordPending(this.#apiServersFor(null), pending);
+    const result = await this.#options.cluster.recordPending(this.#facts().members.apiServers, pending);
     if (!result.ok)
-      this.#failures.push({ step: null, reason: `Could not record the change in progress: ${result.reason}` });
+      this.#failures.push({
+        kind: 'not-recorded',
+        reason: `Could not record the change in progress: ${result.reason}`,
+      });
     return result.ok;
   }
 
@@ -424,9 +391,9 @@ class ClusterRun {
       return this.#record();
     }
     if (!(await this.#verifyLock()).ok) return;
-    const result = await this.#options.cluster.record(this.#apiServersFor(null), isManaged, pending);
+    const result = await this.#options.cluster.record(this.#facts().members.apiServers, isManaged, pending);
     if (!result.ok)
-      this.#failures.push({ step: null, reason: `Could not record the applied commit: ${result.reason}` });
+      this.#failures.push({ kind: 'not-recorded', reason: `Could not record the applied commit: ${result.reason}` });
   }
 
   #reportProgress(): void {
@@ -442,7 +409,9 @@ class ClusterRun {
 
   #result(refused: readonly Refusal[]): ApplyResult {
     // A host that has failed is not also reported as a refusal.
-    const refusals = refused.filter(({ hosts }) => hosts.length === 0 || !hosts.every((host) => this.#hasFailed(host)));
+    const refusals = refused.filter(
+      ({ hosts }) => hosts.length === 0 || !hosts.every((host) => this.#failedHosts.includes(host)),
+    );
     return { plan: this.#plan(refusals), failures: this.#failures };
   }
 }

@@ -17,6 +17,7 @@ import { checkPorts, type Route, routesOf } from '../plan/preflight/ports.js';
 import { canProbe, Scope } from '../plan/preflight/scope.js';
 import { checkImages, checkTokens, type Start } from '../plan/preflight/starts.js';
 import { checkWorkloads } from '../plan/preflight/workloads.js';
+import { isDriftCheck } from '../plan/run.js';
 import type { Assessment } from './assess.js';
 import { checkNewJoinUrls } from './join-url-checks.js';
 import { type Clients, hostLimit } from './observe.js';
@@ -27,7 +28,7 @@ export async function planWithPreflight(
   clients: Clients,
 ): Promise<ClusterPlan> {
   const plan = makePlan(input, intent, observed);
-  if (intent.mode === 'drift' || !plan.cluster.valid) return plan;
+  if (isDriftCheck(intent) || !plan.cluster.valid) return plan;
   return withPreflight(
     plan,
     await runPreflight(new Scope({ desired: input.desired, intent, observed }, plan), clients),

@@ -12,7 +12,6 @@ import {
 } from '../plan/recovery/request.js';
 import { recoveryId } from '../plan/recovery/steps.js';
 import { isWritable } from '../plan/recovery/superseded.js';
-import { SAFETY_RULES } from '../plan/rules/membership.js';
 import { runningMajority } from '../plan/voters.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit } from './observe.js';
@@ -35,7 +34,7 @@ export async function assessRecovery(
   clients: Clients,
 ): Promise<RecoveryAssessment> {
   const { input, intent, observed } = assessment;
-  const facts = new Facts({ desired: input.desired, intent, observed }, SAFETY_RULES);
+  const facts = new Facts({ desired: input.desired, intent, observed });
   const id = options.id ?? recoveryId(facts, options.snapshot, Math.floor(clients.clock() / 1000));
   const mayReset = !options.abandons && facts.members.identity === null && facts.members.recoveries.record?.id !== id;
   const request = { ...options, id, evidence: mayReset ? await gatherEvidence(facts, options, clients) : NO_EVIDENCE };

@@ -1,3 +1,4 @@
+import { COMMANDS } from '../plan/command-properties.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
 import type { Note, Refusal } from '../plan/refusal.js';
 import type { SourceLocation } from '../problem.js';
@@ -52,7 +53,7 @@ function findings({ cluster, refusals, notes }: ClusterPlan): readonly Annotatio
 
 function changes(plan: Plan, { cluster, changes: all, base }: ClusterPlan): readonly Annotation[] {
   // Without a base, every host would be annotated as new. Drift and rejoin are not caused by edits.
-  if (base === null || plan.mode === 'drift' || plan.mode === 'rejoin') return [];
+  if (base === null || COMMANDS[plan.mode].report === 'drift' || COMMANDS[plan.mode].report === 'repair') return [];
   // Line numbers from the base commit do not apply to the files that the check run shows.
   const atHead = all.filter(({ cause }) => cause.commit === 'head');
   const lines = Map.groupBy(atHead, ({ cause }) => `${cause.file}:${cause.line}`);

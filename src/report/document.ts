@@ -1,5 +1,6 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Explanation } from '../fleet/explain.js';
+import { COMMANDS } from '../plan/command-properties.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import { changesMemberList } from '../plan/step-properties.js';
 import { type Block, type Item, lineText } from './block.js';
@@ -147,7 +148,7 @@ function stepTable(report: RunReport, steps: readonly PlannedStep[]): Block {
     return cells;
   });
   const head = ['', 'step', ...(shown ? ['state'] : []), ...(isCounted ? ['servers', 'fault tolerance'] : [])];
-  const title = report.plan.mode === 'drift' ? 'Steps to correct the drift' : 'Steps';
+  const title = COMMANDS[report.plan.mode].report === 'drift' ? 'Steps to correct the drift' : 'Steps';
   return { kind: 'table', title: `${title}: ${steps.length}`, head, rows, keyRows: keySteps(steps) };
 }
 

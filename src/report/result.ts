@@ -1,4 +1,4 @@
-import { changesHosts } from '../plan/state.js';
+import { COMMANDS, changesHosts } from '../plan/command-properties.js';
 import type { RunReport } from './run.js';
 
 const RESULTS = ['failed', 'refused', 'drifted', 'applied', 'planned', 'unchanged'] as const;
@@ -37,14 +37,15 @@ export function verdictOf(report: RunReport): Verdict {
 
 function clusterResult(report: RunReport, { cluster, refusals, steps }: RunReport['plan']['clusters'][number]): Result {
   const { mode } = report.plan;
-  if (mode === 'explain') return 'unchanged';
+  if (COMMANDS[mode].report === 'explanation') return 'unchanged';
   // An existing inventory error fails neither an unrelated pull request nor an apply to an unmanaged cluster.
   const isPreexisting =
-    report.sameInventory && (mode === 'plan' ? report.isPullRequest === true : cluster.controller === false);
+    report.sameInventory &&
+    (COMMANDS[mode].report === 'proposal' ? report.isPullRequest === true : cluster.controller === false);
   if (!cluster.valid) return isPreexisting ? 'unchanged' : 'refused';
   if (refusals.length > 0) return 'refused';
   if (steps.length === 0) return 'unchanged';
-  if (mode === 'drift') return 'drifted';
+  if (COMMANDS[mode].report === 'drift') return 'drifted';
   if (!executesSteps(report)) return 'planned';
   // An apply that leaves steps unfinished without a refusal has failed.
   return steps.every(({ state }) => state === 'done') ? 'applied' : 'failed';

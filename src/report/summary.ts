@@ -1,12 +1,13 @@
 import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
+import { COMMANDS } from '../plan/command-properties.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { isBlocked } from '../plan/preflight/check.js';
 import { startsService, stopsService } from '../plan/step-properties.js';
 import { type Line, lineText } from './block.js';
 import { addsServer, describeChanges, hostsOf } from './changes.js';
 import { groupFindings } from './findings.js';
-import { availability, disruption, minutesOf, RESTARTS } from './impact.js';
+import { availability, disruption, minutesOf } from './impact.js';
 import { preflightSummary } from './preflight.js';
 import { describeRecovery, recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
@@ -41,11 +42,11 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
   if (isBlocked(plan.preflight) && report.isFinished && !failed) return [...warnings, describeBlocked(report, plan)];
   const rest = withoutRefused(plan);
   // Show only the refusals, unless another change starts or restarts k3s.
-  if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(({ action }) => RESTARTS.includes(action)))) {
+  if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(({ action }) => [startsService].includes(action)))) {
     return warnings;
   }
   if (steps.length === 0) {
-    const isUnmanaged = report.plan.mode === 'plan' && cluster.controller === false;
+    const isUnmanaged = COMMANDS[report.plan.mode].report === 'proposal' && cluster.controller === false;
     return [explainNoSteps(report, plan), ...warnings, ...(isUnmanaged ? describeUnmanaged(cluster) : [])];
   }
   const isDisabling = plan.changes.some(({ kind }) => kind === 'controller-off');
@@ -98,7 +99,7 @@ function withoutRefused(plan: ClusterPlan): ClusterPlan {
 
 function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, changes, notes }: ClusterPlan): string {
   const because = (why: string): string => `Nothing to do: ${why}. ${describeTopology(cluster)}`;
-  if (plan.mode === 'drift' && cluster.controller !== true) {
+  if (COMMANDS[plan.mode].report === 'drift' && cluster.controller !== true) {
     return `Not checked: fleet_role_enabled is not true, so fleet-role does not manage ${cluster.name}.`;
   }
   if (cluster.warnings.some(({ code }) => code === 'encrypted-edit')) {
@@ -164,12 +165,12 @@ function progress(
 
 function next(report: RunReport, { cluster, steps, preview, refusals, changes }: ClusterPlan): string {
   const { mode } = report.plan;
-  if (mode === 'drift') return 'Nothing was written. Run the latest apply again to correct the drift.';
+  if (COMMANDS[mode].report === 'drift') return 'Nothing was written. Run the latest apply again to correct the drift.';
   const waits = hostsOf(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
   const time = `The apply takes about ${minutesOf(steps)}${waits}.`;
   if (refusals.length > 0) return `The other changes can be applied. ${time}`;
   const added = changes.filter(({ kind }) => kind === 'added');
-  if (mode === 'plan' && !report.plan.observed && added.length > 0) {
+  if (COMMANDS[mode].report === 'proposal' && !report.plan.observed && added.length > 0) {
     const names = (list: readonly Change[]): string => formatList(list.map(({ host }) => host));
     const servers = added.filter(addsServer);
     if (servers.length === 0)
@@ -181,5 +182,5 @@ function next(report: RunReport, { cluster, steps, preview, refusals, changes }:
   if (preview) return time;
   const cannotConnect = cluster.warnings.some(({ code }) => code === 'cannot-connect');
   const merge = cannotConnect ? 'Fix the connection settings, then merge to apply.' : 'Merge to apply.';
-  return `${mode === 'plan' ? merge : 'Nothing has been changed yet.'} ${time}`;
+  return `${COMMANDS[mode].report === 'proposal' ? merge : 'Nothing has been changed yet.'} ${time}`;
 }

@@ -1,8 +1,10 @@
 import { UserError } from '../errors.js';
 import { isUserName } from '../fleet/topology/connection.js';
 import { hasControlCharacter } from '../fleet/variable-reader.js';
+import type { Mode } from '../plan/command-properties.js';
+import { COMMAND_INPUTS, commandNamed, MODES, modesWhere } from '../plan/command-properties.js';
 import { IGNORABLE_CHECKS } from '../plan/preflight/check.js';
-import type { Mode } from '../plan/state.js';
+import { formatList } from '../report/text.js';
 import { translateInputs } from './deprecated-inputs.js';
 
 /** The validated inputs of the Action or CLI. Empty inputs take their defaults. */
@@ -54,9 +56,6 @@ export interface Settings {
   readonly dryRun: boolean;
 }
 
-const MODES = ['auto', 'plan', 'apply', 'rejoin', 'recover', 'drift', 'status', 'explain'] as const;
-export const MODES_WITH_HOST: readonly string[] = ['rejoin', 'recover', 'explain'];
-
 /**
  * Validates all inputs. `readInput` returns an empty string for an unset input.
  * @throws UserError with the name of the invalid input and its accepted values.
@@ -88,7 +87,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     throw new UserError(`The input ${name} is ${quote(value)}. Use ${accepted}.`);
   };
   const settings: Settings = {
-    mode: choice('mode', MODES, 'auto'),
+    mode: choice('mode', ['auto', ...MODES], 'auto'),
     host: line('host'),
     snapshot: snapshotPath(line('snapshot')),
     confirm: line('confirm'),
@@ -131,18 +130,21 @@ export function readSettings(readInput: (name: string) => string): Settings {
     dryRun: boolean('dry-run', false),
   };
 
-  const needsHost = MODES_WITH_HOST.includes(settings.mode);
-  if (needsHost && settings.host === null) {
+  const command = commandNamed(settings.mode);
+  if (command?.host === 'required' && settings.host === null) {
     throw new UserError(
       `The ${settings.mode} command requires a host. Pass its inventory name as the HOST argument or the host input.`,
     );
   }
-  if (settings.host !== null && !needsHost) {
-    throw new UserError('Only rejoin, recover and explain accept a host. Remove the HOST argument or the host input.');
+  if (settings.host !== null && (command?.host ?? 'none') === 'none') {
+    const modes = formatList(modesWhere(({ host }) => host !== 'none'));
+    throw new UserError(`Only ${modes} accept a host. Remove the HOST argument or the host input.`);
   }
-  const misplaced = (['snapshot', 'confirm', 'abandon'] as const).find((name) => settings[name]);
-  if (misplaced !== undefined && settings.mode !== 'recover')
-    throw new UserError(`Only recover accepts the input ${misplaced}. Remove it, or use the recover command.`);
+  const misplaced = COMMAND_INPUTS.find((name) => settings[name] && !command?.inputs.includes(name));
+  if (misplaced !== undefined) {
+    const modes = modesWhere(({ inputs }) => inputs.includes(misplaced)).join(' or ');
+    throw new UserError(`Only ${modes} accepts the input ${misplaced}. Remove it, or use the ${modes} command.`);
+  }
   return settings;
 }
 

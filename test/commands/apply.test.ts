@@ -188,7 +188,7 @@ test.each([
     applied.push(input.desired.cluster.name);
     return {
       plan: makePlan(input, intent, observed),
-      failures: fails ? [{ step: null, reason: 'Quorum was lost.' }] : [],
+      failures: fails ? [{ kind: 'lock-lost', reason: 'Quorum was lost.' }] : [],
     };
   });
   await fleet.run(fleet.first, { 'cluster-groups': 'alpha,beta', ...inputs });
@@ -200,7 +200,7 @@ test('a later cluster says why its steps did not run', async () => {
   fleet.change('n2', { roleFile: null });
   vi.spyOn(executeModule, 'applyCluster').mockImplementationOnce(async ({ input, intent, observed }) => ({
     plan: makePlan(input, intent, observed),
-    failures: [{ step: null, reason: 'Quorum was lost.' }],
+    failures: [{ kind: 'lock-lost', reason: 'Quorum was lost.' }],
   }));
   const run = await fleet.run(fleet.first, { 'cluster-groups': 'alpha,beta' });
   expect(run).toMatchObject({ result: 'failed', later: [{ refusals: [{ code: 'earlier-cluster' }] }] });

@@ -3,7 +3,6 @@ import { isBareServer } from '../bare-servers.js';
 import { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import type { Refusal } from '../refusal.js';
-import { SAFETY_RULES } from '../rules/membership.js';
 import type { ClusterState } from '../state.js';
 import { type Step, stopsIdleService } from '../step.js';
 import { displacesPods, isPrerequisite, matchesAny, type StepSelector, startsService } from '../step-properties.js';
@@ -23,7 +22,7 @@ export class Scope {
   readonly #stepsByHost: ReadonlyMap<string, readonly Step[]>;
 
   constructor(state: ClusterState, plan: { readonly steps: readonly Step[]; readonly refusals: readonly Refusal[] }) {
-    this.facts = new Facts(state, SAFETY_RULES);
+    this.facts = new Facts(state);
     this.steps = plan.steps;
     this.refusals = plan.refusals;
     this.#stepsByHost = Map.groupBy(plan.steps, ({ host }) => host);

@@ -21,6 +21,7 @@ import {
   STATUS,
 } from '../remedy.js';
 import { adviseTakenDown, adviseUnreachable, isUninstalled } from '../repairs.js';
+import { rejoinTarget } from '../run.js';
 import { isForeign, isObserved, membershipOf } from '../voters.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
 import { checkForeignClusters } from './foreign-clusters.js';
@@ -234,7 +235,7 @@ const checkRunnerNode: HostCheck = ({ state }, { host, name }) =>
 /** Roles cannot change until an inventory that matches the running cluster has been applied once. */
 const checkAdoption: HostCheck = (facts, host) => {
   // A recovery has installed the guards, and the lost servers must be replaced next.
-  const isRepair = facts.state.intent.mode === 'rejoin' || facts.members.recoveries.record !== null;
+  const isRepair = rejoinTarget(facts.state.intent) !== null || facts.members.recoveries.record !== null;
   if (facts.isAdopted || isRepair || !host.isProvisioned) return null;
   const runs = host.runningRole;
   if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;

@@ -4,6 +4,7 @@ import { PREFIX } from '../../fleet/variables.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import type { Refusal } from '../refusal.js';
+import { rejoinTarget } from '../run.js';
 
 // Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.
 
@@ -44,13 +45,13 @@ function checkHeadscaleServer({ hosts, state }: Facts): readonly Refusal[] {
 
 /** On an eligible host, the collection's role controller may override the inventory. fleet-role does not undo that. */
 export function checkSwaps({ hosts, state, isAdopted }: Facts): readonly Refusal[] {
-  const { mode, host: target } = state.intent;
+  const target = rejoinTarget(state.intent);
   const swapped = hosts.flatMap((host) => {
     const role = isAdopted ? swappedRole(host) : null;
     return role === null ? [] : [{ host: host.host, role }];
   });
   // A rejoin changes the role of no host but its target.
-  if (!swapped.some(({ host }) => mode !== 'rejoin' || host.name === target)) return [];
+  if (!swapped.some(({ host }) => target === null || host.name === target)) return [];
   const roles = swapped.map(({ host, role }) => `${host.name} is ${withArticle(role)}`);
   const edits = swapped.map(({ host, role }) => {
     const { file, line, text } = roleEdit(state.desired.cluster, host, role);

@@ -3,12 +3,13 @@ import { stopServer } from '../host-commands.js';
 import { listOf, namesOf } from '../host-names.js';
 import type { Refusal } from '../refusal.js';
 import { type Advice, APPLY, advise, inline, rejoin, STATUS } from '../remedy.js';
+import { rejoinTarget } from '../run.js';
 
 /** A second cluster blocks everything except the rejoin of one of its servers. */
 export function checkForeignClusters(facts: Facts): readonly Refusal[] {
   const { members, state } = facts;
   if (members.foreignClusters.length === 0) return [];
-  const target = state.intent.mode === 'rejoin' ? facts.host(state.intent.host ?? '') : undefined;
+  const target = facts.host(rejoinTarget(state.intent) ?? '');
   const isRepair = target !== undefined && (members.servesForeignCluster(target.name) || target.did('stop-service'));
   if (members.identity !== null && isRepair) return [];
   const hosts = members.foreignClusters.flatMap((partition) => partition.hosts);
@@ -33,7 +34,11 @@ export function adviseForeignClusters({ members, state, hosts }: Facts): Advice 
     (host) =>
       members.strayServers.includes(host.name) && unrecorded.some((partition) => partition.hosts.includes(host.name)),
   );
-  if (wrong.length === 0 && state.intent.mode === 'rejoin' && foreign.every((host) => host.name === state.intent.host))
+  if (
+    wrong.length === 0 &&
+    rejoinTarget(state.intent) !== null &&
+    foreign.every((host) => host.name === state.intent.host)
+  )
     return advise(
       `${groups} cannot rejoin, because no other server of ${name} responds. Leave it running, and run:`,
       STATUS,

@@ -130,7 +130,7 @@ export const SAFETY_RULES: SafetyRules = {
 
 /** Why this host may not join the cluster as a server now; null when it may. */
 export function checkMemberJoin(facts: Facts, host: HostFacts): Refusal | null {
-  return firstRefusal(facts.rules.join, facts, host);
+  return firstRefusal((facts.rules ?? SAFETY_RULES).join, facts, host);
 }
 
 /** Why a server that is already trying to join cannot succeed; null if it can. */
@@ -140,7 +140,7 @@ export function checkWaitingJoin(facts: Facts, host: HostFacts): Refusal | null 
 
 /** Why this member may not be removed now; null if it may. */
 export function checkMemberRemoval(facts: Facts, host: HostFacts): Refusal | null {
-  return firstRefusal(facts.rules.leave, facts, host);
+  return firstRefusal((facts.rules ?? SAFETY_RULES).leave, facts, host);
 }
 
 /** Why this server may not restart now to activate its guards; null if it may. */

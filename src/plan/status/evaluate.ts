@@ -1,7 +1,6 @@
 import type { Problem } from '../../problem.js';
 import { Facts } from '../facts.js';
 import { hostsWithLeftoverGuards } from '../outage.js';
-import { SAFETY_RULES } from '../rules/membership.js';
 import type { ClusterState } from '../state.js';
 import { clusterProblems } from './cluster-problems.js';
 import type { StatusEvidence } from './evidence.js';
@@ -18,7 +17,7 @@ export function statusFacts({ desired, observed, intent }: ClusterState): Facts 
     rollout: false,
     rolloutAgents: false,
   };
-  return new Facts({ desired, observed, intent: { ...intent, ...neutral, runsOn: [] } }, SAFETY_RULES);
+  return new Facts({ desired, observed, intent: { ...intent, ...neutral, runsOn: [] } });
 }
 
 /** `enabled` is the declared setting. `facts` treats every cluster as enabled, so that its hosts are observed. */

@@ -1,0 +1,127 @@
+export const MODES = ['plan', 'apply', 'rejoin', 'recover', 'drift', 'status', 'explain'] as const;
+
+/** A command of the CLI, which the Action calls a mode. */
+export type Mode = (typeof MODES)[number];
+
+/** What a command needs and may do. No other code compares modes. */
+export interface CommandProperties {
+  /**
+   * Its access to the hosts. `optional` reads them only with `observe`. A command that `writes` runs only on the fleet
+   * branch, and never on a pull request.
+   */
+  readonly access: 'none' | 'optional' | 'reads' | 'writes';
+  /**
+   * The inventory that it works from.
+   * - `edit`: the working tree or the event's commit, compared with its base.
+   * - `present`: the same, without a base.
+   * - `head`: the fleet branch, compared with the last applied commit. Later runs must be able to read that commit.
+   * - `applied`: the last applied commit.
+   */
+  readonly inventory: 'edit' | 'present' | 'head' | 'applied';
+  /** The kind of run that it plans. */
+  readonly run: 'apply' | 'rejoin' | 'recovery' | 'drift';
+  /** What its report presents. Only a `proposal` is recorded as reviewed, and posted as a comment. */
+  readonly report: 'proposal' | 'change' | 'repair' | 'drift' | 'status' | 'explanation';
+  /** Whether it takes the HOST argument. */
+  readonly host: 'required' | 'none';
+  /** It can lose data, so it must be started by hand and confirmed by the cluster's name, never by --yes. */
+  readonly isDestructive: boolean;
+  /** It also covers hosts that only an unfinished earlier commit lists. */
+  readonly includesFormerHosts: boolean;
+  /** Inputs that other commands reject, unless they list them too. */
+  readonly inputs: readonly CommandInput[];
+}
+
+export const COMMAND_INPUTS = ['snapshot', 'confirm', 'abandon'] as const;
+type CommandInput = (typeof COMMAND_INPUTS)[number];
+
+export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
+  plan: {
+    access: 'optional',
+    inventory: 'edit',
+    run: 'apply',
+    report: 'proposal',
+    host: 'none',
+    isDestructive: false,
+    includesFormerHosts: true,
+    inputs: [],
+  },
+  apply: {
+    access: 'writes',
+    inventory: 'head',
+    run: 'apply',
+    report: 'change',
+    host: 'none',
+    isDestructive: false,
+    includesFormerHosts: true,
+    inputs: [],
+  },
+  rejoin: {
+    access: 'writes',
+    inventory: 'head',
+    run: 'rejoin',
+    report: 'repair',
+    host: 'required',
+    isDestructive: false,
+    includesFormerHosts: true,
+    inputs: [],
+  },
+  recover: {
+    access: 'writes',
+    inventory: 'head',
+    run: 'recovery',
+    report: 'change',
+    host: 'required',
+    isDestructive: true,
+    includesFormerHosts: false,
+    inputs: ['snapshot', 'confirm', 'abandon'],
+  },
+  drift: {
+    access: 'reads',
+    inventory: 'applied',
+    run: 'drift',
+    report: 'drift',
+    host: 'none',
+    isDestructive: false,
+    includesFormerHosts: true,
+    inputs: [],
+  },
+  status: {
+    access: 'reads',
+    inventory: 'present',
+    run: 'apply',
+    report: 'status',
+    host: 'none',
+    isDestructive: false,
+    includesFormerHosts: false,
+    inputs: [],
+  },
+  explain: {
+    access: 'none',
+    inventory: 'edit',
+    run: 'apply',
+    report: 'explanation',
+    host: 'required',
+    isDestructive: false,
+    includesFormerHosts: false,
+    inputs: [],
+  },
+};
+
+/** Undefined for `auto`, and for the commands that only the CLI has. */
+export function commandNamed(name: string | undefined): CommandProperties | undefined {
+  const mode = MODES.find((each) => each === name);
+  return mode && COMMANDS[mode];
+}
+
+export function changesHosts(mode: Mode): boolean {
+  return COMMANDS[mode].access === 'writes';
+}
+
+export function needsHosts({ access }: CommandProperties, observe: boolean): boolean {
+  return access === 'optional' ? observe : access !== 'none';
+}
+
+export function modesWhere(test: (command: CommandProperties) => boolean): readonly Mode[] {
+  return MODES.filter((mode) => test(COMMANDS[mode]));
+}

@@ -1,0 +1,44 @@
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import { step } from './host-steps.js';
+import type { Step } from './step.js';
+import { membershipOf, votersToStart } from './voters.js';
+
+/**
+ * Starts stopped servers that still have their datastore, because an interrupted run may have fenced a server that
+ * quorum now depends on. A removed member cannot reach quorum alone, so it cannot form a second cluster. This also
+ * starts a SQLite server that was stopped for its migration to etcd.
+ */
+export function restoreQuorum(facts: Facts): readonly Step[] {
+  if (facts.members.foreignClusters.length > 0 || facts.members.identity !== null) return [];
+  const { certain } = membershipOf(facts);
+  const advised = votersToStart(facts);
+  return facts.hosts
+    .filter((host) => {
+      const wasMember = host.current?.cluster != null || host.recovery.record !== null || advised.includes(host);
+      const isRestartable = certain.includes(host) && wasMember && host.current?.roleFile !== null;
+      return (isRestartable || isOnlySqliteServer(facts, host)) && host.unknownState === null && !host.isUp('server');
+    })
+    .flatMap((host) => {
+      const why = 'The cluster needs this server to regain quorum.';
+      return [
+        step(host, { action: 'write-role', role: 'server' }, why),
+        step(host, { action: 'start-service', role: 'server' }, why),
+      ];
+    });
+}
+
+/** The host has a SQLite datastore, and no other host shows any sign of being a server. */
+function isOnlySqliteServer({ hosts, members }: Facts, host: HostFacts): boolean {
+  const mayBeServer = (other: HostFacts): boolean =>
+    other !== host &&
+    other.runningRole !== 'agent' &&
+    (other.hasServerData || other.isUp('server') || other.unknownState !== null);
+  return (
+    members.isSqlite &&
+    host.isOnSqlite &&
+    host.desiredRole === 'server' &&
+    host.current?.roleFile === 'server' &&
+    !hosts.some(mayBeServer)
+  );
+}

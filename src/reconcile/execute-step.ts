@@ -1,0 +1,63 @@
+import type { Host } from '../fleet/fleet.js';
+import type { Facts } from '../plan/facts.js';
+import type { HostObservation } from '../plan/observation.js';
+import { recoveryFilesOf } from '../plan/recovery/history.js';
+import type { Note } from '../plan/refusal.js';
+import type { Step } from '../plan/step.js';
+import { isHostStep } from '../plan/step-properties.js';
+import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { watchedServers } from '../plan/watched-servers.js';
+import { reachBeforeWriting } from './join-url-checks.js';
+import type { Clients } from './observe.js';
+
+export interface StepContext {
+  /** The state that the step was planned from. */
+  readonly facts: Facts;
+  readonly clients: Clients;
+  readonly holdsLock: boolean;
+  /** A host step removes its host from here, so that the next step observes it again. */
+  readonly observations: Map<string, HostObservation>;
+  /** Receives what the step adds to the report. */
+  readonly notes: Note[];
+}
+
+export async function executeStep(step: Step, context: StepContext): Promise<StepResult> {
+  const { facts, clients, observations, holdsLock } = context;
+  const host = facts.hosts.find(({ name }) => name === step.host);
+  if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
+  if (step.action === 'snapshot') return saveSnapshot(host.host, context);
+  if (!isHostStep(step)) {
+    // The way to a new server's kubectl is known only once its service has been observed.
+    if (step.action === 'await-ready' && step.role === 'server') await clients.hosts.observe(host.host);
+    const watched = watchedServers(facts, step).map((each) => each.host);
+    return clients.cluster.executeStep(apiServersFor(facts, step.host), step, host.host.nodeName, watched);
+  }
+  const { hosts } = clients;
+  // Without the lock, only the marker on the host shows that another run has begun.
+  const cached = holdsLock ? observations.get(step.host) : undefined;
+  const current = cached ?? (await hosts.observe(host.host));
+  if (current.kind !== 'reached') return failed(current.message);
+  if (current.services.kind === 'known' && recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run)
+    return failed(`Another run has begun, taken over or ended a recovery on ${step.host}.`);
+  if (current.services.kind === 'unknown' && !holdsLock) return failed(current.services.why);
+  const reached = await reachBeforeWriting(facts, step, clients);
+  if (!reached.ok) return reached;
+  const like = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
+  observations.delete(step.host);
+  return hosts.executeStep(host.host, step, current, like?.host ?? null);
+}
+
+async function saveSnapshot(server: Host, { clients, notes }: StepContext): Promise<StepResult> {
+  const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name);
+  if (result.kind === 'failed') return failed(result.reason);
+  const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
+  const message = `An etcd snapshot was saved on ${server.name}: ${result.location}.${pruning}`;
+  notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
+  return OK;
+}
+
+/** The servers to use for a request about `target`. The target itself is used only if no other server responds. */
+function apiServersFor({ members: { apiServers } }: Facts, target: string): readonly Host[] {
+  const others = apiServers.filter(({ name }) => name !== target);
+  return others.length > 0 ? others : apiServers;
+}

@@ -1,0 +1,63 @@
+import type { Run } from '../plan/run.js';
+
+/** How the executor treats one kind of run. */
+export interface RunPolicy {
+  /** The preflight checks hold its steps back. They never delay a repair. */
+  readonly runsPreflight: boolean;
+  /** Its steps are limited to those that the operator confirmed. */
+  readonly needsConfirmation: boolean;
+  /** It stores what it has begun, so that older commits are refused and no host is forgotten. */
+  readonly recordsPendingWork: boolean;
+  /** It records or clears the applied commit, and otherwise reports the state of the nodes that it touched. */
+  readonly recordsOutcome: boolean;
+  /**
+   * After a failed step, and once the other hosts have no step left: whether it still `waits` for refusals to clear,
+   * `ends`, or `rolls-back` unfinished role changes. A failed host may be out of service, so a rollback must not wait.
+   */
+  readonly afterFailure: 'waits' | 'ends' | 'rolls-back';
+}
+
+export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
+  apply: {
+    runsPreflight: true,
+    needsConfirmation: true,
+    recordsPendingWork: true,
+    recordsOutcome: true,
+    afterFailure: 'rolls-back',
+  },
+  rejoin: {
+    runsPreflight: true,
+    needsConfirmation: true,
+    recordsPendingWork: true,
+    recordsOutcome: true,
+    afterFailure: 'ends',
+  },
+  disable: {
+    runsPreflight: true,
+    needsConfirmation: true,
+    recordsPendingWork: false,
+    recordsOutcome: true,
+    afterFailure: 'ends',
+  },
+  rollback: {
+    runsPreflight: false,
+    needsConfirmation: false,
+    recordsPendingWork: false,
+    recordsOutcome: false,
+    afterFailure: 'ends',
+  },
+  recovery: {
+    runsPreflight: false,
+    needsConfirmation: true,
+    recordsPendingWork: false,
+    recordsOutcome: false,
+    afterFailure: 'waits',
+  },
+  drift: {
+    runsPreflight: false,
+    needsConfirmation: true,
+    recordsPendingWork: false,
+    recordsOutcome: false,
+    afterFailure: 'ends',
+  },
+};

@@ -1,8 +1,8 @@
 import type { Host } from '../fleet/fleet.js';
 import type { Known, PendingWork, ServerObservation } from '../plan/observation.js';
-import type { DisruptedNode } from '../plan/preflight/check.js';
 import type { ClusterEvidence } from '../plan/preflight/evidence.js';
-import { NO_WORKLOADS, type Workloads } from '../plan/preflight/workloads.js';
+import type { DisruptedNode } from '../plan/preflight/workloads-objects.js';
+import { NO_WORKLOADS, type Workloads } from '../plan/preflight/workloads-objects.js';
 import type { StepResult } from '../plan/step-result.js';
 import type { Kubectl } from './kubectl.js';
 import { type AcquireResult, acquireLock, type LockState, readLockState } from './lock.js';

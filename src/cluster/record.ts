@@ -1,5 +1,12 @@
-import { type Known, known, type LastAppliedRecord, type PendingWork, unknown } from '../plan/observation.js';
-import { isSameWork, NO_PENDING_WORK } from '../plan/pending-work.js';
+import {
+  isSameWork,
+  type Known,
+  known,
+  type LastAppliedRecord,
+  NO_PENDING_WORK,
+  type PendingWork,
+  unknown,
+} from '../plan/observation.js';
 import type { StepResult } from '../plan/step-result.js';
 import { create } from './kubectl.js';
 import type { ClusterOptions } from './options.js';

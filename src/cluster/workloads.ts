@@ -1,5 +1,5 @@
 import { valueOr } from '../plan/observation.js';
-import type { Workloads } from '../plan/preflight/workloads.js';
+import type { Workloads } from '../plan/preflight/workloads-objects.js';
 import {
   type DisruptionBudget,
   isFinished,

@@ -1,6 +1,7 @@
 import { UserError } from '../errors.js';
 import { Facts } from '../plan/facts.js';
-import { isSameWork, storedWork, workAfterSuccess } from '../plan/pending-work.js';
+import { isSameWork } from '../plan/observation.js';
+import { storedWork, workAfterSuccess } from '../plan/pending-work.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Step } from '../plan/step.js';
 import { changesRole, isDisruptive } from '../plan/step-properties.js';

@@ -5,7 +5,7 @@ import { valueOr } from './observation.js';
 /** The port on which nodes join a server. The inventory's port applies only if the hosts show no other. */
 export function apiPortOf({ hosts, members, state: { desired, observed } }: JoinFacts): number {
   const declared = desired.cluster.settings?.apiPort ?? 6443;
-  if (!observed.observed) return declared;
+  if (!observed.isLive) return declared;
   const portAtHost = (url: string): number | [] => {
     const target = parseJoinUrl(url);
     return target !== null && hosts.some(({ host }) => host.address.toLowerCase() === target.host) ? target.port : [];

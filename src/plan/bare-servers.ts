@@ -1,14 +1,11 @@
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
+import { isBareServer } from './host-facts.js';
 import { type Advice, APPLY, advise, rejoin } from './remedy.js';
 import type { Step } from './step.js';
 
 // A declared server without k3s. Provisioning tools start k3s as they install it, which bootstraps a second cluster on
 // the first server, and joins any other without the safety rules. The host is therefore fenced before the installation.
-
-export function isBareServer(host: HostFacts): boolean {
-  return host.desiredRole === 'server' && host.current !== null && !host.isProvisioned;
-}
 
 function isFenced({ current }: HostFacts): boolean {
   return current?.hasGuards === true && current.roleFile === 'nobody' && current.obstacle === null;

@@ -39,7 +39,7 @@ export function planDrift(facts: Facts, hosts: readonly HostFacts[]): NextSteps 
   const first = planWholeCluster(facts);
   if (first !== null) return first;
   const next = planHosts(facts, hosts);
-  if (next.steps.length > 0 || !facts.state.observed.observed) return next;
+  if (next.steps.length > 0 || !facts.state.observed.isLive) return next;
   const named = new Set(next.refused.flatMap((refusal) => refusal.hosts));
   const others = hosts.filter(({ name }) => !named.has(name));
   return { steps: [], refused: [...next.refused, ...checkEndState(facts, others)] };
@@ -68,7 +68,7 @@ function conclude(
   next: NextSteps,
   verified: readonly HostFacts[],
 ): NextSteps {
-  if (next.steps.length > 0 || !facts.state.observed.observed) return next;
+  if (next.steps.length > 0 || !facts.state.observed.isLive) return next;
   if (next.refused.length === 0) return { steps: [], refused: checkEndState(facts, verified) };
   return { ...next, steps: hosts.filter((host) => hostBlocker(facts, host) === null).flatMap(planUnfencing) };
 }

@@ -121,7 +121,7 @@ function checkUnlistedMembers({ members, state }: Facts): readonly Refusal[] {
 
 /** For a cluster on whose hosts k3s is not installed. A plan has no end state to miss. */
 export function checkClusterExists({ state: { desired, intent, observed } }: Facts): readonly Refusal[] {
-  if (!observed.observed || COMMANDS[intent.mode].report === 'proposal') return [];
+  if (!observed.isLive || COMMANDS[intent.mode].report === 'proposal') return [];
   const { name, servers } = desired.cluster;
   const message = `k3s is not installed on any host of ${name}, and fleet-role never bootstraps a cluster. Create it with your provisioning tool, then run this again.`;
   return [{ code: 'not-provisioned', message, hosts: servers }];

@@ -251,3 +251,7 @@ export class HostFacts {
     return done.lastIndexOf(action) > (undoneBy === undefined ? -1 : done.lastIndexOf(undoneBy));
   }
 }
+
+export function isBareServer(host: HostFacts): boolean {
+  return host.desiredRole === 'server' && host.current !== null && !host.isProvisioned;
+}

@@ -195,7 +195,7 @@ function startSteps(facts: Facts, host: HostFacts): readonly Step[] {
   // A stopped service is still configured; a fenced one may be half configured.
   const isConfigured = host.service(role)?.state !== 'absent' && (roleFile === role || roleFile === null);
   // A joining server needs a token and current manifests, even if it was a member before.
-  const joins = role === 'server' && !host.isMember && facts.state.observed.observed;
+  const joins = role === 'server' && !host.isMember && facts.state.observed.isLive;
   const wasServer = joins && host.node?.hasServerMetadata === true && ({ wasServer: true } as const);
   const [like] = peersOf(facts, host);
   const joinUrl = facts.joinUrls.desiredFor(host);

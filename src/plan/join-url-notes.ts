@@ -9,7 +9,7 @@ export function joinUrlNotes(facts: Facts): readonly Note[] {
   const [first] = desired.cluster.hosts;
   if (first === undefined || !desired.cluster.valid || desired.cluster.controller !== true) return [];
   const variable = joinVariablesOf(first).address;
-  if (!observed.observed) {
+  if (!observed.isLive) {
     const message = `Adoption can change join URLs. A working URL that names no inventory host is kept, unless ${variable} declares another. All others follow the inventory. A dry run lists each change.`;
     return desired.base?.controller === false ? [{ code: 'join-url', message, hosts: [] }] : [];
   }

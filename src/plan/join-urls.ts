@@ -24,7 +24,7 @@ export class JoinUrls {
     this.#members = members;
     this.#apiPort = apiPortOf({ hosts, members, state });
     this.#endpoints = new Endpoints({ hosts, members, state });
-    this.#isObserved = state.observed.observed;
+    this.#isObserved = state.observed.isLive;
   }
 
   /** The URL of a server, by name or by address to match the cluster's existing join URLs. */

@@ -197,7 +197,7 @@ function partitionsOf(
  */
 function countRecordedIdentities(
   hosts: readonly DesiredHost[],
-  { hosts: observations, observed }: ClusterState['observed'],
+  { hosts: observations, isLive }: ClusterState['observed'],
   rejoined: string | null,
 ): ReadonlyMap<string, number> {
   const reached = (entries: readonly DesiredHost[]): readonly ReachedHost[] =>
@@ -207,7 +207,7 @@ function countRecordedIdentities(
     });
   const declared = reached(declaredServers(hosts));
   const witnesses =
-    declared.some(({ cluster, roleFile }) => cluster !== null || roleFile === 'server') || !observed
+    declared.some(({ cluster, roleFile }) => cluster !== null || roleFile === 'server') || !isLive
       ? declared
       : reached(hosts).filter(
           ({ datastore, tombstone, roleFile }) =>

@@ -1,6 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
 import { valueOr } from './observation.js';
-import { assumedNodeName } from './offline.js';
 import type { ClusterState, Desired, DesiredHost } from './state.js';
 
 /** The names in an offline plan depend only on the inventory, so they are the same at every step. */
@@ -13,7 +12,7 @@ const namedStates = new WeakMap<Desired, Desired>();
 export function withNodeNames(state: ClusterState): ClusterState {
   const { desired, observed } = state;
   const cached = namedStates.get(desired);
-  if (cached !== undefined && !observed.observed) return { ...state, desired: cached };
+  if (cached !== undefined && !observed.isLive) return { ...state, desired: cached };
   const taken = new Set(desired.hosts.flatMap(({ before }) => (before === null ? [] : assumedNodeName(before))));
   const assumed = ({ host, before }: DesiredHost): string =>
     before !== null ? assumedNodeName(before) : taken.has(host.name) ? `${host.name} (new)` : host.name;
@@ -37,11 +36,16 @@ export function withNodeNames(state: ClusterState): ClusterState {
   };
   const named = (entry: DesiredHost): Host => {
     const isUnreachable = observed.hosts.get(entry.host.name)?.kind === 'unreachable';
-    const other = !observed.observed ? assumed(entry) : isUnreachable ? inferName(entry) : null;
+    const other = !observed.isLive ? assumed(entry) : isUnreachable ? inferName(entry) : null;
     return { ...entry.host, nodeName: explicitName(entry) ?? other };
   };
   const hosts = desired.hosts.map((entry) => ({ ...entry, host: named(entry) }));
   const result = { ...desired, hosts };
-  if (!observed.observed) namedStates.set(desired, result);
+  if (!observed.isLive) namedStates.set(desired, result);
   return { ...state, desired: result };
+}
+
+/** The node name to use for a host that was not observed. */
+export function assumedNodeName(host: Host): string {
+  return host.nodeName ?? host.name;
 }

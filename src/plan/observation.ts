@@ -256,7 +256,7 @@ export interface UrlProbe {
 /** The state of the hosts and the cluster at one moment. */
 export interface Observation {
   /** False for an offline plan, whose state is assumed from the base commit. */
-  readonly observed: boolean;
+  readonly isLive: boolean;
   /** By inventory name, including hosts that are leaving. */
   readonly hosts: ReadonlyMap<string, HostObservation>;
   /** By inventory name, for every host that runs a k3s server. */
@@ -270,4 +270,11 @@ export interface Observation {
 export interface DoneStep {
   readonly action: Action;
   readonly host: string;
+}
+
+export const NO_PENDING_WORK: PendingWork = { commits: [], latest: null, unverified: [], deferred: [], removed: [] };
+
+export function isSameWork(one: PendingWork, other: PendingWork): boolean {
+  const keys = [...Object.keys(NO_PENDING_WORK), 'host', 'commit'];
+  return JSON.stringify(one, keys) === JSON.stringify(other, keys);
 }

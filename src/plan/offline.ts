@@ -1,4 +1,5 @@
-import type { Host, Role } from '../fleet/fleet.js';
+import type { Role } from '../fleet/fleet.js';
+import { assumedNodeName } from './node-names.js';
 import {
   known,
   type Member,
@@ -38,18 +39,13 @@ export function assumeBase({ base, hosts }: Desired): Observation {
     record: known(base?.controller === true ? { commit: ASSUMED, repository: '' } : null),
   };
   return {
-    observed: false,
+    isLive: false,
     hosts: new Map(hosts.map((entry) => [entry.host.name, assumeHost(entry, isEtcd, base?.controller === true)])),
     servers: new Map(
       hosts.flatMap(({ host, before }) => (before?.role === 'server' ? [[host.name, response] as const] : [])),
     ),
     done: [],
   };
-}
-
-/** The node name to use for a host that was not observed. */
-export function assumedNodeName(host: Host): string {
-  return host.nodeName ?? host.name;
 }
 
 function nodeOf(role: Role): NodeObservation {

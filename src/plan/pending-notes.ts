@@ -11,7 +11,7 @@ import { hasDeferredFiles, isSleepingAgent } from './sleeping-agents.js';
 export function pendingNotes(facts: Facts): readonly Note[] {
   const { desired, observed, intent } = facts.state;
   const isManaged = desired.cluster.controller === true && intent.recovery === undefined;
-  if (!observed.observed || !isManaged || facts.members.nodes === null) return [];
+  if (!observed.isLive || !isManaged || facts.members.nodes === null) return [];
   return [
     ...facts.hosts.flatMap((host) => hostNote(facts, host) ?? []),
     ...outdatedGuards(facts),

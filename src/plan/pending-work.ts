@@ -1,21 +1,15 @@
 import { shortfallOf } from './end-state.js';
 import type { Facts } from './facts.js';
 import type { PendingWork } from './observation.js';
+import { NO_PENDING_WORK } from './observation.js';
 import { hasDeferredFiles, isSleepingAgent } from './sleeping-agents.js';
 import { type Step, stopsIdleService } from './step.js';
 import { joinsOrLeaves, type StepTest, startsOrStopsService, startsService, stopsService } from './step-properties.js';
 
 // What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
 
-export const NO_PENDING_WORK: PendingWork = { commits: [], latest: null, unverified: [], deferred: [], removed: [] };
-
 export function storedWork({ members }: Facts): PendingWork {
   return members.record?.pending ?? NO_PENDING_WORK;
-}
-
-export function isSameWork(one: PendingWork, other: PendingWork): boolean {
-  const keys = [...Object.keys(NO_PENDING_WORK), 'host', 'commit'];
-  return JSON.stringify(one, keys) === JSON.stringify(other, keys);
 }
 
 /** Stored before the steps run, because a killed run stores nothing afterwards. */

@@ -133,3 +133,16 @@ export function unguardedServers(state: ClusterState): readonly string[] {
     )
     .map(({ name }) => name);
 }
+
+/** Adds the results to a plan, with a refusal for each one that blocks it. */
+export function withPreflight(plan: ClusterPlan, preflight: Preflight): ClusterPlan {
+  const refusals = preflight.results
+    // The membership check reports refusals that the plan already has.
+    .filter(({ effect, code }) => effect === 'blocks' && code !== 'membership')
+    .map(({ code, status, hosts, evidence, fix }): Refusal => {
+      const verdict = status === 'failure' ? 'failed' : 'is inconclusive';
+      const message = `The preflight check ${code} ${verdict}. ${evidence} ${fix} To proceed anyway, set ignore-preflight: ${code}.`;
+      return { code: 'preflight', message, hosts };
+    });
+  return { ...plan, preflight, refusals: [...plan.refusals, ...refusals] };
+}

@@ -221,7 +221,7 @@ function isOnlyRecoveredServer({ state: { intent }, members, hosts }: Facts, hos
 /** The Nodes in a datastore cannot be read beforehand, so every host is assumed to have one. */
 function afterReset({ hosts, members }: Facts, member: Member): ServerObservation {
   return {
-    identity: known(members.recoveries.record?.identity ?? ''),
+    identity: known(members.recoveries.lastReset?.identity ?? ''),
     members: known([member]),
     ready: known(true),
     nodes: known(new Map(hosts.map(({ host }) => [host.nodeName ?? host.name, PLAIN_NODE]))),

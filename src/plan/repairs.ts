@@ -1,9 +1,11 @@
 import { type Role, withArticle } from '../fleet/fleet.js';
 import { roleEdit } from '../fleet/topology/role-edit.js';
-import { adviseBareServer, isBareServer } from './bare-servers.js';
+import { adviseBareServer } from './bare-servers.js';
 import type { Facts } from './facts.js';
 import { readLog, startProject, startService, stopServer } from './host-commands.js';
 import type { HostFacts } from './host-facts.js';
+import { isBareServer } from './host-facts.js';
+import type { RefusalCode } from './refusal.js';
 import {
   type Advice,
   APPLY,
@@ -16,14 +18,13 @@ import {
   STATUS,
   withFallback,
 } from './remedy.js';
-import type { StatusProblem } from './status/status.js';
 import { trustsForeignCa } from './trust.js';
 import { isForeign } from './voters.js';
 
 // What is wrong with one host, and how to repair it. Refusals and the status both take their advice from here.
 
 export interface Fault extends Advice {
-  readonly code: StatusProblem['code'];
+  readonly code: RefusalCode | 'not-running' | 'role-differs';
 }
 
 type Check = (facts: Facts, host: HostFacts) => Fault | null;
@@ -33,7 +34,7 @@ function fault(code: Fault['code'], text: string, ...actions: readonly RemedyAct
 }
 
 export function adviseUnreachable({ members }: Facts, { name, desiredRole, member, isMember }: HostFacts): Advice {
-  const { pending, record } = members.recoveries;
+  const { pending, lastReset: record } = members.recoveries;
   const [reconnect, powerOff] = [
     { kind: 'reconnect', host: name },
     { kind: 'power-off', host: name },
@@ -125,7 +126,7 @@ const checkRole: Check = (facts, host) => {
   const message = `${name} is declared as ${withArticle(declared)}, but ${actual}. To keep that role, edit ${place} (${name} ${text}).`;
   // Without the API, the record cannot be read, but only a managed host has a role file.
   const isManaged = facts.members.identity === null ? host.current?.roleFile != null : facts.isAdopted;
-  return isManaged || facts.members.recoveries.record !== null
+  return isManaged || facts.members.recoveries.lastReset !== null
     ? fault('role-differs', `${message} To apply the committed role, run:`, APPLY)
     : fault('role-differs', message, { kind: 'declare', host: name, role: other });
 };

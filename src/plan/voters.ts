@@ -81,7 +81,7 @@ export function votersToStart(facts: Facts): readonly HostFacts[] {
   // After a recovery, the inventory may still list the lost servers.
   const mayBeMajority =
     certain.length >= quorumOf(expected.length) ||
-    certain.some(({ name }) => name === facts.members.recoveries.record?.host);
+    certain.some(({ name }) => name === facts.members.recoveries.lastReset?.host);
   return mayBeMajority ? certain.filter((host) => !host.isUp('server')) : [];
 }
 

@@ -61,7 +61,7 @@ export async function observe(
     await clients.sleep(PROPAGATION_MILLISECONDS);
     servers = await observeServers();
   }
-  const observed = { observed: true, hosts, servers, done };
+  const observed = { isLive: true, hosts, servers, done };
   return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts) };
 }
 

@@ -1,10 +1,11 @@
 import { makePlan } from '../plan/make-plan.js';
 import { valueOr } from '../plan/observation.js';
 import type { ClusterPlan } from '../plan/plan.js';
+import { withPreflight } from '../plan/plan.js';
 import { type CheckResult, isBlocked, NOT_RUN, type Preflight } from '../plan/preflight/check.js';
 import { checkClientEndpoints } from '../plan/preflight/clients.js';
 import { checkEtcdAlarms, checkMembership, checkUpgrades } from '../plan/preflight/cluster.js';
-import { evaluate, withPreflight } from '../plan/preflight/evaluate.js';
+import { evaluate } from '../plan/preflight/evaluate.js';
 import type { HostProbes } from '../plan/preflight/evidence.js';
 import {
   type ConfigEvidence,

@@ -36,7 +36,8 @@ export async function assessRecovery(
   const { input, intent, observed } = assessment;
   const facts = new Facts({ desired: input.desired, intent, observed });
   const id = options.id ?? recoveryId(facts, options.snapshot, Math.floor(clients.clock() / 1000));
-  const mayReset = !options.abandons && facts.members.identity === null && facts.members.recoveries.record?.id !== id;
+  const mayReset =
+    !options.abandons && facts.members.identity === null && facts.members.recoveries.lastReset?.id !== id;
   const request = { ...options, id, evidence: mayReset ? await gatherEvidence(facts, options, clients) : NO_EVIDENCE };
   // The pods of a stopped server cannot be evicted, and an outage is no time for optional restarts.
   return {

@@ -42,7 +42,7 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
   if (isBlocked(plan.preflight) && report.isFinished && !failed) return [...warnings, describeBlocked(report, plan)];
   const rest = withoutRefused(plan);
   // Show only the refusals, unless another change starts or restarts k3s.
-  if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(({ action }) => [startsService].includes(action)))) {
+  if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(startsService))) {
     return warnings;
   }
   if (steps.length === 0) {

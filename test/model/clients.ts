@@ -4,7 +4,7 @@ import { parseJoinUrl } from '../../src/fleet/join-url.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
 import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/plan/observation.js';
 import { type Endpoint, formatEndpoint, type PortState } from '../../src/plan/preflight/evidence.js';
-import { NO_WORKLOADS } from '../../src/plan/preflight/workloads.js';
+import { NO_WORKLOADS } from '../../src/plan/preflight/workloads-objects.js';
 import type { Action, Step } from '../../src/plan/step.js';
 import { failed, OK, type StepResult } from '../../src/plan/step-result.js';
 import type { Clients } from '../../src/reconcile/observe.js';

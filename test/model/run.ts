@@ -173,7 +173,7 @@ export function observeFleet(state: State): Observation {
     (name) => machineOf(state, name).at === 'up' && machineOf(state, name).server === 'runs',
   );
   const servers = new Map(serving.map((name) => [name, observeServer(state, name)]));
-  return { observed: true, hosts, servers, done: [] };
+  return { isLive: true, hosts, servers, done: [] };
 }
 
 const SERVICE_STATES: Readonly<Record<ModelService, ServiceState>> = {

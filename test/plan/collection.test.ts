@@ -20,7 +20,7 @@ const stepsOf = ({ steps }) => steps.map(({ action, host }) => `${action} ${host
 function running(declared, onHost = (_) => ({}), onServer = {}) {
   const { hosts, servers } = assumeBase(inputOf(declared, declared).desired);
   return {
-    observed: true,
+    isLive: true,
     done: [],
     hosts: new Map([...hosts].map(([name, host]) => [name, { ...host, ...onHost(host) }])),
     servers: new Map([...servers].map(([name, server]) => [name, { ...server, ...onServer }])),

@@ -52,7 +52,7 @@ function stepsFor(from: string, to: string, changes: Readonly<Record<string, Cha
       const members = valueOr(server.members, []).filter(({ nodeName }) => isMember(nodeName));
       return [name, { ...server, nodes: known(new Map(nodes)), members: known(members) }] as const;
     });
-  const observed = { observed: true, done: [], hosts: new Map(hosts), servers: new Map(servers) };
+  const observed = { isLive: true, done: [], hosts: new Map(hosts), servers: new Map(servers) };
   const { steps, refusals } = makePlan(input, { ...INTENT, drain: 'wait' }, observed);
   expect(refusals).toEqual([]);
   return steps;

@@ -54,7 +54,7 @@ async function situation({
   const base = assumeBase(input.desired);
   const found = {
     ...base,
-    observed: true,
+    isLive: true,
     hosts: new Map(
       [...base.hosts].map(([name, host]) => [
         name,

@@ -12,7 +12,7 @@ import {
   type PortState,
 } from '../../src/plan/preflight/evidence.js';
 import type { Scope } from '../../src/plan/preflight/scope.js';
-import { NO_WORKLOADS, type Workloads } from '../../src/plan/preflight/workloads.js';
+import { NO_WORKLOADS, type Workloads } from '../../src/plan/preflight/workloads-objects.js';
 import type { Clients } from '../../src/reconcile/observe.js';
 import { runPreflight } from '../../src/reconcile/preflight.js';
 import { describeChanges } from '../../src/report/changes.js';

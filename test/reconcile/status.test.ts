@@ -11,7 +11,7 @@ import {
   valueOr,
 } from '../../src/plan/observation.js';
 import { formatEndpoint, type HostEvidence } from '../../src/plan/preflight/evidence.js';
-import { NO_WORKLOADS } from '../../src/plan/preflight/workloads.js';
+import { NO_WORKLOADS } from '../../src/plan/preflight/workloads-objects.js';
 import type { DatastoreEvidence, StatusEvidence } from '../../src/plan/status/evidence.js';
 import type { ClusterStatus } from '../../src/plan/status/status.js';
 import { type Clients, observe } from '../../src/reconcile/observe.js';

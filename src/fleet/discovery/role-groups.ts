@@ -243,16 +243,17 @@ export function serverGroupsOf(
     // Servers may also be in a group of all nodes. If both groups have the same hosts, `servers` is ambiguous.
     return shared > 0 && (shared < hosts.length || (agents.size === shared && !roleName(name)?.isClear));
   };
-  const found = candidates.filter((name) => hostsOf(name).length > 0 && !isWholeFleet(name));
-  const clear = found.filter((name) => roleName(name)?.isClear);
-  const chosen = clear.length > 0 ? clear : found;
-  if (chosen.length === 0) return null;
-  const kinds = new Set(chosen.map((name) => roleName(name)?.qualifier));
+  const plausible = candidates.filter((name) => hostsOf(name).length > 0 && !isWholeFleet(name));
+  const clearlyNamed = plausible.filter((name) => roleName(name)?.isClear);
+  const serverGroups = clearlyNamed.length > 0 ? clearlyNamed : plausible;
+  if (serverGroups.length === 0) return null;
+  const kinds = new Set(serverGroups.map((name) => roleName(name)?.qualifier));
   if (scope === null && kinds.size > 1) return null;
   // When server groups partly overlap, the extra hosts could be either servers or the rest of the fleet.
-  const counted = chosen.filter((name) => !marksFirst(name));
-  const claims = new Map<string, number>();
-  for (const host of counted.flatMap(hostsOf)) claims.set(host, (claims.get(host) ?? 0) + 1);
-  const isAmbiguous = (name: string): boolean => new Set(hostsOf(name).map((host) => claims.get(host) === 1)).size > 1;
-  return counted.some(isAmbiguous) ? null : chosen;
+  const withoutBootstrap = serverGroups.filter((name) => !marksFirst(name));
+  const groupsPerHost = new Map<string, number>();
+  for (const host of withoutBootstrap.flatMap(hostsOf)) groupsPerHost.set(host, (groupsPerHost.get(host) ?? 0) + 1);
+  const isAmbiguous = (name: string): boolean =>
+    new Set(hostsOf(name).map((host) => groupsPerHost.get(host) === 1)).size > 1;
+  return withoutBootstrap.some(isAmbiguous) ? null : serverGroups;
 }

@@ -43,17 +43,6 @@ export interface CheckResult {
   readonly fix: string | null;
 }
 
-/** A node whose pods a plan evicts or stops. */
-export interface DisruptedNode {
-  /** The inventory name. */
-  readonly host: string;
-  readonly node: string;
-  /** False under `drain: none`, and for a node that is not Ready. */
-  readonly isDrained: boolean;
-  /** The plan deletes the Node. */
-  readonly isRemoved: boolean;
-}
-
 export interface CheckOutcome extends CheckResult {
   /**
    * What the result means for the run. A result that would block is `ignored` if `ignore-preflight` names its check,

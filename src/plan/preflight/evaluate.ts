@@ -1,6 +1,4 @@
-import type { ClusterPlan } from '../plan.js';
-import type { Refusal } from '../refusal.js';
-import { CHECK_CODES, CHECKS, type CheckOutcome, type CheckResult, type Preflight } from './check.js';
+import { CHECK_CODES, CHECKS, type CheckOutcome, type CheckResult } from './check.js';
 import type { Scope } from './scope.js';
 
 /** Decides which results block the run, and sorts them for the report. */
@@ -22,17 +20,4 @@ function effectOf(scope: Scope, { code, status, hosts }: CheckResult): CheckOutc
     (host) => scope.isRepair(host) || (host.needsRejoin && !isOwnFault),
   );
   return isWaived && scope.changing.length > 0 ? 'waived' : 'blocks';
-}
-
-/** Adds the results to a plan, with a refusal for each one that blocks it. */
-export function withPreflight(plan: ClusterPlan, preflight: Preflight): ClusterPlan {
-  const refusals = preflight.results
-    // The membership check reports refusals that the plan already has.
-    .filter(({ effect, code }) => effect === 'blocks' && code !== 'membership')
-    .map(({ code, status, hosts, evidence, fix }): Refusal => {
-      const verdict = status === 'failure' ? 'failed' : 'is inconclusive';
-      const message = `The preflight check ${code} ${verdict}. ${evidence} ${fix} To proceed anyway, set ignore-preflight: ${code}.`;
-      return { code: 'preflight', message, hosts };
-    });
-  return { ...plan, preflight, refusals: [...plan.refusals, ...refusals] };
 }

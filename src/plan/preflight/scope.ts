@@ -1,12 +1,12 @@
 import type { Host } from '../../fleet/fleet.js';
-import { isBareServer } from '../bare-servers.js';
 import { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
+import { isBareServer } from '../host-facts.js';
 import type { Refusal } from '../refusal.js';
 import type { ClusterState } from '../state.js';
 import { type Step, stopsIdleService } from '../step.js';
 import { displacesPods, isPrerequisite, matchesAny, type StepSelector, startsService } from '../step-properties.js';
-import type { DisruptedNode } from './check.js';
+import type { DisruptedNode } from './workloads-objects.js';
 
 /** The hosts that a plan affects, grouped as the preflight checks need them. */
 export class Scope {

@@ -1,3 +1,4 @@
+import { type Known, known } from '../observation.js';
 // The parts of Kubernetes objects that drains and workload checks read.
 
 export type Labels = Readonly<Record<string, string>>;
@@ -117,4 +118,33 @@ const LIST_LIMIT = 20;
 export function abbreviate(items: readonly string[]): string {
   const more = items.length > LIST_LIMIT ? [`and ${items.length - LIST_LIMIT} more`] : [];
   return [...items.slice(0, LIST_LIMIT), ...more].join(', ');
+}
+
+/** The evidence for the workload checks. Each list covers the whole cluster. */
+export interface Workloads {
+  /** The `namespace/name` of each pod that matches runner-selector. */
+  readonly runners: Known<readonly string[]> | { readonly kind: 'invalid'; readonly why: string };
+  readonly pods: Known<readonly Pod[]>;
+  readonly nodes: Known<readonly SchedulingNode[]>;
+  readonly budgets: Known<readonly DisruptionBudget[]>;
+  readonly volumes: Known<readonly Volume[]>;
+}
+
+export const NO_WORKLOADS: Workloads = {
+  runners: known([]),
+  pods: known([]),
+  nodes: known([]),
+  budgets: known([]),
+  volumes: known([]),
+};
+
+/** A node whose pods a plan evicts or stops. */
+export interface DisruptedNode {
+  /** The inventory name. */
+  readonly host: string;
+  readonly node: string;
+  /** False under `drain: none`, and for a node that is not Ready. */
+  readonly isDrained: boolean;
+  /** The plan deletes the Node. */
+  readonly isRemoved: boolean;
 }

@@ -1,37 +1,19 @@
-import { type Known, known, type Unknown, valueOr } from '../observation.js';
+import { type Unknown, valueOr } from '../observation.js';
 import type { Intent } from '../state.js';
-import type { CheckCode, CheckResult, DisruptedNode } from './check.js';
+import type { CheckCode, CheckResult } from './check.js';
+import type { DisruptedNode } from './workloads-objects.js';
 import {
   abbreviate,
-  type DisruptionBudget,
   isEvictable,
   isFinished,
   isTerminating,
   isWorkflowPod,
   keyOf,
   type Pod,
-  type SchedulingNode,
   type Volume,
+  type Workloads,
 } from './workloads-objects.js';
 import { budgetsOf, matchesNode, placementObstacle } from './workloads-scheduling.js';
-
-/** The evidence for the workload checks. Each list covers the whole cluster. */
-export interface Workloads {
-  /** The `namespace/name` of each pod that matches runner-selector. */
-  readonly runners: Known<readonly string[]> | { readonly kind: 'invalid'; readonly why: string };
-  readonly pods: Known<readonly Pod[]>;
-  readonly nodes: Known<readonly SchedulingNode[]>;
-  readonly budgets: Known<readonly DisruptionBudget[]>;
-  readonly volumes: Known<readonly Volume[]>;
-}
-
-export const NO_WORKLOADS: Workloads = {
-  runners: known([]),
-  pods: known([]),
-  nodes: known([]),
-  budgets: known([]),
-  volumes: known([]),
-};
 
 type Finding = Omit<CheckResult, 'code' | 'hosts'>;
 

@@ -64,7 +64,7 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
 
 /** The survivor stays fenced from before its reset until it starts. */
 function mayHaveStarted(facts: Facts, marker: RecoveryMarker): boolean {
-  const { record } = facts.members.recoveries;
+  const record = facts.members.recoveries.lastReset;
   if (record?.id !== marker.id) return false;
   const survivor = facts.host(marker.host);
   if (record.member !== null || survivor === undefined || !isWritable(survivor)) return true;

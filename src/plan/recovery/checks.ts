@@ -149,7 +149,7 @@ const checkNotRestorable: Check = (facts, survivor, request) => {
 
 /** The inventory may still list the lost servers after a recovery, so a repeated command would pass the other checks. */
 const checkNotRepeated: Check = ({ members }, survivor, { snapshot }) => {
-  const { record } = members.recoveries;
+  const record = members.recoveries.lastReset;
   const { name } = survivor;
   if (record?.host !== name || !survivor.hasDatastore || survivor.isSuperseded) return [];
   const time = formatTime(record.id);

@@ -18,7 +18,7 @@ export function recoveryFilesOf(host: HostObservation | null | undefined): Recov
 /** What the hosts' markers and records say about the recoveries of a cluster. */
 export class RecoveryHistory {
   /** The latest finished reset; null if there is none. */
-  readonly record: RecoveryRecord | null;
+  readonly lastReset: RecoveryRecord | null;
   /** The markers of unfinished recoveries, newest first. */
   readonly pending: readonly RecoveryMarker[];
   /** The servers that respond for the cluster as it was before the latest reset. */
@@ -28,23 +28,23 @@ export class RecoveryHistory {
   constructor(state: Pick<ClusterState, 'desired' | 'observed'>) {
     const { observed } = state;
     this.#observed = observed;
-    const hosts = observed.observed ? [...observed.hosts.values()] : [];
+    const hosts = observed.isLive ? [...observed.hosts.values()] : [];
     const files = hosts.map(recoveryFilesOf).filter((each) => each !== NO_FILES);
     const records = files.flatMap(({ record }) => record ?? []).toSorted(newestFirst);
-    this.record = records.find((record) => isOfCluster(record, state)) ?? null;
-    const latest = this.record?.id ?? 0;
+    this.lastReset = records.find((record) => isOfCluster(record, state)) ?? null;
+    const latest = this.lastReset?.id ?? 0;
     // A host is marked before it gets the record, so a record without a marker shows that the recovery ended.
     const hasEnded = files.some(({ marker, record }) => record?.id === latest && marker?.id !== latest);
     this.pending = files
       .flatMap(({ marker }) => marker ?? [])
       .filter(({ id }) => id > latest || (id === latest && !hasEnded))
       .toSorted(newestFirst);
-    this.oldServers = new Set(this.record === null ? [] : this.#findOldServers(this.record));
+    this.oldServers = new Set(this.lastReset === null ? [] : this.#findOldServers(this.lastReset));
   }
 
   /** Whether the host has the record of the latest reset. True if there was none. */
   isCurrent(name: string): boolean {
-    return this.record === null || recoveryFilesOf(this.#observed.hosts.get(name)).record?.id === this.record.id;
+    return this.lastReset === null || recoveryFilesOf(this.#observed.hosts.get(name)).record?.id === this.lastReset.id;
   }
 
   /** Both sides have the same cluster identity, but no etcd member in common. */

@@ -34,7 +34,7 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   const { hosts, members, state } = facts;
   const survivor = facts.host(state.intent.host ?? '');
   if (survivor?.current == null || request.abandons) return [];
-  const isReset = members.recoveries.record?.id === request.id;
+  const isReset = members.recoveries.lastReset?.id === request.id;
   if (!isReset && checkReset(facts, survivor, request).length > 0) return [];
   const unfenced = hosts.filter((host) => !isObserved(host) && mayBeServer(host));
   const lost = [...unfenced, ...unlistedMembers(facts, survivor, request).map((name) => ({ name }))];

@@ -93,7 +93,7 @@ function planVerification(facts: Facts, host: HostFacts): readonly Step[] {
 
 function checkSingleCluster(facts: Facts): readonly Refusal[] {
   const { members } = facts;
-  const isExpected = (members.recoveries.record?.identity ?? members.identity) === members.identity;
+  const isExpected = (members.recoveries.lastReset?.identity ?? members.identity) === members.identity;
   const hosts = isExpected
     ? members.foreignClusters.flatMap((each) => each.hosts)
     : members.apiServers.map(({ name }) => name);

@@ -28,7 +28,7 @@ const stop = (refused: readonly Refusal[]): NextSteps => ({ steps: [], refused }
 
 /** The ID of the recovery that this command continues, or else of a new one. `now` is in seconds since 1970. */
 export function recoveryId({ members, hosts, state }: Facts, snapshot: string | null, now: number): number {
-  const { pending, record } = members.recoveries;
+  const { pending, lastReset: record } = members.recoveries;
   // Markers outlast a recovery that was killed while it removed them.
   const leftover = members.identity === null ? [] : hosts.flatMap(({ recovery }) => recovery.marker ?? []);
   const own = [...pending, ...leftover].find((each) => each.host === state.intent.host && each.snapshot === snapshot);
@@ -40,7 +40,7 @@ export function recoveryId({ members, hosts, state }: Facts, snapshot: string | 
  * around it and remove the markers. Each stage ends on every server before the next begins.
  */
 export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps {
-  const { pending, record } = facts.members.recoveries;
+  const { pending, lastReset: record } = facts.members.recoveries;
   const survivor = facts.host(facts.state.intent.host ?? '');
   if (survivor === undefined) throw new Error('The host to recover from is not in this cluster.');
   const conflicts = [...checkRecoveryFiles(facts), ...checkOwnership(facts, request)];

@@ -75,7 +75,7 @@ export function refusePending(facts: Facts, marker: RecoveryMarker): Refusal {
 /** Why a recovery keeps an ordinary run from changing the cluster. */
 export function checkRecoveries(facts: Facts): readonly Refusal[] {
   const { members, state, hosts } = facts;
-  const { pending, record, oldServers } = members.recoveries;
+  const { pending, lastReset: record, oldServers } = members.recoveries;
   const damaged = checkRecoveryFiles(facts);
   if (damaged.length > 0) return damaged;
   if (pending[0] !== undefined) return [refusePending(facts, pending[0])];
@@ -103,7 +103,7 @@ export function checkRecoveries(facts: Facts): readonly Refusal[] {
 }
 
 export function describeSuperseded({ members }: Facts, names: readonly string[]): string {
-  const { record, oldServers } = members.recoveries;
+  const { lastReset: record, oldServers } = members.recoveries;
   const [has, runs] = names.length === 1 ? ['has', 'runs'] : ['have', 'run'];
   const recovery = record === null ? 'the recovery' : `the recovery from ${record.host} at ${formatTime(record.id)}`;
   const serving = names.some((name) => oldServers.has(name)) ? `, and ${runs} a second cluster` : '';
@@ -134,7 +134,7 @@ export function planShutdown({ state }: Facts, host: HostFacts, why: string): re
  * recovered cluster to prove that they are not needed.
  */
 export function planSuperseded(facts: Facts): readonly Step[] {
-  const { record } = facts.members.recoveries;
+  const record = facts.members.recoveries.lastReset;
   if (record === null || (record.identity ?? facts.members.identity) !== facts.members.identity) return [];
   const why = "The server's datastore is from before the recovery.";
   const hosts = facts.hosts.filter(
@@ -146,7 +146,7 @@ export function planSuperseded(facts: Facts): readonly Step[] {
 
 /** Gives the record to a host that has no old datastore, and removes the marker of a recovery that has ended. */
 export function planRecoveryFiles({ members }: Facts, host: HostFacts): readonly Step[] {
-  const { record: latest, pending } = members.recoveries;
+  const { lastReset: latest, pending } = members.recoveries;
   if (latest === null || !isWritable(host)) return [];
   const member = latest.member ?? members.voters.find((each) => members.hostOf(each) === latest.host)?.name ?? null;
   const record = { ...latest, identity: latest.identity ?? members.identity, member };

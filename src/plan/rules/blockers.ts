@@ -1,10 +1,11 @@
 import { keepsNodeName } from '../../fleet/diff/compare-clusters.js';
 import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
-import { adviseBareServer, isBareServer } from '../bare-servers.js';
+import { adviseBareServer } from '../bare-servers.js';
 import type { Facts } from '../facts.js';
 import { readLog, startService, stopService } from '../host-commands.js';
 import type { HostFacts } from '../host-facts.js';
+import { isBareServer } from '../host-facts.js';
 import { valueOr } from '../observation.js';
 import { adviseOutage, hostsWithLeftoverGuards } from '../outage.js';
 import type { Refusal, RefusalCode } from '../refusal.js';
@@ -49,7 +50,7 @@ function checkIdentityAndRecord(facts: Facts): readonly Refusal[] {
   const { members, state, hosts } = facts;
   const { cluster } = state.desired;
   const { intent, observed } = state;
-  if (!observed.observed) return [];
+  if (!observed.isLive) return [];
   const foreign = checkForeignClusters(facts);
   if (foreign.length > 0) return foreign;
   if (members.identity === null) return explainUnavailableApi(facts);
@@ -123,7 +124,7 @@ const checkReachable: HostCheck = (facts, host) => {
 };
 
 const checkInstalled: HostCheck = (facts, host) =>
-  facts.state.observed.observed && isBareServer(host)
+  facts.state.observed.isLive && isBareServer(host)
     ? blockerOf('not-provisioned', adviseBareServer(facts, host))
     : null;
 
@@ -235,7 +236,7 @@ const checkRunnerNode: HostCheck = ({ state }, { host, name }) =>
 /** Roles cannot change until an inventory that matches the running cluster has been applied once. */
 const checkAdoption: HostCheck = (facts, host) => {
   // A recovery has installed the guards, and the lost servers must be replaced next.
-  const isRepair = rejoinTarget(facts.state.intent) !== null || facts.members.recoveries.record !== null;
+  const isRepair = rejoinTarget(facts.state.intent) !== null || facts.members.recoveries.lastReset !== null;
   if (facts.isAdopted || isRepair || !host.isProvisioned) return null;
   const runs = host.runningRole;
   if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;

@@ -6,7 +6,7 @@ import type { Refusal } from '../refusal.js';
 export function checkPolicies({ state, hosts, members }: Facts): readonly Refusal[] {
   const { review, skipGuards } = state.intent;
   if (review === undefined && !skipGuards) return [];
-  if (!state.observed.observed || members.identity === null) return [];
+  if (!state.observed.isLive || members.identity === null) return [];
   return hosts.filter(changesRoleOrMembership).flatMap((host): readonly Refusal[] => {
     const { name, desiredRole } = host;
     const change = `${name} would ${desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`}`;

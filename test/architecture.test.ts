@@ -7,10 +7,10 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
 /** The top-level modules of src/. Each may import only from those listed before it. */
 const MODULES =
-  'errors log assets problem inventory fleet fitness plan report hosts cluster git settings github reconcile commands action cli index'.split(
+  'errors log assets problem inventory fleet fitness operations state hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
     ' ',
   );
-const PURE = ['inventory', 'fleet', 'fitness', 'plan', 'report'];
+const PURE = ['inventory', 'fleet', 'fitness', 'operations', 'state', 'preflight', 'plan', 'status', 'report'];
 
 const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'));
 const moduleOf = (path: string) => path.replace(/\.ts$/, '').split('/')[0] ?? '';
@@ -50,7 +50,9 @@ it.each(PURE)('%s is pure: no GitHub package, Node.js module, clock or randomnes
   const impure = files.filter(
     (path) =>
       moduleOf(path) === name &&
-      (effects.test(codeOf(path)) || importsOf(path).some((each) => /^(?:@actions|@octokit|node:)/.test(each))),
+      (effects.test(codeOf(path)) ||
+        dependenciesOf(path).some((each) => ['hosts', 'cluster'].includes(moduleOf(each))) ||
+        importsOf(path).some((each) => /^(?:@actions|@octokit|node:)/.test(each))),
   );
   expect(impure).toEqual([]);
 });

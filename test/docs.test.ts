@@ -4,11 +4,11 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { CHECK_CODES } from '../src/plan/preflight/check.js';
-import { NOTE_CODES, REFUSAL_CODES } from '../src/plan/refusal.js';
-import { STATUS_CODES } from '../src/plan/status/status.js';
+import { NOTE_CODES, REFUSAL_CODES } from '../src/operations/refusal.js';
+import { CHECK_CODES } from '../src/preflight/check.js';
 import { PROBLEM_CODES } from '../src/problem.js';
 import { readSettings } from '../src/settings/settings.js';
+import { STATUS_CODES } from '../src/status/status.js';
 import { tryCommand } from './helpers/command.js';
 import { GitRepository } from './helpers/git-server.js';
 import { runHere } from './helpers/run-here.js';
@@ -32,7 +32,7 @@ const blocks = (language: string, page = readme): readonly string[] =>
   [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, 'gm'))].map(([, text = '']) => text);
 
 test('docs/inputs.md has the inputs and outputs of action.yml', async () => {
-  const script = join(root, 'test/tools/input-reference.mjs');
+  const script = join(root, 'scripts/input-reference.mjs');
   expect(await tryCommand(process.execPath, [script, '--check'])).toMatchObject({ code: 0, stderr: '' });
 });
 

@@ -1,6 +1,6 @@
 import { type Command, CommanderError } from 'commander';
 import { UserError } from '../errors.js';
-import { commandNamed } from '../plan/command-properties.js';
+import { commandNamed } from '../operations/command-properties.js';
 import { createProgram } from './program.js';
 
 /** Values by long option name, plus `mode` and `host`. A switch is `true` or `false`. */

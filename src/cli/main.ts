@@ -2,7 +2,7 @@ import { type FrontEnd, invoke } from '../commands/invoke.js';
 import { messageOf, UserError } from '../errors.js';
 import { processLogger } from '../github/logger.js';
 import type { Logger } from '../log.js';
-import { commandNamed, needsHosts } from '../plan/command-properties.js';
+import { commandNamed, needsHosts } from '../operations/command-properties.js';
 import { planToJson } from '../report/plan-json.js';
 import { readAnsibleConfig } from './ansible-config.js';
 import { type Options, readCommandLine } from './arguments.js';

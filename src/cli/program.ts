@@ -1,6 +1,6 @@
 import { Command, Help, Option } from 'commander';
 import { asset } from '../assets.js';
-import { type CommandProperties, commandNamed, type Mode } from '../plan/command-properties.js';
+import { type CommandProperties, commandNamed, type Mode } from '../operations/command-properties.js';
 import { declaredInputs, isSwitch } from './inputs.js';
 
 const GROUPS = {

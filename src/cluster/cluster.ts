@@ -1,9 +1,9 @@
 import type { Host } from '../fleet/fleet.js';
-import type { Known, PendingWork, ServerObservation } from '../plan/observation.js';
-import type { ClusterEvidence } from '../plan/preflight/evidence.js';
-import type { DisruptedNode } from '../plan/preflight/workloads-objects.js';
-import { NO_WORKLOADS, type Workloads } from '../plan/preflight/workloads-objects.js';
-import type { StepResult } from '../plan/step-result.js';
+import type { StepResult } from '../operations/step-result.js';
+import type { Known, PendingWork, ServerObservation } from '../state/observation.js';
+import type { ClusterEvidence } from '../state/preflight-evidence.js';
+import type { DisruptedNode } from '../state/workloads.js';
+import { NO_WORKLOADS, type Workloads } from '../state/workloads.js';
 import type { Kubectl } from './kubectl.js';
 import { type AcquireResult, acquireLock, type LockState, readLockState } from './lock.js';
 import { observeServer } from './observe.js';

@@ -1,4 +1,4 @@
-import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { CORDON } from './observe.js';
 import { json, type Query, query, runQuery } from './query.js';
 import type { Servers } from './servers.js';

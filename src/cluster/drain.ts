@@ -1,7 +1,7 @@
 import { addAbortListener } from 'node:events';
-import { type Known, known } from '../plan/observation.js';
-import { abbreviate, isFinished, isWorkflowPod, keyOf, type Pod } from '../plan/preflight/workloads-objects.js';
-import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { failed, OK, type StepResult } from '../operations/step-result.js';
+import { type Known, known } from '../state/observation.js';
+import { abbreviate, isFinished, isWorkflowPod, keyOf, type Pod } from '../state/workloads.js';
 import { cordon, type NodeState, nodeQuery, takeCordon, uncordon } from './cordon.js';
 import { Eviction, type Obstacle } from './eviction.js';
 import { minutes } from './lock.js';

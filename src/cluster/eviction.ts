@@ -1,13 +1,6 @@
-import { valueOr } from '../plan/observation.js';
-import {
-  type DisruptionBudget,
-  isEvictable,
-  isFinished,
-  isTerminating,
-  keyOf,
-  type Pod,
-} from '../plan/preflight/workloads-objects.js';
-import { budgetsOf } from '../plan/preflight/workloads-scheduling.js';
+import { valueOr } from '../state/observation.js';
+import { budgetsOf } from '../state/scheduling.js';
+import { type DisruptionBudget, isEvictable, isFinished, isTerminating, keyOf, type Pod } from '../state/workloads.js';
 import type { KubectlCall } from './kubectl.js';
 import { runQuery } from './query.js';
 import type { Servers } from './servers.js';

@@ -3,7 +3,7 @@ import { isLoopback, parseJoinUrl } from '../fleet/join-url.js';
 import type { K3sCommands } from '../hosts/hosts.js';
 import { redactSecrets } from '../hosts/redact.js';
 import type { Connection, Result } from '../hosts/ssh/connection.js';
-import { type Known, known, unknown, valueOr } from '../plan/observation.js';
+import { type Known, known, unknown, valueOr } from '../state/observation.js';
 
 /** One kubectl invocation. No argument may contain a line break. */
 export interface KubectlCall {

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { type Known, known, unknown, valueOr } from '../plan/observation.js';
-import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { failed, OK, type StepResult } from '../operations/step-result.js';
+import { type Known, known, unknown, valueOr } from '../state/observation.js';
 import { create, type KubectlCall } from './kubectl.js';
 import type { Servers } from './servers.js';
 import { list, type Row } from './table.js';

@@ -7,8 +7,8 @@ import {
   type ServerObservation,
   unknown,
   valueOr,
-} from '../plan/observation.js';
-import { formatTaint, hasRoleKey } from '../plan/taint.js';
+} from '../state/observation.js';
+import { formatTaint, hasRoleKey } from '../state/taint.js';
 import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
 import { passwordSecretOf, passwordVerifier } from './node-password.js';
 import { parseRecord } from './record.js';

@@ -1,6 +1,6 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
-import { type Known, known, unknown } from '../plan/observation.js';
-import type { ClusterEvidence, UpgradePlan } from '../plan/preflight/evidence.js';
+import { type Known, known, unknown } from '../state/observation.js';
+import type { ClusterEvidence, UpgradePlan } from '../state/preflight-evidence.js';
 import { type Kubectl, readApiUrl } from './kubectl.js';
 import { list } from './table.js';
 

@@ -1,3 +1,4 @@
+import type { StepResult } from '../operations/step-result.js';
 import {
   isSameWork,
   type Known,
@@ -6,8 +7,7 @@ import {
   NO_PENDING_WORK,
   type PendingWork,
   unknown,
-} from '../plan/observation.js';
-import type { StepResult } from '../plan/step-result.js';
+} from '../state/observation.js';
 import { create } from './kubectl.js';
 import type { ClusterOptions } from './options.js';
 import type { Servers } from './servers.js';

@@ -1,8 +1,8 @@
 // Runner jobs on a node that is being drained.
 
-import { valueOr } from '../plan/observation.js';
-import { isWorkflowPod, keyOf, type Pod, WORKFLOW_LABEL } from '../plan/preflight/workloads-objects.js';
-import { tolerates } from '../plan/preflight/workloads-scheduling.js';
+import { valueOr } from '../state/observation.js';
+import { tolerates } from '../state/scheduling.js';
+import { isWorkflowPod, keyOf, type Pod, WORKFLOW_LABEL } from '../state/workloads.js';
 import type { KubectlCall } from './kubectl.js';
 import { query, runQuery } from './query.js';
 import type { Servers } from './servers.js';

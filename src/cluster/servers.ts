@@ -1,4 +1,4 @@
-import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { Kubectl, KubectlCall, KubectlResult } from './kubectl.js';
 
 const NO_SERVER = 'no server in the cluster is responding';

@@ -1,5 +1,5 @@
-import { type NodeObservation, type ServerObservation, valueOr } from '../plan/observation.js';
-import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { failed, OK, type StepResult } from '../operations/step-result.js';
+import { type NodeObservation, type ServerObservation, valueOr } from '../state/observation.js';
 import { drain, patchNode, uncordon } from './drain.js';
 import type { Kubectl } from './kubectl.js';
 import { passwordSecretOf } from './node-password.js';

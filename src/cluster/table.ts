@@ -1,4 +1,4 @@
-import { type Known, known, unknown } from '../plan/observation.js';
+import { type Known, known, unknown } from '../state/observation.js';
 import type { Kubectl, KubectlResult } from './kubectl.js';
 
 /**

@@ -1,5 +1,5 @@
-import { failed, type StepResult } from '../plan/step-result.js';
-import { formatTaint, includesTaint, parseTaint, type Taint } from '../plan/taint.js';
+import { failed, type StepResult } from '../operations/step-result.js';
+import { formatTaint, includesTaint, parseTaint, type Taint } from '../state/taint.js';
 import type { Servers } from './servers.js';
 import { list } from './table.js';
 

@@ -1,5 +1,5 @@
-import { valueOr } from '../plan/observation.js';
-import type { Workloads } from '../plan/preflight/workloads-objects.js';
+import { valueOr } from '../state/observation.js';
+import type { Workloads } from '../state/workloads.js';
 import {
   type DisruptionBudget,
   isFinished,
@@ -9,7 +9,7 @@ import {
   type SchedulingNode,
   type Volume,
   WORKFLOW_LABEL,
-} from '../plan/preflight/workloads-objects.js';
+} from '../state/workloads.js';
 import type { Kubectl, KubectlResult } from './kubectl.js';
 import { json, type Query, query } from './query.js';
 

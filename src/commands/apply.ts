@@ -1,15 +1,15 @@
 import { unreviewed } from '../github/reviewed-plan.js';
-import { Facts } from '../plan/facts.js';
+import { APPLY, remedyOf } from '../operations/remedy.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
-import { APPLY, remedyOf } from '../plan/remedy.js';
-import type { Review } from '../plan/state.js';
 import type { Assessment } from '../reconcile/assess.js';
 import type { RunFailure } from '../reconcile/ending.js';
 import { type ApplyResult, applyCluster } from '../reconcile/execute.js';
 import { isFullyBlocked, planWithPreflight } from '../reconcile/preflight.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { describeStep } from '../report/text.js';
+import { Facts } from '../state/facts.js';
+import type { Review } from '../state/state.js';
 import { withClients } from './clients.js';
 import { confirmPlans, limitTo } from './confirmation.js';
 import { type CommandContext, createReport } from './context.js';

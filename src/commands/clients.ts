@@ -6,11 +6,11 @@ import { runUrl } from '../github/events.js';
 import { createHosts } from '../hosts/hosts.js';
 import { createConnector } from '../hosts/ssh/connection.js';
 import { readPrivateKeys } from '../hosts/ssh/private-key.js';
-import { COMMANDS } from '../plan/command-properties.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
-import { hostsToContact } from '../plan/state.js';
 import { type Assessment, assess } from '../reconcile/assess.js';
 import type { Clients } from '../reconcile/observe.js';
+import { hostsToContact } from '../state/state.js';
 import type { CommandContext } from './context.js';
 
 /** Access to the fleet's hosts and clusters. All clients share one set of connections. */

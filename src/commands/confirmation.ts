@@ -1,13 +1,13 @@
 import { UserError } from '../errors.js';
-import { Facts } from '../plan/facts.js';
-import { isSameWork } from '../plan/observation.js';
+import type { Step } from '../operations/step.js';
+import { changesRole, isDisruptive } from '../operations/step-properties.js';
+import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { storedWork, workAfterSuccess } from '../plan/pending-work.js';
 import type { ClusterPlan } from '../plan/plan.js';
-import type { Step } from '../plan/step.js';
-import { changesRole, isDisruptive } from '../plan/step-properties.js';
-import { failed, OK, type StepResult } from '../plan/step-result.js';
 import type { Assessment } from '../reconcile/assess.js';
 import { describeStep } from '../report/text.js';
+import { Facts } from '../state/facts.js';
+import { isSameWork } from '../state/observation.js';
 import { type CommandContext, createReport } from './context.js';
 import { describeSource, recordWarning } from './source.js';
 

@@ -1,15 +1,15 @@
 import { UserError } from '../errors.js';
 import type { Repository } from '../git/repository.js';
 import { type RunContext, repositoryUrl } from '../github/events.js';
-import { COMMANDS } from '../plan/command-properties.js';
+import { type Fleets, readFleets } from '../loading/read-fleets.js';
+import { createSops } from '../loading/sops.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
-import type { Intent } from '../plan/state.js';
-import { type Fleets, readFleets } from '../reconcile/read-fleets.js';
-import { createSops } from '../reconcile/sops.js';
 import type { RunReport } from '../report/run.js';
 import { withLocation } from '../report/text.js';
 import type { Settings } from '../settings/settings.js';
+import type { Intent } from '../state/state.js';
 import type { Io } from './io.js';
 
 /** The input of every command: the request, and the fleet as declared at the base and head commits. */

@@ -1,9 +1,9 @@
-import { Facts } from '../plan/facts.js';
 import { makePlan } from '../plan/make-plan.js';
-import { valueOr } from '../plan/observation.js';
 import type { Assessment } from '../reconcile/assess.js';
 import { confirmDrift } from '../reconcile/confirm-drift.js';
 import type { RunReport } from '../report/run.js';
+import { Facts } from '../state/facts.js';
+import { valueOr } from '../state/observation.js';
 import type { FleetAccess } from './clients.js';
 import type { CommandContext } from './context.js';
 import { planObserved } from './plan.js';

@@ -7,7 +7,7 @@ import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../githu
 import { checkRunOutput, type Destinations, publishFailure, publishReport, publishSkipped } from '../github/publish.js';
 import { connectWorkflow, docsUrl, type Workflow } from '../github/workflow.js';
 import type { Logger } from '../log.js';
-import { COMMANDS, changesHosts } from '../plan/command-properties.js';
+import { COMMANDS, changesHosts } from '../operations/command-properties.js';
 import type { Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { deprecationNotices } from '../settings/deprecated-inputs.js';

@@ -1,7 +1,7 @@
 import type { Workstation } from '../hosts/ssh/options.js';
 import type { Logger } from '../log.js';
-import type { Review } from '../plan/state.js';
 import type { RunReport } from '../report/run.js';
+import type { Review } from '../state/state.js';
 
 /** What a user at a command line adds to a run. */
 export interface Operator {

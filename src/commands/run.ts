@@ -2,7 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { openRepository, type Repository } from '../git/repository.js';
 import type { RunContext } from '../github/events.js';
-import type { Mode } from '../plan/command-properties.js';
+import type { Mode } from '../operations/command-properties.js';
 import type { RunReport } from '../report/run.js';
 import type { Settings } from '../settings/settings.js';
 import { apply } from './apply.js';

@@ -1,5 +1,5 @@
 import { UserError } from '../errors.js';
-import { commandNamed } from '../plan/command-properties.js';
+import { commandNamed } from '../operations/command-properties.js';
 import { formatList } from '../report/text.js';
 import type { CommandContext } from './context.js';
 

@@ -1,7 +1,7 @@
 import { UserError } from '../errors.js';
-import type { ClusterStatus } from '../plan/status/status.js';
 import { readStatus } from '../reconcile/status.js';
 import type { RunReport } from '../report/run.js';
+import type { ClusterStatus } from '../status/status.js';
 import { withClients } from './clients.js';
 import { type CommandContext, createReport } from './context.js';
 

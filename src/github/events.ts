@@ -1,5 +1,5 @@
 import { UserError } from '../errors.js';
-import { COMMANDS, changesHosts, type Mode, modesWhere, needsHosts } from '../plan/command-properties.js';
+import { COMMANDS, changesHosts, type Mode, modesWhere, needsHosts } from '../operations/command-properties.js';
 import type { Settings } from '../settings/settings.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;

@@ -1,5 +1,5 @@
 import type { Logger } from '../log.js';
-import { COMMANDS } from '../plan/command-properties.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import { annotationsOf } from '../report/annotations.js';
 import { type Block, rewordBlocks } from '../report/block.js';
 import { documentOf, titleOf } from '../report/document.js';

@@ -1,12 +1,12 @@
 import { context } from '@actions/github';
 import type { Logger } from '../log.js';
-import { COMMANDS } from '../plan/command-properties.js';
-import type { Review } from '../plan/state.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import { isUnchanged } from '../report/document.js';
 import { prose } from '../report/escape.js';
 import type { Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
 import type { Settings } from '../settings/settings.js';
+import type { Review } from '../state/state.js';
 import { CheckRun, type OpenCheckRun } from './check-run.js';
 import { connectGitHub } from './client.js';
 import { syncDriftIssue } from './drift-issue.js';

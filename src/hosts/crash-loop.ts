@@ -1,4 +1,4 @@
-import type { ServiceState } from '../plan/observation.js';
+import type { ServiceState } from '../state/observation.js';
 
 /** A process that has lived this long is not about to exit again. One that is not ready yet gets more time. */
 const STABLE_SECONDS = { running: 10, starting: 60 };

@@ -1,6 +1,6 @@
 import { metricValue } from '../fitness/metrics.js';
-import { known, unknown } from '../plan/observation.js';
-import type { DatastoreEvidence } from '../plan/status/evidence.js';
+import { known, unknown } from '../state/observation.js';
+import type { DatastoreEvidence } from '../state/status-evidence.js';
 import { ETCD_HEALTH, etcdHealth, type ProbeTarget, REQUEST_FUNCTIONS } from './preflight.js';
 import { describeFailure, quote } from './scripts.js';
 

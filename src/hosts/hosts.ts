@@ -1,5 +1,6 @@
 import type { Host, Role } from '../fleet/fleet.js';
-import type { ConfigProblem } from '../plan/config-problem.js';
+import type { StepResult } from '../operations/step-result.js';
+import type { ConfigProblem } from '../state/config-problem.js';
 import {
   type HostObservation,
   type Known,
@@ -7,11 +8,10 @@ import {
   type ServiceObservation,
   type UrlProbe,
   valueOr,
-} from '../plan/observation.js';
-import type { HostEvidence, StartEvidence } from '../plan/preflight/evidence.js';
-import type { SourceEvidence } from '../plan/recovery/request.js';
-import type { DatastoreEvidence } from '../plan/status/evidence.js';
-import type { StepResult } from '../plan/step-result.js';
+} from '../state/observation.js';
+import type { HostEvidence, StartEvidence } from '../state/preflight-evidence.js';
+import type { SourceEvidence } from '../state/recovery-request.js';
+import type { DatastoreEvidence } from '../state/status-evidence.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
 import { readEtcdStatus } from './etcd-status.js';

@@ -1,4 +1,4 @@
-import { type ConfigProblem, configFailure } from '../plan/config-problem.js';
+import { type ConfigProblem, configFailure } from '../state/config-problem.js';
 import type { PrepareStep } from './runtime.js';
 import { DIRECTORY_FUNCTIONS, quote, REGRADE_LEVEL } from './scripts.js';
 import type { Connection } from './ssh/connection.js';

@@ -1,5 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
-import { type Known, known, unknown } from '../plan/observation.js';
+import { type Known, known, unknown } from '../state/observation.js';
 import { describeFailure, quote } from './scripts.js';
 import type { Connection } from './ssh/connection.js';
 

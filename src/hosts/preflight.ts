@@ -1,11 +1,11 @@
-import { type Known, known, unknown } from '../plan/observation.js';
+import { type Known, known, unknown } from '../state/observation.js';
 import {
   type Endpoint,
   type EtcdHealth,
   formatEndpoint,
   type HostEvidence,
   type PortState,
-} from '../plan/preflight/evidence.js';
+} from '../state/preflight-evidence.js';
 import { firstLine } from './output.js';
 import { describeFailure, quote } from './scripts.js';
 import type { Connection } from './ssh/connection.js';

@@ -1,5 +1,5 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
-import { known, type UrlProbe, unknown } from '../plan/observation.js';
+import { known, type UrlProbe, unknown } from '../state/observation.js';
 import { type ProbeTarget, portState, REQUEST_FUNCTIONS } from './preflight.js';
 import { describeFailure, quote } from './scripts.js';
 

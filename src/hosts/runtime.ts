@@ -1,10 +1,10 @@
 import type { Host } from '../fleet/fleet.js';
-import type { ConfigProblem } from '../plan/config-problem.js';
-import type { HostObservation, Known, ReachedHost } from '../plan/observation.js';
-import type { StartEvidence } from '../plan/preflight/evidence.js';
-import type { SourceEvidence } from '../plan/recovery/request.js';
-import type { HostAction, Step } from '../plan/step.js';
-import type { StepResult } from '../plan/step-result.js';
+import type { HostAction, Step } from '../operations/step.js';
+import type { StepResult } from '../operations/step-result.js';
+import type { ConfigProblem } from '../state/config-problem.js';
+import type { HostObservation, Known, ReachedHost } from '../state/observation.js';
+import type { StartEvidence } from '../state/preflight-evidence.js';
+import type { SourceEvidence } from '../state/recovery-request.js';
 import type { DatastoreQuery } from './recovery/datastore.js';
 import type { Connection } from './ssh/connection.js';
 

@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
 import { isScalar, parseDocument } from 'yaml';
 import type { Host } from '../fleet/fleet.js';
-import { type ConfigProblem, configFailure } from '../plan/config-problem.js';
-import { type Known, known, type ServiceObservation, unknown } from '../plan/observation.js';
-import type { DatastoreEvidence } from '../plan/status/evidence.js';
+import { type ConfigProblem, configFailure } from '../state/config-problem.js';
+import { type Known, known, type ServiceObservation, unknown } from '../state/observation.js';
+import type { DatastoreEvidence } from '../state/status-evidence.js';
 import type { DataDirectory } from './manifests.js';
 import { describeFailure, quote } from './scripts.js';
 import type { Connection } from './ssh/connection.js';

@@ -1,6 +1,6 @@
 import { asset } from '../assets.js';
-import { type Known, known, unknown } from '../plan/observation.js';
-import type { TokenDigest } from '../plan/preflight/evidence.js';
+import { type Known, known, unknown } from '../state/observation.js';
+import type { TokenDigest } from '../state/preflight-evidence.js';
 
 /** Defines the shell function `token_digest`, so that tokens can be compared without leaving their hosts. */
 export const TOKEN_DIGEST: string = asset('hosts/token-digest.sh');

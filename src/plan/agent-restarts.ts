@@ -1,10 +1,10 @@
+import type { Refusal } from '../operations/refusal.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { memoize } from '../state/memoize.js';
+import { trustsForeignCa } from '../state/trust.js';
 import { checkHosts } from './end-state.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
 import { type HostPlan, proceed, step } from './host-plan.js';
-import { memoize } from './memoize.js';
-import type { Refusal } from './refusal.js';
-import { trustsForeignCa } from './trust.js';
 
 // Restarts of agents that keep their role: rollouts and repairs.
 

@@ -1,8 +1,8 @@
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
-import { isBareServer } from './host-facts.js';
-import { type Advice, APPLY, advise, rejoin } from './remedy.js';
-import type { Step } from './step.js';
+import { type Advice, APPLY, advise, rejoin } from '../operations/remedy.js';
+import type { Step } from '../operations/step.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { isBareServer } from '../state/host-facts.js';
 
 // A declared server without k3s. Provisioning tools start k3s as they install it, which bootstraps a second cluster on
 // the first server, and joins any other without the safety rules. The host is therefore fenced before the installation.

@@ -1,16 +1,16 @@
+import type { Refusal } from '../operations/refusal.js';
+import type { Step } from '../operations/step.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { isSleepingAgent } from '../state/sleeping-agents.js';
+import { trustsForeignCa } from '../state/trust.js';
 import { planBareServers } from './bare-servers.js';
 import { checkClusterExists, checkEndState } from './end-state.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
 import { type NextSteps, needsEtcdMigration, planFiles, planHost, planUnfencing } from './host-steps.js';
 import { planRecoveryFiles, planSuperseded } from './recovery/superseded.js';
-import type { Refusal } from './refusal.js';
 import { restoreQuorum } from './restore-quorum.js';
 import { clusterBlockers, hostBlocker } from './rules/blockers.js';
 import { schedule } from './schedule.js';
-import { isSleepingAgent } from './sleeping-agents.js';
-import type { Step } from './step.js';
-import { trustsForeignCa } from './trust.js';
 
 // The runs that bring hosts to their declared roles. They differ in which hosts may change and in what ends them.
 

@@ -1,7 +1,7 @@
+import type { Step } from '../operations/step.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
 import { shortfallOf } from './end-state.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
-import type { Step } from './step.js';
 
 /** What the steps correct on a host whose inventory entry has not changed, as clauses. An update of the guards is none. */
 export function differencesOf(facts: Facts, host: HostFacts, steps: readonly Step[]): readonly string[] {

@@ -1,12 +1,12 @@
-import { COMMANDS } from './command-properties.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
-import type { Refusal, RefusalCode } from './refusal.js';
-import { MANUAL } from './remedy.js';
+import { COMMANDS } from '../operations/command-properties.js';
+import type { Refusal, RefusalCode } from '../operations/refusal.js';
+import { MANUAL } from '../operations/remedy.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { isDriftCheck } from '../state/run.js';
+import { isSleepingAgent } from '../state/sleeping-agents.js';
+import { trustsForeignCa } from '../state/trust.js';
 import { faultOf, repairOf } from './repairs.js';
-import { isDriftCheck } from './run.js';
-import { isSleepingAgent } from './sleeping-agents.js';
-import { trustsForeignCa } from './trust.js';
 
 // What "the cluster is right" means. The check does not depend on the planner, so a host that the planner has no step
 // for cannot pass unnoticed. A plan applies it to the predicted state, and a run to the observed one.

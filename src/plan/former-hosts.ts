@@ -1,10 +1,10 @@
 import { compareClusters, projectOf } from '../fleet/diff/compare-clusters.js';
 import type { Fleet } from '../fleet/fleet.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import type { DesiredHost } from '../state/state.js';
+import { trustsForeignCa } from '../state/trust.js';
 import { clusterIn, type PlanInput } from './plan-inputs.js';
-import type { DesiredHost } from './state.js';
-import { trustsForeignCa } from './trust.js';
 
 // Hosts that neither the base nor the head lists, but that may still be in the cluster: those of a commit in between,
 // and those that were unreachable when they were removed.

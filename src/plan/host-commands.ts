@@ -1,6 +1,6 @@
 import { dockerCommand, type Role } from '../fleet/fleet.js';
-import type { HostFacts } from './host-facts.js';
-import { APPLY, type HostCommand, type RemedyAction, shellWords } from './remedy.js';
+import { APPLY, type HostCommand, type RemedyAction, shellWords } from '../operations/remedy.js';
+import type { HostFacts } from '../state/host-facts.js';
 
 // The commands that a remedy has the operator run on a host, for either runtime.
 

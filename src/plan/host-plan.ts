@@ -1,6 +1,6 @@
-import type { HostFacts } from './host-facts.js';
-import type { Refusal } from './refusal.js';
-import type { ClusterAction, HostAction, Step } from './step.js';
+import type { Refusal } from '../operations/refusal.js';
+import type { ClusterAction, HostAction, Step } from '../operations/step.js';
+import type { HostFacts } from '../state/host-facts.js';
 
 /** The next steps for a host, or the reason why they are refused. The steps run in order, and the host is then observed again. */
 export interface HostPlan {

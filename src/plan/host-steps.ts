@@ -1,14 +1,14 @@
 import type { Role } from '../fleet/fleet.js';
+import type { Refusal } from '../operations/refusal.js';
+import type { Step } from '../operations/step.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import type { ReachedHost } from '../state/observation.js';
+import { isDriftCheck } from '../state/run.js';
 import { agentRepairReason, needsAgentRollout, planAgentRollout, restartAgent } from './agent-restarts.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
 import { type HostPlan, NO_STEPS, proceed, step } from './host-plan.js';
-import type { ReachedHost } from './observation.js';
-import type { Refusal } from './refusal.js';
 import { nextTaintAction } from './role-taints.js';
 import { checkMemberJoin, checkMemberRemoval, checkServerRestart, checkWaitingJoin } from './rules/membership.js';
-import { isDriftCheck } from './run.js';
-import type { Step } from './step.js';
 
 export { step } from './host-plan.js';
 

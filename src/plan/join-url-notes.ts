@@ -1,7 +1,7 @@
 import { joinVariablesOf } from '../fleet/variables.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
-import type { Note } from './refusal.js';
+import type { Note } from '../operations/refusal.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
 
 /** Explains what happens to the join URLs that the inventory does not declare. */
 export function joinUrlNotes(facts: Facts): readonly Note[] {

@@ -1,19 +1,19 @@
 import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
-import { Facts } from './facts.js';
+import { NOT_RUN } from '../preflight/check.js';
+import { checkClientEndpoints } from '../preflight/clients.js';
+import { evaluate } from '../preflight/evaluate.js';
+import { Scope } from '../preflight/scope.js';
+import { Facts } from '../state/facts.js';
+import type { Observation } from '../state/observation.js';
+import { rejoinTarget } from '../state/run.js';
+import type { Intent } from '../state/state.js';
 import { notesOf } from './notes.js';
-import type { Observation } from './observation.js';
 import { observedChanges } from './observed-changes.js';
 import { assumeBase } from './offline.js';
 import { pendingNotes } from './pending-notes.js';
 import { type ClusterPlan, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
-import { NOT_RUN } from './preflight/check.js';
-import { checkClientEndpoints } from './preflight/clients.js';
-import { evaluate } from './preflight/evaluate.js';
-import { Scope } from './preflight/scope.js';
-import { rejoinTarget } from './run.js';
-import type { Intent } from './state.js';
 
 /** Plans one cluster. If `observed` is null, the plan is offline and assumes that the hosts match the base commit. */
 export function makePlan(input: PlanInput, intent: Intent, observed: Observation | null): ClusterPlan {

@@ -1,11 +1,11 @@
+import { Facts, type SafetyRules } from '../state/facts.js';
+import { runOf } from '../state/run.js';
+import { type ClusterState, hostsToContact } from '../state/state.js';
 import { planApply, planDrift, planRejoin, planRollback } from './converge.js';
-import { Facts, type SafetyRules } from './facts.js';
 import type { NextSteps } from './host-steps.js';
 import { planRecovery } from './recovery/steps.js';
 import { checkRecoveries } from './recovery/superseded.js';
 import { restoreQuorum } from './restore-quorum.js';
-import { runOf } from './run.js';
-import { type ClusterState, hostsToContact } from './state.js';
 import { planStopManaging } from './stop-managing.js';
 
 /** The steps that may run now. The function is pure and stateless, so any run can resume an interrupted one. */

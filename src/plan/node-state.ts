@@ -1,7 +1,7 @@
 import { withArticle } from '../fleet/fleet.js';
-import type { HostFacts } from './host-facts.js';
-import type { MemberState } from './members.js';
-import type { Note } from './refusal.js';
+import type { Note } from '../operations/refusal.js';
+import type { HostFacts } from '../state/host-facts.js';
+import type { MemberState } from '../state/members.js';
 
 const MEMBERSHIP: Readonly<Record<MemberState, string>> = {
   voter: 'It is an etcd voter.',

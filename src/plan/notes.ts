@@ -1,15 +1,15 @@
 import { parseK3sVersion } from '../fleet/k3s-version.js';
-import { COMMANDS } from './command-properties.js';
-import { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
+import { COMMANDS } from '../operations/command-properties.js';
+import type { Note } from '../operations/refusal.js';
+import { APPLY, inline, quoteCommands, type RemedyAction } from '../operations/remedy.js';
+import { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { type ClusterState, hostsToContact } from '../state/state.js';
 import { joinUrlNotes } from './join-url-notes.js';
 import { hostsWithLeftoverGuards } from './outage.js';
 import { pendingRestartNotes } from './pending-restarts.js';
 import { recoveryNotes, supersededNotes } from './recovery/notes.js';
-import type { Note } from './refusal.js';
-import { APPLY, inline, quoteCommands, type RemedyAction } from './remedy.js';
 import { adviseInstallation } from './repairs.js';
-import { type ClusterState, hostsToContact } from './state.js';
 
 /** By minor version, the k3s patch release of March 2025. */
 const MARCH_2025_PATCH: Readonly<Record<string, number>> = { 30: 11, 31: 7, 32: 3 };

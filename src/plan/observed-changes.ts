@@ -1,10 +1,10 @@
 import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import { type Role, withArticle } from '../fleet/fleet.js';
+import { isRoutine } from '../operations/step-properties.js';
+import type { Scope } from '../preflight/scope.js';
+import type { HostFacts } from '../state/host-facts.js';
 import { differencesOf } from './differences.js';
-import type { HostFacts } from './host-facts.js';
-import type { Scope } from './preflight/scope.js';
-import { isRoutine } from './step-properties.js';
 
 /**
  * Corrects the changes between two commits by what the hosts run. The base commit does not describe the hosts if an

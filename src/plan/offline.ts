@@ -1,5 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
-import { assumedNodeName } from './node-names.js';
+import { assumedNodeName } from '../state/node-names.js';
 import {
   known,
   type Member,
@@ -10,8 +10,8 @@ import {
   type ServerObservation,
   type ServiceObservation,
   unknown,
-} from './observation.js';
-import type { Desired, DesiredHost } from './state.js';
+} from '../state/observation.js';
+import type { Desired, DesiredHost } from '../state/state.js';
 
 /** A placeholder for values that only the servers can provide. Reports never show it. */
 const ASSUMED = 'the cluster';

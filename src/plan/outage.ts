@@ -1,12 +1,20 @@
-import type { Facts } from './facts.js';
+import {
+  type Advice,
+  APPLY,
+  advise,
+  quoteCommands,
+  type RemedyAction,
+  STATUS,
+  withFallback,
+} from '../operations/remedy.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { quorumOf } from '../state/members.js';
+import { valueOr } from '../state/observation.js';
+import { metricsOf, newestSnapshot, type StatusEvidence } from '../state/status-evidence.js';
+import { isForeign, isObserved, membershipOf, runningMajority, sqliteOwners, votersToStart } from '../state/voters.js';
 import { readLog, releaseGuards, startProject, startService } from './host-commands.js';
-import type { HostFacts } from './host-facts.js';
 import { listOf, namesOf } from './host-names.js';
-import { quorumOf } from './members.js';
-import { valueOr } from './observation.js';
-import { type Advice, APPLY, advise, quoteCommands, type RemedyAction, STATUS, withFallback } from './remedy.js';
-import { metricsOf, newestSnapshot, type StatusEvidence } from './status/evidence.js';
-import { isForeign, isObserved, membershipOf, runningMajority, sqliteOwners, votersToStart } from './voters.js';
 
 /** The least destructive way to bring back a cluster whose API does not respond. Only a status has `evidence`. */
 export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {

@@ -1,11 +1,11 @@
-import { changesHosts } from './command-properties.js';
+import { changesHosts } from '../operations/command-properties.js';
+import type { Note } from '../operations/refusal.js';
+import { APPLY, quoteCommands, STATUS } from '../operations/remedy.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { rejoinTarget } from '../state/run.js';
+import { hasDeferredFiles, isSleepingAgent } from '../state/sleeping-agents.js';
 import { isTolerated, refuseShortfall, shortfallOf } from './end-state.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
-import type { Note } from './refusal.js';
-import { APPLY, quoteCommands, STATUS } from './remedy.js';
-import { rejoinTarget } from './run.js';
-import { hasDeferredFiles, isSleepingAgent } from './sleeping-agents.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
 export function pendingNotes(facts: Facts): readonly Note[] {

@@ -1,6 +1,6 @@
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
-import type { Note } from './refusal.js';
+import type { Note } from '../operations/refusal.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
 
 /** Notes about nodes that run with outdated settings, and about what the next playbook run does to them. */
 export function pendingRestartNotes({ state }: Facts, hosts: readonly HostFacts[]): readonly Note[] {

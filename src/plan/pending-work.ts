@@ -1,10 +1,16 @@
+import { type Step, stopsIdleService } from '../operations/step.js';
+import {
+  joinsOrLeaves,
+  type StepTest,
+  startsOrStopsService,
+  startsService,
+  stopsService,
+} from '../operations/step-properties.js';
+import type { Facts } from '../state/facts.js';
+import type { PendingWork } from '../state/observation.js';
+import { NO_PENDING_WORK } from '../state/observation.js';
+import { hasDeferredFiles, isSleepingAgent } from '../state/sleeping-agents.js';
 import { shortfallOf } from './end-state.js';
-import type { Facts } from './facts.js';
-import type { PendingWork } from './observation.js';
-import { NO_PENDING_WORK } from './observation.js';
-import { hasDeferredFiles, isSleepingAgent } from './sleeping-agents.js';
-import { type Step, stopsIdleService } from './step.js';
-import { joinsOrLeaves, type StepTest, startsOrStopsService, startsService, stopsService } from './step-properties.js';
 
 // What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
 

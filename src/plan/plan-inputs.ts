@@ -4,8 +4,8 @@ import { findBaseCluster } from '../fleet/diff/continuity.js';
 import type { Cluster, Fleet, Host } from '../fleet/fleet.js';
 import { asEnabled } from '../fleet/topology/assign-roles.js';
 import { isExample } from '../inventory/paths.js';
-import type { Note } from './refusal.js';
-import { type Desired, desiredState } from './state.js';
+import type { Note } from '../operations/refusal.js';
+import { type Desired, desiredState } from '../state/state.js';
 import { validateEdit } from './validate-edit.js';
 
 /** The commit that the head is compared with. */

@@ -1,15 +1,15 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Cluster } from '../fleet/fleet.js';
-import type { Mode } from './command-properties.js';
-import { Facts } from './facts.js';
-import { quorumOf } from './members.js';
+import type { Mode } from '../operations/command-properties.js';
+import type { Note, Refusal } from '../operations/refusal.js';
+import type { Step } from '../operations/step.js';
+import type { Preflight } from '../preflight/check.js';
+import { Facts } from '../state/facts.js';
+import { quorumOf } from '../state/members.js';
+import { valueOr } from '../state/observation.js';
+import type { ClusterState } from '../state/state.js';
 import { nextSteps } from './next-steps.js';
-import { valueOr } from './observation.js';
 import { predict } from './predict.js';
-import type { Preflight } from './preflight/check.js';
-import type { Note, Refusal } from './refusal.js';
-import type { ClusterState } from './state.js';
-import type { Step } from './step.js';
 
 /** The etcd voters before and after a step, by inventory name. A member outside the inventory has its node name. */
 export interface Voters {

@@ -1,7 +1,8 @@
 import { assertNever } from '../errors.js';
 import type { Role } from '../fleet/fleet.js';
-import { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
+import type { Step } from '../operations/step.js';
+import { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
 import {
   type DatastoreObservation,
   known,
@@ -13,9 +14,8 @@ import {
   type ServerObservation,
   type ServiceObservation,
   valueOr,
-} from './observation.js';
-import type { ClusterState } from './state.js';
-import type { Step } from './step.js';
+} from '../state/observation.js';
+import type { ClusterState } from '../state/state.js';
 
 /** The state that will be observed after a step succeeds. */
 export function predict(step: Step, state: ClusterState): ClusterState {

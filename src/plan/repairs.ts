@@ -1,11 +1,6 @@
 import { type Role, withArticle } from '../fleet/fleet.js';
 import { roleEdit } from '../fleet/topology/role-edit.js';
-import { adviseBareServer } from './bare-servers.js';
-import type { Facts } from './facts.js';
-import { readLog, startProject, startService, stopServer } from './host-commands.js';
-import type { HostFacts } from './host-facts.js';
-import { isBareServer } from './host-facts.js';
-import type { RefusalCode } from './refusal.js';
+import type { RefusalCode } from '../operations/refusal.js';
 import {
   type Advice,
   APPLY,
@@ -17,9 +12,14 @@ import {
   rejoin,
   STATUS,
   withFallback,
-} from './remedy.js';
-import { trustsForeignCa } from './trust.js';
-import { isForeign } from './voters.js';
+} from '../operations/remedy.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { isBareServer } from '../state/host-facts.js';
+import { trustsForeignCa } from '../state/trust.js';
+import { isForeign } from '../state/voters.js';
+import { adviseBareServer } from './bare-servers.js';
+import { readLog, startProject, startService, stopServer } from './host-commands.js';
 
 // What is wrong with one host, and how to repair it. Refusals and the status both take their advice from here.
 

@@ -1,8 +1,8 @@
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
+import type { Step } from '../operations/step.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { membershipOf, votersToStart } from '../state/voters.js';
 import { step } from './host-steps.js';
-import type { Step } from './step.js';
-import { membershipOf, votersToStart } from './voters.js';
 
 /**
  * Starts stopped servers that still have their datastore, because an interrupted run may have fenced a server that

@@ -1,7 +1,7 @@
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
-import type { ClusterAction } from './step.js';
-import { includesTaint, parseTaint } from './taint.js';
+import type { ClusterAction } from '../operations/step.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { includesTaint, parseTaint } from '../state/taint.js';
 
 // A kubelet applies `node-taint` only when it creates the Node, and a Node outlives a role change.
 

@@ -1,8 +1,8 @@
-import { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
+import { isPreparatory } from '../operations/step-properties.js';
+import { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import type { ClusterState, DesiredHost } from '../state/state.js';
 import type { PlannedStep } from './plan.js';
-import type { ClusterState, DesiredHost } from './state.js';
-import { isPreparatory } from './step-properties.js';
 
 /** The hosts whose role change this run started and, because a step failed on any host, did not finish. */
 export function hostsToRollBack(

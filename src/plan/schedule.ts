@@ -1,12 +1,12 @@
+import type { Refusal } from '../operations/refusal.js';
+import type { Step } from '../operations/step.js';
+import { interruptsJobs } from '../operations/step-properties.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
 import { agentRepairReason, needsAgentRollout } from './agent-restarts.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
 import type { HostPlan } from './host-plan.js';
 import { type NextSteps, needsEtcdMigration, needsVerification, planJoinPause } from './host-steps.js';
-import type { Refusal } from './refusal.js';
 import { accessBlocker, disruptionBlocker, identityBlocker } from './rules/blockers.js';
-import type { Step } from './step.js';
-import { interruptsJobs } from './step-properties.js';
 
 interface PendingHost {
   readonly host: HostFacts;

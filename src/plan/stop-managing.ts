@@ -1,10 +1,10 @@
 import { withArticle } from '../fleet/fleet.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
+import type { Refusal } from '../operations/refusal.js';
+import { APPLY, quoteCommands, remedyOf } from '../operations/remedy.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
 import { type HostPlan, step } from './host-plan.js';
 import type { NextSteps } from './host-steps.js';
-import type { Refusal } from './refusal.js';
-import { APPLY, quoteCommands, remedyOf } from './remedy.js';
 import { accessBlocker, clusterBlockers } from './rules/blockers.js';
 
 const WHY = 'fleet-role is disabled for this cluster.';

@@ -1,6 +1,6 @@
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
-import type { Step } from './step.js';
+import type { Step } from '../operations/step.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
 
 /**
  * The servers whose own API must be ready for a wait step to succeed. `facts` is the state that the step was planned

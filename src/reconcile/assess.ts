@@ -1,12 +1,12 @@
 import type { Repository } from '../git/repository.js';
-import { COMMANDS } from '../plan/command-properties.js';
-import { Facts } from '../plan/facts.js';
+import type { Fleets } from '../loading/read-fleets.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import { withFormerHosts, withoutStrangers } from '../plan/former-hosts.js';
-import type { LastAppliedRecord, Observation } from '../plan/observation.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
-import type { Intent, Relation } from '../plan/state.js';
+import { Facts } from '../state/facts.js';
+import type { LastAppliedRecord, Observation } from '../state/observation.js';
+import type { Intent, Relation } from '../state/state.js';
 import { type Clients, observe, readLastApplied } from './observe.js';
-import type { Fleets } from './read-fleets.js';
 
 /** An observed cluster, with the base commit adjusted to its last-applied record. */
 export interface Assessment {

@@ -1,14 +1,8 @@
-import type { Facts } from '../plan/facts.js';
-import { routesOf } from '../plan/preflight/ports.js';
-import type { Scope } from '../plan/preflight/scope.js';
-import {
-  agentsOf,
-  agentsToCheck,
-  checkedCandidate,
-  planPromotion,
-  refusedCandidate,
-} from '../plan/status/candidates.js';
-import type { Candidate } from '../plan/status/status.js';
+import { routesOf } from '../preflight/ports.js';
+import type { Scope } from '../preflight/scope.js';
+import type { Facts } from '../state/facts.js';
+import { agentsOf, agentsToCheck, checkedCandidate, planPromotion, refusedCandidate } from '../status/candidates.js';
+import type { Candidate } from '../status/status.js';
 import { type Clients, hostLimit } from './observe.js';
 import { runPreflight } from './preflight.js';
 

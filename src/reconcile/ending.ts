@@ -1,5 +1,5 @@
-import type { Refusal } from '../plan/refusal.js';
-import type { Step } from '../plan/step.js';
+import type { Refusal } from '../operations/refusal.js';
+import type { Step } from '../operations/step.js';
 
 export type RunFailure =
   | { readonly kind: 'step'; readonly step: Step; readonly reason: string }

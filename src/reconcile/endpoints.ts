@@ -1,9 +1,9 @@
 import type { Hosts } from '../hosts/hosts.js';
-import { Facts } from '../plan/facts.js';
-import type { HostFacts } from '../plan/host-facts.js';
-import { type Observation, type UrlProbe, unknown, valueOr } from '../plan/observation.js';
-import { isRunning } from '../plan/preflight/scope.js';
-import type { Desired, Intent } from '../plan/state.js';
+import { isRunning } from '../preflight/scope.js';
+import { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { type Observation, type UrlProbe, unknown, valueOr } from '../state/observation.js';
+import type { Desired, Intent } from '../state/state.js';
 
 const MAX_ORIGINS = 3;
 /** The intent has no bearing on which host a URL names. */

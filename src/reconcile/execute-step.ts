@@ -1,12 +1,12 @@
 import type { Host } from '../fleet/fleet.js';
-import type { Facts } from '../plan/facts.js';
-import type { HostObservation } from '../plan/observation.js';
-import { recoveryFilesOf } from '../plan/recovery/history.js';
-import type { Note } from '../plan/refusal.js';
-import type { Step } from '../plan/step.js';
-import { isHostStep } from '../plan/step-properties.js';
-import { failed, OK, type StepResult } from '../plan/step-result.js';
+import type { Note } from '../operations/refusal.js';
+import type { Step } from '../operations/step.js';
+import { isHostStep } from '../operations/step-properties.js';
+import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { watchedServers } from '../plan/watched-servers.js';
+import type { Facts } from '../state/facts.js';
+import type { HostObservation } from '../state/observation.js';
+import { recoveryFilesOf } from '../state/recovery-history.js';
 import { reachBeforeWriting } from './join-url-checks.js';
 import type { Clients } from './observe.js';
 

@@ -1,8 +1,8 @@
 import type { Hosts } from '../hosts/hosts.js';
-import type { Facts } from '../plan/facts.js';
+import type { Note } from '../operations/refusal.js';
+import { expectsRunningService } from '../operations/step-properties.js';
 import type { PlannedStep } from '../plan/plan.js';
-import type { Note } from '../plan/refusal.js';
-import { expectsRunningService } from '../plan/step-properties.js';
+import type { Facts } from '../state/facts.js';
 
 /** Quotes the log of each k3s service that failed to start or to join. */
 export async function readFailureLogs(

@@ -1,11 +1,11 @@
 import { joinVariablesOf } from '../fleet/variables.js';
-import type { Facts } from '../plan/facts.js';
-import type { HostFacts } from '../plan/host-facts.js';
-import { valueOr } from '../plan/observation.js';
-import { type CheckResult, resultsOf } from '../plan/preflight/check.js';
-import type { Scope } from '../plan/preflight/scope.js';
-import type { Step } from '../plan/step.js';
-import { failed, OK, type StepResult } from '../plan/step-result.js';
+import type { Step } from '../operations/step.js';
+import { failed, OK, type StepResult } from '../operations/step-result.js';
+import { type CheckResult, resultsOf } from '../preflight/check.js';
+import type { Scope } from '../preflight/scope.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { valueOr } from '../state/observation.js';
 import { probeUrl } from './endpoints.js';
 import { type Clients, hostLimit } from './observe.js';
 

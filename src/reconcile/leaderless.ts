@@ -1,6 +1,6 @@
 import type { Host } from '../fleet/fleet.js';
-import { type ServerObservation, unknown } from '../plan/observation.js';
-import { type DatastoreEvidence, isInQuorum } from '../plan/status/evidence.js';
+import { type ServerObservation, unknown } from '../state/observation.js';
+import { type DatastoreEvidence, isInQuorum } from '../state/status-evidence.js';
 import type { Clients } from './observe.js';
 
 // Every API query to a server whose etcd member has no leader would run into its timeout. etcd itself answers at once.

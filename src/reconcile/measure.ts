@@ -1,6 +1,6 @@
 import { assessFitness, type Fitness, unknownFitness } from '../fitness/fitness.js';
 import { readPublished } from '../fitness/published.js';
-import { valueOr } from '../plan/observation.js';
+import { valueOr } from '../state/observation.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit } from './observe.js';
 

@@ -2,9 +2,9 @@ import pLimit, { type LimitFunction } from 'p-limit';
 import type { ClusterApi } from '../cluster/cluster.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
-import type { DoneStep, HostObservation, LastAppliedRecord, Observation } from '../plan/observation.js';
-import { valueOr } from '../plan/observation.js';
-import { type Desired, hostsToContact } from '../plan/state.js';
+import type { DoneStep, HostObservation, LastAppliedRecord, Observation } from '../state/observation.js';
+import { valueOr } from '../state/observation.js';
+import { type Desired, hostsToContact } from '../state/state.js';
 import { observeEndpoints } from './endpoints.js';
 
 /** A run's access to the hosts, the cluster and the clock. */

@@ -1,6 +1,6 @@
-import { isBlocked, NOT_RUN, type Preflight } from '../plan/preflight/check.js';
-import type { Scope } from '../plan/preflight/scope.js';
-import type { Step } from '../plan/step.js';
+import type { Step } from '../operations/step.js';
+import { isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
+import type { Scope } from '../preflight/scope.js';
 
 /** Holds back the steps of an apply until the preflight checks have passed for its whole plan. */
 export class PreflightGate {

@@ -1,24 +1,24 @@
 import { makePlan } from '../plan/make-plan.js';
-import { valueOr } from '../plan/observation.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { withPreflight } from '../plan/plan.js';
-import { type CheckResult, isBlocked, NOT_RUN, type Preflight } from '../plan/preflight/check.js';
-import { checkClientEndpoints } from '../plan/preflight/clients.js';
-import { checkEtcdAlarms, checkMembership, checkUpgrades } from '../plan/preflight/cluster.js';
-import { evaluate } from '../plan/preflight/evaluate.js';
-import type { HostProbes } from '../plan/preflight/evidence.js';
+import { type CheckResult, isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
+import { checkClientEndpoints } from '../preflight/clients.js';
+import { checkEtcdAlarms, checkMembership, checkUpgrades } from '../preflight/cluster.js';
+import { evaluate } from '../preflight/evaluate.js';
 import {
   type ConfigEvidence,
   checkClockSkew,
   checkConfiguration,
   checkDiskSpace,
   checkVersionSkew,
-} from '../plan/preflight/hosts.js';
-import { checkPorts, type Route, routesOf } from '../plan/preflight/ports.js';
-import { canProbe, Scope } from '../plan/preflight/scope.js';
-import { checkImages, checkTokens, type Start } from '../plan/preflight/starts.js';
-import { checkWorkloads } from '../plan/preflight/workloads.js';
-import { isDriftCheck } from '../plan/run.js';
+} from '../preflight/hosts.js';
+import { checkPorts, type Route, routesOf } from '../preflight/ports.js';
+import { canProbe, Scope } from '../preflight/scope.js';
+import { checkImages, checkTokens, type Start } from '../preflight/starts.js';
+import { checkWorkloads } from '../preflight/workloads.js';
+import { valueOr } from '../state/observation.js';
+import type { HostProbes } from '../state/preflight-evidence.js';
+import { isDriftCheck } from '../state/run.js';
 import type { Assessment } from './assess.js';
 import { checkNewJoinUrls } from './join-url-checks.js';
 import { type Clients, hostLimit } from './observe.js';

@@ -1,18 +1,18 @@
 import type { Host } from '../fleet/fleet.js';
-import { Facts } from '../plan/facts.js';
-import { type Known, valueOr } from '../plan/observation.js';
-import type { EtcdHealth } from '../plan/preflight/evidence.js';
-import { canProbe } from '../plan/preflight/scope.js';
 import { expectedIdentity } from '../plan/recovery/checks.js';
+import { recoveryId } from '../plan/recovery/steps.js';
+import { isWritable } from '../plan/recovery/superseded.js';
+import { canProbe } from '../preflight/scope.js';
+import { Facts } from '../state/facts.js';
+import { type Known, valueOr } from '../state/observation.js';
+import type { EtcdHealth } from '../state/preflight-evidence.js';
 import {
   NO_EVIDENCE,
   type RecoveryEvidence,
   type RecoveryRequest,
   type SourceEvidence,
-} from '../plan/recovery/request.js';
-import { recoveryId } from '../plan/recovery/steps.js';
-import { isWritable } from '../plan/recovery/superseded.js';
-import { runningMajority } from '../plan/voters.js';
+} from '../state/recovery-request.js';
+import { runningMajority } from '../state/voters.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit } from './observe.js';
 

@@ -1,5 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
-import { failed, OK, type StepResult } from '../plan/step-result.js';
+import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { Clients } from './observe.js';
 
 /** Another tool may write the Lease between two reads. */

@@ -1,4 +1,4 @@
-import type { Run } from '../plan/run.js';
+import type { Run } from '../state/run.js';
 
 /** How the executor treats one kind of run. */
 export interface RunPolicy {

@@ -1,10 +1,10 @@
 import type { Host } from '../fleet/fleet.js';
-import type { Facts } from '../plan/facts.js';
-import { type HostObservation, valueOr } from '../plan/observation.js';
-import { canProbe } from '../plan/preflight/scope.js';
-import { evaluateStatus, statusFacts } from '../plan/status/evaluate.js';
-import { type DatastoreEvidence, isInQuorum, type StatusEvidence } from '../plan/status/evidence.js';
-import type { ClusterStatus } from '../plan/status/status.js';
+import { canProbe } from '../preflight/scope.js';
+import type { Facts } from '../state/facts.js';
+import { type HostObservation, valueOr } from '../state/observation.js';
+import { type DatastoreEvidence, isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
+import { evaluateStatus, statusFacts } from '../status/evaluate.js';
+import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates } from './candidates.js';
 import { LEADERLESS, probeAfterElection } from './leaderless.js';

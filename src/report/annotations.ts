@@ -1,6 +1,6 @@
-import { COMMANDS } from '../plan/command-properties.js';
+import { COMMANDS } from '../operations/command-properties.js';
+import type { Note, Refusal } from '../operations/refusal.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
-import type { Note, Refusal } from '../plan/refusal.js';
 import type { SourceLocation } from '../problem.js';
 import { describeChanges } from './changes.js';
 import { plain, visible } from './escape.js';

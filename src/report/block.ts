@@ -1,5 +1,5 @@
-import type { FixCommand } from '../plan/status/status.js';
 import type { SourceLocation } from '../problem.js';
+import type { FixCommand } from '../status/status.js';
 
 /**
  * A part of a report. The check run, job summary, issue and terminal all render the same blocks. The text is untrusted,

@@ -1,8 +1,8 @@
 import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
+import { stopsIdleService } from '../operations/step.js';
+import { matchesAny, type StepSelector } from '../operations/step-properties.js';
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
-import { stopsIdleService } from '../plan/step.js';
-import { matchesAny, type StepSelector } from '../plan/step-properties.js';
 import { formatList, sentence } from './text.js';
 
 /** Builds an imperative clause from a formatted list of hosts. */

@@ -1,8 +1,8 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Explanation } from '../fleet/explain.js';
-import { COMMANDS } from '../plan/command-properties.js';
+import { COMMANDS } from '../operations/command-properties.js';
+import { changesMemberList } from '../operations/step-properties.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
-import { changesMemberList } from '../plan/step-properties.js';
 import { type Block, type Item, lineText } from './block.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';

@@ -1,6 +1,6 @@
+import { stopsIdleService } from '../operations/step.js';
+import { startsService, stopsService } from '../operations/step-properties.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
-import { stopsIdleService } from '../plan/step.js';
-import { startsService, stopsService } from '../plan/step-properties.js';
 import { hostsOf, MINOR } from './changes.js';
 import { formatList, secondsOf } from './text.js';
 

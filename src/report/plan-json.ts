@@ -1,11 +1,11 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Host, Service } from '../fleet/fleet.js';
-import { quorumOf } from '../plan/members.js';
+import type { Note, Refusal } from '../operations/refusal.js';
+import { commandsOf, MANUAL } from '../operations/remedy.js';
 import { type ClusterPlan, type Plan, type PlannedStep, toleranceOf } from '../plan/plan.js';
-import type { CheckOutcome } from '../plan/preflight/check.js';
-import type { Note, Refusal } from '../plan/refusal.js';
-import { commandsOf, MANUAL } from '../plan/remedy.js';
+import type { CheckOutcome } from '../preflight/check.js';
 import type { Problem, Warning } from '../problem.js';
+import { quorumOf } from '../state/members.js';
 import { describeStep } from './text.js';
 
 /**

@@ -1,4 +1,4 @@
-import { CHECKS, type CheckOutcome, type Preflight } from '../plan/preflight/check.js';
+import { CHECKS, type CheckOutcome, type Preflight } from '../preflight/check.js';
 import type { Block } from './block.js';
 import { count } from './text.js';
 

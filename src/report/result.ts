@@ -1,4 +1,4 @@
-import { COMMANDS, changesHosts } from '../plan/command-properties.js';
+import { COMMANDS, changesHosts } from '../operations/command-properties.js';
 import type { RunReport } from './run.js';
 
 const RESULTS = ['failed', 'refused', 'drifted', 'applied', 'planned', 'unchanged'] as const;

@@ -2,7 +2,7 @@ import type { Fitness } from '../fitness/fitness.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Explanation } from '../fleet/explain.js';
 import type { Plan } from '../plan/plan.js';
-import type { FleetStatus } from '../plan/status/status.js';
+import type { FleetStatus } from '../status/status.js';
 
 /** The only input for the check run, job summary, terminal report and outputs. */
 export interface RunReport {

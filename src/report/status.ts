@@ -1,6 +1,6 @@
-import type { Relation } from '../plan/state.js';
-import { MAX_CANDIDATES } from '../plan/status/candidates.js';
-import type { Candidate, ClusterStatus, FleetStatus, HostStatus, StatusProblem } from '../plan/status/status.js';
+import type { Relation } from '../state/state.js';
+import { MAX_CANDIDATES } from '../status/candidates.js';
+import type { Candidate, ClusterStatus, FleetStatus, HostStatus, StatusProblem } from '../status/status.js';
 import type { Block, Item } from './block.js';
 import { count, formatList } from './text.js';
 

@@ -1,9 +1,9 @@
 import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
-import { COMMANDS } from '../plan/command-properties.js';
+import { COMMANDS } from '../operations/command-properties.js';
+import { startsService, stopsService } from '../operations/step-properties.js';
 import type { ClusterPlan } from '../plan/plan.js';
-import { isBlocked } from '../plan/preflight/check.js';
-import { startsService, stopsService } from '../plan/step-properties.js';
+import { isBlocked } from '../preflight/check.js';
 import { type Line, lineText } from './block.js';
 import { addsServer, describeChanges, hostsOf } from './changes.js';
 import { groupFindings } from './findings.js';

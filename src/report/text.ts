@@ -1,4 +1,4 @@
-import type { Action, Step } from '../plan/step.js';
+import type { Action, Step } from '../operations/step.js';
 
 /** `1 step`, `2 steps`. */
 export function count(number: number, one: string, many = `${one}s`): string {

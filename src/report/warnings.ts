@@ -1,5 +1,5 @@
+import type { Note, NoteCode } from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';
-import type { Note, NoteCode } from '../plan/refusal.js';
 import type { Warning } from '../problem.js';
 
 /** Notes about a host that does not match the inventory, although the run may succeed. */

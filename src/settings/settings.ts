@@ -1,9 +1,9 @@
 import { UserError } from '../errors.js';
 import { isUserName } from '../fleet/topology/connection.js';
 import { hasControlCharacter } from '../fleet/variable-reader.js';
-import type { Mode } from '../plan/command-properties.js';
-import { COMMAND_INPUTS, commandNamed, MODES, modesWhere } from '../plan/command-properties.js';
-import { IGNORABLE_CHECKS } from '../plan/preflight/check.js';
+import type { Mode } from '../operations/command-properties.js';
+import { COMMAND_INPUTS, commandNamed, MODES, modesWhere } from '../operations/command-properties.js';
+import { IGNORABLE_CHECKS } from '../preflight/check.js';
 import { formatList } from '../report/text.js';
 import { translateInputs } from './deprecated-inputs.js';
 

@@ -4,7 +4,7 @@ import { type Kubectl, kubectlOn } from '../../src/cluster/kubectl.js';
 import { observeServer } from '../../src/cluster/observe.js';
 import { Servers } from '../../src/cluster/servers.js';
 import type { Connection, Result } from '../../src/hosts/ssh/connection.js';
-import { failed, OK } from '../../src/plan/step-result.js';
+import { failed, OK } from '../../src/operations/step-result.js';
 import { FakeCluster, N1, N2 } from './fake-cluster.js';
 
 /** Runs scripts in a real local shell. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { known, PLAIN_NODE, valueOr } from '../../src/plan/observation.js';
+import { known, PLAIN_NODE, valueOr } from '../../src/state/observation.js';
 import { FakeCluster, IDENTITY, memberOf, N1, N2 } from './fake-cluster.js';
 
 const RECORD = { commit: 'a'.repeat(40), repository: 'o/fleet' };

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterStep } from '../../src/cluster/options.js';
-import { failed, OK, type StepResult } from '../../src/plan/step-result.js';
+import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
 import { FakeCluster, IDENTITY, memberOf, N1, N2, until } from './fake-cluster.js';
 
 let cluster: FakeCluster;

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { CheckCode } from '../../src/plan/preflight/check.js';
-import { checkWorkloads } from '../../src/plan/preflight/workloads.js';
-import type { DisruptedNode } from '../../src/plan/preflight/workloads-objects.js';
+import type { CheckCode } from '../../src/preflight/check.js';
+import { checkWorkloads } from '../../src/preflight/workloads.js';
+import type { DisruptedNode } from '../../src/state/workloads.js';
 import { FakeCluster, N1 } from './fake-cluster.js';
 import { putBudget, putPod } from './objects.js';
 

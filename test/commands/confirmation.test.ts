@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { limitTo } from '../../src/commands/confirmation.js';
-import type { Step } from '../../src/plan/step.js';
+import type { Step } from '../../src/operations/step.js';
 
 const drain = (host: string): Step => ({ action: 'drain', waits: true, host, why: '' });
 const restart = (host: string): Step => ({ action: 'restart-service', role: 'server', host, why: '' });

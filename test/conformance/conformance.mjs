@@ -1,6 +1,6 @@
 // `npm run conformance [INVENTORIES [SEED]]` compares how fleet-role and ansible-core read random inventories. It
 // prints each difference with its inventory and exits with status 1 if there are any.
-import '../tools/typescript.mjs';
+import '../../scripts/typescript.mjs';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

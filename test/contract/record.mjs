@@ -78,7 +78,7 @@ function run(scenario) {
 
 /** The first release had no command line, and documented everything in its README. */
 function names() {
-  const steps = read('src/plan/step.ts');
+  const steps = read('src/operations/step.ts');
   if (isFirstRelease) {
     const warnings = matches(/^\*\*Warnings.*/m.exec(read('README.md'))[0].replaceAll(/\(.*?\)/g, ''), /`([a-z-]+)`/g);
     const codes = [

@@ -4,8 +4,8 @@ import { kubectlOn } from '../../src/cluster/kubectl.js';
 import type { ClusterStep } from '../../src/cluster/options.js';
 import type { Host } from '../../src/fleet/fleet.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
-import { valueOr } from '../../src/plan/observation.js';
-import type { StepResult } from '../../src/plan/step-result.js';
+import type { StepResult } from '../../src/operations/step-result.js';
+import { valueOr } from '../../src/state/observation.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { file } from '../test-fleet/tools/tool.js';
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Connector } from '../../src/hosts/ssh/connection.js';
-import type { HostAction } from '../../src/plan/step.js';
+import type { HostAction } from '../../src/operations/step.js';
 import { createFleet, type Fleet, type FleetOptions } from '../test-fleet/fleet.js';
 import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
 import { DOMAIN, file } from '../test-fleet/tools/tool.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, inject, vi } from 'vitest';
-import type { Step } from '../../src/plan/step.js';
+import type { Step } from '../../src/operations/step.js';
 import { runHere } from '../helpers/run-here.js';
 import { type Fleet, isNative } from '../test-fleet/fleet.js';
 import { ManagedFleet } from './managed-fleet.js';

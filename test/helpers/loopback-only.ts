@@ -32,7 +32,7 @@ export async function runLoopbackOnly(
   const directory = await temporaryFolder('relay');
   const routes = servers.map((tcp, index): Route => ({ tcp, unix: { path: join(directory, `${index}.sock`) } }));
   const relays = await Promise.all(routes.map(({ unix, tcp }) => relay(unix, tcp)));
-  const loader = new URL('../tools/typescript.mjs', import.meta.url).href;
+  const loader = new URL('../../scripts/typescript.mjs', import.meta.url).href;
   const inner = [process.execPath, '--import', loader, fileURLToPath(import.meta.url), JSON.stringify(routes)];
   try {
     return await tryCommand(

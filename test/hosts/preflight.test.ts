@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { probeHost } from '../../src/hosts/preflight.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
-import { known, valueOr } from '../../src/plan/observation.js';
+import { known, valueOr } from '../../src/state/observation.js';
 import { command } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 

@@ -1,5 +1,5 @@
 // Run by hostile.test.ts in a separate process. Reads each malicious commit and prints one JSON object per line.
-import '../tools/typescript.mjs';
+import '../../scripts/typescript.mjs';
 
 const { readFleet } = await import('../../src/fleet/read-fleet.ts');
 

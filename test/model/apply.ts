@@ -1,7 +1,7 @@
-import type { Intent } from '../../src/plan/state.js';
 import { type ApplyOptions, applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery.js';
+import type { Intent } from '../../src/state/state.js';
 import { type Hooks, Simulation } from './clients.js';
 import { INTENT } from './explore.js';
 import type { State } from './fleet.js';

@@ -2,12 +2,12 @@ import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js'
 import { queryServer } from '../../src/cluster/observe.js';
 import { parseJoinUrl } from '../../src/fleet/join-url.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
-import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/plan/observation.js';
-import { type Endpoint, formatEndpoint, type PortState } from '../../src/plan/preflight/evidence.js';
-import { NO_WORKLOADS } from '../../src/plan/preflight/workloads-objects.js';
-import type { Action, Step } from '../../src/plan/step.js';
-import { failed, OK, type StepResult } from '../../src/plan/step-result.js';
+import type { Action, Step } from '../../src/operations/step.js';
+import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
 import type { Clients } from '../../src/reconcile/observe.js';
+import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/state/observation.js';
+import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/preflight-evidence.js';
+import { NO_WORKLOADS } from '../../src/state/workloads.js';
 import { hasQuorum, identityOf, isHealthy, machineOf, type State, servedBy, transitions, votersOf } from './fleet.js';
 import { type Backend, k3sMemberName, modelKubectl } from './kubectl.js';
 import { applyStep, authorityOf, observeFleet, observeHost, observeServer, UNRESPONSIVE } from './run.js';

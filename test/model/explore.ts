@@ -1,11 +1,11 @@
-import { Facts, type SafetyRules } from '../../src/plan/facts.js';
+import type { Refusal } from '../../src/operations/refusal.js';
+import type { Step } from '../../src/operations/step.js';
 import { nextSteps } from '../../src/plan/next-steps.js';
-import type { DoneStep } from '../../src/plan/observation.js';
-import type { Refusal } from '../../src/plan/refusal.js';
 import { needsRollback, withRollback } from '../../src/plan/rollback.js';
 import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
-import type { Intent } from '../../src/plan/state.js';
-import type { Step } from '../../src/plan/step.js';
+import { Facts, type SafetyRules } from '../../src/state/facts.js';
+import type { DoneStep } from '../../src/state/observation.js';
+import type { Intent } from '../../src/state/state.js';
 import { faults, hasQuorum, isHealthy, machineOf, type State, transitions, votersOf } from './fleet.js';
 import { applyStep, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 

@@ -1,5 +1,5 @@
 import type { Kubectl, KubectlCall, KubectlResult } from '../../src/cluster/kubectl.js';
-import { valueOr } from '../../src/plan/observation.js';
+import { valueOr } from '../../src/state/observation.js';
 import { hasKubelet, identityOf, machineOf, type State, servedBy } from './fleet.js';
 import { observeServer } from './run.js';
 

@@ -1,5 +1,5 @@
 import { assertNever } from '../../src/errors.js';
-import type { HostCommand, Remedy, RemedyAction } from '../../src/plan/remedy.js';
+import type { HostCommand, Remedy, RemedyAction } from '../../src/operations/remedy.js';
 import { playbook, powerOff, reconnect, repair, restart, stop } from './events.js';
 import { machineOf, quiesce, type State, start, UNMANAGED, votersOf, withMachine } from './fleet.js';
 import { type Roles, withRoles } from './history.js';

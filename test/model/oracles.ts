@@ -1,4 +1,4 @@
-import type { Step } from '../../src/plan/step.js';
+import type { Step } from '../../src/operations/step.js';
 import type { Inventory } from './events.js';
 import { hasKubelet, hasQuorum, identityOf, isActive, machineOf, type State, servedBy, votersOf } from './fleet.js';
 

@@ -2,6 +2,7 @@ import { assertNever } from '../../src/errors.js';
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
 import { parseJoinUrl } from '../../src/fleet/join-url.js';
 import { asEnabled } from '../../src/fleet/topology/assign-roles.js';
+import type { Step } from '../../src/operations/step.js';
 import {
   type HostObservation,
   known,
@@ -10,9 +11,8 @@ import {
   type ServiceObservation,
   type ServiceState,
   unknown,
-} from '../../src/plan/observation.js';
-import type { ClusterState, Desired, DesiredHost, Intent } from '../../src/plan/state.js';
-import type { Step } from '../../src/plan/step.js';
+} from '../../src/state/observation.js';
+import type { ClusterState, Desired, DesiredHost, Intent } from '../../src/state/state.js';
 import {
   hasKubelet,
   identityOf,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Observation, unknown } from '../../src/plan/observation.js';
-import type { Step } from '../../src/plan/step.js';
+import type { Step } from '../../src/operations/step.js';
+import { type Observation, unknown } from '../../src/state/observation.js';
 import { applyToModel } from './apply.js';
 import { violationOf } from './explore.js';
 import type { State } from './fleet.js';

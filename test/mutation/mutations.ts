@@ -407,7 +407,7 @@ const RECOVERY: readonly Mutation[] = [
   },
   {
     name: 'recovery: the larger side is preferred',
-    file: 'src/plan/members.ts',
+    file: 'src/state/members.ts',
     from: '!this.recoveries.oldServers.has(name)',
     to: 'true',
     test: modelTest('are reported'),

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { crc32, deflateRawSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseInspection } from '../../src/hosts/recovery/datastore.js';
-import { valueOr } from '../../src/plan/observation.js';
+import { valueOr } from '../../src/state/observation.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 
 const SCRIPT = fileURLToPath(new URL('../../src/node/recover-datastore.sh', import.meta.url));

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { known, unknown } from '../../src/plan/observation.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { planInputs } from '../../src/plan/plan-inputs.js';
+import { known, unknown } from '../../src/state/observation.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { INTENT } from '../model/explore.js';
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { readFleet } from '../../src/fleet/read-fleet.js';
-import { Facts } from '../../src/plan/facts.js';
-import { known, PLAIN_NODE } from '../../src/plan/observation.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
 import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
+import { Facts } from '../../src/state/facts.js';
+import { known, PLAIN_NODE } from '../../src/state/observation.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { INTENT } from '../model/explore.js';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { nextSteps } from '../../src/plan/next-steps.js';
-import { known, unknown } from '../../src/plan/observation.js';
 import { planSteps } from '../../src/plan/plan.js';
+import { known, unknown } from '../../src/state/observation.js';
 import { DATASTORE } from '../model/apply.js';
 import { stop, uninstall } from '../model/events.js';
 import { INTENT } from '../model/explore.js';

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { REFUSAL_CODES, type RefusalCode } from '../../src/operations/refusal.js';
+import { planSteps } from '../../src/plan/plan.js';
 import {
   known,
   type NodeObservation,
   type ReachedHost,
   type ServerObservation,
   unknown,
-} from '../../src/plan/observation.js';
-import { planSteps } from '../../src/plan/plan.js';
-import { REFUSAL_CODES, type RefusalCode } from '../../src/plan/refusal.js';
-import type { ClusterState, Intent } from '../../src/plan/state.js';
+} from '../../src/state/observation.js';
+import type { ClusterState, Intent } from '../../src/state/state.js';
 import { INTENT } from '../model/explore.js';
 import { type Machine, type State, withMachine } from '../model/fleet.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { known, unknown } from '../../src/plan/observation.js';
-import { commandsOf } from '../../src/plan/remedy.js';
+import { commandsOf } from '../../src/operations/remedy.js';
+import { known, unknown } from '../../src/state/observation.js';
 import { crashLoop, loseDatastore, onSqlite, playbook, stop, straySqlite, uninstall, wipe } from '../model/events.js';
 import { quiesce, type State, votersOf } from '../model/fleet.js';
 import { followAdvice } from '../model/operator.js';

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
+import { assumeBase } from '../../src/plan/offline.js';
+import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
 import {
   known,
   type NodeObservation,
   type ReachedHost,
   type ServiceObservation,
   valueOr,
-} from '../../src/plan/observation.js';
-import { assumeBase } from '../../src/plan/offline.js';
-import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
+} from '../../src/state/observation.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { INTENT } from '../model/explore.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { known, type Observation, type ReachedHost, valueOr } from '../../src/plan/observation.js';
+import { known, type Observation, type ReachedHost, valueOr } from '../../src/state/observation.js';
 import { crashLoop, repair, wipe } from '../model/events.js';
 import { INTENT } from '../model/explore.js';
 import { withMachine } from '../model/fleet.js';

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { readFleet } from '../../src/fleet/read-fleet.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
-import { Facts } from '../../src/plan/facts.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { known, type ReachedHost, unknown } from '../../src/plan/observation.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
 import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
 import { observeEndpoints } from '../../src/reconcile/endpoints.js';
+import { Facts } from '../../src/state/facts.js';
+import { known, type ReachedHost, unknown } from '../../src/state/observation.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { INTENT } from '../model/explore.js';
 import { runOnModel, withHost } from '../model/support.js';

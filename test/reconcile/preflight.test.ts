@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
 import type { ProbeRequest } from '../../src/hosts/preflight.js';
-import type { ConfigProblem } from '../../src/plan/config-problem.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { known, unknown } from '../../src/plan/observation.js';
-import { IGNORABLE_CHECKS } from '../../src/plan/preflight/check.js';
+import { IGNORABLE_CHECKS } from '../../src/preflight/check.js';
+import type { Scope } from '../../src/preflight/scope.js';
+import type { Clients } from '../../src/reconcile/observe.js';
+import { runPreflight } from '../../src/reconcile/preflight.js';
+import { describeChanges } from '../../src/report/changes.js';
+import type { ConfigProblem } from '../../src/state/config-problem.js';
+import { known, unknown } from '../../src/state/observation.js';
 import {
   type ClusterEvidence,
   formatEndpoint,
   type HostEvidence,
   type PortState,
-} from '../../src/plan/preflight/evidence.js';
-import type { Scope } from '../../src/plan/preflight/scope.js';
-import { NO_WORKLOADS, type Workloads } from '../../src/plan/preflight/workloads-objects.js';
-import type { Clients } from '../../src/reconcile/observe.js';
-import { runPreflight } from '../../src/reconcile/preflight.js';
-import { describeChanges } from '../../src/report/changes.js';
+} from '../../src/state/preflight-evidence.js';
+import { NO_WORKLOADS, type Workloads } from '../../src/state/workloads.js';
 import { applyToModel } from '../model/apply.js';
 import { INTENT } from '../model/explore.js';
 import { type State, withMachine } from '../model/fleet.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { known, unknown } from '../../src/plan/observation.js';
 import { verifyReplication } from '../../src/reconcile/replication.js';
+import { known, unknown } from '../../src/state/observation.js';
 
 test.each([
   { when: 'the revisions are equal', reads: ['7'], result: { ok: true } },

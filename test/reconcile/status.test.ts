@@ -2,6 +2,11 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
 import type { ProbeRequest } from '../../src/hosts/preflight.js';
+import { type Clients, observe } from '../../src/reconcile/observe.js';
+import { readStatus } from '../../src/reconcile/status.js';
+import { toMarkdown } from '../../src/report/markdown.js';
+import { statusBlocks } from '../../src/report/status.js';
+import { statusToTerminal } from '../../src/report/status-terminal.js';
 import {
   known,
   PLAIN_NODE,
@@ -9,16 +14,11 @@ import {
   type ServerObservation,
   unknown,
   valueOr,
-} from '../../src/plan/observation.js';
-import { formatEndpoint, type HostEvidence } from '../../src/plan/preflight/evidence.js';
-import { NO_WORKLOADS } from '../../src/plan/preflight/workloads-objects.js';
-import type { DatastoreEvidence, StatusEvidence } from '../../src/plan/status/evidence.js';
-import type { ClusterStatus } from '../../src/plan/status/status.js';
-import { type Clients, observe } from '../../src/reconcile/observe.js';
-import { readStatus } from '../../src/reconcile/status.js';
-import { toMarkdown } from '../../src/report/markdown.js';
-import { statusBlocks } from '../../src/report/status.js';
-import { statusToTerminal } from '../../src/report/status-terminal.js';
+} from '../../src/state/observation.js';
+import { formatEndpoint, type HostEvidence } from '../../src/state/preflight-evidence.js';
+import type { DatastoreEvidence, StatusEvidence } from '../../src/state/status-evidence.js';
+import { NO_WORKLOADS } from '../../src/state/workloads.js';
+import type { ClusterStatus } from '../../src/status/status.js';
 import { command } from '../helpers/command.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { INTENT } from '../model/explore.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Refusal } from '../../src/operations/refusal.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
-import type { Refusal } from '../../src/plan/refusal.js';
 import { documentOf } from '../../src/report/document.js';
 import { groupFindings } from '../../src/report/findings.js';
 import { LIMITS, toMarkdown } from '../../src/report/markdown.js';

@@ -3,11 +3,11 @@ import { withContinuityProblems } from '../../src/fleet/diff/continuity.js';
 import { readFleet } from '../../src/fleet/read-fleet.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { planInputs } from '../../src/plan/plan-inputs.js';
-import type { Intent } from '../../src/plan/state.js';
 import { lineText } from '../../src/report/block.js';
 import type { RunReport } from '../../src/report/run.js';
 import { summaryOf } from '../../src/report/summary.js';
 import { timelineOf } from '../../src/report/timeline.js';
+import type { Intent } from '../../src/state/state.js';
 import { INTENT } from '../model/explore.js';
 
 // The summary for each kind of edit. The expected text is in summaries.md.

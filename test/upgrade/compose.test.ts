@@ -5,7 +5,7 @@ import { asset } from '../../src/assets.js';
 import { editsForJoinUrl, editsForRole } from '../../src/hosts/compose/env.js';
 import { removeManagedFiles } from '../../src/hosts/compose/files.js';
 import { inspectScript, parseProject } from '../../src/hosts/compose/project.js';
-import { INSPECT_FORMAT_1, readFormat1, upgradeScript } from '../../src/hosts/upgrade/compose.js';
+import { INSPECT_FORMAT_1, readFormat1, upgradeScript } from '../../src/hosts/format-migration/compose.js';
 import { tryCommand } from '../helpers/command.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -1,6 +1,6 @@
 import type { Host } from '../../fleet/fleet.js';
-import type { ReachedHost } from '../../plan/observation.js';
-import { upgradeScript } from '../upgrade/compose.js';
+import type { ReachedHost } from '../../state/observation.js';
+import { upgradeScript } from '../format-migration/compose.js';
 import { isMounted, type Project } from './project.js';
 
 /** Describes newly created containers. A running one may need a restart to get the mount. */

@@ -1,5 +1,5 @@
 import { asset } from '../../assets.js';
-import { failed, OK } from '../../plan/step-result.js';
+import { failed, OK } from '../../operations/step-result.js';
 import type { Runtime } from '../runtime.js';
 import { describeFailure, quote } from '../scripts.js';
 import { inspectProject, observe } from './observe.js';

@@ -1,5 +1,5 @@
 import type { Host } from '../../fleet/fleet.js';
-import type { ReachedHost } from '../../plan/observation.js';
+import type { ReachedHost } from '../../state/observation.js';
 import { quote } from '../scripts.js';
 import { type EnvEdit, editsForJoinUrl } from './env.js';
 import { isMounted, OVERRIDE, type Project, ROLE_FILES, ROLE_MOUNT } from './project.js';

@@ -1,7 +1,7 @@
 import { asset } from '../../assets.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
-import { type Known, known, unknown, valueOr } from '../../plan/observation.js';
-import type { ImageEvidence, StartEvidence } from '../../plan/preflight/evidence.js';
+import { type Known, known, unknown, valueOr } from '../../state/observation.js';
+import type { ImageEvidence, StartEvidence } from '../../state/preflight-evidence.js';
 import { installedVersion } from '../preflight.js';
 import type { Peer, StartRequest } from '../runtime.js';
 import { describeFailure, quote } from '../scripts.js';

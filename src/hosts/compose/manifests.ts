@@ -1,7 +1,7 @@
 import { dockerCommand } from '../../fleet/fleet.js';
-import { type ConfigProblem, configFailure } from '../../plan/config-problem.js';
-import { type Known, known, unknown } from '../../plan/observation.js';
-import { failed, OK, type StepResult } from '../../plan/step-result.js';
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
+import { type Known, known, unknown } from '../../state/observation.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
 import type { Peer, PrepareStep } from '../runtime.js';
 import { checkSnapshotDir, listSnapshotFiles } from '../snapshot-files.js';

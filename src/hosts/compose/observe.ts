@@ -11,7 +11,7 @@ import {
   type Unreachable,
   unknown,
   valueOr,
-} from '../../plan/observation.js';
+} from '../../state/observation.js';
 import { isCrashLooping } from '../crash-loop.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { withoutSwallowedText } from '../redact.js';

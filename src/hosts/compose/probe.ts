@@ -1,6 +1,6 @@
 import type { Role } from '../../fleet/fleet.js';
-import { type Known, known, SPLIT_FLAGS, unknown } from '../../plan/observation.js';
-import { ROLE_KEYS } from '../../plan/taint.js';
+import { type Known, known, SPLIT_FLAGS, unknown } from '../../state/observation.js';
+import { ROLE_KEYS } from '../../state/taint.js';
 import { nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
 import { firstLine } from '../output.js';
 import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../scripts.js';

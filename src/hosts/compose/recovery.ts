@@ -1,8 +1,8 @@
 import { asset } from '../../assets.js';
-import { type Known, known, unknown } from '../../plan/observation.js';
-import { backupName, type SourceEvidence } from '../../plan/recovery/request.js';
-import type { DatastoreAction } from '../../plan/step.js';
-import { failed, type StepResult } from '../../plan/step-result.js';
+import type { DatastoreAction } from '../../operations/step.js';
+import { failed, type StepResult } from '../../operations/step-result.js';
+import { type Known, known, unknown } from '../../state/observation.js';
+import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
 import {
   copyArguments,
   DATASTORE_SCRIPT,

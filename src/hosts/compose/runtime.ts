@@ -1,14 +1,14 @@
 import { asset } from '../../assets.js';
 import { assertNever } from '../../errors.js';
 import { dockerCommand, type Host, type Role } from '../../fleet/fleet.js';
-import { type ReachedHost, type ServiceObservation, valueOr } from '../../plan/observation.js';
-import type { DatastoreAction, RecoveryFileAction } from '../../plan/step.js';
-import { failed, OK, type StepResult } from '../../plan/step-result.js';
+import type { DatastoreAction, RecoveryFileAction } from '../../operations/step.js';
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import { type ReachedHost, type ServiceObservation, valueOr } from '../../state/observation.js';
+import { upgradeScript } from '../format-migration/compose.js';
 import { K3S_CONTAINERD, releaseVirtualAddressScript } from '../pod-processes.js';
 import { recoveryFileOf } from '../recovery/files.js';
 import type { HostStep, Runtime } from '../runtime.js';
 import { describeFailure, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
-import { upgradeScript } from '../upgrade/compose.js';
 import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './env.js';
 import { editEnv, listOverride, removeManagedFiles, writeRoleFiles } from './files.js';
 import { BUILD_SECONDS, inspectStart } from './image.js';

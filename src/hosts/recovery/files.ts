@@ -1,6 +1,6 @@
-import type { RecoveryMarker, RecoveryRecord } from '../../plan/host-files.js';
-import { type Known, known, type RecoveryFiles, unknown } from '../../plan/observation.js';
-import type { RecoveryFileAction } from '../../plan/step.js';
+import type { RecoveryMarker, RecoveryRecord } from '../../operations/host-files.js';
+import type { RecoveryFileAction } from '../../operations/step.js';
+import { type Known, known, type RecoveryFiles, unknown } from '../../state/observation.js';
 
 // The marker and the record of a recovery: one line of JSON each, in the role directory.
 

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { HostConnection } from '../../fleet/fleet.js';
-import type { Unreachable } from '../../plan/observation.js';
-import { failed, OK, type StepResult } from '../../plan/step-result.js';
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import type { Unreachable } from '../../state/observation.js';
 import { sshConfig } from './config.js';
 import { hostKeyFailure, loginFailure } from './failures.js';
 import type { ConnectorOptions } from './options.js';

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../errors.js';
 import type { HostConnection } from '../../fleet/fleet.js';
-import type { Unreachable } from '../../plan/observation.js';
+import type { Unreachable } from '../../state/observation.js';
 import { redactSecrets } from '../redact.js';
 import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.js';
 import { loginFailure, oneLine, unreachable } from './failures.js';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Unreachable } from '../../plan/observation.js';
+import type { Unreachable } from '../../state/observation.js';
 import { redactSecrets } from '../redact.js';
 
 /** `message` gives the cause and the fix. The connector prefixes it with the host name. */

@@ -1,4 +1,4 @@
-import type { Unreachable } from '../../plan/observation.js';
+import type { Unreachable } from '../../state/observation.js';
 import { unreachable } from './failures.js';
 
 // The login shell parses these commands. Their syntax works in bash, dash, zsh, fish and csh.

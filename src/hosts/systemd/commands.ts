@@ -1,4 +1,4 @@
-import type { Unreachable } from '../../plan/observation.js';
+import type { Unreachable } from '../../state/observation.js';
 import { firstLine } from '../output.js';
 import type { Connection } from '../ssh/connection.js';
 

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { hasRoleKey } from '../../plan/taint.js';
+import { hasRoleKey } from '../../state/taint.js';
 import { K3S_CONTAINERD } from '../pod-processes.js';
 import {
   appends,

@@ -1,7 +1,7 @@
 import { asset } from '../../assets.js';
+import { isReleased } from '../format-migration/released.js';
+import { needsUpgrade, upgrade } from '../format-migration/systemd.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
-import { isReleased } from '../upgrade/released.js';
-import { needsUpgrade, upgrade } from '../upgrade/systemd.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { HostError, run } from './commands.js';
 import { ensureFiles } from './files.js';

@@ -1,4 +1,4 @@
-import { type ConfigProblem, configFailure } from '../../plan/config-problem.js';
+import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
 import { isNodeSetting, type K3sService, settingsOf } from './derive-config.js';
 import { readFiles } from './files.js';
 import type { Machine } from './machine.js';

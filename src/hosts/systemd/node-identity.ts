@@ -1,5 +1,5 @@
 import { BlockList, isIP } from 'node:net';
-import { type ConfigProblem, configFailure } from '../../plan/config-problem.js';
+import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
 import { type K3sService, mapValues, valueOfFlag, valuesOfFlag } from './derive-config.js';
 import type { Machine } from './machine.js';
 

@@ -1,6 +1,6 @@
 import type { Role } from '../../fleet/fleet.js';
-import { type ConfigProblem, configFailure } from '../../plan/config-problem.js';
-import type { HostAction } from '../../plan/step.js';
+import type { HostAction } from '../../operations/step.js';
+import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
 import { redactSecrets, rememberSecret } from '../redact.js';
 import type { PrepareStep } from '../runtime.js';

@@ -1,7 +1,7 @@
 import { asset } from '../../assets.js';
-import type { Known } from '../../plan/observation.js';
-import { backupName, type SourceEvidence } from '../../plan/recovery/request.js';
-import type { DatastoreAction } from '../../plan/step.js';
+import type { DatastoreAction } from '../../operations/step.js';
+import type { Known } from '../../state/observation.js';
+import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
 import {
   copyArguments,
   DATASTORE_SCRIPT,

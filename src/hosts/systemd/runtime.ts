@@ -1,11 +1,11 @@
 import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
-import type { ConfigProblem } from '../../plan/config-problem.js';
-import { type HostObservation, type Known, known, type ReachedHost, unknown } from '../../plan/observation.js';
-import type { StartEvidence } from '../../plan/preflight/evidence.js';
-import type { SourceEvidence } from '../../plan/recovery/request.js';
-import type { HostAction, Step } from '../../plan/step.js';
-import { failed, OK, type StepResult } from '../../plan/step-result.js';
+import type { HostAction, Step } from '../../operations/step.js';
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import type { ConfigProblem } from '../../state/config-problem.js';
+import { type HostObservation, type Known, known, type ReachedHost, unknown } from '../../state/observation.js';
+import type { StartEvidence } from '../../state/preflight-evidence.js';
+import type { SourceEvidence } from '../../state/recovery-request.js';
 import type { DatastoreQuery } from '../recovery/datastore.js';
 import { recoveryFileOf } from '../recovery/files.js';
 import type { Peer, PrepareStep, StartRequest } from '../runtime.js';

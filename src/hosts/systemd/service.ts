@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Role } from '../../fleet/fleet.js';
-import type { ReachedHost } from '../../plan/observation.js';
+import type { ReachedHost } from '../../state/observation.js';
 import { firstLine } from '../output.js';
 import { releaseVirtualAddressScript, stopPodsScript } from '../pod-processes.js';
 import { SET_DATASTORE_ASIDE } from '../scripts.js';

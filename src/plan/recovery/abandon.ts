@@ -1,11 +1,11 @@
-import type { Facts } from '../facts.js';
-import type { HostFacts } from '../host-facts.js';
-import type { RecoveryMarker } from '../host-files.js';
+import type { RecoveryMarker } from '../../operations/host-files.js';
+import { MANUAL } from '../../operations/remedy.js';
+import type { HostAction, Step } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { datastoreAction, type RecoveryRequest } from '../../state/recovery-request.js';
 import { type NextSteps, step } from '../host-steps.js';
-import { MANUAL } from '../remedy.js';
-import type { HostAction, Step } from '../step.js';
 import { checkAccess } from './checks.js';
-import { datastoreAction, type RecoveryRequest } from './request.js';
 import { isWritable, refusePending, unmark } from './superseded.js';
 
 /**

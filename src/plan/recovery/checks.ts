@@ -1,18 +1,33 @@
-import type { Facts } from '../facts.js';
+import type { Refusal, RefusalCode } from '../../operations/refusal.js';
+import {
+  advise,
+  type FleetRoleCommand,
+  inline,
+  MANUAL,
+  quoteCommands,
+  type RemedyAction,
+  STATUS,
+} from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { quorumOf } from '../../state/members.js';
+import { unknown, valueOr } from '../../state/observation.js';
+import { formatTime } from '../../state/recovery-history.js';
+import type { RecoveryRequest } from '../../state/recovery-request.js';
+import {
+  hasSignOfServer,
+  isForeign,
+  isObserved,
+  mayBeServer,
+  membershipOf,
+  votersToStart,
+} from '../../state/voters.js';
 import { readLog, stopServer, stopService } from '../host-commands.js';
-import type { HostFacts } from '../host-facts.js';
 import { listOf } from '../host-names.js';
-import { quorumOf } from '../members.js';
-import { unknown, valueOr } from '../observation.js';
 import { startServers } from '../outage.js';
-import type { Refusal, RefusalCode } from '../refusal.js';
-import { advise, type FleetRoleCommand, inline, MANUAL, quoteCommands, type RemedyAction, STATUS } from '../remedy.js';
 import { accessBlocker, identityBlocker } from '../rules/blockers.js';
 import { adviseForeignClusters } from '../rules/foreign-clusters.js';
 import { checkKubectl, checkSplitServers } from '../rules/unknown-state.js';
-import { hasSignOfServer, isForeign, isObserved, mayBeServer, membershipOf, votersToStart } from '../voters.js';
-import { formatTime } from './history.js';
-import type { RecoveryRequest } from './request.js';
 import { abandonment, describeSuperseded } from './superseded.js';
 
 // The reasons not to reset a cluster. All are checked before the first write.

@@ -1,13 +1,13 @@
-import type { Facts } from '../facts.js';
-import type { HostFacts } from '../host-facts.js';
+import type { Note } from '../../operations/refusal.js';
+import { APPLY, remedyOf } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { valueOr } from '../../state/observation.js';
+import { formatTime } from '../../state/recovery-history.js';
+import { backupName, type RecoveryRequest } from '../../state/recovery-request.js';
+import { isObserved, mayBeServer, runningMajority } from '../../state/voters.js';
 import { listOf } from '../host-names.js';
-import { valueOr } from '../observation.js';
-import type { Note } from '../refusal.js';
-import { APPLY, remedyOf } from '../remedy.js';
-import { isObserved, mayBeServer, runningMajority } from '../voters.js';
 import { checkAccess, checkReset, unlistedMembers } from './checks.js';
-import { formatTime } from './history.js';
-import { backupName, type RecoveryRequest } from './request.js';
 import { describeSuperseded, isWritable } from './superseded.js';
 
 function noteOn(code: Note['code'], hosts: readonly { readonly name: string }[], message: string): readonly Note[] {

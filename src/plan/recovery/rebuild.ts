@@ -1,14 +1,14 @@
-import type { Facts } from '../facts.js';
+import type { Refusal } from '../../operations/refusal.js';
+import { advise, inline, MANUAL, quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
+import type { Step } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { trustsForeignCa } from '../../state/trust.js';
+import { hasSignOfServer } from '../../state/voters.js';
 import { readLog, stopServer } from '../host-commands.js';
-import type { HostFacts } from '../host-facts.js';
 import { type NextSteps, planFiles, planHost, step } from '../host-steps.js';
-import type { Refusal } from '../refusal.js';
-import { advise, inline, MANUAL, quoteCommands, remedyOf, STATUS } from '../remedy.js';
 import { hostBlocker, identityBlocker, versionBlocker } from '../rules/blockers.js';
 import { checkClusterLists } from '../rules/unknown-state.js';
-import type { Step } from '../step.js';
-import { trustsForeignCa } from '../trust.js';
-import { hasSignOfServer } from '../voters.js';
 import { checkAccess } from './checks.js';
 import { abandonment, isWritable, planSuperseded } from './superseded.js';
 

@@ -1,18 +1,18 @@
-import type { Facts } from '../facts.js';
+import type { RecoveryRecord } from '../../operations/host-files.js';
+import type { Refusal } from '../../operations/refusal.js';
+import { quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
+import type { Step } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { valueOr } from '../../state/observation.js';
+import { datastoreAction, type RecoveryRequest } from '../../state/recovery-request.js';
+import { mayBeServer } from '../../state/voters.js';
 import { readLog } from '../host-commands.js';
-import type { HostFacts } from '../host-facts.js';
-import type { RecoveryRecord } from '../host-files.js';
 import { listOf } from '../host-names.js';
 import { type NextSteps, step } from '../host-steps.js';
-import { valueOr } from '../observation.js';
-import type { Refusal } from '../refusal.js';
-import { quoteCommands, remedyOf, STATUS } from '../remedy.js';
-import type { Step } from '../step.js';
-import { mayBeServer } from '../voters.js';
 import { planAbandonment } from './abandon.js';
 import { checkReset, checkSurvivorAccess, expectedIdentity } from './checks.js';
 import { planRebuild } from './rebuild.js';
-import { datastoreAction, type RecoveryRequest } from './request.js';
 import {
   abandonment,
   checkRecoveryFiles,

@@ -1,9 +1,5 @@
-import type { Facts } from '../facts.js';
-import { stopServer } from '../host-commands.js';
-import type { HostFacts } from '../host-facts.js';
-import type { RecoveryMarker } from '../host-files.js';
-import { step } from '../host-steps.js';
-import type { Refusal } from '../refusal.js';
+import type { RecoveryMarker } from '../../operations/host-files.js';
+import type { Refusal } from '../../operations/refusal.js';
 import {
   type Advice,
   APPLY,
@@ -15,11 +11,15 @@ import {
   remedyOf,
   STATUS,
   withFallback,
-} from '../remedy.js';
+} from '../../operations/remedy.js';
+import type { Step } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { formatTime } from '../../state/recovery-history.js';
+import { isObserved, mayBeServer } from '../../state/voters.js';
+import { stopServer } from '../host-commands.js';
+import { step } from '../host-steps.js';
 import { identityBlocker } from '../rules/blockers.js';
-import type { Step } from '../step.js';
-import { isObserved, mayBeServer } from '../voters.js';
-import { formatTime } from './history.js';
 
 // What every run does about a recovery: it stays out of an unfinished one, and fences the servers that one left behind.
 

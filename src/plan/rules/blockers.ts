@@ -1,14 +1,7 @@
 import { keepsNodeName } from '../../fleet/diff/compare-clusters.js';
 import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
-import { adviseBareServer } from '../bare-servers.js';
-import type { Facts } from '../facts.js';
-import { readLog, startService, stopService } from '../host-commands.js';
-import type { HostFacts } from '../host-facts.js';
-import { isBareServer } from '../host-facts.js';
-import { valueOr } from '../observation.js';
-import { adviseOutage, hostsWithLeftoverGuards } from '../outage.js';
-import type { Refusal, RefusalCode } from '../refusal.js';
+import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import {
   type Advice,
   APPLY,
@@ -20,10 +13,17 @@ import {
   rejoin,
   remedyOf,
   STATUS,
-} from '../remedy.js';
+} from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { isBareServer } from '../../state/host-facts.js';
+import { valueOr } from '../../state/observation.js';
+import { rejoinTarget } from '../../state/run.js';
+import { isForeign, isObserved, membershipOf } from '../../state/voters.js';
+import { adviseBareServer } from '../bare-servers.js';
+import { readLog, startService, stopService } from '../host-commands.js';
+import { adviseOutage, hostsWithLeftoverGuards } from '../outage.js';
 import { adviseTakenDown, adviseUnreachable, isUninstalled } from '../repairs.js';
-import { rejoinTarget } from '../run.js';
-import { isForeign, isObserved, membershipOf } from '../voters.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
 import { checkForeignClusters } from './foreign-clusters.js';
 import { checkPolicies } from './policy.js';

@@ -1,10 +1,10 @@
 import { type Role, withArticle } from '../../fleet/fleet.js';
 import { roleEdit } from '../../fleet/topology/role-edit.js';
 import { PREFIX } from '../../fleet/variables.js';
-import type { Facts } from '../facts.js';
-import type { HostFacts } from '../host-facts.js';
-import type { Refusal } from '../refusal.js';
-import { rejoinTarget } from '../run.js';
+import type { Refusal } from '../../operations/refusal.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { rejoinTarget } from '../../state/run.js';
 
 // Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.
 

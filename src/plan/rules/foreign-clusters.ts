@@ -1,9 +1,9 @@
-import type { Facts } from '../facts.js';
+import type { Refusal } from '../../operations/refusal.js';
+import { type Advice, APPLY, advise, inline, rejoin, STATUS } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import { rejoinTarget } from '../../state/run.js';
 import { stopServer } from '../host-commands.js';
 import { listOf, namesOf } from '../host-names.js';
-import type { Refusal } from '../refusal.js';
-import { type Advice, APPLY, advise, inline, rejoin, STATUS } from '../remedy.js';
-import { rejoinTarget } from '../run.js';
 
 /** A second cluster blocks everything except the rejoin of one of its servers. */
 export function checkForeignClusters(facts: Facts): readonly Refusal[] {

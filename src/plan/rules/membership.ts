@@ -1,9 +1,9 @@
-import type { Facts, SafetyRule, SafetyRules } from '../facts.js';
-import type { HostFacts } from '../host-facts.js';
-import { quorumOf } from '../members.js';
-import { valueOr } from '../observation.js';
-import type { Refusal, RefusalCode } from '../refusal.js';
-import { APPLY, MANUAL, quoteCommands, type Remedy, remedyOf, STATUS } from '../remedy.js';
+import type { Refusal, RefusalCode } from '../../operations/refusal.js';
+import { APPLY, MANUAL, quoteCommands, type Remedy, remedyOf, STATUS } from '../../operations/remedy.js';
+import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { quorumOf } from '../../state/members.js';
+import { valueOr } from '../../state/observation.js';
 import { repairOf } from '../repairs.js';
 
 // The rules that keep etcd available during membership changes. They are checked immediately before each change.

@@ -1,6 +1,6 @@
-import type { Facts } from '../facts.js';
-import type { HostFacts } from '../host-facts.js';
-import type { Refusal } from '../refusal.js';
+import type { Refusal } from '../../operations/refusal.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
 
 /** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
 export function checkPolicies({ state, hosts, members }: Facts): readonly Refusal[] {

@@ -1,7 +1,7 @@
-import type { Facts } from '../facts.js';
-import type { HostFacts } from '../host-facts.js';
-import type { SplitFlag } from '../observation.js';
-import type { Refusal } from '../refusal.js';
+import type { Refusal } from '../../operations/refusal.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import type { SplitFlag } from '../../state/observation.js';
 
 // Reasons why an observation cannot be the basis of a write. Each one stops the whole cluster.
 

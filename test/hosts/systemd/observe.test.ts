@@ -1,10 +1,10 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { isReleased } from '../../../src/hosts/format-migration/released.js';
 import { inspectMachine } from '../../../src/hosts/systemd/inspect.js';
 import { observationOf } from '../../../src/hosts/systemd/observe.js';
 import { cleanAgent } from '../../../src/hosts/systemd/server-leftovers.js';
-import { isReleased } from '../../../src/hosts/upgrade/released.js';
-import { valueOr } from '../../../src/plan/observation.js';
+import { valueOr } from '../../../src/state/observation.js';
 import { CONFIG, DATA, machineOf, UNITS } from './machine.js';
 
 const unit = (role: keyof typeof UNITS, ...properties: readonly string[]) => ({

@@ -1,0 +1,100 @@
+import type { RefusalCode } from '../operations/refusal.js';
+import { valueOr } from '../state/observation.js';
+import { type ClusterEvidence, type EtcdHealth, type HostProbes, measured } from '../state/preflight-evidence.js';
+import { type CheckResult, resultsOf } from './check.js';
+import type { Scope } from './scope.js';
+
+const MEMBERSHIP_RULES: readonly RefusalCode[] = [
+  'no-quorum',
+  'unhealthy-voter',
+  'pending-change',
+  'guards',
+  'joins-leaving',
+  'no-token',
+  'no-peer',
+];
+
+const AWAITS_OTHER_SERVER: readonly RefusalCode[] = ['unhealthy-voter', 'no-quorum'];
+
+/** The plan is simulated to its end, so its refusals include those that an apply would meet only half way. */
+export function checkMembership(scope: Scope): readonly CheckResult[] {
+  const result = resultsOf('membership');
+  const { hosts, isAdopted } = scope.facts;
+  const isStarted = scope.joining.length > 0 || hosts.some((host) => scope.has(host, 'confirm-removed'));
+  const moving = hosts.filter(
+    (host) => host.needsMemberRemoval || (host.desiredRole === 'server' && !host.isMember && !host.isOnSqlite),
+  );
+  const refusals = scope.refusals.filter(
+    (refusal) =>
+      moving.some(({ name }) => refusal.hosts.includes(name)) && (isStarted || MEMBERSHIP_RULES.includes(refusal.code)),
+  );
+  // Two broken servers would each block the other's join, so the first half of a rejoin is allowed by itself.
+  const rejoined = hosts.find((host) => host.needsRejoin && scope.has(host, 'confirm-removed', 'stop-service'));
+  if (
+    rejoined !== undefined &&
+    refusals.length > 0 &&
+    refusals.every(({ code }) => AWAITS_OTHER_SERVER.includes(code))
+  ) {
+    const evidence = `${rejoined.name} is fenced and leaves etcd, but cannot join again yet.`;
+    return refusals.map(({ hosts, message }) => result('warning', hosts, evidence, message));
+  }
+  if (isAdopted && refusals.length > 0) {
+    return refusals.map(({ code, hosts, message }) =>
+      result('failure', hosts, `The etcd membership change cannot be completed (${code}).`, message),
+    );
+  }
+  return isStarted && refusals.length === 0
+    ? [result('pass', [], 'The quorum and fencing rules allow every step of the plan.')]
+    : [];
+}
+
+const ALARMS: Readonly<Record<Exclude<EtcdHealth, 'healthy'>, readonly [evidence: string, fix: string]>> = {
+  NOSPACE: [
+    'etcd has a NOSPACE alarm and rejects writes.',
+    'Restart the servers one at a time: k3s defragments its member and clears its alarm. If the alarm returns, raise quota-backend-bytes.',
+  ],
+  CORRUPT: [
+    'etcd has a CORRUPT alarm.',
+    'Find the member with "etcdctl alarm list", stop k3s there, run "etcdctl alarm disarm" and rejoin that server.',
+  ],
+  unhealthy: [
+    'etcd fails its health check, because of an alarm or because it has no leader.',
+    'Run "etcdctl alarm list" on a server, and check the k3s logs.',
+  ],
+};
+
+/** Every member reports the alarms of the whole cluster, so one healthy response rules them out. */
+export function checkEtcdAlarms({ facts, servers }: Scope, probes: HostProbes): readonly CheckResult[] {
+  const result = resultsOf('etcd-alarms');
+  if (facts.members.isSqlite) return [];
+  const responses = servers.map(({ name }) => measured(probes, name, ({ etcd }) => etcd));
+  const health = (['healthy', 'CORRUPT', 'NOSPACE', 'unhealthy'] as const).find((each) =>
+    responses.some((response) => valueOr(response, null) === each),
+  );
+  if (health === 'healthy') return [result('pass', [], 'etcd has no alarms.')];
+  if (health !== undefined) return [result('failure', [], ...ALARMS[health])];
+  const why = responses.find((response) => response.kind === 'unknown')?.why ?? 'no server is healthy';
+  const fix = "Check that etcd's listen-metrics-urls includes an http URL, by default http://127.0.0.1:2381.";
+  return [result('unknown', [], `etcd's health could not be read: ${why}.`, fix)];
+}
+
+/** system-upgrade-controller cordons and restarts nodes without regard for the cluster lock. */
+export function checkUpgrades(scope: Scope, { upgrades }: ClusterEvidence): readonly CheckResult[] {
+  const result = resultsOf('upgrade-running');
+  if (upgrades.kind === 'unknown') {
+    const evidence = `The Plans of system-upgrade-controller could not be read: ${upgrades.why}.`;
+    return [result('unknown', [], evidence, 'Check that "kubectl get plans.upgrade.cattle.io -A" works on a server.')];
+  }
+  // An upgrade never finishes on a lost machine.
+  const lost = scope.changing.filter(({ current }) => current === null).map(({ host }) => host.nodeName);
+  const running = upgrades.value.filter(({ applying }) => applying.some((node) => !lost.includes(node)));
+  if (running.length === 0) return [result('pass', [], 'system-upgrade-controller is not upgrading a running node.')];
+  return running.map(({ name, applying }) =>
+    result(
+      'failure',
+      [],
+      `system-upgrade-controller is applying the Plan ${name} to ${applying.join(', ')}.`,
+      'Wait for the upgrade to finish, or delete the Plan if it is stuck.',
+    ),
+  );
+}

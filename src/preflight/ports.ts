@@ -1,0 +1,139 @@
+import { parseJoinUrl } from '../fleet/join-url.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { unknown, valueOr } from '../state/observation.js';
+import {
+  type ClusterEvidence,
+  type Endpoint,
+  formatEndpoint,
+  type HostProbes,
+  measured,
+  type PortState,
+} from '../state/preflight-evidence.js';
+import { type CheckResult, resultsOf } from './check.js';
+import { canProbe, isRunning, type Scope } from './scope.js';
+
+const result = resultsOf('ports');
+const ETCD_PORTS = [2379, 2380];
+/** 100.64.0.0/10 and Tailscale's IPv6 prefix. */
+const MESH_ADDRESS = /^(?:100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.|fd7a:115c:a1e0:)/;
+
+/** A connection that the new role of `subject` needs. */
+export interface Route {
+  readonly subject: string;
+  readonly from: string;
+  /** The destination's inventory name, or a description. */
+  readonly to: string;
+  readonly endpoint: Endpoint;
+  /** Whether something must listen there now; null if it does not matter. */
+  readonly listens: boolean | null;
+}
+
+/** The connections to test, in both directions between each new server and every other server. */
+export function routesOf(scope: Scope, cluster: ClusterEvidence): readonly Route[] {
+  const { joining, servers, changing } = scope;
+  if (cluster.apiPort.kind === 'unknown') return [];
+  const apiPort = cluster.apiPort.value;
+  const between = (subject: HostFacts, from: HostFacts, to: HostFacts): readonly Route[] => {
+    const host = addressOf(scope, cluster, to);
+    if (host === null || from === to || !isConnected(scope, from) || !isConnected(scope, to)) return [];
+    const ends = { subject: subject.name, from: from.name, to: to.name };
+    const listens = to.isHealthyVoter ? true : to.isUp('server') && !to.isOnSqlite ? null : false;
+    return [
+      // `bind-address` can move the API to another address, and an agent's embedded registry uses this port too.
+      { ...ends, endpoint: { host, port: apiPort }, listens: null },
+      ...ETCD_PORTS.map((port) => ({ ...ends, endpoint: { host, port }, listens })),
+    ];
+  };
+  return [
+    ...changing.filter((host) => isConnected(scope, host)).flatMap((host) => joinRoute(scope, host)),
+    ...joining.flatMap((host) => [
+      ...[...servers, ...joining].flatMap((peer) => between(host, host, peer)),
+      ...servers.flatMap((peer) => between(host, peer, host)),
+    ]),
+  ];
+}
+
+function joinRoute(scope: Scope, host: HostFacts): readonly Route[] {
+  const prepare = scope.stepsOf(host).find((step) => step.action === 'prepare-service');
+  const endpoint = parseJoinUrl(prepare?.joinUrl ?? '');
+  if (prepare === undefined || endpoint === null) return [];
+  // The URL may lead to a server that an earlier step starts.
+  const earlier = scope.steps.slice(0, scope.steps.indexOf(prepare));
+  const listens = earlier.some(({ action }) => action === 'await-voter') ? null : true;
+  return [{ subject: host.name, from: host.name, to: 'its join URL', endpoint, listens }];
+}
+
+/** k3s or its entrypoint starts the mesh, so a host on which k3s is down may not be on the cluster's network yet. */
+function isConnected({ facts }: Scope, host: HostFacts): boolean {
+  const addresses = facts.members.all.flatMap((member) => member.addresses);
+  const isDirect = addresses.length > 0 && !addresses.some((address) => MESH_ADDRESS.test(address));
+  return isRunning(host) || (canProbe(host) && isDirect);
+}
+
+/** The address on which the host's etcd member listens, or will. The inventory's address may be for SSH only. */
+function addressOf({ facts }: Scope, { addresses }: ClusterEvidence, host: HostFacts): string | null {
+  const peerAddress = host.isHealthyVoter ? facts.members.memberOf(host.host)?.addresses[0] : undefined;
+  const nodeAddress = valueOr(addresses, null)?.get(host.host.nodeName ?? '');
+  // A Node that is not Ready may have the address of a machine that was replaced.
+  const isCurrent = (host.node?.ready && isRunning(host)) || nodeAddress === host.host.address;
+  return peerAddress ?? host.host.etcdLan?.address ?? (isCurrent ? nodeAddress : null) ?? null;
+}
+
+export function checkPorts(scope: Scope, cluster: ClusterEvidence, probes: HostProbes): readonly CheckResult[] {
+  const routes = Map.groupBy(routesOf(scope, cluster), ({ subject }) => subject);
+  const missing = [cluster.addresses, cluster.apiPort].find((each) => each.kind === 'unknown');
+  return scope.changing.flatMap((host) => {
+    const { name } = host;
+    const joins = scope.joining.includes(host);
+    if (missing !== undefined && (joins || scope.has(host, 'prepare-service'))) {
+      const evidence = `The addresses to test for ${name} could not be read: ${missing.why}.`;
+      return result('unknown', [name], evidence, 'Check that "kubectl get nodes" works on a server.');
+    }
+    const own = routes.get(name) ?? [];
+    const problems = checkRoutes(name, own, probes);
+    if (problems.length > 0) return problems;
+    if (joins && !own.some(({ to }) => to === name)) {
+      const evidence = `Connections to ${own.length === 0 ? 'and from ' : ''}${name} were not tested, because it is not a running node.`;
+      const fix = 'Make sure that the API port and TCP ports 2379 and 2380 are open between all servers.';
+      return result('warning', [name], evidence, fix);
+    }
+    if (own.length === 0) return [];
+    const evidence = joins
+      ? `The API and etcd ports are reachable in both directions between ${name} and the other servers.`
+      : `${name} can reach its join URL.`;
+    return result('pass', [name], evidence);
+  });
+}
+
+const OPEN_FIREWALL = 'Allow these connections in the firewalls of both hosts and of the network between them.';
+const FAULTS: Readonly<Record<PortState, { readonly cause: string; readonly fix: string }>> = {
+  filtered: { cause: 'Connections time out (filtered)', fix: OPEN_FIREWALL },
+  rejected: { cause: 'Connections are rejected by a firewall or have no route', fix: OPEN_FIREWALL },
+  refused: {
+    cause: 'Connections are refused where a server should be listening',
+    fix: 'Check the address, and remove any firewall rule that rejects the port.',
+  },
+  unresolved: { cause: 'A name cannot be resolved', fix: "Correct the name or the host's DNS settings." },
+  open: { cause: 'Another process already listens on an etcd port', fix: 'Stop that process, or change its port.' },
+};
+
+/** Returns one result for each kind of fault. */
+function checkRoutes(subject: string, routes: readonly Route[], probes: HostProbes): readonly CheckResult[] {
+  const faults = routes.flatMap(({ from, to, endpoint, listens }) => {
+    const address = formatEndpoint(endpoint);
+    const state = measured(probes, from, ({ ports }) => ports.get(address) ?? unknown('the port was not probed'));
+    const value = valueOr(state, null);
+    if ((value === 'open' && listens !== false) || (value === 'refused' && listens !== true)) return [];
+    return { state, value, text: `from ${from} to ${to} (${address})` };
+  });
+  return [...Map.groupBy(faults, ({ value }) => value).values()].flatMap((group) => {
+    const [first] = group;
+    if (first === undefined) return [];
+    if (first.state.kind === 'unknown') {
+      const evidence = `The connection ${first.text} could not be tested: ${first.state.why}.`;
+      return result('unknown', [subject], evidence, 'Install bash on the host, or BusyBox wget in the k3s container.');
+    }
+    const { cause, fix } = FAULTS[first.state.value];
+    return result('failure', [subject], `${cause}: ${group.map(({ text }) => text).join(', ')}.`, fix);
+  });
+}

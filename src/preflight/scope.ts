@@ -1,0 +1,123 @@
+import type { Host } from '../fleet/fleet.js';
+import type { Refusal } from '../operations/refusal.js';
+import { type Step, stopsIdleService } from '../operations/step.js';
+import {
+  displacesPods,
+  isPrerequisite,
+  matchesAny,
+  type StepSelector,
+  startsService,
+} from '../operations/step-properties.js';
+import { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { isBareServer } from '../state/host-facts.js';
+import type { ClusterState } from '../state/state.js';
+import type { DisruptedNode } from '../state/workloads.js';
+
+/** The hosts that a plan affects, grouped as the preflight checks need them. */
+export class Scope {
+  readonly facts: Facts;
+  readonly steps: readonly Step[];
+  readonly refusals: readonly Refusal[];
+  /** The hosts that are drained, stopped, started or removed. */
+  readonly changing: readonly HostFacts[];
+  /** The hosts that join etcd. */
+  readonly joining: readonly HostFacts[];
+  /** The healthy servers, including those that leave later in the plan. */
+  readonly servers: readonly HostFacts[];
+  readonly #stepsByHost: ReadonlyMap<string, readonly Step[]>;
+
+  constructor(state: ClusterState, plan: { readonly steps: readonly Step[]; readonly refusals: readonly Refusal[] }) {
+    this.facts = new Facts(state);
+    this.steps = plan.steps;
+    this.refusals = plan.refusals;
+    this.#stepsByHost = Map.groupBy(plan.steps, ({ host }) => host);
+    const { hosts } = this.facts;
+    this.changing = hosts.filter((host) => this.has(host, displacesPods, startsService, 'confirm-removed'));
+    this.joining = this.changing.filter(
+      (host) => this.has(host, 'await-voter') && (!host.isMember || host.needsRejoin),
+    );
+    this.servers = hosts.filter((host) => host.isHealthyVoter || (host.isOnSqlite && isRunning(host, 'server')));
+  }
+
+  stepsOf({ name }: HostFacts): readonly Step[] {
+    return this.#stepsByHost.get(name) ?? [];
+  }
+
+  /** Whether the plan has any such step for the host. */
+  has(host: HostFacts, ...selectors: readonly StepSelector[]): boolean {
+    return this.stepsOf(host).some((step) => matchesAny(step, selectors) && !stopsIdleService(step));
+  }
+
+  /**
+   * The peer that a `prepare-service` step derives its configuration from. If that peer gets the role only during this
+   * plan, its own template stands in for it.
+   */
+  templateOf(step: Step & { readonly action: 'prepare-service' }): Host | null {
+    const earlier = this.steps
+      .slice(0, this.steps.indexOf(step))
+      .filter((each) => each.action === 'prepare-service')
+      .find(({ host, role, toEtcd }) => host === step.like && role === step.role && !toEtcd);
+    if (earlier !== undefined) return this.templateOf(earlier);
+    return this.facts.hosts.find(({ name }) => name === step.like)?.host ?? null;
+  }
+
+  get disruptedNodes(): readonly DisruptedNode[] {
+    return this.changing
+      .filter((host) => host.node !== null && this.has(host, displacesPods))
+      .map((host) => ({
+        host: host.name,
+        node: host.host.nodeName ?? host.name,
+        isDrained: this.has(host, 'drain'),
+        isRemoved: this.has(host, 'delete-node'),
+      }));
+  }
+
+  /**
+   * Whether the host's steps finish or revert a half-done change, restore a stopped node or remove a failed server.
+   * Blocking them would protect nothing, and would leave the node or its etcd member out of service.
+   */
+  isRepair(host: HostFacts): boolean {
+    const { current, node, member, desiredRole } = host;
+    if (current === null) return this.facts.state.intent.forceUnreachable;
+    if (host.isSuperseded || isBareServer(host)) return true;
+    if (current.roleFile === 'nobody' && (node !== null || host.isMember)) return true;
+    // A second cluster keeps out the runs that would clear the check, so it is stopped even if its server cannot join.
+    if (this.facts.members.servesForeignCluster(host.name) && !this.has(host, 'await-voter')) return true;
+    if (host.needsRejoin) return false;
+    if (host.isMember && !host.isHealthyVoter) return true;
+    if (host.isCordonedByUs && !isRunning(host)) return true;
+    // A promotion that has not joined, or a server whose member was removed.
+    if (member === 'none' && current.roleFile === 'server' && node !== null) return true;
+    // A server that waits to join must stop before an unhealthy member can be removed.
+    if (member === 'none' && host.isUp('server')) return true;
+    if (desiredRole === 'agent' && host.runningRole === 'agent' && !host.isInService) return true;
+    if (this.has(host, displacesPods) && host.runningRole !== null) return false;
+    return desiredRole === 'agent' ? this.has(host, 'start-service', 'uncordon') : this.#onlyCompletes(host);
+  }
+
+  #onlyCompletes(host: HostFacts): boolean {
+    return !this.has(host, displacesPods, 'await-voter') && this.has(host, 'uncordon', 'cancel-removal');
+  }
+
+  /** Those of the `next` steps that may run although a check blocks the plan. */
+  repairSteps(next: readonly Step[]): readonly Step[] {
+    const hasOwnSteps = (host: HostFacts): boolean => this.stepsOf(host).some((step) => !isPrerequisite(step));
+    const repaired = new Set(
+      this.facts.hosts.filter((host) => hasOwnSteps(host) && this.isRepair(host)).map(({ name }) => name),
+    );
+    if (repaired.size === 0) return [];
+    return next.filter(({ host, action }) => repaired.has(host) || isPrerequisite({ action }));
+  }
+}
+
+/** Whether k3s has started, in the given role or in either. */
+export function isRunning(host: HostFacts, role = host.runningRole): boolean {
+  return role !== null && host.service(role)?.state === 'running';
+}
+
+/** A Compose host is probed inside a k3s container, because its network and volumes may differ from the machine's. */
+export function canProbe(host: HostFacts): boolean {
+  const services = [host.service('server'), host.service('agent')];
+  return services.some((each) => each?.program !== undefined || each?.state === 'running' || each?.state === 'held');
+}

@@ -1,0 +1,102 @@
+import type { Role } from '../fleet/fleet.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { type Known, valueOr } from '../state/observation.js';
+import {
+  type HostProbes,
+  type ImageEvidence,
+  measured,
+  type StartEvidence,
+  type TokenDigest,
+} from '../state/preflight-evidence.js';
+import { type CheckResult, resultsOf } from './check.js';
+import { compareWithServers } from './hosts.js';
+import type { Scope } from './scope.js';
+
+// Checks of what a service will start with, which need not be what the node runs now.
+
+export interface Start {
+  readonly host: HostFacts;
+  readonly role: Role;
+  readonly evidence: Known<StartEvidence>;
+}
+
+/** Kubernetes supports a kubelet that is up to three minor versions older than the API server, and none that is newer. */
+const MAX_KUBELET_SKEW = 3;
+
+export function checkImages(scope: Scope, starts: readonly Start[], probes: HostProbes): readonly CheckResult[] {
+  return starts.flatMap((start) => {
+    const { host, role, evidence } = start;
+    if (evidence.kind === 'unknown') {
+      const text = `The ${role} service of ${host.name} could not be inspected: ${evidence.why}.`;
+      return resultsOf('image')('unknown', [host.name], text, 'Fix that, then run this again.');
+    }
+    const { image } = evidence.value;
+    return image === null ? [] : [checkImage(start, image), checkImageVersion(scope, start, image, probes)];
+  });
+}
+
+function checkImage({ host: { name }, role }: Start, image: ImageEvidence): CheckResult {
+  const result = resultsOf('image');
+  const subject = `The ${role} image ${image.name} on ${name}`;
+  if (image.state === 'ready') return result('pass', [name], `${subject} exists.`);
+  const [done, does] = image.source === 'build' ? ['built', 'builds'] : ['pulled', 'pulls'];
+  const run = `run "${image.command}" on ${name}`;
+  if (image.error !== null) {
+    // An existing image may still be close enough, which version-skew decides.
+    const status = image.state === 'missing' ? 'failure' : 'warning';
+    return result(status, [name], `${subject} could not be ${done}: ${image.error}.`, `Fix that and ${run}.`);
+  }
+  const state =
+    image.state === 'missing' ? 'does not exist yet' : `has k3s ${valueOr(image.version, '')}, unlike the servers`;
+  const evidence = `${subject} ${state}. The apply ${does} it before its first step.`;
+  return result('warning', [name], evidence, `To test that now, ${run}.`);
+}
+
+function checkImageVersion(scope: Scope, { host, role }: Start, image: ImageEvidence, probes: HostProbes): CheckResult {
+  const result = resultsOf('version-skew');
+  const subject = `The ${role} image of ${host.name}`;
+  if (image.state === 'missing' || (image.state === 'stale' && image.error === null)) {
+    const evidence = `${subject} is not ready, so the k3s version that will run was not checked.`;
+    return result('warning', [host.name], evidence, 'The apply checks it before its first step.');
+  }
+  const fix = `Pin the servers' k3s version on ${host.name}, and run "${image.command}" there.`;
+  if (image.version.kind === 'unknown')
+    return result('unknown', [host.name], `${subject} reports no k3s version: ${image.version.why}.`, fix);
+  const installed = image.version.value;
+  const maxLag = role === 'agent' ? MAX_KUBELET_SKEW : 0;
+  return compareWithServers(scope, probes, { name: host.name, subject, installed, maxLag, fix });
+}
+
+export function checkTokens(scope: Scope, starts: readonly Start[], probes: HostProbes): readonly CheckResult[] {
+  const result = resultsOf('token');
+  return starts.flatMap(({ host: { name }, role, evidence }) => {
+    const token = valueOr(evidence, null)?.token ?? null;
+    if (token === null) return [];
+    const subject = `The token of the ${role} on ${name}`;
+    const unchecked = (why: string): CheckResult =>
+      result('warning', [name], `${subject} was not checked: ${why}.`, 'Make sure that the cluster accepts it.');
+    if (token.kind === 'unknown') return unchecked(token.why);
+    // During a rotation, the servers' token files differ.
+    const accepted = scope.servers.flatMap((server) =>
+      [...new Set(['server', role] as const)].flatMap((each) =>
+        valueOr(
+          measured(probes, server.name, ({ tokens }) => tokens[each]),
+          [],
+        ),
+      ),
+    );
+    if (accepted.some((each) => matches(token.value, each)))
+      return result('pass', [name], `${subject} is the cluster's.`);
+    if (role === 'agent' && token.value.isBootstrap) return unchecked('it is a bootstrap token');
+    const file = `server/token in the k3s data directory of ${scope.servers[0]?.name ?? 'a server'}`;
+    if (accepted.length === 0)
+      return result('unknown', [name], "The cluster's token could not be read from any server.", `Restore ${file}.`);
+    const fix = `Give ${name} the token from ${file}. Under Compose, that is K3S_TOKEN in .env.`;
+    return result('failure', [name], `${subject} is not the cluster's.`, fix);
+  });
+}
+
+/** A token that pins a CA is rejected by a cluster with another CA, even if the password is right. */
+function matches(own: TokenDigest, accepted: TokenDigest): boolean {
+  return own.password === accepted.password && [null, accepted.authority ?? own.authority].includes(own.authority);
+}

@@ -1,0 +1,257 @@
+import { type Host, type Role, withArticle } from '../fleet/fleet.js';
+import type { Action, ClusterAction } from '../operations/step.js';
+import type { MemberState, Members } from './members.js';
+import { memoize } from './memoize.js';
+import {
+  type NodeObservation,
+  type ReachedHost,
+  type RecoveryFiles,
+  type ServiceObservation,
+  type Unreachable,
+  valueOr,
+} from './observation.js';
+import { recoveryFilesOf } from './recovery-history.js';
+import { rejoinTarget } from './run.js';
+import type { ClusterState, DesiredHost } from './state.js';
+
+const stepsByHost = memoize((done: ClusterState['observed']['done']) => Map.groupBy(done, ({ host }) => host));
+
+/** The desired and observed state of one host, with the predicates that the planner derives from them. */
+export class HostFacts {
+  readonly entry: DesiredHost;
+  readonly host: Host;
+  /** `nobody` means that the host is leaving the cluster. */
+  readonly desiredRole: Role | 'nobody';
+  readonly observation: ReachedHost | Unreachable | null;
+  /** Null for a host that was not reached. */
+  readonly current: ReachedHost | null;
+  readonly member: MemberState;
+  readonly node: NodeObservation | null;
+  readonly #state: ClusterState;
+  readonly #members: Members;
+
+  constructor(state: ClusterState, members: Members, entry: DesiredHost) {
+    this.#state = state;
+    this.#members = members;
+    this.entry = entry;
+    this.host = entry.host;
+    this.desiredRole = entry.leaving ? 'nobody' : entry.host.role;
+    this.observation = state.observed.hosts.get(entry.host.name) ?? null;
+    this.current = this.observation?.kind === 'reached' ? this.observation : null;
+    this.member = members.stateOf(entry.host);
+    this.node = members.nodes?.get(entry.host.nodeName ?? '') ?? null;
+  }
+
+  get name(): string {
+    return this.host.name;
+  }
+
+  service(role: Role): ServiceObservation | null {
+    return this.current === null ? null : (valueOr(this.current.services, null)?.[role] ?? null);
+  }
+
+  /** The inventory may omit the runtime, but only a systemd unit has a program. */
+  isUnit(role: Role): boolean {
+    return this.service(role)?.program !== undefined;
+  }
+
+  /** Whether k3s is running or starting in this role. */
+  isUp(role: Role): boolean {
+    const state = this.service(role)?.state;
+    return state === 'running' || state === 'starting';
+  }
+
+  /** The role in which k3s runs or is starting; null if it does neither. */
+  get runningRole(): Role | null {
+    return this.isUp('server') ? 'server' : this.isUp('agent') ? 'agent' : null;
+  }
+
+  /** Why the host's services or datastore could not be observed; null if they were, or if the host is unreachable. */
+  get unknownState(): string | null {
+    const facts = [this.current?.services, this.current?.datastore, this.current?.tombstone];
+    return facts.find((fact) => fact?.kind === 'unknown')?.why ?? null;
+  }
+
+  /** Whether a k3s service is installed. Unknown services count as installed. */
+  get isProvisioned(): boolean {
+    if (this.current?.services.kind === 'unknown') return true;
+    return (['server', 'agent'] as const).some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
+  }
+
+  get isMember(): boolean {
+    return this.member === 'voter' || this.isLearner;
+  }
+
+  /** The host's etcd member was added, but does not vote yet. */
+  get isLearner(): boolean {
+    return this.member === 'learner' || this.member === 'unstarted';
+  }
+
+  get isHealthyVoter(): boolean {
+    const member = this.#members.memberOf(this.host);
+    return this.member === 'voter' && member !== null && this.#members.isHealthy(member);
+  }
+
+  /** The host has an etcd member, but is no longer declared a server or must rejoin with an empty datastore. */
+  get needsMemberRemoval(): boolean {
+    return this.isMember && (this.desiredRole !== 'server' || this.needsRejoin);
+  }
+
+  /** The host is the target of a rejoin, and this run has not restarted it yet. */
+  get needsRejoin(): boolean {
+    if (rejoinTarget(this.#state.intent) !== this.name || this.did('start-service')) return false;
+    // A healthy voter needs no repair, and a joining server only needs time.
+    const isJoining = this.isUp('server') && this.isLearner;
+    return !this.isHealthyVoter && !isJoining;
+  }
+
+  /** The k3s server cannot start: the role file forbids it, and the guards enforce the role file. */
+  get isFenced(): boolean {
+    const server = this.service('server');
+    const allowedRole = this.current?.containerAllowsServer ? 'server' : (this.current?.roleFile ?? 'server');
+    return allowedRole !== 'server' && (server === null || server.guarded || server.state === 'absent');
+  }
+
+  /** The host has an etcd datastore without a tombstone. */
+  get hasDatastore(): boolean {
+    return (
+      this.current !== null &&
+      valueOr(this.current.datastore, 'none') === 'etcd' &&
+      !valueOr(this.current.tombstone, true)
+    );
+  }
+
+  /** The host has a datastore or a tombstone. k3s ignores the join URL while a datastore exists. */
+  get hasServerData(): boolean {
+    return (
+      this.current !== null &&
+      (valueOr(this.current.datastore, 'none') !== 'none' || valueOr(this.current.tombstone, false))
+    );
+  }
+
+  /** The host has a datastore that the latest recovery left behind, or one that cannot be told from it. */
+  get isSuperseded(): boolean {
+    const { recoveries } = this.#members;
+    if (recoveries.isCurrent(this.name) && !recoveries.oldServers.has(this.name)) return false;
+    const isForeign = this.#members.servesForeignCluster(this.name);
+    return this.hasServerData && !this.isMember && this.runningRole !== 'agent' && !isForeign;
+  }
+
+  get recovery(): RecoveryFiles {
+    return recoveryFilesOf(this.current);
+  }
+
+  /** The host has a SQLite datastore that may be the cluster's. Any other `state.db` is only stale server data. */
+  get isOnSqlite(): boolean {
+    if (this.current === null || valueOr(this.current.datastore, 'none') !== 'sqlite') return false;
+    const { isSqlite, identity } = this.#members;
+    return identity === null ? this.runningRole !== 'agent' : isSqlite && this.#servesApi;
+  }
+
+  get #servesApi(): boolean {
+    return this.#members.apiServers.some(({ name }) => name === this.name);
+  }
+
+  /** The host's own API server responds for the managed cluster, and is ready. */
+  get isApiReady(): boolean {
+    const server = this.#state.observed.servers.get(this.name);
+    return server !== undefined && this.#servesApi && valueOr(server.ready, false);
+  }
+
+  /** k3s has finished starting, and does not keep exiting. */
+  get isSteady(): boolean {
+    const service = this.runningRole === null ? null : this.service(this.runningRole);
+    return service?.state === 'running' && !service.isCrashLooping;
+  }
+
+  /** The node works in the role that it runs. */
+  get isInService(): boolean {
+    return this.isSteady && this.node?.ready === true && (this.runningRole === 'agent' || this.isApiReady);
+  }
+
+  /** A voter that only has to be started. */
+  get isStoppedVoter(): boolean {
+    return this.member === 'voter' && !this.needsMemberRemoval && this.hasDatastore && !this.isUp('server');
+  }
+
+  /** This run has started or restarted k3s here. */
+  get wasStarted(): boolean {
+    return this.did('start-service') || this.did('restart-service');
+  }
+
+  /** An earlier run or this one has stopped or started k3s here, and has not seen the node work since. */
+  get isUnverified(): boolean {
+    return this.#members.record?.pending?.unverified.includes(this.name) === true && !this.did('await-ready');
+  }
+
+  /** The edit gives the host a role, or this run or an unfinished one has taken it out of service. */
+  get isConcerned(): boolean {
+    const { desired, intent } = this.#state;
+    const isEdited = desired.base !== null && this.entry.before?.role !== this.desiredRole;
+    const isTouched = this.wasStarted || this.did('await-ready') || this.isUnverified || this.isCordonedByUs;
+    return isEdited || isTouched || intent.host === this.name;
+  }
+
+  /**
+   * The cluster holds the node password of another machine, and no live machine uses the name. The Node of a removed
+   * server stays Ready for a while.
+   */
+  get isReplacement(): boolean {
+    const { node } = this;
+    const passwords = this.current?.nodePasswords;
+    if (this.desiredRole === 'nobody' || node?.acceptsPassword === undefined || passwords === undefined) return false;
+    const isNameFree = !node.ready || (node.hasServerMetadata && this.member === 'none' && !this.isOnSqlite);
+    return isNameFree && !passwords.some(node.acceptsPassword);
+  }
+
+  /** The outdated variables of a server container that stays a server. */
+  get staleSettings(): readonly string[] {
+    return (this.desiredRole === 'server' && this.current?.staleSettings) || [];
+  }
+
+  /** This run restarts the server to activate its guards or its new settings. */
+  get needsServerRollout(): boolean {
+    const isOutdated = this.service('server')?.guarded === false || this.staleSettings.length > 0;
+    return this.#state.intent.rollout && this.desiredRole === 'server' && isOutdated;
+  }
+
+  /** The node was cordoned by this or an earlier run of fleet-role. */
+  get isCordonedByUs(): boolean {
+    return this.node?.unschedulable === true && this.node.cordonedBy !== null;
+  }
+
+  /** The default `why` of this host's steps. */
+  get reason(): string {
+    if (this.#state.intent.rollsBack?.includes(this.name))
+      return 'The role change failed, so the node returns to service.';
+    if (this.needsRejoin) return 'The server rejoins with an empty datastore.';
+    if (this.desiredRole === 'nobody') return 'The host was removed from the inventory.';
+    return `The inventory declares the host as ${withArticle(this.desiredRole)}.`;
+  }
+
+  get drain(): ClusterAction & { readonly action: 'drain' } {
+    // Regrading's cordon ends with its level, when the datastore is set aside.
+    const endsRegrading = this.needsMemberRemoval && this.service('server')?.regradeLevel !== undefined;
+    return { action: 'drain', waits: this.#state.intent.drain === 'wait', ...(endsRegrading && { takesCordon: true }) };
+  }
+
+  /** The node needs no drain, or this run drained it and it is still cordoned. */
+  get isDrained(): boolean {
+    const { drain } = this.#state.intent;
+    if (drain === 'none' || this.node === null || !this.node.ready) return true;
+    return this.node.unschedulable && this.did('drain', 'uncordon');
+  }
+
+  /** Whether this run executed `action` on the host, and has not executed `undoneBy` since. */
+  did(action: Action, undoneBy?: Action): boolean {
+    const done =
+      stepsByHost(this.#state.observed.done)
+        .get(this.name)
+        ?.map((step) => step.action) ?? [];
+    return done.lastIndexOf(action) > (undoneBy === undefined ? -1 : done.lastIndexOf(undoneBy));
+  }
+}
+
+export function isBareServer(host: HostFacts): boolean {
+  return host.desiredRole === 'server' && host.current !== null && !host.isProvisioned;
+}

@@ -1,0 +1,97 @@
+import type { Role } from '../fleet/fleet.js';
+import { type Known, unknown } from './observation.js';
+
+export interface Endpoint {
+  /** A name or an IP address, without brackets. */
+  readonly host: string;
+  readonly port: number;
+}
+
+/** `HOST:PORT`, with brackets around an IPv6 address. */
+export function formatEndpoint({ host, port }: Endpoint): string {
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
+/**
+ * The outcome of a TCP connection attempt.
+ *
+ * - `refused`: the peer sent a reset, so the path works but nothing listens.
+ * - `filtered`: there was no response.
+ * - `rejected`: a firewall or router returned an error.
+ * - `unresolved`: the name has no address.
+ */
+export type PortState = 'open' | 'refused' | 'filtered' | 'rejected' | 'unresolved';
+
+/** `unhealthy` is a failed health check that does not name an alarm. */
+export type EtcdHealth = 'healthy' | 'NOSPACE' | 'CORRUPT' | 'unhealthy';
+
+/** Measured where k3s runs: on a systemd host, or in its container. */
+export interface HostEvidence {
+  /** By `formatEndpoint`. */
+  readonly ports: ReadonlyMap<string, Known<PortState>>;
+  /** The file system that holds, or will hold, the datastore. */
+  readonly disk: Known<{ readonly path: string; readonly freeBytes: number }>;
+  /** Zero if the host has no datastore. */
+  readonly datastoreBytes: number;
+  /** The version of the installed binary, which may differ from the running one. */
+  readonly version: Known<string>;
+  /** Bounds on how many milliseconds the host's clock is ahead of the runner's. */
+  readonly clockOffset: Known<{ readonly min: number; readonly max: number }>;
+  readonly etcd: Known<EtcdHealth>;
+  /** The tokens with which each role can join this server. */
+  readonly tokens: { readonly [R in Role]: Known<TokenDigest> };
+}
+
+/** Identifies a join token. It is never reported, because a weak password can be guessed from its hash. */
+export interface TokenDigest {
+  readonly password: string;
+  /** The hash of the cluster CA that the token pins. */
+  readonly authority: string | null;
+  /** The token has the form of `k3s token create`, so no file on a server holds it. */
+  readonly isBootstrap: boolean;
+}
+
+export interface ImageEvidence {
+  readonly name: string;
+  readonly source: 'build' | 'pull';
+  /** A `stale` image belongs to a role that the host does not run, and has another k3s version than the servers. */
+  readonly state: 'ready' | 'missing' | 'stale';
+  readonly version: Known<string>;
+  /** The shell command that builds or pulls the image. */
+  readonly command: string;
+  /** Why this run could not build or pull the image. */
+  readonly error: string | null;
+}
+
+/** What a service will start with. */
+export interface StartEvidence {
+  /** Null under systemd. */
+  readonly image: ImageEvidence | null;
+  /** Null if there is nothing to check, as when fleet-role takes the token from a server. */
+  readonly token: Known<TokenDigest> | null;
+}
+
+/** A Plan of system-upgrade-controller. */
+export interface UpgradePlan {
+  /** `NAMESPACE/NAME`. */
+  readonly name: string;
+  /** The nodes that it is upgrading now. */
+  readonly applying: readonly string[];
+}
+
+export interface ClusterEvidence {
+  /** The first InternalIP of each Node, by node name. */
+  readonly addresses: Known<ReadonlyMap<string, string>>;
+  /** The port on which the servers listen. A load balancer may use another. */
+  readonly apiPort: Known<number>;
+  readonly upgrades: Known<readonly UpgradePlan[]>;
+}
+
+/** By inventory name. */
+export type HostProbes = ReadonlyMap<string, Known<HostEvidence>>;
+
+/** One measurement of a host. It is unknown if the whole probe failed. */
+export function measured<T>(probes: HostProbes, host: string, select: (evidence: HostEvidence) => Known<T>): Known<T> {
+  const probe = probes.get(host) ?? unknown('the host was not probed');
+  return probe.kind === 'known' ? select(probe.value) : probe;
+}

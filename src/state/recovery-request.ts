@@ -1,0 +1,57 @@
+import type { DatastoreAction } from '../operations/step.js';
+import type { Known } from './observation.js';
+import type { EtcdHealth } from './preflight-evidence.js';
+
+/** The options of a run in recover mode, and what it found on the hosts before its first step. */
+export interface RecoveryRequest {
+  /** The ID of the recovery that this run starts or continues. */
+  readonly id: number;
+  /** Unique to this run. */
+  readonly run: string;
+  readonly snapshot: string | null;
+  readonly abandons: boolean;
+  readonly timeoutSeconds: number;
+  readonly evidence: RecoveryEvidence;
+}
+
+/** All maps are by inventory name. */
+export interface RecoveryEvidence {
+  /** For the survivor, and for every other server that has a datastore. */
+  readonly datastores: ReadonlyMap<string, Known<SourceEvidence>>;
+  /** For the running servers. etcd may have quorum although no API server responds. */
+  readonly etcd: ReadonlyMap<string, Known<EtcdHealth>>;
+  /** The hash of the cluster CA that each node trusts, where it could be read. */
+  readonly authorities: ReadonlyMap<string, string>;
+}
+
+export const NO_EVIDENCE: RecoveryEvidence = { datastores: new Map(), etcd: new Map(), authorities: new Map() };
+
+/** The source of a recovery is the snapshot if one was requested, and otherwise the server's own database. */
+export interface SourceEvidence {
+  readonly path: string;
+  readonly source: 'intact' | 'missing' | 'damaged';
+  /** When the source was last written, in seconds since 1970. */
+  readonly modified: number | null;
+  /** Whether the source has bootstrap data for the server's token. */
+  readonly token: 'matches' | 'differs' | 'missing';
+  /** The source lacks the expected cluster identity. */
+  readonly isForeign: boolean;
+  readonly member: string | null;
+  /** The etcd member names in the server's own database. They may include recently removed ones. */
+  readonly members?: readonly string[] | undefined;
+  readonly authority: string | null;
+  readonly neededBytes: number;
+  readonly freeBytes: number;
+}
+
+/** Where the survivor's datastore is copied to, relative to the k3s server directory. */
+export function backupName(id: number): string {
+  return `db.before-recovery-${id}`;
+}
+
+export function datastoreAction(
+  action: DatastoreAction['action'],
+  { id, snapshot, timeoutSeconds }: RecoveryRequest,
+): DatastoreAction {
+  return { action, id, snapshot, timeoutSeconds };
+}

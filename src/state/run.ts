@@ -1,0 +1,29 @@
+import { COMMANDS } from '../operations/command-properties.js';
+import type { RecoveryRequest } from './recovery-request.js';
+import type { ClusterState, Intent } from './state.js';
+
+/** What a run is doing to one cluster. An apply becomes a rollback after a failure. */
+export type Run =
+  | { readonly kind: 'apply' | 'drift' | 'disable' }
+  | { readonly kind: 'rejoin'; readonly host: string | null }
+  | { readonly kind: 'rollback'; readonly hosts: readonly string[] }
+  | { readonly kind: 'recovery'; readonly request: RecoveryRequest };
+
+export function runOf({ desired, intent }: Pick<ClusterState, 'desired' | 'intent'>): Run {
+  if (intent.recovery !== undefined) return { kind: 'recovery', request: intent.recovery };
+  if (desired.cluster.controller !== true) return { kind: 'disable' };
+  if (intent.rollsBack !== undefined) return { kind: 'rollback', hosts: intent.rollsBack };
+  const kind = COMMANDS[intent.mode].run;
+  // A recovery gets its request from a first, ordinary observation.
+  return kind === 'rejoin' ? { kind, host: intent.host } : { kind: kind === 'recovery' ? 'apply' : kind };
+}
+
+/** The inventory name of the server to rejoin; null in any other run. */
+export function rejoinTarget({ mode, host }: Intent): string | null {
+  return COMMANDS[mode].run === 'rejoin' ? host : null;
+}
+
+/** A drift check reports every difference and proposes no change. */
+export function isDriftCheck({ mode }: Intent): boolean {
+  return COMMANDS[mode].run === 'drift';
+}

@@ -1,0 +1,150 @@
+import { type Known, known } from './observation.js';
+// The parts of Kubernetes objects that drains and workload checks read.
+
+export type Labels = Readonly<Record<string, string>>;
+
+export interface Requirement {
+  readonly key: string;
+  readonly operator: string;
+  readonly values?: readonly string[];
+}
+
+export interface LabelSelector {
+  readonly matchLabels?: Labels;
+  readonly matchExpressions?: readonly Requirement[];
+}
+
+export interface NodeSelectorTerm {
+  readonly matchExpressions?: readonly Requirement[];
+  readonly matchFields?: readonly Requirement[];
+}
+
+export interface PodAffinityTerm {
+  readonly topologyKey: string;
+  readonly labelSelector?: LabelSelector;
+  readonly namespaces?: readonly string[];
+}
+
+export interface Taint {
+  readonly key: string;
+  readonly value?: string;
+  readonly effect: string;
+}
+
+export interface Toleration extends Partial<Taint> {
+  readonly operator?: string;
+}
+
+/** CPU in cores, memory in bytes. */
+export type Resources = Readonly<Record<'cpu' | 'memory', number>>;
+
+export interface NamespacedName {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+export interface Pod extends NamespacedName {
+  readonly uid: string;
+  readonly labels: Labels;
+  /** Empty until the pod is scheduled. */
+  readonly node: string;
+  readonly phase: string;
+  readonly controller: { readonly kind: string; readonly name: string } | null;
+  /** When the grace period of a terminating pod ends; empty for any other pod. */
+  readonly deletionTimestamp: string;
+  readonly finalizers: readonly string[];
+  /** PersistentVolumeClaims that outlive the pod, and those that are deleted with it. */
+  readonly claims: readonly string[];
+  readonly ephemeralClaims: readonly string[];
+  readonly nodeSelector: Labels;
+  /** Required terms only. */
+  readonly nodeAffinity: readonly NodeSelectorTerm[] | null;
+  readonly antiAffinity: readonly PodAffinityTerm[];
+  readonly tolerations: readonly Toleration[];
+  readonly requests: Resources;
+  /** Why the scheduler cannot place the pod; empty if it has not said so. */
+  readonly schedulingError: string;
+}
+
+export interface SchedulingNode {
+  readonly name: string;
+  readonly labels: Labels;
+  readonly taints: readonly Taint[];
+  readonly ready: boolean;
+  readonly unschedulable: boolean;
+  readonly allocatable: Resources;
+}
+
+export interface DisruptionBudget extends NamespacedName {
+  readonly selector: LabelSelector | null;
+  readonly disruptionsAllowed: number;
+}
+
+export interface Volume {
+  readonly name: string;
+  /** Null if the volume is unclaimed or released. */
+  readonly claim: NamespacedName | null;
+  readonly nodeAffinity: readonly NodeSelectorTerm[] | null;
+  readonly isHostPath: boolean;
+}
+
+/** Actions Runner Controller's container hooks set this label to the name of the runner pod. */
+export const WORKFLOW_LABEL = 'runner-pod';
+
+export function keyOf({ namespace, name }: NamespacedName): string {
+  return `${namespace}/${name}`;
+}
+
+export function isFinished({ phase }: Pod): boolean {
+  return phase === 'Succeeded' || phase === 'Failed';
+}
+
+export function isTerminating(pod: Pod): boolean {
+  return pod.deletionTimestamp !== '';
+}
+
+/** DaemonSet pods and static pods, which their Node owns, are never evicted. */
+export function isEvictable({ controller }: Pod): boolean {
+  return controller?.kind !== 'DaemonSet' && controller?.kind !== 'Node';
+}
+
+/** A pod that runs the containers of a runner's job, possibly on another node than the runner. */
+export function isWorkflowPod(pod: Pod): boolean {
+  return WORKFLOW_LABEL in pod.labels;
+}
+
+const LIST_LIMIT = 20;
+
+export function abbreviate(items: readonly string[]): string {
+  const more = items.length > LIST_LIMIT ? [`and ${items.length - LIST_LIMIT} more`] : [];
+  return [...items.slice(0, LIST_LIMIT), ...more].join(', ');
+}
+
+/** The evidence for the workload checks. Each list covers the whole cluster. */
+export interface Workloads {
+  /** The `namespace/name` of each pod that matches runner-selector. */
+  readonly runners: Known<readonly string[]> | { readonly kind: 'invalid'; readonly why: string };
+  readonly pods: Known<readonly Pod[]>;
+  readonly nodes: Known<readonly SchedulingNode[]>;
+  readonly budgets: Known<readonly DisruptionBudget[]>;
+  readonly volumes: Known<readonly Volume[]>;
+}
+
+export const NO_WORKLOADS: Workloads = {
+  runners: known([]),
+  pods: known([]),
+  nodes: known([]),
+  budgets: known([]),
+  volumes: known([]),
+};
+
+/** A node whose pods a plan evicts or stops. */
+export interface DisruptedNode {
+  /** The inventory name. */
+  readonly host: string;
+  readonly node: string;
+  /** False under `drain: none`, and for a node that is not Ready. */
+  readonly isDrained: boolean;
+  /** The plan deletes the Node. */
+  readonly isRemoved: boolean;
+}

@@ -1,0 +1,178 @@
+import { versionsDiffer } from '../fleet/k3s-version.js';
+import type { NoteCode, RefusalCode } from '../operations/refusal.js';
+import { APPLY, quoteCommands, STATUS } from '../operations/remedy.js';
+import { createDirectory, readLog, restartService, saveSnapshot } from '../plan/host-commands.js';
+import { listOf, namesOf } from '../plan/host-names.js';
+import { notesOf } from '../plan/notes.js';
+import { adviseOutage, hostsWithLeftoverGuards } from '../plan/outage.js';
+import { supersededNotes } from '../plan/recovery/notes.js';
+import { advisePending, checkRecoveries } from '../plan/recovery/superseded.js';
+import { clusterBlockers } from '../plan/rules/blockers.js';
+import type { Facts } from '../state/facts.js';
+import { valueOr } from '../state/observation.js';
+import type { StatusEvidence } from '../state/status-evidence.js';
+import { isObserved, membershipOf, votersToStart } from '../state/voters.js';
+import { quorumProblem } from './quorum.js';
+import { type ClusterReadings, error, errorOf, refusalError, type StatusProblem, warning } from './status.js';
+
+type Check = (facts: Facts, readings: ClusterReadings, evidence: StatusEvidence) => readonly StatusProblem[];
+
+/** A status has its own advice for these refusals. */
+const REPLACED: readonly (RefusalCode | NoteCode)[] = ['no-majority', 'unreachable', 'obstacle'];
+/** k3s saves a snapshot every twelve hours by default. */
+const SNAPSHOT_MAX_AGE_SECONDS = 25 * 3600;
+const QUOTA_WARNING_RATIO = 0.8;
+
+const checkAvailability: Check = (facts, { quorum, datastore }, evidence) => {
+  const { members, hosts } = facts;
+  // Any other advice would interfere with the recovery.
+  const [marker] = members.recoveries.pending;
+  if (marker !== undefined) return [errorOf('recovery-pending', [marker.host], advisePending(facts, marker))];
+  const ofRecovery = checkRecoveries(facts).map(refusalError);
+  if (ofRecovery.length > 0) return ofRecovery;
+  const blockers = [...supersededNotes(facts), ...clusterBlockers(facts)]
+    .filter(({ code }) => !REPLACED.includes(code))
+    .map(refusalError);
+  // Each server of a second cluster then has an error of its own.
+  if (quorum === true && members.identity !== null) return blockers.filter(({ code }) => code !== 'two-identities');
+  // A recovery would be refused for the same reason.
+  if (blockers.some(({ code }) => code === 'unsupported-server') && votersToStart(facts).length === 0) return blockers;
+  if (blockers.length > 0 && quorum !== false) return blockers;
+  const guarded = hostsWithLeftoverGuards(facts);
+  if (guarded.length > 0) return [errorOf('no-majority', namesOf(guarded), adviseOutage(facts, evidence))];
+  const servers = membershipOf(facts).expected;
+  if (servers.length === 0) {
+    const message =
+      'No host in the inventory is a server, so the cluster cannot be read. Add its servers to the inventory.';
+    return [error('api-unavailable', [], message)];
+  }
+  // Each of these servers has an error of its own, and none says anything about quorum.
+  if (!servers.some((host) => isObserved(host) && host.isProvisioned)) return blockers;
+  if (quorum !== true && datastore !== 'sqlite') return [...blockers, quorumProblem(facts, evidence)];
+  const running = hosts.filter((host) => host.isUp('server'));
+  if (running.length === 0) return blockers;
+  const message = `The Kubernetes API is not ready${quorum ? ', although etcd has a leader' : ''}. Fix the errors in the k3s log:`;
+  return [error('api-unavailable', namesOf(running), message, ...running.map(readLog))];
+};
+
+/** k3s ships no etcdctl. At each start, it defragments its member and clears that member's NOSPACE alarm. */
+function alarmError(facts: Facts, alarm: 'NOSPACE' | 'CORRUPT'): StatusProblem {
+  const servers = membershipOf(facts).certain.filter((host) => host.isUp('server'));
+  const restarts = servers.map((host) => restartService(host, 'server'));
+  const messages = {
+    NOSPACE: `etcd has a NOSPACE alarm and rejects writes. A restart of k3s defragments its member and clears its alarm. If the alarm returns, raise quota-backend-bytes in the servers' etcd-arg. Restart one server at a time, and wait until it is back before the next: ${quoteCommands(...restarts)}.`,
+    CORRUPT:
+      'etcd has a CORRUPT alarm. Install etcdctl, which k3s does not include. Find the member with "etcdctl alarm list", stop k3s there, and run "etcdctl alarm disarm" and "fleet-role rejoin HOST".',
+  };
+  // The restarts are not listed as a block, because running them all at once would lose quorum.
+  return { ...error('etcd-alarm', [], messages[alarm], ...(alarm === 'NOSPACE' ? restarts : [])), commands: [] };
+}
+
+const checkDatabase: Check = (facts, { alarms, databaseBytes, quotaBytes }) => {
+  if (alarms?.length) return alarms.map((alarm) => alarmError(facts, alarm));
+  const ratio = databaseBytes && quotaBytes ? databaseBytes / quotaBytes : 0;
+  if (ratio < QUOTA_WARNING_RATIO) return [];
+  const message = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota. Restart the servers one at a time to defragment it, or raise quota-backend-bytes in their etcd-arg.`;
+  return [warning('database-size', [], message)];
+};
+
+/** Servers that are down have an error already. */
+const checkProbes: Check = ({ hosts }, _readings, { datastores }) =>
+  hosts.flatMap((host) => {
+    const { name } = host;
+    const probe = datastores.get(name);
+    if (probe === undefined || !isObserved(host) || host.isOnSqlite) return [];
+    const problems: StatusProblem[] = [];
+    const unread = [probe.metrics, probe.health].find((each) => each.kind === 'unknown');
+    if (host.isHealthyVoter && unread !== undefined) {
+      const message = `etcd's metrics listener on ${name} could not be read: ${unread.why}. Include http://127.0.0.1:2381 in listen-metrics-urls in its etcd-arg.`;
+      problems.push(error('unknown-state', [name], message));
+    } else if (host.isHealthyVoter && valueOr(probe.health, null) === 'unhealthy') {
+      const message = `etcd fails its health check on ${name}. Fix the error in the log:`;
+      problems.push(error('etcd-alarm', [name], message, readLog(host)));
+    }
+    if (probe.missingSnapshotDir !== undefined && host.isUp('server')) {
+      const message = `${name} cannot save snapshots: its etcd-snapshot-dir ${probe.missingSnapshotDir} does not exist, and k3s does not create it. Mount it, or run:`;
+      problems.push(warning('snapshot-directory', [name], message, createDirectory(host, probe.missingSnapshotDir)));
+    } else if (probe.snapshots.kind === 'unknown' && host.runningRole !== 'agent' && host.isProvisioned) {
+      const message = `The snapshots on ${name} could not be listed: ${probe.snapshots.why}. Fix that, or correct its etcd-snapshot-dir.`;
+      problems.push(error('unknown-state', [name], message));
+    }
+    return problems;
+  });
+
+const checkSnapshot: Check = ({ hosts, state }, { snapshot }) => {
+  const server = hosts.find((host) => host.isHealthyVoter);
+  const isRecent = snapshot.state === 'found' && snapshot.ageSeconds <= SNAPSHOT_MAX_AGE_SECONDS;
+  if (server === undefined || isRecent) return [];
+  const message = 'No etcd snapshot of the last day was found. Check etcd-snapshot-schedule-cron, and save one now:';
+  return [warning('no-recent-snapshot', [], message, saveSnapshot(server, state.desired.cluster.settings?.apiPort))];
+};
+
+const checkUnlisted: Check = ({ state, hosts, members }) => {
+  // An unidentified host may be the owner.
+  if (hosts.some(({ host }) => host.nodeName === null) && hosts.some(({ current }) => current === null)) return [];
+  const ghosts = notesOf(state).filter(({ code }) => code === 'ghost-member');
+  const problems = ghosts.map(refusalError);
+  for (const member of members.all.filter((each) => each.name === '' && members.hostOf(each) === null)) {
+    const message = `An etcd member at ${member.addresses.join(', ')} was added but has not started. Start k3s there, or wait for k3s to evict the member.`;
+    problems.push(error('pending-change', [], message, { kind: 'wait' }));
+  }
+  const listed = new Set([...hosts.map(({ host }) => host), ...members.all].map(({ nodeName }) => nodeName));
+  const nodes = [...(members.nodes?.keys() ?? [])].filter((name) => !listed.has(name));
+  if (nodes.length === 0) return problems;
+  const message = `These Nodes are not in the inventory and were not checked: ${nodes.join(', ')}. Add their hosts to the inventory, or run "kubectl delete node NAME" for those that are gone.`;
+  return [...problems, warning('unlisted-node', [], message)];
+};
+
+const checkAdoption: Check = ({ hosts, members, state }, { enabled, lastApplied }) => {
+  const record = state.observed.servers.get(members.apiServers[0]?.name ?? '')?.record;
+  if (lastApplied.state === 'unknown' && record?.kind === 'unknown')
+    return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
+  if (!enabled || lastApplied.state === 'unknown') return [];
+  if (lastApplied.state === 'none')
+    return [warning('not-adopted', [], 'No apply is on record. To adopt the cluster, run:', APPLY)];
+  const unguarded = hosts.filter((host) => host.isUp('server') && !host.service('server')?.guarded);
+  if (unguarded.length === 0) return [];
+  const message = `The guards are not active on ${listOf(unguarded)}. To activate them, which may restart one server at a time, run:`;
+  return [warning('guards-not-in-force', namesOf(unguarded), message, { ...APPLY, rollout: true })];
+};
+
+const checkLock: Check = ({ members }, readings, { lock }) => {
+  if (lock.kind === 'unknown' && members.identity !== null) {
+    const message = `The cluster lock could not be read: ${lock.why}. Check that "kubectl get leases --namespace=kube-system" works on a server.`;
+    return [error('unknown-state', [], message)];
+  }
+  if (readings.lock.state !== 'held') return [];
+  const message =
+    'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
+  return [warning('locked', [], message, { kind: 'wait' }, STATUS)];
+};
+
+const checkVersions: Check = ({ hosts }, _readings, { versions }) => {
+  const differences = hosts.flatMap(({ name, node, host: { k3sVersion: declared } }) => {
+    const running = node?.version ?? versions.get(name);
+    if (!declared || !running || !versionsDiffer(declared.text, running)) return [];
+    return { name, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
+  });
+  return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, group]) =>
+    warning(
+      'version-differs',
+      namesOf(group),
+      `${cause} on ${listOf(group)}. An apply does not upgrade k3s. Run your playbook once the cluster is healthy.`,
+    ),
+  );
+};
+
+const CHECKS: readonly Check[] = [
+  checkAvailability,
+  checkLock,
+  checkDatabase,
+  checkProbes,
+  checkUnlisted,
+  checkSnapshot,
+  checkAdoption,
+  checkVersions,
+];
+
+export const clusterProblems: Check = (...input) => CHECKS.flatMap((check) => check(...input));

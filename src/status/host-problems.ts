@@ -1,0 +1,48 @@
+import { APPLY } from '../operations/remedy.js';
+import { accessFault, faultOf } from '../plan/repairs.js';
+import { hostBlocker } from '../plan/rules/blockers.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { mayBeServer, sqliteOwners } from '../state/voters.js';
+import { type ClusterReadings, error, errorOf, refusalError, type StatusProblem, warning } from './status.js';
+
+function checkHealth(facts: Facts, host: HostFacts): StatusProblem | null {
+  const fault = faultOf(facts, host);
+  const mayBeMisnamed = fault === null || (fault.code === 'not-ready' && !fault.shown.includes(APPLY));
+  const blocker = mayBeMisnamed ? hostBlocker(facts, host) : null;
+  if (blocker?.code === 'unknown-node') return refusalError(blocker);
+  return fault && errorOf(fault.code, [host.name], fault);
+}
+
+function checkInterruptedChange(host: HostFacts): StatusProblem | null {
+  const { name } = host;
+  const fix = 'Unless an apply is in progress, run:';
+  const isFenced = (host.current?.roleFile ?? host.desiredRole) !== host.desiredRole;
+  if (isFenced || (host.isMember && host.node?.removalRequested)) {
+    const cause = isFenced
+      ? `The role file of ${name} would keep k3s from restarting.`
+      : `The removal of ${name} from etcd has been requested.`;
+    return error('pending-change', [name], `${cause} ${fix}`, APPLY);
+  }
+  return host.isCordonedByUs
+    ? warning('left-cordoned', [name], `fleet-role has cordoned ${name}. ${fix}`, APPLY)
+    : null;
+}
+
+function checkObstacle({ name, current }: HostFacts): StatusProblem | null {
+  return current?.obstacle ? warning('obstacle', [name], `${name} cannot be changed. ${current.obstacle}`) : null;
+}
+
+/** The first problem of a host. Later ones usually follow from it. */
+export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostFacts): StatusProblem | null {
+  const { isSqlite, recoveries } = facts.members;
+  // A problem of the whole cluster says what to do with these servers, and other advice could contradict it.
+  const awaitsQuorum =
+    readings.quorum !== true && !(isSqlite && sqliteOwners(facts).includes(host)) && mayBeServer(host);
+  const isSplit = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
+  if (awaitsQuorum || isSplit || recoveries.pending.length > 0 || host.isSuperseded) {
+    const fault = accessFault(facts, host);
+    return fault && errorOf(fault.code, [host.name], fault);
+  }
+  return checkHealth(facts, host) ?? checkInterruptedChange(host) ?? checkObstacle(host);
+}

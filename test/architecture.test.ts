@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { MODES } from '../src/operations/command-properties.js';
 
 const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
@@ -68,4 +69,9 @@ it('the CLI does not depend on the Action', () => {
       .flatMap(dependenciesOf)
       .map(moduleOf),
   ).not.toContain('action');
+});
+
+it('only the table of commands tells modes apart', () => {
+  const comparison = new RegExp(`\\bmode [=!]== '(?:${MODES.join('|')})'`);
+  expect(files.filter((path) => comparison.test(codeOf(path)))).toEqual([]);
 });

@@ -78,7 +78,7 @@ function run(scenario) {
 
 /** The first release had no command line, and documented everything in its README. */
 function names() {
-  const steps = read('src/operations/step.ts');
+  const steps = read('src/operations/step.ts', 'src/plan/step.ts');
   if (isFirstRelease) {
     const warnings = matches(/^\*\*Warnings.*/m.exec(read('README.md'))[0].replaceAll(/\(.*?\)/g, ''), /`([a-z-]+)`/g);
     const codes = [
@@ -110,7 +110,15 @@ const choices = matches(settings, /choice\('([a-z-]+)', \[/g).map((name) => [
 ]);
 const contract = {
   inputs: Object.fromEntries(Object.entries(inputs).map(([name, input]) => [name, input.default])),
-  choices: { mode: literals(settings, 'MODES ='), ...Object.fromEntries(choices) },
+  choices: {
+    mode: [
+      ...new Set([
+        'auto',
+        ...literals(read('src/operations/command-properties.ts', 'src/settings/settings.ts'), 'MODES ='),
+      ]),
+    ],
+    ...Object.fromEntries(choices),
+  },
   outputs: Object.keys(outputs),
   variables: [
     ...matches(read('docs/inventory.md', 'README.md'), /^\| `(\w+)` \| (?:all|any|cluster|host) /gm).map((name) =>

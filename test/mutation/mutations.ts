@@ -414,14 +414,14 @@ const RECOVERY: readonly Mutation[] = [
   },
   {
     name: 'recovery: old servers are started to regain quorum',
-    file: 'src/plan/next-steps.ts',
-    from: '!host.isSuperseded &&',
+    file: 'src/state/voters.ts',
+    from: '&& !host.isSuperseded',
     to: '',
     test: modelTest('recovered server alone'),
   },
   {
     name: 'recovery: a run goes on after a takeover',
-    file: 'src/reconcile/execute.ts',
+    file: 'src/reconcile/execute-step.ts',
     from: 'recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run',
     to: 'false',
     test: modelTest('takes over'),

@@ -2,7 +2,7 @@ import { metricValue } from '../fitness/metrics.js';
 import { known, unknown } from '../state/observation.js';
 import type { DatastoreEvidence } from '../state/status-evidence.js';
 import { ETCD_HEALTH, etcdHealth, type ProbeTarget, REQUEST_FUNCTIONS } from './preflight.js';
-import { describeFailure, quote } from './scripts.js';
+import { describeFailure, quote } from './remote-command.js';
 
 const PROBE_SECONDS = 40;
 

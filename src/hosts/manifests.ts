@@ -1,6 +1,6 @@
 import { type ConfigProblem, configFailure } from '../state/config-problem.js';
+import { DIRECTORY_FUNCTIONS, quote, REGRADE_LEVEL } from './remote-command.js';
 import type { PrepareStep } from './runtime.js';
-import { DIRECTORY_FUNCTIONS, quote, REGRADE_LEVEL } from './scripts.js';
 import type { Connection } from './ssh/connection.js';
 import { run } from './systemd/commands.js';
 

@@ -1,6 +1,6 @@
 import type { Host } from '../fleet/fleet.js';
 import { type Known, known, unknown } from '../state/observation.js';
-import { describeFailure, quote } from './scripts.js';
+import { describeFailure, quote } from './remote-command.js';
 import type { Connection } from './ssh/connection.js';
 
 /**

@@ -1,4 +1,4 @@
-import { quote } from './scripts.js';
+import { quote } from './remote-command.js';
 
 // k3s units have KillMode=process, so pods outlive k3s. Its containerd does not, so they are found through their shims.
 

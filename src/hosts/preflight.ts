@@ -7,7 +7,7 @@ import {
   type PortState,
 } from '../state/preflight-evidence.js';
 import { firstLine } from './output.js';
-import { describeFailure, quote } from './scripts.js';
+import { describeFailure, quote } from './remote-command.js';
 import type { Connection } from './ssh/connection.js';
 import { parseTokenDigest, TOKEN_DIGEST } from './token-digest.js';
 

@@ -1,7 +1,7 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
 import { known, type UrlProbe, unknown } from '../state/observation.js';
 import { type ProbeTarget, portState, REQUEST_FUNCTIONS } from './preflight.js';
-import { describeFailure, quote } from './scripts.js';
+import { describeFailure, quote } from './remote-command.js';
 
 const PROBE_SECONDS = 40;
 

@@ -5,7 +5,7 @@ import { type ConfigProblem, configFailure } from '../state/config-problem.js';
 import { type Known, known, type ServiceObservation, unknown } from '../state/observation.js';
 import type { DatastoreEvidence } from '../state/status-evidence.js';
 import type { DataDirectory } from './manifests.js';
-import { describeFailure, quote } from './scripts.js';
+import { describeFailure, quote } from './remote-command.js';
 import type { Connection } from './ssh/connection.js';
 import { run } from './systemd/commands.js';
 

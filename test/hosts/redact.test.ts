@@ -6,7 +6,7 @@ import { parseProject } from '../../src/hosts/compose/project.js';
 import { readLog } from '../../src/hosts/logs.js';
 import { datastoreResult } from '../../src/hosts/recovery/datastore.js';
 import { redactSecrets } from '../../src/hosts/redact.js';
-import { describeFailure } from '../../src/hosts/scripts.js';
+import { describeFailure } from '../../src/hosts/remote-command.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { loginFailure } from '../../src/hosts/ssh/failures.js';
 import { run } from '../../src/hosts/systemd/commands.js';

@@ -198,7 +198,7 @@ const COMPOSE_ROWS: readonly Mutation[] = [
     row: 12,
     name: 'the override stays listed when the controller is off',
     file: COMPOSE_FILES,
-    from: '${editEnv(editsToUnlistOverride(project))}',
+    from: '${editEnvScript(editsToUnlistOverride(project))}',
     to: '',
     test: composeTest('controller off'),
   },

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { asset } from '../../src/assets.js';
 import { editsForJoinUrl, editsForRole } from '../../src/hosts/compose/env.js';
-import { removeManagedFiles } from '../../src/hosts/compose/files.js';
+import { removeManagedFilesScript } from '../../src/hosts/compose/files.js';
 import { inspectScript, parseProject } from '../../src/hosts/compose/project.js';
 import { INSPECT_FORMAT_1, readFormat1, upgradeScript } from '../../src/hosts/format-migration/compose.js';
 import { tryCommand } from '../helpers/command.js';
@@ -107,7 +107,7 @@ test.each(FORMATS)('controller off keeps a join URL that format %s wrote only to
   const hosts = { node2: {}, node1: { dir: path('.'), node_role: 'server' }, node3: {} };
   const host = fleetOf('commit', { groupVars: { tailnet_domain: 'example.ts.net' }, hosts }).clusters[0].hosts[1];
   const { stdout } = await run(`docker() { exit 9; }\n${inspectScript(host)}`);
-  await run(removeManagedFiles(host, parseProject({ kind: 'done', stdout })));
+  await run(removeManagedFilesScript(host, parseProject({ kind: 'done', stdout })));
   expect(await readdir(path('fleet-role.d'))).not.toContain('join-url');
   expect(await read('.env')).toBe(`K3S_JOIN_SERVER_URL=${HOST.joinUrl}\n`);
 });

@@ -1,7 +1,7 @@
 import { asset } from '../../assets.js';
 import { failed, OK } from '../../operations/step-result.js';
+import { describeFailure, quote } from '../remote-command.js';
 import type { Runtime } from '../runtime.js';
-import { describeFailure, quote } from '../scripts.js';
 import { inspectProject, observe } from './observe.js';
 import { OVERRIDE, type Project, projectPreamble, ROLE_MOUNT } from './project.js';
 import { compose } from './runtime.js';

@@ -1,13 +1,13 @@
 import type { Host } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../state/observation.js';
-import { quote } from '../scripts.js';
+import { quote } from '../remote-command.js';
 import { type EnvEdit, editsForJoinUrl } from './env.js';
 import { isMounted, OVERRIDE, type Project, ROLE_FILES, ROLE_MOUNT } from './project.js';
 
 // Scripts that write and remove fleet-role's files in a Compose project directory. None of them touches a container.
 
 /** Replaces each file in the role directory atomically. Null removes the file. */
-export function writeRoleFiles(files: Readonly<Record<string, string | null>>): string {
+export function writeRoleFilesScript(files: Readonly<Record<string, string | null>>): string {
   const each = Object.entries(files).map(([name, text]) =>
     text === null
       ? `rm -f ${name}`
@@ -17,7 +17,7 @@ export function writeRoleFiles(files: Readonly<Record<string, string | null>>): 
 }
 
 /** Edits `.env` on the host, because it holds secrets. Preserves its mode, its owner and all other lines. */
-export function editEnv(edits: readonly EnvEdit[]): string {
+export function editEnvScript(edits: readonly EnvEdit[]): string {
   if (edits.length === 0) return '';
   const lines = edits.filter((edit) => edit.line !== null);
   // A replacement starts at the variable's name, so that a leading `export` stays.
@@ -39,7 +39,7 @@ function separatorIn(env: Project['env']): string {
  * Adds the override that mounts the role directory to COMPOSE_FILE, as the collection does. An existing override is
  * reused. `create_host_path: false` prevents Docker from replacing a lost role directory with an empty one.
  */
-export function listOverride({ containers, definitions, env }: Project): string {
+export function installOverrideScript({ containers, definitions, env }: Project): string {
   const all = Object.values(definitions).filter((each) => each !== null);
   if (all.every((each) => isMounted(null, each))) return 'mkdir -p fleet-role.d';
   const mount = `volumes: [{ type: bind, source: ./fleet-role.d, target: ${ROLE_MOUNT}, read_only: true, bind: { create_host_path: false } }]`;
@@ -53,7 +53,7 @@ export function listOverride({ containers, definitions, env }: Project): string 
   return `mkdir -p fleet-role.d && { [ -e ${OVERRIDE} ] || { printf '%s' ${quote(text)} >.${OVERRIDE}.new && mv -f .${OVERRIDE}.new ${OVERRIDE}; }; } || exit 1
 mounts=$(COMPOSE_FILE=${quote(value)} compose --profile '*' config --no-interpolate) || exit 1
 case $mounts in *${ROLE_MOUNT}*) ;; *) echo '${OVERRIDE} exists but does not mount ${ROLE_MOUNT}. Remove the file, then retry' >&2; exit 1 ;; esac
-${editEnv([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`;
+${editEnvScript([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`;
 }
 
 /** The files of the role directory that the collection exadev.github_runner writes and reads as well. */
@@ -97,7 +97,7 @@ function editsToKeepJoinUrl(host: Host, { env, files }: Project): readonly EnvEd
   return isLost ? editsForJoinUrl(env, host.role, url) : [];
 }
 
-/** What `removeManagedFiles` would remove from this host. */
+/** What `removeManagedFilesScript` would remove from this host. */
 export function managedFilesOf(host: Host, project: Project): ReachedHost['managedFiles'] {
   const files = removableRoleFiles(host, project);
   const hasOverride = !keepsOverride(host) && (project.override !== null || editsToUnlistOverride(project).length > 0);
@@ -109,12 +109,14 @@ export function managedFilesOf(host: Host, project: Project): ReachedHost['manag
  * Removes the override and the role files, except what the collection keeps. The override is unlisted first, because
  * Compose fails on a missing file. The role directory stays: running containers mount it and cannot restart without it.
  */
-export function removeManagedFiles(host: Host, project: Project): string {
-  const override = keepsOverride(host) ? '' : `${editEnv(editsToUnlistOverride(project))}rm -f ${OVERRIDE} || exit 1\n`;
+export function removeManagedFilesScript(host: Host, project: Project): string {
+  const override = keepsOverride(host)
+    ? ''
+    : `${editEnvScript(editsToUnlistOverride(project))}rm -f ${OVERRIDE} || exit 1\n`;
   const files = removableRoleFiles(host, project).map((name) => [name, null]);
   return (
-    editEnv(editsToKeepJoinUrl(host, project)) +
+    editEnvScript(editsToKeepJoinUrl(host, project)) +
     override +
-    (files.length === 0 ? '' : writeRoleFiles(Object.fromEntries(files)))
+    (files.length === 0 ? '' : writeRoleFilesScript(Object.fromEntries(files)))
   );
 }

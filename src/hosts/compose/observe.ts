@@ -15,8 +15,8 @@ import {
 import { isCrashLooping } from '../crash-loop.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { withoutSwallowedText } from '../redact.js';
+import { describeFailure } from '../remote-command.js';
 import type { Peer } from '../runtime.js';
-import { describeFailure } from '../scripts.js';
 import type { Connection, Result } from '../ssh/connection.js';
 import { composeCommand, misplacedLookup, startCommand } from './advice.js';
 import { guardsOf, serverLeftovers } from './differences.js';

@@ -3,7 +3,7 @@ import { type Known, known, SPLIT_FLAGS, unknown } from '../../state/observation
 import { ROLE_KEYS } from '../../state/taint.js';
 import { nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
 import { firstLine } from '../output.js';
-import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../scripts.js';
+import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../remote-command.js';
 import { type Container, DATA, ROLE_MOUNT } from './project.js';
 
 /** The paths, relative to the server directory, that show the state of the datastore. */

@@ -2,7 +2,7 @@ import type { Host, Role } from '../../fleet/fleet.js';
 import { type Format1, INSPECT_FORMAT_1, readFormat1 } from '../format-migration/compose.js';
 import { firstLine } from '../output.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
-import { quote } from '../scripts.js';
+import { quote } from '../remote-command.js';
 import type { Result } from '../ssh/connection.js';
 import { ENV_NAMES, type EnvVariable } from './env.js';
 

@@ -13,8 +13,8 @@ import {
   parseInspection,
   RESET_JOB,
 } from '../recovery/datastore.js';
+import { quote } from '../remote-command.js';
 import type { Peer } from '../runtime.js';
-import { quote } from '../scripts.js';
 import type { Result } from '../ssh/connection.js';
 import { inspectProject, isUp } from './observe.js';
 import { type Container, DATA, projectPreamble, ROLE_MOUNT } from './project.js';

@@ -7,10 +7,10 @@ import { type ReachedHost, type ServiceObservation, valueOr } from '../../state/
 import { upgradeScript } from '../format-migration/compose.js';
 import { K3S_CONTAINERD, releaseVirtualAddressScript } from '../pod-processes.js';
 import { recoveryFileOf } from '../recovery/files.js';
+import { describeFailure, quote, SET_DATASTORE_ASIDE } from '../remote-command.js';
 import type { HostStep, Runtime } from '../runtime.js';
-import { describeFailure, quote, SET_DATASTORE_ASIDE } from '../scripts.js';
 import { type EnvVariable, editsForJoinUrl, editsForRole, joinUrlIn } from './env.js';
-import { editEnv, listOverride, removeManagedFiles, writeRoleFiles } from './files.js';
+import { editEnvScript, installOverrideScript, removeManagedFilesScript, writeRoleFilesScript } from './files.js';
 import { BUILD_SECONDS, inspectStart } from './image.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { currentContainer, inspectProject, instanceOf, isUp, observe, otherRole } from './observe.js';
@@ -44,17 +44,17 @@ export const compose: Runtime = {
         const role = step.role === 'nobody' ? '' : step.role;
         // The servers to probe before a first bootstrap, for projects without K3S_TLS_SAN_LIST.
         const servers = role === null ? null : host.tlsSans.join(' ');
-        const write = writeRoleFiles({ servers, 'applied-role': host.eligible === true ? role : null, role });
+        const write = writeRoleFilesScript({ servers, 'applied-role': host.eligible === true ? role : null, role });
         return run(write + readBackScript(role, observed), 120);
       }
       case 'write-identity':
-        return run(writeRoleFiles({ cluster: step.identity }));
+        return run(writeRoleFilesScript({ cluster: step.identity }));
       case 'mark-recovery':
       case 'unmark-recovery':
       case 'record-recovery': {
         const { name, text } = recoveryFileOf(step);
         return run(
-          `${writeRoleFiles({ [name]: text })}sync fleet-role.d${text === null ? '' : ` fleet-role.d/${name}`}`,
+          `${writeRoleFilesScript({ [name]: text })}sync fleet-role.d${text === null ? '' : ` fleet-role.d/${name}`}`,
         );
       }
       case 'back-up-datastore':
@@ -169,7 +169,9 @@ function workFor(
 
   switch (step.action) {
     case 'install-guards':
-      return observed.obstacle === null ? { script: listOverride(project) } : { result: failed(observed.obstacle) };
+      return observed.obstacle === null
+        ? { script: installOverrideScript(project) }
+        : { result: failed(observed.obstacle) };
     case 'write-join-url': {
       const role = currentContainer(project)?.role ?? host.role;
       // The file has this URL already, so the service reads another source, and .env does not have that either.
@@ -182,7 +184,10 @@ function workFor(
         };
       }
       const inEnv = role === 'server' ? serverUrlInEnv(host, step.url) : step.url;
-      return { script: writeRoleFiles({ 'join-url': step.url }) + editEnv(editsForJoinUrl(project.env, role, inEnv)) };
+      return {
+        script:
+          writeRoleFilesScript({ 'join-url': step.url }) + editEnvScript(editsForJoinUrl(project.env, role, inEnv)),
+      };
     }
     case 'prepare-service': {
       if (definitions[step.role] === null) {
@@ -192,7 +197,8 @@ function workFor(
       }
       const settings = { ...step, nodeName: observed.nodeName, agentContainer: host.containers['k3s-agent'] };
       const edits =
-        writeRoleFiles({ 'join-url': step.joinUrl }) + editEnv(editsForRole(project.env, step.role, settings, peer));
+        writeRoleFilesScript({ 'join-url': step.joinUrl }) +
+        editEnvScript(editsForRole(project.env, step.role, settings, peer));
       return { script: `${edits}${isRunning(step.role) ? '' : make(step.role)}`, seconds: BUILD_SECONDS };
     }
     case 'clean-agent': {
@@ -200,7 +206,7 @@ function workFor(
       const joinUrl = observed.joinUrl || (joinUrlIn(peer, 'agent')?.value ?? '');
       const settings = { joinUrl, nodeName, tlsSans: host.tlsSans, agentContainer: host.containers['k3s-agent'] };
       const idle = before?.server.state === 'held' ? `${STOP} ${containers.server?.id} || exit 1\n` : '';
-      return { script: idle + editEnv(editsForRole(project.env, 'agent', settings, peer)), seconds: 120 };
+      return { script: idle + editEnvScript(editsForRole(project.env, 'agent', settings, peer)), seconds: 120 };
     }
     case 'start-service':
       if (isRunning(step.role) && before?.[step.role].state === 'running') return { result: OK };
@@ -225,7 +231,7 @@ function workFor(
       }
       const stop = container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
       if (step.action === 'stop-service') return stop === '' ? { result: OK } : { script: stop, seconds: 120 };
-      const edits = step.role === 'server' ? editEnv(editsForServerSettings(host, project)) : '';
+      const edits = step.role === 'server' ? editEnvScript(editsForServerSettings(host, project)) : '';
       return { script: `${edits}${make(step.role, stop)}${startScript(step.role)}`, seconds: BUILD_SECONDS };
     }
     case 'set-datastore-aside': {
@@ -247,7 +253,7 @@ docker run --rm --network host --cap-add NET_ADMIN --user 0 --volumes-from "$new
       // Without its guards, a blocked container would start k3s at the next reboot.
       const held = Object.values(containers).filter((each) => each !== null && isUp(each) && !isRunning(each.role));
       const stop = held.map((each) => `${STOP} ${each?.id} || exit 1\n`).join('');
-      return { script: stop + removeManagedFiles(host, project), seconds: 120 };
+      return { script: stop + removeManagedFilesScript(host, project), seconds: 120 };
     }
     case 'write-role':
     case 'write-identity':

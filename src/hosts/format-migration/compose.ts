@@ -1,6 +1,6 @@
 // Upgrades a Compose host from stored format 1. See docs/stored-formats.md.
 import { asset } from '../../assets.js';
-import { quote } from '../scripts.js';
+import { quote } from '../remote-command.js';
 import { isReleased } from './released.js';
 
 /** Kept up to date and never deleted: the override or a custom entrypoint may run them from the role directory. */

@@ -4,7 +4,7 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type Known, known, unknown } from '../../state/observation.js';
 import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
 import { relevantLines } from '../logs.js';
-import { describeFailure, quote } from '../scripts.js';
+import { describeFailure, quote } from '../remote-command.js';
 import type { Connection, Result } from '../ssh/connection.js';
 
 // Calls node/recover-datastore.sh and reads its output, for both runtimes.

@@ -4,7 +4,7 @@ import { nodeFactsFunction } from '../node-facts.js';
 import { podFunctions } from '../pod-processes.js';
 import { RESET_JOB } from '../recovery/datastore.js';
 import { rememberSecret, withoutSwallowedText } from '../redact.js';
-import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../scripts.js';
+import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../remote-command.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
 import { containerdOf, DEFAULT_CONFIG, type K3sService, settingsOf, valueOfFlag } from './derive-config.js';

@@ -8,7 +8,7 @@ import { hasConflictingRoleFiles, needsUpgrade } from '../format-migration/syste
 import { type NodeFacts, parseNodeFacts } from '../node-facts.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { withoutSwallowedText } from '../redact.js';
-import { NODE_PASSWORD, REGRADE_LEVEL } from '../scripts.js';
+import { NODE_PASSWORD, REGRADE_LEVEL } from '../remote-command.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { isFlagOn, valueOfFlag, valuesOfFlag } from './derive-config.js';
 import { APPLIED_ROLE_FILE, guardDifferences, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';

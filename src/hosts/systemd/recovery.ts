@@ -12,7 +12,7 @@ import {
   parseInspection,
   RESET_JOB,
 } from '../recovery/datastore.js';
-import { quote } from '../scripts.js';
+import { quote } from '../remote-command.js';
 import { HostError } from './commands.js';
 import { valueOfFlag } from './derive-config.js';
 import { ensureFiles } from './files.js';

@@ -3,7 +3,12 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync 
 import { join } from 'node:path';
 import { assert, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { listOverride, managedFilesOf, removeManagedFiles, writeRoleFiles } from '../../../src/hosts/compose/files.js';
+import {
+  installOverrideScript,
+  managedFilesOf,
+  removeManagedFilesScript,
+  writeRoleFilesScript,
+} from '../../../src/hosts/compose/files.js';
 import { inspectScript, OVERRIDE, parseProject } from '../../../src/hosts/compose/project.js';
 import { fleetOf } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
@@ -23,9 +28,9 @@ async function adoptedProject(variables = {}, env = ENV) {
   writeFileSync(join(dir, '.env'), env, { mode: 0o600 });
   const service = (name: string) => ({ service: name, entrypoint: '', volumes: [] });
   const definitions = { server: service('k3s'), agent: service('k3s-agent') };
-  sh(`compose() { cat ${OVERRIDE}; }\n${listOverride({ ...inspect(), definitions })}`);
+  sh(`compose() { cat ${OVERRIDE}; }\n${installOverrideScript({ ...inspect(), definitions })}`);
   sh(
-    writeRoleFiles({
+    writeRoleFilesScript({
       role: 'server',
       'join-url': 'https://n2:6443',
       servers: 'n1',
@@ -53,7 +58,7 @@ test.each([
   const { dir, host, sh, inspect, read } = await adoptedProject(variables);
   const listed = read('.env');
   expect(managedFilesOf(host, inspect())).toBe('own');
-  sh(removeManagedFiles(host, inspect()));
+  sh(removeManagedFilesScript(host, inspect()));
   expect(read('.env')).toBe(keepsOverride ? listed : ENV);
   expect(statSync(join(dir, '.env')).mode & 0o777).toBe(0o600);
   expect(existsSync(join(dir, OVERRIDE))).toBe(keepsOverride);
@@ -65,7 +70,7 @@ test('an exported COMPOSE_FILE with another separator is edited in place', async
   const env = 'COMPOSE_PATH_SEPARATOR=,\nexport COMPOSE_FILE=docker-compose.yml,extra.yml\n';
   const { host, sh, inspect, read } = await adoptedProject({}, env);
   expect(read('.env')).toBe(`${env.trim()},${OVERRIDE}\n`);
-  sh(removeManagedFiles(host, inspect()));
+  sh(removeManagedFilesScript(host, inspect()));
   expect(read('.env')).toBe(env);
 });
 
@@ -77,7 +82,7 @@ test.each([
   const { dir, host, sh, inspect } = await adoptedProject();
   const server = { joinUrl: inContainer, mounts: [{ Destination: '/etc/github-runner' }] };
   const project = () => ({ ...inspect(), containers: { server, agent: null } });
-  sh(removeManagedFiles(host, project()));
+  sh(removeManagedFilesScript(host, project()));
   expect(readdirSync(join(dir, 'fleet-role.d'))).toEqual(kept);
   expect(managedFilesOf(host, project())).toBe('none');
 });

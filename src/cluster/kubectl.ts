@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { isLoopback, parseJoinUrl } from '../fleet/join-url.js';
 import type { K3sCommands } from '../hosts/hosts.js';
 import { redactSecrets } from '../hosts/redact.js';
+import { remoteScript } from '../hosts/remote-script.js';
 import type { Connection, Result } from '../hosts/ssh/connection.js';
 import { type Known, known, unknown, valueOr } from '../state/observation.js';
 
@@ -36,26 +37,7 @@ const DEFAULT_TIMEOUT_SECONDS = 45;
 /** Limits each request as well, so that a hung request leaves time to try another server. */
 const REQUEST_TIMEOUT = '--request-timeout=10s';
 
-/**
- * Reads a delimiter line and then, for each call, the argument count, the arguments and one line of input. The shell
- * never evaluates the arguments. kubectl's log lines are filtered out of its error output.
- */
-const SCRIPT = `
-IFS= read -r mark
-errors=$(mktemp) || exit 1
-while IFS= read -r count; do
-  set --
-  while [ "$count" -gt 0 ]; do
-    IFS= read -r word
-    set -- "$@" "$word"
-    count=$((count - 1))
-  done
-  IFS= read -r input
-  printf '%s\\n' "$input" | "$@" 2>"$errors"
-  printf '\\n%s %s %s\\n' "$mark" "$?" "$(grep -v '^[EIW][0-9]' "$errors" | tail -n 2 | tr '\\n' ' ')"
-done
-rm -f "$errors"
-`;
+const SCRIPT = remoteScript('cluster/kubectl.sh');
 
 /** Runs kubectl, and k3s's snapshot command, on a server. */
 export function kubectlOn(host: string, connection: Connection, { kubectl, k3s, dataDir }: K3sCommands): Kubectl {

@@ -1,18 +1,13 @@
 import { metricValue } from '../fitness/metrics.js';
 import { known, unknown } from '../state/observation.js';
 import type { DatastoreEvidence } from '../state/status-evidence.js';
-import { ETCD_HEALTH, etcdHealth, type ProbeTarget, REQUEST_FUNCTIONS } from './preflight.js';
+import { ETCD_FUNCTIONS, etcdHealth, type ProbeTarget } from './preflight.js';
 import { describeFailure, quote } from './remote-command.js';
+import { remoteScript } from './remote-script.js';
 
 const PROBE_SECONDS = 40;
 
-/** `$1` is the data directory. The size of the database file stands in for the metric if etcd is not running. */
-const SCRIPT = `${REQUEST_FUNCTIONS}
-${ETCD_HEALTH}
-send $listener /metrics | grep -E '^etcd_(server_(has_leader|is_leader|quota_backend|proposals_committed)|mvcc_db_total)'
-for segment in "$1"/server/db/etcd/member/wal/*.wal; do :; done
-date -r "$segment" '+wal_modified %s' 2>/dev/null
-du -k "$1/server/db/etcd/member/snap/db" "$1/server/db/state.db" 2>/dev/null | sed 's/[^0-9].*//; s/^/kibibytes /; q'`;
+const SCRIPT = ETCD_FUNCTIONS + remoteScript('hosts/etcd-status.sh');
 
 /** Reads an etcd member's state from its metrics listener, which also responds without quorum. */
 export async function readEtcdStatus({

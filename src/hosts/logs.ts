@@ -5,18 +5,23 @@ import type { Connection } from './ssh/connection.js';
 
 const MAX_LINES = 5;
 const MAX_LINE_LENGTH = 400;
-const ERROR_LINE = /fleet-role: |level"?[=:]"?(?:fatal|error)|^(?:Error|FATA|ERRO|panic|flag|Incorrect|[EF]\d{4} )/;
+const GUARD_MESSAGE = /fleet-role: /;
+const ERROR_LEVEL = /level"?[=:]"?(?:fatal|error)/;
+const ERROR_PREFIX = /^(?:Error|FATA|ERRO|panic|flag|Incorrect|[EF]\d{4} )/;
+
+const isError = (line: string): boolean => [GUARD_MESSAGE, ERROR_LEVEL, ERROR_PREFIX].some((sign) => sign.test(line));
+const withoutTimestamp = (line: string): string => line.replace(/^time="[^"]*" /, '');
 
 /** The latest distinct errors in a log, or its last lines if it has none. Secrets are masked. */
 export function relevantLines(log: string): readonly string[] {
   const lines = redactSecrets(log)
     .split('\n')
     .filter((line) => line.trim() !== '');
-  const errors = lines.filter((line) => ERROR_LINE.test(line));
-  const shown = (errors.length > 0 ? errors : lines).map((line) =>
-    line.replace(/^time="[^"]*" /, '').slice(0, MAX_LINE_LENGTH),
-  );
-  return [...new Set(shown.toReversed())].slice(0, MAX_LINES).toReversed();
+  const errors = lines.filter(isError);
+  const relevant = errors.length > 0 ? errors : lines;
+  const shortened = relevant.map((line) => withoutTimestamp(line).slice(0, MAX_LINE_LENGTH));
+  const distinct = shortened.filter((line, index) => shortened.lastIndexOf(line) === index);
+  return distinct.slice(-MAX_LINES);
 }
 
 /** Reads the recent log of a unit or container. The result is empty if the log cannot be read. */

@@ -1,6 +1,9 @@
 import { type ConfigProblem, configFailure } from '../state/config-problem.js';
-import { DIRECTORY_FUNCTIONS, quote, REGRADE_LEVEL } from './remote-command.js';
+import { ETCD_DIRECTORY } from './paths.js';
+import { quote } from './remote-command.js';
+import { remoteScript } from './remote-script.js';
 import type { PrepareStep } from './runtime.js';
+import { DIRECTORY_FUNCTIONS } from './set-aside.js';
 import type { Connection } from './ssh/connection.js';
 import { run } from './systemd/commands.js';
 
@@ -24,57 +27,7 @@ const STATIC_PODS = 'agent/pod-manifests';
 const AGENT_PODS = 'agent/fleet-role-agent-pods';
 const TRANSFER_SECONDS = 120;
 
-const FUNCTIONS = `${DIRECTORY_FUNCTIONS}
-pods() { for pod in ${STATIC_PODS}/*; do [ ! -f "$pod" ] || printf '%s\\n' "\${pod##*/}"; done; }
-is_listed() { wanted=$1; shift; for each in "$@"; do [ "$each" != "$wanted" ] || return 0; done; return 1; }
-is_mounted_pod() { is_mount ${STATIC_PODS} || is_mount "${STATIC_PODS}/$1"; }
-# A link, or a directory with mounts in it, is supplied by the operator.
-is_supplied() { [ -L "$1" ] || is_mount "$1" || grep -qsF " $(pwd -P)/$1/" /proc/self/mountinfo; }
-`;
-
-/** The arguments are the static pods to leave out. */
-const installScript = (extract: string): string => `stage=.fleet-role-incoming
-rm -rf $stage
-trap 'rm -rf $stage' EXIT
-mkdir -m 700 $stage
-${extract}
-# A new member starts with the whole server role, whatever level an earlier one had.
-set_aside ${REGRADE_LEVEL} ${REGRADE_LEVEL}.demoted
-mkdir -p $stage/${MANIFESTS} server ${STATIC_PODS}
-if ! is_supplied ${MANIFESTS}; then
-  rmdir ${MANIFESTS} 2>/dev/null || set_aside ${MANIFESTS} ${MANIFESTS}.demoted
-  mv $stage/${MANIFESTS} ${MANIFESTS}
-fi
-is_supplied ${STATIC_PODS} || for pod in $stage/${STATIC_PODS}/*; do
-  name=\${pod##*/}
-  if [ ! -f "$pod" ] || is_listed "$name" "$@" || cmp -s "$pod" "${STATIC_PODS}/$name"; then continue; fi
-  set_aside "${STATIC_PODS}/$name" "${STATIC_PODS}.demoted/$name"
-  mv "$pod" ${STATIC_PODS}/
-done`;
-
-const RECORD_AGENT_PODS = `mkdir -p agent
-[ -e ${AGENT_PODS} ] || { pods >${AGENT_PODS}.new; mv ${AGENT_PODS}.new ${AGENT_PODS}; }`;
-
-/** The arguments are the static pods to keep. Every server has a manifests directory, so that is moved last. */
-const SET_ASIDE = `[ -e ${AGENT_PODS} ] || [ -e ${MANIFESTS} ] || exit 0
-is_supplied ${STATIC_PODS} || pods | while IFS= read -r name; do
-  if is_listed "$name" "$@" || grep -qsxF -e "$name" ${AGENT_PODS}; then
-    # A kube-vip for the control plane never belongs on an agent.
-    grep -A 1 cp_enable "${STATIC_PODS}/$name" | grep -q true || continue
-  fi
-  set_aside "${STATIC_PODS}/$name" "${STATIC_PODS}.demoted/$name"
-done
-is_supplied ${MANIFESTS} && exit 0
-set_aside ${MANIFESTS} ${MANIFESTS}.demoted
-rm -f ${AGENT_PODS}`;
-
-/**
- * Prints nothing if neither directory exists. Links are followed, because their targets are not copied. Mounted
- * static pods, such as the collection's Headscale, belong to their host.
- */
-const ARCHIVE = `[ ! -d ${MANIFESTS} ] || set -- ${MANIFESTS}
-for pod in ${STATIC_PODS}/*; do [ ! -f "$pod" ] || is_mounted_pod "\${pod##*/}" || set -- "$@" "$pod"; done
-[ $# = 0 ] || tar -chf - "$@"`;
+const FUNCTIONS = DIRECTORY_FUNCTIONS + remoteScript('hosts/manifests.sh', { MANIFESTS, STATIC_PODS, AGENT_PODS });
 
 function command(
   { shell, path }: DataDirectory,
@@ -95,20 +48,19 @@ async function nodeSpecificPods(directory: DataDirectory): Promise<readonly stri
   const names = directory.identity.filter((name) => /^[\w.:-]+$/.test(name)).map((name) => name.replaceAll('.', '\\.'));
   if (names.length === 0) return [];
   const pattern = `(^|[[:space:]"'=,[]|//)(${names.join('|')})($|[][:space:]"',]|[:/][0-9])`;
-  const script = `pods | while IFS= read -r name; do is_mounted_pod "$name" || ! grep -qE -e "$1" "${STATIC_PODS}/$name" || printf '%s\\n' "$name"; done`;
-  return linesOf(directory, script, [pattern]);
+  return linesOf(directory, 'pods_matching "$1"', [pattern]);
 }
 
 /** Gives a joining server its peer's manifests and static pods. The copies that they replace are set aside. */
 export async function copyManifests(own: DataDirectory, peer: DataDirectory, isRejoin: boolean): Promise<void> {
   // A pipeline hides the status of tar, so a failure is passed around it.
-  const read = `{ status=$({ { ${command(peer, ARCHIVE)} || echo failed >&3; } | base64 >&4; } 3>&1); } 4>&1 && [ -z "$status" ]`;
+  const read = `{ status=$({ { ${command(peer, 'archive_manifests')} || echo failed >&3; } | base64 >&4; } 3>&1); } 4>&1 && [ -z "$status" ]`;
   const [archive, skipped] = await Promise.all([
     run(peer.connection, read, [], TRANSFER_SECONDS),
     nodeSpecificPods(peer),
   ]);
-  const extract = archive.trim() === '' ? ':' : 'tar -C $stage -xpf -';
-  const script = `${isRejoin ? '' : RECORD_AGENT_PODS}\n${installScript(extract)}`;
+  const input = archive.trim() === '' ? 'empty' : 'archive';
+  const script = `${isRejoin ? '' : 'record_agent_pods'}\ninstall_manifests ${input} "$@"`;
   await run(own.connection, `base64 -d | ${command(own, script, skipped, true)}`, [archive], TRANSFER_SECONDS);
 }
 
@@ -116,7 +68,7 @@ export async function copyManifests(own: DataDirectory, peer: DataDirectory, isR
 export async function setManifestsAside(own: DataDirectory, agent: DataDirectory | null): Promise<void> {
   // The peer may have been promoted earlier in this run.
   const shared = agent === null ? [] : await linesOf(agent, `cat ${AGENT_PODS} 2>/dev/null || pods`);
-  await run(own.connection, command(own, SET_ASIDE, shared));
+  await run(own.connection, command(own, 'set_manifests_aside "$@"', shared));
 }
 
 /** Checks without writing that the data directory can change its role. `own` is null if it cannot be read yet. */
@@ -125,11 +77,8 @@ export async function checkDataDirectory(
   own: DataDirectory | null,
   peer: DataDirectory | null,
 ): Promise<readonly ConfigProblem[]> {
-  const etcd = 'server/db/etcd';
   const [local, specific] = await Promise.all([
-    own === null
-      ? ([] as readonly string[])
-      : linesOf(own, `pods; if [ -L ${etcd} ] || is_mount ${etcd}; then echo ${etcd}; fi`),
+    own === null ? ([] as readonly string[]) : linesOf(own, `pods; print_if_linked_or_mounted ${ETCD_DIRECTORY}`),
     peer === null || role === 'agent' ? [] : nodeSpecificPods(peer),
   ]);
   const problems = specific
@@ -141,8 +90,8 @@ export async function checkDataDirectory(
         `Put a version for ${host} into its own ${STATIC_PODS} directory, or use the downward API in the manifest.`,
       ),
     );
-  if (local.includes(etcd)) {
-    const evidence = `${own?.path}/${etcd} on ${host} is a mount point or a link, so the datastore cannot be set aside.`;
+  if (local.includes(ETCD_DIRECTORY)) {
+    const evidence = `${own?.path}/${ETCD_DIRECTORY} on ${host} is a mount point or a link, so the datastore cannot be set aside.`;
     problems.push(configFailure('unsupported-setting', evidence, 'Mount or link the disk at server/db instead.'));
   }
   if (role === 'server' && peer === null) {

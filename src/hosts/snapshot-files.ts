@@ -6,6 +6,7 @@ import { type Known, known, type ServiceObservation, unknown } from '../state/ob
 import type { DatastoreEvidence } from '../state/status-evidence.js';
 import type { DataDirectory } from './manifests.js';
 import { describeFailure, quote } from './remote-command.js';
+import { remoteScript } from './remote-script.js';
 import type { Connection } from './ssh/connection.js';
 import { run } from './systemd/commands.js';
 
@@ -18,34 +19,7 @@ const SNAPSHOT_NAME = /^(?:\.\/)?([^/\p{Cc}]+-(\d{10})(?:\.zip)?)$/u;
 /** Printed for a path that does not exist. No file has this name. */
 const MISSING = '/missing';
 
-const LIST_DIRECTORY = `names=$(LC_ALL=C ls -p "$1/" 2>&1) || case $names in
-  *'No such file'*) echo '${MISSING}'; exit 0 ;;
-  *) printf '%s\\n' "$names" >&2; exit 1 ;;
-esac
-printf '%s\\n' "$names"`;
-
-/** `from_container PATH TAR_OPTIONS` also works on a stopped container. A missing path is not an error. */
-const FROM_CONTAINER = `from_container() {
-  { errors=$({ { docker cp -L "$container:$1" - || echo failed >&2; } | { tar "$2" - 2>/dev/null; cat >/dev/null; } >&3; } 2>&1); } 3>&1
-  case $errors in
-    *'Could not find'* | *'No such container:path'*) echo '${MISSING}' ;;
-    *failed) printf '%s\\n' "$errors" | head -n 1 >&2; exit 1 ;;
-  esac
-}`;
-
-/** Prints each etcd-snapshot-dir in increasing precedence, and nothing else, because other settings may be secret. */
-const FIND_DIRECTORY = `config=/etc/rancher/k3s/config.yaml
-setting() {
-  text=$(from_container "$1" -xOf) || exit 1
-  printf '%s\\n' "$text" | sed -n 's/^ *["'\\'']*etcd-snapshot-dir["'\\'']*:/yaml /p'
-}
-setting $config
-names=$(from_container $config.d/. -tf) || exit 1
-printf '%s\\n' "$names" | grep -E '^(\\./)?[^/]*\\.ya?ml$' | sort | while IFS= read -r name; do
-  setting "$config.d/$name"
-done || exit 1
-args=$(docker inspect --format '{{range .Args}}{{println .}}{{end}}' "$container") || exit 1
-printf '%s\\n' "$args" | sed -n -e 's/^--etcd-snapshot-dir=/flag /p' -e '/^--etcd-snapshot-dir$/{n;s/^/flag /p;}'`;
+const LIST_DIRECTORY = remoteScript('hosts/list-directory.sh', { MISSING });
 
 interface SnapshotListing extends Pick<DatastoreEvidence, 'snapshots' | 'missingSnapshotDir'> {
   /** Undefined for the default directory. */
@@ -83,17 +57,19 @@ export async function listSnapshotFiles(
   const isCompose = runtime === 'compose';
   if (isCompose && !server?.name) return { snapshots: unknown('the host has no server container') };
   const context = dockerContext ? `export DOCKER_CONTEXT=${quote(dockerContext)}\n` : '';
-  const preamble = isCompose ? `${context}container=${quote(server?.name ?? '')}\n${FROM_CONTAINER}\n` : '';
+  const preamble = isCompose
+    ? context + remoteScript('hosts/compose/snapshots.sh', { MISSING, CONTAINER: server?.name ?? '' })
+    : '';
   const read = async (script: string): Promise<Known<string>> => {
     const result = await connection.run(preamble + script, '', LIST_SECONDS);
     return result.kind === 'done' ? known(result.stdout) : unknown(describeFailure(result));
   };
-  const configured = isCompose ? parseDirectory(await read(FIND_DIRECTORY)) : known(server?.snapshotDir);
+  const configured = isCompose ? parseDirectory(await read('find_snapshot_dir')) : known(server?.snapshotDir);
   if (configured.kind === 'unknown') return { snapshots: configured };
   const directory = resolve(dataDir, configured.value);
   const list = `sh -c ${quote(LIST_DIRECTORY)} sh ${quote(directory)}`;
   const inContainer =
-    server?.state === 'running' ? `docker exec "$container" ${list}` : `from_container ${quote(`${directory}/.`)} -tf`;
+    server?.state === 'running' ? `docker exec "$CONTAINER" ${list}` : `from_container ${quote(`${directory}/.`)} -tf`;
   const listing = await read(isCompose ? inContainer : list);
   if (listing.kind === 'unknown') return { snapshots: listing };
   const snapshots = known(

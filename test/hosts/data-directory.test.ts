@@ -4,8 +4,8 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../../src/hosts/manifests.js';
 import { readMetrics } from '../../src/hosts/metrics.js';
-import { SET_DATASTORE_ASIDE } from '../../src/hosts/remote-command.js';
 import type { PrepareStep } from '../../src/hosts/runtime.js';
+import { SET_DATASTORE_ASIDE } from '../../src/hosts/set-aside.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -112,8 +112,8 @@ describe.each(shells())('under $name', ({ command: shell }) => {
   });
 
   test('etcd metrics are read from ::1 if 127.0.0.1 does not respond', async () => {
-    const curl = '#!/bin/sh\ncase $* in *"//[::1]:2381/"*) echo etcd_disk_example 1 ;; *) exit 7 ;; esac\n';
-    const { path } = await directory({ curl, wget: '#!/bin/sh\nexit 1\n', bash: '#!/bin/sh\nexit 1\n' });
+    const bash = '#!/bin/sh\ncase $* in *" ::1 2381 /metrics"*) echo etcd_disk_example 1 ;; *) exit 7 ;; esac\n';
+    const { path } = await directory({ bash });
     const metrics = await readMetrics(
       connection,
       { dataDir: path } as Host,

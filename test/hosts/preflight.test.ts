@@ -6,7 +6,8 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { probeHost } from '../../src/hosts/preflight.js';
-import type { Connection } from '../../src/hosts/ssh/connection.js';
+import type { Connection, Result } from '../../src/hosts/ssh/connection.js';
+import { isNotRunning } from '../../src/state/not-running.js';
 import { known, valueOr } from '../../src/state/observation.js';
 import { command } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -65,4 +66,17 @@ test('missing output is unknown', async () => {
   const { ports, disk, version, clockOffset, etcd } = valueOr(evidence, null) ?? {};
   const kinds = [ports?.get('[::1]:2380'), disk, version, clockOffset, etcd].map((each) => each?.kind);
   expect(kinds).toEqual(Array(5).fill('unknown'));
+});
+
+test.each<{ result: Result; isDown: boolean }>([
+  { result: { kind: 'done', stdout: 'etcd-healthy connect: Connection refused status=1\n' }, isDown: true },
+  { result: { kind: 'done', stdout: 'etcd-healthy status=143\n' }, isDown: false },
+  { result: { kind: 'exited', code: 1, stdout: '', stderr: 'Container 1a is restarting' }, isDown: true },
+  { result: { kind: 'exited', code: 1, stdout: '', stderr: 'container 1a is not running' }, isDown: true },
+  { result: { kind: 'unreachable', message: 'ssh: connect to host n1 port 22: Connection refused' }, isDown: false },
+])('whether a probe shows that etcd is down: %j', async ({ result, isDown }) => {
+  const target = { connection: { run: async () => result }, execPrefix: [], program: 'k3s', dataDir: '/data' };
+  const probe = await probeHost(target, { endpoints: [], etcd: true, clock: () => 0 });
+  const health = probe.kind === 'known' ? probe.value.etcd : probe;
+  expect(health.kind === 'unknown' && isNotRunning(health)).toBe(isDown);
 });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { nextSteps } from '../../src/plan/next-steps.js';
 import { planSteps } from '../../src/plan/plan.js';
+import { notRunning } from '../../src/state/not-running.js';
 import { known, unknown } from '../../src/state/observation.js';
 import { DATASTORE } from '../model/apply.js';
 import { stop, uninstall } from '../model/events.js';
@@ -95,7 +96,7 @@ test.each([
   expect(log).toEqual([]);
 });
 
-test.each([known('unhealthy'), unknown('Connection refused'), unknown('Container 1a is restarting')])(
+test.each([known('unhealthy'), notRunning('Connection refused'), notRunning('Container 1a is restarting')])(
   'a missing kubeconfig is no obstacle if etcd reports %j',
   async (etcd) => {
     const { log } = await recoverModel(outage(), { ...NO_KUBECTL, ...etcdIs(etcd) });
@@ -144,7 +145,7 @@ test('the suggested command keeps a snapshot name as one word', async () => {
 
 test('a majority that is still starting gets time to form a quorum', async () => {
   let probes = 0;
-  const probe = async () => known({ etcd: ++probes > 9 ? known('healthy') : unknown('Connection refused') });
+  const probe = async () => known({ etcd: ++probes > 9 ? known('healthy') : notRunning('Connection refused') });
   const { plan, log } = await recoverModel(fleetOf(THREE), { ...NO_API, hosts: { probe } });
   expect([plan.refusals[0]?.code, log]).toEqual(['has-quorum', []]);
 });

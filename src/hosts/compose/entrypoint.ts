@@ -2,6 +2,7 @@ import { asset } from '../../assets.js';
 import { failed, OK } from '../../operations/step-result.js';
 import { describeFailure, quote } from '../remote-command.js';
 import type { Runtime } from '../runtime.js';
+import { FILE_FUNCTIONS } from './files.js';
 import { inspectProject, observe } from './observe.js';
 import { OVERRIDE, type Project, projectPreamble, ROLE_MOUNT } from './project.js';
 import { compose } from './runtime.js';
@@ -40,7 +41,6 @@ function installScript({ definitions }: Project): string {
     `printf '%s' ${quote(text)} >${path}.new && chmod ${mode} ${path}.new && mv -f ${path}.new ${path} || exit 1`;
   return `${write(`fleet-role.d/${SCRIPT}`, asset(`node/${SCRIPT}`), '755')}
 ${write(OVERRIDE, override, '644')}
-config=$(compose --profile '*' config --no-interpolate) || exit 1
-case $config in *${ENTRYPOINT}*) ;; *) echo 'list ${OVERRIDE} last in COMPOSE_FILE of .env' >&2; exit 1 ;; esac
+${FILE_FUNCTIONS}check_entrypoint ${ENTRYPOINT}
 `;
 }

@@ -1,10 +1,13 @@
 import type { Host } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../state/observation.js';
 import { quote } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
 import { type EnvEdit, editsForJoinUrl } from './env.js';
 import { isMounted, OVERRIDE, type Project, ROLE_FILES, ROLE_MOUNT } from './project.js';
 
 // Scripts that write and remove fleet-role's files in a Compose project directory. None of them touches a container.
+
+export const FILE_FUNCTIONS = remoteScript('hosts/compose/files.sh', { OVERRIDE, ROLE_MOUNT });
 
 /** Replaces each file in the role directory atomically. Null removes the file. */
 export function writeRoleFilesScript(files: Readonly<Record<string, string | null>>): string {
@@ -19,16 +22,16 @@ export function writeRoleFilesScript(files: Readonly<Record<string, string | nul
 /** Edits `.env` on the host, because it holds secrets. Preserves its mode, its owner and all other lines. */
 export function editEnvScript(edits: readonly EnvEdit[]): string {
   if (edits.length === 0) return '';
-  const lines = edits.filter((edit) => edit.line !== null);
-  // A replacement starts at the variable's name, so that a leading `export` stays.
-  const changes = lines.map(({ line, text }) =>
-    quote(text === null ? `${line}d` : `${line}s|[A-Z].*|${text.replace(/[\\|&]/g, '\\$&')}|`),
-  );
-  const added = edits.filter((edit) => edit.line === null).map((edit) => quote(edit.text ?? ''));
-  const add = `[ -z "$(tail -c 1 .env)" ] || echo; printf '%s\\n' ${added.join(' ')}`;
-  return `[ -e .env ] || (umask 077; : >.env) || exit 1
-cp -p .env .env.new && { sed ${["''", ...changes].map((each) => `-e ${each}`).join(' ')} .env${added.length === 0 ? '' : `; ${add}`}; } >.env.new && mv -f .env.new .env || exit 1
-`;
+  const changes = edits.filter(({ line }) => line !== null).map(sedCommand);
+  const added = edits.filter(({ line }) => line === null).map(({ text }) => text ?? '');
+  return `${FILE_FUNCTIONS}edit_env ${[changes.join('\n'), ...added].map(quote).join(' ')}\n`;
+}
+
+/** A replacement starts at the variable's name, so that a leading `export` stays. */
+function sedCommand({ line, text }: EnvEdit): string {
+  if (text === null) return `${line}d`;
+  const escaped = text.replace(/[\\|&]/g, '\\$&');
+  return `${line}s|[A-Z].*|${escaped}|`;
 }
 
 function separatorIn(env: Project['env']): string {
@@ -50,9 +53,7 @@ export function installOverrideScript({ containers, definitions, env }: Project)
   const files = list?.value.split(separatorIn(env)) ?? (containers.server ?? containers.agent)?.files ?? [];
   const first = files[0] ?? 'docker-compose.yml';
   const value = [...(files.length === 0 ? [first] : files), first.replace(/[^/]*$/, OVERRIDE)].join(separatorIn(env));
-  return `mkdir -p fleet-role.d && { [ -e ${OVERRIDE} ] || { printf '%s' ${quote(text)} >.${OVERRIDE}.new && mv -f .${OVERRIDE}.new ${OVERRIDE}; }; } || exit 1
-mounts=$(COMPOSE_FILE=${quote(value)} compose --profile '*' config --no-interpolate) || exit 1
-case $mounts in *${ROLE_MOUNT}*) ;; *) echo '${OVERRIDE} exists but does not mount ${ROLE_MOUNT}. Remove the file, then retry' >&2; exit 1 ;; esac
+  return `${FILE_FUNCTIONS}write_override ${quote(text)} ${quote(value)}
 ${editEnvScript([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`;
 }
 

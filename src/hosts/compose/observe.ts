@@ -13,6 +13,7 @@ import {
   valueOr,
 } from '../../state/observation.js';
 import { isCrashLooping } from '../crash-loop.js';
+import { DATASTORE_PATHS } from '../paths.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { withoutSwallowedText } from '../redact.js';
 import { describeFailure } from '../remote-command.js';
@@ -23,7 +24,7 @@ import { guardsOf, serverLeftovers } from './differences.js';
 import { isLiteral, joinUrlIn } from './env.js';
 import { keepsRoleFile, managedFilesOf, needsJoinUrlFile } from './files.js';
 import type { Probe } from './probe.js';
-import { DATASTORE_PATHS, parseProbe, probeScript, volumeProbeScript } from './probe.js';
+import { parseProbe, probeScript, volumeProbeScript } from './probe.js';
 import {
   type Container,
   DATA,

@@ -3,41 +3,22 @@ import { type Known, known, SPLIT_FLAGS, unknown } from '../../state/observation
 import { ROLE_KEYS } from '../../state/taint.js';
 import { nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
 import { firstLine } from '../output.js';
-import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../remote-command.js';
+import { DATASTORE_PATHS, NODE_PASSWORD } from '../paths.js';
+import { quote } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
 import { type Container, DATA, ROLE_MOUNT } from './project.js';
 
-/** The paths, relative to the server directory, that show the state of the datastore. */
-export const DATASTORE_PATHS = { etcd: 'db/etcd/member/wal', sqlite: 'db/state.db', tombstone: 'db/etcd/tombstone' };
+const SETTING_FILTERS = remoteScript('hosts/compose/setting-filters.sh', {
+  SPLIT_FLAGS: SPLIT_FLAGS.join('|'),
+  ROLE_KEYS,
+});
+const DATASTORE_PROBE = remoteScript('hosts/compose/probe-datastore.sh', {
+  DATA,
+  MARKERS: Object.values(DATASTORE_PATHS).join(' '),
+});
 
-/** Prints only the arguments or config.yaml lines that enable one of `SPLIT_FLAGS`. Others may hold a token. */
-const FIND_SPLIT_FLAGS = `grep -E '^(--|.?)(${SPLIT_FLAGS.join('|')})(=true|.?: *.?(true|True|yes).*)?$' | sed 's/^/split /'`;
-
-/** Prints only the role's taints. Their effect distinguishes them from labels. */
-const FIND_TAINTS = `sed 's/#.*//' | grep -oE '${ROLE_KEYS}(=[A-Za-z0-9._-]*)?:(NoSchedule|PreferNoSchedule|NoExecute)' | sed 's/^/taint /'`;
-
-const FIND_PORT = `sed -nE 's/^(--|.?)https-listen-port[^0-9]+([0-9]+).*/port \\2/p'`;
-const DATASTORE_PROBE = `cd ${DATA}/server 2>/dev/null && for marker in ${Object.values(DATASTORE_PATHS).join(' ')}; do
-  [ ! -e "$marker" ] || echo "there $marker"
-done
-echo end`;
-
-/** Runs in a container. Prints the names of PID 1 and its children, and the datastore paths that exist. */
-const CONTAINER_PROBE = `for process in /proc/[0-9]*; do
-  read -r line 2>/dev/null <"$process/stat" || continue
-  name=\${line#*(}
-  set -- \${line##*) }
-  case \${process#/proc/}:$2 in 1:* | *:1) echo "runs \${name%)*}" ;; esac
-done
-config() { grep -hs '' /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.y*ml; }
-config | ${FIND_SPLIT_FLAGS}
-config | ${FIND_TAINTS}
-config | ${FIND_PORT}
-node_facts ${DATA}
-sed 's/.*) //' /proc/1/stat | cut -d ' ' -f 20 | sed 's/^/started /'
-if [ -e ${NODE_PASSWORD} ]; then password=$(cat ${NODE_PASSWORD}) && echo "password $password"; else echo 'password '; fi
-[ ! -f ${DATA}/${REGRADE_LEVEL} ] || echo "level $(head -n 1 ${DATA}/${REGRADE_LEVEL})"
-if [ -f ${ROLE_MOUNT}/role ]; then echo "allows $(cat ${ROLE_MOUNT}/role)"; else echo 'allows server'; fi
-${DATASTORE_PROBE}`;
+const CONTAINER_PROBE =
+  SETTING_FILTERS + remoteScript('hosts/compose/probe-container.sh', { DATA, ROLE_MOUNT }) + DATASTORE_PROBE;
 
 /**
  * Prints each container's processes and datastore paths, and whether its entrypoint enforces the role file, in lines
@@ -53,23 +34,9 @@ export function probeScript(containers: readonly Container[]): string {
             .map((marker) => `copied ${role} ${marker} ${id}:${DATA}/server/${marker}`)
             .concat(`password ${role} ${id}:${NODE_PASSWORD}`)
             .join('\n');
-    const flags = `args=$(docker inspect --format '{{range .Args}}{{println .}}{{end}}' ${id}) &&
-{ args | ${FIND_SPLIT_FLAGS}; args | ${FIND_TAINTS}; args | ${FIND_PORT}; echo inspected; } | sed 's/^/${role} /'\n`;
-    return `${probe}\n${flags}guards ${role} ${quote(`${id}:${entrypoint}`)}`;
+    return `${probe}\nflags ${role} ${id}\nguards ${role} ${quote(`${id}:${entrypoint}`)}`;
   };
-  return `copied() { printf '%s copy %s %s\\n' "$1" "$2" "$(docker cp "$3" - 2>&1 | head -c 300 | tr '\\000\\n' '  ')"; }
-args() { printf '%s\\n' "$args"; }
-password() {
-  value=$(docker cp "$2" - 2>/dev/null | tar -xOf - 2>/dev/null)
-  if [ -n "$value" ] || docker cp "$2" - 2>&1 >/dev/null | grep -qiE 'could not find|no such container:path'; then echo "$1 password $value"; fi
-}
-guards() {
-  case $(docker cp "$2" - 2>/dev/null | head -c 200000 | tr -d '\\000') in
-    *'# fleet-role-guards '*) echo "$1 obeys"; echo "$1 own" ;;
-    *'# fleet-role-guards'* | *${ROLE_MOUNT}*tombstone* | *tombstone*${ROLE_MOUNT}*) echo "$1 obeys" ;;
-  esac
-}
-${containers.map(scriptFor).join('\n')}
+  return `${SETTING_FILTERS}${remoteScript('hosts/compose/probe.sh', { ROLE_MOUNT })}${containers.map(scriptFor).join('\n')}
 `;
 }
 

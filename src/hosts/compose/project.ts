@@ -3,6 +3,7 @@ import { type Format1, INSPECT_FORMAT_1, readFormat1 } from '../format-migration
 import { firstLine } from '../output.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
 import { quote } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
 import type { Result } from '../ssh/connection.js';
 import { ENV_NAMES, type EnvVariable } from './env.js';
 
@@ -111,23 +112,16 @@ const CONTAINER =
 
 /** The script whose output `parseProject` reads. `--no-interpolate` keeps the secrets in .env on the host. */
 export function inspectScript(host: Host): string {
-  const names = [host.containers.k3s, host.containers['k3s-agent']].map(quote).join(' ');
-  const label = '--filter "label=com.docker.compose.project=$project"';
+  const inspect = remoteScript('hosts/compose/inspect.sh', {
+    ROLE_FILES: ROLE_FILES.join(' '),
+    OVERRIDE,
+    ENV_NAMES: ENV_NAMES.join('|'),
+    CONTAINER_FORMAT: CONTAINER,
+    SERVER_CONTAINER: host.containers.k3s,
+    AGENT_CONTAINER: host.containers['k3s-agent'],
+  });
   return `${projectPreamble(host, `{ printf 'missing %s\\n' ${quote(host.directory)}; cd /; }`)}
-for file in ${ROLE_FILES.join(' ')}; do
-  [ ! -e "fleet-role.d/$file" ] || printf '%s %s\\n' "$file" "$(tr -s '[:space:]' ' ' <"fleet-role.d/$file")"
-done
-[ ! -e ${OVERRIDE} ] || printf 'override %s\\n' "$(head -n 1 ${OVERRIDE})"
-${INSPECT_FORMAT_1}
-grep -nsE '^ *(export +)?(${ENV_NAMES.join('|')})=' .env | sed 's/^/env /'
-found=$(docker ps -aq --no-trunc ${label} 2>&1) || { printf 'docker %s\\n' "$found"; exit 0; }
-docker inspect --type container --format ${quote(CONTAINER)} ${names} $found 2>/dev/null
-[ -n "$found" ] || echo "context $(docker context inspect --format '{{.Name}}' 2>/dev/null)"
-docker volume ls --format 'volume {{.Label "com.docker.compose.volume"}} {{.Name}}' ${label}
-[ "$PWD" != / ] || exit 0
-echo config
-{ errors=$(compose --profile '*' config --no-interpolate --format json 2>&1 >&3) || printf '\\nproject %s\\n' "$errors"; } 3>&1
-`;
+${INSPECT_FORMAT_1}${inspect}`;
 }
 
 export function parseProject(result: Result & { readonly kind: 'done' }): Project {

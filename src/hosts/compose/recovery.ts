@@ -14,6 +14,7 @@ import {
   RESET_JOB,
 } from '../recovery/datastore.js';
 import { quote } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
 import type { Peer } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
 import { inspectProject, isUp } from './observe.js';
@@ -25,7 +26,7 @@ const WRAPPER = 'reset-container.sh';
 const CONTAINER = `"$project-${RESET_JOB}"`;
 /** The role directory of the reset container. It allows the server role and has no join URL. */
 const DIRECTORY = 'fleet-role.d/reset';
-const REMOVE_CONTAINER = `! docker inspect ${CONTAINER} >/dev/null 2>&1 || docker rm --force --volumes ${CONTAINER} >/dev/null || exit 1`;
+const RESET_FUNCTIONS = remoteScript('hosts/compose/reset.sh', { RESET_JOB, DIRECTORY });
 
 interface Server {
   readonly service: string;
@@ -71,7 +72,7 @@ export async function changeDatastore(peer: Peer, step: DatastoreAction): Promis
   if (step.action !== 'reset-cluster') {
     // A container outlives a killed run, and two copies must not write to the same directory.
     const copy = `"$project-fleet-role-copy"`;
-    const endReset = step.action === 'undo-reset' ? `${REMOVE_CONTAINER}\nrm -rf ${DIRECTORY}\n` : '';
+    const endReset = step.action === 'undo-reset' ? `${RESET_FUNCTIONS}end_reset\n` : '';
     const remove = `docker rm --force --volumes ${copy} >/dev/null 2>&1`;
     return run(
       `${endReset}${remove}\n${shellIn(server, `--name ${copy}`)} ${copyArguments(DATA, step)}\nstatus=$?\n${remove}\nexit $status`,
@@ -106,19 +107,10 @@ function resetScript(server: Server, command: readonly string[], { id, timeoutSe
     `--project-directory . --file - --file ${DIRECTORY}/compose.json`,
   );
   const args = [`${ROLE_MOUNT}/${WRAPPER}`, String(timeoutSeconds), `${DATA}/server`, backupName(id), ...command];
-  return `case $(docker inspect --format '{{.State.Running}} {{.Args}}' ${CONTAINER} 2>/dev/null) in
-  true*${backupName(id)}*) ;;
-  *)
-    ${REMOVE_CONTAINER}
-    mkdir -p ${DIRECTORY} && echo server >${DIRECTORY}/role || exit 1
-    for script in fleet-role.d/*.sh; do [ ! -f "$script" ] || cp -p "$script" ${DIRECTORY}/ || exit 1; done
-    ${files.join('\n')}
-    printf '%s' ${quote(JSON.stringify({ services: { [server.service]: override } }))} >${DIRECTORY}/compose.json || exit 1
-    compose --profile '*' config | ${start} ${args.map(quote).join(' ')} >/dev/null || exit 1
-    ;;
-esac
-status=$(docker wait ${CONTAINER}) || exit 1
-if [ "$status" != 0 ]; then docker logs --tail 100 ${CONTAINER} >&2; exit 1; fi
-${REMOVE_CONTAINER}
-rm -rf ${DIRECTORY}`;
+  const launch = [
+    ...files,
+    `printf '%s' ${quote(JSON.stringify({ services: { [server.service]: override } }))} >${DIRECTORY}/compose.json || exit 1`,
+    `compose --profile '*' config | ${start} ${args.map(quote).join(' ')} >/dev/null || exit 1`,
+  ];
+  return `${RESET_FUNCTIONS}launch() {\n${launch.join('\n')}\n}\nrun_reset ${backupName(id)}`;
 }

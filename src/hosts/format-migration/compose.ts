@@ -1,6 +1,8 @@
 // Upgrades a Compose host from stored format 1. See docs/stored-formats.md.
+
 import { asset } from '../../assets.js';
 import { quote } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
 import { isReleased } from './released.js';
 
 /** Kept up to date and never deleted: the override or a custom entrypoint may run them from the role directory. */
@@ -19,11 +21,10 @@ export interface Format1 {
   readonly hasEnvComment: boolean;
 }
 
-/** Runs in the project directory and prints the lines that `readFormat1` parses. */
-export const INSPECT_FORMAT_1 = `for file in ${SCRIPTS.join(' ')} restart-policy; do
-  [ ! -f "fleet-role.d/$file" ] || { sed "s/^/format-1 $file /" "fleet-role.d/$file"; echo; }
-done
-grep -s '${ENV_COMMENT}' .env | sed 's/^/format-1 comment /'`;
+export const INSPECT_FORMAT_1 = remoteScript('hosts/format-migration/inspect-compose.sh', {
+  SCRIPTS: SCRIPTS.join(' '),
+  ENV_COMMENT,
+});
 
 export function readFormat1(lines: readonly string[]): Format1 {
   const linesOf = (name: string): readonly string[] => {

@@ -1,16 +1,11 @@
+import { remoteScript } from '../remote-script.js';
 import type { Connection } from '../ssh/connection.js';
 import { run } from './commands.js';
 import type { Machine } from './machine.js';
 import { ROLE_DIRECTORY } from './machine.js';
 import type { TextFile } from './settings.js';
 
-/**
- * `print_entry NAME` prints its input as one line: mode, base64 content, name. `texts` reads paths from its input and
- * prints an entry for each file.
- */
-const PRINT_FUNCTIONS = `print_entry() { printf '%s =%s %s\\n' "$(stat -c %a "$1" 2>/dev/null || echo 0)" "$(base64 | tr -d '\\n')" "$1"; }
-texts() { while IFS= read -r path; do [ ! -f "$path" ] || print_entry "$path" <"$path"; done; }
-`;
+const PRINT_FUNCTIONS = remoteScript('hosts/systemd/print-files.sh');
 
 type FilesByPath = Map<string, TextFile & { readonly text: string }>;
 
@@ -40,23 +35,7 @@ export async function readFiles(connection: Connection, paths: readonly string[]
  * off the command line.
  */
 async function writeFiles(connection: Connection, files: readonly TextFile[]): Promise<void> {
-  const script = `set -e
-while read -r mode text path; do
-  if [ "$text" = - ]; then
-    rm -f "$path"
-    case $path in *.service.d/* | ${ROLE_DIRECTORY}/*) rmdir "\${path%/*}" 2>/dev/null || true ;; esac
-    continue
-  fi
-  path=$(readlink -m "$path")
-  [ "$path" != /dev/null ] || { echo 'a k3s unit is masked. Run systemctl unmask on it' >&2; exit 1; }
-  mkdir -p "\${path%/*}"
-  new=$path.fleet-role
-  (umask 077; if [ -f "$path" ]; then cp -p "$path" "$new"; else : >"$new"; chmod "$mode" "$new"; fi)
-  printf %s "\${text#=}" | base64 -d >"$new"
-  sync "$new"
-  mv -f "$new" "$path"
-  sync "\${path%/*}"
-done`;
+  const script = remoteScript('hosts/systemd/write-files.sh', { ROLE_DIRECTORY });
   const lines = files.map(({ path, mode, text }) => {
     return `${mode} ${text === null ? '-' : `=${Buffer.from(text).toString('base64')}`} ${path}`;
   });

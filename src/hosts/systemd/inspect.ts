@@ -1,10 +1,11 @@
 import { messageOf } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import { nodeFactsFunction } from '../node-facts.js';
+import { DATASTORE_PATHS } from '../paths.js';
 import { podFunctions } from '../pod-processes.js';
 import { RESET_JOB } from '../recovery/datastore.js';
 import { rememberSecret, withoutSwallowedText } from '../redact.js';
-import { NODE_PASSWORD, quote, REGRADE_LEVEL } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
 import { containerdOf, DEFAULT_CONFIG, type K3sService, settingsOf, valueOfFlag } from './derive-config.js';
@@ -17,25 +18,12 @@ import { parseUnitVariables } from './unit-variables.js';
 const PROPERTIES =
   'ActiveState|SubState|ExecMainStartTimestampMonotonic|UnitFileState|Result|NRestarts|InvocationID|ExecCondition|FragmentPath|DropInPaths|EnvironmentFiles';
 
-/**
- * Prints fleet-role's files, the k3s configuration (except kubeconfigs and registry credentials), and the files of
- * every unit that starts k3s, including transient units.
- */
-const INSPECT_SCRIPT = `id -un | print_entry user
-cat /proc/sys/kernel/hostname | print_entry hostname
-ip -o addr show scope global | print_entry addresses
-systemctl show --property=Version --value | print_entry systemd
-[ ! -w /etc/systemd/system ] || print_entry writable </dev/null
-ls -d ${ROLE_DIRECTORY}/* ${NODE_PASSWORD} /etc/systemd/system/*.service.d/fleet-role.conf | texts
-ls -d ${CONFIG_DIRECTORY}/*.yaml ${CONFIG_DIRECTORY}/*.yaml.d/*.y*ml | grep -vE '/(k3s[^/]*|registries)\\.yaml$' | texts
-for directory in /etc/systemd /run/systemd /usr/local/lib/systemd /usr/lib/systemd /lib/systemd; do
-  grep -ls '^ExecStart=.*k3s' "$directory"/system/*.service "$directory"/transient/*.service
-done | sed 's,.*/,,' | grep -vxF ${RESET_JOB}.service | sort -u | while IFS= read -r unit; do
-  systemctl show "$unit" | grep -E '^(${PROPERTIES})=' | print_entry "unit $unit"
-  tr '\\0' ' ' <"/proc/$(systemctl show -p MainPID --value "$unit")/cmdline" | print_entry "runs $unit"
-  systemctl show -p FragmentPath -p DropInPaths -p EnvironmentFiles "$unit" |
-    sed 's/^[^=]*=//; s/ (ignore.*//' | tr ' ' '\\n' | texts
-done`;
+export const INSPECT_SCRIPT = remoteScript('hosts/systemd/inspect.sh', {
+  ROLE_DIRECTORY,
+  CONFIG_DIRECTORY,
+  RESET_JOB,
+  PROPERTIES,
+});
 
 /** The ExecCondition with which the exadev.github_runner collection's units check the role file. */
 const COLLECTION_GUARD = /^ExecCondition=\S*fleet-role-is\S* \w+ (\/\S+)/m;
@@ -61,14 +49,13 @@ export async function inspectMachine(connection: Connection, host: Host): Promis
   });
   const ownRoleFile = units.flatMap(({ path }) => COLLECTION_GUARD.exec(contentOf(path))?.[1] ?? [])[0];
   const dataDir = (units.flatMap((unit) => valueOfFlag(unit, 'data-dir') ?? [])[0] ?? host.dataDir).replace(/\/+$/, '');
-  const markerPaths = ['db/etcd/member/wal', 'db/state.db', 'db/etcd/tombstone', 'token'].map(
+  const markerPaths = [DATASTORE_PATHS.etcd, DATASTORE_PATHS.sqlite, DATASTORE_PATHS.tombstone, 'token'].map(
     (name) => `${dataDir}/server/${name}`,
   );
-  const script = `${podFunctions(containerdOf(units))}[ -z "$(shims)" ] || print_entry pods </dev/null
-read -r role && echo "$role" | texts
-printf '%s\\n' ${quote(`${dataDir}/${REGRADE_LEVEL}`)} | texts
-${nodeFactsFunction()}IFS= read -r data && node_facts "$data" | print_entry facts
-while IFS= read -r path; do [ ! -e "$path" ] || print_entry "$path" </dev/null; done`;
+  const script =
+    podFunctions(containerdOf(units)) +
+    nodeFactsFunction() +
+    remoteScript('hosts/systemd/inspect-data.sh', { DATA_DIR: dataDir });
   for (const [path, file] of await collectFiles(connection, script, [ownRoleFile ?? '-', dataDir, ...markerPaths]))
     files.set(path, file);
   return {

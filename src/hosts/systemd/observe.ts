@@ -6,9 +6,9 @@ import { hasRoleKey } from '../../state/taint.js';
 import { isCrashLooping } from '../crash-loop.js';
 import { hasConflictingRoleFiles, needsUpgrade } from '../format-migration/systemd.js';
 import { type NodeFacts, parseNodeFacts } from '../node-facts.js';
+import { DATASTORE_PATHS, NODE_PASSWORD, REGRADE_LEVEL } from '../paths.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { withoutSwallowedText } from '../redact.js';
-import { NODE_PASSWORD, REGRADE_LEVEL } from '../remote-command.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { isFlagOn, valueOfFlag, valuesOfFlag } from './derive-config.js';
 import { APPLIED_ROLE_FILE, guardDifferences, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';
@@ -54,8 +54,8 @@ export function observationOf(machine: Machine): ReachedHost {
     recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),
     nodeName: hasNodeIdSuffix ? null : withoutSwallowedText(flag('node-name') ?? hostname).toLowerCase(),
     dataDir,
-    datastore: knownIfRoot(exists('db/etcd/member/wal') ? 'etcd' : exists('db/state.db') ? 'sqlite' : 'none'),
-    tombstone: knownIfRoot(exists('db/etcd/tombstone')),
+    datastore: knownIfRoot(exists(DATASTORE_PATHS.etcd) ? 'etcd' : exists(DATASTORE_PATHS.sqlite) ? 'sqlite' : 'none'),
+    tombstone: knownIfRoot(exists(DATASTORE_PATHS.tombstone)),
     token: knownIfRoot(hasToken),
     nodePasswords: user === 'root' ? [files.get(NODE_PASSWORD)?.text?.trim() ?? []].flat() : undefined,
     hasPods: files.has('pods'),

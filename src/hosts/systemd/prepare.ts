@@ -2,6 +2,7 @@ import type { Role } from '../../fleet/fleet.js';
 import type { HostAction } from '../../operations/step.js';
 import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
+import { DATASTORE_PATHS } from '../paths.js';
 import { redactSecrets, rememberSecret } from '../redact.js';
 import type { PrepareStep } from '../runtime.js';
 import { checkSnapshotDir, customSnapshotDir } from '../snapshot-files.js';
@@ -57,7 +58,9 @@ export async function prepare(inspected: Machine, step: PrepareAction, peer: Mac
     await setManifestsAside(dataDirectoryOf(inspected), null);
     return restoreAgentBackup(inspected);
   }
-  const datastorePaths = ['db/etcd/member/wal', 'db/state.db'].map((name) => `${inspected.dataDir}/server/${name}`);
+  const datastorePaths = [DATASTORE_PATHS.etcd, DATASTORE_PATHS.sqlite].map(
+    (name) => `${inspected.dataDir}/server/${name}`,
+  );
   const joins = step.role === 'server' && !datastorePaths.some((path) => inspected.files.has(path));
   if (joins && step.joinUrl === '')
     throw new HostError(

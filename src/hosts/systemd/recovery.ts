@@ -13,6 +13,7 @@ import {
   RESET_JOB,
 } from '../recovery/datastore.js';
 import { quote } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
 import { HostError } from './commands.js';
 import { valueOfFlag } from './derive-config.js';
 import { ensureFiles } from './files.js';
@@ -23,17 +24,8 @@ import { unitVariables } from './unit-variables.js';
 
 const UNIT_FILE = `/run/systemd/system/${RESET_JOB}.service`;
 const SCRIPT_FILE = `/run/${RESET_JOB}.sh`;
-const REMOVE_UNIT = `rm -f ${UNIT_FILE} ${SCRIPT_FILE}; systemctl reset-failed ${RESET_JOB} 2>/dev/null; systemctl daemon-reload`;
 
-/** If the reset of a killed run is still going on, `systemctl start` waits for it. */
-const RUN_UNIT = `systemctl start ${RESET_JOB} 2>/dev/null
-status=$?
-if [ $status != 0 ]; then
-  journalctl --quiet --no-pager --output=cat --lines=100 "_SYSTEMD_INVOCATION_ID=$(systemctl show -p InvocationID --value ${RESET_JOB})" >&2
-  echo "fleet-role: the reset ended with $(systemctl show -p Result --value ${RESET_JOB}). Run \\"journalctl -u ${RESET_JOB}\\" for details" >&2
-fi
-${REMOVE_UNIT}
-exit $status`;
+const RESET_FUNCTIONS = remoteScript('hosts/systemd/reset.sh', { UNIT_FILE, SCRIPT_FILE, RESET_JOB });
 
 function serverOf(machine: Machine): K3sService {
   const service = persistentUnits(machine).findLast(({ role }) => role === 'server');
@@ -54,14 +46,13 @@ export async function changeDatastore(machine: Machine, step: DatastoreAction): 
   const running = machine.units.find(({ runs }) => runs !== null)?.unit;
   if (running !== undefined) throw new HostError(`${running} is still running. Stop it, then retry.`);
   let script = `sh ${copyArguments(machine.dataDir, step)}`;
-  if (step.action === 'undo-reset')
-    script = `if [ -e ${UNIT_FILE} ]; then systemctl stop ${RESET_JOB} || exit 1; ${REMOVE_UNIT}; fi\n${script}`;
+  if (step.action === 'undo-reset') script = `${RESET_FUNCTIONS}end_reset\n${script}`;
   if (step.action === 'reset-cluster') {
     await ensureFiles(machine, [
       { path: SCRIPT_FILE, mode: '600', text: asset(`node/${DATASTORE_SCRIPT}`) },
       { path: UNIT_FILE, mode: '600', text: resetUnit(serverOf(machine), machine.dataDir, step) },
     ]);
-    script = RUN_UNIT;
+    script = `${RESET_FUNCTIONS}run_reset`;
   }
   const result = datastoreResult(await machine.connection.run(script, '', step.timeoutSeconds + GRACE_SECONDS));
   if (!result.ok) throw new HostError(result.reason);

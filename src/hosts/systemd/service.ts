@@ -3,7 +3,7 @@ import type { Role } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../state/observation.js';
 import { firstLine } from '../output.js';
 import { releaseVirtualAddressScript, stopPodsScript } from '../pod-processes.js';
-import { SET_DATASTORE_ASIDE } from '../remote-command.js';
+import { SET_DATASTORE_ASIDE } from '../set-aside.js';
 import { HostError, run } from './commands.js';
 import { containerdOf } from './derive-config.js';
 import { hasGuards, installGuards, isGuarded } from './guards.js';

@@ -11,6 +11,7 @@ import {
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
+import { isNotRunning } from '../../state/not-running.js';
 import { unknown, valueOr } from '../../state/observation.js';
 import { formatTime } from '../../state/recovery-history.js';
 import type { RecoveryRequest } from '../../state/recovery-request.js';
@@ -139,7 +140,7 @@ const NOT_INSPECTED = unknown('it was not inspected');
 const checkQuorumKnown: Check = (facts, _survivor, { evidence }) =>
   checkKubectl(facts).filter(({ hosts: [name = ''] }) => {
     const health = evidence.etcd.get(name) ?? NOT_INSPECTED;
-    return health.kind === 'unknown' && !/Connection refused|is restarting|is not running/.test(health.why);
+    return health.kind === 'unknown' && !isNotRunning(health);
   });
 
 const checkNotRestorable: Check = (facts, survivor, request) => {

@@ -1,6 +1,6 @@
 import type { Host, Role } from '../../../src/fleet/fleet.js';
 import type { Connection } from '../../../src/hosts/ssh/connection.js';
-import { inspectMachine } from '../../../src/hosts/systemd/inspect.js';
+import { INSPECT_SCRIPT, inspectMachine } from '../../../src/hosts/systemd/inspect.js';
 import type { Machine } from '../../../src/hosts/systemd/machine.js';
 
 export const DATA = '/var/lib/rancher/k3s';
@@ -41,7 +41,7 @@ export function machineOf(
           else entries[name] = atob(text.slice(1));
         }
       }
-      const names = script.includes('id -un')
+      const names = script.includes(INSPECT_SCRIPT)
         ? Object.keys(entries)
         : input.split('\n').filter((name) => name in entries);
       return { kind: 'done', stdout: names.map((name) => `600 =${btoa(entries[name] ?? '')} ${name}\n`).join('') };

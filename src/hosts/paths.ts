@@ -1,0 +1,9 @@
+/** The paths, relative to the server directory, that show the state of the datastore. */
+export const DATASTORE_PATHS = { etcd: 'db/etcd/member/wal', sqlite: 'db/state.db', tombstone: 'db/etcd/tombstone' };
+/** Relative to the data directory. */
+export const ETCD_DIRECTORY = 'server/db/etcd';
+
+export const NODE_PASSWORD = '/etc/rancher/node/password';
+
+/** The file in the data directory that tells the collection's start scripts how much of the server role to run. */
+export const REGRADE_LEVEL = 'regrade-level';

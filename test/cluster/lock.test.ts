@@ -167,7 +167,10 @@ describe("the collection's Lease", () => {
     await seconds(100);
     expect(await lock.verify()).toEqual(OK);
     await lock.release();
-    expect([holder(), holder('fleet-regrade')]).toEqual([undefined, undefined]);
+    expect({ ownHolder: holder(), regradeHolder: holder('fleet-regrade') }).toEqual({
+      ownHolder: undefined,
+      regradeHolder: undefined,
+    });
     // A client with a skewed clock takes over the Lease.
     const displaced = await take('run 3');
     regrade('n2', 600);

@@ -138,7 +138,10 @@ it('waits for k3s to evict a learner that never started', async () => {
   const result = await until(executeStep({ action: 'confirm-removed', member: '' }), (second) => {
     if (second === 300) cluster.members.pop();
   });
-  expect([result, cluster.members.some(({ isLearner }) => isLearner)]).toEqual([OK, false]);
+  expect({ result, hasLearner: cluster.members.some(({ isLearner }) => isLearner) }).toEqual({
+    result: OK,
+    hasLearner: false,
+  });
 });
 
 it('settles after all voters have been continuously healthy for 30 seconds', async () => {

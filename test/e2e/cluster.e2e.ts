@@ -24,7 +24,7 @@ beforeAll(async () => {
 });
 afterAll(() => fleet?.close());
 
-/** The script by the host's own shell, as through ssh. */
+/** Runs scripts in the host's own shell, as SSH would. */
 const connectionTo = ({ name }: Host): Connection => ({
   async run(script, stdin) {
     const { code, stdout, stderr } = await fleet.machine(name).try(script, stdin);
@@ -49,16 +49,23 @@ function apiOf(run: string): ClusterApi {
   });
 }
 
-type Doing = ClusterStep extends infer Each ? (Each extends ClusterStep ? Omit<Each, 'host' | 'why'> : never) : never;
-const executeStep = (doing: Doing, voters = OTHERS): Promise<StepResult> => {
-  const step = { ...doing, host: 'mini-3', why: '' } as ClusterStep;
+type ClusterAction = ClusterStep extends infer Each
+  ? Each extends ClusterStep
+    ? Omit<Each, 'host' | 'why'>
+    : never
+  : never;
+const executeStep = (action: ClusterAction, voters = OTHERS): Promise<StepResult> => {
+  const step = { ...action, host: 'mini-3', why: '' } as ClusterStep;
   return api.executeStep(OTHERS, step, 'mini-3', voters);
 };
 
-it('every server tells the same cluster', async () => {
+it('every server reports the same cluster identity', async () => {
   const [seen, ...rest] = await Promise.all([MINI1, MINI2, MINI3].map((host) => api.observe(host)));
   for (const each of rest)
-    expect([each.identity, each.record]).toEqual([seen?.identity, { kind: 'known', value: null }]);
+    expect({ identity: each.identity, record: each.record }).toEqual({
+      identity: seen?.identity,
+      record: { kind: 'known', value: null },
+    });
   expect(seen).toMatchObject({ identity: { kind: 'known' }, members: { kind: 'known' }, ready: { value: true } });
   expect([...(seen?.nodes.kind === 'known' ? seen.nodes.value.values() : [])]).toHaveLength(3);
 });
@@ -67,7 +74,7 @@ it('one of two runs gets the lock, and the other after it', async () => {
   const [first, second] = await Promise.all(['run 1', 'run 2'].map((run) => apiOf(run).acquire(() => OTHERS)));
   expect([first?.kind, second?.kind].sort()).toEqual(['busy', 'held']);
   const held = first?.kind === 'held' ? first : second;
-  if (held?.kind !== 'held') throw new Error();
+  if (held?.kind !== 'held') throw new Error('Neither run holds the lock.');
   expect(await held.lock.verify()).toEqual({ ok: true });
   expect(await held.lock.release()).toEqual({ ok: true });
   const next = await api.acquire(() => OTHERS);

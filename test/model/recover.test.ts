@@ -46,12 +46,10 @@ function expectSafe({ trace, state }: Run, context = '') {
 
 function expectFinished(run: Run, servers: string, context = '') {
   expectSafe(run, context);
-  expect([run.failures, run.plan.refusals, marked(run.state), voters(run.state)], context).toEqual([
-    [],
-    [],
-    [],
-    servers,
-  ]);
+  expect(
+    { failures: run.failures, refusals: run.plan.refusals, marked: marked(run.state), voters: voters(run.state) },
+    context,
+  ).toEqual({ failures: [], refusals: [], marked: [], voters: servers });
 }
 
 const UNADOPTED = { ...fleetOf(FIVE, { guarded: false }), record: false };
@@ -92,7 +90,7 @@ describe.each(CASES)('%s', { timeout: 600_000 }, (_, start, snapshot, servers) =
       const { state } = await recover(start, killedAt(index));
       if (index > 0 && step.action !== 'unmark-recovery') {
         for (const other of [await apply(state), await recover(state, { recovery: { snapshot: 'other' } })])
-          expect([codes(other), other.log], context).toEqual([['recovery-pending'], []]);
+          expect({ codes: codes(other), log: other.log }, context).toEqual({ codes: ['recovery-pending'], log: [] });
       }
       expectFinished(await recover(state), servers, context);
     }
@@ -138,7 +136,11 @@ describe('old servers that come back with a quorum of their own', async () => {
   const split = revive((await recoverModel(outage())).state);
 
   test('are reported, and both stopped before either rejoins', async () => {
-    expect(['n1', 'n2', 'n3'].map((name) => servedBy(split, name))).toEqual([1, 0, 1]);
+    expect({ n1: servedBy(split, 'n1'), n2: servedBy(split, 'n2'), n3: servedBy(split, 'n3') }).toEqual({
+      n1: 1,
+      n2: 0,
+      n3: 1,
+    });
     const run = await apply(split);
     const { input, intent, observed } = run.first;
     expect(makePlan(input, intent, observed).notes).toMatchObject([{ code: 'superseded', hosts: ['n1', 'n3'] }]);
@@ -154,18 +156,25 @@ describe('old servers that come back with a quorum of their own', async () => {
 
   test('are fenced although the commit is refused', async () => {
     const run = await apply(split, { intent: { relation: 'behind' } });
-    expect([codes(run), servedBy(run.state, 'n1'), servedBy(run.state, 'n3')]).toEqual([['rollback'], null, null]);
+    expect({
+      codes: codes(run),
+      clusterOfN1: servedBy(run.state, 'n1'),
+      clusterOfN3: servedBy(run.state, 'n3'),
+    }).toEqual({ codes: ['rollback'], clusterOfN1: null, clusterOfN3: null });
   });
 
   test('are neither used nor touched while the recovered server is unreachable', async () => {
     const run = await apply(withMachines(split, { n2: { at: 'cut' } }));
-    expect([codes(run), run.log]).toEqual([['superseded'], []]);
+    expect({ codes: codes(run), log: run.log }).toEqual({ codes: ['superseded'], log: [] });
   });
 
   test('are not preferred even if one of them has the record', async () => {
     const state = withMachines(split, { n1: { record: machineOf(split, 'n2').record } });
     const run = await apply(state);
-    expect([run.log.includes('stop-service n2'), voters(run.state)]).toEqual([false, 'n1 n2 n3']);
+    expect({ stoppedN2: run.log.includes('stop-service n2'), voters: voters(run.state) }).toEqual({
+      stoppedN2: false,
+      voters: 'n1 n2 n3',
+    });
   });
 
   test.each(['runs', 'off'] as const)(
@@ -194,7 +203,10 @@ test('a run stops at its next step when another takes over', async () => {
       ? withMachines(state, { n2: { marker: { ...machineOf(state, 'n2').marker, run: 'other' } } })
       : state;
   const run = await recoverModel(outage(), { beforeStep });
-  expect([run.log.at(-1), codes(run)]).toEqual(['back-up-datastore n2', ['recovery-pending']]);
+  expect({ lastStep: run.log.at(-1), codes: codes(run) }).toEqual({
+    lastStep: 'back-up-datastore n2',
+    codes: ['recovery-pending'],
+  });
 });
 
 test('after a failed reset is abandoned, a snapshot can be restored', async () => {
@@ -214,11 +226,11 @@ test('a cluster can be recovered a second time, from another server', async () =
   const { state } = await apply(revive((await recoverModel(outage())).state));
   const second = await recoverModel(withMachines(state, { n1: DEAD, n2: DEAD }), { intent: { host: 'n3' } });
   const run = await apply(revive(second.state));
-  expect([voters(second.state), voters(run.state), run.log.includes('stop-service n3')]).toEqual([
-    'n3',
-    'n1 n2 n3',
-    false,
-  ]);
+  expect({
+    votersAfterSecond: voters(second.state),
+    voters: voters(run.state),
+    stoppedN3: run.log.includes('stop-service n3'),
+  }).toEqual({ votersAfterSecond: 'n3', voters: 'n1 n2 n3', stoppedN3: false });
 });
 
 test('an agent that the snapshot lacks is restarted, so that it registers', async () => {
@@ -242,7 +254,10 @@ test('the markers stay while a server of the recovered cluster is unhealthy', as
     servers: new Map([...observed.servers].map(([name, server]) => [name, { ...server, ready: known(false) }])),
   });
   const run = await recoverModel(outage(), { distort });
-  expect([codes(run), marked(run.state)]).toEqual([['unhealthy-voter'], ['n2', 'n4']]);
+  expect({ codes: codes(run), marked: marked(run.state) }).toEqual({
+    codes: ['unhealthy-voter'],
+    marked: ['n2', 'n4'],
+  });
 });
 
 const abandon = (state: State) => recoverModel(state, { recovery: { abandons: true } });
@@ -252,7 +267,11 @@ test('a survivor that returns with a reset that never started does not displace 
   const recorded = trace.find(({ step }) => step.action === 'record-recovery').after;
   const { state } = await abandon(withMachines(revive(recorded), { n2: DEAD }));
   const run = await apply((await abandon(revive(state))).state);
-  expect([run.log, codes(run), voters(run.state)]).toEqual([['lock', 'record'], [], 'n1 n2 n3']);
+  expect({ log: run.log, codes: codes(run), voters: voters(run.state) }).toEqual({
+    log: ['lock', 'record'],
+    codes: [],
+    voters: 'n1 n2 n3',
+  });
 });
 
 test('servers that joined the recovered cluster without the record keep it running when the survivor dies', async () => {
@@ -275,7 +294,11 @@ test.each(['mark-recovery', 'record-recovery', 'write-join-url'])(
   async (action) => {
     const inject = (step) => (step.host === 'n4' && step.action === action ? 'fail' : undefined);
     const run = await recoverModel(withMachines(fleetOf(THREE), { n1: WIPED, n3: WIPED }), { inject });
-    expect([run.failures.length, servedBy(run.state, 'n3'), marked(run.state).includes('n2')]).toEqual([1, 0, true]);
+    expect({
+      failures: run.failures.length,
+      clusterOfN3: servedBy(run.state, 'n3'),
+      isN2Marked: marked(run.state).includes('n2'),
+    }).toEqual({ failures: 1, clusterOfN3: 0, isN2Marked: true });
     expectFinished(await recoverModel(run.state), 'n1 n2 n3');
   },
 );
@@ -293,7 +316,7 @@ test('an old datastore can be the source once the recovered cluster is lost, wit
   const run = await recoverModel(state, { intent: { host: 'n3' } });
   const { input, intent, observed } = run.first;
   expect(makePlan(input, intent, observed).notes[0]?.message).toContain('n3 has a datastore from before the recovery');
-  expect([codes(run), voters(run.state)]).toEqual([[], 'n3']);
+  expect({ codes: codes(run), voters: voters(run.state) }).toEqual({ codes: [], voters: 'n3' });
 });
 
 test('the lost servers of a cluster that was never adopted are replaced in one edit', async () => {

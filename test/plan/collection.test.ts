@@ -45,7 +45,7 @@ describe("a swap by the collection's controller", () => {
       after,
       running(after, ({ roleFile }) => (roleFile === 'agent' ? { appliedRole: 'server' } : {})),
     );
-    expect([plan.refusals, stepsOf(plan)]).toEqual([[], ['write-role n2']]);
+    expect({ refusals: plan.refusals, steps: stepsOf(plan) }).toEqual({ refusals: [], steps: ['write-role n2'] });
   });
 
   test("is not confused with fleet-role's own change, whose commit was reverted before it was recorded", () => {
@@ -127,7 +127,7 @@ describe('turning the controller off', () => {
 
   test('neither changes nor skips a host whose services are unknown', () => {
     const { steps, refusals } = off({ services: unknown('Docker is down') });
-    expect([steps.length, refusals.length]).toEqual([0, 4]);
+    expect({ steps: steps.length, refusals: refusals.length }).toEqual({ steps: 0, refusals: 4 });
   });
 
   test('lifts the fence in a role file that stays', () => {

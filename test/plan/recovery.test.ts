@@ -147,7 +147,7 @@ test('a majority that is still starting gets time to form a quorum', async () =>
   let probes = 0;
   const probe = async () => known({ etcd: ++probes > 9 ? known('healthy') : notRunning('Connection refused') });
   const { plan, log } = await recoverModel(fleetOf(THREE), { ...NO_API, hosts: { probe } });
-  expect([plan.refusals[0]?.code, log]).toEqual(['has-quorum', []]);
+  expect({ code: plan.refusals[0]?.code, log }).toEqual({ code: 'has-quorum', log: [] });
 });
 
 test('under systemd, a skipped unit counts as stopped, and a repointed agent restarts', async () => {
@@ -164,10 +164,10 @@ test('under systemd, a skipped unit counts as stopped, and a repointed agent res
     return { ...observed, hosts: new Map(hosts) };
   };
   const { failures, log } = await recoverModel(outage(), { distort });
-  expect([failures, log.filter((each) => each.startsWith('stop-'))]).toEqual([
-    [],
-    ['stop-service n2', 'stop-service n4'],
-  ]);
+  expect({ failures, stops: log.filter((each) => each.startsWith('stop-')) }).toEqual({
+    failures: [],
+    stops: ['stop-service n2', 'stop-service n4'],
+  });
 });
 
 test.each([

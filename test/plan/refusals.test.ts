@@ -348,7 +348,7 @@ test('the Node of an unreachable removed agent is deleted only if it is not Read
     planOf({ ...plan, clusterState: node('n4', { ready }) }).steps.flatMap((step) =>
       step.action === 'delete-node' ? step.host : [],
     );
-  expect([removed(true), removed(false)]).toEqual([[], ['n4']]);
+  expect({ whenReady: removed(true), whenNotReady: removed(false) }).toEqual({ whenReady: [], whenNotReady: ['n4'] });
 });
 
 describe('a SQLite server that migrates to etcd', () => {

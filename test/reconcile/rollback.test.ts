@@ -31,7 +31,10 @@ test.each(CHANGES)('%s: a failure at any step leaves every node working', async 
         run.trace.flatMap((each) => violationOf(each.before, each.after, each.step) ?? []),
         context,
       ).toEqual([]);
-      expect([run.failures.length, run.log.includes('record')], context).toEqual([1, false]);
+      expect({ failures: run.failures.length, isRecorded: run.log.includes('record') }, context).toEqual({
+        failures: 1,
+        isRecorded: false,
+      });
     }
   }
 });
@@ -42,10 +45,10 @@ test.each(CHANGES)('%s: reverting the commit works after a run was killed at any
   for (const { step, after } of (await applyToModel(change)).trace) {
     for (const start of new Set([after, onWait(after)])) {
       const { state, log } = await applyToModel(reverted, { start, onWait });
-      expect([workingRoles(state), log.at(-1)], `${step.action} ${step.host}: ${log}`).toEqual([
-        change.map(([before]) => before).join(''),
-        'record',
-      ]);
+      expect(
+        { workingRoles: workingRoles(state), lastStep: log.at(-1) },
+        `${step.action} ${step.host}: ${log}`,
+      ).toEqual({ workingRoles: change.map(([before]) => before).join(''), lastStep: 'record' });
     }
   }
 });
@@ -89,5 +92,8 @@ test('a resumed run waits for a learner instead of recording the commit', async 
   const change = ['SS', 'SS', 'AS'];
   const started = (await applyToModel(change)).trace.find(({ step }) => step.action === 'start-service');
   const { state, log } = await applyToModel(change, { start: onWait(started.after) });
-  expect([workingRoles(state), log.at(-1)]).toEqual(['SSS', 'record']);
+  expect({ workingRoles: workingRoles(state), lastStep: log.at(-1) }).toEqual({
+    workingRoles: 'SSS',
+    lastStep: 'record',
+  });
 });

@@ -249,7 +249,10 @@ describe('health', () => {
       datastores: { n3: { ...snapshot('/foreign'), health: known('NOSPACE') } },
     });
     expect(status).toMatchObject({ healthy: false, alarms: [], snapshot: { host: 'n1' } });
-    expect([codes[0], status.hosts[2]?.etcd]).toEqual(['two-identities', 'foreign']);
+    expect({ firstCode: codes[0], etcd: status.hosts[2]?.etcd }).toEqual({
+      firstCode: 'two-identities',
+      etcd: 'foreign',
+    });
   });
 });
 
@@ -372,7 +375,11 @@ describe('the report', () => {
       expect(text.split('\n').filter(({ length }) => length > 80)).toEqual([]);
       expect(text).toMatch(/^ +server +stopped +no +stopped/m);
       const markdown = toMarkdown(statusBlocks(wrapped(renamed)), 60_000, null);
-      expect([commandsIn(text), hiddenIn(text), hiddenIn(markdown)]).toEqual([[], [], []]);
+      expect({
+        commands: commandsIn(text),
+        hiddenInText: hiddenIn(text),
+        hiddenInMarkdown: hiddenIn(markdown),
+      }).toEqual({ commands: [], hiddenInText: [], hiddenInMarkdown: [] });
       expect(markdown.match(/^ *```(?:sh)?$/gm)).toHaveLength(2);
     },
   );
@@ -407,7 +414,7 @@ describe('recoveries', () => {
         killedAt(step),
       );
       const { codes, fixes } = await statusOf({ change: THREE, edit: () => state });
-      expect([codes, fixes]).toEqual([['recovery-pending'], ['.: fleet-role recover n2']]);
+      expect({ codes, fixes }).toEqual({ codes: ['recovery-pending'], fixes: ['.: fleet-role recover n2'] });
     },
   );
 

@@ -35,6 +35,11 @@ it('parses durations in seconds, minutes and hours', () => {
 
 it('masks every secret and each line of a multiline secret', () => {
   const key = '-----BEGIN OPENSSH PRIVATE KEY-----\nc2VjcmV0\n-----END OPENSSH PRIVATE KEY-----';
-  const inputs: Record<string, string> = { token: 'a-token', 'ssh-private-key': key };
-  expect(secretsOf((name) => inputs[name] ?? '')).toEqual(['a-token', key, 'c2VjcmV0']);
+  const inputs: Record<string, string> = {
+    token: 'a-token',
+    'vault-password': 'for-vault',
+    'become-password': 'for-sudo',
+    'ssh-private-key': key,
+  };
+  expect(secretsOf((name) => inputs[name] ?? '')).toEqual(['a-token', 'for-vault', 'for-sudo', key, 'c2VjcmV0']);
 });

@@ -49,22 +49,25 @@ test('the override is listed, and mounts the role directory read-only in both se
 });
 
 test.each([
-  [{}, false, []],
-  [{ voter_pinned: true }, true, []],
-  [{ compose_files: [OVERRIDE] }, true, []],
-  [{ voter_eligible: true }, true, ['join-url', 'role']],
-  [{ role_controller: true, fleet_role_enabled: false }, true, ['join-url', 'role']],
-])('controller off with %j keeps the override: %s, and the files %j', async (variables, keepsOverride, files) => {
-  const { dir, host, sh, inspect, read } = await adoptedProject(variables);
-  const listed = read('.env');
-  expect(managedFilesOf(host, inspect())).toBe('own');
-  sh(removeManagedFilesScript(host, inspect()));
-  expect(read('.env')).toBe(keepsOverride ? listed : ENV);
-  expect(statSync(join(dir, '.env')).mode & 0o777).toBe(0o600);
-  expect(existsSync(join(dir, OVERRIDE))).toBe(keepsOverride);
-  expect(readdirSync(join(dir, 'fleet-role.d')).sort()).toEqual(files);
-  expect(managedFilesOf(host, inspect())).toBe('none');
-});
+  { variables: {}, keepsOverride: false, files: [] },
+  { variables: { voter_pinned: true }, keepsOverride: true, files: [] },
+  { variables: { compose_files: [OVERRIDE] }, keepsOverride: true, files: [] },
+  { variables: { voter_eligible: true }, keepsOverride: true, files: ['join-url', 'role'] },
+  { variables: { role_controller: true, fleet_role_enabled: false }, keepsOverride: true, files: ['join-url', 'role'] },
+])(
+  'controller off with $variables keeps the override: $keepsOverride, and the files $files',
+  async ({ variables, keepsOverride, files }) => {
+    const { dir, host, sh, inspect, read } = await adoptedProject(variables);
+    const listed = read('.env');
+    expect(managedFilesOf(host, inspect())).toBe('own');
+    sh(removeManagedFilesScript(host, inspect()));
+    expect(read('.env')).toBe(keepsOverride ? listed : ENV);
+    expect(statSync(join(dir, '.env')).mode & 0o777).toBe(0o600);
+    expect(existsSync(join(dir, OVERRIDE))).toBe(keepsOverride);
+    expect(readdirSync(join(dir, 'fleet-role.d')).sort()).toEqual(files);
+    expect(managedFilesOf(host, inspect())).toBe('none');
+  },
+);
 
 test('an exported COMPOSE_FILE with another separator is edited in place', async () => {
   const env = 'COMPOSE_PATH_SEPARATOR=,\nexport COMPOSE_FILE=docker-compose.yml,extra.yml\n';

@@ -121,7 +121,10 @@ describe.each(TOOLS)('%s', (_, tool) => {
     const own = serviceOf(provisioned('mini-2'), 'server');
     const derived = deriveConfig(firstAgent(own, joinUrl, 'its token'), own);
     const wanted = serviceOf(provisioned('mini-2', { 'mini-2': 'agent' }), 'agent');
-    expect([derived.unit, settingsOf(derived)]).toEqual([wanted.unit, settingsOf(wanted)]);
+    expect({ unit: derived.unit, settings: settingsOf(derived) }).toEqual({
+      unit: wanted.unit,
+      settings: settingsOf(wanted),
+    });
     // The token is readable only by root and does not depend on the former server's data.
     const secrets = filesOf(derived).filter(({ text }) => text?.includes('its token'));
     expect(secrets.map(({ mode }) => mode)).toEqual(['600']);

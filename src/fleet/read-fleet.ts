@@ -15,6 +15,8 @@ import {
   normalizePath,
   type SearchRounds,
   searchRounds,
+  siblingPlaybooks,
+  siblingPlaybookVariables,
 } from '../inventory/paths.js';
 import type { SopsDecrypter } from '../inventory/sops.js';
 import type { Problem, Warning } from '../problem.js';
@@ -306,6 +308,12 @@ async function scan(
       const message = `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`;
       return { code: 'unread-variables', message, file, line: null, hosts: [] };
     });
+    const [missed] = playbookDir === null && own.length > 0 ? siblingPlaybookVariables(files.entries, location) : [];
+    if (missed !== undefined) {
+      const folder = siblingPlaybooks(location);
+      const message = `The variables in ${folder} are not read. Set the playbook-dir input to the directory of your k3s playbook, such as ${folder}.`;
+      ignored.push({ code: 'unread-variables', message, file: missed, line: null, hosts: [] });
+    }
     const clusters = declared.clusters.map((each) => ({ ...each, warnings: [...each.warnings, ...links, ...ignored] }));
     const candidate: Candidate = { location, inventory, paths, ...declared, clusters };
     // Other YAML files, such as Helm values, also have keys like `server` and `hosts`.

@@ -141,6 +141,16 @@ export function filesToRead(
   return [...new Set([...paths, ...all.filter(isVariables)])];
 }
 
+/** The variables files in a `playbooks` directory next to the inventory, which the default playbook directory misses. */
+export function siblingPlaybookVariables(entries: Entries, source: InventorySource): readonly string[] {
+  const read = new Set(filesToRead(entries, [source]));
+  return filesToRead(entries, [source], siblingPlaybooks(source)).filter((path) => !read.has(path));
+}
+
+export function siblingPlaybooks({ path }: InventorySource): string {
+  return joinPath(folderOf(path), 'playbooks');
+}
+
 /** The `group_vars` and `host_vars` entries that are symbolic links or submodules, and so cannot be read. */
 export function linkedVariables(
   entries: Entries,

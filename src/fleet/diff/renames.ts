@@ -11,10 +11,18 @@ export function renameHint(removed: readonly Host[], added: readonly Host[]): st
   return ` If ${host.name} is the machine ${old.name} under a new name, set ansible_host: ${old.connection.host} for it${others}. That makes the edit a rename.`;
 }
 
-/** Warns if an added host has the address of a removed one in some variable, or its name in another domain. */
+/** Whether one host is listed by IP address and the other by a name that may resolve to it. */
+function mayResolveAlike(one: Host, other: Host): boolean {
+  const isBare = ({ name, connection }: Host): boolean => name === connection.host;
+  const isAddress = ({ name }: Host): boolean => /^[\d.]+$|:/.test(name);
+  return one.role === other.role && isBare(one) && isBare(other) && isAddress(one) !== isAddress(other);
+}
+
+/** Warns if an added host may have the address of a removed one, or has its name in another domain. */
 export function possibleRenames({ after, kept, removed, inventory }: Edit): readonly Warning[] {
   if (removed.length === 0) return [];
   const known = new Set(kept.map(({ host }) => host));
+  const paired = new Set<Host>();
   return after.hosts
     .filter((host) => !known.has(host))
     .flatMap((host): readonly Warning[] => {
@@ -23,12 +31,14 @@ export function possibleRenames({ after, kept, removed, inventory }: Edit): read
         .flatMap((name) => inventory.valuesOf(host.name, name)[0] ?? [])
         .filter(({ source }) => source === `host ${host.name}` || source.includes('host_vars/'));
       const values = new Set(own.map(({ written }) => written));
-      const old = removed.find(
-        ({ name, connection }) =>
-          connection.host !== host.connection.host &&
-          (values.has(connection.host) || host.name.startsWith(`${name}.`) || name.startsWith(`${host.name}.`)),
-      );
+      const old =
+        removed.find(
+          ({ name, connection }) =>
+            connection.host !== host.connection.host &&
+            (values.has(connection.host) || host.name.startsWith(`${name}.`) || name.startsWith(`${host.name}.`)),
+        ) ?? removed.find((each) => !paired.has(each) && mayResolveAlike(each, host));
       if (old === undefined) return [];
+      paired.add(old);
       const message = `This edit removes ${old.name} and adds ${host.name}.${renameHint([old], [host])}`;
       return [{ code: 'possible-rename', message, ...host.location, hosts: [host.name, old.name] }];
     });

@@ -33,12 +33,14 @@ describe('removals', () => {
 
   test.each([
     ['192.0.2.2', 'b ip=192.0.2.2'],
+    ['192.0.2.2', 'b'],
+    ['b', '192.0.2.2'],
     ['b', 'b.lan'],
   ])('the agent %s may have been renamed to %s', async (old, now) => {
     const plan = (agent: string) => planEdit(`[master] a [node] ${old}`, `[master] a [node] ${agent}`);
     expect((await plan(now)).warning('possible-rename')?.message).toContain(`ansible_host: ${old}`);
     expect((await plan(`${now} ansible_host=${old}`)).changes).toEqual([expect.stringMatching(/^renamed/)]);
-    expect((await plan('c')).warningCodes).toEqual([]);
+    expect((await plan(old === 'b' ? 'c' : 'c ansible_host=192.0.2.3')).warningCodes).toEqual([]);
   });
 
   test('deleting k3s_role does not remove the host', async () => {

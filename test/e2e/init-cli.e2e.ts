@@ -121,3 +121,44 @@ test.each([
   expect({ code, isWritten: (await changes()) !== '' }, output).toEqual({ code: expected, isWritten: expected === 0 });
   expect(output).toContain('tailscale/github-action');
 });
+
+test('a further inventory shares no workflow, key, secret or concurrency group with the first', async () => {
+  await user.commit({ 'lab/hosts.ini': '[master]\nm1\n[node]\nw1\n' });
+  const commands = [await init('-i', 'hosts.ini', ...ACTION), await init('-i', 'lab/hosts.ini', ...ACTION)];
+  const workflows = [await read(WORKFLOW_PATH), await read('.github/workflows/fleet-role-lab-hosts.yml')];
+  const [first, second] = commands.map(
+    (text, index) => new Set(`${text}\n${workflows[index]}`.match(/FLEET_\w+|~\/.ssh\/\S+|concurrency: \S+/g)),
+  );
+  expect([...(second ?? [])].filter((name) => first?.has(name))).toEqual([]);
+  expect(workflows[1]).toMatch(/secrets.FLEET_SSH_KEY_LAB_HOSTS .*inventory: lab\/hosts.ini/s);
+  expect(commands[1]).toMatch(/secret set FLEET_SSH_KEY_LAB_HOSTS .*workflow run fleet-role-lab-hosts.yml/);
+  expect(await tryCommand('actionlint', [], { cwd: user.repository })).toMatchObject({ code: 0, stdout: '' });
+  await user.commit({});
+  await init('-i', 'lab/hosts.ini', '--overwrite');
+  expect(await changes()).toBe('');
+});
+
+test('reads the ansible.cfg of an inventory that it finds in a subdirectory', async () => {
+  await user.commit({
+    'ops/ansible.cfg': '[defaults]\ninventory = hosts\nremote_user = ops\nremote_port = 2200\n',
+    'ops/hosts': INI,
+  });
+  expect(await init()).toMatch(/Set ansible_port .*ops@n1/);
+  expect(await read(WORKFLOW_PATH)).toContain('ssh-user: ops');
+});
+
+test('names uncommitted variables files, but prints no command that would publish them', async () => {
+  await user.write('host_vars/n2.yml', 'ansible_host: 192.0.2.2\n');
+  const output = await init();
+  expect(output).toContain('Check host_vars/n2.yml for');
+  expect(output).toContain(`git add -- ${WORKFLOW_PATH} group_vars/all.yml git commit`);
+});
+
+test('warns about playbook variables next to the inventory until their directory is named', async () => {
+  await user.commit({ 'playbooks/group_vars/all.yml': 'api_endpoint: 192.0.2.99\n' });
+  expect(await init('--dry-run')).toMatch(/--playbook-dir .*unread-variables/);
+  const output = await init('--playbook-dir', 'playbooks');
+  expect(output).toContain('Join address: https://192.0.2.99:6443');
+  expect(output).not.toContain('unread-variables');
+  expect(await read(WORKFLOW_PATH)).toContain('playbook-dir: playbooks');
+});

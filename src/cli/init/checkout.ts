@@ -24,6 +24,7 @@ export class Checkout {
     const { status, stdout } = spawnSync('git', ['-c', 'core.fsmonitor=false', ...args], {
       cwd: this.root,
       encoding: 'utf8',
+      maxBuffer: Number.POSITIVE_INFINITY,
     });
     return status === 0 ? stdout.trim() : null;
   }
@@ -44,8 +45,11 @@ export class Checkout {
     return this.git('check-ignore', '--', path) !== null;
   }
 
-  isUncommitted(path: string): boolean {
-    return this.git('--literal-pathspecs', 'status', '--porcelain', '--untracked-files=all', '--', path) !== '';
+  /** The files that are new or differ from HEAD. */
+  uncommitted(): ReadonlySet<string> {
+    const edited = this.git('diff', '--name-only', '-z', 'HEAD', '--');
+    const added = this.git('ls-files', '--others', '--exclude-standard', '-z');
+    return new Set([edited, added].flatMap((list) => list?.split('\0') ?? []));
   }
 
   stat(path: string): Stats | undefined {

@@ -35,6 +35,7 @@ export async function completeChoices(
   access: Access,
   settings: Settings,
   questions: Questions | null,
+  workflowPath: string,
 ): Promise<WorkflowSpec> {
   const { checkout, inputs } = project;
   const branch = chosen.branch ?? checkout.defaultBranch();
@@ -47,7 +48,7 @@ export async function completeChoices(
     network: chosen.network ?? (await questions?.network(suggested)) ?? suggested,
     action: chosen.action || ownAction() || (await questions?.action()) || PLACEHOLDER_ACTION,
     branch,
-    paths: triggerPaths(project),
+    paths: triggerPaths(project, workflowPath),
     inputs: {
       inventory: inputs.inventory ?? '',
       'playbook-dir': inputs.playbookDir ?? '',

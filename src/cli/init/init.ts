@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os';
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { createContext } from '../../commands/context.js';
 import type { FrontEnd } from '../../commands/invoke.js';
 import type { Io } from '../../commands/io.js';
@@ -18,12 +18,13 @@ import { Checkout, type FileEdit } from './checkout.js';
 import { completeChoices, readChoices } from './choices.js';
 import { compareWithCluster } from './compare.js';
 import { discoveryBlocks, editBlocks, say, show } from './display.js';
-import { planAccess } from './logins.js';
+import { planAccess, withInventoryConfig } from './logins.js';
+import { DEFAULT_NAMES, type Names } from './names.js';
 import { nextSteps } from './next-steps.js';
 import { readProject } from './project.js';
 import { createQuestions, type Questions } from './questions.js';
 import { filesWithVariables, planVariables } from './variables.js';
-import { choicesIn, renderWorkflow, WORKFLOW_PATH, type WorkflowSpec } from './workflow.js';
+import { choicesIn, chooseNames, renderWorkflow, type WorkflowSpec } from './workflow.js';
 
 /** Sets up a fleet repository: pins its groups, writes the workflow and prints what remains. No host is changed. */
 export async function runInit(options: Options, { readInput, operator }: FrontEnd, logger: Logger): Promise<void> {
@@ -62,29 +63,35 @@ interface Session {
 }
 
 async function setUp(session: Session): Promise<void> {
-  const { options, settings, io, questions, checkout, repository } = session;
-  const chosen = { ...choicesIn(checkout.read(WORKFLOW_PATH) ?? ''), ...readChoices(options, settings) };
-  const sops = createSops({ env: io.env, temp: io.temp, isTrusted: true });
+  const { options, settings, questions, checkout, repository } = session;
+  const given = readChoices(options, settings);
+  const sops = createSops({ env: session.io.env, temp: session.io.temp, isTrusted: true });
   const project = await readProject(checkout, await repository.workTree(), { ...settings, sops });
+  const io = withInventoryConfig(session.io, join(checkout.root, project.source.path), settings.sshUser);
+  const names = chooseNames(project, Boolean(options.overwrite));
+  const chosen = { ...choicesIn(checkout.read(names.path) ?? ''), ...given };
   show(discoveryBlocks(project));
+  if (names !== DEFAULT_NAMES && checkout.read(names.path) === null)
+    say(`${DEFAULT_NAMES.path} serves another inventory, so this one gets its own workflow, key and secrets.`);
   const variables = await planVariables(project);
   const question = 'Log in to the hosts to check this? Nothing is changed.';
-  if ('observe' in options ? settings.observe : await questions?.confirm(question, true)) await observe(session);
+  if ('observe' in options ? settings.observe : await questions?.confirm(question, true))
+    await observe({ ...session, io });
   else say('The hosts were not contacted. To check them, add --observe.');
   const access = planAccess(
     project.fleet.clusters.flatMap(({ hosts }) => hosts),
     io,
     chosen.sshUser ?? null,
   );
-  const spec = await completeChoices(chosen, project, access, settings, questions);
-  const workflow = await planWorkflow(session, spec);
+  const spec = await completeChoices(chosen, project, access, settings, questions, names.path);
+  const workflow = await planWorkflow(session, spec, names);
   if (variables !== null) show(editBlocks(variables));
   const edits = [workflow, variables].filter((edit) => edit !== null);
   if (settings.dryRun) return say('This was a dry run. Nothing was written.');
   await write(session, edits);
-  const paths = [WORKFLOW_PATH, ...filesWithVariables(project), ...edits.map(({ path }) => path)];
-  const onDisk = { ...spec, ...choicesIn(checkout.read(WORKFLOW_PATH) ?? '') };
-  show(nextSteps(project, onDisk, access, paths, options));
+  const paths = [names.path, ...filesWithVariables(project), ...edits.map(({ path }) => path)];
+  const onDisk = { ...spec, ...choicesIn(checkout.read(names.path) ?? '') };
+  show(nextSteps(project, onDisk, names, access, paths, options));
 }
 
 /** An interrupt must close the SSH connections, which would otherwise outlive the process. */
@@ -102,17 +109,21 @@ async function observe({ settings, io, repository }: Session): Promise<void> {
 }
 
 /** Shows and returns the edit of the workflow. A file with the user's own changes is replaced only on request. */
-async function planWorkflow({ checkout, options, questions }: Session, spec: WorkflowSpec): Promise<FileEdit | null> {
-  if (!checkout.isEditable(WORKFLOW_PATH))
+async function planWorkflow(
+  { checkout, options, questions }: Session,
+  spec: WorkflowSpec,
+  names: Names,
+): Promise<FileEdit | null> {
+  if (!checkout.isEditable(names.path))
     throw new UserError(
-      `${WORKFLOW_PATH} is ignored by git, or its path is not a regular one. Correct .gitignore or remove the link.`,
+      `${names.path} is ignored by git, or its path is not a regular one. Correct .gitignore or remove the link.`,
     );
-  const edit = { path: WORKFLOW_PATH, before: checkout.read(WORKFLOW_PATH), after: renderWorkflow(spec) };
+  const edit = { path: names.path, before: checkout.read(names.path), after: renderWorkflow(spec, names) };
   if (edit.before === edit.after) return null;
   show(editBlocks(edit));
-  const isOurs = edit.before === null || edit.before === renderWorkflow({ ...spec, ...choicesIn(edit.before) });
-  if (isOurs || options.overwrite || (await questions?.confirm(`Replace your ${WORKFLOW_PATH}?`, false))) return edit;
-  say(`Your ${WORKFLOW_PATH} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
+  const isOurs = edit.before === null || edit.before === renderWorkflow({ ...spec, ...choicesIn(edit.before) }, names);
+  if (isOurs || options.overwrite || (await questions?.confirm(`Replace your ${names.path}?`, false))) return edit;
+  say(`Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
   return null;
 }
 

@@ -2,6 +2,7 @@ import { join } from 'shlex';
 import type { Options } from '../arguments.js';
 import { absolutePath } from '../paths.js';
 import type { Login } from './logins.js';
+import type { Names } from './names.js';
 
 export interface KeyCommands {
   /** Creates the workflow's key, unless it exists, and authorises it. */
@@ -12,9 +13,14 @@ export interface KeyCommands {
   readonly store: readonly string[];
 }
 
-/** `name` distinguishes the key from those of other repositories. */
-export function keyCommands(name: string, logins: readonly Login[], options: Options): KeyCommands {
-  const key = `~/.ssh/fleet-role-${name.replace(/[^\w.-]/g, '_')}`;
+/** `repository` distinguishes the key from those of other repositories. */
+export function keyCommands(
+  repository: string,
+  { name, suffix }: Names,
+  logins: readonly Login[],
+  options: Options,
+): KeyCommands {
+  const key = `~/.ssh/${name}-${repository.replace(/[^\w.-]/g, '_')}`;
   const knownHosts = `${key}.known_hosts`;
   const config = options['ssh-config'];
   const configWords = config === undefined ? [] : ['-F', config === 'none' ? config : absolutePath(config)];
@@ -43,6 +49,9 @@ export function keyCommands(name: string, logins: readonly Login[], options: Opt
       ...new Set(copies),
     ],
     scan: [...scans, `ssh-keygen -l -f ${knownHosts}`],
-    store: [`gh secret set FLEET_SSH_KEY < ${key}`, `gh variable set FLEET_KNOWN_HOSTS < ${knownHosts}`],
+    store: [
+      `gh secret set FLEET_SSH_KEY${suffix} < ${key}`,
+      `gh variable set FLEET_KNOWN_HOSTS${suffix} < ${knownHosts}`,
+    ],
   };
 }

@@ -7,6 +7,8 @@ import type { Host } from '../../fleet/fleet.js';
 import { sshArguments, writeSshFiles } from '../../hosts/ssh/client.js';
 import type { ConnectorOptions } from '../../hosts/ssh/options.js';
 import { formatList } from '../../report/text.js';
+import { readAnsibleConfig } from '../ansible-config.js';
+import { readSshSettings } from '../ssh-settings.js';
 
 /** An account that must accept the workflow's key. */
 export interface Login {
@@ -26,6 +28,15 @@ export interface Access {
   readonly sshUser: string | null;
   /** Why the workflow would not connect as this workstation does. */
   readonly warnings: readonly string[];
+}
+
+/** Takes the SSH defaults from the ansible.cfg above a discovered inventory, as if `-i` had named that absolute path. */
+export function withInventoryConfig(io: Io, inventory: string, sshUser: string | null): Io {
+  if (io.workstation === undefined) return io;
+  const config = readAnsibleConfig([process.cwd(), inventory], io.logger);
+  const { workstation = io.workstation } = readSshSettings((name) => (name === 'ssh-user' && sshUser) || '', config);
+  const { defaultUser, defaultPort, defaultKeyFile } = workstation;
+  return { ...io, workstation: { ...io.workstation, defaultUser, defaultPort, defaultKeyFile } };
 }
 
 /** A workflow reads neither ansible.cfg's connection settings nor ~/.ssh/config. Finds out what it lacks, offline. */

@@ -1,15 +1,17 @@
 import { basename } from 'node:path';
 import { join, quote } from 'shlex';
+import { filesToRead, normalizePath } from '../../inventory/paths.js';
 import type { Block } from '../../report/block.js';
 import { formatList, locationOf } from '../../report/text.js';
 import type { Options } from '../arguments.js';
 import { keyCommands } from './key-commands.js';
 import type { Access } from './logins.js';
+import type { Names } from './names.js';
 import type { Network } from './network.js';
 import { PLACEHOLDER_ACTION } from './own-action.js';
 import type { Project } from './project.js';
 import { disablingVariables } from './variables.js';
-import { PASSWORD_SECRETS, WORKFLOW_PATH, type WorkflowSpec } from './workflow.js';
+import { PASSWORD_SECRETS, type WorkflowSpec } from './workflow.js';
 
 type Step = readonly [text: string, ...commands: readonly string[]];
 
@@ -34,6 +36,7 @@ const NETWORK_STEPS: Readonly<Record<Network, readonly Step[]>> = {
 export function nextSteps(
   project: Project,
   spec: WorkflowSpec,
+  names: Names,
   access: Access,
   paths: readonly string[],
   options: Options,
@@ -43,16 +46,16 @@ export function nextSteps(
   if (root !== process.cwd()) steps.push(['Go to the repository:', `cd ${quote(root)}`]);
   if (spec.action === PLACEHOLDER_ACTION) {
     steps.push([
-      `Replace ${PLACEHOLDER_ACTION} in ${WORKFLOW_PATH} with fleet-role's repository and a release, or run init again with --action.`,
+      `Replace ${PLACEHOLDER_ACTION} in ${names.path} with fleet-role's repository and a release, or run init again with --action.`,
     ]);
   }
   if (project.needsSops) {
     steps.push([
-      `Roles or addresses are encrypted with SOPS. In ${WORKFLOW_PATH}, install sops and set SOPS_AGE_KEY from a secret.`,
+      `Roles or addresses are encrypted with SOPS. In ${names.path}, install sops and set SOPS_AGE_KEY from a secret.`,
     ]);
   }
   if (access.logins.length > 0) {
-    const keys = keyCommands(basename(root), access.logins, options);
+    const keys = keyCommands(basename(root), names, access.logins, options);
     steps.push(
       ['Create a key for the workflow and authorise it on the hosts:', ...keys.authorise],
       ['Collect the host keys. Check that every host is listed, with its true fingerprint:', ...keys.scan],
@@ -61,10 +64,13 @@ export function nextSteps(
   }
   steps.push(
     ...spec.passwords.map(
-      (name): Step => [`Enter the ${name.replace('-', ' ')}:`, `gh secret set ${PASSWORD_SECRETS[name]}`],
+      (name): Step => [
+        `Enter the ${name.replace('-', ' ')}:`,
+        `gh secret set ${PASSWORD_SECRETS[name]}${names.suffix}`,
+      ],
     ),
     ...NETWORK_STEPS[spec.network],
-    ...mergeSteps(project, spec, paths),
+    ...mergeSteps(project, spec, names, paths),
   );
   return [
     { kind: 'heading', text: 'Next steps' },
@@ -75,12 +81,28 @@ export function nextSteps(
   ];
 }
 
-function mergeSteps(project: Project, { branch }: WorkflowSpec, paths: readonly string[]): readonly Step[] {
-  const { checkout, source } = project;
-  const uncommitted = [...new Set([...paths, ...source.files])].filter((path) => checkout.isUncommitted(path));
+function mergeSteps(
+  project: Project,
+  { branch }: WorkflowSpec,
+  names: Names,
+  paths: readonly string[],
+): readonly Step[] {
+  const { checkout, source, files, inputs } = project;
+  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
+  const changed = checkout.uncommitted();
+  const uncommitted = [...new Set([...paths, ...source.files])].filter((path) => changed.has(path));
   const current = checkout.currentBranch() ?? branch;
   const head = current === branch && uncommitted.length > 0 ? unusedBranch(project) : current;
   const steps: Step[] = [];
+  // They may hold passwords, so no command adds them.
+  const variables = filesToRead(files.entries, [source], playbookDir).filter(
+    (path) => changed.has(path) && !uncommitted.includes(path),
+  );
+  if (variables.length > 0) {
+    steps.push([
+      `The workflow reads only committed variables. Check ${variables.join(', ')} for unencrypted secrets, and commit what the cluster needs.`,
+    ]);
+  }
   if (head !== branch) {
     const commit = [
       join(['git', 'add', '--', ...uncommitted]),
@@ -96,7 +118,7 @@ function mergeSteps(project: Project, { branch }: WorkflowSpec, paths: readonly 
   }
   steps.push([
     `${head === branch ? 'Test' : 'Once its plan has run, test'} the runner's access. The result is in the Actions tab:`,
-    `gh workflow run ${basename(WORKFLOW_PATH)} --ref ${quote(head)} -f mode=status`,
+    `gh workflow run ${basename(names.path)} --ref ${quote(head)} -f mode=status`,
   ]);
   const switches = new Set(disablingVariables(project).map((each) => `${each.name} (${locationOf(each)})`));
   if (switches.size > 0) steps.push([`To adopt the cluster, set ${formatList([...switches])} to true, and merge.`]);

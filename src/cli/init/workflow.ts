@@ -1,11 +1,12 @@
 import { parseDocument } from 'yaml';
 import { asset } from '../../assets.js';
 import { UserError } from '../../errors.js';
-import { configPaths, folderOf, joinPath, normalizePath } from '../../inventory/paths.js';
+import { configPaths, folderOf, inventoryAt, joinPath, normalizePath } from '../../inventory/paths.js';
+import { DEFAULT_NAMES, type Names, namesFor } from './names.js';
 import type { Network } from './network.js';
 import type { Project } from './project.js';
 
-export const WORKFLOW_PATH = '.github/workflows/fleet-role.yml';
+export const WORKFLOW_PATH = DEFAULT_NAMES.path;
 
 /** The secret for each password input. */
 export const PASSWORD_SECRETS = {
@@ -30,15 +31,28 @@ export interface WorkflowSpec {
   readonly plansWithVault: boolean;
 }
 
+/** A further inventory gets its own workflow, key and secrets, so that the first keeps working. */
+export function chooseNames({ checkout, files, source }: Project, overwrite: boolean): Names {
+  const own = namesFor(source.path);
+  if (checkout.read(own.path) !== null) return own;
+  const first = parseDocument(checkout.read(WORKFLOW_PATH) ?? '');
+  const path = first.getIn(['jobs', 'plan', 'steps', 0, 'with', 'inventory']);
+  const served = typeof path === 'string' ? inventoryAt(files.entries, path) : null;
+  return !overwrite && served?.files.every((file) => !source.files.includes(file)) ? own : DEFAULT_NAMES;
+}
+
 /** Fills in workflow.yml. */
-export function renderWorkflow(spec: WorkflowSpec): string {
+export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES): string {
   const { action, network, branch, paths, sshUser } = spec;
   const expression = [branch, sshUser, ...Object.values(spec.inputs)].find((text) => text?.includes('${{'));
   if (expression) throw new UserError(`GitHub would evaluate ${expression} as an expression. Rename it.`);
-  const document = parseDocument(asset('cli/init/workflow.yml'));
+  const template = asset('cli/init/workflow.yml')
+    .replace(/(?<=(?:name|concurrency): |')fleet-role/g, names.name)
+    .replace(/(?:secrets|vars)\.FLEET_\w+/g, `$&${names.suffix}`);
+  const document = parseDocument(template);
   const fill = (step: readonly (string | number)[], inputs: object, passwords: readonly Password[]): void => {
     document.setIn([...step, 'uses'], action);
-    const secrets = passwords.map((name) => [name, `\${{ secrets.${PASSWORD_SECRETS[name]} }}`]);
+    const secrets = passwords.map((name) => [name, `\${{ secrets.${PASSWORD_SECRETS[name]}${names.suffix} }}`]);
     for (const [name, value] of [...Object.entries({ ...spec.inputs, ...inputs }), ...secrets]) {
       if (value) document.setIn([...step, 'with', name], value);
     }
@@ -72,7 +86,7 @@ export function choicesIn(text: string): Partial<WorkflowSpec> {
 }
 
 /** Every path that can affect a plan, including variables directories that do not exist yet. */
-export function triggerPaths({ source, inputs, files }: Project): readonly string[] {
+export function triggerPaths({ source, inputs, files }: Project, workflow: string = WORKFLOW_PATH): readonly string[] {
   const own = source.files.map(folderOf);
   const parents = own.flatMap((folder) =>
     folder === '' ? [] : folder.split('/').map((_, depth, names) => names.slice(0, depth).join('/')),
@@ -92,7 +106,7 @@ export function triggerPaths({ source, inputs, files }: Project): readonly strin
     ...new Set([
       ...named.map(literal),
       ...[...directories, ...variables].map((path) => joinPath(literal(path), '**')),
-      WORKFLOW_PATH,
+      workflow,
     ]),
   ];
 }

@@ -1,0 +1,18 @@
+/** The names that two inventories of one repository must not share. */
+export interface Names {
+  /** Names the workflow, and starts the names of its concurrency groups and key files. */
+  readonly name: string;
+  readonly path: string;
+  /** Ends the names of the workflow's secrets and variables. */
+  readonly suffix: string;
+}
+
+/** `inventory` is null for the repository's first workflow. */
+export function namesFor(inventory: string | null): Names {
+  const stem = inventory?.replace(/\.(?:ini|ya?ml|json)$/, '');
+  const tail = stem === undefined ? '' : `-${stem.replace(/[^a-z\d]/gi, '-').toLowerCase()}`;
+  const name = `fleet-role${tail}`;
+  return { name, path: `.github/workflows/${name}.yml`, suffix: tail.replaceAll('-', '_').toUpperCase() };
+}
+
+export const DEFAULT_NAMES = namesFor(null);

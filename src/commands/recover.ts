@@ -6,7 +6,7 @@ import type { PlanInput } from '../plan/plan-inputs.js';
 import { applyCluster } from '../reconcile/execute.js';
 import { skipLeaderless } from '../reconcile/leaderless.js';
 import { assessRecovery, type RecoveryAssessment } from '../reconcile/recovery.js';
-import { verifyReplication } from '../reconcile/replication.js';
+import { DIVERGENCE_ADVICE, verifyReplication } from '../reconcile/replication.js';
 import { documentOf } from '../report/document.js';
 import { EXPERIMENTAL } from '../report/recovery.js';
 import type { RunReport } from '../report/run.js';
@@ -18,9 +18,6 @@ import { checkSource } from './source.js';
 
 const ADVICE =
   'Fix the cause and run the same command again, which continues the recovery. To give it up, add --abandon.';
-
-const DIVERGENCE_ADVICE =
-  'Run fleet-role status. If the data differs, restore a snapshot of the survivor: see docs/recovery.md#if-the-servers-disagree-afterwards.';
 
 /** Rebuilds the control plane of a cluster that has lost quorum from one server, or from a snapshot on it. */
 export async function recover(context: CommandContext): Promise<RunReport> {

@@ -14,7 +14,7 @@ const withoutTimestamp = (line: string): string => line.replace(/^time="[^"]*" /
 
 /** The latest distinct errors in a log, or its last lines if it has none. Secrets are masked. */
 export function relevantLines(log: string): readonly string[] {
-  const lines = redactSecrets(log)
+  const lines = redactSecrets(log, { isK3sLog: true })
     .split('\n')
     .filter((line) => line.trim() !== '');
   const errors = lines.filter(isError);

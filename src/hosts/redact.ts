@@ -21,8 +21,8 @@ const ENV_ERROR =
   /unterminated quoted value|unexpected character .* in variable name|key cannot contain|invalid template|(?:read|load) .*: required variable/i;
 
 /** Compose's and YAML's parsers quote what they could not read, over any number of lines. Only the place is kept. */
-function withoutSource(text: string): string {
-  const at = text.search(ENV_ERROR);
+function withoutSource(text: string, isK3sLog: boolean): string {
+  const at = isK3sLog ? -1 : text.search(ENV_ERROR);
   if (at >= 0) {
     const file = /failed to (?:read|load) ([^:\n]+):/i.exec(text)?.[1] ?? '.env';
     const line = /line (\d+): $/.exec(text.slice(0, at))?.[1];
@@ -38,10 +38,10 @@ function withoutSource(text: string): string {
 }
 
 /** Masks known secrets, k3s and Tailscale tokens, credentials in URLs, and values that are named like secrets. */
-export function redactSecrets(text: string): string {
+export function redactSecrets(text: string, { isK3sLog = false } = {}): string {
   return [...secrets]
     .toSorted((a, b) => b.length - a.length)
-    .reduce((masked, secret) => masked.replaceAll(secret, MASK), withoutSource(text))
+    .reduce((masked, secret) => masked.replaceAll(secret, MASK), withoutSource(text, isK3sLog))
     .replace(/K10\w+::\S+|\b[th]skey-[\w-]+|\b[a-z0-9]{6}\.[a-z0-9]{16}\b/g, MASK)
     .replace(/(?<=:\/\/)[^\s/]+(?=@)/g, MASK)
     .replace(

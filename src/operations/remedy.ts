@@ -30,7 +30,15 @@ export type Switches = { readonly [S in keyof typeof SWITCHES]?: boolean };
 
 /** A shell command for one host. `read-log` includes fixing the error that the log shows. */
 export interface HostCommand {
-  readonly kind: 'start' | 'stop' | 'restart' | 'read-log' | 'save-snapshot' | 'create-directory' | 'remove-guards';
+  readonly kind:
+    | 'start'
+    | 'stop'
+    | 'restart'
+    | 'read-log'
+    | 'save-snapshot'
+    | 'create-directory'
+    | 'create-container'
+    | 'remove-guards';
   readonly host: string;
   readonly role: Role;
   readonly command: string;

@@ -51,10 +51,17 @@ export function readLog(host: HostFacts): HostCommand {
   }));
 }
 
-/** Null unless the host's Compose project was taken down. */
-export function startProject({ current, host }: HostFacts): HostCommand | null {
-  const command = current?.startCommand;
-  return command === undefined ? null : { kind: 'start', host: host.name, role: host.role, command };
+/**
+ * Null unless the host's Compose project was taken down. A server without a current datastore could start a second
+ * cluster, so it only gets a container, with which fleet-role can inspect and fence it.
+ */
+export function startProject(host: HostFacts): HostCommand | null {
+  const project = host.current?.takenDown;
+  if (project === undefined) return null;
+  const { role, start, create } = project;
+  const isSafe = role === 'agent' || ((host.hasDatastore || host.isOnSqlite) && !host.isSuperseded);
+  const starts = isSafe && host.desiredRole !== 'nobody';
+  return { kind: starts ? 'start' : 'create-container', host: host.name, role, command: starts ? start : create };
 }
 
 /** The command does not take the port from the server's configuration. */

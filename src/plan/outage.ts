@@ -20,6 +20,9 @@ import { listOf, namesOf } from './host-names.js';
 export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
   const { datastore, expected, possible } = membershipOf(facts);
   const takenDown = possible.filter((host) => startProject(host) !== null);
+  const creations = takenDown.flatMap((host) => startProject(host) ?? []).filter(({ kind }) => kind !== 'start');
+  if (creations.length > 0)
+    return advise('Create the missing containers without starting them, to get the next step:', ...creations, STATUS);
   const sqlite = datastore === 'sqlite' ? sqliteOwners(facts) : [];
   const stopped = [
     ...new Set([...takenDown, ...votersToStart(facts), ...sqlite.filter((host) => !host.isUp('server'))]),

@@ -58,7 +58,11 @@ export function adviseUnreachable({ members }: Facts, { name, desiredRole, membe
 /** Null unless the host's Compose project was taken down. */
 export function adviseTakenDown(host: HostFacts): Advice | null {
   const start = startProject(host);
-  return start && advise(`${host.name} has no k3s container, as after "docker compose down". To start it, run:`, start);
+  if (start === null) return null;
+  const cause = `${host.name} has no k3s container, as after "docker compose down".`;
+  return start.kind === 'start'
+    ? advise(`${cause} To start it, run:`, start)
+    : advise(`${cause} It is not safe to start. To create it stopped and get the next step, run:`, start, STATUS);
 }
 
 /** Why the state of the host's k3s cannot be judged; null if it can. */

@@ -4,7 +4,13 @@ import type { Step } from '../operations/step.js';
 export type RunFailure =
   | { readonly kind: 'step'; readonly step: Step; readonly reason: string }
   | {
-      readonly kind: 'lock-unavailable' | 'lock-lost' | 'lock-not-released' | 'unconfirmed' | 'not-recorded';
+      readonly kind:
+        | 'lock-unavailable'
+        | 'lock-lost'
+        | 'lock-not-released'
+        | 'unconfirmed'
+        | 'not-recorded'
+        | 'diverged';
       readonly reason: string;
     };
 

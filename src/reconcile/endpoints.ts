@@ -6,6 +6,8 @@ import { type Observation, type UrlProbe, unknown, valueOr } from '../state/obse
 import type { Desired, Intent } from '../state/state.js';
 
 const MAX_ORIGINS = 3;
+const RETRIES = 2;
+const RETRY_MILLISECONDS = 10_000;
 /** The intent has no bearing on which host a URL names. */
 const OBSERVING: Intent = {
   mode: 'drift',
@@ -28,6 +30,7 @@ export async function observeEndpoints(
   desired: Desired,
   observed: Observation,
   hosts: Hosts,
+  sleep?: (milliseconds: number) => Promise<void>,
 ): Promise<Observation['endpoints']> {
   if (hosts.reach === undefined) return undefined;
   const facts = new Facts({ desired, observed, intent: OBSERVING });
@@ -35,7 +38,18 @@ export async function observeEndpoints(
   const pending = [...Map.groupBy(facts.hosts, ({ current }) => current?.joinUrl ?? '')].filter(
     ([url]) => url !== '' && !probes.has(url) && facts.joinUrls.targetOf(url) === undefined,
   );
-  await Promise.all(pending.map(async ([url, users]) => probes.set(url, await probeUrl(facts, users, url, hosts))));
+  // A replaced URL never comes back, so a brief outage must not count. Without the API, no URL is replaced.
+  const retries = facts.members.identity === null ? 0 : RETRIES;
+  await Promise.all(
+    pending.map(async ([url, users]) => {
+      let probe = await probeUrl(facts, users, url, hosts);
+      for (let retry = 0; retry < retries && !valueOr(probe.answers, true); retry += 1) {
+        await sleep?.(RETRY_MILLISECONDS);
+        probe = await probeUrl(facts, users.slice(0, 1), url, hosts);
+      }
+      probes.set(url, probe);
+    }),
+  );
   firstProbes.set(hosts, probes);
   return probes;
 }

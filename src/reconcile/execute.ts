@@ -25,6 +25,7 @@ import { readFailureLogs } from './failure-logs.js';
 import { type Clients, hostLimit, observe } from './observe.js';
 import { runPreflight } from './preflight.js';
 import { PreflightGate } from './preflight-gate.js';
+import { DIVERGENCE_ADVICE, verifyReplication } from './replication.js';
 import { RUN_POLICIES, type RunPolicy } from './run-policy.js';
 
 export interface ApplyOptions extends Clients {
@@ -139,7 +140,15 @@ class ClusterRun {
     return this.#result(this.#refused);
   }
 
+  /** A server can diverge whenever it joins after a reset, so every later run checks. */
+  async #verifyReplication(): Promise<void> {
+    const { recoveries, apiServers } = this.#facts().members;
+    const verified = recoveries.lastReset === null ? OK : await verifyReplication(apiServers, this.#options);
+    if (!verified.ok) this.#failures.push({ kind: 'diverged', reason: `${verified.reason} ${DIVERGENCE_ADVICE}` });
+  }
+
   async #recordOutcome(): Promise<void> {
+    if (this.#ending === 'finished') await this.#verifyReplication();
     if (this.#ending === 'finished' && isConverged(this.#state)) {
       await this.#record();
       // Waiting for the lock gives a newer observation.

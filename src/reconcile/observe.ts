@@ -38,8 +38,14 @@ export async function observe(
 ): Promise<Observation> {
   const limit = hostLimit(clients);
   const entries = hostsToContact(desired).map(({ host }) => host);
-  const observeHost = async (host: Host): Promise<HostObservation> =>
-    known.get(host.name) ?? (await clients.hosts.observe(host));
+  const former = new Set(desired.hosts.flatMap(({ host, listedAt }) => (listedAt === undefined ? [] : host.name)));
+  const observeHost = async (host: Host): Promise<HostObservation> => {
+    const found = known.get(host.name) ?? (await clients.hosts.observe(host));
+    // A machine that left the inventory earlier may no longer run Docker. That must not block the cluster.
+    return former.has(host.name) && found.kind === 'reached' && found.services.kind === 'unknown'
+      ? { kind: 'unreachable', message: `${host.name} could not be inspected: ${found.services.why}.` }
+      : found;
+  };
   const observations = await Promise.all(
     entries.map((host) => limit(async () => [host.name, await observeHost(host)] as const)),
   );
@@ -62,7 +68,7 @@ export async function observe(
     servers = await observeServers();
   }
   const observed = { isLive: true, hosts, servers, done };
-  return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts) };
+  return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts, clients.sleep) };
 }
 
 function memberListsDiffer(servers: Observation['servers']): boolean {

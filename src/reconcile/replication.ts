@@ -29,3 +29,6 @@ export async function verifyReplication(servers: readonly Host[], { cluster, sle
     await sleep(RETRY_MILLISECONDS);
   }
 }
+
+export const DIVERGENCE_ADVICE =
+  'Run fleet-role status. If the data differs, restore a snapshot of the survivor: see docs/recovery.md#if-the-servers-disagree-afterwards.';

@@ -51,12 +51,16 @@ export class Endpoints {
     const stays = (host: HostFacts): boolean => host.desiredRole === 'server' && !host.needsRejoin;
     const named = at(name);
     if (named !== undefined) return stays(named) && this.answers(url) === true;
-    // The Node of a machine that the inventory has dropped.
+    // The inventory may have dropped the machine of such a Node.
     const owners = [...(members.nodes ?? [])].filter(
       ([node, { addresses }]) => `${name}.`.startsWith(`${node}.`) || addresses?.includes(name),
     );
-    if (owners.length === 1) return false;
-    const resolved = state.observed.endpoints?.get(url)?.addresses.map(at) ?? [];
+    if (owners.length === 1) return hosts.some((host) => host.host.nodeName === owners[0]?.[0] && stays(host));
+    const reporting = (address: string): HostFacts | undefined => {
+      const all = hosts.filter(({ node }) => node?.addresses?.includes(address));
+      return all.length === 1 ? all[0] : undefined;
+    };
+    const resolved = state.observed.endpoints?.get(url)?.addresses.map((each) => at(each) ?? reporting(each)) ?? [];
     // A proxy can run on an agent, so only a departing server counts against a name.
     return (
       resolved.length === 0 ||

@@ -7,7 +7,8 @@ const namedStates = new WeakMap<Desired, Desired>();
 
 /**
  * Fills in the node names that the inventory omits. A reachable host reports its own, and an offline plan uses the
- * inventory name. An unreachable host is matched to an etcd member by address, or else to an unclaimed Node by name.
+ * inventory name. An unreachable host is matched to an etcd member by address, or else to an unclaimed Node by name
+ * or address.
  */
 export function withNodeNames(state: ClusterState): ClusterState {
   const { desired, observed } = state;
@@ -26,10 +27,18 @@ export function withNodeNames(state: ClusterState): ClusterState {
   const isNode = (name: string): boolean => servers.some(({ nodes }) => valueOr(nodes, null)?.has(name));
   const inferName = (entry: DesiredHost): string | null => {
     const member = members.find(({ addresses }) => addresses.includes(entry.host.address));
+    const owners = new Set(
+      servers.flatMap(({ nodes }) =>
+        [...valueOr(nodes, [])].flatMap(([node, { addresses }]) =>
+          addresses?.includes(entry.host.address) ? node : [],
+        ),
+      ),
+    );
+    const [owner] = owners.size === 1 ? owners : [];
     const assumedName = assumed(entry);
     // k3s lowercases the hostname, and inventory names often include a domain.
     const short = assumedName.toLowerCase().split('.')[0] ?? '';
-    const name = member?.nodeName ?? (isNode(assumedName) || !isNode(short) ? assumedName : short);
+    const name = member?.nodeName ?? [assumedName, short].find(isNode) ?? owner ?? assumedName;
     // An etcd member that matches no host may belong to this one, so the name is then uncertain.
     const isKnown = isNode(name) || members.every(({ nodeName }) => explicitNames.has(nodeName));
     return isKnown && !explicitNames.has(name) ? name : null;

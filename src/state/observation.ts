@@ -110,8 +110,8 @@ export interface ReachedHost {
   readonly needsJoinUrlFile?: boolean;
   /** The role file, as the running server container reads it, allows a server. That can lag behind `roleFile`. */
   readonly containerAllowsServer?: boolean;
-  /** The shell command that starts a node whose containers were removed. */
-  readonly startCommand?: string | undefined;
+  /** For a node whose containers were removed: the shell commands that start it, and that only create its container. */
+  readonly takenDown?: { readonly role: Role; readonly start: string; readonly create: string } | undefined;
   /** The server container runs the Headscale control server of the cluster's own mesh. */
   readonly hostsHeadscale?: boolean;
   /** The host has no usable server configuration, so a promotion must derive one from another systemd server. */

@@ -22,3 +22,8 @@ test('a crash loop is reported once, without the routine lines', () => {
   expect(relevantLines(start(1) + start(2))).toEqual(['level=fatal msg="bad token=*** given"']);
   expect(relevantLines('waiting for the mesh\n')).toEqual(['waiting for the mesh']);
 });
+
+test("a log line that resembles an error of Compose's is kept", () => {
+  const lines = ['level=error msg="invalid template"', 'level=fatal msg="no space left"'];
+  expect(relevantLines(lines.join('\n'))).toEqual(lines);
+});

@@ -111,8 +111,18 @@ test.each([
 
 describe.each([[['n2', 'n3']], [['n1', 'n2', 'n3']]])('no recovery is advised if %j', (names) => {
   const up = 'cd /srv/k3s && docker compose up -d k3s';
+  const takenDown = { role: 'server', start: up, create: 'docker compose up --no-start k3s' };
   test.each([
-    { cause: 'were taken down', patch: { startCommand: up }, commands: names.map((host) => ({ host, command: up })) },
+    {
+      cause: 'were taken down',
+      patch: { takenDown, datastore: known('etcd') },
+      commands: names.map((host) => ({ host, command: up })),
+    },
+    {
+      cause: 'were taken down, and may have no datastore',
+      patch: { takenDown },
+      commands: names.map((host) => ({ host, command: takenDown.create })),
+    },
     { cause: 'have the wrong Docker context', patch: { services: unknown('no project') }, commands: [] },
   ])('$cause', async ({ patch, commands }) => {
     const start = names.reduce((state, name) => stop(state, name), fleetOf(THREE));

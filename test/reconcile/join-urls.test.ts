@@ -188,3 +188,19 @@ test('an agent that becomes the only server joins through its virtual address', 
   const { plan } = await situation({ url: VIRTUAL, servers: [4] });
   expect(plan.steps).toContainEqual(expect.objectContaining({ host: 'n4', role: 'server', joinUrl: VIRTUAL }));
 });
+
+test('a virtual address that is down for a moment is kept', async () => {
+  const { state, hosts } = await situation({ url: VIRTUAL, answers: false });
+  const endpoints = await observeEndpoints(state.desired, state.observed, hosts, async () => {
+    hosts.reach = async () => ({ answers: known(true), addresses: [] });
+  });
+  expect(endpoints?.get(VIRTUAL)?.answers).toEqual(known(true));
+});
+
+test("an agent leaves an alias of the address that a demoted server's Node reports", async () => {
+  const { state } = await situation({ url: NAME, addresses: ['198.51.100.1'], servers: MOVED });
+  const nodes = state.observed.servers.get('n2').nodes.value;
+  nodes.set('n1', { ...nodes.get('n1'), addresses: ['198.51.100.1'] });
+  const facts = new Facts({ ...state });
+  expect(facts.joinUrls.desiredFor(facts.host('n5'))).toBe(at(2));
+});

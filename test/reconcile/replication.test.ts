@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { verifyReplication } from '../../src/reconcile/replication.js';
 import { known, unknown } from '../../src/state/observation.js';
+import { applyToModel } from '../model/apply.js';
+import { Simulation } from '../model/clients.js';
+import { outage, recoverModel, revive, THREE } from '../model/recover.js';
 
 test.each([
   { when: 'the revisions are equal', reads: ['7'], result: { ok: true } },
@@ -23,4 +26,14 @@ test.each([
   };
   const clients = { cluster: { lockState }, sleep: async () => attempt++ };
   expect(await verifyReplication([{ name: 'n1' }, { name: 'n2' }] as never, clients as never)).toMatchObject(result);
+});
+
+test('every apply after a recovery fails while the servers hold different data', async () => {
+  const { state: start } = await applyToModel(THREE, { start: revive((await recoverModel(outage())).state) });
+  const cluster = {
+    ...new Simulation(start, {}).clients().cluster,
+    lockState: async ([{ name }]) => known({ version: name }),
+  };
+  expect((await applyToModel(THREE, { start })).failures).toEqual([]);
+  expect((await applyToModel(THREE, { start, options: { cluster } })).failures).toMatchObject([{ kind: 'diverged' }]);
 });

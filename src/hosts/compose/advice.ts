@@ -1,5 +1,6 @@
 import { join, quote } from 'shlex';
 import { dockerCommand, type Host } from '../../fleet/fleet.js';
+import type { ReachedHost } from '../../state/observation.js';
 import type { Project } from './project.js';
 
 /** A Compose command for the operator to paste on the host. It selects the project that fleet-role works on. */
@@ -18,11 +19,15 @@ function serviceToRun(host: Host, { files, definitions }: Project): string | und
 
 const hasNoContainer = ({ containers }: Project): boolean => containers.server === null && containers.agent === null;
 
-/** The command that starts a node whose containers were removed, as by `docker compose down`. */
-export function startCommand(host: Host, project: Project): string | undefined {
+/** The commands that start, and that only create, a node whose containers were removed by `docker compose down`. */
+export function restoreCommands(host: Host, project: Project): ReachedHost['takenDown'] {
   const service = serviceToRun(host, project);
   if (service === undefined || !hasNoContainer(project) || misplacedLookup(host, project) !== null) return undefined;
-  return composeCommand(host, project, 'up', '--detach', service);
+  return {
+    role: service === project.definitions.server?.service ? 'server' : 'agent',
+    start: composeCommand(host, project, 'up', '--detach', service),
+    create: composeCommand(host, project, 'up', '--no-start', service),
+  };
 }
 
 /** Why the node may be running somewhere other than where fleet-role looked; null if nothing suggests that. */

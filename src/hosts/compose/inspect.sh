@@ -9,6 +9,7 @@ grep -nsE "^ *(export +)?($ENV_NAMES)=" .env | sed 's/^/env /'
 found=$(docker ps -aq --no-trunc --filter "$label" 2>&1) || { printf 'docker %s\n' "$found"; exit 0; }
 # shellcheck disable=SC2086 # `found` is a list of IDs.
 docker inspect --type container --format "$CONTAINER_FORMAT" "$SERVER_CONTAINER" "$AGENT_CONTAINER" $found 2>/dev/null
+docker image ls --all --no-trunc --format 'image {{.ID}}'
 [ -n "$found" ] || echo "context $(docker context inspect --format '{{.Name}}' 2>/dev/null)"
 docker volume ls --format 'volume {{.Label "com.docker.compose.volume"}} {{.Name}}' --filter "$label"
 [ "$PWD" != / ] || exit 0

@@ -19,7 +19,7 @@ import { withoutSwallowedText } from '../redact.js';
 import { describeFailure } from '../remote-command.js';
 import type { Peer } from '../runtime.js';
 import type { Connection, Result } from '../ssh/connection.js';
-import { composeCommand, misplacedLookup, startCommand } from './advice.js';
+import { composeCommand, misplacedLookup, restoreCommands } from './advice.js';
 import { guardsOf, serverLeftovers } from './differences.js';
 import { isLiteral, joinUrlIn } from './env.js';
 import { keepsRoleFile, managedFilesOf, needsJoinUrlFile } from './files.js';
@@ -66,7 +66,10 @@ export async function observe(
   if ('kind' in project) return project;
   const containers = Object.values(project.containers).filter((each) => each !== null);
   const location = datastoreLocation(project);
-  const volumeProbe = location.kind === 'volume' ? volumeProbeScript(location.source, location.image) : '';
+  const volumeProbe =
+    location.kind === 'volume'
+      ? volumeProbeScript(location.source, location.image, project.definitions.server?.service ?? '')
+      : '';
   const result = await connection.run(
     `${projectPreamble(host, ':')}${probeScript(containers)}${volumeProbe}`,
     '',
@@ -157,7 +160,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     serverCa: probe.server.serverCa,
     apiPort: probe.server.apiPort,
     containerAllowsServer: services.server.guarded && probe.server.allowsServer,
-    startCommand: startCommand(host, project),
+    takenDown: restoreCommands(host, project),
     staleSettings: services.server.state === 'running' ? staleServerSettings(host, project) : [],
     needsJoinUrlFile: needsJoinUrlFile(host, project),
     appliedRole: files.get('applied-role'),
@@ -220,13 +223,13 @@ function obstacleOf(
   const service = (definitions.server ?? definitions.agent)?.service;
   if (service === undefined) return 'The Compose files define no service that runs k3s server or k3s agent.';
   if (all.length > 0) return null;
-  const command = startCommand(host, project) ?? composeCommand(host, project, 'up', '--no-start', service);
+  const command = composeCommand(host, project, 'up', '--no-start', service);
   return `The host has no k3s container. Run "${command}" there.`;
 }
 
 type DatastoreLocation =
   | { readonly kind: Role | 'none' }
-  | { readonly kind: 'volume'; readonly source: string; readonly image: string }
+  | { readonly kind: 'volume'; readonly source: string; readonly image: string | null }
   | { readonly kind: 'unreadable'; readonly source: string };
 
 /** Where the datastore can be read: in the server container, in an agent that shares its volume, or in the volume. */
@@ -237,9 +240,9 @@ function datastoreLocation({ containers, definitions, volumes }: Project): Datas
   if (declared === volume('agent') && containers.agent !== null) return { kind: 'agent' };
   const source = declared === undefined || /[/$]/.test(declared) ? declared : volumes.get(declared);
   if (source === undefined) return { kind: 'none' };
-  return containers.agent === null || source.includes('$')
+  return source.includes('$')
     ? { kind: 'unreadable', source }
-    : { kind: 'volume', source, image: containers.agent.image };
+    : { kind: 'volume', source, image: containers.agent?.image ?? null };
 }
 
 type Data = Pick<ReachedHost, 'datastore' | 'tombstone'>;
@@ -251,9 +254,7 @@ function dataOf(host: Host, project: Project, probeOutput: string): Data {
   if (location.kind === 'none') return { datastore: known('none'), tombstone: known(false) };
   const unreadable = (source: string): Data => {
     const create = composeCommand(host, project, 'up', '--no-start', project.definitions.server?.service ?? 'k3s');
-    return unknownData(
-      `the volume ${source} cannot be inspected without a container. Run "${startCommand(host, project) ?? create}" there`,
-    );
+    return unknownData(`the volume ${source} cannot be inspected without a container. Run "${create}" there`);
   };
   if (location.kind === 'unreadable') return unreadable(location.source);
   const { has, isComplete } = parseProbe(location.kind, probeOutput);

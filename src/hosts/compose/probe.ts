@@ -1,3 +1,4 @@
+import { asset } from '../../assets.js';
 import type { Role } from '../../fleet/fleet.js';
 import { type Known, known, SPLIT_FLAGS, unknown } from '../../state/observation.js';
 import { ROLE_KEYS } from '../../state/taint.js';
@@ -40,12 +41,16 @@ export function probeScript(containers: readonly Container[]): string {
 `;
 }
 
-/** Probes the datastore of a server that has no container, through a temporary container of `image`. */
-export function volumeProbeScript(source: string, image: string): string {
-  const run = `docker run --rm --network none --user 0 --volume ${quote(`${source}:${DATA}:ro`)} --entrypoint /bin/sh ${image} -c ${quote(DATASTORE_PROBE)}`;
+/** Probes the datastore of a server that has no container, with `image`, or else with the image of `service`. */
+export function volumeProbeScript(source: string, image: string | null, service: string): string {
+  const select =
+    image === null
+      ? `${asset('hosts/compose/image.sh')}load_service "$project" ${quote(service)}`
+      : `image=${quote(image)}`;
+  const run = `docker run --rm --pull never --network none --user 0 --volume ${quote(`${source}:${DATA}:ro`)} --entrypoint /bin/sh "$image" -c ${quote(DATASTORE_PROBE)}`;
   // Docker would create a missing source. A directory may exist in Docker's virtual machine only, so it stays unknown.
   const exists = `${source.startsWith('/') ? 'ls -d' : 'docker volume inspect'} ${quote(source)} >/dev/null`;
-  return `{ ${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
+  return `{\n${select}\n${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
 }
 
 /** Parses the output of `probeScript` for one container. */

@@ -25,7 +25,7 @@ export const ROLE_FILES: readonly string[] = [
 export interface Container {
   readonly id: string;
   readonly name: string;
-  /** The ID of the image, and the name by which the container was created from it. */
+  /** An image for temporary containers, and the name of the one that this container was created from. */
   readonly image: string;
   readonly imageName: string;
   readonly role: Role;
@@ -135,7 +135,7 @@ export function parseProject(result: Result & { readonly kind: 'done' }): Projec
   const valuesOf = (key: string): string[] =>
     lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1).trim());
   const [missing] = valuesOf('missing');
-  const containers = valuesOf('container').map(readContainer);
+  const containers = valuesOf('container').map((text) => readContainer(text, valuesOf('image')));
   const byRole = <T extends { readonly role: Role }>(all: readonly (T | null)[]) => {
     const of = (role: Role): T | null => all.find((each) => each?.role === role) ?? null;
     return { server: of('server'), agent: of('agent') };
@@ -179,7 +179,7 @@ function roleIn(words: readonly string[]): { readonly role: Role; readonly entry
   return { role, entrypoint: words.find((word) => word.startsWith('/') && !/\/(?:ba|da|a)?sh$/.test(word)) ?? '' };
 }
 
-function readContainer(text: string): Container | null {
+function readContainer(text: string, images: readonly string[]): Container | null {
   const { command, environment, labels, hostname, ...inspected } = JSON.parse(text);
   const runs = roleIn(command);
   // Other services of the project may have an "agent" too, and `docker compose run` leaves containers behind.
@@ -188,6 +188,8 @@ function readContainer(text: string): Container | null {
     ...inspected,
     ...runs,
     name: inspected.name.replace(/^\//, ''),
+    // The containerd image store drops an image when its name is rebuilt, even if a container uses it.
+    image: images.includes(inspected.image) ? inspected.image : inspected.imageName,
     mounts: inspected.mounts ?? [],
     // Docker increments the count when it schedules a restart, before the restart happens.
     restarts: inspected.restarts - (inspected.state === 'restarting' ? 1 : 0),

@@ -16,7 +16,10 @@ await_role() {
 }
 
 # A container that is not running mounts the directory anew when it starts, as this temporary one does.
+# The containerd image store drops the container's own image when its name is rebuilt.
 read_stopped() {
-  [ "$(docker inspect --format '{{.State.Status}}' "$1")" != running ] &&
-    docker run --rm --network none --volumes-from "$1" --entrypoint cat "$(docker inspect --format '{{.Image}}' "$1")" "$2"
+  for image in $(docker inspect --format '{{if ne .State.Status "running"}}{{.Image}} {{.Config.Image}}{{end}}' "$1"); do
+    docker run --rm --pull never --network none --volumes-from "$1" --entrypoint cat "$image" "$2" && return 0
+  done
+  return 1
 }

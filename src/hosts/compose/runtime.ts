@@ -211,7 +211,11 @@ function workFor(
           ),
         };
       const container = containers.server === null ? make('server') : `new=${containers.server.id}\n`;
-      const program = `--entrypoint /bin/sh "$(docker inspect --format '{{.Image}}' "$new")"`;
+      const image =
+        containers.server === null
+          ? `"$(docker inspect --format '{{.Image}}' "$new")"`
+          : quote(containers.server.image);
+      const program = `--entrypoint /bin/sh ${image}`;
       const script = `docker run --rm --network none --user 0 --volumes-from "$new" ${program} -c ${quote(SET_DATASTORE_ASIDE)} sh ${DATA}/server`;
       // Pods end with their container, but an address on the host's network stays.
       const release = `[ "$(docker inspect --format '{{.HostConfig.NetworkMode}}' "$new")" != host ] ||

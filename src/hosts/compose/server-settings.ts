@@ -15,15 +15,30 @@ function settingsOf(host: Host, { env, files, containers: { server } }: Project)
   if (server === null || host.role !== 'server') return [];
   const settings: Setting[] = [];
   const sans = env.findLast(({ name }) => name === 'K3S_TLS_SAN_LIST');
-  // The operator maintains a list that lacks the host's own address, and the .env of a project that selects a profile.
+  // The operator maintains the .env of a project that selects a profile.
   const isTemplated = !env.some(({ name }) => name === 'COMPOSE_PROFILES');
-  if (isTemplated && sans?.value.split(' ').includes(host.address) && server.tlsSans !== null)
+  if (
+    isTemplated &&
+    sans !== undefined &&
+    isDerivedList(host, sans.value.split(' '), files.get('servers')) &&
+    server.tlsSans !== null
+  )
     settings.push({ variable: sans, inContainer: server.tlsSans, desired: host.tlsSans.join(' ') });
   const url = joinUrlIn(env, 'server');
   const written = files.get('join-url');
   if (url !== undefined && written !== undefined)
     settings.push({ variable: url, inContainer: server.joinUrl, desired: serverUrlInEnv(host, written) });
   return settings.filter(({ variable }) => isLiteral(variable));
+}
+
+/**
+ * False for a SAN list from outside the inventory: one without the host itself, or a complete one with further names
+ * that were not among the `recorded` servers.
+ */
+function isDerivedList({ address, tlsSans }: Host, names: readonly string[], recorded = ''): boolean {
+  const servers = [...tlsSans, ...recorded.split(' ')];
+  const isExtended = tlsSans.every((name) => names.includes(name)) && names.some((name) => !servers.includes(name));
+  return names.includes(address) && !isExtended;
 }
 
 /** The collection gives its bootstrap server no URL in .env unless one is declared. The join-url file applies there. */

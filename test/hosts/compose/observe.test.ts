@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { observe } from '../../../src/hosts/compose/observe.js';
+import { parseProject } from '../../../src/hosts/compose/project.js';
+import { staleServerSettings } from '../../../src/hosts/compose/server-settings.js';
 import { desiredOf } from '../../model/run.js';
 
 const CONTAINER = {
@@ -46,4 +48,23 @@ test.each([
   });
   const host = { ...desiredOf(['SS']).hosts[0].host, etcdLan: { isDeclared: true, address: '192.0.2.4' } };
   expect(await observe({ run }, host)).toMatchObject({ obstacle });
+});
+
+test.each([
+  { stored: 'sha256:old', image: 'sha256:old' },
+  { stored: 'sha256:rebuilt', image: 'node' },
+])('temporary containers use $image if the engine has $stored', ({ stored, image }) => {
+  const stdout = `image ${stored}\ncontainer ${JSON.stringify({ ...CONTAINER, image: 'sha256:old', imageName: 'node' })}`;
+  expect(parseProject({ stdout }).containers.server.image).toBe(image);
+});
+
+test.each([
+  { list: 'a old', stale: ['K3S_TLS_SAN_LIST'] },
+  { list: 'a b old', stale: ['K3S_TLS_SAN_LIST'] },
+  { list: 'a b virtual', stale: [] },
+  { list: 'virtual', stale: [] },
+])('with the servers a and b, the SAN list "$list" makes $stale outdated', ({ list, stale }) => {
+  const container = JSON.stringify({ ...CONTAINER, environment: { K3S_TLS_SAN_LIST: list } });
+  const project = parseProject({ stdout: `servers a old\nenv 1:K3S_TLS_SAN_LIST=${list}\ncontainer ${container}` });
+  expect(staleServerSettings({ role: 'server', address: 'a', tlsSans: ['a', 'b'] }, project)).toEqual(stale);
 });

@@ -36,7 +36,7 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
         widths[widest] = Math.max(20, Math.min(widths[widest] ?? 0, columns - others));
         const width = widths.reduce((sum, each) => sum + each + 2, -2);
         const hasLongWord = block.rows.some((row) =>
-          row[widest]?.split(/\s+/).some(({ length }) => length > (widths[widest] ?? 0)),
+          row[widest]?.match(WORDS)?.some(({ length }) => length > (widths[widest] ?? 0)),
         );
         if (width > columns || hasLongWord)
           return [bold(block.title), ...block.rows.flatMap((row) => stackedRow(block.head, row, columns))];
@@ -51,6 +51,9 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
   };
   return blocks.map((block, index) => lines(block, index === 0).join('\n')).join('\n\n');
 }
+
+/** A quoted command is one word, because it could not be pasted with a line break in it. */
+const WORDS = /\(?"(?:cd|docker|fleet-role|journalctl|k3s|kubectl|systemctl) [^"\n]*"\S*|\S+/g;
 
 const DIFF_COLOURS: Readonly<Record<string, number>> = { '-': 31, '+': 32, '!': 33, '@': 36 };
 
@@ -86,7 +89,7 @@ function tableRow(cells: readonly string[], widths: readonly number[]): readonly
 export function wrap(text: string, columns: number, indent: string): string[] {
   const lines: string[] = [];
   let line = '';
-  for (const word of logText(text).split(/\s+/)) {
+  for (const word of logText(text).match(WORDS) ?? []) {
     if (line.trim() !== '' && line.length + 1 + word.length > columns) {
       lines.push(line);
       line = indent + word;

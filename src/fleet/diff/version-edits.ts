@@ -24,7 +24,7 @@ export function versionEdits({ before, kept }: Edit): {
     const hasEtcd = before.datastore === 'etcd' && pairs.some(({ old }) => old.role === 'server');
     for (const { message } of checkUpgradePath(from ?? '', to ?? '', hasEtcd))
       warnings.push({ code: 'upgrade-path', message, ...place });
-    const message = `${(now ?? previous)?.variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`}. fleet-role apply does not upgrade k3s. Use your provisioning tool, servers first and one at a time.`;
+    const message = `${(now ?? previous)?.variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`}. fleet-role apply does not upgrade k3s. After the merge, use "fleet-role upgrade" or your provisioning tool, servers first and one at a time.`;
     warnings.push({ code: 'version-change', message, ...place });
   }
   return { changes, warnings };

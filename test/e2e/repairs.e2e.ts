@@ -19,7 +19,7 @@ const URL_FILES = `$(ls ${SETTINGS} ${UNITS}/k3s-agent.service ${DIRECTORY}/flee
 const URL_PATTERN = 'https://[a-z0-9.-]*:6443';
 const JOINING = ['mini-2', 'mini-3', 'mini-4'];
 const UNDECLARED = { api_endpoint: null };
-const DEMOTED = { 'mini-1': 'agent' } as const;
+const DEMOTED = { 'mini-1': 'agent', 'mini-4': 'server' } as const;
 
 let managed: ManagedFleet;
 let fleet: Fleet;
@@ -38,7 +38,8 @@ afterAll(async () => {
 
 /** The test's own address in the fleet's network. */
 const gateway = (): string => fleet.machine('mini-1').address.replace(/\d+$/, '254');
-const virtualUrl = (): string => `https://${gateway()}:6443`;
+/** The collection's entrypoint waits for a DNS record, so its nodes use a name that the inventory does not know. */
+const virtualUrl = (): string => `https://${isSystemd ? gateway() : fleet.machine('mini-2').container}:6443`;
 const useVirtualUrl = (name: string) =>
   fleet.machine(name).run(`sed -i 's,${URL_PATTERN},${virtualUrl()},' ${URL_FILES}; systemctl daemon-reload`);
 const urlOn = async (name: string) =>
@@ -51,7 +52,7 @@ function expectFailure({ exitCode, log }: ActionResult, cause: RegExp): void {
 }
 
 stage('adoption keeps a virtual address that the inventory does not declare', async () => {
-  await once(balancer.listen(6443, gateway()), 'listening');
+  if (isSystemd) await once(balancer.listen(6443, gateway()), 'listening');
   await Promise.all(JOINING.map(useVirtualUrl));
   const run = await managed.dispatch({});
   expectResult(run, 'applied');
@@ -137,7 +138,7 @@ stage('a demotion whose agent keeps crashing fails again when it is run a second
 stage('after the repair, the demotion finishes and every node has the virtual address', async () => {
   await fleet.machine('mini-1').run(REPAIR_AGENT);
   expectResult(await managed.dispatch(DEMOTED), 'applied');
-  expect(await fleet.voters('mini-2')).toEqual(['mini-2', 'mini-3']);
+  expect(await fleet.voters('mini-2')).toEqual(JOINING);
   expect(await fleet.kubectl('get node mini-1 --no-headers', 'mini-2')).toMatch(/^mini-1 +Ready /);
   for (const name of fleet.machines.keys()) expect(await urlOn(name), name).toBe(virtualUrl());
   const run = await drift(DEMOTED);

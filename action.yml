@@ -7,10 +7,10 @@ branding:
 
 inputs:
   mode:
-    description: "Command to run: plan, apply, rejoin, recover, drift, status or explain. With auto, the event selects the command."
+    description: "Command to run: plan, apply, rejoin, recover, restart, upgrade, drift, status or explain. With auto, the event selects the command."
     default: auto
   host:
-    description: "Inventory name of the host to rejoin, recover from or explain."
+    description: "Inventory name of the host to rejoin, recover from, restart, upgrade or explain."
     default: ""
   snapshot:
     description: "For recover: the etcd snapshot to restore, as an absolute path on the host or a name in its server/db/snapshots."
@@ -19,8 +19,11 @@ inputs:
     description: "For recover: the name of the cluster. Unless it is given here or typed at the prompt, only the plan is shown."
     default: ""
   abandon:
-    description: "For recover: give up an unfinished recovery, and undo its reset if the server has not started since."
+    description: "Give up an unfinished restart, upgrade or recovery. A recovery's reset is undone if the server has not started since."
     default: "false"
+  command:
+    description: "For restart and upgrade: the shell command that restarts or upgrades the drained host $FLEET_ROLE_HOST. It runs where fleet-role runs, in a clean checkout."
+    default: ""
   repository:
     description: "Fleet repository, as owner/name, a git URL without credentials, or a path. Defaults to the current repository."
     default: ""

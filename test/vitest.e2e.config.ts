@@ -23,6 +23,8 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   rollback: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
   resize: { default: ['k3s-ansible'], full: TOOL_NAMES },
   repairs: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
+  'maintenance-systemd': { default: ['k3s-ansible'], full: ['k3s-ansible'] },
+  'maintenance-compose': { default: [], full: ['collection-mac'] },
   status: { default: [], full: ['k3s-ansible', 'collection-compose'] },
   systemd: { default: [], full: TOOL_NAMES.filter(isNative) },
 };
@@ -30,6 +32,8 @@ const FULL_SUITE_ONLY = ['cluster', 'collection-hosts', 'fitness', 'test-fleet']
 const SLOWEST_FIRST = [
   'lifecycle',
   'recover',
+  'maintenance-systemd',
+  'maintenance-compose',
   'repairs',
   'reinstall',
   'lost-server',

@@ -13,6 +13,7 @@ on:
       - src/cluster/**
       - src/hosts/**
       - src/node/**
+      - src/plan/maintenance/**
       - src/plan/recovery/**
       - test/test-fleet/**
 permissions: {}
@@ -29,6 +30,7 @@ jobs:
         include:
           # Starts with one server on SQLite.
           - { layout: k3s-ansible, scenario: resize }
+          - { layout: k3s-ansible, scenario: maintenance-systemd }
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -42,6 +44,7 @@ jobs:
       K3S_IMAGE_DIGEST: sha256:5e0707cfd1239b358ef73f3254bc3eadc027dd30cd5ec6ca41e29e47652a1b8c
       FLEET_ROLE_K3S_IMAGE: rancher/k3s:v1.34.1-k3s1
       FLEET_ROLE_K3S_BINARY: /opt/real-k3s/k3s
+      FLEET_ROLE_K3S_NEXT_BINARY: /opt/real-k3s-next/k3s
       SCENARIO: ${{ matrix.scenario }}
       FLEET_ROLE_TOOLS: ${{ matrix.layout }}
       FLEET_ROLE_E2E_LOGS: logs
@@ -61,6 +64,11 @@ jobs:
         run: bash .ci/install.sh && npm ci --no-audit --no-fund
       - name: Download and verify the k3s binary
         run: bash .github/real-k3s/download.sh "$(dirname "$FLEET_ROLE_K3S_BINARY")"
+      - name: Download and verify the release to upgrade to
+        if: matrix.scenario == 'maintenance-systemd'
+        env:
+          K3S_VERSION: v1.34.9+k3s1
+        run: bash .github/real-k3s/download.sh "$(dirname "$FLEET_ROLE_K3S_NEXT_BINARY")"
       - name: Pull the k3s image by digest
         run: |
           docker pull "rancher/k3s@$K3S_IMAGE_DIGEST"

@@ -11,6 +11,7 @@ const GROUPS = {
 const CONNECTS = `${GROUPS.Inventory} ${GROUPS.Connection} json detailed-exitcode`;
 const PLANS = `${CONNECTS} drain runner-selector rollout force-unreachable allow-rollback ignore-preflight`;
 const WRITES = `${PLANS} drain-timeout step-timeout lock-timeout`;
+const MAINTAINS = WRITES.replace(' rollout force-unreachable', '');
 
 /** Every command accepts every option. Its help lists only those that matter to it, the common ones first. */
 const HELP: Readonly<Record<Mode | 'init' | 'demo', readonly [description: string, common: string, others: string]>> = {
@@ -31,6 +32,12 @@ const HELP: Readonly<Record<Mode | 'init' | 'demo', readonly [description: strin
     'inventory snapshot confirm force-unreachable abandon dry-run',
     `${CONNECTS} step-timeout lock-timeout`,
   ],
+  restart: ['Drain and restart one node at a time (experimental)', 'inventory command abandon dry-run yes', MAINTAINS],
+  upgrade: [
+    'Bring nodes to the declared k3s version (experimental)',
+    'inventory command abandon dry-run yes',
+    MAINTAINS,
+  ],
   drift: ['Compare the hosts with the last applied commit', 'inventory json', `${CONNECTS} measure`],
   status: [
     'Show the health of each cluster and its hosts',
@@ -41,7 +48,11 @@ const HELP: Readonly<Record<Mode | 'init' | 'demo', readonly [description: strin
   demo: ['Plan a server move in an example inventory', '', ''],
 };
 
-const OPERANDS: Readonly<Record<CommandProperties['host'], string>> = { required: 'HOST ', none: '' };
+const OPERANDS: Readonly<Record<CommandProperties['host'], string>> = {
+  required: 'HOST ',
+  optional: '[HOST] ',
+  none: '',
+};
 
 /** Descriptions that replace those of action.yml in the help of init. */
 const INIT_HELP: Readonly<Record<string, string>> = {

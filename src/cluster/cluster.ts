@@ -1,4 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
+import type { MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { Known, PendingWork, ServerObservation } from '../state/observation.js';
 import type { ClusterEvidence } from '../state/preflight-evidence.js';
@@ -9,7 +10,7 @@ import { type AcquireResult, acquireLock, type LockState, readLockState } from '
 import { observeServer } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
 import { probeCluster } from './preflight.js';
-import { record, recordPending } from './record.js';
+import { record, recordMaintenance, recordPending } from './record.js';
 import { Servers } from './servers.js';
 import { type SnapshotResult, saveSnapshot } from './snapshot.js';
 import { executeStep } from './steps.js';
@@ -37,6 +38,10 @@ export interface ClusterApi {
   record(through: readonly Host[], isManaged: boolean, pending?: PendingWork): Promise<StepResult>;
   /** Replaces the record's pending work, and keeps its commit. */
   recordPending(through: readonly Host[], pending: PendingWork): Promise<StepResult>;
+  /** Stores the progress of a restart or an upgrade. Null ends it. */
+  recordMaintenance(through: readonly Host[], maintenance: MaintenanceRecord | null): Promise<StepResult>;
+  /** Aborted when another client takes or releases the lock. */
+  readonly lockLoss: AbortSignal;
   /** Acquires the cluster lock, waiting while another run holds it. `through` is called for every request. */
   acquire(through: () => readonly Host[]): Promise<AcquireResult>;
   /** Reads the cluster lock without acquiring it. */
@@ -65,6 +70,9 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
     record: (through, isManaged, pending) =>
       record(new Servers(() => through.map(kubectlOf)), isManaged, options, pending),
     recordPending: (through, pending) => recordPending(new Servers(() => through.map(kubectlOf)), pending),
+    recordMaintenance: (through, maintenance) =>
+      recordMaintenance(new Servers(() => through.map(kubectlOf)), maintenance),
+    lockLoss: lockLoss.signal,
     acquire: (through) =>
       acquireLock(new Servers(() => through().map(kubectlOf)), {
         ...options,

@@ -15,6 +15,7 @@ import {
   type Runner,
 } from './runners.js';
 import type { Servers } from './servers.js';
+import { awaitWorkflowPods } from './workflow-pods.js';
 import { podQuery, runnerQuery, selectorError } from './workloads.js';
 
 export { patchNode, uncordon } from './cordon.js';
@@ -38,7 +39,7 @@ export async function drain(
   node: string,
   waits: boolean,
   options: ClusterOptions,
-  takesCordon = false,
+  { takesCordon = false, stopsApi = false } = {},
 ): Promise<StepResult> {
   const { signal, runnerSelector } = options;
   const request = nodeQuery(node);
@@ -54,10 +55,14 @@ export async function drain(
   if (invalid !== null)
     return failed(`runner-selector is invalid: ${invalid}. Use a label selector such as app=runner.`);
 
+  const empty = async (): Promise<StepResult> => {
+    const emptied = await new NodeDrain(servers, node, waits, options).run();
+    return emptied.ok && stopsApi ? awaitWorkflowPods(servers, node, options) : emptied;
+  };
   // The cordon is awaited even after a cancellation, so that it cannot overtake the uncordon.
   const cordoned = state.cordon === 'none' && !signal.aborted ? await cordon(servers, node, options.run) : OK;
   const drained = cordoned.ok
-    ? await untilCancelled(signal, new NodeDrain(servers, node, waits, options).run())
+    ? await untilCancelled(signal, empty())
     : failed(`Could not cordon ${node}: ${cordoned.reason}.`);
   if (drained.ok && takesCordon && state.cordon === 'foreign') return takeCordon(servers, node, options.run);
   if (drained.ok || state.cordon === 'foreign') return drained;

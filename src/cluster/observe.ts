@@ -58,7 +58,8 @@ const NODE_FIELDS = [
   ...SERVER_FIELDS,
 ];
 const PASSWORD_FIELDS = ['.metadata.name', '.data.hash'];
-const OBJECT_FIELDS = ['.kind', '.metadata.uid', '.data.commit', '.data.repository', '.data.pending'];
+const RECORD_FIELDS = ['.data.commit', '.data.repository', '.data.pending', '.data.maintenance'];
+const OBJECT_FIELDS = ['.kind', '.metadata.uid', ...RECORD_FIELDS];
 
 /** Nodes are read before members: a member that is listed after its removal request was cleared was not removed. */
 const QUERIES = {
@@ -185,5 +186,5 @@ function recordIn(objects: readonly Row[]): Known<LastAppliedRecord | null> {
   const identity = identityIn(objects);
   if (identity.kind === 'unknown') return identity;
   const row = objects.find((each) => each.get('.kind') === 'ConfigMap');
-  return parseRecord(row?.get('.data.commit'), row?.get('.data.repository'), row?.get('.data.pending'));
+  return parseRecord(...RECORD_FIELDS.map((field) => row?.get(field)));
 }

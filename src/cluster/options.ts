@@ -7,7 +7,7 @@ export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction
 
 export interface ClusterOptions extends LockOptions {
   /** The record to store when the apply is complete. */
-  readonly record: LastAppliedRecord;
+  readonly record: Pick<LastAppliedRecord, 'commit' | 'repository'>;
   /** Possible names of this runner's pod. */
   readonly runner: readonly string[];
   /** Label selector of the pods that may run jobs. */

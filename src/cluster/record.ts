@@ -1,3 +1,4 @@
+import { MAINTENANCE_MODES, type MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { StepResult } from '../operations/step-result.js';
 import {
   isSameWork,
@@ -31,10 +32,18 @@ export function recordPending(servers: Servers, pending: PendingWork): Promise<S
   return write(servers, { pending: formatPending(pending) });
 }
 
+export function recordMaintenance(servers: Servers, maintenance: MaintenanceRecord | null): Promise<StepResult> {
+  return patch(servers, { maintenance: maintenance && JSON.stringify(maintenance) });
+}
+
 async function write(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
   const metadata = { name: 'fleet-role', namespace: 'kube-system' };
   // This fails if the ConfigMap exists. The patch below reports any real error.
   await servers.run([create({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
+  return patch(servers, data);
+}
+
+function patch(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
   return servers.execute(['patch', ...RECORD, '--type=merge', `--patch=${JSON.stringify({ data })}`]);
 }
 
@@ -43,11 +52,17 @@ function formatPending(pending: PendingWork): string | null {
 }
 
 /** Parses the ConfigMap's keys. Without a commit, it counts as no record. */
-export function parseRecord(commit = '', repository = '', pendingText = ''): Known<LastAppliedRecord | null> {
+export function parseRecord(
+  commit = '',
+  repository = '',
+  pendingText = '',
+  maintenanceText = '',
+): Known<LastAppliedRecord | null> {
   if (commit === '') return known(null);
   const pending = pendingText === '' ? undefined : parsePending(pendingText);
-  if (isCommit(commit) && repository !== '' && pending !== null)
-    return known({ commit, repository, ...(pending && { pending }) });
+  const maintenance = maintenanceText === '' ? undefined : parseMaintenance(maintenanceText);
+  if (isCommit(commit) && repository !== '' && pending !== null && maintenance !== null)
+    return known({ commit, repository, ...(pending && { pending }), ...(maintenance && { maintenance }) });
   return unknown(
     'the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it',
   );
@@ -63,6 +78,26 @@ function parsePending(text: string): PendingWork | null {
       [...commits, ...removed.map(({ commit }) => commit)].every(isCommit) &&
       [...unverified, ...deferred, ...removed.map(({ host }) => host)].every((name) => typeof name === 'string');
     return isValid ? { commits, latest, unverified, deferred, removed } : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Null if the text is malformed. */
+function parseMaintenance(text: string): MaintenanceRecord | null {
+  try {
+    const { mode, host, target, usesCommand, snapshot, pending, active }: MaintenanceRecord = JSON.parse(text);
+    const isText = (value: unknown): boolean => typeof value === 'string';
+    const isValid =
+      MAINTENANCE_MODES.includes(mode) &&
+      typeof usesCommand === 'boolean' &&
+      pending.every(isText) &&
+      [host, target, snapshot].every((each) => each === null || isText(each)) &&
+      (active === null ||
+        (pending.includes(active.host) &&
+          isText(active.instance) &&
+          (active.deadline === null || new Date(active.deadline).getTime() === active.deadline)));
+    return isValid ? { mode, host, target, usesCommand, snapshot, pending, active } : null;
   } catch {
     return null;
   }

@@ -13,7 +13,7 @@ const RETENTION = 5;
 export async function saveSnapshot(server: Kubectl, node: string, seconds: number): Promise<SnapshotResult> {
   const failure = (cause: string): SnapshotResult => ({
     kind: 'failed',
-    reason: `The etcd snapshot could not be saved (${cause}), so the membership change was not started. Check the snapshot directory, its free space and the k3s log on ${server.host}.`,
+    reason: `The etcd snapshot could not be saved (${cause}), so the change was not started. Check the snapshot directory, its free space and the k3s log on ${server.host}.`,
   });
   const url = await readApiUrl(server);
   if (url.kind === 'unknown') return failure(url.why);

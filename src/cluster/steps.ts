@@ -44,7 +44,7 @@ export async function executeStep(context: StepContext, options: ClusterOptions)
       // A drain can last for hours, so losing the lock ends it as a cancellation does.
       const { lockLoss } = context;
       const signal = lockLoss === undefined ? options.signal : AbortSignal.any([options.signal, lockLoss]);
-      const result = await drain(servers, node, step.waits, { ...options, signal }, step.takesCordon);
+      const result = await drain(servers, node, step.waits, { ...options, signal }, step);
       return lockLoss?.aborted ? failed(String(lockLoss.reason)) : result;
     }
     case 'uncordon':

@@ -1,14 +1,17 @@
 import { unreviewed } from '../github/reviewed-plan.js';
-import { APPLY, remedyOf } from '../operations/remedy.js';
+import { COMMANDS, type Mode } from '../operations/command-properties.js';
+import { APPLY, MANUAL, remedyOf } from '../operations/remedy.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Assessment } from '../reconcile/assess.js';
 import type { RunFailure } from '../reconcile/ending.js';
 import { type ApplyResult, applyCluster } from '../reconcile/execute.js';
+import type { Clients } from '../reconcile/observe.js';
 import { isFullyBlocked, planWithPreflight } from '../reconcile/preflight.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { describeStep } from '../report/text.js';
 import { Facts } from '../state/facts.js';
+import { maintenanceOf } from '../state/maintenance.js';
 import type { Review } from '../state/state.js';
 import { withClients } from './clients.js';
 import { confirmPlans, limitTo } from './confirmation.js';
@@ -24,28 +27,52 @@ export async function apply(context: CommandContext): Promise<RunReport> {
   return reconcileFleet({ ...context, intent: { ...context.intent, review: await loadReview(context) } });
 }
 
+/** How a command differs from an apply in going through the clusters. */
+export interface FleetRun extends Pick<Clients, 'runCommand'> {
+  /** What to do after a failure. */
+  readonly advice: string;
+  /** A refusal in any cluster holds back all of them. */
+  readonly isAllOrNothing?: boolean;
+  readonly select?: (assessments: readonly Assessment[]) => readonly Assessment[];
+}
+
 /** Observes and plans every cluster, then executes the plans unless this is a dry run. */
-export async function reconcileFleet(context: CommandContext): Promise<RunReport> {
+export async function reconcileFleet(
+  context: CommandContext,
+  { advice, isAllOrNothing = false, select = (all) => all, runCommand }: FleetRun = { advice: ADVICE },
+): Promise<RunReport> {
   const { settings, io } = context;
+  const { mode } = context.intent;
   await checkSource(context);
   return withClients(context, async (access) => {
-    const assessments = await access.assessAll();
+    const assessments = select(await access.assessAll());
     const plans = assessments.map(({ input, intent, observed }) => makePlan(input, intent, observed));
+    const isJoint = isAllOrNothing && plans.length > 1;
     // An apply runs the checks under the lock. A plan that is shown beforehand needs them too.
-    for (const [index, assessment] of settings.dryRun || io.confirm !== undefined ? assessments.entries() : [])
+    for (const [index, assessment] of isJoint || settings.dryRun || io.confirm !== undefined
+      ? assessments.entries()
+      : [])
       plans[index] = await planWithPreflight(assessment, access.clients());
     const failures: RunFailure[] = [];
     const report = (): RunReport => ({
       ...createReport(context, plans),
-      failures: failures.map((each) => toFailure(each, ADVICE)),
+      failures: failures.map((each) => toFailure(each, advice)),
     });
+    // A node that an earlier run left down must not wait for another cluster.
+    const refused =
+      isJoint &&
+      !assessments.some(hasMaintenance) &&
+      plans.find(({ cluster, refusals }) => !cluster.valid || refusals.length > 0);
+    for (const [index, plan] of plans.entries())
+      if (refused && plan !== refused) plans[index] = heldBack(plan, refused, mode);
     const isBlocked = assessments.every((each, index) => plans[index] && isFullyBlocked(each, plans[index]));
-    const proceeds = !settings.dryRun && !isBlocked && (await confirmPlans(context, assessments, plans));
+    const proceeds = !settings.dryRun && !refused && !isBlocked && (await confirmPlans(context, assessments, plans));
     // Clusters are changed in sequence, so a bad edit becomes visible before it reaches all of them.
     for (const [index, assessment] of proceeds ? assessments.entries() : []) {
       const clients = access.clients((waitsFor) => io.progress({ ...report(), waitsFor }));
       const applied = await applyCluster(assessment, {
         ...clients,
+        runCommand,
         ...(io.confirm !== undefined && { checkSteps: limitTo(plans[index]?.steps ?? []) }),
         signal: io.signal,
         retryTimeoutSeconds: settings.stepTimeout,
@@ -57,8 +84,8 @@ export async function reconcileFleet(context: CommandContext): Promise<RunReport
       });
       plans[index] = applied.plan;
       failures.push(...applied.failures);
-      if (!isLeftUnfinished(assessment, applied)) continue;
-      for (const [later, plan] of plans.entries()) if (later > index) plans[later] = heldBack(plan, applied.plan);
+      if (!isLeftUnfinished(assessment, applied) && !(isJoint && applied.plan.refusals.length > 0)) continue;
+      for (const [later, plan] of plans.entries()) if (later > index) plans[later] = heldBack(plan, applied.plan, mode);
       break;
     }
     return { ...report(), isFinished: true, cancelled: io.signal.aborted };
@@ -73,13 +100,24 @@ function isLeftUnfinished({ input, intent, observed }: Assessment, { plan, failu
   return failures.length > 0 || (plan.refusals.length > 0 && hasBegun);
 }
 
-function heldBack(plan: ClusterPlan, { cluster: earlier }: ClusterPlan): ClusterPlan {
+export function hasMaintenance({ input, intent, observed }: Assessment): boolean {
+  return maintenanceOf(new Facts({ desired: input.desired, intent, observed })) !== null;
+}
+
+function heldBack(plan: ClusterPlan, { cluster: earlier }: ClusterPlan, mode: Mode): ClusterPlan {
   if (plan.steps.length === 0) return plan;
-  const message = `${plan.cluster.name} was not changed, because the apply to ${earlier.name} did not finish. Resolve that, then run this again.`;
+  const isApply = COMMANDS[mode].run === 'apply';
+  const cause = isApply
+    ? `the apply to ${earlier.name} did not finish`
+    : `the ${mode} of ${earlier.name} could not finish`;
+  const message = `${plan.cluster.name} was not changed, because ${cause}. Resolve that, then run this again.`;
   const hosts = [...new Set([...plan.steps, ...plan.changes].map(({ host }) => host))];
   return {
     ...plan,
-    refusals: [{ code: 'earlier-cluster', message, hosts, remedy: remedyOf(APPLY) }, ...plan.refusals],
+    refusals: [
+      { code: 'earlier-cluster', message, hosts, remedy: isApply ? remedyOf(APPLY) : MANUAL },
+      ...plan.refusals,
+    ],
   };
 }
 

@@ -58,7 +58,15 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
     });
   const usesLastAppliedBase = event.base.kind === 'record' && COMMANDS[event.mode].inventory !== 'present';
   const access: FleetAccess = {
-    clients: (onWait = io.logger.debug) => ({ hosts, cluster: clusterApi(onWait), onWait, clock, sleep, parallelism }),
+    clients: (onWait = io.logger.debug) => ({
+      hosts,
+      cluster: clusterApi(onWait),
+      onWait,
+      debug: (text) => io.logger.debug(text),
+      clock,
+      sleep,
+      parallelism,
+    }),
     assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),
     async assessAll() {
       const clients = access.clients();

@@ -9,7 +9,7 @@ import { describeStep } from '../report/text.js';
 import { Facts } from '../state/facts.js';
 import { isSameWork } from '../state/observation.js';
 import { type CommandContext, createReport } from './context.js';
-import { describeSource, recordWarning } from './source.js';
+import { describeSource, recordsCommit, recordWarning } from './source.js';
 
 /**
  * Asks for confirmation if there is an operator to ask. Returns false if the plans would write nothing.
@@ -27,7 +27,7 @@ export async function confirmPlans(
     const assessment = assessments[index];
     return cluster.valid && refusals.length === 0 && assessment !== undefined && !isRecorded(assessment);
   });
-  if (signal.aborted || !(hasSteps || changesRecord)) return false;
+  if (signal.aborted || !(hasSteps || (changesRecord && recordsCommit(context)))) return false;
   const source = await describeSource(context);
   const warning = await recordWarning(context);
   const action = hasSteps ? `Apply this plan for ${source}?` : `Record ${source} as applied?`;

@@ -10,6 +10,7 @@ import { type CommandContext, createContext } from './context.js';
 import { drift } from './drift.js';
 import { explain } from './explain.js';
 import type { Io } from './io.js';
+import { maintain } from './maintenance.js';
 import { plan } from './plan.js';
 import { recover } from './recover.js';
 import { rejoin } from './rejoin.js';
@@ -20,6 +21,8 @@ const HANDLERS: Readonly<Record<Mode, (context: CommandContext) => RunReport | P
   apply,
   rejoin,
   recover,
+  restart: (context) => maintain('restart', context),
+  upgrade: (context) => maintain('upgrade', context),
   drift,
   status,
   explain,

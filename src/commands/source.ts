@@ -1,5 +1,6 @@
 import { UserError } from '../errors.js';
 import { commandNamed } from '../operations/command-properties.js';
+import { RUN_POLICIES } from '../reconcile/run-policy.js';
 import { formatList } from '../report/text.js';
 import type { CommandContext } from './context.js';
 
@@ -34,16 +35,20 @@ export async function checkSource(context: CommandContext): Promise<void> {
   if (warning !== null) io.logger.warning(warning);
 }
 
+export function recordsCommit({ settings }: CommandContext): boolean {
+  return RUN_POLICIES[commandNamed(settings.mode)?.run ?? 'apply'].recordsOutcome;
+}
+
 /** Explains why the commit is a poor choice for the last-applied record; null if it is not. */
 export async function recordWarning(context: CommandContext): Promise<string | null> {
   const risk = await riskOfRecording(context);
   return risk && `The cluster would record ${await describeSource(context)}, which ${risk}`;
 }
 
-async function riskOfRecording({ fleets, repository, settings }: CommandContext): Promise<string | null> {
+async function riskOfRecording(context: CommandContext): Promise<string | null> {
+  const { fleets, repository, settings } = context;
   const { commit, clusters } = fleets.head;
-  // A recovery records no commit.
-  if (commandNamed(settings.mode)?.run === 'recovery' || !clusters.some(({ controller }) => controller)) return null;
+  if (!recordsCommit(context) || !clusters.some(({ controller }) => controller)) return null;
   if ((await repository.isPushed(commit)) === 'no') {
     return 'has not been pushed. Push it to the fleet branch unchanged, or applies from other clones will be refused.';
   }

@@ -40,7 +40,7 @@ export interface FileEntry {
 }
 
 /**
- * The fleet repository. It is read from git's objects; nothing in it is checked out or run. Any method that needs a
+ * The fleet repository. It is read from git's objects, and checked out only by `checkOut`. Any method that needs a
  * remote's data throws a FetchError if the remote is unavailable.
  */
 export interface Repository {
@@ -72,6 +72,8 @@ export interface Repository {
   mergeBase(one: string, other: string): Promise<string | null>;
   /** A commit counts as its own ancestor. Returns `unknown` if the history is unavailable. */
   isAncestor(ancestor: string, descendant: string): Promise<'yes' | 'no' | 'unknown'>;
+  /** Returns a temporary clone of the commit, without credentials or submodules. `close` removes it. */
+  checkOut(commit: string): Promise<string>;
   /** Deletes the fetched data. */
   close(): Promise<void>;
 }
@@ -328,6 +330,21 @@ class GitRepository implements Repository {
       this.#retry.signal,
     );
     return gitDir;
+  }
+
+  async checkOut(commit: string): Promise<string> {
+    const source = await this.#ensureFetched('files', [commit]);
+    this.#folder ??= this.#makeFolder();
+    const root = mkdtempSync(join(this.#folder, 'checkout-'));
+    const gitDir = join(root, '.git');
+    try {
+      await this.#git.run(gitDir, [`--work-tree=${root}`, 'init', '--quiet', '--template=']);
+      await this.#git.fetch(gitDir, ['--quiet', '--no-tags', '--depth=1', '--', source, commit], this.#retry.signal);
+      await this.#git.run(gitDir, [`--work-tree=${root}`, 'checkout', '--quiet', '--detach', commit]);
+    } catch (error) {
+      throw this.#unreadable(commit, messageOf(error));
+    }
+    return root;
   }
 
   async close(): Promise<void> {

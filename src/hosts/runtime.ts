@@ -13,7 +13,7 @@ export type PrepareStep = Extract<Step, { readonly action: 'prepare-service' }>;
 
 export interface StartRequest {
   readonly step: Extract<Step, { readonly action: 'prepare-service' | 'restart-service' }>;
-  /** The k3s versions of the servers. */
+  /** The k3s versions of the servers, or the target of an upgrade. */
   readonly versions: readonly string[];
   /** Allows building or pulling an image that is missing or stale. */
   readonly builds: boolean;

@@ -1,4 +1,14 @@
-export const MODES = ['plan', 'apply', 'rejoin', 'recover', 'drift', 'status', 'explain'] as const;
+export const MODES = [
+  'plan',
+  'apply',
+  'rejoin',
+  'recover',
+  'restart',
+  'upgrade',
+  'drift',
+  'status',
+  'explain',
+] as const;
 
 /** A command of the CLI, which the Action calls a mode. */
 export type Mode = (typeof MODES)[number];
@@ -19,11 +29,11 @@ export interface CommandProperties {
    */
   readonly inventory: 'edit' | 'present' | 'head' | 'applied';
   /** The kind of run that it plans. */
-  readonly run: 'apply' | 'rejoin' | 'recovery' | 'drift';
+  readonly run: 'apply' | 'rejoin' | 'recovery' | 'maintenance' | 'drift';
   /** What its report presents. Only a `proposal` is recorded as reviewed, and posted as a comment. */
   readonly report: 'proposal' | 'change' | 'repair' | 'drift' | 'status' | 'explanation';
   /** Whether it takes the HOST argument. */
-  readonly host: 'required' | 'none';
+  readonly host: 'required' | 'optional' | 'none';
   /** It can lose data, so it must be started by hand and confirmed by the cluster's name, never by --yes. */
   readonly isDestructive: boolean;
   /** It also covers hosts that only an unfinished earlier commit lists. */
@@ -32,8 +42,19 @@ export interface CommandProperties {
   readonly inputs: readonly CommandInput[];
 }
 
-export const COMMAND_INPUTS = ['snapshot', 'confirm', 'abandon'] as const;
+export const COMMAND_INPUTS = ['snapshot', 'confirm', 'abandon', 'command'] as const;
 type CommandInput = (typeof COMMAND_INPUTS)[number];
+
+const MAINTENANCE: CommandProperties = {
+  access: 'writes',
+  inventory: 'head',
+  run: 'maintenance',
+  report: 'repair',
+  host: 'optional',
+  isDestructive: false,
+  includesFormerHosts: true,
+  inputs: ['command', 'abandon'],
+};
 
 export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
   plan: {
@@ -76,6 +97,8 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     includesFormerHosts: false,
     inputs: ['snapshot', 'confirm', 'abandon'],
   },
+  restart: MAINTENANCE,
+  upgrade: MAINTENANCE,
   drift: {
     access: 'reads',
     inventory: 'applied',

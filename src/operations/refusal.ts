@@ -36,6 +36,13 @@ export const REFUSAL_CODES = [
   'unusable-token',
   'no-space',
   'unconfirmed',
+  // Restarts and upgrades
+  'maintenance-pending',
+  'no-target-version',
+  'needs-command',
+  'servers-first',
+  'cordoned-server',
+  'not-verified',
   // Host blockers
   'unreachable',
   'obstacle',
@@ -84,6 +91,7 @@ export const NOTE_CODES = [
   'pending-change',
   'guards-outdated',
   'join-url',
+  'maintenance-pending',
 ] as const;
 
 export type NoteCode = (typeof NOTE_CODES)[number];

@@ -1,4 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
+import type { MaintenanceMode } from './maintenance-record.js';
 
 // These types are part of the plan and status JSON.
 
@@ -17,7 +18,28 @@ export type FleetRoleCommand =
   | { readonly kind: 'status' }
   | ({ readonly kind: 'apply' } & Switches)
   | ({ readonly kind: 'rejoin'; readonly host: string } & Switches)
-  | ({ readonly kind: 'recover'; readonly host: string; readonly snapshot?: string } & Switches);
+  | ({ readonly kind: 'recover'; readonly host: string; readonly snapshot?: string } & Switches)
+  | MaintenanceCommand;
+
+/** The kind `restart` is a command on a host. */
+export type MaintenanceCommand = {
+  readonly kind: 'maintenance';
+  readonly mode: MaintenanceMode;
+  readonly host?: string;
+} & Switches;
+
+const CHANGES_HOSTS: { readonly [K in FleetRoleCommand['kind']]: boolean } = {
+  status: false,
+  apply: true,
+  rejoin: true,
+  recover: true,
+  maintenance: true,
+};
+
+/** Such a command needs fleet-role to be enabled. */
+export function isWritingCommand({ kind }: RemedyAction): boolean {
+  return CHANGES_HOSTS[kind as FleetRoleCommand['kind']] === true;
+}
 
 const SWITCHES = {
   rollout: '--rollout',
@@ -87,7 +109,7 @@ export function commandOf(action: FleetRoleCommand | HostCommand): FixCommand {
   const set: Switches = action.kind === 'status' ? {} : action;
   const words = [
     'fleet-role',
-    action.kind,
+    action.kind === 'maintenance' ? action.mode : action.kind,
     ...('host' in action ? [action.host] : []),
     ...(action.kind === 'recover' && action.snapshot !== undefined ? ['--snapshot', action.snapshot] : []),
     ...Object.entries(SWITCHES).flatMap(([name, flag]) => (set[name as keyof Switches] ? flag : [])),
@@ -100,7 +122,7 @@ export function commandsOf(actions: readonly RemedyAction[]): readonly FixComman
 }
 
 function isCommand(action: RemedyAction): action is FleetRoleCommand | HostCommand {
-  return 'command' in action || ['status', 'apply', 'rejoin', 'recover'].includes(action.kind);
+  return 'command' in action || action.kind in CHANGES_HOSTS;
 }
 
 /** The commands as part of a sentence, such as `"docker start k3s" on n2, then "fleet-role apply"`. */

@@ -1,8 +1,8 @@
-import { type Action, type HostAction, type Step, stopsIdleService } from './step.js';
+import { type Action, type HostAction, type RunnerAction, type Step, stopsIdleService } from './step.js';
 
 /** What a step does. Confirmation, review, preflight, the runner check and rollbacks are all derived from this. */
 export interface StepProperties<A extends Action = Action> {
-  readonly runsOn: A extends HostAction['action'] ? 'host' : 'cluster';
+  readonly runsOn: A extends HostAction['action'] ? 'host' : A extends RunnerAction['action'] ? 'runner' : 'cluster';
   /**
    * Its place in a change.
    * - `files`: keeps fleet-role's own files current, on any host and before any change.
@@ -54,6 +54,10 @@ const STEP_PROPERTIES: { readonly [A in Action]: StepProperties<A> } = {
   'sync-taints': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
   'reset-node-password': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
   'clean-node': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
+  'run-command': { runsOn: 'runner', phase: 'change', disrupts: 'service', membership: null, service: 'restarts' },
+  'await-deadline': { runsOn: 'runner', phase: 'change', disrupts: null, membership: null, service: null },
+  'record-maintenance': { runsOn: 'runner', phase: 'records', disrupts: null, membership: null, service: null },
+  'end-maintenance': { runsOn: 'runner', phase: 'records', disrupts: null, membership: null, service: null },
 };
 
 /** A test for the steps whose property has one of these values. */
@@ -65,6 +69,10 @@ export type StepTest = (step: Pick<Step, 'action'>) => boolean;
 
 export function isHostStep(step: Step): step is Step & HostAction {
   return STEP_PROPERTIES[step.action].runsOn === 'host';
+}
+
+export function isRunnerStep(step: Step): step is Step & RunnerAction {
+  return STEP_PROPERTIES[step.action].runsOn === 'runner';
 }
 
 /** The planner takes these steps before any other, so a repair depends on them. */

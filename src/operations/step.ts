@@ -1,8 +1,10 @@
 import type { Role } from '../fleet/fleet.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from './host-files.js';
+import type { MaintenanceRecord } from './maintenance-record.js';
 
-/** One action for one host, executed on the host or through the Kubernetes API. */
-export type Step = StepBase & (HostAction | ClusterAction);
+/** One action for one host, executed on the host, through the Kubernetes API or by the run itself. */
+export type Step = StepBase & StepAction;
+export type StepAction = HostAction | ClusterAction | RunnerAction;
 
 interface StepBase {
   /** Inventory name. */
@@ -37,8 +39,8 @@ export type HostAction =
   | { readonly action: 'start-service'; readonly role: Role }
   /** With `stopsPods`, the pods that outlive k3s are stopped as well. `isIdle`: the container runs no k3s. */
   | { readonly action: 'stop-service'; readonly role: Role; readonly stopsPods?: true; readonly isIdle?: true }
-  /** Recreates the service with the guards and starts it from its existing datastore. */
-  | { readonly action: 'restart-service'; readonly role: Role }
+  /** Recreates the service with the guards and starts it from its existing datastore. `version` is an upgrade's target. */
+  | { readonly action: 'restart-service'; readonly role: Role; readonly version?: string }
   /** Moves server/db to server/db.demoted and sets the certificates aside. An older copy gets a numeric suffix. */
   | { readonly action: 'set-datastore-aside' }
   /** Removes fleet-role's files, including the guards, without a restart. */
@@ -68,6 +70,8 @@ export type ClusterAction =
       readonly waits: boolean;
       /** An existing cordon becomes fleet-role's, which lifts it after the change. */
       readonly takesCordon?: true;
+      /** The node's API server will stop, so the jobs on other nodes that may use it finish first too. */
+      readonly stopsApi?: true;
     }
   | { readonly action: 'uncordon' | 'cancel-removal' | 'delete-node' }
   /** Waits until the other healthy voters, or else the host itself, have been continuously healthy for `seconds`. */
@@ -81,6 +85,14 @@ export type ClusterAction =
   | { readonly action: 'await-ready'; readonly role: Role }
   /** `server` removes all server metadata from the Node; `removal` only the annotations of an earlier removal. */
   | { readonly action: 'clean-node'; readonly of: 'server' | 'removal' };
+
+/** Actions of a restart or an upgrade that the run carries out itself. */
+export type RunnerAction =
+  /** Runs the operator's command, which restarts k3s on the host. */
+  | { readonly action: 'run-command'; readonly role: Role; readonly version?: string; readonly timeoutSeconds: number }
+  | { readonly action: 'await-deadline'; readonly deadline: number }
+  | { readonly action: 'record-maintenance'; readonly record: MaintenanceRecord }
+  | { readonly action: 'end-maintenance' };
 
 export type Action = Step['action'];
 

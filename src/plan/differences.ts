@@ -57,7 +57,28 @@ function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
     case 'record-recovery':
     case 'unmark-recovery':
       return 'the files of the latest recovery are out of date';
-    default:
+    // The host's shortfall, or another step, explains these.
+    case 'prepare-service':
+    case 'start-service':
+    case 'set-datastore-aside':
+    case 'remove-guards':
+    case 'mark-recovery':
+    case 'back-up-datastore':
+    case 'reset-cluster':
+    case 'undo-reset':
+    case 'snapshot':
+    case 'drain':
+    case 'remove-member':
+    case 'confirm-removed':
+    case 'delete-node':
+    case 'await-voter':
+    case 'await-ready':
+    case 'settle':
+    case 'clean-node':
+    case 'run-command':
+    case 'await-deadline':
+    case 'record-maintenance':
+    case 'end-maintenance':
       return [];
   }
 }

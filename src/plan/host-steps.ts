@@ -21,7 +21,7 @@ export interface NextSteps {
 
 const ROLES: readonly Role[] = ['server', 'agent'];
 /** etcd rejects a membership change until its voters have been connected for five seconds. */
-const SETTLE_AFTER_START = { action: 'settle', seconds: 5 } as const;
+export const SETTLE_AFTER_START = { action: 'settle', seconds: 5 } as const;
 /** A server that restarts within ten seconds of a removal may miss it (k3s issue 12908). */
 const SETTLE_AFTER_REMOVAL = { action: 'settle', seconds: 10 } as const;
 

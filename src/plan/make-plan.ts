@@ -1,5 +1,6 @@
 import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
+import type { Cluster } from '../fleet/fleet.js';
 import { NOT_RUN } from '../preflight/check.js';
 import { checkClientEndpoints } from '../preflight/clients.js';
 import { evaluate } from '../preflight/evaluate.js';
@@ -8,6 +9,7 @@ import { Facts } from '../state/facts.js';
 import type { Observation } from '../state/observation.js';
 import { rejoinTarget } from '../state/run.js';
 import type { Intent } from '../state/state.js';
+import { maintenanceNotes } from './maintenance/unfinished.js';
 import { notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
 import { assumeBase } from './offline.js';
@@ -38,14 +40,27 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const scope = new Scope(state, { steps, refusals: refused });
   const declared = [...input.changes, ...rejoinOf(input, intent)];
   return {
-    cluster,
+    cluster: intent.maintenance?.mode === 'upgrade' ? withoutVersionWarnings(cluster) : cluster,
     preview: input.preview && steps.length > 0,
     base,
-    changes: intent.recovery !== undefined ? [] : observed === null ? declared : observedChanges(declared, scope),
+    changes:
+      (intent.recovery ?? intent.maintenance) !== undefined
+        ? []
+        : observed === null
+          ? declared
+          : observedChanges(declared, scope),
     steps,
     refusals: refused,
-    notes: [...input.notes, ...notesOf(state), ...pendingNotes(new Facts(end))],
+    notes: [...input.notes, ...notesOf(state), ...maintenanceNotes(scope.facts), ...pendingNotes(new Facts(end))],
     preflight: observed === null ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,
+  };
+}
+
+/** An upgrade checks the running versions instead. */
+function withoutVersionWarnings(cluster: Cluster): Cluster {
+  return {
+    ...cluster,
+    warnings: cluster.warnings.filter(({ code }) => code !== 'version-change' && code !== 'upgrade-path'),
   };
 }
 

@@ -3,6 +3,8 @@ import { runOf } from '../state/run.js';
 import { type ClusterState, hostsToContact } from '../state/state.js';
 import { planApply, planDrift, planRejoin, planRollback } from './converge.js';
 import type { NextSteps } from './host-steps.js';
+import { planMaintenance } from './maintenance/steps.js';
+import { checkDeadline } from './maintenance/unfinished.js';
 import { planRecovery } from './recovery/steps.js';
 import { checkRecoveries } from './recovery/superseded.js';
 import { restoreQuorum } from './restore-quorum.js';
@@ -18,9 +20,13 @@ export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
   if (run.kind === 'recovery') return planRecovery(facts, run.request);
   const unfinished = checkRecoveries(facts);
   if (unfinished.length > 0) {
-    const mayRestore = run.kind !== 'disable' && unfinished.every(({ code }) => code === 'superseded');
+    const mayRestore =
+      run.kind !== 'disable' && run.kind !== 'maintenance' && unfinished.every(({ code }) => code === 'superseded');
     return { steps: mayRestore ? restoreQuorum(facts) : [], refused: unfinished };
   }
+  if (run.kind === 'maintenance') return planMaintenance(facts, hosts, run.request);
+  const inProgress = checkDeadline(facts);
+  if (inProgress.length > 0) return { steps: [], refused: inProgress };
   switch (run.kind) {
     case 'apply':
       return planApply(facts, hosts);

@@ -1,8 +1,10 @@
 import { assertNever } from '../errors.js';
 import type { Role } from '../fleet/fleet.js';
+import type { MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { Step } from '../operations/step.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { baselineOf, maintenanceOf } from '../state/maintenance.js';
 import {
   type DatastoreObservation,
   known,
@@ -24,16 +26,17 @@ export function predict(step: Step, state: ClusterState): ClusterState {
   const host = facts.host(step.host);
   const done = [...observed.done, { action: step.action, host: step.host }];
   if (host === undefined) return { ...state, observed: { ...observed, done } };
-  const { onHost, servers = observed.servers } = effectOf(step, host, facts);
+  const { onHost, ...changed } = effectOf(step, host, facts);
   const hosts = new Map(observed.hosts);
   if (host.current !== null) hosts.set(step.host, { ...host.current, ...onHost });
-  return { ...state, observed: { ...observed, hosts, servers, done } };
+  return { ...state, observed: { ...observed, ...changed, hosts, done } };
 }
 
 /** The changes that a step makes to the host's and the API servers' observations. */
 interface Effect {
   readonly onHost?: Partial<ReachedHost>;
   readonly servers?: Observation['servers'];
+  readonly time?: number;
 }
 
 function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
@@ -67,6 +70,9 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     return new Map(updateServers(response)).set(host.name, { ...same, ...response });
   };
   const joined = (learner: boolean): Member => ({ name: `${nodeName}-new`, nodeName, addresses: [], learner });
+  const recorded = (maintenance: MaintenanceRecord | undefined): Pick<ServerObservation, 'record'> => ({
+    record: known(members.record && { ...members.record, maintenance }),
+  });
 
   switch (step.action) {
     case 'install-guards': {
@@ -117,15 +123,29 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     }
     case 'reset-node-password':
       return { servers: updateServers(node({ acceptsPassword: undefined })) };
-    case 'restart-service':
-      return {
-        onHost: {
-          ...service(step.role, { state: current?.roleFile === 'nobody' ? 'held' : 'running', guarded: true }),
-          hasStaleJoinUrl: false,
-          trustedCa: undefined,
-          staleSettings: [],
-        },
+    case 'run-command':
+    case 'restart-service': {
+      const instance = `${host.name} after step ${state.observed.done.length}`;
+      const onHost = {
+        ...service(step.role, { state: current?.roleFile === 'nobody' ? 'held' : 'running', guarded: true, instance }),
+        hasStaleJoinUrl: false,
+        trustedCa: undefined,
+        staleSettings: [],
       };
+      const maintenance = state.intent.maintenance && maintenanceOf(facts);
+      if (!maintenance) return { onHost };
+      const servers = updateServers({
+        ...recorded({ ...maintenance, active: baselineOf(facts, host) }),
+        ...(step.version !== undefined && node({ version: step.version })),
+      });
+      return { onHost, servers: step.role === 'server' ? withoutHost(servers) : servers };
+    }
+    case 'record-maintenance':
+      return { servers: updateServers(recorded(step.record)) };
+    case 'end-maintenance':
+      return { servers: updateServers(recorded(undefined)) };
+    case 'await-deadline':
+      return { time: step.deadline };
     case 'set-datastore-aside':
       return { onHost: { datastore: known('none'), tombstone: known(false) } };
     case 'stop-service': {

@@ -1,6 +1,7 @@
-import { isPreparatory } from '../operations/step-properties.js';
+import { isPreparatory, stopsService } from '../operations/step-properties.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { maintenanceOf } from '../state/maintenance.js';
 import type { ClusterState, DesiredHost } from '../state/state.js';
 import type { PlannedStep } from './plan.js';
 
@@ -21,13 +22,16 @@ export function hostsToRollBack(
 
 /** The nodes that this run drained and should uncordon before it ends. */
 export function abandonedDrains(
-  { hosts }: Facts,
+  facts: Facts,
   executed: readonly PlannedStep[],
   isCancelled: boolean,
 ): readonly HostFacts[] {
   // A drain that failed may have left its cordon behind. A cancelled one has lifted it.
   const effective = executed.filter(({ state, action }) => state === 'done' || (action === 'drain' && !isCancelled));
-  return hosts.filter(({ name, isSteady, node, current, isCordonedByUs }) => {
+  // Only its verification uncordons a node whose maintenance has begun.
+  const unverified = facts.state.intent.maintenance && [maintenanceOf(facts)?.active, ...executed.filter(stopsService)];
+  return facts.hosts.filter(({ name, isSteady, node, current, isCordonedByUs }) => {
+    if (unverified?.some((each) => each?.host === name)) return false;
     const last = effective.findLast(
       ({ host, action }) => host === name && ['drain', 'uncordon', 'delete-node'].includes(action),
     );

@@ -6,6 +6,8 @@ export const CHECKS = {
   membership: { title: 'etcd membership rules', level: 'mandatory' },
   'etcd-alarms': { title: 'etcd alarms', level: 'blocking' },
   'upgrade-running': { title: 'Upgrade in progress', level: 'blocking' },
+  'upgrade-path': { title: 'Upgrade path', level: 'blocking' },
+  'api-outage': { title: 'API availability', level: 'blocking' },
   'runner-selector': { title: 'Runner selector', level: 'blocking' },
   ports: { title: 'API and etcd ports', level: 'blocking' },
   'disk-space': { title: 'Free disk space', level: 'blocking' },

@@ -11,6 +11,7 @@ import {
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isBareServer } from '../state/host-facts.js';
+import { maintenanceOf } from '../state/maintenance.js';
 import type { ClusterState } from '../state/state.js';
 import type { DisruptedNode } from '../state/workloads.js';
 
@@ -79,6 +80,10 @@ export class Scope {
    */
   isRepair(host: HostFacts): boolean {
     const { current, node, member, desiredRole } = host;
+    if (this.facts.state.intent.maintenance !== undefined)
+      return (
+        maintenanceOf(this.facts)?.active?.host === host.name && !(host.isInService && this.has(host, displacesPods))
+      );
     if (current === null) return this.facts.state.intent.forceUnreachable;
     if (host.isSuperseded || isBareServer(host)) return true;
     if (current.roleFile === 'nobody' && (node !== null || host.isMember)) return true;

@@ -1,4 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
+import { versionsDiffer } from '../fleet/k3s-version.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type Known, valueOr } from '../state/observation.js';
 import {
@@ -17,6 +18,8 @@ import type { Scope } from './scope.js';
 export interface Start {
   readonly host: HostFacts;
   readonly role: Role;
+  /** The target of an upgrade. */
+  readonly version?: string | undefined;
   readonly evidence: Known<StartEvidence>;
 }
 
@@ -35,7 +38,7 @@ export function checkImages(scope: Scope, starts: readonly Start[], probes: Host
   });
 }
 
-function checkImage({ host: { name }, role }: Start, image: ImageEvidence): CheckResult {
+function checkImage({ host: { name }, role, version }: Start, image: ImageEvidence): CheckResult {
   const result = resultsOf('image');
   const subject = `The ${role} image ${image.name} on ${name}`;
   if (image.state === 'ready') return result('pass', [name], `${subject} exists.`);
@@ -47,22 +50,40 @@ function checkImage({ host: { name }, role }: Start, image: ImageEvidence): Chec
     return result(status, [name], `${subject} could not be ${done}: ${image.error}.`, `Fix that and ${run}.`);
   }
   const state =
-    image.state === 'missing' ? 'does not exist yet' : `has k3s ${valueOr(image.version, '')}, unlike the servers`;
-  const evidence = `${subject} ${state}. The apply ${does} it before its first step.`;
+    image.state === 'missing'
+      ? 'does not exist yet'
+      : `has k3s ${valueOr(image.version, '')}, ${version ? `not ${version}` : 'unlike the servers'}`;
+  const evidence = `${subject} ${state}. The ${version ? 'upgrade' : 'apply'} ${does} it before its first step.`;
   return result('warning', [name], evidence, `To test that now, ${run}.`);
 }
 
-function checkImageVersion(scope: Scope, { host, role }: Start, image: ImageEvidence, probes: HostProbes): CheckResult {
+function checkImageVersion(
+  scope: Scope,
+  { host, role, version }: Start,
+  image: ImageEvidence,
+  probes: HostProbes,
+): CheckResult {
   const result = resultsOf('version-skew');
   const subject = `The ${role} image of ${host.name}`;
   if (image.state === 'missing' || (image.state === 'stale' && image.error === null)) {
     const evidence = `${subject} is not ready, so the k3s version that will run was not checked.`;
-    return result('warning', [host.name], evidence, 'The apply checks it before its first step.');
+    return result(
+      'warning',
+      [host.name],
+      evidence,
+      `The ${version ? 'upgrade' : 'apply'} checks it before its first step.`,
+    );
   }
-  const fix = `Pin the servers' k3s version on ${host.name}, and run "${image.command}" there.`;
+  // A restart must not upgrade a node in passing.
+  const wanted = scope.facts.state.intent.maintenance && (version ?? host.node?.version);
+  const fix = `Pin ${wanted ? `k3s ${wanted} in .env` : "the servers' k3s version"} on ${host.name}, and run "${image.command}" there.`;
   if (image.version.kind === 'unknown')
     return result('unknown', [host.name], `${subject} reports no k3s version: ${image.version.why}.`, fix);
   const installed = image.version.value;
+  if (wanted)
+    return versionsDiffer(installed, wanted)
+      ? result('failure', [host.name], `${subject} has k3s ${installed}, not ${wanted}.`, fix)
+      : result('pass', [host.name], `${subject} has k3s ${installed}.`);
   const maxLag = role === 'agent' ? MAX_KUBELET_SKEW : 0;
   return compareWithServers(scope, probes, { name: host.name, subject, installed, maxLag, fix });
 }

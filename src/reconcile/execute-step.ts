@@ -1,30 +1,30 @@
 import type { Host } from '../fleet/fleet.js';
-import type { Note } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
-import { isHostStep } from '../operations/step-properties.js';
+import { isHostStep, isRunnerStep } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { watchedServers } from '../plan/watched-servers.js';
 import type { Facts } from '../state/facts.js';
-import type { HostObservation } from '../state/observation.js';
+import type { HostFacts } from '../state/host-facts.js';
 import { recoveryFilesOf } from '../state/recovery-history.js';
 import { reachBeforeWriting } from './join-url-checks.js';
-import type { Clients } from './observe.js';
-
-export interface StepContext {
-  /** The state that the step was planned from. */
-  readonly facts: Facts;
-  readonly clients: Clients;
-  readonly holdsLock: boolean;
-  /** A host step removes its host from here, so that the next step observes it again. */
-  readonly observations: Map<string, HostObservation>;
-  /** Receives what the step adds to the report. */
-  readonly notes: Note[];
-}
+import { executeRunnerStep, withCheckpoints } from './maintenance.js';
+import type { StepContext } from './step-context.js';
 
 export async function executeStep(step: Step, context: StepContext): Promise<StepResult> {
-  const { facts, clients, observations, holdsLock } = context;
-  const host = facts.hosts.find(({ name }) => name === step.host);
+  const host = context.facts.hosts.find(({ name }) => name === step.host);
   if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
+  return withCheckpoints(step, host, context, async () => {
+    const { clock, debug } = context.clients;
+    const startedAt = clock();
+    const result = await dispatch(step, host, context);
+    debug?.(`${step.action} ${step.host} took ${clock() - startedAt} ms`);
+    return result;
+  });
+}
+
+async function dispatch(step: Step, host: HostFacts, context: StepContext): Promise<StepResult> {
+  const { facts, clients, observations, holdsLock } = context;
+  if (isRunnerStep(step)) return executeRunnerStep(step, host, context);
   if (step.action === 'snapshot') return saveSnapshot(host.host, context);
   if (!isHostStep(step)) {
     // The way to a new server's kubectl is known only once its service has been observed.
@@ -47,11 +47,12 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   return hosts.executeStep(host.host, step, current, like?.host ?? null);
 }
 
-async function saveSnapshot(server: Host, { clients, notes }: StepContext): Promise<StepResult> {
+async function saveSnapshot(server: Host, { clients, notes, snapshots }: StepContext): Promise<StepResult> {
   const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name);
   if (result.kind === 'failed') return failed(result.reason);
   const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
   const message = `An etcd snapshot was saved on ${server.name}: ${result.location}.${pruning}`;
+  snapshots.push(`${server.name}:${result.location}`);
   notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
   return OK;
 }

@@ -80,6 +80,7 @@ class ClusterRun {
   readonly #steps: PlannedStep[] = [];
   readonly #failures: RunFailure[] = [];
   readonly #notes: Note[] = [];
+  readonly #snapshots: string[] = [];
   /** Hosts whose step failed. A rollback starts with none. */
   readonly #skipped = new Set<string>();
   #rollback: readonly string[] | null = null;
@@ -167,6 +168,7 @@ class ClusterRun {
     let retryDeadline: number | null = null;
     let isFresh = true;
     while (this.#cleanup.continues) {
+      if (this.#skipped.size > 0 && this.#policy.afterFailure === 'halts') break;
       next = await this.#admit(nextSteps(this.#state));
       const current = next.steps.filter(({ host }) => !this.#skipped.has(host));
       if (current.length > 0) {
@@ -336,6 +338,9 @@ class ClusterRun {
       holdsLock,
       observations,
       notes: this.#notes,
+      snapshots: this.#snapshots,
+      verifyLock: () => this.#verifyLock(),
+      signal: this.#options.signal,
     });
   }
 

@@ -2,19 +2,32 @@ import pLimit, { type LimitFunction } from 'p-limit';
 import type { ClusterApi } from '../cluster/cluster.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
+import type { StepResult } from '../operations/step-result.js';
 import type { DoneStep, HostObservation, LastAppliedRecord, Observation } from '../state/observation.js';
 import { valueOr } from '../state/observation.js';
 import { type Desired, hostsToContact } from '../state/state.js';
 import { observeEndpoints } from './endpoints.js';
 
+/** One run of the operator's command. */
+export interface CommandRequest {
+  readonly host: Host;
+  /** The target of an upgrade. */
+  readonly version: string | null;
+  readonly timeoutSeconds: number;
+  /** Stops the command. */
+  readonly signal: AbortSignal;
+}
+
 /** A run's access to the hosts, the cluster and the clock. */
 export interface Clients {
   readonly hosts: Hosts;
   readonly cluster: ClusterApi;
+  readonly runCommand?: ((request: CommandRequest) => Promise<StepResult>) | undefined;
   /** How many hosts are observed or changed at the same time. */
   readonly parallelism?: number;
   /** Receives a description of slow work. */
   readonly onWait?: (text: string) => void;
+  readonly debug?: (text: string) => void;
   /** Milliseconds since 1970. */
   readonly clock: () => number;
   /** Returns early when the run is cancelled. */
@@ -36,6 +49,7 @@ export async function observe(
   done: readonly DoneStep[] = [],
   known: ReadonlyMap<string, HostObservation> = new Map(),
 ): Promise<Observation> {
+  const time = clients.clock();
   const limit = hostLimit(clients);
   const entries = hostsToContact(desired).map(({ host }) => host);
   const former = new Set(desired.hosts.flatMap(({ host, listedAt }) => (listedAt === undefined ? [] : host.name)));
@@ -67,7 +81,7 @@ export async function observe(
     await clients.sleep(PROPAGATION_MILLISECONDS);
     servers = await observeServers();
   }
-  const observed = { isLive: true, hosts, servers, done };
+  const observed = { isLive: true, time, hosts, servers, done };
   return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts, clients.sleep) };
 }
 

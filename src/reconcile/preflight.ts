@@ -12,6 +12,7 @@ import {
   checkDiskSpace,
   checkVersionSkew,
 } from '../preflight/hosts.js';
+import { checkMaintenance } from '../preflight/maintenance.js';
 import { checkPorts, type Route, routesOf } from '../preflight/ports.js';
 import { canProbe, Scope } from '../preflight/scope.js';
 import { checkImages, checkTokens, type Start } from '../preflight/starts.js';
@@ -49,12 +50,16 @@ export function isFullyBlocked({ input, intent, observed }: Assessment, plan: Cl
 export async function runPreflight(scope: Scope, clients: Clients, { builds = false } = {}): Promise<Preflight> {
   // While the API is down, the plan only has steps that restore it.
   if (scope.facts.members.identity === null) return NOT_RUN;
+  const ofMaintenance = checkMaintenance(scope);
+  // An upgrade's build replaces the image in use, which the next playbook run would start.
+  const mayBuild = builds && !isBlocked({ ran: true, results: evaluate(scope, ofMaintenance) });
   const probed =
     scope.changing.length === 0
       ? []
-      : await Promise.all([checkHosts(scope, clients, builds), checkPods(scope, clients)]);
+      : await Promise.all([checkHosts(scope, clients, mayBuild), checkPods(scope, clients)]);
   const results = evaluate(scope, [
     ...checkMembership(scope),
+    ...ofMaintenance,
     ...probed.flat(),
     ...(await checkNewJoinUrls(scope, clients)),
     ...checkClientEndpoints(scope),
@@ -124,8 +129,10 @@ async function inspectStarts(scope: Scope, clients: Clients, builds: boolean): P
     const found: Start[] = [];
     for (const step of steps.filter((each) => each === steps.find(({ role }) => role === each.role))) {
       const template = step.action === 'prepare-service' ? scope.templateOf(step) : null;
-      const evidence = await clients.hosts.inspectStart(host.host, { step, versions, builds, progress }, template);
-      found.push({ host, role: step.role, evidence });
+      const version = step.action === 'restart-service' ? step.version : undefined;
+      const request = { step, versions: version === undefined ? versions : [version], builds, progress };
+      const evidence = await clients.hosts.inspectStart(host.host, request, template);
+      found.push({ host, role: step.role, version, evidence });
     }
     return found;
   });

@@ -13,8 +13,9 @@ export interface RunPolicy {
   /**
    * After a failed step, and once the other hosts have no step left: whether it still `waits` for refusals to clear,
    * `ends`, or `rolls-back` unfinished role changes. A failed host may be out of service, so a rollback must not wait.
+   * A run that `halts` takes no further step on any host.
    */
-  readonly afterFailure: 'waits' | 'ends' | 'rolls-back';
+  readonly afterFailure: 'waits' | 'ends' | 'rolls-back' | 'halts';
 }
 
 export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
@@ -52,6 +53,13 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     recordsPendingWork: false,
     recordsOutcome: false,
     afterFailure: 'waits',
+  },
+  maintenance: {
+    runsPreflight: true,
+    needsConfirmation: true,
+    recordsPendingWork: false,
+    recordsOutcome: false,
+    afterFailure: 'halts',
   },
   drift: {
     runsPreflight: false,

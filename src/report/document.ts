@@ -173,7 +173,11 @@ function comparedWith({ plan, isWorkTree }: RunReport): string {
   const short = (commit: string): string => commit.slice(0, 12);
   const bases = new Set(clusters.map((cluster) => cluster.base));
   const against =
-    base !== null ? ` and compared with ${short(base)}` : bases.size > 1 ? '' : ', with no base commit to compare with';
+    base !== null
+      ? ` and compared with ${short(base)}`
+      : bases.size > 1 || clusters.some(({ cluster }) => !cluster.readable)
+        ? ''
+        : ', with no base commit to compare with';
   const source = isWorkTree ? 'from the working tree' : `at ${short(head)}`;
   const offline = observed
     ? ''

@@ -118,6 +118,7 @@ function stepValue(step: PlannedStep, observed: boolean): string | null {
   if (step.action === 'write-role') return step.role === 'nobody' ? '' : step.role;
   if (step.action === 'clean-node') return step.of === 'removal' ? 'stale' : 'server';
   if (step.action === 'set-datastore-aside') return 'db';
+  if ('version' in step) return step.version ?? null;
   if ('url' in step) return step.url;
   // An offline plan has only placeholders for cluster IDs and member names.
   if (!observed) return null;

@@ -2,6 +2,7 @@ import type { Fitness } from '../fitness/fitness.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Explanation } from '../fleet/explain.js';
 import type { Plan } from '../plan/plan.js';
+import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import type { FleetStatus } from '../status/status.js';
 
 /** The only input for the check run, job summary, terminal report and outputs. */
@@ -34,6 +35,7 @@ export interface RunReport {
   readonly explanation: Explanation | null;
   /** What a run in recover mode was asked to do. */
   readonly recovery?: { readonly host: string; readonly snapshot: string | null; readonly abandons: boolean };
+  readonly maintenance?: MaintenanceRequest;
   /** The result of status mode, whose plan has no clusters. */
   readonly status?: FleetStatus;
 }

@@ -8,6 +8,7 @@ import { type Line, lineText } from './block.js';
 import { addsServer, describeChanges, hostsOf } from './changes.js';
 import { groupFindings } from './findings.js';
 import { availability, disruption, minutesOf } from './impact.js';
+import { describeMaintenance, maintenanceSummary } from './maintenance.js';
 import { preflightSummary } from './preflight.js';
 import { describeRecovery, recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
@@ -34,7 +35,11 @@ export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[]
   }
   const failed = report.failures.length > 0 || report.cancelled;
   const warnings = warningOf(plan);
-  const { recovery } = report;
+  const { recovery, maintenance } = report;
+  if (maintenance !== undefined) {
+    if (!report.isFinished || failed) return [describeMaintenance(maintenance, plan), ...progress(report, plan)];
+    return maintenanceSummary(report, maintenance, plan, warnings);
+  }
   if (recovery !== undefined) {
     if (!report.isFinished || failed) return [describeRecovery(recovery, plan), ...progress(report, plan)];
     return recoverySummary(report, recovery, plan, refusals.length > 0 ? warnings : []);
@@ -112,7 +117,7 @@ function explainNoSteps({ plan, sameInventory }: RunReport, { cluster, base, cha
     ({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${count(hosts.length, 'host')}`,
   );
   if (versions.length > 0)
-    return `No role changes. The k3s version (${formatList(versions)}) is left to your playbook.`;
+    return `No role changes. The k3s version (${formatList(versions)}) is left to "fleet-role upgrade" or your playbook.`;
   if (plan.observed && cluster.controller === true) {
     const exceptions = [...new Set(notes.filter(isHostNote).flatMap(({ hosts }) => hosts))];
     return because(
@@ -143,7 +148,7 @@ function warningOf(plan: ClusterPlan): readonly Line[] {
 }
 
 function progress(
-  { waitsFor, isFinished, failures, cancelled, recovery }: RunReport,
+  { waitsFor, isFinished, failures, cancelled, recovery, maintenance }: RunReport,
   { steps }: ClusterPlan,
 ): readonly string[] {
   const done = steps.filter(({ state }) => state === 'done').length;
@@ -151,7 +156,7 @@ function progress(
   if (isFinished) {
     const [failure] = failures;
     const why = cancelled ? 'The run was cancelled' : `Failed: ${failure?.reason ?? ''}`;
-    const again = recovery === undefined ? 'Apply the same commit' : 'Run the same command';
+    const again = (recovery ?? maintenance) === undefined ? 'Apply the same commit' : 'Run the same command';
     return [sentence(why), `${completed} ${failure?.advice ?? `${again} again to resume.`}`];
   }
   const now = steps.filter(({ state }) => state === 'running').map(describeStep);

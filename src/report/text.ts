@@ -72,7 +72,20 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
         : `Stop the k3s ${role}${stopsPods ? ' and its pods' : ''} on ${host}`,
     seconds: 10,
   },
-  'restart-service': { describe: ({ host, role }) => `Restart the k3s ${role} on ${host}`, seconds: 30 },
+  'restart-service': {
+    describe: ({ host, role, version }) => `Restart the k3s ${role} on ${host}${version ? ` with ${version}` : ''}`,
+    seconds: 30,
+  },
+  'run-command': { describe: ({ host }) => `Run the command for ${host}`, seconds: 60 },
+  'await-deadline': {
+    describe: ({ deadline }) => `Wait for the interrupted step's time limit, ${new Date(deadline).toISOString()}`,
+    seconds: 300,
+  },
+  'record-maintenance': {
+    describe: ({ record: { mode, pending } }) => `Record that the ${mode} has ${count(pending.length, 'node')} to go`,
+    seconds: 1,
+  },
+  'end-maintenance': { describe: () => 'Record the end of the maintenance', seconds: 1 },
   'set-datastore-aside': { describe: ({ host }) => `Move the datastore on ${host} to server/db.demoted`, seconds: 2 },
   'remove-guards': { describe: ({ host }) => `Remove fleet-role's files from ${host}`, seconds: 2 },
   'mark-recovery': { describe: ({ host }) => `Mark the recovery as in progress on ${host}`, seconds: 1 },

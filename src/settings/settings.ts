@@ -11,10 +11,12 @@ import { translateInputs } from './deprecated-inputs.js';
 export interface Settings {
   readonly mode: 'auto' | Mode;
   readonly host: string | null;
-  /** These three apply only to recover. */
+  /** These two apply only to recover. */
   readonly snapshot: string | null;
   readonly confirm: string | null;
   readonly abandon: boolean;
+  /** The shell command that restarts or upgrades one host. */
+  readonly command: string | null;
   /** `owner/name`, a git URL or a path. Null selects the workflow's repository. */
   readonly repository: string | null;
   readonly ref: string | null;
@@ -92,6 +94,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     snapshot: snapshotPath(line('snapshot')),
     confirm: line('confirm'),
     abandon: boolean('abandon', false),
+    command: text('command'),
     repository: line('repository'),
     ref: line('ref'),
     baseRef: line('base-ref'),
@@ -142,8 +145,15 @@ export function readSettings(readInput: (name: string) => string): Settings {
   }
   const misplaced = COMMAND_INPUTS.find((name) => settings[name] && !command?.inputs.includes(name));
   if (misplaced !== undefined) {
-    const modes = modesWhere(({ inputs }) => inputs.includes(misplaced)).join(' or ');
+    const modes = modesWhere(({ inputs }) => inputs.includes(misplaced))
+      .join(', ')
+      .replace(/, (?=\w+$)/, ' or ');
     throw new UserError(`Only ${modes} accepts the input ${misplaced}. Remove it, or use the ${modes} command.`);
+  }
+  if (settings.command !== null && !settings.command.includes('FLEET_ROLE_HOST')) {
+    throw new UserError(
+      'The input command does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. Add an argument such as --limit "$FLEET_ROLE_HOST". In a shell, put the whole command in single quotes.',
+    );
   }
   return settings;
 }

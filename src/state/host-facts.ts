@@ -1,5 +1,6 @@
 import { type Host, type Role, withArticle } from '../fleet/fleet.js';
 import type { Action, ClusterAction } from '../operations/step.js';
+import { startsService } from '../operations/step-properties.js';
 import type { MemberState, Members } from './members.js';
 import { memoize } from './memoize.js';
 import {
@@ -176,7 +177,7 @@ export class HostFacts {
 
   /** This run has started or restarted k3s here. */
   get wasStarted(): boolean {
-    return this.did('start-service') || this.did('restart-service');
+    return stepsByHost(this.#state.observed.done).get(this.name)?.some(startsService) === true;
   }
 
   /** An earlier run or this one has stopped or started k3s here, and has not seen the node work since. */
@@ -232,7 +233,13 @@ export class HostFacts {
   get drain(): ClusterAction & { readonly action: 'drain' } {
     // Regrading's cordon ends with its level, when the datastore is set aside.
     const endsRegrading = this.needsMemberRemoval && this.service('server')?.regradeLevel !== undefined;
-    return { action: 'drain', waits: this.#state.intent.drain === 'wait', ...(endsRegrading && { takesCordon: true }) };
+    const waits = this.#state.intent.drain === 'wait';
+    return {
+      action: 'drain',
+      waits,
+      ...(waits && this.isApiReady && { stopsApi: true }),
+      ...(endsRegrading && { takesCordon: true }),
+    };
   }
 
   /** The node needs no drain, or this run drained it and it is still cordoned. */

@@ -1,5 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from '../operations/host-files.js';
+import type { MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { Action } from '../operations/step.js';
 
 /** A value that could not be observed. It never counts as healthy, absent or equal. */
@@ -230,6 +231,7 @@ export interface LastAppliedRecord {
   readonly commit: string;
   readonly repository: string;
   readonly pending?: PendingWork | undefined;
+  readonly maintenance?: MaintenanceRecord | undefined;
 }
 
 /** What runs have left for a later one. Hosts are given by inventory name. */
@@ -257,6 +259,8 @@ export interface UrlProbe {
 export interface Observation {
   /** False for an offline plan, whose state is assumed from the base commit. */
   readonly isLive: boolean;
+  /** When a live observation began, in milliseconds since 1970. */
+  readonly time?: number;
   /** By inventory name, including hosts that are leaving. */
   readonly hosts: ReadonlyMap<string, HostObservation>;
   /** By inventory name, for every host that runs a k3s server. */

@@ -1,4 +1,5 @@
 import { COMMANDS } from '../operations/command-properties.js';
+import type { MaintenanceRequest } from './maintenance-request.js';
 import type { RecoveryRequest } from './recovery-request.js';
 import type { ClusterState, Intent } from './state.js';
 
@@ -7,13 +8,16 @@ export type Run =
   | { readonly kind: 'apply' | 'drift' | 'disable' }
   | { readonly kind: 'rejoin'; readonly host: string | null }
   | { readonly kind: 'rollback'; readonly hosts: readonly string[] }
+  | { readonly kind: 'maintenance'; readonly request: MaintenanceRequest }
   | { readonly kind: 'recovery'; readonly request: RecoveryRequest };
 
 export function runOf({ desired, intent }: Pick<ClusterState, 'desired' | 'intent'>): Run {
   if (intent.recovery !== undefined) return { kind: 'recovery', request: intent.recovery };
+  if (intent.maintenance !== undefined) return { kind: 'maintenance', request: intent.maintenance };
   if (desired.cluster.controller !== true) return { kind: 'disable' };
   if (intent.rollsBack !== undefined) return { kind: 'rollback', hosts: intent.rollsBack };
   const kind = COMMANDS[intent.mode].run;
+  if (kind === 'maintenance') throw new Error(`The ${intent.mode} has no request.`);
   // A recovery gets its request from a first, ordinary observation.
   return kind === 'rejoin' ? { kind, host: intent.host } : { kind: kind === 'recovery' ? 'apply' : kind };
 }

@@ -1,6 +1,7 @@
 import type { HostPairs } from '../fleet/diff/causes.js';
 import type { Cluster, Host, Role } from '../fleet/fleet.js';
 import type { Mode } from '../operations/command-properties.js';
+import type { MaintenanceRequest } from './maintenance-request.js';
 import type { Observation } from './observation.js';
 import type { RecoveryRequest } from './recovery-request.js';
 
@@ -29,10 +30,12 @@ export interface Desired {
 /** The options and context of a run that do not come from the inventory. */
 export interface Intent {
   readonly mode: Mode;
-  /** The inventory name of the host to rejoin, or to recover from. */
+  /** The HOST argument, an inventory name. */
   readonly host: string | null;
   /** Set in recover mode. */
   readonly recovery?: RecoveryRequest;
+  /** Set for a restart or an upgrade. */
+  readonly maintenance?: MaintenanceRequest;
   /** Restart servers one at a time to activate their guards. */
   readonly rollout: boolean;
   /** Also restart agents whose guards are not active. */

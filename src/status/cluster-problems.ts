@@ -3,12 +3,14 @@ import type { NoteCode, RefusalCode } from '../operations/refusal.js';
 import { APPLY, quoteCommands, STATUS } from '../operations/remedy.js';
 import { createDirectory, readLog, restartService, saveSnapshot } from '../plan/host-commands.js';
 import { listOf, namesOf } from '../plan/host-names.js';
+import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
 import { notesOf } from '../plan/notes.js';
 import { adviseOutage, hostsWithLeftoverGuards } from '../plan/outage.js';
 import { supersededNotes } from '../plan/recovery/notes.js';
 import { advisePending, checkRecoveries } from '../plan/recovery/superseded.js';
 import { clusterBlockers } from '../plan/rules/blockers.js';
 import type { Facts } from '../state/facts.js';
+import { maintenanceOf } from '../state/maintenance.js';
 import { valueOr } from '../state/observation.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { isObserved, membershipOf, votersToStart } from '../state/voters.js';
@@ -149,7 +151,12 @@ const checkLock: Check = ({ members }, readings, { lock }) => {
   return [warning('locked', [], message, { kind: 'wait' }, STATUS)];
 };
 
-const checkVersions: Check = ({ hosts }, _readings, { versions }) => {
+const checkMaintenance: Check = (facts) =>
+  maintenanceNotes(facts).map((note) => ({ ...refusalError(note), severity: 'warning' }));
+
+const checkVersions: Check = (facts, _readings, { versions }) => {
+  if (maintenanceOf(facts)?.mode === 'upgrade') return [];
+  const { hosts } = facts;
   const differences = hosts.flatMap(({ name, node, host: { k3sVersion: declared } }) => {
     const running = node?.version ?? versions.get(name);
     if (!declared || !running || !versionsDiffer(declared.text, running)) return [];
@@ -159,7 +166,7 @@ const checkVersions: Check = ({ hosts }, _readings, { versions }) => {
     warning(
       'version-differs',
       namesOf(group),
-      `${cause} on ${listOf(group)}. An apply does not upgrade k3s. Run your playbook once the cluster is healthy.`,
+      `${cause} on ${listOf(group)}. An apply does not upgrade k3s. Once the cluster is healthy, run "fleet-role upgrade": with --command under systemd, or after your playbook has updated .env under Compose.`,
     ),
   );
 };
@@ -172,6 +179,7 @@ const CHECKS: readonly Check[] = [
   checkUnlisted,
   checkSnapshot,
   checkAdoption,
+  checkMaintenance,
   checkVersions,
 ];
 

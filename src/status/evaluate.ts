@@ -1,3 +1,4 @@
+import { isWritingCommand } from '../operations/remedy.js';
 import { hostsWithLeftoverGuards } from '../plan/outage.js';
 import type { Problem } from '../problem.js';
 import { Facts } from '../state/facts.js';
@@ -50,7 +51,7 @@ export function evaluateStatus(
 /** The commands that change hosts need fleet-role to be enabled. */
 function afterEnabling(problem: StatusProblem): StatusProblem {
   const { message, remedy } = problem;
-  if (!remedy.actions.some(({ kind }) => ['apply', 'rejoin', 'recover'].includes(kind))) return problem;
+  if (!remedy.actions.some(isWritingCommand)) return problem;
   return {
     ...problem,
     message: message.replace(/[.:]?$/, ' (commit fleet_role_enabled: true first)$&'),

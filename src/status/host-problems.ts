@@ -1,8 +1,10 @@
 import { APPLY } from '../operations/remedy.js';
+import { checkDeadline } from '../plan/maintenance/unfinished.js';
 import { accessFault, faultOf } from '../plan/repairs.js';
 import { hostBlocker } from '../plan/rules/blockers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { maintenanceOf } from '../state/maintenance.js';
 import { mayBeServer, sqliteOwners } from '../state/voters.js';
 import { type ClusterReadings, error, errorOf, refusalError, type StatusProblem, warning } from './status.js';
 
@@ -14,7 +16,7 @@ function checkHealth(facts: Facts, host: HostFacts): StatusProblem | null {
   return fault && errorOf(fault.code, [host.name], fault);
 }
 
-function checkInterruptedChange(host: HostFacts): StatusProblem | null {
+function checkInterruptedChange(facts: Facts, host: HostFacts): StatusProblem | null {
   const { name } = host;
   const fix = 'Unless an apply is in progress, run:';
   const isFenced = (host.current?.roleFile ?? host.desiredRole) !== host.desiredRole;
@@ -24,7 +26,7 @@ function checkInterruptedChange(host: HostFacts): StatusProblem | null {
       : `The removal of ${name} from etcd has been requested.`;
     return error('pending-change', [name], `${cause} ${fix}`, APPLY);
   }
-  return host.isCordonedByUs
+  return host.isCordonedByUs && !maintenanceOf(facts)?.pending.includes(name)
     ? warning('left-cordoned', [name], `fleet-role has cordoned ${name}. ${fix}`, APPLY)
     : null;
 }
@@ -44,5 +46,9 @@ export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostF
     const fault = accessFault(facts, host);
     return fault && errorOf(fault.code, [host.name], fault);
   }
-  return checkHealth(facts, host) ?? checkInterruptedChange(host) ?? checkObstacle(host);
+  const fault = checkHealth(facts, host);
+  const inProgress = checkDeadline(facts).find(({ hosts }) => hosts.includes(host.name));
+  if (fault !== null && inProgress !== undefined)
+    return refusalError({ ...inProgress, message: `${host.name} is out of service. ${inProgress.message}` });
+  return fault ?? checkInterruptedChange(facts, host) ?? checkObstacle(host);
 }

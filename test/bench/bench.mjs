@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { benchFleet } from './bench-fleet.mjs';
+import { benchRestart } from './bench-restart.mjs';
 
 const RUNS = 5;
 const bundle = fileURLToPath(new URL('../../dist/index.js', import.meta.url));
@@ -84,6 +85,7 @@ try {
     limit('Seconds for the status of five hosts', status, 5);
     limit('Seconds added by preflight', preflight, 10);
     limit('Seconds of fixed waits in a move', waits, 20);
+    limit('Seconds per node beyond the drain and the restart', await benchRestart(), 15);
   } else {
     console.log('The fleet cases were skipped because Docker is not running. Run .ci/install.sh first.');
   }

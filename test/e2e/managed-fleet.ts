@@ -59,6 +59,11 @@ export class ManagedFleet {
     return this.#write(`host_vars/${this.fleet.calls(name)}.yml`, stringify(variables));
   }
 
+  /** Adds a file outside the inventory in the next commit. */
+  addFile(path: string, text: string): Promise<void> {
+    return this.#write(join('..', path), text);
+  }
+
   async git(...args: readonly string[]): Promise<string> {
     const author = ['-c', 'user.name=a', '-c', 'user.email=a@example.org'];
     return (await command('git', ['-C', this.#folder, ...author, ...args])).trim();

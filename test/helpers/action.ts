@@ -22,6 +22,8 @@ export interface RunActionOptions {
   readonly apiUrl?: string;
   /** Kills the main step once its log satisfies this predicate. The post step still runs. */
   readonly killWhen?: (log: string) => boolean;
+  /** Receives the main step's output as it arrives. */
+  readonly onOutput?: (text: string) => void;
   /** The signal that `killWhen` sends, once. Default: SIGKILL. */
   readonly signal?: NodeJS.Signals;
   /** Whether to run the post step. Default: only with `killWhen`. */
@@ -67,7 +69,7 @@ export async function runAction(options: RunActionOptions): Promise<ActionResult
       ...(await inputsOf(options)),
       ...(options.event === undefined ? {} : await eventOf(options, options.event, file('event.json'))),
     };
-    const main = await runBundle(environment, base, options.killWhen, options.signal);
+    const main = await runBundle(environment, base, options);
     if (options.post ?? options.killWhen !== undefined) {
       const state = parseCommandFile(await readFile(file('GITHUB_STATE'), 'utf8'));
       const saved = Object.fromEntries(Object.entries(state).map(([name, value]) => [`STATE_${name}`, value]));
@@ -114,13 +116,15 @@ async function eventOf(options: RunActionOptions, event: ActionEvent, path: stri
 async function runBundle(
   env: Record<string, string>,
   cwd: string,
-  killWhen?: (log: string) => boolean,
-  signal: NodeJS.Signals = 'SIGKILL',
+  { killWhen, onOutput, signal = 'SIGKILL' }: RunActionOptions = {},
 ): Promise<Pick<ActionResult, 'exitCode' | 'log'>> {
   const child = spawn(process.execPath, [join(ROOT, 'dist/index.js')], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
   let log = '';
   for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', (text: string) => (log += text));
+    stream.setEncoding('utf8').on('data', (text: string) => {
+      log += text;
+      onOutput?.(text);
+    });
   const closed = new Promise<number | null>((resolve, reject) => child.on('error', reject).on('close', resolve));
   while (killWhen !== undefined && child.exitCode === null && child.signalCode === null) {
     if (!child.killed && killWhen(log)) child.kill(signal);

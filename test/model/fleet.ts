@@ -42,6 +42,8 @@ export interface Machine {
   readonly dialled?: { readonly host: string; readonly answered: boolean };
   /** The identity of the cluster whose CA the agent trusts. The default is the managed cluster. */
   readonly trusts?: number;
+  /** k3s's versions, and how often it has started. Left out where states are enumerated. */
+  readonly k3s?: { readonly installed: string; readonly running: string; readonly starts: number };
 }
 
 /** `off`: stopped, and not started at boot. `loops`: in a crash loop. `waits`: an agent whose URL does not answer. */
@@ -173,6 +175,13 @@ function isHeld(machine: Machine, role: Role): boolean {
 
 /** Starts k3s in a role. The effect is the same for an operator, a reboot, a restart policy and fleet-role. */
 export function start(state: State, name: string, role: Role): State {
+  const after = launch(state, name, role);
+  const { k3s, [role]: before } = machineOf(state, name);
+  if (k3s === undefined || before === 'runs' || !isActive(machineOf(after, name)[role])) return after;
+  return withMachine(after, name, { k3s: { ...k3s, running: k3s.installed, starts: k3s.starts + 1 } });
+}
+
+function launch(state: State, name: string, role: Role): State {
   const machine = machineOf(state, name);
   if (machine[role] === 'absent' || machine[role] === 'waits') return state;
   if (machine.systemd && machine[role] === 'runs') return state;

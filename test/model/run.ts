@@ -197,7 +197,7 @@ export function observeHost(state: State, name: string): HostObservation {
     const common = {
       state: SERVICE_STATES[machine[role]],
       restarts: 0,
-      instance: '',
+      instance: machine.k3s && isActive(machine[role]) ? `${name} ${machine.k3s.starts}` : '',
       ...(machine[role] === 'loops' && { restarts: 40, isCrashLooping: true }),
     };
     if (!machine.systemd) return { ...common, name: role, guarded: role === 'agent' || machine.guarded };
@@ -262,7 +262,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
     learner: !votes,
   }));
   const nodes = Object.entries(state.nodes).map(([name, node]) => {
-    const { server, at, data, systemd } = machineOf(state, name);
+    const { server, at, data, systemd, k3s } = machineOf(state, name);
     // Ready outlasts the kubelet for a while. Server containers show that stale value.
     const isServing = at === 'up' && server === 'runs' && (!systemd || data?.cluster === cluster);
     const ready = isServing || hasKubelet(state, name);
@@ -276,7 +276,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
         removalRequested: node.removalRequested,
         previouslyRemoved: node.previouslyRemoved,
         hasServerMetadata: node.hasServerMetadata,
-        version: null,
+        version: k3s?.running ?? null,
       },
     ] as const;
   });
@@ -419,6 +419,11 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'sync-taints':
     case 'reset-node-password':
       return settle(state);
+    case 'run-command':
+    case 'await-deadline':
+    case 'record-maintenance':
+    case 'end-maintenance':
+      throw new Error(`The executor carries out ${step.action} itself.`);
     default:
       return assertNever(step);
   }

@@ -386,6 +386,11 @@ export class Fleet {
     return status === 200 && /^[{[]/.test(body) ? JSON.parse(body) : null;
   }
 
+  /** One attempt to create an object through one server. Returns whether the server acknowledged it. */
+  async tryCreate(path: string, object: object, through: string): Promise<boolean> {
+    return (await this.#request('POST', path, through, object)).status === 201;
+  }
+
   /** Creates an object in the collection at `path`, unless it exists. */
   async create(path: string, object: object): Promise<void> {
     await this.#requestAny('POST', path, object, 409);

@@ -15,15 +15,18 @@ on:
       mode:
         description: status and dry-run test access and change nothing
         type: choice
-        options: [status, dry-run, apply, rejoin]
+        options: [status, dry-run, apply, rejoin, restart, upgrade]
         default: status
       host:
-        description: Server to rejoin
+        description: Server to rejoin, or the only node to restart or upgrade
       rollout:
         description: Restart nodes to activate guards and join URLs
         type: boolean
       force:
         description: Remove unreachable servers from etcd
+        type: boolean
+      abandon:
+        description: Give up an unfinished restart or upgrade
         type: boolean
 
 permissions:
@@ -60,5 +63,6 @@ jobs:
           host: ${{ inputs.host }}
           rollout: ${{ inputs.rollout || false }}
           force-unreachable: ${{ inputs.force || false }}
+          abandon: ${{ inputs.abandon || false }}
           ssh-private-key: ${{ secrets.FLEET_SSH_KEY }}
           ssh-known-hosts: ${{ vars.FLEET_KNOWN_HOSTS }}

@@ -53,18 +53,28 @@ async function inspectImage(
   const source = field('source') === 'build' ? 'build' : 'pull';
   const exists = field('id') !== '';
   const version = exists ? installedVersion(field('version')) : unknown('its image does not exist yet');
-  // Compose never rebuilds an image, so that of an unused role misses upgrades. An image in use is left alone.
+  // Compose never rebuilds an image, so that of an unused role misses upgrades. Only an upgrade replaces one in use.
   const isUnused = current?.role !== step.role && current?.imageName !== field('image');
   const differs = versions.length > 0 && versions.every((each) => versionsDiffer(each, valueOr(version, '')));
   return known({
     image: {
       name: field('image'),
       source,
-      state: !exists ? 'missing' : source === 'build' && isUnused && differs ? 'stale' : 'ready',
+      state: !exists
+        ? 'missing'
+        : differs && ((source === 'build' && isUnused) || isPinnedUpgrade(project, step))
+          ? 'stale'
+          : 'ready',
       version,
       command: composeCommand(host, project, source, service),
       error: null,
     },
     token: parseTokenDigest(result.stdout, 'token', `the service ${service} does not take it from K3S_TOKEN`),
   });
+}
+
+/** With another pin in .env, a build would only replace the image in use by a wrong one. */
+function isPinnedUpgrade({ env }: Project, step: StartRequest['step']): boolean {
+  if (step.action !== 'restart-service' || step.version === undefined) return false;
+  return !versionsDiffer(env.findLast(({ name }) => name === 'K3S_VERSION')?.value ?? '', step.version);
 }

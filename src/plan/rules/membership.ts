@@ -143,12 +143,16 @@ export function checkMemberRemoval(facts: Facts, host: HostFacts): Refusal | nul
   return firstRefusal((facts.rules ?? SAFETY_RULES).leave, facts, host);
 }
 
+/** Why the other members cannot spare this healthy voter now; null if they can. */
+export function checkVoterRestart(facts: Facts, host: HostFacts): Refusal | null {
+  return firstRefusal([requireQuorum, requireNoPendingChange, requireHealthyVoters], facts, host);
+}
+
 /** Why this server may not restart now to activate its guards; null if it may. */
 export function checkServerRestart(facts: Facts, host: HostFacts): Refusal | null {
   const { length } = facts.members.voters;
   if (!host.isHealthyVoter) return null;
-  if (length > 2 || facts.state.intent.rollout)
-    return firstRefusal([requireQuorum, requireNoPendingChange, requireHealthyVoters], facts, host);
+  if (length > 2 || facts.state.intent.rollout) return checkVoterRestart(facts, host);
   const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${length === 1 ? 'one server' : 'two servers'}. Run this once with rollout: true when a short outage is acceptable.`;
   return refuse('guards', host, message, ROLLOUT);
 }

@@ -1,6 +1,6 @@
 // The real kubelet and containerd of a fleet with workloads.
 
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { COMPONENT_KUBECONFIG } from './kubernetes.mjs';
@@ -12,6 +12,12 @@ const run = promisify(execFile);
 const SOCKET = '/run/k3s/containerd/containerd.sock';
 const CONFIG = `${HOME}/k3s/config`;
 
+/** A kubelet accepts another version to report only if it differs in the suffix, such as the k3s revision. */
+export function kubeletVersion() {
+  const own = () => execFileSync(`${HOME}/bin/kubelet`, ['--version'], { encoding: 'utf8' }).trim().split(' ').at(-1);
+  return process.env.STAND_IN_VERSION ?? `${own()}+k3s1`;
+}
+
 export async function startKubelet() {
   superviseProgram('containerd', { config: `${CONFIG}/containerd.toml` });
   await run('mount', ['--make-rshared', '/var/lib/kubelet']);
@@ -21,6 +27,7 @@ export async function startKubelet() {
   const staticPods = `${DATA}/agent/pod-manifests`;
   mkdirSync(staticPods, { recursive: true });
   const flags = {
+    version: kubeletVersion(),
     'pod-manifest-path': staticPods,
     config: `${CONFIG}/kubelet.yaml`,
     kubeconfig: COMPONENT_KUBECONFIG,

@@ -1,13 +1,13 @@
 // Dispatches k3s's subcommands.
 
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { runAgent } from './agent.mjs';
 import { startHollowNode } from './hollow-node.mjs';
-import { startKubelet } from './kubelet.mjs';
+import { kubeletVersion, startKubelet } from './kubelet.mjs';
 import { addPodInterfaces, startVpn } from './network.mjs';
 import { shutDown } from './processes.mjs';
 import { runServer } from './server.mjs';
-import { args, command, fatal, HAS_WORKLOADS, HOME, log, program, RELEASE } from './settings.mjs';
+import { args, command, fatal, HAS_WORKLOADS, log, program, RELEASE } from './settings.mjs';
 import { runSnapshotCommand } from './snapshot-command.mjs';
 
 async function runNode(run) {
@@ -22,8 +22,7 @@ async function runNode(run) {
 
 /** k3s has the version that its Node reports, which with workloads is that of the real kubelet. */
 function version() {
-  if (!HAS_WORKLOADS) return RELEASE.version;
-  return execFileSync(`${HOME}/bin/kubelet`, ['--version'], { encoding: 'utf8' }).trim().split(' ').at(-1);
+  return HAS_WORKLOADS ? kubeletVersion() : RELEASE.version;
 }
 
 const commands = {

@@ -1,0 +1,63 @@
+import { failed, OK, type StepResult } from '../operations/step-result.js';
+import { type Known, known } from '../state/observation.js';
+import { abbreviate, isFinished, keyOf, WORKFLOW_LABEL } from '../state/workloads.js';
+import { minutes } from './lock.js';
+import type { ClusterOptions } from './options.js';
+import { query, runQuery } from './query.js';
+import type { Servers } from './servers.js';
+import { podQuery, READY_FIELD } from './workloads.js';
+
+const POLL_SECONDS = 5;
+const API_OUTAGE_SECONDS = 60;
+const PODS = podQuery(`--selector=${WORKFLOW_LABEL}`);
+const NODES = query(['nodes'], { name: '.metadata.name', ready: READY_FIELD }, (cells) => cells);
+
+/**
+ * In ARC's Kubernetes mode, a job's steps run through a connection to any one of the API servers. This waits for a
+ * moment without such jobs. A busy cluster may have none, so at the timeout it is enough that the first ones have ended.
+ */
+export async function awaitWorkflowPods(servers: Servers, node: string, options: ClusterOptions): Promise<StepResult> {
+  const { clock, sleep, signal, progress, drainTimeoutSeconds } = options;
+  const startedAt = clock();
+  let lastResponse = startedAt;
+  let first: readonly string[] | undefined;
+  for (; !signal.aborted; await sleep(POLL_SECONDS * 1000)) {
+    const pods = await listWorkflowPods(servers, options.runner);
+    if (pods.kind === 'unknown') {
+      if (clock() - lastResponse < API_OUTAGE_SECONDS * 1000) continue;
+      return failed(`Could not list the cluster's workflow pods: ${pods.why}.`);
+    }
+    if (pods.value.length === 0) return OK;
+    lastResponse = clock();
+    first = (first ?? pods.value).filter((pod) => pods.value.includes(pod));
+    const waited = (clock() - startedAt) / 1000;
+    const jobs = `jobs that may use the API server on ${node}`;
+    if (waited < drainTimeoutSeconds) {
+      progress(`Waiting for ${jobs} (${minutes(waited)}): ${abbreviate(pods.value)}.`);
+    } else if (first.length > 0) {
+      return failed(
+        `After ${minutes(waited)}, there were still ${jobs}: ${abbreviate(first)}. Retry when they have finished, or increase drain-timeout.`,
+      );
+    } else {
+      progress(
+        `Continuing after drain-timeout, despite newer ${jobs}: ${abbreviate(pods.value)}. Check their results.`,
+      );
+      return OK;
+    }
+  }
+  return failed('The run was cancelled during the drain.');
+}
+
+/** Leaves out this run's own job and the pods of lost nodes, because neither would end. */
+async function listWorkflowPods(servers: Servers, own: readonly string[]): Promise<Known<readonly string[]>> {
+  const pods = await runQuery(servers, PODS);
+  if (pods.kind === 'unknown') return pods;
+  const running = pods.value.filter(
+    (pod) => !isFinished(pod) && !own.includes(pod.name) && !own.includes(pod.labels[WORKFLOW_LABEL] ?? ''),
+  );
+  if (running.length === 0) return known([]);
+  const nodes = await runQuery(servers, NODES);
+  if (nodes.kind === 'unknown') return nodes;
+  const live = new Set(nodes.value.filter(({ ready }) => ready === 'True').map(({ name }) => name));
+  return known(running.filter(({ node }) => live.has(node)).map(keyOf));
+}

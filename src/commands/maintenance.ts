@@ -1,0 +1,59 @@
+import { UserError } from '../errors.js';
+import type { MaintenanceMode } from '../operations/maintenance-record.js';
+import type { Assessment } from '../reconcile/assess.js';
+import type { RunReport } from '../report/run.js';
+import { formatList } from '../report/text.js';
+import { type FleetRun, hasMaintenance, reconcileFleet } from './apply.js';
+import { type CommandContext, requireHost } from './context.js';
+import { runOperatorCommand } from './operator-command.js';
+
+const ADVICE = 'Fix the cause and run the same command again. It continues without restarting the finished nodes.';
+
+/** Restarts or upgrades the nodes of the managed clusters, one at a time. */
+export async function maintain(mode: MaintenanceMode, context: CommandContext): Promise<RunReport> {
+  requireHost(context);
+  const { settings, repository, io } = context;
+  const { host, command, abandon: abandons, stepTimeout: timeoutSeconds } = settings;
+  const inputs = managedClusters(context);
+  const withoutToken = hostsWithoutToken(context);
+  const maintenance = { mode, host, usesCommand: command !== null, abandons, timeoutSeconds, withoutToken };
+  const intent = { ...context.intent, maintenance, rollout: false, rolloutAgents: false, forceUnreachable: false };
+  let run: FleetRun = {
+    advice: ADVICE,
+    isAllOrNothing: !abandons,
+    ...(!abandons && mode === 'restart' && { select: unfinishedClusters }),
+  };
+  if (command !== null && !settings.dryRun && !abandons) {
+    const directory = await repository.checkOut(intent.head);
+    run = { ...run, runCommand: (request) => runOperatorCommand(command, directory, request, io) };
+  }
+  return reconcileFleet({ ...context, inputs, intent }, run);
+}
+
+function managedClusters({ inputs, settings: { host } }: CommandContext): CommandContext['inputs'] {
+  const named = inputs.filter(
+    ({ desired }) => host === null || desired.cluster.hosts.some(({ name }) => name === host),
+  );
+  const managed = named.filter(({ desired }) => desired.cluster.controller !== false);
+  if (managed.length > 0) return managed;
+  const names = formatList(named.map(({ desired }) => desired.cluster.name));
+  throw new UserError(`fleet-role does not manage ${names}. Set fleet_role_enabled: true and apply it first.`);
+}
+
+/** A finished restart leaves no trace. Clusters take turns, so those before an unfinished one have had theirs. */
+function unfinishedClusters(assessments: readonly Assessment[]): readonly Assessment[] {
+  return assessments.slice(Math.max(0, assessments.findIndex(hasMaintenance)));
+}
+
+const K3S_ANSIBLE = /\bk3s\.orchestration\.(?:upgrade|site)\b|\b(?:upgrade|site)\.yml\b/;
+const EXTRA_VARIABLES = /\s(?:-e|--extra-vars)/;
+
+/** k3s-ansible, whose inventories have `api_endpoint`, reads a missing token from the first server. --limit skips that. */
+function hostsWithoutToken({ fleets: { head, inventory }, settings: { command } }: CommandContext): readonly string[] {
+  if (command === null || !inventory || !K3S_ANSIBLE.test(command) || EXTRA_VARIABLES.test(command)) return [];
+  const has = (host: string, variable: string): boolean => inventory.valuesOf(host, variable).length > 0;
+  return head.clusters
+    .flatMap(({ hosts }) => hosts)
+    .filter(({ name, bootstrap }) => !bootstrap && has(name, 'api_endpoint') && !has(name, 'token'))
+    .map(({ name }) => name);
+}

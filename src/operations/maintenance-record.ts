@@ -1,0 +1,30 @@
+export const MAINTENANCE_MODES = ['restart', 'upgrade'] as const;
+export type MaintenanceMode = (typeof MAINTENANCE_MODES)[number];
+
+/** An unfinished restart or upgrade, as the cluster stores it. Hosts are given by inventory name. */
+export interface MaintenanceRecord {
+  readonly mode: MaintenanceMode;
+  /** The HOST argument. */
+  readonly host: string | null;
+  /** The declared k3s versions of an upgrade, separated by commas. */
+  readonly target: string | null;
+  /** The command itself is not stored, because it may contain a secret. */
+  readonly usesCommand: boolean;
+  /** `HOST:PATH` of the etcd snapshot from before the first node. */
+  readonly snapshot: string | null;
+  /** The hosts that are not finished, including the active one. */
+  readonly pending: readonly string[];
+  readonly active: ActiveHost | null;
+}
+
+/** The host whose restart has begun, as it was beforehand. */
+export interface ActiveHost {
+  readonly host: string;
+  readonly instance: string;
+  readonly member: string | null;
+  readonly guarded: boolean;
+  /** Until then, in milliseconds since 1970, the restart or command may be at work. Null once it has returned. */
+  readonly deadline: number | null;
+  /** The attempt failed, so it is repeated even if k3s has restarted. */
+  readonly failed: boolean;
+}

@@ -1,0 +1,141 @@
+import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
+import type { ActiveHost, MaintenanceRecord } from '../../operations/maintenance-record.js';
+import type { Refusal, RefusalCode } from '../../operations/refusal.js';
+import { APPLY, MANUAL, quoteCommands, remedyOf } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { hasActiveGuards } from '../../state/maintenance.js';
+import type { MaintenanceRequest } from '../../state/maintenance-request.js';
+import { abbreviate } from '../../state/workloads.js';
+import { planApply } from '../converge.js';
+import { checkEndState, checkHosts } from '../end-state.js';
+import { disruptionBlocker, hostBlocker } from '../rules/blockers.js';
+import { checkVoterRestart } from '../rules/membership.js';
+import { needsMaintenance, needsUpgrade, targetOf } from './selection.js';
+import { abandon } from './unfinished.js';
+
+const ROLLOUT = { ...APPLY, rollout: true };
+
+function refuse(code: RefusalCode, { name }: HostFacts, message: string, remedy = MANUAL): readonly Refusal[] {
+  return [{ code, message, hosts: [name], remedy }];
+}
+
+export function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {
+  if (isAdopted) return [];
+  const adopt = hosts.some((host) => host.isUp('server') && !host.isUnit('server')) ? ROLLOUT : APPLY;
+  const message = `No apply is on record for ${state.desired.cluster.name}. Adopt it with ${quoteCommands(adopt)}, then run this again.`;
+  return [{ code: 'adoption', message, hosts: [], remedy: remedyOf(adopt) }];
+}
+
+/** A playbook that ran ahead of an apply would change roles without the membership rules. */
+export function checkConverged(facts: Facts, contacted: readonly HostFacts[]): readonly Refusal[] {
+  const { steps, refused } = planApply(facts, contacted);
+  return steps.length === 0 ? refused : [unapplied([...new Set(steps.map(({ host }) => host))])];
+}
+
+function unapplied(hosts: readonly string[]): Refusal {
+  const message = `An apply has work to do on ${abbreviate(hosts)}. Run ${quoteCommands(APPLY)}, then run this again.`;
+  return { code: 'pending-change', message, hosts, remedy: remedyOf(APPLY) };
+}
+
+/** What would stop the run half way through `queue`. */
+export function checkQueue(facts: Facts, request: MaintenanceRequest, queue: readonly HostFacts[]): readonly Refusal[] {
+  return queue
+    .filter((host) => needsMaintenance(host, request))
+    .flatMap((host) => [...checkHost(facts, host), ...checkUpgrade(facts, request, host, queue)].slice(0, 1));
+}
+
+/** Checked before the drain and again after it. */
+export function checkTurn(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const others = facts.hosts.filter((other) => other !== host);
+  const refusals = [...checkHost(facts, host), ...checkEndState(facts, others)];
+  return refusals.length > 0 || !host.isHealthyVoter ? refusals : [checkVoterRestart(facts, host) ?? []].flat();
+}
+
+function checkHost(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const { name, desiredRole: role } = host;
+  const blocker = hostBlocker(facts, host) ?? disruptionBlocker(facts, host);
+  if (blocker?.code === 'old-k3s') {
+    const message = `${name} runs k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. Upgrade it with your provisioning tool.`;
+    return [{ ...blocker, message }];
+  }
+  if (blocker !== null) return [blocker];
+  if (!host.isProvisioned) return checkHosts(facts, [host]);
+  const roles = [host.runningRole, host.current?.roleFile, host.isMember || host.isOnSqlite ? 'server' : 'agent'];
+  if (roles.some((each) => (each ?? role) !== role)) return [unapplied([name])];
+  return role === 'server' ? checkCordons(facts, host) : [];
+}
+
+/** kured and system-upgrade-controller ignore the lock, but cordon a node before they restart it. */
+function checkCordons({ hosts }: Facts, host: HostFacts): readonly Refusal[] {
+  const other = hosts.find(
+    (each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs,
+  );
+  if (other === undefined) return [];
+  const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, or run "kubectl uncordon ${other.host.nodeName}". Then run this again.`;
+  return refuse('cordoned-server', host, message);
+}
+
+function checkUpgrade(
+  facts: Facts,
+  { mode, usesCommand }: MaintenanceRequest,
+  host: HostFacts,
+  queue: readonly HostFacts[],
+): readonly Refusal[] {
+  if (mode !== 'upgrade') return [];
+  const { name, role, k3sVersion: declared } = host.host;
+  const target = targetOf(host);
+  if (target === null) {
+    const variable = declared?.variable ?? 'k3s_version, or the version variable of your playbook,';
+    const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. Set ${variable} to an exact release, such as ${host.node?.version ?? 'v1.34.1+k3s1'}, and commit it.`;
+    return refuse('no-target-version', host, message);
+  }
+  if (!usesCommand && host.isUnit(role)) {
+    const message = `${name} runs k3s under systemd, and fleet-role installs no binary. Set the input command to one that upgrades a single host, such as: ansible-playbook k3s.orchestration.upgrade --limit "$FLEET_ROLE_HOST"`;
+    return refuse('needs-command', host, message);
+  }
+  const finalVersion = (each: HostFacts): string => (queue.includes(each) ? targetOf(each) : each.node?.version) ?? '';
+  const older = facts.hosts.find((each) => each.desiredRole === 'server' && isOlderThan(finalVersion(each), target));
+  if (role === 'server' || older === undefined) return [];
+  const message = `The agent ${name} cannot run ${target} while the server ${older.name} runs ${finalVersion(older)}. Upgrade the servers to that version first.`;
+  return refuse('servers-first', host, message);
+}
+
+/** k3s is known to be the same process as before. */
+export function isUnchanged(host: HostFacts, { instance }: ActiveHost): boolean {
+  return host.isUp(host.host.role) && host.service(host.host.role)?.instance === instance;
+}
+
+export function refuseUnchanged(host: HostFacts): readonly Refusal[] {
+  const message = `k3s did not restart on ${host.name}. A command must restart it, and return only afterwards. Correct that, then run this again.`;
+  return refuse('not-verified', host, message);
+}
+
+export function refuseVersion(host: HostFacts): readonly Refusal[] {
+  const message = `${host.name} runs k3s ${host.node?.version ?? 'of an unknown version'} instead of ${targetOf(host)}. Make sure that the command or the image provides that release, then run this again.`;
+  return refuse('not-verified', host, message);
+}
+
+/** Why a host that has restarted may not be uncordoned. Its health includes the cluster identity. */
+export function checkResult(
+  facts: Facts,
+  request: MaintenanceRequest,
+  host: HostFacts,
+  record: MaintenanceRecord & { readonly active: ActiveHost },
+): readonly Refusal[] {
+  const { name } = host;
+  const unhealthy = checkHosts(facts, [host]);
+  // SSH and Docker can be slower to return from a reboot than k3s is.
+  if (unhealthy.length > 0) return unhealthy.map((each) => ({ ...each, retryable: true }));
+  if (needsUpgrade(host, request)) return refuseVersion(host);
+  const member = facts.members.memberOf(host.host)?.name ?? null;
+  if (member !== record.active.member) {
+    const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${quoteCommands(abandon(record))} and begin again.`;
+    return refuse('not-verified', host, message, remedyOf(abandon(record)));
+  }
+  if (!record.active.guarded || hasActiveGuards(host)) return [];
+  const isContainerAgent = host.desiredRole === 'agent' && !host.isUnit('agent');
+  const restore = isContainerAgent ? '"fleet-role apply --rollout all"' : quoteCommands(ROLLOUT);
+  const message = `The guards are no longer active on ${name}. Make the command keep them, restore them with ${restore}, then run this again.`;
+  return refuse('not-verified', host, message, isContainerAgent ? MANUAL : remedyOf(ROLLOUT));
+}

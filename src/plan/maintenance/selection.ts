@@ -1,0 +1,59 @@
+import { parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
+import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import type { MaintenanceRequest } from '../../state/maintenance-request.js';
+
+// Which hosts a restart or an upgrade covers, and in which order.
+
+/** Null unless the inventory declares an exact release. */
+export function targetOf({ host }: HostFacts): string | null {
+  return parseK3sVersion(host.k3sVersion?.text ?? '')?.text ?? null;
+}
+
+/** An unknown version is never the target. */
+export function needsUpgrade(host: HostFacts, { mode }: MaintenanceRequest): boolean {
+  if (mode !== 'upgrade') return false;
+  const [target, running] = [targetOf(host), parseK3sVersion(host.node?.version ?? '')];
+  return target === null || running === null || versionsDiffer(target, running.text);
+}
+
+export function needsMaintenance(host: HostFacts, request: MaintenanceRequest): boolean {
+  return request.mode === 'restart' || needsUpgrade(host, request);
+}
+
+function serversFirst({ hosts }: Facts, only: string | null): readonly HostFacts[] {
+  const named = hosts.filter(({ name }) => name === (only ?? name));
+  return ['server', 'agent'].flatMap((role) => named.filter(({ desiredRole }) => desiredRole === role));
+}
+
+/** An agent that still awaits its installation is left out, unless it is named. */
+export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly HostFacts[] {
+  return serversFirst(facts, request.host)
+    .filter((host) => request.host !== null || host.node !== null || host.current === null || host.isProvisioned)
+    .filter((host) => needsMaintenance(host, request));
+}
+
+/** The unfinished hosts that the inventory still lists. The active one may be down, so it goes first. */
+export function queueOf(facts: Facts, { pending, active }: MaintenanceRecord): readonly HostFacts[] {
+  const names = new Set(pending);
+  return serversFirst(facts, null)
+    .filter(({ name }) => names.has(name))
+    .toSorted((a, b) => Number(b.name === active?.host) - Number(a.name === active?.host));
+}
+
+/** The fields of the record that identify an invocation. */
+export function invocationOf(
+  facts: Facts,
+  { mode, host, usesCommand }: MaintenanceRequest,
+): Pick<MaintenanceRecord, 'mode' | 'host' | 'target' | 'usesCommand'> {
+  const versions = new Set(serversFirst(facts, host).map((each) => each.host.k3sVersion?.text));
+  return { mode, host, usesCommand, target: mode === 'upgrade' ? [...versions].sort().join(', ') : null };
+}
+
+/** An upgrade may change its means, because its result is checked. A restart cannot stand in for a reboot. */
+export function continuesRecord(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): boolean {
+  const { mode, host, target, usesCommand } = invocationOf(facts, request);
+  const isSameWork = mode === 'upgrade' ? target === record.target : usesCommand === record.usesCommand;
+  return mode === record.mode && host === record.host && isSameWork;
+}

@@ -1,0 +1,183 @@
+import type { ActiveHost, MaintenanceRecord } from '../../operations/maintenance-record.js';
+import type { Refusal } from '../../operations/refusal.js';
+import type { Step, StepAction } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
+import type { MaintenanceRequest } from '../../state/maintenance-request.js';
+import { checkClusterExists, checkEndState } from '../end-state.js';
+import { type NextSteps, SETTLE_AFTER_START } from '../host-steps.js';
+import { clusterBlockers } from '../rules/blockers.js';
+import {
+  checkAdopted,
+  checkConverged,
+  checkQueue,
+  checkResult,
+  checkTurn,
+  isUnchanged,
+  refuseUnchanged,
+  refuseVersion,
+} from './checks.js';
+import {
+  continuesRecord,
+  invocationOf,
+  needsMaintenance,
+  needsUpgrade,
+  queueOf,
+  selectHosts,
+  targetOf,
+} from './selection.js';
+import { describeUnfinished } from './unfinished.js';
+
+/**
+ * Takes one node at a time through a drain, a restart, a check of the result and an uncordon. The record in the cluster
+ * says whose turn it is, so the same invocation continues an interrupted run.
+ */
+export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], request: MaintenanceRequest): NextSteps {
+  const record = maintenanceOf(facts);
+  if (record !== null && request.abandons) return planAbandonment(facts, record);
+  const { done } = facts.state.observed;
+  const blockers = blockersOf(facts);
+  // A server that has just restarted needs time to answer.
+  if (blockers.length > 0)
+    return refuse(blockers.map((each) => (done.length > 0 ? { ...each, retryable: true } : each)));
+  if (request.abandons) return refuse([]);
+  if (record !== null) return planContinuation(facts, request, record);
+  return done.length === 0 ? planBeginning(facts, contacted, request) : refuse(checkFinished(facts, request));
+}
+
+function blockersOf(facts: Facts): readonly Refusal[] {
+  const blockers = clusterBlockers(facts);
+  if (blockers.length > 0) return blockers;
+  return facts.members.identity === null ? checkClusterExists(facts) : checkAdopted(facts);
+}
+
+function refuse(refused: readonly Refusal[]): NextSteps {
+  return { steps: [], refused };
+}
+
+/** One batch. The cluster is observed again after it. */
+function batch(host: string, why: string, ...actions: readonly (StepAction | false)[]): NextSteps {
+  return { steps: actions.flatMap((each): readonly Step[] => (each ? [{ ...each, host, why }] : [])), refused: [] };
+}
+
+/** The host of the steps that concern the whole cluster. */
+function anyServer({ members }: Facts): string {
+  return members.apiServers[0]?.name ?? '';
+}
+
+function reasonFor(host: HostFacts, { mode }: MaintenanceRequest): string {
+  return mode === 'upgrade' ? `The inventory declares k3s ${targetOf(host)}.` : 'A restart was requested.';
+}
+
+function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: MaintenanceRequest): NextSteps {
+  const unconverged = checkConverged(facts, contacted);
+  const queue = selectHosts(facts, request);
+  const refused = unconverged.length > 0 ? unconverged : checkQueue(facts, request, queue);
+  if (refused.length > 0 || queue[0] === undefined) return refuse(refused);
+  const record = {
+    ...invocationOf(facts, request),
+    snapshot: null,
+    pending: queue.map(({ name }) => name),
+    active: null,
+  };
+  // Only five snapshots are kept, so neither a retry nor an agent may displace the one from before an upgrade.
+  return batch(queue[0].name, reasonFor(queue[0], request), queue[0].isHealthyVoter && { action: 'snapshot' }, {
+    action: 'record-maintenance',
+    record,
+  });
+}
+
+function planContinuation(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): NextSteps {
+  if (!continuesRecord(facts, request, record)) return refuse([describeUnfinished(facts, record)]);
+  const queue = queueOf(facts, record);
+  const [host] = queue;
+  if (host === undefined) return batch(anyServer(facts), 'No listed host remains.', { action: 'end-maintenance' });
+  const { active } = record;
+  const deadline = openDeadline(facts);
+  if (deadline !== null)
+    return batch(host.name, 'Work on a host can outlive the run that began it.', {
+      action: 'await-deadline',
+      deadline,
+    });
+  if (active?.host === host.name && !needsRepeat(host, request, active))
+    return planVerification(facts, request, host, { ...record, active });
+  if (active?.host !== host.name && !needsMaintenance(host, request) && host.isInService)
+    return planCompletion(facts, request, host, record);
+  // The runner and the inventory may differ from those of the run that began.
+  const ahead = facts.hosts.some((each) => each.wasStarted) ? [] : checkQueue(facts, request, queue);
+  const refused = ahead.length > 0 ? ahead : checkTurn(facts, host);
+  if (refused.length > 0) return refuse(refused);
+  // Without a kubelet, evicted pods would never terminate.
+  const action = host.isSteady && !host.isDrained ? host.drain : restartOf(host, request);
+  return batch(host.name, reasonFor(host, request), action);
+}
+
+function restartOf(host: HostFacts, { mode, usesCommand, timeoutSeconds }: MaintenanceRequest): StepAction {
+  const version = mode === 'upgrade' ? targetOf(host) : null;
+  const common = { role: host.host.role, ...(version !== null && { version }) };
+  return usesCommand ? { action: 'run-command', ...common, timeoutSeconds } : { action: 'restart-service', ...common };
+}
+
+/** Whether an earlier run's attempt fell short. A run makes one attempt for each host. */
+function needsRepeat(host: HostFacts, request: MaintenanceRequest, active: ActiveHost): boolean {
+  if (host.wasStarted) return false;
+  const { role } = host.host;
+  if (active.failed || isUnchanged(host, active) || !host.isUp(role) || host.service(role)?.isCrashLooping) return true;
+  // The Node shows the old version until the new kubelet has reported.
+  return host.did('await-ready') && needsUpgrade(host, request);
+}
+
+function planVerification(
+  facts: Facts,
+  request: MaintenanceRequest,
+  host: HostFacts,
+  record: MaintenanceRecord & { readonly active: ActiveHost },
+): NextSteps {
+  // This comes before the wait, or the heartbeat could be that of the old process.
+  if (isUnchanged(host, record.active)) return refuse(refuseUnchanged(host));
+  const { name, role } = host.host;
+  if (!host.did('await-ready', restartOf(host, request).action))
+    return batch(
+      name,
+      reasonFor(host, request),
+      { action: 'await-ready', role },
+      role === 'server' && SETTLE_AFTER_START,
+    );
+  const refused = checkResult(facts, request, host, record);
+  return refused.length > 0 ? refuse(refused) : planCompletion(facts, request, host, record);
+}
+
+function planCompletion(
+  facts: Facts,
+  request: MaintenanceRequest,
+  host: HostFacts,
+  record: MaintenanceRecord,
+): NextSteps {
+  const pending = queueOf(facts, record).flatMap(({ name }) => (name === host.name ? [] : name));
+  return batch(
+    host.name,
+    reasonFor(host, request),
+    host.isCordonedByUs && { action: 'uncordon' },
+    pending.length === 0
+      ? { action: 'end-maintenance' }
+      : { action: 'record-maintenance', record: { ...record, pending, active: null } },
+  );
+}
+
+function checkFinished(facts: Facts, request: MaintenanceRequest): readonly Refusal[] {
+  if (!facts.hosts.some((host) => host.did('end-maintenance'))) {
+    const message = `The record of this ${request.mode} has disappeared from the ConfigMap kube-system/fleet-role. Find out what removed it, then run this again.`;
+    return [{ code: 'not-verified', message, hosts: [] }];
+  }
+  const outdated = selectHosts(facts, request).filter((host) => needsUpgrade(host, request));
+  return [...checkEndState(facts), ...outdated.flatMap(refuseVersion)];
+}
+
+/** A node that is down, or that a command may still be changing, stays cordoned until an apply has seen it work. */
+function planAbandonment(facts: Facts, record: MaintenanceRecord): NextSteps {
+  const [host] = queueOf(facts, record);
+  const uncordons = host?.isCordonedByUs === true && host.isInService && openDeadline(facts) === null;
+  const why = `The ${record.mode} is abandoned.`;
+  return batch(host?.name ?? anyServer(facts), why, uncordons && { action: 'uncordon' }, { action: 'end-maintenance' });
+}

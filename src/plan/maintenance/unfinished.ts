@@ -1,0 +1,43 @@
+import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
+import type { Note, Refusal } from '../../operations/refusal.js';
+import { MANUAL, type MaintenanceCommand, quoteCommands, remedyOf } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
+import { abbreviate } from '../../state/workloads.js';
+
+// What every command says about a restart or an upgrade that has not finished.
+
+function resume({ mode, host }: MaintenanceRecord): MaintenanceCommand {
+  return { kind: 'maintenance', mode, ...(host !== null && { host }) };
+}
+
+export function abandon(record: MaintenanceRecord): MaintenanceCommand {
+  return { ...resume(record), abandon: true };
+}
+
+export function describeUnfinished(facts: Facts, record: MaintenanceRecord): Required<Note> & Refusal {
+  const { target, pending, active, snapshot, usesCommand } = record;
+  const message = [
+    `${target === null ? 'A restart' : `An upgrade to ${target}`} has not finished on ${abbreviate(pending)}.`,
+    ...(active !== null && facts.host(active.host)?.isCordonedByUs ? [`${active.host} is cordoned.`] : []),
+    ...(snapshot === null ? [] : [`The etcd snapshot from before it is ${snapshot}.`]),
+    `If its run has ended, continue with ${quoteCommands(resume(record))}${usesCommand ? ' and the same --command' : ''}, or give it up with ${quoteCommands(abandon(record))}.`,
+  ].join(' ');
+  const remedy = { ...(usesCommand ? MANUAL : remedyOf(resume(record))), fallback: [abandon(record)] };
+  return { code: 'maintenance-pending', message, hosts: pending, remedy };
+}
+
+export function maintenanceNotes(facts: Facts): readonly Required<Note>[] {
+  const record = maintenanceOf(facts);
+  return record === null ? [] : [describeUnfinished(facts, record)];
+}
+
+/** Work on a host can outlive its run and the lock. Starting k3s there could catch an installation half way. */
+export function checkDeadline(facts: Facts): readonly Refusal[] {
+  const [record, deadline] = [maintenanceOf(facts), openDeadline(facts)];
+  if (!record?.active || deadline === null) return [];
+  const { host } = record.active;
+  const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${quoteCommands(abandon(record))}.`;
+  const remedy = { ...remedyOf({ kind: 'wait' }), fallback: [abandon(record)] };
+  return [{ code: 'maintenance-pending', message, hosts: [host], remedy, retryable: true }];
+}

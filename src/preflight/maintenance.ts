@@ -1,0 +1,54 @@
+import { parseK3sVersion } from '../fleet/k3s-version.js';
+import { checkUpgradePath } from '../fleet/upgrade-path.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { abbreviate } from '../state/workloads.js';
+import { type CheckResult, resultsOf } from './check.js';
+import type { Scope } from './scope.js';
+
+/** The checks of a restart or an upgrade. They need no probe. */
+export function checkMaintenance(scope: Scope): readonly CheckResult[] {
+  const request = scope.facts.state.intent.maintenance;
+  if (request === undefined || scope.changing.length === 0) return [];
+  return [
+    ...(request.mode === 'upgrade' ? checkPaths(scope) : []),
+    ...checkApiOutage(scope),
+    ...checkPlaybookToken(scope, request.withoutToken),
+  ];
+}
+
+function checkPaths(scope: Scope): readonly CheckResult[] {
+  const results = scope.changing.flatMap((host) => checkPath(scope, host));
+  return [...Map.groupBy(results, ({ evidence }) => evidence).values()].flatMap((group) =>
+    group.slice(0, 1).map((first) => ({ ...first, hosts: [...new Set(group.flatMap(({ hosts }) => hosts))] })),
+  );
+}
+
+function checkPath({ servers }: Scope, { name, host, node, isMember }: HostFacts): readonly CheckResult[] {
+  const result = resultsOf('upgrade-path');
+  const [from, to] = [node?.version ?? '', host.k3sVersion?.text ?? ''];
+  if (parseK3sVersion(from) === null)
+    return [result('unknown', [name], `The Node of ${name} reports no k3s version.`, 'Check "kubectl get nodes".')];
+  // A server that is upgraded by itself must not get two steps ahead of the others.
+  const ofPeers = (isMember ? servers : []).flatMap((peer) => checkUpgradePath(peer.node?.version ?? '', to, true));
+  const faults = [...checkUpgradePath(from, to, isMember), ...ofPeers.filter(({ kind }) => kind !== 'downgrade')];
+  if (faults.length === 0) return [result('pass', [name], `${from} to ${to} is a supported step.`)];
+  const fix = `Change ${host.k3sVersion?.variable} in the inventory.`;
+  return faults.map(({ message }) => result('failure', [name], message, fix));
+}
+
+function checkApiOutage({ facts: { members }, changing }: Scope): readonly CheckResult[] {
+  const result = resultsOf('api-outage');
+  const names = changing.filter(({ desiredRole }) => desiredRole === 'server').map(({ name }) => name);
+  if (names.length === 0) return [];
+  if (members.voters.length >= 3) return [result('pass', [], 'etcd keeps its quorum while one server restarts.')];
+  const evidence = `With fewer than three servers, the API is unavailable during the restart of ${abbreviate(names)}.`;
+  const backup = members.isSqlite ? ' SQLite gets no snapshot, so back up server/db and server/token first.' : '';
+  return [result('failure', names, evidence, `Choose a time when that is acceptable.${backup}`)];
+}
+
+function checkPlaybookToken({ changing }: Scope, withoutToken: readonly string[]): readonly CheckResult[] {
+  const names = changing.map(({ name }) => name).filter((name) => withoutToken.includes(name));
+  if (names.length === 0) return [];
+  const evidence = `No variable named token was found for ${abbreviate(names)}. Without it, k3s-ansible with --limit leaves k3s stopped or unable to restart.`;
+  return [resultsOf('token')('failure', names, evidence, "Set token to the cluster's token, in Ansible Vault.")];
+}

@@ -1,0 +1,32 @@
+import type { ActiveHost, MaintenanceRecord } from '../operations/maintenance-record.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+
+export function maintenanceOf({ members }: Facts): MaintenanceRecord | null {
+  return members.record?.maintenance ?? null;
+}
+
+/** The time until which another run's command may be changing the active host; null if none can be. */
+export function openDeadline(facts: Facts): number | null {
+  const deadline = maintenanceOf(facts)?.active?.deadline ?? null;
+  return deadline !== null && deadline > (facts.state.observed.time ?? 0) ? deadline : null;
+}
+
+export function hasActiveGuards(host: HostFacts): boolean {
+  const isInstalled = host.current?.hasGuards === true || host.current?.hasEarlierGuards === true;
+  return isInstalled && host.service(host.host.role)?.guarded === true;
+}
+
+/** What a host is compared with after its restart. A second attempt must restore what the first one found. */
+export function baselineOf(facts: Facts, host: HostFacts): ActiveHost {
+  const earlier = maintenanceOf(facts)?.active;
+  return {
+    host: host.name,
+    member: facts.members.memberOf(host.host)?.name ?? null,
+    guarded: hasActiveGuards(host),
+    ...(earlier?.host === host.name && earlier),
+    instance: host.service(host.host.role)?.instance ?? '',
+    deadline: null,
+    failed: false,
+  };
+}

@@ -1,0 +1,85 @@
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import * as clusterModule from '../../src/cluster/cluster.js';
+import { readEvent } from '../../src/github/events.js';
+import * as hostsModule from '../../src/hosts/hosts.js';
+import { titleOf } from '../../src/report/document.js';
+import { readSettings } from '../../src/settings/settings.js';
+import { GitRepository } from '../helpers/git-server.js';
+import { runHere } from '../helpers/run-here.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+import { KNOWN_HOSTS } from '../helpers/unreachable-fleet.js';
+import { Simulation } from '../model/clients.js';
+import { NEW, withVersions } from '../model/maintenance.js';
+import { fleetOf } from '../model/run.js';
+
+const PLAYBOOK = 'ansible-playbook k3s.orchestration.upgrade --limit "$FLEET_ROLE_HOST"';
+
+/** The real commands and a real git repository, with the model's three servers and one agent. */
+async function simulatedFleet(variables = 'fleet_role_enabled=true') {
+  const folder = await temporaryFolder('maintenance');
+  onTestFinished(() => void vi.restoreAllMocks());
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const inventory = `[server] n1 n2 n3 [agent] n4 [all:vars] k3s_version=${NEW} ${variables}`.replaceAll(' ', '\n');
+  const commit = await (await GitRepository.create(folder)).commit({ 'hosts.ini': inventory, note: 'committed' });
+  const simulation = new Simulation(withVersions(fleetOf(['SS', 'SS', 'SS', 'AA'], { systemd: true })));
+  simulation.configMap = { commit, repository: 'fleet' };
+  const { hosts, cluster } = simulation.clients({ commit, repository: 'fleet' });
+  vi.spyOn(hostsModule, 'createHosts').mockReturnValue(hosts);
+  vi.spyOn(clusterModule, 'createClusterApi').mockReturnValue(cluster);
+  const run = async (inputs: Record<string, string>) => {
+    const { verdict, json, report } = await runHere({ repository: folder, ref: commit, ...KNOWN_HOSTS, ...inputs });
+    return { ...json.clusters[0], result: verdict.result, title: titleOf(report) };
+  };
+  return { folder, simulation, run };
+}
+
+test('a dry run names the version and the order, and changes nothing', async () => {
+  const { run, simulation } = await simulatedFleet();
+  expect(await run({ mode: 'upgrade', command: PLAYBOOK, 'dry-run': 'true' })).toMatchObject({
+    result: 'planned',
+    title: `Upgrade n1, n2, n3 and n4 to k3s ${NEW} with your command, in that order.`,
+  });
+  expect(simulation.log).toEqual([]);
+});
+
+test('HOST limits a restart to one node, and an agent needs no snapshot', async () => {
+  const { run, simulation } = await simulatedFleet();
+  expect(await run({ mode: 'restart', host: 'n4' })).toMatchObject({
+    result: 'applied',
+    title: 'Done: Restart k3s on n4.',
+  });
+  expect(simulation.log).toEqual(['lock', 'drain n4', 'restart-service n4', 'await-ready n4', 'uncordon n4']);
+});
+
+test('the command runs in a clean checkout, and is neither stored nor believed', async () => {
+  const { run, simulation, folder } = await simulatedFleet();
+  await writeFile(join(folder, 'note'), 'edited');
+  const report = await run({ mode: 'restart', command: `cp note '${folder}'/"$FLEET_ROLE_HOST" # hunter2` });
+  expect(report).toMatchObject({ result: 'refused', refusals: [{ code: 'not-verified', hosts: ['n1'] }] });
+  expect(await readFile(join(folder, 'n1'), 'utf8')).toBe('committed');
+  expect(JSON.stringify([report, simulation.configMap])).not.toContain('hunter2');
+});
+
+test.each([
+  ['', [{ code: 'preflight', hosts: ['n2', 'n3', 'n4'] }]],
+  ['token=abc', []],
+])('k3s-ansible needs its token variable (%s)', async (token, refusals) => {
+  const { run } = await simulatedFleet(`fleet_role_enabled=true api_endpoint=n1 ${token}`);
+  expect(await run({ mode: 'upgrade', command: PLAYBOOK, 'dry-run': 'true' })).toMatchObject({ refusals });
+});
+
+test.each([
+  [{ mode: 'restart' }, 'does not manage'],
+  [{ mode: 'restart', host: 'n9' }, 'not in the inventory'],
+  [{ mode: 'upgrade', command: 'true' }, 'does not mention FLEET_ROLE_HOST'],
+  [{ mode: 'auto', command: PLAYBOOK }, 'Only restart or upgrade'],
+])('rejects %o', async (inputs, message) => {
+  await expect((await simulatedFleet('')).run(inputs)).rejects.toThrow(message);
+});
+
+test.each(['restart', 'upgrade'])('a pull request cannot run %s', (mode) => {
+  const settings = readSettings((name) => (name === 'mode' ? mode : ''));
+  expect(() => readEvent({ GITHUB_EVENT_NAME: 'pull_request_target' }, {}, settings)).toThrow('on a pull request');
+});

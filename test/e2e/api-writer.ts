@@ -1,0 +1,54 @@
+import { setTimeout } from 'node:timers/promises';
+import { expect } from 'vitest';
+import type { Fleet } from '../test-fleet/fleet.js';
+import { servers } from '../test-fleet/tools/tool.js';
+
+const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
+
+/**
+ * Runs `work` while a client keeps writing through every server. Asserts that each server was seen down, never two at
+ * once, and that every server has all acknowledged writes afterwards.
+ */
+export async function whileWriting(fleet: Fleet, work: () => Promise<void>): Promise<void> {
+  const names = servers(fleet.cluster).map(({ name }) => name);
+  const acknowledged: string[] = [];
+  const outages = new Set<string>();
+  let isDone = false;
+  const repeat = async (action: (round: number) => Promise<void>): Promise<void> => {
+    for (let round = 0; !isDone; round += 1) await Promise.all([action(round), setTimeout(250)]);
+  };
+  const writers = names.map((server) =>
+    repeat(async (round) => {
+      const name = `written-${server}-${round}`;
+      if (await fleet.tryCreate(CONFIG_MAPS, { metadata: { name } }, server)) acknowledged.push(name);
+    }),
+  );
+  const watcher = repeat(async () => {
+    // An API server answers this without etcd, so a leader election does not count as an outage.
+    const versions = await Promise.all(names.map((name) => fleet.get('/version', name)));
+    const down = names.filter((_, index) => versions[index] === null);
+    if (down.length > 0) outages.add(down.join(' and '));
+  });
+  try {
+    await work();
+  } finally {
+    isDone = true;
+    await Promise.all([...writers, watcher]);
+  }
+  expect([...outages]).toEqual(names);
+  expect(acknowledged.length).toBeGreaterThan(50);
+  for (const server of names) {
+    const list = await fleet.get<{ items: { metadata: { name: string } }[] }>(CONFIG_MAPS, server);
+    const stored = new Set(list?.items.map(({ metadata }) => metadata.name));
+    expect({ server, lost: acknowledged.filter((name) => !stored.has(name)) }).toEqual({ server, lost: [] });
+  }
+}
+
+/** The Nodes in the order of their names. */
+export async function nodeStates(fleet: Fleet): Promise<readonly { version: string; cordoned: boolean }[]> {
+  const { items } = await fleet.get('/api/v1/nodes');
+  return items.map(({ spec, status }) => ({
+    version: status.nodeInfo.kubeletVersion,
+    cordoned: spec.unschedulable === true,
+  }));
+}

@@ -1,0 +1,42 @@
+import { expect, inject, test } from 'vitest';
+import { DIRECTORY, publishBaseImage } from '../test-fleet/tools/collection-compose.js';
+import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
+import { nodeStates, whileWriting } from './api-writer.js';
+import { instances } from './host-state.js';
+import { ManagedFleet } from './managed-fleet.js';
+import { expectRefusal, expectResult } from './scenario.js';
+
+const tool = inject('tool');
+const PIN = 'v1.33.8-k3s1';
+
+test('an upgrade builds each image before the first drain, and recreates one container at a time', async () => {
+  const managed = await ManagedFleet.create({ tool, servers: 3, agents: 1 });
+  const { fleet } = managed;
+  const pin = (name: string) =>
+    fleet.machine(name).run('su fleet', `sed -i 's/^K3S_VERSION=.*/K3S_VERSION=${PIN}/' ${DIRECTORY}/.env`);
+  const upgrade = { mode: 'upgrade' };
+  expectResult(await managed.dispatch({}), 'applied');
+  for (const [name, machine] of fleet.machines) {
+    await publishBaseImage(machine, PIN);
+    await managed.setHostVariables(name, { github_runner_cluster_k3s_version: PIN });
+    if (name !== 'mini-4') await pin(name);
+  }
+  const before = await instances(fleet, tool);
+  expectRefusal(await managed.dispatch({}, upgrade), 'preflight', ['mini-4']);
+  // mini-1 now has the new image, which a restart must not put into service.
+  expectRefusal(await managed.dispatch({}, { mode: 'restart', host: 'mini-1' }), 'preflight', ['mini-1']);
+  expect(await instances(fleet, tool)).toEqual(before);
+
+  await pin('mini-4');
+  await whileWriting(fleet, async () => {
+    const killed = await managed.dispatch({}, upgrade, /^::group::.*Wait for the k3s server on mini-2/m);
+    expect(killed.exitCode, killed.log).toBeNull();
+    const finished = (await instances(fleet, tool)).slice(0, 2);
+    expectResult(await managed.dispatch({}, upgrade), 'applied');
+    expect((await instances(fleet, tool)).slice(0, 2)).toEqual(finished);
+  });
+  expect(await nodeStates(fleet)).toEqual(Array(4).fill({ version: 'v1.33.8+k3s1', cordoned: false }));
+  expectResult(await managed.dispatch({}, upgrade), 'unchanged');
+  expectResult(await managed.dispatch({}, { mode: 'restart', host: 'mini-4' }), 'applied');
+  expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
+});

@@ -1,0 +1,261 @@
+import { describe, expect, test } from 'vitest';
+import type { Step } from '../../src/operations/step.js';
+import { failed } from '../../src/operations/step-result.js';
+import { known, type Observation, valueOr } from '../../src/state/observation.js';
+import { onSqlite, restart, stop } from './events.js';
+import { type Machine, machineOf, type State, withMachine } from './fleet.js';
+import { type Command, type Invocation, MaintainedFleet, OLD, playbook } from './maintenance.js';
+
+const ALL = ['n1', 'n2', 'n3', 'n4'];
+const UNTOUCHED = { restarted: [], upgraded: [], cordoned: [], pending: null };
+const FINISHED = { restarted: ALL, cordoned: [], pending: null };
+const APPLIED = { failures: [], refusals: [], result: 'applied' };
+const labels = (steps: readonly Step[]) => steps.map(({ action, host }) => `${action} ${host}`);
+const saying = (text: string) => expect.stringContaining(text);
+const changing =
+  (change: (state: State, name: string) => State): Command =>
+  (simulation, { host }) => {
+    simulation.state = change(simulation.state, host.name);
+  };
+const setting = (patch: Partial<Machine>) => changing((state, name) => withMachine(state, name, patch));
+const sequence =
+  (...commands: readonly Command[]): Command =>
+  (...args) =>
+    commands.map((each) => each(...args)).at(-1);
+const fails: Command = () => failed('exit 2');
+const hangs: Command = (simulation, { timeoutSeconds }) => {
+  simulation.now += timeoutSeconds * 1000;
+  return failed('timed out');
+};
+
+describe.each([
+  ['a restart under systemd', 'restart', true, undefined],
+  ['a restart under Compose', 'restart', false, undefined],
+  ['a restart by a command', 'restart', true, playbook],
+  ['an upgrade by a command', 'upgrade', true, playbook],
+] as const)('%s', (_, mode, systemd, command) => {
+  const end = { ...FINISHED, upgraded: mode === 'upgrade' ? ALL : [] };
+
+  test('takes the servers first, as planned', async () => {
+    const fleet = new MaintainedFleet(undefined, systemd);
+    const run = await fleet.run(mode, { command });
+    expect(run).toMatchObject(APPLIED);
+    expect(labels(run.steps)).toEqual(labels(run.predicted));
+    const action = command ? 'run-command' : 'restart-service';
+    const first = ['snapshot', 'drain', action, 'await-ready', 'settle', 'uncordon'].map((each) => `${each} n2`);
+    expect(run.log.slice(0, 8)).toEqual(['lock', ...first, 'drain n3']);
+    expect(run.predicted.filter((step) => step.action === action)).toMatchObject([
+      ...['n2', 'n3', 'n4'].map((host) => ({ host, voters: { healthy: 2 } })),
+      { host: 'n1', voters: { healthy: 3 } },
+    ]);
+    expect(labels(run.steps.filter((step) => 'stopsApi' in step))).toEqual(['drain n2', 'drain n3', 'drain n4']);
+    expect(fleet.summary).toEqual(end);
+  });
+
+  test('restarts every node exactly once, wherever the first run is killed', async () => {
+    let killedAt = 0;
+    for (; ; killedAt += 1) {
+      const fleet = new MaintainedFleet(undefined, systemd);
+      if (!(await fleet.run(mode, { command, killedAt })).cancelled) break;
+      const { record } = fleet;
+      const resumed = await fleet.run(mode, { command });
+      expect(resumed, `killed at ${killedAt}`).toMatchObject(APPLIED);
+      expect(fleet.summary, `killed at ${killedAt}`).toEqual(end);
+      expect(resumed.log.includes('snapshot n2')).toBe(record === null);
+      expect(fleet.now).toBeGreaterThanOrEqual(record?.active?.deadline ?? 0);
+    }
+    expect(killedAt).toBeGreaterThan(30);
+  });
+});
+
+describe('a command', () => {
+  const failure = (reason: string) => ({ result: 'failed', failures: [{ reason: saying(reason) }] });
+  const refusal = (text: string) => ({
+    result: 'refused',
+    refusals: [{ code: 'not-verified', message: saying(text) }],
+  });
+
+  test.each<[string, Command, object]>([
+    ['fails', fails, failure('exit 2')],
+    ['stops k3s and fails', sequence(changing(stop), fails), failure('exit 2')],
+    ['fails after the upgrade', sequence(playbook, fails), failure('exit 2')],
+    ['hangs', sequence(changing(stop), hangs), failure('timed out')],
+    ['does nothing', () => undefined, refusal('did not restart')],
+    ['only restarts', changing((state, name) => restart(state, name, 'server')), refusal(`runs k3s ${OLD}`)],
+    ['leaves k3s stopped', changing(stop), failure('not ready')],
+    ['leaves k3s crashing', sequence(setting({ crashes: 'server' }), playbook), failure('not ready')],
+    [
+      'restarts a second server',
+      sequence(
+        playbook,
+        changing((state) => restart(state, 'n4', 'server')),
+      ),
+      failure('on n4'),
+    ],
+    [
+      'restarts an agent too',
+      sequence(
+        playbook,
+        changing((state) => restart(state, 'n1', 'agent')),
+      ),
+      failure('on n1'),
+    ],
+  ])('that %s stops everything, and is repeated by the next run', async (_, command, outcome) => {
+    const fleet = new MaintainedFleet();
+    const run = await fleet.run('upgrade', { command });
+    expect(run).toMatchObject(outcome);
+    expect(run.log.filter((line) => !line.endsWith('n2'))).toEqual(['lock']);
+    expect(fleet.summary).toMatchObject({ cordoned: ['n2'], pending: ['n2', 'n3', 'n4', 'n1'] });
+    expect(fleet.record).toMatchObject({ snapshot: 'n2:/snapshots/new', active: { host: 'n2', deadline: null } });
+
+    const next = await fleet.run('upgrade', { command: sequence(setting({ crashes: null }), playbook) });
+    expect(next).toMatchObject({ ...APPLIED, log: expect.arrayContaining(['run-command n2']) });
+    expect(fleet.summary).toMatchObject({ upgraded: ALL, cordoned: [], pending: null });
+  });
+
+  test('that drops the guards stops the run until the advised apply has restored them', async () => {
+    const fleet = new MaintainedFleet();
+    const run = await fleet.run('upgrade', {
+      command: sequence(setting({ guarded: false, lacksGuards: true }), playbook),
+    });
+    expect(run).toMatchObject(refusal('"fleet-role apply --rollout"'));
+    expect(await fleet.run('upgrade', { command: playbook })).toMatchObject(refusal('guards'));
+    expect(await fleet.run('apply', { intent: { rollout: true } })).toMatchObject(APPLIED);
+    expect(fleet.summary.upgraded).toEqual(['n2']);
+    expect(await fleet.run('upgrade', { command: playbook })).toMatchObject(APPLIED);
+    expect(fleet.summary).toEqual({ ...FINISHED, upgraded: ALL });
+  });
+
+  test('that replaces the etcd member is not accepted', async () => {
+    const rejoins = changing((state, name) => ({
+      ...withMachine(state, name, { data: { cluster: 0, member: 9 } }),
+      clusters: [state.clusters[0].map((member) => (member.host === name ? { ...member, id: 9 } : member))],
+    }));
+    const run = await new MaintainedFleet().run('upgrade', { command: sequence(rejoins, playbook) });
+    expect(run).toMatchObject(refusal('etcd member'));
+  });
+});
+
+describe('unfinished maintenance', () => {
+  async function killedWhileStopped() {
+    const fleet = new MaintainedFleet();
+    await fleet.run('upgrade', {
+      command: changing(stop),
+      killedAt: (state) => machineOf(state, 'n2').server === 'off',
+    });
+    return fleet;
+  }
+  const pending = { log: [], refusals: [{ code: 'maintenance-pending' }] };
+
+  test('keeps an apply away until its deadline, and an apply never continues it', async () => {
+    const fleet = await killedWhileStopped();
+    expect(await fleet.run('apply')).toMatchObject(pending);
+    expect((await fleet.status()).problems[0]).toMatchObject({
+      severity: 'error',
+      remedy: { actions: [{ kind: 'wait' }] },
+    });
+    fleet.now += 600_000;
+    expect(await fleet.run('apply')).toMatchObject(APPLIED);
+    expect(fleet.summary).toEqual({ restarted: ['n2'], upgraded: [], cordoned: [], pending: ['n2', 'n3', 'n4', 'n1'] });
+    expect(await fleet.run('upgrade', { command: playbook })).toMatchObject(APPLIED);
+    expect(fleet.summary.upgraded).toEqual(ALL);
+  });
+
+  test('refuses another mode, host or target', async () => {
+    const fleet = await killedWhileStopped();
+    expect(await fleet.run('restart')).toMatchObject(pending);
+    expect(await fleet.run('upgrade', { command: playbook, host: 'n3' })).toMatchObject(pending);
+    fleet.declared = 'v1.34.4+k3s1';
+    expect(await fleet.run('upgrade', { command: playbook })).toMatchObject(pending);
+  });
+
+  test('does not run the command with a role change that has not been applied', async () => {
+    const fleet = await killedWhileStopped();
+    fleet.change = ['AS', 'SA', 'SS', 'SS'];
+    expect(await fleet.run('upgrade', { command: playbook })).toMatchObject({ result: 'refused' });
+    expect(fleet.summary.restarted).toEqual([]);
+  });
+
+  test('is shown by status until it is abandoned', async () => {
+    const fleet = new MaintainedFleet();
+    const problem = async () => (await fleet.status()).problems.find(({ code }) => code === 'maintenance-pending');
+    await fleet.run('restart', { command: fails });
+    expect(await problem()).toMatchObject({ severity: 'warning', message: saying('"fleet-role restart --abandon"') });
+    expect(await fleet.run('restart')).toMatchObject(pending);
+    expect(await fleet.run('restart', { abandons: true })).toMatchObject(APPLIED);
+    expect(fleet.summary).toEqual(UNTOUCHED);
+    expect(await problem()).toBeUndefined();
+    expect(await fleet.run('restart', { abandons: true })).toMatchObject({ result: 'unchanged' });
+  });
+
+  test('leaves a stopped node cordoned when it is abandoned, and an apply returns it to service', async () => {
+    const fleet = await killedWhileStopped();
+    await fleet.run('upgrade', { abandons: true });
+    expect(fleet.summary).toEqual({ ...UNTOUCHED, cordoned: ['n2'] });
+    expect(await fleet.run('apply')).toMatchObject(APPLIED);
+    expect(fleet.summary).toEqual({ ...UNTOUCHED, restarted: ['n2'] });
+  });
+
+  test.each(['{', '{"mode":"restart"}'])('is not begun again if its record is %s', async (maintenance) => {
+    const fleet = new MaintainedFleet();
+    fleet.configMap = { ...fleet.configMap, maintenance };
+    expect(await fleet.run('restart')).toMatchObject({ result: 'refused', log: [] });
+  });
+});
+
+function cordonN2(observed: Observation): Observation {
+  const servers = [...observed.servers].map(([name, server]) => {
+    const nodes = new Map(valueOr(server.nodes, []));
+    return [name, { ...server, nodes: known(nodes.set('n2', { ...nodes.get('n2'), unschedulable: true })) }] as const;
+  });
+  return { ...observed, servers: new Map(servers) };
+}
+
+test.each<[string, string, Partial<MaintainedFleet>, Invocation]>([
+  ['a cluster that is not adopted', 'adoption', { configMap: null }, {}],
+  ['a pending role change', 'pending-change', { change: ['AS', 'SA', 'SS', 'SS'] }, {}],
+  ['a runner on the last node', 'runs-on-node', {}, { intent: { runsOn: ['n1'] } }],
+  ['a sleeping agent', 'unreachable', { state: withMachine(new MaintainedFleet().state, 'n1', { at: 'cut' }) }, {}],
+  ["another tool's cordon", 'cordoned-server', {}, { distort: cordonN2 }],
+  ['a channel', 'no-target-version', { declared: 'stable' }, {}],
+  ['systemd without a command', 'needs-command', {}, { command: undefined }],
+  ['an agent ahead of the servers', 'servers-first', {}, { host: 'n1' }],
+  ['a downgrade', 'preflight', { declared: 'v1.34.0+k3s1' }, {}],
+  ['a skipped minor release', 'preflight', { declared: 'v1.36.1+k3s1' }, {}],
+])('an upgrade refuses %s before it changes anything', async (_, code, setup, invocation) => {
+  const fleet = Object.assign(new MaintainedFleet(), setup);
+  const { refusals } = await fleet.run('upgrade', { command: playbook, ...invocation });
+  expect(refusals[0]).toMatchObject({ code });
+  expect(fleet.summary).toEqual(UNTOUCHED);
+});
+
+test('an upgrade takes only outdated nodes, and keeps the servers within one minor release', async () => {
+  const fleet = Object.assign(new MaintainedFleet(), { declared: 'v1.35.1+k3s1' });
+  const one = { command: playbook, host: 'n3' };
+  await fleet.run('upgrade', one);
+  fleet.declared = 'v1.36.1+k3s1';
+  expect(await fleet.run('upgrade', one)).toMatchObject({ refusals: [{ message: saying('skips a minor release') }] });
+  fleet.declared = 'v1.35.1+k3s1';
+  for (const result of ['applied', 'unchanged'])
+    expect(await fleet.run('upgrade', { command: playbook })).toMatchObject({ result });
+  expect(fleet.summary).toEqual({ ...FINISHED, upgraded: ALL });
+});
+
+test('a server that fails during the drain of another keeps that one from restarting', async () => {
+  const fleet = new MaintainedFleet();
+  const run = await fleet.run('restart', {
+    beforeStep: (state, { action }) => (action === 'drain' ? stop(state, 'n4') : state),
+  });
+  expect(run.refusals).toMatchObject([{ code: 'unhealthy-voter', hosts: ['n4'] }]);
+  expect(fleet.summary).toMatchObject({ restarted: [], cordoned: [] });
+});
+
+test.each(['etcd', 'SQLite'])('the only server, on %s, restarts once the outage is accepted', async (datastore) => {
+  const fleet = new MaintainedFleet(['SS', 'AA']);
+  if (datastore === 'SQLite') fleet.state = onSqlite(fleet.state, 'n1');
+  expect(await fleet.run('restart')).toMatchObject({ refusals: [{ message: saying('ignore-preflight: api-outage') }] });
+  const run = await fleet.run('restart', { intent: { ignorePreflight: ['api-outage'] } });
+  expect(run).toMatchObject(APPLIED);
+  expect(run.log.includes('snapshot n1')).toBe(datastore === 'etcd');
+  expect(fleet.summary).toEqual({ ...UNTOUCHED, restarted: ['n1', 'n2'] });
+});

@@ -1,0 +1,146 @@
+import { expect } from 'vitest';
+import type { Host } from '../../src/fleet/fleet.js';
+import type { MaintenanceRecord } from '../../src/operations/maintenance-record.js';
+import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
+import { makePlan } from '../../src/plan/make-plan.js';
+import { applyCluster } from '../../src/reconcile/execute.js';
+import { type Clients, type CommandRequest, observe } from '../../src/reconcile/observe.js';
+import { readStatus } from '../../src/reconcile/status.js';
+import { verdictOf } from '../../src/report/result.js';
+import type { RunReport } from '../../src/report/run.js';
+import type { MaintenanceRequest } from '../../src/state/maintenance-request.js';
+import type { Intent } from '../../src/state/state.js';
+import { advance, type Hooks, Simulation } from './clients.js';
+import { restart } from './events.js';
+import { INTENT } from './explore.js';
+import { isHealthy, machineOf, type State, votersOf, withMachine } from './fleet.js';
+import { type Change, desiredOf, fleetOf } from './run.js';
+
+export const OLD = 'v1.34.1+k3s1';
+export const NEW = 'v1.34.3+k3s1';
+const APPLIED = { commit: 'a'.repeat(40), repository: 'fleet' };
+
+/** The operator's command. It exits 0 unless it returns a failure. */
+export type Command = (simulation: Simulation, request: CommandRequest) => StepResult | undefined;
+
+export const playbook: Command = (simulation, { host: { name, role }, version }) => {
+  const { k3s } = machineOf(simulation.state, name);
+  const installed = withMachine(simulation.state, name, { k3s: { ...k3s, installed: version ?? k3s.installed } });
+  simulation.state = restart(installed, name, role);
+};
+
+export function withVersions(state: State): State {
+  const k3s = { installed: OLD, running: OLD, starts: 0 };
+  return Object.keys(state.machines).reduce((next, name) => withMachine(next, name, { k3s }), state);
+}
+
+export interface Invocation extends Hooks, Partial<Pick<MaintenanceRequest, 'host' | 'abandons'>> {
+  readonly command?: Command;
+  readonly intent?: Partial<Intent>;
+  /** The run dies just before this step or write of its record, counted from 0, or once the function returns true. */
+  readonly killedAt?: number | ((state: State) => boolean);
+}
+
+/** A fleet that keeps its record and its clock between runs of the real executor. */
+export class MaintainedFleet {
+  state: State;
+  change: Change;
+  declared = NEW;
+  now = 1_800_000_000_000;
+  configMap: Simulation['configMap'] = APPLIED;
+
+  /** An agent is listed first, so that the inventory's order is not the right one. */
+  constructor(change: Change = ['AA', 'SS', 'SS', 'SS'], systemd = true) {
+    this.change = change;
+    this.state = withVersions(fleetOf(change, { systemd }));
+  }
+
+  get record(): MaintenanceRecord | null {
+    return JSON.parse(this.configMap?.maintenance ?? 'null');
+  }
+
+  /** `restarted` lists a host once for each start. */
+  get summary() {
+    const machines = Object.entries(this.state.machines);
+    return {
+      restarted: machines.flatMap(([name, { k3s }]) => Array(k3s.starts).fill(name)),
+      upgraded: machines.flatMap(([name, { k3s }]) => (k3s.running === OLD ? [] : name)),
+      cordoned: Object.keys(this.state.nodes).filter((name) => this.state.nodes[name]?.cordoned),
+      pending: this.record?.pending ?? null,
+    };
+  }
+
+  status() {
+    return readStatus((clients) => this.#assess({ mode: 'status' }, clients), this.#simulation({}).clients(APPLIED));
+  }
+
+  async run(mode: 'restart' | 'upgrade' | 'apply', invocation: Invocation = {}) {
+    const { command, host = null, abandons = false, killedAt } = invocation;
+    const kill = new AbortController();
+    let writes = 0;
+    const isDead = (): boolean => {
+      if (typeof killedAt === 'function' ? killedAt(simulation.state) : writes++ === killedAt) kill.abort();
+      return kill.signal.aborted;
+    };
+    const simulation = this.#simulation({
+      onWait: advance,
+      ...invocation,
+      signal: kill.signal,
+      inject: () => (isDead() ? 'fail' : undefined),
+    });
+    const base = simulation.clients(APPLIED);
+    const clients: Clients = {
+      ...base,
+      cluster: {
+        ...base.cluster,
+        recordMaintenance: async (...args) => (isDead() ? failed('killed') : base.cluster.recordMaintenance(...args)),
+      },
+      async runCommand(request) {
+        if (isDead()) return failed('killed');
+        expectSafeRestart(simulation.state, request.host.name);
+        simulation.log.push(`run-command ${request.host.name}`);
+        return command?.(simulation, request) ?? OK;
+      },
+    };
+    const request = { host, abandons, usesCommand: command !== undefined, timeoutSeconds: 600, withoutToken: [] };
+    const intent = { mode, host, ...(mode !== 'apply' && { maintenance: { mode, ...request } }), ...invocation.intent };
+    const assess = () => this.#assess(intent, clients);
+    const first = await assess();
+    const { plan, failures } = await applyCluster(first, {
+      ...clients,
+      assess,
+      signal: kill.signal,
+      retryTimeoutSeconds: 15,
+      progress() {},
+    });
+    for (const { step, before } of simulation.trace)
+      if (step.action === 'restart-service') expectSafeRestart(before, step.host);
+    ({ state: this.state, configMap: this.configMap, now: this.now } = simulation);
+    const cancelled = kill.signal.aborted;
+    const { result } = verdictOf({ plan: { mode, clusters: [plan] }, failures, cancelled } as unknown as RunReport);
+    const predicted = makePlan(first.input, first.intent, first.observed).steps;
+    return { ...plan, result, failures, cancelled, predicted, log: simulation.log };
+  }
+
+  #simulation(hooks: Hooks): Simulation {
+    return Object.assign(new Simulation(this.state, hooks), { configMap: this.configMap, now: this.now });
+  }
+
+  async #assess(intent: Partial<Intent>, clients: Clients) {
+    const plain = desiredOf(this.change);
+    const k3sVersion: Host['k3sVersion'] = { text: this.declared, variable: 'k3s_version', file: null, line: null };
+    const desired = {
+      ...plain,
+      hosts: plain.hosts.map((entry) => ({ ...entry, host: { ...entry.host, k3sVersion } })),
+    };
+    const input = { desired, preview: false, baseCommit: APPLIED.commit, changes: [], notes: [] };
+    return { input, intent: { ...INTENT, head: APPLIED.commit, ...intent }, observed: await observe(desired, clients) };
+  }
+}
+
+function expectSafeRestart(state: State, name: string): void {
+  expect({
+    otherVotersDown: votersOf(state, 0).filter((voter) => voter.host !== name && !isHealthy(state, 0, voter)),
+    cordoned: Object.keys(state.nodes).filter((each) => state.nodes[each]?.cordoned),
+  }).toEqual({ otherVotersDown: [], cordoned: [name] });
+}

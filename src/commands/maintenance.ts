@@ -1,4 +1,5 @@
 import { UserError } from '../errors.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import type { MaintenanceMode } from '../operations/maintenance-record.js';
 import type { Assessment } from '../reconcile/assess.js';
 import type { RunReport } from '../report/run.js';
@@ -21,7 +22,7 @@ export async function maintain(mode: MaintenanceMode, context: CommandContext): 
   let run: FleetRun = {
     advice: ADVICE,
     isAllOrNothing: !abandons,
-    ...(!abandons && mode === 'restart' && { select: unfinishedClusters }),
+    ...(!abandons && !COMMANDS[mode].upgrades && { select: unfinishedClusters }),
   };
   if (command !== null && !settings.dryRun && !abandons) {
     const directory = await repository.checkOut(intent.head);

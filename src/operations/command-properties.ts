@@ -36,6 +36,8 @@ export interface CommandProperties {
   readonly host: 'required' | 'optional' | 'none';
   /** It can lose data, so it must be started by hand and confirmed by the cluster's name, never by --yes. */
   readonly isDestructive: boolean;
+  /** It brings nodes to the declared k3s version. */
+  readonly upgrades: boolean;
   /** It also covers hosts that only an unfinished earlier commit lists. */
   readonly includesFormerHosts: boolean;
   /** Inputs that other commands reject, unless they list them too. */
@@ -52,6 +54,7 @@ const MAINTENANCE: CommandProperties = {
   report: 'repair',
   host: 'optional',
   isDestructive: false,
+  upgrades: false,
   includesFormerHosts: true,
   inputs: ['command', 'abandon'],
 };
@@ -64,6 +67,7 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     report: 'proposal',
     host: 'none',
     isDestructive: false,
+    upgrades: false,
     includesFormerHosts: true,
     inputs: [],
   },
@@ -74,6 +78,7 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     report: 'change',
     host: 'none',
     isDestructive: false,
+    upgrades: false,
     includesFormerHosts: true,
     inputs: [],
   },
@@ -84,6 +89,7 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     report: 'repair',
     host: 'required',
     isDestructive: false,
+    upgrades: false,
     includesFormerHosts: true,
     inputs: [],
   },
@@ -94,11 +100,12 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     report: 'change',
     host: 'required',
     isDestructive: true,
+    upgrades: false,
     includesFormerHosts: false,
     inputs: ['snapshot', 'confirm', 'abandon'],
   },
   restart: MAINTENANCE,
-  upgrade: MAINTENANCE,
+  upgrade: { ...MAINTENANCE, upgrades: true },
   drift: {
     access: 'reads',
     inventory: 'applied',
@@ -106,6 +113,7 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     report: 'drift',
     host: 'none',
     isDestructive: false,
+    upgrades: false,
     includesFormerHosts: true,
     inputs: [],
   },
@@ -116,6 +124,7 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     report: 'status',
     host: 'none',
     isDestructive: false,
+    upgrades: false,
     includesFormerHosts: false,
     inputs: [],
   },
@@ -126,6 +135,7 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     report: 'explanation',
     host: 'required',
     isDestructive: false,
+    upgrades: false,
     includesFormerHosts: false,
     inputs: [],
   },

@@ -1,6 +1,7 @@
 import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import type { Cluster } from '../fleet/fleet.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import { NOT_RUN } from '../preflight/check.js';
 import { checkClientEndpoints } from '../preflight/clients.js';
 import { evaluate } from '../preflight/evaluate.js';
@@ -40,7 +41,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const scope = new Scope(state, { steps, refusals: refused });
   const declared = [...input.changes, ...rejoinOf(input, intent)];
   return {
-    cluster: intent.maintenance?.mode === 'upgrade' ? withoutVersionWarnings(cluster) : cluster,
+    cluster: COMMANDS[intent.mode].upgrades ? withoutVersionWarnings(cluster) : cluster,
     preview: input.preview && steps.length > 0,
     base,
     changes:

@@ -1,5 +1,6 @@
 import { parseK3sVersion } from '../fleet/k3s-version.js';
 import { checkUpgradePath } from '../fleet/upgrade-path.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { abbreviate } from '../state/workloads.js';
 import { type CheckResult, resultsOf } from './check.js';
@@ -10,7 +11,7 @@ export function checkMaintenance(scope: Scope): readonly CheckResult[] {
   const request = scope.facts.state.intent.maintenance;
   if (request === undefined || scope.changing.length === 0) return [];
   return [
-    ...(request.mode === 'upgrade' ? checkPaths(scope) : []),
+    ...(COMMANDS[request.mode].upgrades ? checkPaths(scope) : []),
     ...checkApiOutage(scope),
     ...checkPlaybookToken(scope, request.withoutToken),
   ];

@@ -1,3 +1,4 @@
+import { COMMANDS } from '../operations/command-properties.js';
 import { stopsService } from '../operations/step-properties.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
@@ -17,10 +18,9 @@ export function describeMaintenance(
   const hosts = hostsOf(steps, [stopsService]);
   if (hosts.length === 0) return `Finish the ${mode} of ${cluster.name}.`;
   const versions = [...new Set(steps.flatMap((step) => ('version' in step && step.version) || []))];
-  const subject =
-    mode === 'upgrade'
-      ? `Upgrade ${formatList(hosts)} to k3s ${formatList(versions)}`
-      : `Restart k3s on ${formatList(hosts)}`;
+  const subject = COMMANDS[mode].upgrades
+    ? `Upgrade ${formatList(hosts)} to k3s ${formatList(versions)}`
+    : `Restart k3s on ${formatList(hosts)}`;
   return `${subject}${usesCommand ? ' with your command' : ''}${hosts.length > 1 ? ', in that order' : ''}.`;
 }
 

@@ -155,7 +155,7 @@ const checkMaintenance: Check = (facts) =>
   maintenanceNotes(facts).map((note) => ({ ...refusalError(note), severity: 'warning' }));
 
 const checkVersions: Check = (facts, _readings, { versions }) => {
-  if (maintenanceOf(facts)?.mode === 'upgrade') return [];
+  if (maintenanceOf(facts)?.target) return [];
   const { hosts } = facts;
   const differences = hosts.flatMap(({ name, node, host: { k3sVersion: declared } }) => {
     const running = node?.version ?? versions.get(name);

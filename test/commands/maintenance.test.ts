@@ -83,3 +83,62 @@ test.each(['restart', 'upgrade'])('a pull request cannot run %s', (mode) => {
   const settings = readSettings((name) => (name === 'mode' ? mode : ''));
   expect(() => readEvent({ GITHUB_EVENT_NAME: 'pull_request_target' }, {}, settings)).toThrow('on a pull request');
 });
+
+/** The clusters alpha (n1) and beta (n2), each in a simulation of its own. The first drain of `failing` fails. */
+async function twoClusters(failing?: string) {
+  const folder = await temporaryFolder('maintenance');
+  onTestFinished(() => void vi.restoreAllMocks());
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const inventory = '[alpha]\nn1\n[beta]\nn2\n[all:vars]\nk3s_control_node=true\nfleet_role_enabled=true';
+  const record = {
+    commit: await (await GitRepository.create(folder)).commit({ 'hosts.ini': inventory }),
+    repository: 'fleet',
+  };
+  const faults = new Set([`drain ${failing}`]);
+  const inject = ({ action, host }) => (faults.delete(`${action} ${host}`) ? 'fail' : undefined);
+  const [alpha, beta] = [['SS'], ['--', 'SS']].map((roles) =>
+    Object.assign(new Simulation(withVersions(fleetOf(roles, { systemd: true })), { inject }), { configMap: record }),
+  );
+  const clients = { n1: alpha.clients(record), n2: beta.clients(record) };
+  // A method's first argument is a host, a list of hosts or a function that returns one.
+  const routed = (part: 'hosts' | 'cluster') =>
+    Object.fromEntries(
+      Object.entries(clients.n1[part]).map(([key, value]) => {
+        const call = (first, ...rest) => {
+          const [host] = [typeof first === 'function' ? first() : first].flat();
+          return clients[host?.name ?? 'n1'][part][key](first, ...rest);
+        };
+        return [key, typeof value === 'function' ? call : value];
+      }),
+    );
+  vi.spyOn(hostsModule, 'createHosts').mockReturnValue(routed('hosts'));
+  vi.spyOn(clusterModule, 'createClusterApi').mockReturnValue(routed('cluster'));
+  const inputs = {
+    mode: 'restart',
+    repository: folder,
+    'cluster-groups': 'alpha,beta',
+    'ignore-preflight': 'api-outage',
+  };
+  const restart = async () => ({
+    result: (await runHere({ ...inputs, ...KNOWN_HOSTS })).verdict.result,
+    restarted: [...alpha.trace, ...beta.trace].flatMap(({ step }) =>
+      step.action === 'restart-service' ? step.host : [],
+    ),
+  });
+  return { beta, restart };
+}
+
+test.each([
+  ['n1', []],
+  ['n2', ['n1']],
+])('a failure on %s stops all clusters, and the next run repeats none', async (failing, restarted) => {
+  const { restart } = await twoClusters(failing);
+  expect(await restart()).toEqual({ result: 'failed', restarted });
+  expect(await restart()).toEqual({ result: 'applied', restarted: ['n1', 'n2'] });
+});
+
+test('a refusal in a later cluster holds back the first', async () => {
+  const { beta, restart } = await twoClusters();
+  beta.configMap = null;
+  expect(await restart()).toEqual({ result: 'refused', restarted: [] });
+});

@@ -30,7 +30,7 @@ test('a recovery is dispatched on the fleet branch only', () => {
 test.each([
   [{ mode: 'recover' }, 'requires a host'],
   [{ mode: 'apply', snapshot: 'a' }, 'Only recover accepts the input snapshot'],
-  [{ mode: 'apply', abandon: 'true' }, 'Only recover accepts the input abandon'],
+  [{ mode: 'apply', abandon: 'true' }, 'Only recover, restart or upgrade accepts the input abandon'],
   [{ ...RECOVER, snapshot: './a' }, 'must be on the host'],
   [{ ...RECOVER, snapshot: 's3://bucket/a' }, 'must be on the host'],
 ])('%j is rejected', (inputs, message) => {

@@ -447,12 +447,13 @@ test.each([
   },
 );
 
-test('every refusal code has a case here, or in the tests of preflight, the end state and recovery', () => {
+test('every refusal code has a case here, or in the tests of preflight, the end state, recovery and maintenance', () => {
   const others = [
     '../reconcile/preflight.test.ts',
     '../reconcile/end-state.test.ts',
     '../commands/apply.test.ts',
     'recovery.test.ts',
+    '../model/maintenance.test.ts',
     '../e2e/recover.e2e.ts',
   ]
     .map((path) => readFileSync(new URL(path, import.meta.url), 'utf8'))

@@ -9,7 +9,10 @@ import { desiredOf } from '../model/run.js';
 test('only a host that left the inventory earlier counts as unreachable when Docker is down', async () => {
   const desired = desiredOf(['SS', 'AA']);
   const hosts = desired.hosts.with(1, { ...desired.hosts[1], leaving: true, listedAt: 'earlier' });
-  const clients = { hosts: { observe: async () => ({ kind: 'reached', services: unknown('no engine') }) } };
+  const clients = {
+    clock: Date.now,
+    hosts: { observe: async () => ({ kind: 'reached', services: unknown('no engine') }) },
+  };
   const observed = await observe({ ...desired, hosts }, clients);
   expect(Object.fromEntries(observed.hosts)).toMatchObject({ n1: { kind: 'reached' }, n2: { kind: 'unreachable' } });
 });

@@ -15,7 +15,11 @@ describe('errors name the invalid input and its accepted values', () => {
     ['a mistyped preflight code', { 'ignore-preflight': 'jobs, bare-pod' }, /lists "bare-pod".*bare-pods/],
     ['a sudo password with a line break', { 'become-password': 'a\nb' }, /has several lines/],
     ['rejoin without a host', { mode: 'rejoin' }, /rejoin command requires a host/],
-    ['a host in a mode that accepts none', { host: 'n1' }, /Only rejoin, recover and explain accept a host/],
+    [
+      'a host in a mode that accepts none',
+      { host: 'n1' },
+      /Only rejoin, recover, restart, upgrade and explain accept a host/,
+    ],
     ['a line break in a selector', { 'runner-selector': 'a=b\nc=d' }, /runner-selector is "a=b\\nc=d"\. Use one line/],
     [
       'a user name that ssh would parse as an option',

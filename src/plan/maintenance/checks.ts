@@ -1,4 +1,5 @@
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
+import { COMMANDS } from '../../operations/command-properties.js';
 import type { ActiveHost, MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, MANUAL, quoteCommands, remedyOf } from '../../operations/remedy.js';
@@ -82,7 +83,7 @@ function checkUpgrade(
   host: HostFacts,
   queue: readonly HostFacts[],
 ): readonly Refusal[] {
-  if (mode !== 'upgrade') return [];
+  if (!COMMANDS[mode].upgrades) return [];
   const { name, role, k3sVersion: declared } = host.host;
   const target = targetOf(host);
   if (target === null) {

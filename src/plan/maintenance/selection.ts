@@ -1,4 +1,5 @@
 import { parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
+import { COMMANDS } from '../../operations/command-properties.js';
 import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -13,13 +14,13 @@ export function targetOf({ host }: HostFacts): string | null {
 
 /** An unknown version is never the target. */
 export function needsUpgrade(host: HostFacts, { mode }: MaintenanceRequest): boolean {
-  if (mode !== 'upgrade') return false;
+  if (!COMMANDS[mode].upgrades) return false;
   const [target, running] = [targetOf(host), parseK3sVersion(host.node?.version ?? '')];
   return target === null || running === null || versionsDiffer(target, running.text);
 }
 
 export function needsMaintenance(host: HostFacts, request: MaintenanceRequest): boolean {
-  return request.mode === 'restart' || needsUpgrade(host, request);
+  return !COMMANDS[request.mode].upgrades || needsUpgrade(host, request);
 }
 
 function serversFirst({ hosts }: Facts, only: string | null): readonly HostFacts[] {
@@ -48,12 +49,12 @@ export function invocationOf(
   { mode, host, usesCommand }: MaintenanceRequest,
 ): Pick<MaintenanceRecord, 'mode' | 'host' | 'target' | 'usesCommand'> {
   const versions = new Set(serversFirst(facts, host).map((each) => each.host.k3sVersion?.text));
-  return { mode, host, usesCommand, target: mode === 'upgrade' ? [...versions].sort().join(', ') : null };
+  return { mode, host, usesCommand, target: COMMANDS[mode].upgrades ? [...versions].sort().join(', ') : null };
 }
 
 /** An upgrade may change its means, because its result is checked. A restart cannot stand in for a reboot. */
 export function continuesRecord(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): boolean {
   const { mode, host, target, usesCommand } = invocationOf(facts, request);
-  const isSameWork = mode === 'upgrade' ? target === record.target : usesCommand === record.usesCommand;
+  const isSameWork = COMMANDS[mode].upgrades ? target === record.target : usesCommand === record.usesCommand;
   return mode === record.mode && host === record.host && isSameWork;
 }

@@ -1,3 +1,4 @@
+import { COMMANDS } from '../../operations/command-properties.js';
 import type { ActiveHost, MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Refusal } from '../../operations/refusal.js';
 import type { Step, StepAction } from '../../operations/step.js';
@@ -67,7 +68,7 @@ function anyServer({ members }: Facts): string {
 }
 
 function reasonFor(host: HostFacts, { mode }: MaintenanceRequest): string {
-  return mode === 'upgrade' ? `The inventory declares k3s ${targetOf(host)}.` : 'A restart was requested.';
+  return COMMANDS[mode].upgrades ? `The inventory declares k3s ${targetOf(host)}.` : 'A restart was requested.';
 }
 
 function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: MaintenanceRequest): NextSteps {
@@ -114,7 +115,7 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
 }
 
 function restartOf(host: HostFacts, { mode, usesCommand, timeoutSeconds }: MaintenanceRequest): StepAction {
-  const version = mode === 'upgrade' ? targetOf(host) : null;
+  const version = COMMANDS[mode].upgrades ? targetOf(host) : null;
   const common = { role: host.host.role, ...(version !== null && { version }) };
   return usesCommand ? { action: 'run-command', ...common, timeoutSeconds } : { action: 'restart-service', ...common };
 }

@@ -40,6 +40,16 @@ export function instances(fleet: Fleet, tool: ToolName): Promise<readonly string
   return Promise.all([...fleet.machines.values()].map((machine) => machine.run(`${script} | sort | grep .`)));
 }
 
+/** The sorted names of the hosts whose `instances` are no longer those of `before`. */
+export async function restartedSince(
+  fleet: Fleet,
+  tool: ToolName,
+  before: readonly string[],
+): Promise<readonly string[]> {
+  const now = await instances(fleet, tool);
+  return [...fleet.machines.keys()].filter((_, index) => now[index] !== before[index]).sort();
+}
+
 /** Per host, the files in the directories that fleet-role writes to, with their modification times. */
 export function fileTimes(fleet: Fleet): Promise<readonly string[]> {
   const roots = `${DIRECTORY} /etc/github-runner /etc/rancher /etc/systemd/system /var/lib/rancher/k3s/fleet-role`;

@@ -2,7 +2,7 @@ import { expect, inject, test } from 'vitest';
 import { DIRECTORY, publishBaseImage } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { nodeStates, whileWriting } from './api-writer.js';
-import { instances } from './host-state.js';
+import { instances, restartedSince } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectRefusal, expectResult } from './scenario.js';
 
@@ -31,9 +31,9 @@ test('an upgrade builds each image before the first drain, and recreates one con
   await whileWriting(fleet, async () => {
     const killed = await managed.dispatch({}, upgrade, /^::group::.*Wait for the k3s server on mini-2/m);
     expect(killed.exitCode, killed.log).toBeNull();
-    const finished = (await instances(fleet, tool)).slice(0, 2);
+    const halfWay = await instances(fleet, tool);
     expectResult(await managed.dispatch({}, upgrade), 'applied');
-    expect((await instances(fleet, tool)).slice(0, 2)).toEqual(finished);
+    expect(await restartedSince(fleet, tool, halfWay)).toEqual(['mini-3', 'mini-4']);
   });
   expect(await nodeStates(fleet)).toEqual(Array(4).fill({ version: 'v1.33.8+k3s1', cordoned: false }));
   expectResult(await managed.dispatch({}, upgrade), 'unchanged');

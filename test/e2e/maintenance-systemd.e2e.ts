@@ -5,7 +5,7 @@ import { plainEvent } from '../helpers/events.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { file } from '../test-fleet/tools/tool.js';
 import { nodeStates, whileWriting } from './api-writer.js';
-import { instances } from './host-state.js';
+import { instances, restartedSince } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectResult, stepsOf } from './scenario.js';
 
@@ -63,7 +63,7 @@ test('ansible-playbook upgrades one drained node at a time, and a runner finishe
   await whileWriting(fleet, async () => {
     const cancelled = await managed.run(event, { inputs, env, killWhen: waitsForJob, signal: 'SIGINT' });
     expect(cancelled.log).toSatisfy(waitsForJob);
-    expect((await instances(fleet, tool)).slice(1)).toEqual(before.slice(1));
+    expect(await restartedSince(fleet, tool, before), cancelled.log).toEqual(['mini-1']);
 
     let job: Promise<void> | undefined;
     const onOutput = (text: string) => {
@@ -81,6 +81,5 @@ test('ansible-playbook upgrades one drained node at a time, and a runner finishe
   const restart = await managed.run(event, { inputs: { mode: 'restart', host: 'mini-3' } });
   expectResult(restart, 'applied');
   expect(stepsOf(restart)).toContain('restart-service mini-3');
-  const restarted = await instances(fleet, tool);
-  expect([...fleet.machines.keys()].filter((_, index) => restarted[index] !== upgraded[index])).toEqual(['mini-3']);
+  expect(await restartedSince(fleet, tool, upgraded)).toEqual(['mini-3']);
 });

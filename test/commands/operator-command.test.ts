@@ -29,7 +29,7 @@ test("gets its host as text, and the step's environment without fleet-role's sec
   expect(lines()).toEqual(
     expect.arrayContaining(['FLEET_ROLE_HOST=a $(b)', 'FLEET_ROLE_VERSION=v1.34.3+k3s1', 'OWN=kept']),
   );
-  expect(lines().filter((line) => line.endsWith('=secret'))).toEqual([]);
+  expect(lines().filter((line) => line.split('=')[0] in secrets)).toEqual([]);
 });
 
 test('reports the exit status, logs errors and never waits for input', async () => {

@@ -86,18 +86,19 @@ function parsePending(text: string): PendingWork | null {
 /** Null if the text is malformed. */
 function parseMaintenance(text: string): MaintenanceRecord | null {
   try {
-    const { mode, host, target, usesCommand, snapshot, pending, active }: MaintenanceRecord = JSON.parse(text);
+    const { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active }: MaintenanceRecord =
+      JSON.parse(text);
     const isText = (value: unknown): boolean => typeof value === 'string';
     const isValid =
       MAINTENANCE_MODES.includes(mode) &&
       typeof usesCommand === 'boolean' &&
-      pending.every(isText) &&
+      [clusters, pending, finished].every((names) => names.every(isText)) &&
       [host, target, snapshot].every((each) => each === null || isText(each)) &&
       (active === null ||
         (pending.includes(active.host) &&
           isText(active.instance) &&
           (active.deadline === null || new Date(active.deadline).getTime() === active.deadline)));
-    return isValid ? { mode, host, target, usesCommand, snapshot, pending, active } : null;
+    return isValid ? { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active } : null;
   } catch {
     return null;
   }

@@ -1,3 +1,4 @@
+import { versionsDiffer } from '../fleet/k3s-version.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { type NodeObservation, type ServerObservation, valueOr } from '../state/observation.js';
 import { drain, patchNode, uncordon } from './drain.js';
@@ -21,6 +22,8 @@ import { syncTaints } from './taints.js';
 const POLL_SECONDS = 2.5;
 /** How long k3s gets to update EtcdIsVoter on a former member's Node. It checks every 15 seconds. */
 const VOTER_UPDATE_SECONDS = 60;
+/** A kubelet posts its status every ten seconds, independently of its Lease. */
+const VERSION_UPDATE_SECONDS = 30;
 
 export interface StepContext {
   readonly through: readonly Kubectl[];
@@ -58,8 +61,11 @@ export async function executeStep(context: StepContext, options: ClusterOptions)
       return confirmRemoved(context, step.member, options);
     case 'await-voter':
       return awaitVoter(context, step.identity, options);
-    case 'await-ready':
-      return awaitReady(servers, context, step.role === 'agent', options);
+    case 'await-ready': {
+      const ready = await awaitReady(servers, context, step.role === 'agent', options);
+      if (ready.ok && step.version !== undefined) await awaitVersion(servers, context, step.version, options);
+      return ready;
+    }
     case 'clean-node': {
       if (step.of === 'removal') return patchNode(servers, node, deletionPatch([], [REMOVE, REMOVED]));
       // k3s updates EtcdIsVoter only while the Node has the etcd label, so wait before removing the label.
@@ -167,6 +173,19 @@ function awaitReady(
     return isAgent && node.hasServerMetadata
       ? failed(`The Node ${context.node} still has server labels or annotations`)
       : OK;
+  });
+}
+
+/** The planner judges the version afterwards, so a timeout is no failure. */
+async function awaitVersion(
+  servers: Servers,
+  context: StepContext,
+  version: string,
+  options: ClusterOptions,
+): Promise<void> {
+  await poll(VERSION_UPDATE_SECONDS, options, async () => {
+    const running = nodeIn(await queryServer(servers, ['nodes'], context.node), context)?.version;
+    return running && !versionsDiffer(running, version) ? OK : failed(`The Node does not report ${version}`);
   });
 }
 

@@ -1,15 +1,16 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { type Known, known } from '../state/observation.js';
-import { abbreviate, isFinished, keyOf, WORKFLOW_LABEL } from '../state/workloads.js';
+import { abbreviate, isFinished, keyOf, type Pod, WORKFLOW_LABEL } from '../state/workloads.js';
 import { minutes } from './lock.js';
 import type { ClusterOptions } from './options.js';
 import { query, runQuery } from './query.js';
 import type { Servers } from './servers.js';
-import { podQuery, READY_FIELD } from './workloads.js';
+import { NAME_FIELDS, podQuery, READY_FIELD } from './workloads.js';
 
 const POLL_SECONDS = 5;
 const API_OUTAGE_SECONDS = 60;
 const PODS = podQuery(`--selector=${WORKFLOW_LABEL}`);
+const RUNNING = query(['pods', '--all-namespaces', '--field-selector=status.phase=Running'], NAME_FIELDS, keyOf);
 const NODES = query(['nodes'], { name: '.metadata.name', ready: READY_FIELD }, (cells) => cells);
 
 /**
@@ -36,7 +37,7 @@ export async function awaitWorkflowPods(servers: Servers, node: string, options:
       progress(`Waiting for ${jobs} (${minutes(waited)}): ${abbreviate(pods.value)}.`);
     } else if (first.length > 0) {
       return failed(
-        `After ${minutes(waited)}, there were still ${jobs}: ${abbreviate(first)}. Retry when they have finished, or increase drain-timeout.`,
+        `After ${minutes(waited)}, there were still ${jobs}: ${abbreviate(first)}. Retry when they have finished, cancel them, or increase drain-timeout.`,
       );
     } else {
       progress(
@@ -48,7 +49,7 @@ export async function awaitWorkflowPods(servers: Servers, node: string, options:
   return failed('The run was cancelled during the drain.');
 }
 
-/** Leaves out this run's own job and the pods of lost nodes, because neither would end. */
+/** Leaves out this run's own job, the pods of lost nodes and those whose runner is gone, because none would end. */
 async function listWorkflowPods(servers: Servers, own: readonly string[]): Promise<Known<readonly string[]>> {
   const pods = await runQuery(servers, PODS);
   if (pods.kind === 'unknown') return pods;
@@ -59,5 +60,9 @@ async function listWorkflowPods(servers: Servers, own: readonly string[]): Promi
   const nodes = await runQuery(servers, NODES);
   if (nodes.kind === 'unknown') return nodes;
   const live = new Set(nodes.value.filter(({ ready }) => ready === 'True').map(({ name }) => name));
-  return known(running.filter(({ node }) => live.has(node)).map(keyOf));
+  const runners = await runQuery(servers, RUNNING);
+  if (runners.kind === 'unknown') return runners;
+  const hasRunner = ({ namespace, labels }: Pod): boolean =>
+    runners.value.includes(keyOf({ namespace, name: labels[WORKFLOW_LABEL] ?? '' }));
+  return known(running.filter((pod) => live.has(pod.node) && hasRunner(pod)).map(keyOf));
 }

@@ -1,5 +1,6 @@
 import { unreviewed } from '../github/reviewed-plan.js';
 import { COMMANDS, type Mode } from '../operations/command-properties.js';
+import type { MaintenanceRecord } from '../operations/maintenance-record.js';
 import { APPLY, MANUAL, remedyOf } from '../operations/remedy.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
@@ -61,7 +62,7 @@ export async function reconcileFleet(
     // A node that an earlier run left down must not wait for another cluster.
     const refused =
       isJoint &&
-      !assessments.some(hasMaintenance) &&
+      !assessments.some(maintenanceIn) &&
       plans.find(({ cluster, refusals }) => !cluster.valid || refusals.length > 0);
     for (const [index, plan] of plans.entries())
       if (refused && plan !== refused) plans[index] = heldBack(plan, refused, mode);
@@ -100,8 +101,8 @@ function isLeftUnfinished({ input, intent, observed }: Assessment, { plan, failu
   return failures.length > 0 || (plan.refusals.length > 0 && hasBegun);
 }
 
-export function hasMaintenance({ input, intent, observed }: Assessment): boolean {
-  return maintenanceOf(new Facts({ desired: input.desired, intent, observed })) !== null;
+export function maintenanceIn({ input, intent, observed }: Assessment): MaintenanceRecord | null {
+  return maintenanceOf(new Facts({ desired: input.desired, intent, observed }));
 }
 
 function heldBack(plan: ClusterPlan, { cluster: earlier }: ClusterPlan, mode: Mode): ClusterPlan {

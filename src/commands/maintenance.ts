@@ -4,11 +4,13 @@ import type { MaintenanceMode } from '../operations/maintenance-record.js';
 import type { Assessment } from '../reconcile/assess.js';
 import type { RunReport } from '../report/run.js';
 import { formatList } from '../report/text.js';
-import { type FleetRun, hasMaintenance, reconcileFleet } from './apply.js';
+import { type FleetRun, maintenanceIn, reconcileFleet } from './apply.js';
 import { type CommandContext, requireHost } from './context.js';
 import { runOperatorCommand } from './operator-command.js';
 
 const ADVICE = 'Fix the cause and run the same command again. It continues without restarting the finished nodes.';
+const ADVICE_FOR_CLUSTERS =
+  'Fix the cause and run the command again, with the input cluster-groups set to the clusters that have not finished.';
 
 /** Restarts or upgrades the nodes of the managed clusters, one at a time. */
 export async function maintain(mode: MaintenanceMode, context: CommandContext): Promise<RunReport> {
@@ -17,10 +19,11 @@ export async function maintain(mode: MaintenanceMode, context: CommandContext): 
   const { host, command, abandon: abandons, stepTimeout: timeoutSeconds } = settings;
   const inputs = managedClusters(context);
   const withoutToken = hostsWithoutToken(context);
-  const maintenance = { mode, host, usesCommand: command !== null, abandons, timeoutSeconds, withoutToken };
+  const clusters = inputs.map(({ desired }) => desired.cluster.name);
+  const maintenance = { mode, host, clusters, usesCommand: command !== null, abandons, timeoutSeconds, withoutToken };
   const intent = { ...context.intent, maintenance, rollout: false, rolloutAgents: false, forceUnreachable: false };
   let run: FleetRun = {
-    advice: ADVICE,
+    advice: clusters.length > 1 && !COMMANDS[mode].upgrades ? ADVICE_FOR_CLUSTERS : ADVICE,
     isAllOrNothing: !abandons,
     ...(!abandons && !COMMANDS[mode].upgrades && { select: unfinishedClusters }),
   };
@@ -43,7 +46,11 @@ function managedClusters({ inputs, settings: { host } }: CommandContext): Comman
 
 /** A finished restart leaves no trace. Clusters take turns, so those before an unfinished one have had theirs. */
 function unfinishedClusters(assessments: readonly Assessment[]): readonly Assessment[] {
-  return assessments.slice(Math.max(0, assessments.findIndex(hasMaintenance)));
+  const records = assessments.map(maintenanceIn);
+  return assessments.filter(
+    ({ input }, index) =>
+      records[index] || !records.slice(index).some((later) => later?.clusters.includes(input.desired.cluster.name)),
+  );
 }
 
 const K3S_ANSIBLE = /\bk3s\.orchestration\.(?:upgrade|site)\b|\b(?:upgrade|site)\.yml\b/;

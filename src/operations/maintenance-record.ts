@@ -6,6 +6,8 @@ export interface MaintenanceRecord {
   readonly mode: MaintenanceMode;
   /** The HOST argument. */
   readonly host: string | null;
+  /** Every cluster that the invocation covers. */
+  readonly clusters: readonly string[];
   /** The declared k3s versions of an upgrade, separated by commas. */
   readonly target: string | null;
   /** The command itself is not stored, because it may contain a secret. */
@@ -14,6 +16,7 @@ export interface MaintenanceRecord {
   readonly snapshot: string | null;
   /** The hosts that are not finished, including the active one. */
   readonly pending: readonly string[];
+  readonly finished: readonly string[];
   readonly active: ActiveHost | null;
 }
 

@@ -82,7 +82,8 @@ export type ClusterAction =
   | { readonly action: 'reset-node-password' }
   | { readonly action: 'remove-member' | 'confirm-removed'; readonly member: string }
   | { readonly action: 'await-voter'; readonly identity: string }
-  | { readonly action: 'await-ready'; readonly role: Role }
+  /** With `version`, the Node also gets some time to report it. */
+  | { readonly action: 'await-ready'; readonly role: Role; readonly version?: string }
   /** `server` removes all server metadata from the Node; `removal` only the annotations of an earlier removal. */
   | { readonly action: 'clean-node'; readonly of: 'server' | 'removal' };
 

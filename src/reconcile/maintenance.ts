@@ -41,7 +41,11 @@ export async function withCheckpoints(
 ): Promise<StepResult> {
   const { facts, clients } = context;
   const record = maintenanceOf(facts);
-  if (facts.state.intent.maintenance === undefined || record === null || !expectsRunningService(step)) return execute();
+  if (facts.state.intent.maintenance === undefined || record === null) return execute();
+  // The checks after a drain and at the end need a new observation of every host.
+  if (step.action === 'drain' || (step.action === 'record-maintenance' && step.record.pending.length === 0))
+    context.observations.clear();
+  if (!expectsRunningService(step)) return execute();
   const checkpoint = (change: Partial<ActiveHost>): Promise<StepResult> =>
     store({ ...record, active: { ...baselineOf(facts, host), ...change } }, host, context);
   const seconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
@@ -108,7 +112,9 @@ function observeInstances(
   { clients, observations }: StepContext,
 ): Promise<readonly (string | null)[]> {
   return hostLimit(clients).map(hosts, async ({ name, host }) => {
-    const observed = await clients.hosts.observe(host);
+    const first = await clients.hosts.observe(host);
+    // One dropped connection must not fail a command.
+    const observed = first.kind === 'reached' ? first : await clients.hosts.observe(host);
     observations.set(name, observed);
     const service = observed.kind === 'reached' ? valueOr(observed.services, null)?.[host.role] : undefined;
     return service?.state === 'running' ? service.instance : null;

@@ -5,6 +5,7 @@ export interface MaintenanceRequest {
   readonly mode: MaintenanceMode;
   /** Null selects every host. */
   readonly host: string | null;
+  readonly clusters: readonly string[];
   readonly usesCommand: boolean;
   readonly abandons: boolean;
   /** The command's time limit for one host. */

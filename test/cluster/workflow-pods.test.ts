@@ -15,12 +15,14 @@ afterEach(() => void vi.useRealTimers());
 
 const STEP = { host: 'mini', why: '', action: 'drain', waits: true, stopsApi: true } as const;
 const drain = () => cluster.api({ drainTimeoutSeconds: 120, runner: ['own'] }).executeStep([N1, N2], STEP, 'mini', []);
-const startJob = (runner: string, nodeName = 'other', phase = 'Running') =>
+function startJob(runner: string, nodeName = 'other', phase = 'Running'): void {
+  putPod(cluster, runner, { spec: { nodeName } });
   putPod(cluster, `${runner}-workflow`, {
     metadata: { labels: { 'runner-pod': runner } },
     spec: { nodeName },
     status: { phase },
   });
+}
 
 test.each([
   ['waits for the jobs on other nodes', [], /^Waiting for .*apps\/first-workflow/],
@@ -41,9 +43,11 @@ test('a job that outlasts the timeout fails the drain', async () => {
   expect(await until(drain())).toEqual(failed(expect.stringMatching(/apps\/slow-workflow.*was uncordoned/)));
 });
 
-test("finished jobs, those of a lost node and this run's own are not waited for", async () => {
+test("finished and orphaned jobs, those of a lost node and this run's own are not waited for", async () => {
   cluster.put('nodes', { metadata: { name: 'lost' }, status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } });
   startJob('own');
+  startJob('crashed');
+  cluster.delete('pods', 'crashed', 'apps');
   startJob('stranded', 'lost');
   startJob('finished', 'other', 'Succeeded');
   expect({ result: await until(drain()), progress: cluster.progress }).toEqual({ result: OK, progress: [] });

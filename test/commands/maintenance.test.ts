@@ -119,8 +119,8 @@ async function twoClusters(failing?: string) {
     'cluster-groups': 'alpha,beta',
     'ignore-preflight': 'api-outage',
   };
-  const restart = async () => ({
-    result: (await runHere({ ...inputs, ...KNOWN_HOSTS })).verdict.result,
+  const restart = async (more = {}) => ({
+    result: (await runHere({ ...inputs, ...KNOWN_HOSTS, ...more })).verdict.result,
     restarted: [...alpha.trace, ...beta.trace].flatMap(({ step }) =>
       step.action === 'restart-service' ? step.host : [],
     ),
@@ -141,4 +141,10 @@ test('a refusal in a later cluster holds back the first', async () => {
   const { beta, restart } = await twoClusters();
   beta.configMap = null;
   expect(await restart()).toEqual({ result: 'refused', restarted: [] });
+});
+
+test('a cluster that the unfinished restart did not cover is not skipped', async () => {
+  const { restart } = await twoClusters('n2');
+  expect(await restart({ 'cluster-groups': 'beta' })).toEqual({ result: 'failed', restarted: [] });
+  expect(await restart()).toEqual({ result: 'applied', restarted: ['n1', 'n2'] });
 });

@@ -91,6 +91,7 @@ function respond(backend: Backend, host: string, { args, input }: KubectlCall): 
 function nodesOf(state: State, server: string): readonly Fields[] {
   return [...valueOr(observeServer(state, server).nodes, [])].map(([name, node]) => ({
     '.metadata.name': name,
+    '.status.nodeInfo.kubeletVersion': node.version,
     '.spec.unschedulable': node.unschedulable || null,
     '.status.conditions[?(@.type=="Ready")].status': node.ready ? 'True' : 'Unknown',
     '.status.addresses[?(@.type=="InternalIP")].address': name,

@@ -203,10 +203,10 @@ describe('unfinished maintenance', () => {
   });
 });
 
-function cordonN2(observed: Observation): Observation {
+function withNodeAs(node: string, patch: object, observed: Observation): Observation {
   const servers = [...observed.servers].map(([name, server]) => {
     const nodes = new Map(valueOr(server.nodes, []));
-    return [name, { ...server, nodes: known(nodes.set('n2', { ...nodes.get('n2'), unschedulable: true })) }] as const;
+    return [name, { ...server, nodes: known(nodes.set(node, { ...nodes.get(node), ...patch })) }] as const;
   });
   return { ...observed, servers: new Map(servers) };
 }
@@ -216,7 +216,12 @@ test.each<[string, string, Partial<MaintainedFleet>, Invocation]>([
   ['a pending role change', 'pending-change', { change: ['AS', 'SA', 'SS', 'SS'] }, {}],
   ['a runner on the last node', 'runs-on-node', {}, { intent: { runsOn: ['n1'] } }],
   ['a sleeping agent', 'unreachable', { state: withMachine(new MaintainedFleet().state, 'n1', { at: 'cut' }) }, {}],
-  ["another tool's cordon", 'cordoned-server', {}, { distort: cordonN2 }],
+  [
+    "another tool's cordon",
+    'cordoned-server',
+    {},
+    { distort: (observed) => withNodeAs('n2', { unschedulable: true }, observed) },
+  ],
   ['a channel', 'no-target-version', { declared: 'stable' }, {}],
   ['systemd without a command', 'needs-command', {}, { command: undefined }],
   ['an agent ahead of the servers', 'servers-first', {}, { host: 'n1' }],
@@ -258,4 +263,29 @@ test.each(['etcd', 'SQLite'])('the only server, on %s, restarts once the outage 
   expect(run).toMatchObject(APPLIED);
   expect(run.log.includes('snapshot n1')).toBe(datastore === 'etcd');
   expect(fleet.summary).toEqual({ ...UNTOUCHED, restarted: ['n1', 'n2'] });
+});
+
+test('a server that was left stopped does not wait for a sleeping agent', async () => {
+  const fleet = new MaintainedFleet();
+  await fleet.run('upgrade', { command: sequence(changing(stop), fails) });
+  fleet.state = withMachine(fleet.state, 'n1', { at: 'cut' });
+  expect(await fleet.run('upgrade', { command: playbook })).toMatchObject({ refusals: [{ code: 'unreachable' }] });
+  expect(fleet.summary).toMatchObject({ upgraded: ['n2'], cordoned: [] });
+});
+
+test('a finished agent that is not Ready stops later runs too', async () => {
+  const fleet = new MaintainedFleet(['AA', 'SS', 'SS', 'SS', 'AA']);
+  await fleet.run('restart', { killedAt: ({ nodes }) => nodes.n5.cordoned });
+  const run = await fleet.run('restart', { distort: (observed) => withNodeAs('n1', { ready: false }, observed) });
+  expect(run).toMatchObject({ log: [], refusals: [{ code: 'not-ready', hosts: ['n1'] }] });
+});
+
+test('a fault at the very end does not make the next run begin again', async () => {
+  const fleet = new MaintainedFleet();
+  const beforeStep = (state: State, { action, host }: Step) =>
+    action === 'uncordon' && host === 'n1' ? stop(state, 'n3') : state;
+  expect(await fleet.run('restart', { beforeStep })).toMatchObject({ result: 'refused' });
+  await fleet.run('apply');
+  expect(await fleet.run('restart')).toMatchObject({ ...APPLIED, log: ['lock'] });
+  expect(fleet.record).toBeNull();
 });

@@ -102,7 +102,14 @@ export class MaintainedFleet {
         return command?.(simulation, request) ?? OK;
       },
     };
-    const request = { host, abandons, usesCommand: command !== undefined, timeoutSeconds: 600, withoutToken: [] };
+    const request = {
+      host,
+      abandons,
+      usesCommand: command !== undefined,
+      timeoutSeconds: 600,
+      withoutToken: [],
+      clusters: ['fleet'],
+    };
     const intent = { mode, host, ...(mode !== 'apply' && { maintenance: { mode, ...request } }), ...invocation.intent };
     const assess = () => this.#assess(intent, clients);
     const first = await assess();

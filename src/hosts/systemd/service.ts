@@ -14,6 +14,7 @@ import { persistentUnits } from './prepare.js';
 /** How long to watch a new process for an early exit. One that is still joining after that counts as started. */
 const START_SECONDS = 20;
 const STEADY_SECONDS = 4;
+const STOP_SECONDS = 120;
 
 export async function startService(machine: Machine, role: Role): Promise<void> {
   const other = machine.units.find(({ runs }) => runs !== null && runs !== role);
@@ -42,8 +43,25 @@ export async function restartService(machine: Machine, role: Role, { roleFile }:
     // A drop-in takes effect on daemon-reload, so an etcd member is not interrupted for it.
     if (role === 'server') return;
   }
+  const active = persistentUnits(machine).find(
+    (each) => each.runs === role && each.properties.get('ActiveState') === 'active',
+  );
+  if (role === 'server' && roleFile === role && active !== undefined && units.length === 1)
+    return restartUnit(machine, active);
   for (const { unit } of units) await systemctl(machine, 'stop', unit, 120);
   if ((roleFile ?? role) === role) await startService(await inspectMachine(machine.connection, machine.host), role);
+}
+
+/** systemd finishes this job even if the run is killed, so a server is not left stopped. */
+async function restartUnit(machine: Machine, { unit, properties }: Unit): Promise<void> {
+  await systemctl(machine, 'reset-failed', unit);
+  await systemctl(machine, 'restart --no-block', unit);
+  for (let second = 0; second < STOP_SECONDS; second += 1) {
+    await setTimeout(1000);
+    const invocation = await systemctl(machine, 'show --value -p InvocationID', unit);
+    if (invocation.trim() !== properties.get('InvocationID')) return watchStart(machine, unit);
+  }
+  throw await startError(machine, unit, `did not restart within ${STOP_SECONDS} seconds`);
 }
 
 function unitsOf({ units }: Machine, role: Role): readonly Unit[] {
@@ -57,6 +75,10 @@ async function launch(machine: Machine, unit: string): Promise<void> {
   await run(machine.connection, reset, [unit], 120);
   // A server that cannot join never signals readiness, so a blocking start would hang.
   await systemctl(machine, 'start --no-block', unit);
+  await watchStart(machine, unit);
+}
+
+async function watchStart(machine: Machine, unit: string): Promise<void> {
   let steady = 0;
   for (let second = 0; second < START_SECONDS && steady < STEADY_SECONDS; second += 1) {
     await setTimeout(1000);

@@ -5,11 +5,12 @@ import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, MANUAL, quoteCommands, remedyOf } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { hasActiveGuards } from '../../state/maintenance.js';
+import { hasActiveGuards, maintenanceOf } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
+import { isSleepingAgent } from '../../state/sleeping-agents.js';
 import { abbreviate } from '../../state/workloads.js';
 import { planApply } from '../converge.js';
-import { checkEndState, checkHosts } from '../end-state.js';
+import { checkEndState, checkHosts, refuseShortfall, shortfallOf } from '../end-state.js';
 import { disruptionBlocker, hostBlocker } from '../rules/blockers.js';
 import { checkVoterRestart } from '../rules/membership.js';
 import { needsMaintenance, needsUpgrade, targetOf } from './selection.js';
@@ -49,8 +50,19 @@ export function checkQueue(facts: Facts, request: MaintenanceRequest, queue: rea
 /** Checked before the drain and again after it. */
 export function checkTurn(facts: Facts, host: HostFacts): readonly Refusal[] {
   const others = facts.hosts.filter((other) => other !== host);
-  const refusals = [...checkHost(facts, host), ...checkEndState(facts, others)];
+  const refusals = [...checkHost(facts, host), ...checkHealth(facts, others)];
   return refusals.length > 0 || !host.isHealthyVoter ? refusals : [checkVoterRestart(facts, host) ?? []].flat();
+}
+
+/** An apply tolerates a Node that is not Ready. One that this maintenance has finished may show what awaits the rest. */
+export function checkHealth(facts: Facts, hosts = facts.hosts): readonly Refusal[] {
+  const refused = checkEndState(facts, hosts);
+  if (refused.length > 0) return refused;
+  const finished = new Set(maintenanceOf(facts)?.finished);
+  return hosts.flatMap((host) => {
+    const shortfall = finished.has(host.name) && host.current !== null ? shortfallOf(facts, host) : null;
+    return shortfall === null ? [] : refuseShortfall(facts, host, shortfall);
+  });
 }
 
 function checkHost(facts: Facts, host: HostFacts): readonly Refusal[] {
@@ -60,6 +72,8 @@ function checkHost(facts: Facts, host: HostFacts): readonly Refusal[] {
     const message = `${name} runs k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. Upgrade it with your provisioning tool.`;
     return [{ ...blocker, message }];
   }
+  if (blocker !== null && isSleepingAgent(facts, host) && maintenanceOf(facts) === null)
+    return [{ ...blocker, message: `${blocker.message} To leave it out, name one of the other hosts in each run.` }];
   if (blocker !== null) return [blocker];
   if (!host.isProvisioned) return checkHosts(facts, [host]);
   const roles = [host.runningRole, host.current?.roleFile, host.isMember || host.isOnSqlite ? 'server' : 'agent'];

@@ -1,3 +1,4 @@
+import type { Role } from '../../fleet/fleet.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { ActiveHost, MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Refusal } from '../../operations/refusal.js';
@@ -12,6 +13,7 @@ import { clusterBlockers } from '../rules/blockers.js';
 import {
   checkAdopted,
   checkConverged,
+  checkHealth,
   checkQueue,
   checkResult,
   checkTurn,
@@ -78,7 +80,9 @@ function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: M
   if (refused.length > 0 || queue[0] === undefined) return refuse(refused);
   const record = {
     ...invocationOf(facts, request),
+    clusters: request.clusters,
     snapshot: null,
+    finished: [],
     pending: queue.map(({ name }) => name),
     active: null,
   };
@@ -93,7 +97,7 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   if (!continuesRecord(facts, request, record)) return refuse([describeUnfinished(facts, record)]);
   const queue = queueOf(facts, record);
   const [host] = queue;
-  if (host === undefined) return batch(anyServer(facts), 'No listed host remains.', { action: 'end-maintenance' });
+  if (host === undefined) return planEnd(facts);
   const { active } = record;
   const deadline = openDeadline(facts);
   if (deadline !== null)
@@ -105,8 +109,10 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
     return planVerification(facts, request, host, { ...record, active });
   if (active?.host !== host.name && !needsMaintenance(host, request) && host.isInService)
     return planCompletion(facts, request, host, record);
-  // The runner and the inventory may differ from those of the run that began.
-  const ahead = facts.hosts.some((each) => each.wasStarted) ? [] : checkQueue(facts, request, queue);
+  // The runner and the inventory may differ from those of the run that began. A node that is down waits for no other.
+  const isEarly = facts.hosts.filter((each) => each.wasStarted).length <= 1;
+  const found = isEarly ? checkQueue(facts, request, queue) : [];
+  const ahead = found.filter(({ hosts }) => host.isInService || hosts.includes(host.name));
   const refused = ahead.length > 0 ? ahead : checkTurn(facts, host);
   if (refused.length > 0) return refuse(refused);
   // Without a kubelet, evicted pods would never terminate.
@@ -114,10 +120,17 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   return batch(host.name, reasonFor(host, request), action);
 }
 
-function restartOf(host: HostFacts, { mode, usesCommand, timeoutSeconds }: MaintenanceRequest): StepAction {
+function serviceOf(host: HostFacts, { mode }: MaintenanceRequest): { readonly role: Role; readonly version?: string } {
   const version = COMMANDS[mode].upgrades ? targetOf(host) : null;
-  const common = { role: host.host.role, ...(version !== null && { version }) };
-  return usesCommand ? { action: 'run-command', ...common, timeoutSeconds } : { action: 'restart-service', ...common };
+  return { role: host.host.role, ...(version !== null && { version }) };
+}
+
+function restartOf(host: HostFacts, request: MaintenanceRequest): StepAction {
+  const { usesCommand, timeoutSeconds } = request;
+  const service = serviceOf(host, request);
+  return usesCommand
+    ? { action: 'run-command', ...service, timeoutSeconds }
+    : { action: 'restart-service', ...service };
 }
 
 /** Whether an earlier run's attempt fell short. A run makes one attempt for each host. */
@@ -142,7 +155,7 @@ function planVerification(
     return batch(
       name,
       reasonFor(host, request),
-      { action: 'await-ready', role },
+      { action: 'await-ready', ...serviceOf(host, request) },
       role === 'server' && SETTLE_AFTER_START,
     );
   const refused = checkResult(facts, request, host, record);
@@ -156,14 +169,18 @@ function planCompletion(
   record: MaintenanceRecord,
 ): NextSteps {
   const pending = queueOf(facts, record).flatMap(({ name }) => (name === host.name ? [] : name));
-  return batch(
-    host.name,
-    reasonFor(host, request),
-    host.isCordonedByUs && { action: 'uncordon' },
-    pending.length === 0
-      ? { action: 'end-maintenance' }
-      : { action: 'record-maintenance', record: { ...record, pending, active: null } },
-  );
+  return batch(host.name, reasonFor(host, request), host.isCordonedByUs && { action: 'uncordon' }, {
+    action: 'record-maintenance',
+    record: { ...record, pending, finished: [...record.finished, host.name], active: null },
+  });
+}
+
+/** Without the record, the next run would restart every node again, so it stays until the whole cluster is healthy. */
+function planEnd(facts: Facts): NextSteps {
+  const refused = checkHealth(facts);
+  return refused.length > 0
+    ? refuse(refused)
+    : batch(anyServer(facts), 'No node remains.', { action: 'end-maintenance' });
 }
 
 function checkFinished(facts: Facts, request: MaintenanceRequest): readonly Refusal[] {

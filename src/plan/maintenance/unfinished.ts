@@ -18,7 +18,7 @@ export function abandon(record: MaintenanceRecord): MaintenanceCommand {
 export function describeUnfinished(facts: Facts, record: MaintenanceRecord): Required<Note> & Refusal {
   const { target, pending, active, snapshot, usesCommand } = record;
   const message = [
-    `${target === null ? 'A restart' : `An upgrade to ${target}`} has not finished on ${abbreviate(pending)}.`,
+    `${target === null ? 'A restart' : `An upgrade to ${target}`} ${pending.length === 0 ? 'awaits its final health check' : `has not finished on ${abbreviate(pending)}`}.`,
     ...(active !== null && facts.host(active.host)?.isCordonedByUs ? [`${active.host} is cordoned.`] : []),
     ...(snapshot === null ? [] : [`The etcd snapshot from before it is ${snapshot}.`]),
     `If its run has ended, continue with ${quoteCommands(resume(record))}${usesCommand ? ' and the same --command' : ''}, or give it up with ${quoteCommands(abandon(record))}.`,

@@ -36,7 +36,7 @@ const findings = (run: ActionResult, wanted: string) =>
     .map(({ code, hosts }) => `${code} ${hosts}`);
 
 stage('a dry run builds nothing, and says what it could not check', async () => {
-  const objects = () => shell('mini-4', 'docker images -q && docker volume ls -q && docker ps -aq');
+  const objects = () => shell('mini-4', '(docker images -q; docker volume ls -q; docker ps -aq) | sort');
   const before = await objects();
   const run = await managed.dispatch(MOVE, { 'dry-run': 'true' });
   expectResult(run, 'planned');

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
+import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { DOMAIN, type Role } from '../test-fleet/tools/tool.js';
 import {
@@ -226,6 +227,8 @@ if (isCollection) {
     expect(
       await fleet.kubectl(`patch configmap ${RECORD} --namespace=kube-system --patch='${patch}'`, WITNESS),
     ).not.toBeNull();
+    // That controller would not have updated the role that fleet-role applied to the standby.
+    for (const name of eligible) await fleet.machine(name).run(`echo agent >${DIRECTORY}/fleet-role.d/applied-role`);
     const swapped = Object.keys(MOVED);
     for (const name of swapped) await managed.setHostVariables(name, { github_runner_cluster_voter_eligible: true });
     const before = await instances(fleet, tool);

@@ -129,7 +129,9 @@ reset() {
     case $position:$word in
       program:server)
         position=flags
-        set -- "$@" server --cluster-reset --server= --log= --etcd-s3=false
+        # etcd 3.5 can drop a write from its log that its database already has. A Raft snapshot makes new members copy
+        # the database instead of replaying that log.
+        set -- "$@" server --cluster-reset --server= --log= --etcd-s3=false --etcd-arg=snapshot-count=1
         [ ! -f "$backup/snapshot" ] || set -- "$@" "--cluster-reset-restore-path=$backup/snapshot"
         ;;
       flags:--server | flags:-server | flags:-s | flags:--log | flags:-l) position=value ;;

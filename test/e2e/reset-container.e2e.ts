@@ -66,7 +66,7 @@ test("a reset runs through a fenced service's entrypoint, under a time limit and
   shell('rm -f data/server/hangs data/server/calls');
   expect([await run('reset-cluster'), await run('reset-cluster')]).toEqual([{ ok: true }, { ok: true }]);
   expect(readFileSync(join(directory, 'data/server/calls'), 'utf8')).toBe(
-    'a$b server --cluster-reset --server= --log= --etcd-s3=false --node-ip=192.0.2.1\n',
+    'a$b server --cluster-reset --server= --log= --etcd-s3=false --etcd-arg=snapshot-count=1 --node-ip=192.0.2.1\n',
   );
   expect(shell('docker compose ps --all --quiet | wc -l; ls fleet-role.d').stdout).toBe('1\njoin-url\nrole\n');
 });

@@ -117,7 +117,7 @@ describe.each(SHELLS)('%s', (shell) => {
     for (const _ of [1, 2])
       expect([run('back-up', ['copy', '']).status, reset(flags, { K3S_URL: 'u' }).status]).toEqual([0, 0]);
     expect(read('calls')).toBe(
-      'no URL|server|--cluster-reset|--server=|--log=|--etcd-s3=false|--node-name|server|--node-label=a b|',
+      'no URL|server|--cluster-reset|--server=|--log=|--etcd-s3=false|--etcd-arg=snapshot-count=1|--node-name|server|--node-label=a b|',
     );
     expect([read('copy/etcd/name'), read('token')]).toEqual(['n1-0badcafe', 'K10abc::server:pass:word']);
   });

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent } from '../helpers/events.js';
+import { unwrapped } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { DIRECTORY, K3S_PIN, publishBaseImage } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
@@ -85,7 +86,7 @@ stage('a stale image is rebuilt, and no member is removed while its container mi
   await shell('mini-1', `docker exec ${CONTAINERS.server} sh -c 'echo control-plane >${LEVEL}'`);
   const run = await managed.dispatch(MOVE);
   expect(run.exitCode).toBe(1);
-  expect(run.log).toContain('does not see the change to fleet-role.d/role');
+  expect(unwrapped(run.log)).toContain('does not see the change to fleet-role.d/role');
   expect(await fleet.voters()).toEqual(['mini-1', 'mini-2', 'mini-3', 'mini-4']);
   expect(await shell('mini-4', `docker exec ${CONTAINERS.server} k3s --version`)).toContain(K3S_PIN.replace('-', '+'));
   await shell('mini-1', `docker restart ${CONTAINERS.server}`);
@@ -97,7 +98,7 @@ stage("a demotion ends regrading's level, cordon and taint", async () => {
   await fleet.kubectl('cordon mini-1');
   const run = await managed.dispatch(MOVE);
   expectResult(run, 'applied');
-  expect(run.log).toContain('fleet-role apply --rollout');
+  expect(unwrapped(run.log)).toContain('fleet-role apply --rollout');
   expect(await fleet.kubectl('get node mini-1 -o jsonpath={.spec}', 'mini-2')).not.toMatch(
     /unschedulable|control-plane/,
   );
@@ -131,7 +132,7 @@ stage('after "compose down" on two servers, the printed command restores quorum'
   const down = ['mini-3', 'mini-4'];
   await Promise.all(down.map((name) => shell(name, "docker compose --profile '*' down")));
   const { log } = await managed.dispatch(MOVE, { mode: 'status' });
-  expect(log).not.toContain('fleet-role recover');
+  expect(unwrapped(log)).not.toContain('fleet-role recover');
   for (const name of down) await shell(name, /cd \S+ && docker [\w -]+ up --detach k3s/.exec(log)?.[0] ?? 'false');
   await fleet.until('status is healthy', async () => (await managed.dispatch(MOVE, { mode: 'status' })).exitCode === 0);
 });
@@ -148,7 +149,8 @@ stage('an engine without the project leaves the state unknown', async () => {
   }
   const { log, exitCode } = await managed.dispatch(MOVE, { mode: 'status' });
   expect(exitCode).toBe(1);
-  expect(log).toContain('the Docker context colima has no container or volume');
-  expect(log).not.toMatch(/fleet-role recover|lost quorum/);
+  expect(unwrapped(log)).toContain('the Docker context colima has no container or volume');
+  expect(unwrapped(log)).not.toMatch(/fleet-role recover|lost quorum/);
+  expect(unwrapped(log)).not.toContain('The host has no k3s container');
   expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
 });

@@ -222,7 +222,8 @@ function obstacleOf(
   }
   const service = (definitions.server ?? definitions.agent)?.service;
   if (service === undefined) return 'The Compose files define no service that runs k3s server or k3s agent.';
-  if (all.length > 0) return null;
+  // The unknown state of a misplaced lookup has its own advice.
+  if (all.length > 0 || misplacedLookup(host, project) !== null) return null;
   const command = composeCommand(host, project, 'up', '--no-start', service);
   return `The host has no k3s container. Run "${command}" there.`;
 }

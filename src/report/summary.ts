@@ -157,7 +157,12 @@ function progress(
     const [failure] = failures;
     const why = cancelled ? 'The run was cancelled' : `Failed: ${failure?.reason ?? ''}`;
     const again = (recovery ?? maintenance) === undefined ? 'Apply the same commit' : 'Run the same command';
-    return [sentence(why), `${completed} ${failure?.advice ?? `${again} again to resume.`}`];
+    // Without its record, the same restart would begin anew.
+    const hasEnded = steps.some(({ action, state }) => action === 'end-maintenance' && state === 'done');
+    const advice = hasEnded
+      ? 'Nothing is left to resume. Check the result with "fleet-role status".'
+      : (failure?.advice ?? `${again} again to resume.`);
+    return [sentence(why), `${completed} ${advice}`];
   }
   const now = steps.filter(({ state }) => state === 'running').map(describeStep);
   const next = steps.find(({ state }) => state === 'to-come');

@@ -96,7 +96,12 @@ const checkProbes: Check = ({ hosts }, _readings, { datastores }) =>
     if (probe.missingSnapshotDir !== undefined && host.isUp('server')) {
       const message = `${name} cannot save snapshots: its etcd-snapshot-dir ${probe.missingSnapshotDir} does not exist, and k3s does not create it. Mount it, or run:`;
       problems.push(warning('snapshot-directory', [name], message, createDirectory(host, probe.missingSnapshotDir)));
-    } else if (probe.snapshots.kind === 'unknown' && host.runningRole !== 'agent' && host.isProvisioned) {
+    } else if (
+      probe.snapshots.kind === 'unknown' &&
+      host.runningRole !== 'agent' &&
+      host.isProvisioned &&
+      !host.current?.takenDown
+    ) {
       const message = `The snapshots on ${name} could not be listed: ${probe.snapshots.why}. Fix that, or correct its etcd-snapshot-dir.`;
       problems.push(error('unknown-state', [name], message));
     }

@@ -4,6 +4,7 @@ import { checkRunOutput } from '../../src/github/publish.js';
 import { annotationsOf } from '../../src/report/annotations.js';
 import { documentOf } from '../../src/report/document.js';
 import { toMarkdown } from '../../src/report/markdown.js';
+import { summaryOf } from '../../src/report/summary.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { withEdit } from '../helpers/edits.js';
 import { runHere } from '../helpers/run-here.js';
@@ -108,4 +109,10 @@ test('any file name links into the repository and nowhere else', () => {
     const targets = [...marked(markdown, { async: false }).matchAll(/(?:href|src)="([^"]*)"/g)].map(([, url]) => url);
     expect(targets, markdown).toEqual([expect.stringMatching(new RegExp(`^${repositoryUrl}/blob/c/[^#]*#L3$`))]);
   }
+});
+
+test('a restart that is cancelled during its last step is not to be repeated', () => {
+  const cluster = clusterPlanOf({ steps: [stepOf(1, 'n1', { action: 'end-maintenance', state: 'done' })] });
+  const report = reportOf(planOf({ mode: 'restart', clusters: [cluster] }), { isFinished: true, cancelled: true });
+  expect(JSON.stringify(summaryOf(report, cluster))).toContain('Nothing is left to resume');
 });

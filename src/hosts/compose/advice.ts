@@ -34,6 +34,8 @@ export function restoreCommands(host: Host, project: Project): ReachedHost['take
 export function misplacedLookup(host: Host, project: Project): string | null {
   if (!project.hasDirectory && host.connection.type === 'local')
     return `the project directory ${host.directory} does not exist on this machine, which ansible_connection: local selects. Run fleet-role on ${host.name}, or connect to it over SSH`;
+  if (project.dockerError !== null)
+    return `docker: ${project.dockerError.replace(/(?<!\?)$/, '.')} Start Docker, or set github_runner_cluster_docker_context to the node's context ("docker context ls")`;
   const service = serviceToRun(host, project);
   if (service === undefined || !hasNoContainer(project) || project.hasOwnVolumes) return null;
   const create = composeCommand(host, project, 'up', '--no-start', service);

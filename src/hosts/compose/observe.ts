@@ -121,7 +121,7 @@ function joinUrlOf(
 }
 
 function toObservation(host: Host, project: Project, text: string, replacesEntrypoint: boolean): ReachedHost {
-  const { containers, definitions, files, dockerError, composeError } = project;
+  const { containers, definitions, files, composeError } = project;
   const probe = { server: parseProbe('server', text), agent: parseProbe('agent', text) };
   const service = (role: Role): ServiceObservation => {
     const container = containers[role];
@@ -148,7 +148,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
   const all = [containers.server, containers.agent].filter((each) => each !== null);
   const current = currentContainer(project);
   const passwords = all.flatMap(({ role }) => probe[role].nodePassword ?? []);
-  const whyUnknown = misplacedLookup(host, project) ?? (dockerError && `docker: ${dockerError}`);
+  const whyUnknown = misplacedLookup(host, project);
   const data = whyUnknown === null ? dataOf(host, project, text) : unknownData(whyUnknown);
   return {
     kind: 'reached',
@@ -214,6 +214,8 @@ function obstacleOf(
   probe: { readonly [R in Role]: Probe },
   replacesEntrypoint: boolean,
 ): string | null {
+  // That unknown state has its own advice.
+  if (misplacedLookup(host, project) !== null) return null;
   const { containers, definitions } = project;
   const all = [containers.server, containers.agent].filter((each) => each !== null);
   const unguarded = all.find((each) => !probe[each.role].enforcesRole);
@@ -222,8 +224,7 @@ function obstacleOf(
   }
   const service = (definitions.server ?? definitions.agent)?.service;
   if (service === undefined) return 'The Compose files define no service that runs k3s server or k3s agent.';
-  // The unknown state of a misplaced lookup has its own advice.
-  if (all.length > 0 || misplacedLookup(host, project) !== null) return null;
+  if (all.length > 0) return null;
   const command = composeCommand(host, project, 'up', '--no-start', service);
   return `The host has no k3s container. Run "${command}" there.`;
 }

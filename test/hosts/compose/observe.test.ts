@@ -68,3 +68,11 @@ test.each([
   const project = parseProject({ stdout: `servers a old\nenv 1:K3S_TLS_SAN_LIST=${list}\ncontainer ${container}` });
   expect(staleServerSettings({ role: 'server', address: 'a', tlsSans: ['a', 'b'] }, project)).toEqual(stale);
 });
+
+test('an engine that is down is the only cause given, with its fix', async () => {
+  const run = async () => ({ kind: 'done', stdout: 'docker Is the docker daemon running?\n' });
+  expect(await observe({ run }, desiredOf(['SS']).hosts[0].host)).toMatchObject({
+    services: { why: expect.stringContaining('running? Start Docker') },
+    obstacle: null,
+  });
+});

@@ -3,6 +3,8 @@
 // Pass this file by absolute path, so that semantic-release resolves the plugins next to it.
 export default {
   branches: ['main'],
+  // The default, `repository` in package.json, names the source of the last release, which a fork inherits.
+  repositoryUrl: `${process.env.GITHUB_SERVER_URL}/${process.env.GITHUB_REPOSITORY}.git`,
   // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in
   tagFormat: 'v${version}',
   plugins: [

@@ -77,6 +77,9 @@ inspect() {
   echo "snapshot-bytes $size"
   echo "token $(check_token "$source")"
   [ -z "$2" ] || contains "$source" "$2" || echo 'foreign yes'
+  # etcd stores each member as JSON.
+  tr -cs ' -~' '\n' <"$server/db/etcd/member/snap/db" | grep -F '"peerURLs":' | tr '{' '\n' |
+    sed -n 's/^"id":[0-9]*,"peerURLs":[^}]*"name":"\([^"]*\)".*/listed \1/p'
   # The last segment of the write-ahead log has the latest write.
   [ -n "$1" ] || for segment in "$server"/db/etcd/member/wal/*.wal; do source=$segment; done
   echo "modified $(date -r "$source" +%s)"
@@ -126,7 +129,9 @@ reset() {
     case $position:$word in
       program:server)
         position=flags
-        set -- "$@" server --cluster-reset --server= --log= --etcd-s3=false
+        # etcd 3.5 can drop a write from its log that its database already has. A Raft snapshot makes new members copy
+        # the database instead of replaying that log.
+        set -- "$@" server --cluster-reset --server= --log= --etcd-s3=false --etcd-arg=snapshot-count=1
         [ ! -f "$backup/snapshot" ] || set -- "$@" "--cluster-reset-restore-path=$backup/snapshot"
         ;;
       flags:--server | flags:-server | flags:-s | flags:--log | flags:-l) position=value ;;
@@ -139,7 +144,8 @@ reset() {
   : >"$backup/reset-started" && sync "$backup" || exit 1
   # k3s writes this flag before a reset, and refuses to reset while it exists.
   rm -f "$server/db/reset-flag"
-  unset K3S_URL
+  # The collection's Tailscale wrapper would wait for the join host, which may be lost.
+  unset K3S_URL GITHUB_RUNNER_JOIN_HOST
   # A reset overwrites server/token without reading it. A configured token takes precedence over this variable.
   [ ! -f "$backup/token" ] || export K3S_TOKEN="${K3S_TOKEN:-$(cat "$backup/token")}"
   # The exit status proves nothing: it is 0 after SIGTERM as well.

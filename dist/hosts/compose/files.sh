@@ -1,0 +1,28 @@
+#!/bin/sh
+# Functions for the files of a project. The caller defines `compose` and enters the project directory.
+
+# SED_SCRIPT [LINE...]: edits .env and appends the lines.
+edit_env() {
+  [ -e .env ] || (umask 077; : >.env) || exit 1
+  cp -p .env .env.new && edited_env "$@" >.env.new && mv -f .env.new .env || exit 1
+}
+
+edited_env() {
+  sed -e "$1" .env || return 1
+  shift
+  [ $# != 0 ] || return 0
+  [ -z "$(tail -c 1 .env)" ] || echo
+  printf '%s\n' "$@"
+}
+
+# TEXT COMPOSE_FILE: writes the override unless it exists, and checks that it takes effect.
+write_override() {
+  mkdir -p fleet-role.d && { [ -e "$OVERRIDE" ] || { printf '%s' "$1" >".$OVERRIDE.new" && mv -f ".$OVERRIDE.new" "$OVERRIDE"; }; } || exit 1
+  mounts=$(COMPOSE_FILE=$2 compose --profile '*' config --no-interpolate) || exit 1
+  case $mounts in *"$ROLE_MOUNT"*) ;; *) echo "$OVERRIDE exists but does not mount $ROLE_MOUNT. Remove the file, then retry" >&2; exit 1 ;; esac
+}
+
+check_entrypoint() {
+  config=$(compose --profile '*' config --no-interpolate) || exit 1
+  case $config in *"$1"*) ;; *) echo "list $OVERRIDE last in COMPOSE_FILE of .env" >&2; exit 1 ;; esac
+}

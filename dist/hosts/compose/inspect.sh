@@ -1,0 +1,17 @@
+#!/bin/sh
+# Prints what `parseProject` reads. The caller sets `project`, defines `compose` and enters the project directory.
+label=label=com.docker.compose.project=${project:?}
+for file in $ROLE_FILES; do
+  [ ! -e "fleet-role.d/$file" ] || printf '%s %s\n' "$file" "$(tr -s '[:space:]' ' ' <"fleet-role.d/$file")"
+done
+[ ! -e "$OVERRIDE" ] || printf 'override %s\n' "$(head -n 1 "$OVERRIDE")"
+grep -nsE "^ *(export +)?($ENV_NAMES)=" .env | sed 's/^/env /'
+found=$(docker ps -aq --no-trunc --filter "$label" 2>&1) || { printf 'docker %s\n' "$found"; exit 0; }
+# shellcheck disable=SC2086 # `found` is a list of IDs.
+docker inspect --type container --format "$CONTAINER_FORMAT" "$SERVER_CONTAINER" "$AGENT_CONTAINER" $found 2>/dev/null
+docker image ls --all --no-trunc --format 'image {{.ID}}'
+[ -n "$found" ] || echo "context $(docker context inspect --format '{{.Name}}' 2>/dev/null)"
+docker volume ls --format 'volume {{.Label "com.docker.compose.volume"}} {{.Name}}' --filter "$label"
+[ "$PWD" != / ] || exit 0
+echo config
+{ errors=$(compose --profile '*' config --no-interpolate --format json 2>&1 >&3) || printf '\nproject %s\n' "$errors"; } 3>&1

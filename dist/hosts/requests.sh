@@ -1,0 +1,46 @@
+#!/bin/sh
+# Hosts have bash but may lack wget. The rancher/k3s image has BusyBox's wget, but neither bash nor nc.
+unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
+export LC_ALL=C
+limited() {
+  "$@" 2>&1 &
+  task=$!
+  # Long enough for TCP to send its SYN three times.
+  (sleep 5; kill $task) >/dev/null 2>&1 &
+  wait $task 2>/dev/null
+  echo "status=$?"
+  kill -9 $! 2>/dev/null
+  wait $! 2>/dev/null
+}
+# HOST PORT [PATH]: connects, and prints the response and the outcome.
+send() {
+  if command -v bash >/dev/null; then
+    # shellcheck disable=SC2016 # bash expands the arguments.
+    limited bash -c 'exec 3<>"/dev/tcp/$0/$1" || exit; [ -n "$2" ] || exit 0
+      printf "GET %s HTTP/1.0\r\n\r\n" "$2" >&3; exec cat <&3' "$@"
+  else
+    case $1 in *:*) set -- "[$1]" "$2" "$3" ;; esac
+    limited wget -q -O - "http://$1:$2$3"
+  fi
+}
+request() { send "$@" | tr '\r\n' '  ' | cut -c 1-1000; }
+icmp_errors() {
+  { grep '^Icmp: [0-9]' /proc/net/snmp | cut -d ' ' -f 5; grep '^Icmp6InDestUnreachs' /proc/net/snmp6; } 2>/dev/null
+}
+# A firewall's ICMP error and a reset both appear as "Connection refused". Only the former raises the kernel's
+# counter. Other traffic raises it too, so it must rise with each attempt and stay level in between.
+is_rejected() {
+  for _ in 1 2; do
+    before=$(icmp_errors)
+    request "$@" >/dev/null
+    after=$(icmp_errors)
+    [ "$before" != "$after" ] || return 1
+    sleep 0.3 2>/dev/null || sleep 1
+    [ "$after" = "$(icmp_errors)" ] || return 1
+  done
+}
+port() { printf 'port-%s %s\n' "$1" "$(request "$2" "$3")"; }
+# The caller sets `ports` to the output of `port`.
+recheck() {
+  if printf '%s\n' "${ports-}" | grep -q "^port-$1 .*refused" && is_rejected "$2" "$3"; then echo "rejected-$1 yes"; fi
+}

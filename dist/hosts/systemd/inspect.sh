@@ -1,0 +1,21 @@
+#!/bin/sh
+# Prints fleet-role's files, the k3s configuration (except kubeconfigs and registry credentials), and the files of
+# every unit that starts k3s, including transient units.
+# Needs print-files.sh.
+# shellcheck disable=SC2010,SC2012 # `texts` takes one path per line.
+
+id -un | print_entry user
+print_entry hostname </proc/sys/kernel/hostname
+ip -o addr show scope global | print_entry addresses
+systemctl show --property=Version --value | print_entry systemd
+[ ! -w /etc/systemd/system ] || print_entry writable </dev/null
+ls -d "$ROLE_DIRECTORY"/* "$NODE_PASSWORD" /etc/systemd/system/*.service.d/fleet-role.conf | texts
+ls -d "$CONFIG_DIRECTORY"/*.yaml "$CONFIG_DIRECTORY"/*.yaml.d/*.y*ml | grep -vE '/(k3s[^/]*|registries)\.yaml$' | texts
+for directory in /etc/systemd /run/systemd /usr/local/lib/systemd /usr/lib/systemd /lib/systemd; do
+  grep -ls '^ExecStart=.*k3s' "$directory"/system/*.service "$directory"/transient/*.service
+done | sed 's,.*/,,' | grep -vxF "$RESET_JOB.service" | sort -u | while IFS= read -r unit; do
+  systemctl show "$unit" | grep -E "^($PROPERTIES)=" | print_entry "unit $unit"
+  tr '\0' ' ' <"/proc/$(systemctl show -p MainPID --value "$unit")/cmdline" | print_entry "runs $unit"
+  systemctl show -p FragmentPath -p DropInPaths -p EnvironmentFiles "$unit" |
+    sed 's/^[^=]*=//; s/ (ignore.*//' | tr ' ' '\n' | texts
+done

@@ -24,6 +24,7 @@ export class ComposeHost {
       name,
       runtime: 'compose',
       directory: DIRECTORY,
+      dataDir: '/var/lib/rancher/k3s',
       composeProject: 'github-runner',
       composeFiles: [],
       containers: { k3s: CONTAINERS.server, 'k3s-agent': CONTAINERS.agent },

@@ -22,13 +22,15 @@ const ENV_ERROR =
 
 /** Compose's and YAML's parsers quote what they could not read, over any number of lines. Only the place is kept. */
 function withoutSource(text: string, isK3sLog: boolean): string {
-  const at = isK3sLog ? -1 : text.search(ENV_ERROR);
-  if (at >= 0) {
+  const at = text.search(ENV_ERROR);
+  if (at >= 0 && !isK3sLog) {
     const file = /failed to (?:read|load) ([^:\n]+):/i.exec(text)?.[1] ?? '.env';
     const line = /line (\d+): $/.exec(text.slice(0, at))?.[1];
     return `${file} has a syntax error${line ? ` at or before line ${line}` : ''}. Check its quotes and "$" signs`;
   }
+  // A log keeps its other lines.
   return text
+    .replace(new RegExp(`(${ENV_ERROR.source})[: ].*`, 'gi'), `$1 ${MASK}`)
     .replace(/(invalid interpolation format for [\w.[\]-]*[\w\]]).*/s, '$1. Write "$$" as "$$$$"')
     .replace(/^.*level=warning msg="The .* variable is not set.*\n?/gm, '')
     .replace(

@@ -13,8 +13,8 @@ const isError = (line: string): boolean => [GUARD_MESSAGE, ERROR_LEVEL, ERROR_PR
 const withoutTimestamp = (line: string): string => line.replace(/^time="[^"]*" /, '');
 
 /** The latest distinct errors in a log, or its last lines if it has none. Secrets are masked. */
-export function relevantLines(log: string): readonly string[] {
-  const lines = redactSecrets(log, { isK3sLog: true })
+export function relevantLines(log: string, { isK3sLog = false } = {}): readonly string[] {
+  const lines = redactSecrets(log, { isK3sLog })
     .split('\n')
     .filter((line) => line.trim() !== '');
   const errors = lines.filter(isError);
@@ -32,7 +32,7 @@ export async function readLog(connection: Connection, host: Host, service: strin
       ? [...dockerCommand(host), 'logs', '--since=15m', '--tail=200', service]
       : ['journalctl', '--quiet', '--no-pager', '--output=cat', '--since=-15min', '--lines=200', `--unit=${service}`];
   const result = await connection.run(`${command.map(quote).join(' ')} 2>&1`, '', 15);
-  return result.kind === 'done' ? relevantLines(result.stdout) : [];
+  return result.kind === 'done' ? relevantLines(result.stdout, { isK3sLog: true }) : [];
 }
 
 /** An observation leaves a container's secrets on the host, but its log may quote them. */

@@ -25,5 +25,5 @@ test('a crash loop is reported once, without the routine lines', () => {
 
 test("a log line that resembles an error of Compose's is kept", () => {
   const lines = ['level=error msg="invalid template"', 'level=fatal msg="no space left"'];
-  expect(relevantLines(lines.join('\n'))).toEqual(lines);
+  expect(relevantLines(lines.join('\n'), { isK3sLog: true })).toEqual(lines);
 });

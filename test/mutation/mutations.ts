@@ -414,9 +414,9 @@ const RECOVERY: readonly Mutation[] = [
   },
   {
     name: 'recovery: old servers are started to regain quorum',
-    file: 'src/state/voters.ts',
-    from: '&& !host.isSuperseded',
-    to: '',
+    file: 'src/plan/restore-quorum.ts',
+    from: 'certain.includes(host)',
+    to: 'host.hasDatastore',
     test: modelTest('recovered server alone'),
   },
   {

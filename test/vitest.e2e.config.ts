@@ -42,6 +42,7 @@ const SLOWEST_FIRST = [
   'resize',
   'upgrade',
   'whole-role',
+  'single-server',
   'preflight',
   'terminal',
   'drain',

@@ -69,9 +69,7 @@ WantedBy=multi-user.target
 
 /** The Docker service of a machine. */
 export function dockerService(runsRealK3s: boolean): Left {
-  const flags = runsRealK3s
-    ? ''
-    : '--add-runtime test=/usr/local/lib/runtime --default-runtime test';
+  const flags = runsRealK3s ? '' : '--add-runtime test=/usr/local/lib/runtime --default-runtime test';
   return {
     files: { [`${SYSTEMD}/docker.service`]: file(service(flags)), '/usr/local/lib/runtime': file(RUNTIME, 0o755) },
     enabled: ['docker.service'],

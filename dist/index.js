@@ -50033,8 +50033,8 @@ const ERROR_PREFIX = /^(?:Error|FATA|ERRO|panic|flag|Incorrect|[EF]\d{4} )/;
 const isError = (line) => [GUARD_MESSAGE, ERROR_LEVEL, ERROR_PREFIX].some((sign) => sign.test(line));
 const withoutTimestamp = (line) => line.replace(/^time="[^"]*" /, '');
 /** The latest distinct errors in a log, or its last lines if it has none. Secrets are masked. */
-function relevantLines(log) {
-    const lines = (0,redact/* redactSecrets */.fp)(log, { isK3sLog: true })
+function relevantLines(log, { isK3sLog = false } = {}) {
+    const lines = (0,redact/* redactSecrets */.fp)(log, { isK3sLog })
         .split('\n')
         .filter((line) => line.trim() !== '');
     const errors = lines.filter(isError);
@@ -50051,7 +50051,7 @@ async function readLog(connection, host, service) {
         ? [...(0,fleet/* dockerCommand */.Q)(host), 'logs', '--since=15m', '--tail=200', service]
         : ['journalctl', '--quiet', '--no-pager', '--output=cat', '--since=-15min', '--lines=200', `--unit=${service}`];
     const result = await connection.run(`${command.map(quote).join(' ')} 2>&1`, '', 15);
-    return result.kind === 'done' ? relevantLines(result.stdout) : [];
+    return result.kind === 'done' ? relevantLines(result.stdout, { isK3sLog: true }) : [];
 }
 /** An observation leaves a container's secrets on the host, but its log may quote them. */
 async function rememberContainerSecrets(connection, host, container) {
@@ -62960,13 +62960,15 @@ function rememberSecret(name, value) {
 const ENV_ERROR = /unterminated quoted value|unexpected character .* in variable name|key cannot contain|invalid template|(?:read|load) .*: required variable/i;
 /** Compose's and YAML's parsers quote what they could not read, over any number of lines. Only the place is kept. */
 function withoutSource(text, isK3sLog) {
-    const at = isK3sLog ? -1 : text.search(ENV_ERROR);
-    if (at >= 0) {
+    const at = text.search(ENV_ERROR);
+    if (at >= 0 && !isK3sLog) {
         const file = /failed to (?:read|load) ([^:\n]+):/i.exec(text)?.[1] ?? '.env';
         const line = /line (\d+): $/.exec(text.slice(0, at))?.[1];
         return `${file} has a syntax error${line ? ` at or before line ${line}` : ''}. Check its quotes and "$" signs`;
     }
+    // A log keeps its other lines.
     return text
+        .replace(new RegExp(`(${ENV_ERROR.source})[: ].*`, 'gi'), `$1 ${MASK}`)
         .replace(/(invalid interpolation format for [\w.[\]-]*[\w\]]).*/s, '$1. Write "$$" as "$$$$"')
         .replace(/^.*level=warning msg="The .* variable is not set.*\n?/gm, '')
         .replace(/(yaml: (?:unknown anchor|cannot decode|invalid map key)|cannot unmarshal !!\w+|mapping key|non-string key|additional propert(?:y|ies)|invalid (?:spec|containerPort|hostPort):) .*/gi, `$1 ${MASK}`);

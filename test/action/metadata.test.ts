@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { writeOutputs } from '../../src/github/outputs.js';
+import { COMMANDS, MODES } from '../../src/operations/command-properties.js';
 import { DEPRECATED_INPUTS } from '../../src/settings/deprecated-inputs.js';
 import { readSettings, secretsOf } from '../../src/settings/settings.js';
 import { useRunnerFiles } from '../helpers/runner-files.js';
@@ -41,6 +42,14 @@ describe('action.yml', () => {
     expect(Object.keys(action.runs).sort()).toEqual(['main', 'post', 'using']);
     expect(action.runs.using).toBe('node24');
     for (const phase of ['main', 'post']) expect(existsSync(`${root}${action.runs[phase]}`), phase).toBe(true);
+  });
+
+  test.each(MODES)('lists the mode %s, as do the command reference and the plan schema', (mode) => {
+    const { properties } = JSON.parse(readFileSync(`${root}docs/plan.schema.json`, 'utf8'));
+    expect(action.inputs.mode?.description).toMatch(new RegExp(`\\b${mode}\\b`));
+    expect(readFileSync(`${root}docs/cli.md`, 'utf8')).toMatch(new RegExp(`^\\| [^|]*\`${mode}\\b`, 'm'));
+    // A status has its own schema.
+    expect(properties.mode.enum.includes(mode)).toBe(COMMANDS[mode].report !== 'status');
   });
 
   test('has the metadata that the Marketplace requires', () => {

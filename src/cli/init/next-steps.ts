@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { join, quote } from 'shlex';
+import { ENABLED } from '../../fleet/variables.js';
 import { filesToRead, normalizePath } from '../../inventory/paths.js';
 import type { Block } from '../../report/block.js';
 import { formatList, locationOf } from '../../report/text.js';
@@ -10,7 +11,7 @@ import type { Names } from './names.js';
 import type { Network } from './network.js';
 import { PLACEHOLDER_ACTION } from './own-action.js';
 import type { Project } from './project.js';
-import { disablingVariables } from './variables.js';
+import { clustersLeftOff, disablingVariables } from './variables.js';
 import { PASSWORD_SECRETS, type WorkflowSpec } from './workflow.js';
 
 type Step = readonly [text: string, ...commands: readonly string[]];
@@ -121,8 +122,11 @@ function mergeSteps(
     `gh workflow run ${basename(names.path)} --ref ${quote(head)} -f mode=status`,
   ]);
   const switches = new Set(disablingVariables(project).map((each) => `${each.name} (${locationOf(each)})`));
+  const leftOff = clustersLeftOff(project);
   if (switches.size > 0) steps.push([`To adopt the cluster, set ${formatList([...switches])} to true, and merge.`]);
-  else if (head !== branch)
+  if (leftOff.length > 0)
+    steps.push([`Merge. To adopt ${formatList(leftOff)} too, set ${ENABLED} to true for those hosts.`]);
+  if (switches.size + leftOff.length === 0 && head !== branch)
     steps.push(['Merge the pull request. Its apply adopts the cluster with its current roles.']);
   return steps;
 }

@@ -22,6 +22,7 @@ export async function planVariables(project: Project): Promise<FileEdit | null> 
   if (pins.kind === 'impossible') throw new UserError(`${pins.reason} Nothing was written.`);
   const hasSwitch =
     usesDeprecatedController(inventory) ||
+    clustersLeftOff(project).length > 0 ||
     nodesOf(project).every((host) => inventory.valuesOf(host, ENABLED).length > 0);
   const variables = { ...(!hasSwitch && { [ENABLED]: true }), ...(pins.kind === 'proposed' && { [PINS]: pins.value }) };
   if (Object.keys(variables).length === 0) return null;
@@ -36,6 +37,14 @@ export async function planVariables(project: Project): Promise<FileEdit | null> 
 
 function nodesOf({ fleet }: Project): readonly string[] {
   return fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
+}
+
+/** The clusters without a switch, next to an enabled one. A switch for the group all would adopt them unasked. */
+export function clustersLeftOff({ fleet: { clusters }, inventory }: Project): readonly string[] {
+  if (!clusters.some(({ controller }) => controller)) return [];
+  return clusters
+    .filter(({ controller, servers: [host = ''] }) => !controller && inventory.valuesOf(host, ENABLED).length === 0)
+    .map(({ name }) => name);
 }
 
 /** The assignments that keep a cluster disabled. They are the user's decision, so init leaves them alone. */

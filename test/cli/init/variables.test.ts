@@ -3,7 +3,7 @@ import { diffChars } from 'diff';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Checkout } from '../../../src/cli/init/checkout.js';
 import { insertIntoYaml } from '../../../src/cli/init/insert-variables.js';
-import { planVariables } from '../../../src/cli/init/variables.js';
+import { clustersLeftOff, planVariables } from '../../../src/cli/init/variables.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { initVariables, LAYOUTS, projectOf, writeFiles } from './layouts.js';
 
@@ -20,6 +20,22 @@ test.each(LAYOUTS)('%s: text is only added, once, to %s', async (_, edited, file
   expect(diffChars(before ?? '', after).filter(({ removed }) => removed)).toEqual([]);
   const project = await projectOf(root, { ...files, [path]: after }, inventory);
   expect(project.fleet.clusters).toMatchObject([{ controller: true, servers: ['n1'] }]);
+  expect(await planVariables(project)).toBeNull();
+});
+
+test('a cluster that was left off beside an enabled one stays off', async () => {
+  const cluster = (name) => `[${name}:children]\n${name}_server\n[${name}_server]\n${name.slice(4)}1\n`;
+  const files = {
+    'hosts.ini': cluster('k3s_prod') + cluster('k3s_dev'),
+    'group_vars/k3s_prod.yml': 'fleet_role_enabled: true\n',
+  };
+  const { path, after } = await initVariables(root, files, null);
+  const project = await projectOf(root, { ...files, [path]: after }, null);
+  expect(project.fleet.clusters).toMatchObject([
+    { name: 'k3s_prod', controller: true, hasExplicitGroups: true },
+    { name: 'k3s_dev', controller: false, hasExplicitGroups: true },
+  ]);
+  expect(clustersLeftOff(project)).toEqual(['k3s_dev']);
   expect(await planVariables(project)).toBeNull();
 });
 

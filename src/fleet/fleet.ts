@@ -19,6 +19,18 @@ export interface Fleet {
   readonly clusters: readonly Cluster[];
 }
 
+/** The groups of one cluster, as written in `fleet_role_clusters`. */
+export interface Pin {
+  /** What assigns the roles. Absent: `servers` and `agents` do. */
+  readonly roles?: 'order' | 'k3s_control_node' | 'k3s_role';
+  /** The groups that `roles` applies to. */
+  readonly hosts?: readonly string[];
+  readonly servers?: readonly string[];
+  readonly agents?: readonly string[];
+  /** Groups whose hosts are left out, unless a variable or `servers` gives them a role. */
+  readonly exclude?: readonly string[];
+}
+
 export interface Cluster {
   /** The inventory group's name. */
   readonly name: string;
@@ -28,6 +40,8 @@ export interface Cluster {
   readonly valid: boolean;
   /** A one-line summary of how servers and agents were detected; empty if the cluster is unreadable. */
   readonly discoverySummary: string;
+  /** The groups that selected its hosts and their roles, whether pinned or discovered. */
+  readonly groups?: Pin | undefined;
   /** A pin or the inputs name the cluster's groups, so they were not guessed. */
   readonly hasExplicitGroups?: boolean;
   /** Cluster-wide settings; null if the cluster is unreadable. */

@@ -57,24 +57,21 @@ function missingCluster({ inventory, clusters }: Fleet, gone: Cluster, base: Fle
   return unreadableCluster(gone.name, [{ code: 'no-such-group', message, file: inventory, line: null, hosts: [] }]);
 }
 
-/** The server and agent parts of the discovery summary, without host counts. */
-function groupsOf({ discoverySummary }: Cluster): readonly string[] {
-  return discoverySummary.replace(/ \(\d+\)/g, '').split(/(?<=\.) (?=Agents)/);
-}
-
 function regroupingProblem(
   before: Cluster,
   now: Cluster,
   isListed: (name: string, host: Host) => boolean,
 ): Problem | null {
-  const [previous, current] = [groupsOf(before), groupsOf(now)];
-  if (!now.valid || now.hasExplicitGroups || !before.readable || previous.join() === current.join()) return null;
+  const hasSameGroups = JSON.stringify(before.groups) === JSON.stringify(now.groups);
+  if (!now.valid || now.hasExplicitGroups || !before.readable || hasSameGroups) return null;
+  const serverSource = ({ groups }: Cluster): string => JSON.stringify([groups?.roles, groups?.hosts, groups?.servers]);
+  const hasOtherServerGroups = serverSource(before) !== serverSource(now);
   const roles = new Map(now.hosts.map(({ name, role }) => [name, role]));
   const isAffected = (host: Host): boolean =>
-    roles.has(host.name) ? previous[0] !== current[0] && roles.get(host.name) !== host.role : isListed(host.name, host);
+    roles.has(host.name) ? hasOtherServerGroups && roles.get(host.name) !== host.role : isListed(host.name, host);
   const hosts = before.hosts.filter(isAffected).map(({ name }) => name);
   if (hosts.length === 0) return null;
-  const message = `${hosts.join(', ')} would be removed from ${now.name} or change role only because different groups were detected. Before: ${previous.join(' ')} Now: ${current.join(' ')} Correct the group names, pin the groups in fleet_role_clusters, or set the server-groups and agent-groups inputs. To remove a host, delete it from the inventory.`;
+  const message = `${hosts.join(', ')} would be removed from ${now.name} or change role only because different groups were detected. Before: ${before.discoverySummary} Now: ${now.discoverySummary} Correct the group names, pin the groups in fleet_role_clusters, or set the server-groups and agent-groups inputs. To remove a host, delete it from the inventory.`;
   const location = now.hosts[0]?.location ?? { file: null, line: null };
   return { code: 'other-groups', message, ...location, hosts };
 }

@@ -1,7 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem, ProblemCode, SourceLocation } from '../../problem.js';
-import type { Role } from '../fleet.js';
-import type { Pin } from './pins.js';
+import type { Pin, Role } from '../fleet.js';
 
 export interface Member {
   readonly name: string;

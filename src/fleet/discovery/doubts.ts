@@ -2,7 +2,7 @@ import type { Inventory } from '../../inventory/inventory.js';
 import { listNames, type Warning } from '../../problem.js';
 import { HOST_ROLE_VARIABLES, isGlobal, PINS } from '../variables.js';
 import type { DiscoveredCluster } from './discovered-cluster.js';
-import { roleName } from './role-groups.js';
+import { isK3sName, roleName } from './role-groups.js';
 
 const PIN_HINT = `pin the groups in ${PINS}, which "fleet-role init" writes`;
 
@@ -39,11 +39,16 @@ function assumedAgents(inventory: Inventory, { name, members }: DiscoveredCluste
 function ignoredGroups({ groups }: Inventory, clusters: readonly DiscoveredCluster[]): readonly Warning[] {
   if (!clusters.every(({ pin }) => pin?.servers !== undefined)) return [];
   const members = new Set(clusters.flatMap((cluster) => cluster.members.map(({ name }) => name)));
+  // A plain `server` is as likely as the generic `masters` that displaced it.
+  const isGeneric = !clusters.some(({ name, pin }) =>
+    pin?.servers?.some((group) => isK3sName(group) || (groups.get(name) !== undefined && isK3sName(name))),
+  );
   const ignored = groups.named.filter(({ name }) => {
-    const hosts = roleName(name)?.isClear ? groups.namesOf(name) : [];
+    const isRival = roleName(name)?.isClear || (isGeneric && /^servers?$/i.test(name));
+    const hosts = isRival ? groups.namesOf(name) : [];
     return hosts.length > 0 && !hosts.some((host) => members.has(host));
   });
   if (ignored[0] === undefined) return [];
-  const message = `The hosts in ${listNames(ignored.map(({ name }) => name))} are not counted as k3s nodes, because other groups match better. To confirm or change that, ${PIN_HINT}.`;
+  const message = `The hosts in ${listNames(ignored.map(({ name }) => name))} are not counted as k3s nodes, because other groups match better. To confirm that, ${PIN_HINT}. To choose other groups, set the server-groups and agent-groups inputs.`;
   return [{ code: 'ignored-group', message, ...ignored[0].location, hosts: [] }];
 }

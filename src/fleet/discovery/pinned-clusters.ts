@@ -1,5 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem } from '../../problem.js';
+import type { Pin } from '../fleet.js';
 import { VariableReader } from '../variable-reader.js';
 import { isGlobal, PINS } from '../variables.js';
 import {
@@ -11,7 +12,7 @@ import {
   membersOf,
   notFound,
 } from './discovered-cluster.js';
-import { memberGroupsOf, type NamedPin, type Pin, type Pins } from './pins.js';
+import { memberGroupsOf, type NamedPin, type Pins } from './pins.js';
 import { roleFromVariable } from './role-variables.js';
 
 // Builds clusters from `fleet_role_clusters`. Nothing here interprets a group's name.

@@ -2,19 +2,8 @@ import type { Inventory } from '../../inventory/inventory.js';
 import { isValueMap, show, type Value } from '../../inventory/value.js';
 import { parseValue } from '../../inventory/yaml.js';
 import type { Problem, ProblemCode, SourceLocation } from '../../problem.js';
+import type { Pin } from '../fleet.js';
 import { PINS } from '../variables.js';
-
-/** The groups of one cluster, as written in `fleet_role_clusters`. */
-export interface Pin {
-  /** What assigns the roles. Absent: `servers` and `agents` do. */
-  readonly roles?: 'order' | 'k3s_control_node' | 'k3s_role';
-  /** The groups that `roles` applies to. */
-  readonly hosts?: readonly string[];
-  readonly servers?: readonly string[];
-  readonly agents?: readonly string[];
-  /** Groups whose hosts are left out, unless a variable or `servers` gives them a role. */
-  readonly exclude?: readonly string[];
-}
 
 export interface NamedPin {
   readonly name: string;

@@ -1,9 +1,9 @@
 import type { Inventory } from '../../inventory/inventory.js';
+import type { Pin } from '../fleet.js';
 import { PINS } from '../variables.js';
 import { type DiscoveredCluster, NO_LOCATION } from './discovered-cluster.js';
 import { findClusters, type GroupInputs } from './find-clusters.js';
 import { pinnedCluster } from './pinned-clusters.js';
-import type { Pin } from './pins.js';
 
 export type PinProposal =
   /** `value` is the value for `fleet_role_clusters`. */

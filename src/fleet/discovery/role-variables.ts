@@ -1,7 +1,7 @@
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { show } from '../../inventory/value.js';
 import type { Problem } from '../../problem.js';
-import type { Role } from '../fleet.js';
+import type { Pin, Role } from '../fleet.js';
 import { VariableReader } from '../variable-reader.js';
 import { isGlobal } from '../variables.js';
 import {
@@ -12,7 +12,6 @@ import {
   NO_LOCATION,
   notFound,
 } from './discovered-cluster.js';
-import type { Pin } from './pins.js';
 import { isAuxiliaryGroup, isClusterName, isWholeCluster, roleGroups, roleName } from './role-groups.js';
 
 // Discovers clusters whose roles are set by host variables.

@@ -97,6 +97,7 @@ export function declareCluster(
     readable: true,
     valid: all.length === 0,
     discoverySummary: found.discoverySummary,
+    groups: found.pin,
     hasExplicitGroups: found.isExplicit === true,
     settings,
     controller: settings.controller,

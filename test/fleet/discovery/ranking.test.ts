@@ -72,3 +72,20 @@ test("the collection's sites are found with the suggested input", async () => {
   const [, suggested = ''] = /"cluster-groups: (.*?)"/.exec((await planEdit(hosts)).error?.message ?? '') ?? [];
   expect((await planEdit(hosts, hosts, { 'cluster-groups': suggested })).result).toBe('a b c |, d |');
 });
+
+test('a plain server group that loses to masters is named, with the options that select it', async () => {
+  const hosts = '[server] a b c [agent] d [masters] x';
+  const plan = await planEdit(hosts);
+  expect(plan.result).toBe('x | d');
+  expect(plan.warning('ignored-group')?.message).toMatch(/hosts in server are not counted.*server-groups/);
+  const chosen = await planEdit(hosts, hosts, { 'server-groups': 'server', 'agent-groups': 'agent' });
+  expect(chosen).toMatchObject({ result: 'a b c | d', warningCodes: [] });
+});
+
+test.each([
+  `${K3S} [servers] x y`,
+  '[masters] a b c [workers] d [servers] a b c d x',
+  '[masters] a b c [workers] d [control] x',
+])('%s needs no warning', async (hosts) => {
+  expect(await planEdit(hosts)).toMatchObject({ result: 'a b c | d', warningCodes: [] });
+});

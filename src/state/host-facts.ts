@@ -226,7 +226,7 @@ export class HostFacts {
     if (this.#state.intent.rollsBack?.includes(this.name))
       return 'The role change failed, so the node returns to service.';
     if (this.needsRejoin) return 'The server rejoins with an empty datastore.';
-    if (this.desiredRole === 'nobody') return 'The host was removed from the inventory.';
+    if (this.desiredRole === 'nobody') return 'The inventory no longer lists the host in this cluster.';
     return `The inventory declares the host as ${withArticle(this.desiredRole)}.`;
   }
 

@@ -1,4 +1,5 @@
 import { UserError } from '../errors.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import type { Step } from '../operations/step.js';
 import { changesRole, isDisruptive } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
@@ -20,6 +21,8 @@ export async function confirmPlans(
   assessments: readonly Assessment[],
   plans: readonly ClusterPlan[],
 ): Promise<boolean> {
+  if (COMMANDS[context.event.mode].isDestructive)
+    throw new Error(`${context.event.mode} is destructive, so its handler must ask for the cluster's name`);
   const { confirm, signal } = context.io;
   if (confirm === undefined) return true;
   const hasSteps = plans.some(({ steps }) => steps.length > 0);

@@ -34,7 +34,7 @@ export interface CommandProperties {
   readonly report: 'proposal' | 'change' | 'repair' | 'drift' | 'status' | 'explanation';
   /** Whether it takes the HOST argument. */
   readonly host: 'required' | 'optional' | 'none';
-  /** It can lose data, so it must be started by hand and confirmed by the cluster's name, never by --yes. */
+  /** It can lose data, so it must be started by hand, and its handler must ask for the cluster's name despite --yes. */
   readonly isDestructive: boolean;
   /** It brings nodes to the declared k3s version. */
   readonly upgrades: boolean;

@@ -78,7 +78,7 @@ function warn(summary: string, items: readonly string[], fix: string): readonly 
 }
 
 /** Missing evidence is only a warning where it could not have stopped the plan. */
-function unread(what: string, { why }: Unknown, isRequired = true): readonly Finding[] {
+function unread(what: string, { why }: Unknown, { isRequired = true } = {}): readonly Finding[] {
   const fix = 'Check that the Kubernetes API responds, then retry.';
   return [{ status: isRequired ? 'unknown' : 'warning', evidence: `Could not list ${what}: ${why}.`, fix }];
 }
@@ -94,8 +94,8 @@ function checkRunners({ workloads, node, isDrained, runners, pods }: Subject): r
     const fix = 'Set runner-selector to a label selector as for "kubectl get pods -l", such as app=runner.';
     return [{ status: isDrained ? 'failure' : 'warning', evidence, fix }];
   }
-  if (workloads.runners.kind === 'unknown') return unread('runner pods', workloads.runners, isDrained);
-  if (workloads.pods.kind === 'unknown') return unread('pods', workloads.pods, false);
+  if (workloads.runners.kind === 'unknown') return unread('runner pods', workloads.runners, { isRequired: isDrained });
+  if (workloads.pods.kind === 'unknown') return unread('pods', workloads.pods, { isRequired: false });
   const unselected = pods.filter(hasRunnerOwner);
   if (!isDrained) {
     return warn(
@@ -191,9 +191,9 @@ function hasReplicaElsewhere(pod: Pod, active: readonly Pod[]): boolean {
 
 function checkVolumes({ workloads, node, isRemoved, removed, pods }: Subject): readonly Finding[] {
   const { volumes, nodes } = workloads;
-  if (volumes.kind === 'unknown') return unread('PersistentVolumes', volumes, isRemoved);
-  if (nodes.kind === 'unknown') return unread('Nodes', nodes, isRemoved);
-  if (workloads.pods.kind === 'unknown') return unread('pods', workloads.pods, isRemoved);
+  if (volumes.kind === 'unknown') return unread('PersistentVolumes', volumes, { isRequired: isRemoved });
+  if (nodes.kind === 'unknown') return unread('Nodes', nodes, { isRequired: isRemoved });
+  if (workloads.pods.kind === 'unknown') return unread('pods', workloads.pods, { isRequired: isRemoved });
   const ephemeral = new Set(
     workloads.pods.value.flatMap(({ namespace, ephemeralClaims }) =>
       ephemeralClaims.map((name) => keyOf({ namespace, name })),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { limitTo } from '../../src/commands/confirmation.js';
+import { confirmPlans, limitTo } from '../../src/commands/confirmation.js';
 import type { Step } from '../../src/operations/step.js';
 
 const drain = (host: string): Step => ({ action: 'drain', waits: true, host, why: '' });
@@ -24,4 +24,10 @@ test.each<[string, boolean, Step[], Step[]]>([
   const check = limitTo([drain('n1'), remove('n1'), drain('n2'), restart('n2')]);
   expect(check([drain('n1')], []).ok).toBe(true);
   expect(check(batch, remaining).ok).toBe(ok);
+});
+
+test('a destructive command cannot pass with the ordinary confirmation', async () => {
+  const unattended = (mode) => confirmPlans({ event: { mode }, io: {} }, [], []);
+  expect(await unattended('apply')).toBe(true);
+  await expect(unattended('recover')).rejects.toThrow("cluster's name");
 });

@@ -116,7 +116,7 @@ describe('a failed run', () => {
 
   test('names the missing permission if the token cannot read the repository', async () => {
     const result = await fleet.run(pullRequest(), { token: 'no-such-token' });
-    expect([result.exitCode, result.outputs.result]).toEqual([1, 'failed']);
+    expect({ exitCode: result.exitCode, result: result.outputs.result }).toEqual({ exitCode: 1, result: 'failed' });
     expect(result.outputs['failure-reason']).toMatch(/contents: read/);
   });
 

@@ -22,7 +22,10 @@ const failure = (reason: RegExp) => failed(expect.stringMatching(reason));
 const pod = (name: string) => cluster.get('pods', name, 'apps');
 const node = () => {
   const { spec, metadata } = cluster.get('nodes', 'mini');
-  return [spec.unschedulable === true, metadata.annotations?.['fleet-role/cordoned-by'] ?? null];
+  return {
+    isCordoned: spec.unschedulable === true,
+    cordonedBy: metadata.annotations?.['fleet-role/cordoned-by'] ?? null,
+  };
 };
 
 /** Creates a runner pod, and an EphemeralRunner with `status` unless that is null. */
@@ -51,7 +54,7 @@ describe('a drain', () => {
     const done = drain();
     await until(done, async (second) => {
       if (second === 10) {
-        expect(node()).toEqual([true, RUN]);
+        expect(node()).toEqual({ isCordoned: true, cordonedBy: RUN });
         const terminating = [];
         for (const name of ['busy', 'older-release', 'idle', 'unregistered']) {
           const { metadata } = cluster.get('ephemeralrunners.actions.github.com', name, 'arc');
@@ -138,12 +141,12 @@ describe('a drain', () => {
     expect(await until(drain({ drainTimeoutSeconds: 600 }))).toEqual(
       failed(expect.stringMatching(/^mini still had 1 runner pod after 10 min.*was uncordoned/)),
     );
-    expect(node()).toEqual([false, null]);
+    expect(node()).toEqual({ isCordoned: false, cordonedBy: null });
     const done = drain();
     expect(await until(done, (second) => second === 9 && cluster.abort.abort())).toEqual(
       failed(expect.stringContaining('cancelled')),
     );
-    expect(node()).toEqual([false, null]);
+    expect(node()).toEqual({ isCordoned: false, cordonedBy: null });
     expect(cluster.get('pods', 'busy', 'arc')).not.toBeNull();
   });
 
@@ -238,7 +241,7 @@ describe('an eviction', () => {
     expect(await until(drain(), () => cluster.abort.abort())).toEqual(failure(/cancelled.*was uncordoned/));
     expect(Date.now() - startedAt).toBeLessThanOrEqual(1000);
     await vi.runAllTimersAsync();
-    expect(node()).toEqual([false, null]);
+    expect(node()).toEqual({ isCordoned: false, cordonedBy: null });
     expect(names.filter(pod)).toHaveLength(5);
   });
 });
@@ -252,7 +255,7 @@ describe('a cordon', () => {
     expect(await uncordon()).toEqual(failed('no quorum'));
     cluster.intercept = () => null;
     expect(await uncordon()).toEqual(OK);
-    expect(node()).toEqual([false, null]);
+    expect(node()).toEqual({ isCordoned: false, cordonedBy: null });
   });
 
   it('is removed if only the response to it was lost', async () => {
@@ -262,7 +265,7 @@ describe('a cordon', () => {
       return { kind: 'timed-out', why: 'late' };
     };
     expect(await drain()).toEqual(failure(/^Could not cordon mini: late/));
-    expect(node()).toEqual([false, null]);
+    expect(node()).toEqual({ isCordoned: false, cordonedBy: null });
   });
 
   it('set by an operator survives a stale annotation', async () => {
@@ -273,7 +276,7 @@ describe('a cordon', () => {
     };
     cluster.node('mini', metadata, { unschedulable: true });
     expect(await uncordon()).toEqual(OK);
-    expect(node()).toEqual([true, null]);
+    expect(node()).toEqual({ isCordoned: true, cordonedBy: null });
   });
 
   it('set by an operator survives a drain, a failed drain and an uncordon', async () => {
@@ -284,6 +287,6 @@ describe('a cordon', () => {
       failed(expect.stringContaining('still had 1 runner pod')),
     );
     expect(await uncordon()).toEqual(OK);
-    expect(node()).toEqual([true, null]);
+    expect(node()).toEqual({ isCordoned: true, cordonedBy: null });
   });
 });

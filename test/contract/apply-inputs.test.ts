@@ -220,7 +220,7 @@ test.each([1, 3])('parallelism: %i limits observations and changes', async (limi
   const withoutJoinUrls = (state: State): State =>
     Object.keys(state.machines).reduce((next, name) => withMachine(next, name, { join: '' }), state);
   const { result, peak } = await apply(base, { parallelism: String(limit) }, withoutJoinUrls);
-  expect([result, peak]).toEqual(['applied', { observed: limit, changed: limit }]);
+  expect({ result, peak }).toEqual({ result: 'applied', peak: { observed: limit, changed: limit } });
 });
 
 test('lock-timeout and install-guards: always configure the clients', async () => {

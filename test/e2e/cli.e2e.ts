@@ -61,11 +61,14 @@ describe('installation', () => {
 describe('output', () => {
   test('help fits a screen, and each command lists its own options', async () => {
     const { code, output } = await user.terminal(['help']);
-    expect([code, output.split('\n').length <= 24]).toEqual([0, true]);
+    expect({ code, fitsScreen: output.split('\n').length <= 24 }).toEqual({ code: 0, fitsScreen: true });
     expect(output).toContain('rejoin HOST');
     expect((await user.run(['help', 'apply'])).stdout).toContain('--yes');
     const { stdout } = await user.run(['plan', '--help']);
-    expect([stdout.includes('--observe'), stdout.includes('--yes')]).toEqual([true, false]);
+    expect({ hasObserve: stdout.includes('--observe'), hasYes: stdout.includes('--yes') }).toEqual({
+      hasObserve: true,
+      hasYes: false,
+    });
     expect(stdout.split('\n').slice(0, 20).join()).toMatch(/--inventory.*--base-ref.*--observe.*--json/);
     expect(await user.run(['plna'])).toMatchObject({ code: 1, stderr: expect.stringContaining('Did you mean plan?') });
   });
@@ -93,7 +96,7 @@ describe('output', () => {
   ])('--json prints only the plan, and --detailed-exitcode gives %i', async (expected, text) => {
     await user.write(HOSTS, text);
     const { code, stdout } = await user.run(['plan', '--json', '--detailed-exitcode']);
-    expect([code, validPlan(stdout).head]).toEqual([expected, main]);
+    expect({ code, head: validPlan(stdout).head }).toEqual({ code: expected, head: main });
   });
 
   test.each([80, 0])('the verdict stays on a screen of %i columns', async (columns) => {
@@ -113,7 +116,10 @@ describe('output', () => {
 
   test('an unknown preflight code is rejected', async () => {
     const { code, stderr } = await user.run(['apply', '--ignore-preflight', 'bare-pods,membership']);
-    expect([code, stderr]).toEqual([1, expect.stringMatching(/ignore-preflight lists "membership".*bare-pods/)]);
+    expect({ code, stderr }).toEqual({
+      code: 1,
+      stderr: expect.stringMatching(/ignore-preflight lists "membership".*bare-pods/),
+    });
   });
 });
 
@@ -144,7 +150,10 @@ describe('the applied commit', () => {
   test.each(['apply', 'apply --yes', 'rejoin n1'])('%s on a terminal refuses uncommitted edits', async (line) => {
     await user.write('site/host_vars/n1.yml', 'ansible_port: 2');
     const { code, output } = await user.terminal(line.split(' '));
-    expect([code, output]).toEqual([1, expect.stringMatching(/^error: .*host_vars\/n1\.yml.*Commit or stash.*\n$/)]);
+    expect({ code, output }).toEqual({
+      code: 1,
+      output: expect.stringMatching(/^error: .*host_vars\/n1\.yml.*Commit or stash.*\n$/),
+    });
   });
 
   test('without a terminal, apply names the edits that it leaves out', async () => {
@@ -162,7 +171,10 @@ describe('the applied commit', () => {
     await user.git('switch', '--quiet', '--create', 'wip');
     await user.commit({ [HOSTS]: AFTER });
     const { stdout, stderr } = await user.run(['apply', '--json', '--branch', 'main']);
-    expect([validPlan(stdout).head, stderr.includes('would record')]).toEqual([main, false]);
+    expect({ head: validPlan(stdout).head, warns: stderr.includes('would record') }).toEqual({
+      head: main,
+      warns: false,
+    });
     expect((await user.terminal(['apply', '--branch', 'main'])).output).toContain('Merge the edits into main');
     expect((await user.run(['apply'])).stderr).toContain('(wip), which has not been pushed');
     await user.git('push', '--quiet', 'origin', 'wip');
@@ -173,7 +185,10 @@ describe('the applied commit', () => {
     await user.commit({ [HOSTS]: inventory('123', '45', false) });
     expect(await user.run(['apply'])).toMatchObject({ code: 0, stdout: expect.stringContaining('fleet_role_enabled') });
     const { code, stdout } = await user.run(['plan', '--observe']);
-    expect([code, unwrapped(stdout).match(/Connection refused/g)?.length]).toEqual([1, 1]);
+    expect({ code, mentions: unwrapped(stdout).match(/Connection refused/g)?.length }).toEqual({
+      code: 1,
+      mentions: 1,
+    });
   });
 });
 
@@ -189,7 +204,10 @@ describe('the Vault password', () => {
   test('comes from a prompt, a variable or the file in ansible.cfg', async () => {
     expect(await decrypts()).toBe(false);
     const { output } = await user.terminal(['plan', '-J'], [['Vault password: ', 'open sesame\r']]);
-    expect([unwrapped(output).includes('3 servers'), output.includes('sesame')]).toEqual([true, false]);
+    expect({ isDecrypted: unwrapped(output).includes('3 servers'), showsPassword: output.includes('sesame') }).toEqual({
+      isDecrypted: true,
+      showsPassword: false,
+    });
     expect((await user.terminal(['plan', '-J'], [['Vault password: ', '\x03']])).output).toContain('No Vault password');
     expect((await user.run(['plan', '--json'], '.', ['FLEET_ROLE_VAULT_PASSWORD=open sesame'])).stdout).toContain('n5');
     await user.write('../password', 'open sesame\n');
@@ -198,7 +216,10 @@ describe('the Vault password', () => {
 
   test('comes from a program only if the user names it', async () => {
     const program = await user.write('../password', '#!/bin/sh\ntouch "$0.ran"; echo open sesame\n', 0o700);
-    expect([await decrypts(), existsSync(`${program}.ran`)]).toEqual([false, false]);
+    expect({ decrypts: await decrypts(), programRan: existsSync(`${program}.ran`) }).toEqual({
+      decrypts: false,
+      programRan: false,
+    });
     expect(await decrypts('--vault-password-file', program)).toBe(true);
   });
 });

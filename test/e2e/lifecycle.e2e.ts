@@ -119,7 +119,9 @@ stage('turning the controller on adopts the running cluster', async () => {
 stage('status reports a healthy cluster whose agents could be promoted', async () => {
   const commit = await managed.git('rev-parse', 'HEAD');
   const run = await managed.run(plainEvent('workflow_dispatch', commit), { inputs: { mode: 'status' } });
-  expect.soft([run.exitCode, run.outputs.result], run.log).toEqual([0, 'healthy']);
+  expect
+    .soft({ exitCode: run.exitCode, result: run.outputs.result }, run.log)
+    .toEqual({ exitCode: 0, result: 'healthy' });
   expect
     .soft(JSON.parse(run.outputs.status || '{}').clusters, run.log)
     .toMatchObject([
@@ -273,7 +275,11 @@ stage('a dispatched rejoin returns the first server to the same cluster after it
   expectResult(await running, 'applied');
   expect(wasRemoved, 'the old member is removed before the new one is added').toBe(true);
   expectCheckRun('rejoin', head, ['mini-2']);
-  for (const name of SERVERS) expect([await fleet.voters(name), await clusterId(name)], name).toEqual([SERVERS, id]);
+  for (const name of SERVERS)
+    expect({ voters: await fleet.voters(name), clusterId: await clusterId(name) }, name).toEqual({
+      voters: SERVERS,
+      clusterId: id,
+    });
   const [newMember, ...unchanged] = await memberNames('mini-2');
   expect(newMember).not.toBe(oldMember);
   expect(unchanged).toEqual(others);

@@ -20,7 +20,7 @@ function resultsOf(run: ActionResult): readonly CheckOutcome[] {
 
 /** Asserts that exactly these checks blocked the run, and returns their evidence. */
 function expectBlocked(run: ActionResult, codes: readonly CheckCode[]): string {
-  expect([run.exitCode, run.outputs.result], run.log).toEqual([1, 'refused']);
+  expect({ exitCode: run.exitCode, result: run.outputs.result }, run.log).toEqual({ exitCode: 1, result: 'refused' });
   const blocking = resultsOf(run).filter(({ effect }) => effect === 'blocks');
   expect([...new Set(blocking.map(({ code }) => code))], run.log).toEqual(codes);
   return blocking.map(({ evidence }) => evidence).join('\n');

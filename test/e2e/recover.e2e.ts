@@ -60,7 +60,10 @@ async function powerOn(): Promise<void> {
 async function expectOneCluster(): Promise<void> {
   for (const name of SERVERS) {
     await fleet.until(`${name} responds`, async () => (await objectsOn(name)) !== undefined);
-    expect([await fleet.voters(name), await objectsOn(name)], name).toEqual([SERVERS, OBJECTS]);
+    expect({ voters: await fleet.voters(name), objects: await objectsOn(name) }, name).toEqual({
+      voters: SERVERS,
+      objects: OBJECTS,
+    });
   }
 }
 
@@ -92,7 +95,10 @@ stage('the survivor gets every object back, although the first run is killed aft
   expectRefusal(await managed.dispatch({}), 'recovery-pending', [fleet.calls('mini-2')]);
   const resumed = Math.floor(Date.now() / 1000);
   expectResult(await recover(), 'applied');
-  expect([await fleet.voters('mini-2'), await objectsOn('mini-2')]).toEqual([['mini-2'], OBJECTS]);
+  expect({ voters: await fleet.voters('mini-2'), objects: await objectsOn('mini-2') }).toEqual({
+    voters: ['mini-2'],
+    objects: OBJECTS,
+  });
   // A second reset would have renamed the member again.
   expect(Number(await onSurvivor(`date -r ${DATA}/db/etcd/name +%s`))).toBeLessThan(resumed);
   expect(await onSurvivor(`ls ${DATA}/db.before-recovery-*/etcd/member`)).toBe('snap\nwal\n');
@@ -151,12 +157,15 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
         [cluster, 0],
       ]) {
         const { code, output } = await user.terminal(args, [[`Type ${cluster} to continue: `, `${answer}\r`]]);
-        expect([code, output]).toEqual([status, expect.stringContaining('experimental')]);
+        expect({ code, output }).toEqual({ code: status, output: expect.stringContaining('experimental') });
       }
     } finally {
       await user.close();
     }
-    expect([await machine.read(`${server}/db/etcd/name`), await roleFile(machine, tool)]).toEqual([member, 'server']);
+    expect({ member: await machine.read(`${server}/db/etcd/name`), roleFile: await roleFile(machine, tool) }).toEqual({
+      member,
+      roleFile: 'server',
+    });
   });
 
   stage('a snapshot is restored once, although a run is killed at each step', async () => {
@@ -185,7 +194,10 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
     expect([...seen]).toEqual(
       expect.arrayContaining(['Copy the datastore', 'Restore etcd', 'Remove the recovery marker']),
     );
-    expect([await restores(), await objectsOn('mini-2')]).toEqual([before + 1, OBJECTS]);
+    expect({ restores: await restores(), objects: await objectsOn('mini-2') }).toEqual({
+      restores: before + 1,
+      objects: OBJECTS,
+    });
   });
 
   stage('old servers that come back with a quorum of their own are reported, fenced and rejoined', async () => {
@@ -194,10 +206,10 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
       (await objectsOn('mini-1'))?.includes('after-the-snapshot'),
     );
     const status = await managed.dispatch({}, { mode: 'status' });
-    expect([status.exitCode, unwrapped(status.log)]).toEqual([
-      1,
-      expect.stringMatching(/mini-1, mini-3 have a datastore from before/),
-    ]);
+    expect({ exitCode: status.exitCode, log: unwrapped(status.log) }).toEqual({
+      exitCode: 1,
+      log: expect.stringMatching(/mini-1, mini-3 have a datastore from before/),
+    });
     const run = await managed.dispatch({});
     expectResult(run, 'applied');
     expect(stepsOf(run)).not.toContain('stop-service mini-2');

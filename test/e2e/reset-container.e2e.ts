@@ -64,7 +64,10 @@ test("a reset runs through a fenced service's entrypoint, under a time limit and
   expect(await run('back-up-datastore')).toEqual({ ok: true });
   expect(await run('reset-cluster', 1)).toEqual({ ok: false, reason: 'the reset did not finish within step-timeout.' });
   shell('rm -f data/server/hangs data/server/calls');
-  expect([await run('reset-cluster'), await run('reset-cluster')]).toEqual([{ ok: true }, { ok: true }]);
+  expect({ first: await run('reset-cluster'), second: await run('reset-cluster') }).toEqual({
+    first: { ok: true },
+    second: { ok: true },
+  });
   expect(readFileSync(join(directory, 'data/server/calls'), 'utf8')).toBe(
     'a$b server --cluster-reset --server= --log= --etcd-s3=false --etcd-arg=snapshot-count=1 --node-ip=192.0.2.1\n',
   );

@@ -96,7 +96,10 @@ if (isNative(tool)) {
     await fleet.machine('mini-3').run('mount --bind /bin/false /opt/stand-in/bin/etcd');
     const { exitCode, outputs, log } = await managed.dispatch(PROMOTED);
     await fleet.machine('mini-3').run('umount /opt/stand-in/bin/etcd');
-    expect([exitCode, outputs['failed-step']], log).toEqual([1, 'start-service mini-3']);
+    expect({ exitCode, failedStep: outputs['failed-step'] }, log).toEqual({
+      exitCode: 1,
+      failedStep: 'start-service mini-3',
+    });
     expect(log).toMatch(/mini-3 runs as an agent. Its Node is Ready and schedulable.*on mini-3 logged: /s);
     await expectAgentRestored();
   });

@@ -27,7 +27,7 @@ export function stages(): (title: string, body: () => Promise<void>) => void {
 
 /** Asserts that a run exited 0 with this `result` output. */
 export function expectResult(run: ActionResult, result: 'applied' | 'planned' | 'unchanged'): void {
-  expect([run.exitCode, run.outputs.result], run.log).toEqual([0, result]);
+  expect({ exitCode: run.exitCode, result: run.outputs.result }, run.log).toEqual({ exitCode: 0, result });
 }
 
 /** The steps of a run's `plan` output, each as `ACTION HOST`. */
@@ -38,7 +38,7 @@ export function stepsOf({ outputs }: ActionResult): readonly string[] {
 
 /** Asserts that a run was refused for this reason alone. */
 export function expectRefusal(run: ActionResult, code: string, hosts: readonly string[]): void {
-  expect([run.exitCode, run.outputs.result], run.log).toEqual([1, 'refused']);
+  expect({ exitCode: run.exitCode, result: run.outputs.result }, run.log).toEqual({ exitCode: 1, result: 'refused' });
   expect(JSON.parse(run.outputs.plan ?? '').clusters[0].refusals).toMatchObject([{ code, hosts }]);
 }
 

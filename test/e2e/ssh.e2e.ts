@@ -202,7 +202,7 @@ describe('a script', () => {
     const modes = await Promise.all(
       ['', 'key1'].map(async (name) => (await stat(join(temp, folder, name))).mode & 0o777),
     );
-    expect([told, modes]).toEqual([[false], [0o700, 0o600]]);
+    expect({ told, modes }).toEqual({ told: [false], modes: [0o700, 0o600] });
     await connectors[0]?.close();
     expect(await running).toMatchObject({
       kind: 'unreachable',

@@ -112,10 +112,10 @@ describe('systemd hosts', () => {
       await testFleet.untilVoters(servers);
       await become(name, 'agent', 'mini-4', servers);
     };
-    expect([(await states(host('mini-2'))).server, (await states(host('mini-3'))).agent]).toEqual([
-      'running',
-      'running',
-    ]);
+    expect({ server: (await states(host('mini-2'))).server, agent: (await states(host('mini-3'))).agent }).toEqual({
+      server: 'running',
+      agent: 'running',
+    });
 
     await become('mini-3', 'server', 'mini-2', ['mini-1', 'mini-2', 'mini-3']);
     await compare(testFleet, 'mini-3', { 'mini-3': 'server' });

@@ -36,7 +36,7 @@ afterAll(() => Promise.all([fleet?.close(), user?.close()]));
 stage('nothing changes unless the answer is yes', async () => {
   for (const keys of ['\r', '\x03']) {
     const { code, output } = await user.terminal(['apply', '-K'], [SUDO, [PROMPT, keys]]);
-    expect([code, output]).toEqual([1, expect.stringContaining('The plan was not confirmed')]);
+    expect({ code, output }).toEqual({ code: 1, output: expect.stringContaining('The plan was not confirmed') });
   }
   expect(await guardsOn('mini-1')).toBe('');
 });
@@ -54,7 +54,10 @@ stage('a plan that becomes outdated at the prompt is not applied', async () => {
     return 'yes\r';
   };
   const { code, output } = await user.terminal(['apply', '-K'], [SUDO, [PROMPT, removeGuards]]);
-  expect([code, unwrapped(output)]).toEqual([1, expect.stringContaining('changed after the plan was confirmed')]);
+  expect({ code, output: unwrapped(output) }).toEqual({
+    code: 1,
+    output: expect.stringContaining('changed after the plan was confirmed'),
+  });
   expect(await guardsOn('mini-4')).toBe('');
 });
 

@@ -72,7 +72,9 @@ stage('taints, manifests, static pods and named files move with the role', async
 
   expectResult(await managed.dispatch(MOVED), 'applied');
 
-  expect.soft([await taintsOf('mini-2'), await taintsOf('mini-3')]).toEqual([[], ['disk', TAINT]]);
+  expect
+    .soft({ demoted: await taintsOf('mini-2'), promoted: await taintsOf('mini-3') })
+    .toEqual({ demoted: [], promoted: ['disk', TAINT] });
   expect
     .soft(await promoted.run(`cd ${DATA}/server; cat manifests/traefik.yaml.skip manifests/app.yaml audit.yaml`))
     .toBe('# new\n# new\n');
@@ -82,7 +84,9 @@ stage('taints, manifests, static pods and named files move with the role', async
   expect.soft(await promoted.read('/etc/rancher/k3s/config.yaml')).toContain(`advertise-address=${promoted.address}`);
   await untilRunning('mini-3', 'kube-vip');
   expect.soft(await demoted.read(`${DATA}/server/manifests/app.yaml`)).toBeNull();
-  expect.soft([await processOf('mini-2', 'kube-vip'), await processOf('mini-2', 'logger')]).toEqual(['', logger]);
+  expect
+    .soft({ kubeVip: await processOf('mini-2', 'kube-vip'), logger: await processOf('mini-2', 'logger') })
+    .toEqual({ kubeVip: '', logger });
   expect.soft(await demoted.run('ip -o addr')).not.toContain(VIRTUAL_ADDRESS);
   expect.soft(await secrets()).toEqual(before);
 });

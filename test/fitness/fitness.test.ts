@@ -97,7 +97,7 @@ test.each([
 ])('%s', (_, marks: Readonly<Record<string, object>>, leaves, joins) => {
   const hosts = ALL.map(({ host: name }) => host(name, marks[name]));
   const exchange = suggestSwap({ hosts } as never, ALL);
-  expect([exchange?.leaves.host, exchange?.joins?.host]).toEqual([leaves, joins]);
+  expect({ leaves: exchange?.leaves.host, joins: exchange?.joins?.host }).toEqual({ leaves, joins });
 });
 
 test("the collection's published verdicts are used until they are stale", () => {

@@ -109,7 +109,11 @@ describe.each(['on a server', 'on this machine'])('a repository %s', (where) => 
       ['group_vars/all.yml', { type: 'file', oid: expect.stringMatching(/^[0-9a-f]{40}$/), size: 5 }],
       ['hosts', { type: 'file', oid: expect.any(String), size: 1 }],
     ]);
-    expect([await textOf(two), await textOf(orphan), await textOf(two, 'nowhere')]).toEqual(['c', 'orphan', undefined]);
+    expect({ two: await textOf(two), orphan: await textOf(orphan), missing: await textOf(two, 'nowhere') }).toEqual({
+      two: 'c',
+      orphan: 'orphan',
+      missing: undefined,
+    });
   });
 
   it('caches objects across commits', async () => {
@@ -257,11 +261,17 @@ describe('a failed fetch', () => {
 it('reports the current branch and whether a commit is pushed', async () => {
   const top = clone('mine');
   const repository = open(top);
-  expect([await repository.currentBranch(), await repository.isPushed(sha.one)]).toEqual(['main', 'yes']);
+  expect({ branch: await repository.currentBranch(), isPushed: await repository.isPushed(sha.one) }).toEqual({
+    branch: 'main',
+    isPushed: 'yes',
+  });
   git('-C', top, 'checkout', '-q', '--detach');
   git('-C', top, '-c', 'user.name=a', '-c', 'user.email=a@b.c', 'commit', '--allow-empty', '-m', 'local');
   const local = await repository.resolve('HEAD', 'ref');
-  expect([await repository.currentBranch(), await repository.isPushed(local)]).toEqual([null, 'no']);
+  expect({ branch: await repository.currentBranch(), isPushed: await repository.isPushed(local) }).toEqual({
+    branch: null,
+    isPushed: 'no',
+  });
   git('-C', top, 'remote', 'remove', 'origin');
   expect(await repository.isPushed(local)).toBe('no-remote');
 });
@@ -298,7 +308,10 @@ describe('a hostile repository', () => {
     git('-C', hostile, 'replace', commit, sha.two);
     rmSync(marker, { force: true });
     const files = await open('./hostile').files(commit);
-    expect([files.entries.get('group_vars')?.type, files.entries.get('roles')?.type]).toEqual(['link', 'module']);
+    expect({ groupVars: files.entries.get('group_vars')?.type, roles: files.entries.get('roles')?.type }).toEqual({
+      groupVars: 'link',
+      roles: 'module',
+    });
     expect([...(await files.read([...files.entries.keys()])).keys()]).toHaveLength(4);
     expect(await textOf(files)).toBe('real\n');
     await open('./hostile').workTree();
@@ -368,7 +381,10 @@ describe('the working tree', () => {
     const files = await open(null, environment).workTree();
     expect(files.commit).toBe(sha.two);
     expect([...files.entries.keys()].sort()).toEqual(['.gitignore', 'group_vars', 'hosts', 'new']);
-    expect([await textOf(files), await textOf(files, 'new')]).toEqual(['edited', 'new']);
+    expect({ tracked: await textOf(files), untracked: await textOf(files, 'new') }).toEqual({
+      tracked: 'edited',
+      untracked: 'new',
+    });
     git('-C', top, 'add', '-A');
     for (const [path, { oid }] of files.entries) expect(oid).toBe(git('-C', top, 'rev-parse', `:${path}`));
   });

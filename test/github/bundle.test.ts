@@ -29,7 +29,7 @@ describe.concurrent('the bundle', () => {
     fleet.git.onNext(/info/, { status: 502 });
     const result = await fleet.run(pullRequest);
     expectAgreement(fleet.github, result, 'failure');
-    context.expect([result.outputs.result, planOf(result).base]).toEqual(['refused', base]);
+    context.expect({ result: result.outputs.result, base: planOf(result).base }).toEqual({ result: 'refused', base });
     context.expect(result.log).toMatch(/502\. Retrying/);
   });
 
@@ -64,7 +64,9 @@ describe.concurrent('the bundle', () => {
     fleet.github.fail('POST', 429, 'Too Many Requests', 1, { 'retry-after': '99' });
     const killWhen = (log: string): boolean => /Waiting 9\d s/.test(log);
     const { outputs } = await fleet.run(pullRequest, { killWhen, signal: 'SIGINT', post: false });
-    context.expect([outputs.result, fleet.github.requests.length]).toEqual(['refused', 1]);
+    context
+      .expect({ result: outputs.result, requests: fleet.github.requests.length })
+      .toEqual({ result: 'refused', requests: 1 });
   });
 
   test('keeps the conclusion of an apply whose final update exceeds the quota', async (context) => {
@@ -86,7 +88,9 @@ describe.concurrent('the bundle', () => {
     const push = pushEvent({ before: null, after: base, ref: 'refs/heads/prod' });
     const onGitHub = await fleet.run(push, { inputs: { ...inputs, repository: 'octo/hosts' } });
     const outside = await runAction({ inputs: { ...inputs, repository: other.dir } });
-    context.expect([planOf(onGitHub).head, planOf(outside).head]).toEqual([head, head]);
+    context
+      .expect({ onGitHub: planOf(onGitHub).head, outside: planOf(outside).head })
+      .toEqual({ onGitHub: head, outside: head });
   });
 
   test('shortens the summary output of a large plan, but not the plan', async (context) => {

@@ -186,7 +186,7 @@ describe('API errors', () => {
     await run.open(OUTPUT);
     run.progress(() => OUTPUT);
     await run.close(finalOf());
-    expect([run.url, open, methods()]).toEqual([null, null, ['POST']]);
+    expect({ url: run.url, open, methods: methods() }).toEqual({ url: null, open: null, methods: ['POST'] });
     expect(logger.lines).toEqual([
       expect.stringMatching(
         /^notice: Cannot create the check run\. See the job summary .*permissions: checks: write.*from a fork/,

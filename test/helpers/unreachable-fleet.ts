@@ -58,6 +58,6 @@ export function planOf({ outputs }: ActionResult): PlanJson {
 export function expectAgreement(github: GitHubServer, result: ActionResult, conclusion: 'success' | 'failure'): void {
   expect(result.exitCode, result.log).toBe(conclusion === 'success' ? 0 : 1);
   for (const { conclusion: said, status } of github.checkRuns) {
-    expect([status, said]).toEqual(['completed', conclusion]);
+    expect({ status, said }).toEqual({ status: 'completed', said: conclusion });
   }
 }

@@ -242,7 +242,7 @@ describe.each(shells())('node-entrypoint.sh under $name', (shell) => {
       node.write('calls', '');
       const member = await node.entrypoint('server');
       started(member);
-      expect([lookups(agent), lookups(member)]).toEqual([[], []]);
+      expect({ agent: lookups(agent), member: lookups(member) }).toEqual({ agent: [], member: [] });
     });
   });
 

@@ -87,7 +87,11 @@ describe.each(SHELLS)('%s', (shell) => {
   ])('the snapshot %s is damaged, and is not backed up', async (name, content) => {
     const { inspect, run, reset, read } = await server({ [`db/snapshots/${name}`]: content });
     expect(inspect(name)).toMatchObject({ source: 'damaged' });
-    expect([run('back-up', ['copy', name]).status, reset().status, read('calls')]).toEqual([1, 1, null]);
+    expect({ backUp: run('back-up', ['copy', name]).status, reset: reset().status, calls: read('calls') }).toEqual({
+      backUp: 1,
+      reset: 1,
+      calls: null,
+    });
   });
 
   test.each([
@@ -115,11 +119,17 @@ describe.each(SHELLS)('%s', (shell) => {
       '--server=u',
     ];
     for (const _ of [1, 2])
-      expect([run('back-up', ['copy', '']).status, reset(flags, { K3S_URL: 'u' }).status]).toEqual([0, 0]);
+      expect({ backUp: run('back-up', ['copy', '']).status, reset: reset(flags, { K3S_URL: 'u' }).status }).toEqual({
+        backUp: 0,
+        reset: 0,
+      });
     expect(read('calls')).toBe(
       'no URL|server|--cluster-reset|--server=|--log=|--etcd-s3=false|--etcd-arg=snapshot-count=1|--node-name|server|--node-label=a b|',
     );
-    expect([read('copy/etcd/name'), read('token')]).toEqual(['n1-0badcafe', 'K10abc::server:pass:word']);
+    expect({ member: read('copy/etcd/name'), token: read('token') }).toEqual({
+      member: 'n1-0badcafe',
+      token: 'K10abc::server:pass:word',
+    });
   });
 
   test("a reset does not make the collection's Tailscale wrapper wait for the join host", async () => {
@@ -139,7 +149,10 @@ describe.each(SHELLS)('%s', (shell) => {
 
   test('a restore uses an unpacked copy of the snapshot', async () => {
     const { run, reset, read, cwd } = await server({ 'db/snapshots/a.zip': zip(SNAPSHOT) });
-    expect([run('back-up', ['copy', 'a.zip']).status, reset().status]).toEqual([0, 0]);
+    expect({ backUp: run('back-up', ['copy', 'a.zip']).status, reset: reset().status }).toEqual({
+      backUp: 0,
+      reset: 0,
+    });
     expect(read('calls')).toContain(`|--cluster-reset-restore-path=${cwd}/copy/snapshot|`);
     expect(read('copy/snapshot')).toBe(SNAPSHOT.toString('latin1'));
   });
@@ -149,7 +162,7 @@ describe.each(SHELLS)('%s', (shell) => {
     async (env) => {
       const { run, reset, read } = await server();
       run('back-up', ['copy', '']);
-      expect([reset([], env).status, reset().status]).toEqual([1, 0]);
+      expect({ first: reset([], env).status, second: reset().status }).toEqual({ first: 1, second: 0 });
       expect(read('calls').match(/--cluster-reset/g)).toHaveLength(2);
     },
   );
@@ -160,7 +173,10 @@ describe.each(SHELLS)('%s', (shell) => {
   ])('k3s is not run on %j, from which it would create an empty cluster', async (files, cause) => {
     const { run, reset, read } = await server(files);
     run('back-up', ['copy', '']);
-    expect([reset().stderr, read('calls')]).toEqual([expect.stringContaining(cause), null]);
+    expect({ stderr: reset().stderr, calls: read('calls') }).toEqual({
+      stderr: expect.stringContaining(cause),
+      calls: null,
+    });
   });
 
   test('undo puts the copy back and keeps what the reset wrote', async () => {

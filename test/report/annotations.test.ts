@@ -34,7 +34,7 @@ test('there are at most 50 annotations', () => {
   const warnings = Array.from({ length: 300 }, (_, at) => ({ ...warning, line: at + 1 }));
   const cluster = clusterOf({ warnings, problems: [problem] });
   const shown = annotationsOf(planOf({ clusters: [clusterPlanOf({ cluster })] }));
-  expect([shown.length, shown[0]?.level]).toEqual([50, 'failure']);
+  expect({ count: shown.length, firstLevel: shown[0]?.level }).toEqual({ count: 50, firstLevel: 'failure' });
 });
 
 test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))(

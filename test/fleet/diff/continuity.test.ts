@@ -101,7 +101,7 @@ test('with two clusters, matches a renamed cluster by its hosts and reports a mi
     return planInputs(head, { commit: 'b'.repeat(40), fleet: base, unreadable: null });
   };
   const [renamed] = await of(all(cluster('test_k3s', 'l1', 'l2'), cluster('prod_k3s', 'p1', 'p2')));
-  expect([renamed?.desired.cluster.valid, renamed?.changes]).toEqual([true, []]);
+  expect({ valid: renamed?.desired.cluster.valid, changes: renamed?.changes }).toEqual({ valid: true, changes: [] });
   const [swapped] = await of(all(cluster('test_k3s', 'l2', 'l1'), cluster('prod_k3s', 'p1', 'p2')));
   expect(swapped?.desired.cluster.problems).toMatchObject([{ code: 'other-groups', hosts: ['l1', 'l2'] }]);
   const dissolved = await of(all(cluster('prod_k3s', 'p1', 'p2, l1')));

@@ -96,8 +96,8 @@ test('reports a missing managed cluster instead of removing its hosts', () => {
   ]);
   const renamed = fleetOf('h', { group: 'other', ...COLLECTION_VARS, hosts: { n2: {} } });
   const off = fleetOf('b', { hosts: THREE });
-  expect([withContinuityProblems(renamed, base, () => false), withContinuityProblems(other, off, () => true)]).toEqual([
-    renamed,
-    other,
-  ]);
+  expect({
+    renamed: withContinuityProblems(renamed, base, () => false),
+    other: withContinuityProblems(other, off, () => true),
+  }).toEqual({ renamed, other });
 });

@@ -250,10 +250,10 @@ const CASES: readonly Case[] = [
   },
   {
     code: 'old-k3s',
-    when: 'k3s is older than 1.30',
+    when: 'k3s is older than 1.30.3',
     change: 'SS AS AS',
     hosts: 'n2',
-    clusterState: node('n2', { version: 'v1.29.4+k3s1' }),
+    clusterState: node('n2', { version: 'v1.30.2+k3s2' }),
   },
   {
     code: 'unhealthy-voter',

@@ -22,6 +22,8 @@ const NOT_FOUND_CODES: readonly ProblemCode[] = ['no-inventory', 'no-such-group'
 /** The fleet at the two commits of a run. */
 export interface Fleets {
   readonly head: Fleet;
+  /** The head with the findings of the edit since a commit that `at` can read, instead of since the base. */
+  readonly headSince: (commit: string) => Promise<Fleet>;
   readonly base: Base;
   /** For a pull request, the inventory changes on its base branch since the merge base. Null if there are none. */
   readonly movedBase: MovedBase | null;
@@ -100,24 +102,10 @@ export async function readFleets(
   const isEdited = (path: string): boolean => atBase !== null && changedFiles([path], atBase.files, files).length > 0;
   // Try the base's inventory path first, so that a broken inventory does not make discovery pick another file.
   const atHead = await read(files, atBase?.fleet.inventory ?? null, settings, isEdited);
-  const changed = atBase === null ? [] : changedFiles([...atHead.paths, ...atBase.paths], atBase.files, files);
-  const isListed = (name: string, host: Host): boolean =>
-    atHead.inventory?.groups.hosts.has(name) === true &&
-    !(atBase?.inventory && hasLeftItsGroup(atBase.inventory, atHead.inventory, host));
-  // Explicitly configured groups are not checked for typos.
-  const known =
-    settings.serverGroups.length > 0 ? atHead.fleet : withContinuityProblems(atHead.fleet, before.fleet, isListed);
-  const isGroupOf = (inventory: Inventory | null | undefined) => (name: string) =>
-    inventory?.groups.get(name) !== undefined;
-  const warned = withOrphanedVarsWarnings(
-    known,
-    atHead.paths,
-    isGroupOf(atBase?.inventory),
-    isGroupOf(atHead.inventory),
-  );
-  const fleet = withVaultProblems(warned, before.fleet, atHead.inventory?.locked ?? new Set());
+  const changed = editedBetween(atBase, atHead);
   return {
-    head: checkEdit({ ...atHead, fleet }, atBase, changed),
+    head: checkedAgainst(atBase, atHead, settings),
+    headSince: async (commit) => checkedAgainst(await readCommit(commit), atHead, settings),
     inventory: atHead.inventory,
     base: before,
     at,
@@ -135,6 +123,25 @@ export async function readFleets(
 
 interface FleetAtCommit extends ReadFleet {
   readonly files: CommitFiles;
+}
+
+/** The head's fleet with the problems and warnings that depend on an earlier commit. */
+function checkedAgainst(base: FleetAtCommit | null, head: FleetAtCommit, settings: Settings): Fleet {
+  const before = base?.fleet ?? null;
+  const isListed = (name: string, host: Host): boolean =>
+    head.inventory?.groups.hosts.has(name) === true &&
+    !(base?.inventory && hasLeftItsGroup(base.inventory, head.inventory, host));
+  // Explicitly configured groups are not checked for typos.
+  const known = settings.serverGroups.length > 0 ? head.fleet : withContinuityProblems(head.fleet, before, isListed);
+  const isGroupOf = (inventory: Inventory | null | undefined) => (name: string) =>
+    inventory?.groups.get(name) !== undefined;
+  const warned = withOrphanedVarsWarnings(known, head.paths, isGroupOf(base?.inventory), isGroupOf(head.inventory));
+  const fleet = withVaultProblems(warned, before, head.inventory?.locked ?? new Set());
+  return checkEdit({ ...head, fleet }, base, editedBetween(base, head));
+}
+
+function editedBetween(base: FleetAtCommit | null, head: FleetAtCommit): readonly string[] {
+  return base === null ? [] : changedFiles([...head.paths, ...base.paths], base.files, head.files);
 }
 
 function changedFiles(paths: readonly string[], one: CommitFiles, other: CommitFiles): readonly string[] {

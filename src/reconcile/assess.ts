@@ -72,8 +72,12 @@ async function withRecordedBase(
     return declared;
   }
   const applied = await fleets.at(commit);
+  // The edit since that commit may include one that was refused, or that no plan has seen.
+  const since = applied.fleet === null ? fleets.head : await fleets.headSince(commit);
+  const checked = since.clusters.find((each) => each.name === name);
   // All clusters are compared, so that a host that moves between clusters is still detected.
-  return selectCluster(planInputs(fleets.head, (other) => (other === name ? applied : fleets.base)));
+  const clusters = fleets.head.clusters.map((each) => (each.name === name ? (checked ?? each) : each));
+  return selectCluster(planInputs({ ...fleets.head, clusters }, (other) => (other === name ? applied : fleets.base)));
 }
 
 /** Adds the hosts that only the record's pending work, or the commit before a push, still lists. */

@@ -206,3 +206,27 @@ test('a later cluster says why its steps did not run', async () => {
   expect(run).toMatchObject({ result: 'failed', later: [{ refusals: [{ code: 'earlier-cluster' }] }] });
   expect(fleet.machine('n2').roleFile).toBeNull();
 });
+
+describe('an edit since the last applied commit', () => {
+  test('is checked like a pull request, however many commits follow it', async () => {
+    const fleet = await simulatedFleet(FIVE);
+    await fleet.commit(`${FOUR} [gpu_workers] n5`);
+    const later = await fleet.commit(`${FOUR} [gpu_workers] n5 [printers] p1`);
+    expect(await fleet.run(later)).toMatchObject({
+      result: 'refused',
+      steps: [],
+      problems: [{ code: 'other-groups', hosts: ['n5'] }],
+    });
+    expect(fleet.recorded()?.commit).toBe(fleet.first);
+    const corrected = await fleet.commit(`${FOUR} [gpu_workers] n5 [agent:children] gpu_workers`);
+    expect(await fleet.run(corrected)).toMatchObject({ steps: [], problems: [] });
+    expect(fleet.recorded()?.commit).toBe(corrected);
+  });
+
+  test('shows a downgrade in a dry run', async () => {
+    const fleet = await simulatedFleet(`${FIVE} [all:vars] k3s_version=v1.33.8+k3s1`);
+    const downgraded = await fleet.commit(`${FIVE} [all:vars] k3s_version=v1.31.2+k3s1`);
+    const { warnings } = await fleet.run(downgraded, { 'dry-run': 'true' });
+    expect(warnings.map(({ code }) => code)).toEqual(['upgrade-path', 'version-change']);
+  });
+});

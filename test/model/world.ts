@@ -151,7 +151,8 @@ export class World {
     simulation.now = this.#now;
     const intent: Intent = { ...INTENT, ...request, head: history.head, relation: 'none' };
     const clients = simulation.clients({ commit: intent.head, repository: intent.repository });
-    const fleets = { head: (await history.at(history.head)).fleet, base, at: history.at } as unknown as Fleets;
+    const head = (await history.at(history.head)).fleet;
+    const fleets = { head, headSince: async () => head, base, at: history.at } as unknown as Fleets;
     const context = { repository: history, fleets, intent, usesLastAppliedBase: intent.mode !== 'status' };
     return {
       simulation,

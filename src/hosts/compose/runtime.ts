@@ -50,7 +50,10 @@ export const compose: Runtime = {
         return run(write + readBackScript(role, observed), 120);
       }
       case 'write-identity':
-        return run(writeRoleFilesScript({ cluster: step.identity }));
+        // A role file that the collection wrote needs no `write-role`, so the servers may not be recorded yet.
+        return run(
+          `${writeRoleFilesScript({ cluster: step.identity })}[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(host)}`,
+        );
       case 'mark-recovery':
       case 'unmark-recovery':
       case 'record-recovery': {
@@ -87,6 +90,11 @@ export const compose: Runtime = {
     return [...dockerCommand(host), 'exec', '-i', container];
   },
 };
+
+/** Tells a later run which names of the SAN list came from the inventory. */
+function recordServersScript(host: Host): string {
+  return writeRoleFilesScript({ servers: host.tlsSans.join(' ') });
+}
 
 /** Waits until the container that the role file concerns reads its new content. A fence concerns the server. */
 function readBackScript(role: Role | '' | null, { services }: ReachedHost): string {
@@ -200,7 +208,8 @@ function workFor(
       }
       const stop = container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
       if (step.action === 'stop-service') return stop === '' ? { result: OK } : { script: stop, seconds: 120 };
-      const edits = step.role === 'server' ? editEnvScript(editsForServerSettings(host, project)) : '';
+      const edits =
+        step.role === 'server' ? editEnvScript(editsForServerSettings(host, project)) + recordServersScript(host) : '';
       return { script: `${edits}${make(step.role, stop)}${startScript(step.role)}`, seconds: BUILD_SECONDS };
     }
     case 'set-datastore-aside': {

@@ -5,6 +5,7 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type HostPlan, step } from './host-plan.js';
 import type { NextSteps } from './host-steps.js';
+import { storedWork } from './pending-work.js';
 import { accessBlocker, clusterBlockers } from './rules/blockers.js';
 
 const WHY = 'fleet-role is disabled for this cluster.';
@@ -14,10 +15,20 @@ export function planStopManaging(facts: Facts, hosts: readonly HostFacts[]): Nex
   const older = clusterBlockers(facts).filter(({ code }) => code === 'rollback');
   if (older.length > 0) return { steps: [], refused: older };
   const removals = hosts.map((host) => planFileRemoval(facts, host));
-  const refused = removals.flatMap((removal) => removal.refused ?? []);
+  const refused = [...removals.flatMap((removal) => removal.refused ?? []), ...checkPendingRemovals(facts)];
   // A pending role change still needs the guards on every host.
   const isBlocked = refused.some(({ code }) => code === 'running-role' || code === 'pending-change');
   return { steps: isBlocked ? [] : removals.flatMap(({ steps }) => steps), refused };
+}
+
+/** Disabling deletes the record, which is all that remembers a host that was unreachable when it was removed. */
+function checkPendingRemovals(facts: Facts): readonly Refusal[] {
+  const names = storedWork(facts).removed.map(({ host }) => host);
+  if (names.length === 0 || facts.state.intent.forceUnreachable) return [];
+  const forced = { ...APPLY, forceUnreachable: true };
+  const message = `k3s has not been stopped yet on ${names.join(', ')}, which left the inventory while unreachable. Keep fleet_role_enabled: true until an apply has reached every removed host. To forget them instead, run ${quoteCommands(forced)}.`;
+  const remedy = { ...remedyOf({ kind: 'enable' }, APPLY), fallback: [forced] };
+  return [{ code: 'pending-change', message, hosts: names, remedy }];
 }
 
 /** Without its guards, a former server would join again or bootstrap a second cluster next to the remaining servers. */

@@ -128,6 +128,30 @@ describe('a sleeping agent', () => {
     expect(fleet.recorded()).not.toHaveProperty('pending');
   });
 
+  test('that was removed is not forgotten by disabling fleet-role', async () => {
+    const fleet = await simulatedFleet(FIVE);
+    fleet.change('n5', { at: 'cut' });
+    await fleet.run(await fleet.commit(FOUR));
+    const off = `${FOUR} [server:vars] fleet_role_enabled=false [agent:vars] fleet_role_enabled=false`;
+    const refused = { steps: [], refusals: [{ code: 'pending-change', hosts: ['n5'] }] };
+    expect(await fleet.run(await fleet.commit(off))).toMatchObject(refused);
+    fleet.change('n5', { at: 'up' });
+    expect(await fleet.run(await fleet.commit(FOUR))).toMatchObject({ result: 'applied' });
+    expect(fleet.machine('n5').agent).toBe('off');
+    expect(await fleet.run(await fleet.commit(off))).toMatchObject({ result: 'applied' });
+  });
+
+  test('that was removed and is lost lets fleet-role be disabled with force-unreachable', async () => {
+    const fleet = await simulatedFleet(FIVE);
+    fleet.change('n5', { at: 'cut' });
+    await fleet.run(await fleet.commit(FOUR));
+    const off = await fleet.commit(
+      `${FOUR} [server:vars] fleet_role_enabled=false [agent:vars] fleet_role_enabled=false`,
+    );
+    expect(await fleet.run(off, { 'force-unreachable': 'true' })).toMatchObject({ result: 'applied' });
+    expect(fleet.recorded()).toBeNull();
+  });
+
   test.each([
     { name: 'with force-unreachable', patch: {}, inputs: { 'force-unreachable': 'true' } },
     { name: 'if it comes back in another cluster', patch: { at: 'up', trusts: 1 } as const, inputs: {} },

@@ -27,7 +27,7 @@ function createNamer(): (message: string) => string {
   const list = `${name}(?:(?:, | and | or )${name})*`;
   const flags = (names: string): string => names.replace(new RegExp(name, 'g'), flagOf);
   const rules: readonly (readonly [pattern: string, replace: (...groups: string[]) => string])[] = [
-    [' or the host input|, or with the input confirm: \\S*[^\\s.]', () => ''],
+    [' \\(the input [\\w-]+: true\\)| or the host input|, or with the input confirm: \\S*[^\\s.]', () => ''],
     ['(?:fleet-role with )?mode: (\\w+) and host: (\\S*[^\\s.,)])', (mode, host) => `"fleet-role ${mode} ${host}"`],
     ['\\bmode: (rejoin|recover)\\b', (mode) => `"fleet-role ${mode} HOST"`],
     [`(?:the input )?"(${name}): ([^"]+)"`, (input, value) => `"${flagOf(input)} ${value}"`],

@@ -61,6 +61,7 @@ export function notesOf(state: ClusterState): readonly Note[] {
       facts.members.identity !== null &&
       host.desiredRole === 'server' &&
       host.isProvisioned &&
+      host.current?.takenDown === undefined &&
       host.service('server')?.guarded === false,
     (names) =>
       `The guards are not active on ${names}, so the k3s server can start there regardless of the inventory. Run fleet-role once with rollout: true to restart these servers one at a time.`,

@@ -47,7 +47,8 @@ export function adviseUnreachable({ members }: Facts, { name, desiredRole, membe
   const run = `run ${quoteCommands(forced)} (the input force-unreachable: true).`;
   if (desiredRole === 'nobody' || (desiredRole === 'agent' && isMember))
     return withFallback(advise(`If ${name} is permanently lost, ${run}`, reconnect), powerOff, forced);
-  const lost = `If ${name} is permanently lost, ${desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and ${run}`;
+  const wake = desiredRole === 'agent' ? `Wake or reconnect ${name}, then run this again. ` : '';
+  const lost = `${wake}If ${name} is permanently lost, ${desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and ${run}`;
   const mayBeSuperseded = record !== null && desiredRole === 'server' && member === 'none';
   const text = mayBeSuperseded
     ? `${lost} If it boots again, run ${quoteCommands(APPLY)} at once. Do not run your playbook until a live server is listed first.`

@@ -10,6 +10,7 @@ test.each([
   ],
   ['Set the vault-password input.', 'Set the --vault-password-file option.'],
   ['Run this again with force-unreachable: true.', 'Run this again with --force-unreachable.'],
+  ['Run "fleet-role apply --rollout" (the input rollout: true) first.', 'Run "fleet-role apply --rollout" first.'],
   ['Or set ignore-preflight: ports.', 'Or set --ignore-preflight ports.'],
   ['Rejoin it (mode: rejoin and host: n1).', 'Rejoin it ("fleet-role rejoin n1").'],
   ['Run fleet-role with mode: rejoin and host: n1.lan.', 'Run "fleet-role rejoin n1.lan".'],

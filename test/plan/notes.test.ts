@@ -16,3 +16,15 @@ test.each([
   }
   expect(notesOf(state).flatMap((note) => (note.code === 'key-rotation' ? note.hosts : []))).toEqual(hosts);
 });
+
+test.each([
+  { takenDown: undefined, hosts: ['n2'] },
+  { takenDown: { role: 'server', start: 'up', create: 'up --no-start' }, hosts: [] },
+])('inactive guards are reported for $hosts, because a removed container says nothing', ({ takenDown, hosts }) => {
+  const change = ['SS', 'SS', 'SS'];
+  const state = clusterStateOf(fleetOf(change), desiredOf(change), INTENT, []);
+  const host = state.observed.hosts.get('n2');
+  host.services.value.server.guarded = false;
+  host.takenDown = takenDown;
+  expect(notesOf(state).flatMap((note) => (note.code === 'guards-not-in-force' ? note.hosts : []))).toEqual(hosts);
+});

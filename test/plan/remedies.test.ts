@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { commandsOf } from '../../src/operations/remedy.js';
+import { checkMemberRemoval } from '../../src/plan/rules/membership.js';
+import { Facts } from '../../src/state/facts.js';
 import { known, unknown } from '../../src/state/observation.js';
 import { crashLoop, loseDatastore, onSqlite, playbook, stop, straySqlite, uninstall, wipe } from '../model/events.js';
+import { INTENT } from '../model/explore.js';
 import { quiesce, type State, votersOf } from '../model/fleet.js';
 import { followAdvice } from '../model/operator.js';
 import { DEAD, THREE, withMachines } from '../model/recover.js';
-import { fleetOf } from '../model/run.js';
+import { clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 import { runOnModel, statusOnModel, withHost } from '../model/support.js';
 import { World } from '../model/world.js';
 
@@ -148,4 +151,16 @@ test('a rejoin of the only server does not advise stopping it', async () => {
   expect(plan.refusals).toMatchObject([
     { message: expect.stringContaining('no other server'), remedy: { actions: [{ kind: 'status' }] } },
   ]);
+});
+
+test('servers that could not be inspected are not reported as lost quorum', async () => {
+  const hidden = () => ({ services: unknown('no project') });
+  const distort = (observed) => {
+    const all = ['n2', 'n3'].reduce((each, name) => withHost(each, name, hidden), observed);
+    return { ...all, servers: new Map([...all.servers].filter(([name]) => name === 'n1')) };
+  };
+  const desired = desiredOf(['SA', 'SS', 'SS', 'AS']);
+  const observed = distort(clusterStateOf(fleetOf(THREE), desired, INTENT, []).observed);
+  const facts = new Facts({ desired, intent: INTENT, observed });
+  expect(checkMemberRemoval(facts, facts.host('n1'))?.message).toContain('n2, n3 could not be inspected');
 });

@@ -4,6 +4,7 @@ import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
 import { valueOr } from '../../state/observation.js';
+import { isObserved } from '../../state/voters.js';
 import { repairOf } from '../repairs.js';
 
 // The rules that keep etcd available during membership changes. They are checked immediately before each change.
@@ -15,14 +16,20 @@ function refuse(code: RefusalCode, host: HostFacts, message: string, remedy: Rem
 }
 
 /** etcd cannot change its membership without quorum. */
-const requireQuorum: SafetyRule = ({ members }, host) => {
+const requireQuorum: SafetyRule = ({ members, hosts }, host) => {
   if (members.hasQuorum) return null;
   if (members.isSqlite) {
     const message = `${host.name} cannot join until the cluster has migrated from SQLite to etcd. Run ${quoteCommands(APPLY)}.`;
     return refuse('no-quorum', host, message, remedyOf(APPLY));
   }
   const [healthy, all] = [members.healthyVoters.length, members.voters.length];
-  const message = `${host.name} cannot be changed because etcd has lost quorum: ${healthy} of ${all} servers ${healthy === 1 ? 'is' : 'are'} healthy, and quorum requires ${quorumOf(all)}. Run ${quoteCommands(STATUS)} to see how to restore them.`;
+  const unobserved = hosts.filter((each) => each.member === 'voter' && !isObserved(each)).map(({ name }) => name);
+  const count = `${healthy} of ${all} servers ${healthy === 1 ? 'is' : 'are'}`;
+  const cause =
+    unobserved.length === 0
+      ? `etcd has lost quorum: ${count} healthy`
+      : `${unobserved.join(', ')} could not be inspected: only ${count} known to be healthy`;
+  const message = `${host.name} cannot be changed because ${cause}, and quorum requires ${quorumOf(all)}. Run ${quoteCommands(STATUS)} to see how to restore them.`;
   return refuse('no-quorum', host, message, remedyOf(STATUS), true);
 };
 

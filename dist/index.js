@@ -44458,7 +44458,7 @@ function createNamer() {
     const list = `${name}(?:(?:, | and | or )${name})*`;
     const flags = (names) => names.replace(new RegExp(name, 'g'), flagOf);
     const rules = [
-        [' or the host input|, or with the input confirm: \\S*[^\\s.]', () => ''],
+        [' \\(the input [\\w-]+: true\\)| or the host input|, or with the input confirm: \\S*[^\\s.]', () => ''],
         ['(?:fleet-role with )?mode: (\\w+) and host: (\\S*[^\\s.,)])', (mode, host) => `"fleet-role ${mode} ${host}"`],
         ['\\bmode: (rejoin|recover)\\b', (mode) => `"fleet-role ${mode} HOST"`],
         [`(?:the input )?"(${name}): ([^"]+)"`, (input, value) => `"${flagOf(input)} ${value}"`],
@@ -44475,8 +44475,8 @@ function createNamer() {
 
 // EXTERNAL MODULE: ./lib/commands/context.js + 7 modules
 var context = __nccwpck_require__(9456);
-// EXTERNAL MODULE: ./lib/commands/run.js + 27 modules
-var run = __nccwpck_require__(784);
+// EXTERNAL MODULE: ./lib/commands/run.js + 26 modules
+var run = __nccwpck_require__(8326);
 // EXTERNAL MODULE: ./lib/github/events.js
 var events = __nccwpck_require__(6322);
 // EXTERNAL MODULE: ./lib/loading/sops.js
@@ -46053,6 +46053,8 @@ function effectiveSettings(hosts, { temp, logger, workstation }) {
 
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __nccwpck_require__(5637);
+// EXTERNAL MODULE: ./lib/fleet/variables.js
+var fleet_variables = __nccwpck_require__(9441);
 ;// CONCATENATED MODULE: ./lib/cli/init/key-commands.js
 
 
@@ -46098,8 +46100,6 @@ function keyCommands(repository, { name, suffix }, logins, options) {
 var external_node_util_ = __nccwpck_require__(7975);
 // EXTERNAL MODULE: ./lib/fleet/deprecated.js
 var deprecated = __nccwpck_require__(6599);
-// EXTERNAL MODULE: ./lib/fleet/variables.js
-var fleet_variables = __nccwpck_require__(9441);
 // EXTERNAL MODULE: ./lib/fleet/discovery/discovered-cluster.js
 var discovered_cluster = __nccwpck_require__(3912);
 // EXTERNAL MODULE: ./lib/fleet/discovery/find-clusters.js
@@ -46267,6 +46267,7 @@ async function planVariables(project) {
     if (pins.kind === 'impossible')
         throw new lib_errors/* UserError */.yo(`${pins.reason} Nothing was written.`);
     const hasSwitch = (0,deprecated/* usesDeprecatedController */.aA)(inventory) ||
+        clustersLeftOff(project).length > 0 ||
         nodesOf(project).every((host) => inventory.valuesOf(host, fleet_variables/* ENABLED */.ez).length > 0);
     const variables = { ...(!hasSwitch && { [fleet_variables/* ENABLED */.ez]: true }), ...(pins.kind === 'proposed' && { [fleet_variables/* PINS */.$x]: pins.value }) };
     if (Object.keys(variables).length === 0)
@@ -46280,6 +46281,14 @@ async function planVariables(project) {
 }
 function nodesOf({ fleet }) {
     return fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
+}
+/** The clusters without a switch, next to an enabled one. A switch for the group all would adopt them unasked. */
+function clustersLeftOff({ fleet: { clusters }, inventory }) {
+    if (!clusters.some(({ controller }) => controller))
+        return [];
+    return clusters
+        .filter(({ controller, servers: [host = ''] }) => !controller && inventory.valuesOf(host, fleet_variables/* ENABLED */.ez).length === 0)
+        .map(({ name }) => name);
 }
 /** The assignments that keep a cluster disabled. They are the user's decision, so init leaves them alone. */
 function disablingVariables({ fleet, inventory }) {
@@ -46353,6 +46362,7 @@ function withEdit(files, { path, after }) {
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/init/next-steps.js
+
 
 
 
@@ -46442,9 +46452,12 @@ function mergeSteps(project, { branch }, names, paths) {
         `gh workflow run ${(0,external_node_path_.basename)(names.path)} --ref ${(0,shlex/* quote */.hD)(head)} -f mode=status`,
     ]);
     const switches = new Set(disablingVariables(project).map((each) => `${each.name} (${(0,report_text/* locationOf */.hD)(each)})`));
+    const leftOff = clustersLeftOff(project);
     if (switches.size > 0)
         steps.push([`To adopt the cluster, set ${(0,report_text/* formatList */.ki)([...switches])} to true, and merge.`]);
-    else if (head !== branch)
+    if (leftOff.length > 0)
+        steps.push([`Merge. To adopt ${(0,report_text/* formatList */.ki)(leftOff)} too, set ${fleet_variables/* ENABLED */.ez} to true for those hosts.`]);
+    if (switches.size + leftOff.length === 0 && head !== branch)
         steps.push(['Merge the pull request. Its apply adopts the cluster with its current roles.']);
     return steps;
 }
@@ -50257,7 +50270,8 @@ const compose = {
                 return run(write + readBackScript(role, observed), 120);
             }
             case 'write-identity':
-                return run(writeRoleFilesScript({ cluster: step.identity }));
+                // A role file that the collection wrote needs no `write-role`, so the servers may not be recorded yet.
+                return run(`${writeRoleFilesScript({ cluster: step.identity })}[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(host)}`);
             case 'mark-recovery':
             case 'unmark-recovery':
             case 'record-recovery': {
@@ -50296,6 +50310,10 @@ const compose = {
         return [...(0,fleet/* dockerCommand */.Q)(host), 'exec', '-i', container];
     },
 };
+/** Tells a later run which names of the SAN list came from the inventory. */
+function recordServersScript(host) {
+    return writeRoleFilesScript({ servers: host.tlsSans.join(' ') });
+}
 /** Waits until the container that the role file concerns reads its new content. A fence concerns the server. */
 function readBackScript(role, { services }) {
     const service = (0,observation/* valueOr */.dd)(services, null)?.[role || 'server'];
@@ -50388,7 +50406,7 @@ function workFor(host, step, observed, project, peer) {
             const stop = container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
             if (step.action === 'stop-service')
                 return stop === '' ? { result: step_result.OK } : { script: stop, seconds: 120 };
-            const edits = step.role === 'server' ? editEnvScript(editsForServerSettings(host, project)) : '';
+            const edits = step.role === 'server' ? editEnvScript(editsForServerSettings(host, project)) + recordServersScript(host) : '';
             return { script: `${edits}${make(step.role, stop)}${startScript(step.role)}`, seconds: BUILD_SECONDS };
         }
         case 'set-datastore-aside': {
@@ -52786,8 +52804,12 @@ async function withRecordedBase(declared, { commit, pending }, { repository, fle
         return declared;
     }
     const applied = await fleets.at(commit);
+    // The edit since that commit may include one that was refused, or that no plan has seen.
+    const since = applied.fleet === null ? fleets.head : await fleets.headSince(commit);
+    const checked = since.clusters.find((each) => each.name === name);
     // All clusters are compared, so that a host that moves between clusters is still detected.
-    return selectCluster((0,plan_inputs/* planInputs */.Zp)(fleets.head, (other) => (other === name ? applied : fleets.base)));
+    const clusters = fleets.head.clusters.map((each) => (each.name === name ? (checked ?? each) : each));
+    return selectCluster((0,plan_inputs/* planInputs */.Zp)({ ...fleets.head, clusters }, (other) => (other === name ? applied : fleets.base)));
 }
 /** Adds the hosts that only the record's pending work, or the commit before a push, still lists. */
 async function withEarlierCommits(input, { commit: applied, pending }, { repository, fleets, usesLastAppliedBase, intent }) {
@@ -53300,16 +53322,10 @@ async function readFleets(repository, head, base, settings, mask, sops) {
     const isEdited = (path) => atBase !== null && changedFiles([path], atBase.files, files).length > 0;
     // Try the base's inventory path first, so that a broken inventory does not make discovery pick another file.
     const atHead = await read(files, atBase?.fleet.inventory ?? null, settings, isEdited);
-    const changed = atBase === null ? [] : changedFiles([...atHead.paths, ...atBase.paths], atBase.files, files);
-    const isListed = (name, host) => atHead.inventory?.groups.hosts.has(name) === true &&
-        !(atBase?.inventory && hasLeftItsGroup(atBase.inventory, atHead.inventory, host));
-    // Explicitly configured groups are not checked for typos.
-    const known = settings.serverGroups.length > 0 ? atHead.fleet : (0,continuity/* withContinuityProblems */.Xm)(atHead.fleet, before.fleet, isListed);
-    const isGroupOf = (inventory) => (name) => inventory?.groups.get(name) !== undefined;
-    const warned = (0,continuity/* withOrphanedVarsWarnings */.$N)(known, atHead.paths, isGroupOf(atBase?.inventory), isGroupOf(atHead.inventory));
-    const fleet = (0,continuity/* withVaultProblems */.rG)(warned, before.fleet, atHead.inventory?.locked ?? new Set());
+    const changed = editedBetween(atBase, atHead);
     return {
-        head: checkEdit({ ...atHead, fleet }, atBase, changed),
+        head: checkedAgainst(atBase, atHead, settings),
+        headSince: async (commit) => checkedAgainst(await readCommit(commit), atHead, settings),
         inventory: atHead.inventory,
         base: before,
         at,
@@ -53324,6 +53340,21 @@ async function readFleets(repository, head, base, settings, mask, sops) {
         },
         movedBase: atBase === null ? null : await movedSince(repository, base, atBase),
     };
+}
+/** The head's fleet with the problems and warnings that depend on an earlier commit. */
+function checkedAgainst(base, head, settings) {
+    const before = base?.fleet ?? null;
+    const isListed = (name, host) => head.inventory?.groups.hosts.has(name) === true &&
+        !(base?.inventory && hasLeftItsGroup(base.inventory, head.inventory, host));
+    // Explicitly configured groups are not checked for typos.
+    const known = settings.serverGroups.length > 0 ? head.fleet : (0,continuity/* withContinuityProblems */.Xm)(head.fleet, before, isListed);
+    const isGroupOf = (inventory) => (name) => inventory?.groups.get(name) !== undefined;
+    const warned = (0,continuity/* withOrphanedVarsWarnings */.$N)(known, head.paths, isGroupOf(base?.inventory), isGroupOf(head.inventory));
+    const fleet = (0,continuity/* withVaultProblems */.rG)(warned, before, head.inventory?.locked ?? new Set());
+    return checkEdit({ ...head, fleet }, base, editedBetween(base, head));
+}
+function editedBetween(base, head) {
+    return base === null ? [] : changedFiles([...head.paths, ...base.paths], base.files, head.files);
 }
 function changedFiles(paths, one, other) {
     return [...new Set(paths)].filter((path) => one.entries.get(path)?.oid !== other.entries.get(path)?.oid).sort();
@@ -54038,8 +54069,8 @@ function createProgressLog(logger) {
     };
 }
 
-// EXTERNAL MODULE: ./lib/commands/run.js + 27 modules
-var run = __nccwpck_require__(784);
+// EXTERNAL MODULE: ./lib/commands/run.js + 26 modules
+var run = __nccwpck_require__(8326);
 ;// CONCATENATED MODULE: ./lib/commands/invoke.js
 
 
@@ -54144,7 +54175,7 @@ function toFailure(error, logger) {
 
 /***/ }),
 
-/***/ 784:
+/***/ 8326:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -54210,60 +54241,8 @@ function nodeStateNote(host) {
     };
 }
 
-// EXTERNAL MODULE: ./lib/operations/step.js
-var operations_step = __nccwpck_require__(6093);
-// EXTERNAL MODULE: ./lib/state/observation.js
-var state_observation = __nccwpck_require__(1095);
-// EXTERNAL MODULE: ./lib/state/sleeping-agents.js
-var sleeping_agents = __nccwpck_require__(7215);
-// EXTERNAL MODULE: ./lib/plan/end-state.js
-var end_state = __nccwpck_require__(3938);
-;// CONCATENATED MODULE: ./lib/plan/pending-work.js
-
-
-
-
-
-// What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
-function storedWork({ members }) {
-    return members.record?.pending ?? state_observation/* NO_PENDING_WORK */.MU;
-}
-/** Stored before the steps run, because a killed run stores nothing afterwards. */
-function workBefore(facts, steps) {
-    const stored = storedWork(facts);
-    const { head } = facts.state.intent;
-    const begun = head === facts.members.record?.commit ? null : head;
-    const hostsOf = (...tests) => steps.filter((step) => tests.some((test) => test(step)) && !(0,operations_step/* stopsIdleService */.B)(step)).map(({ host }) => host);
-    return {
-        ...stored,
-        commits: begun === null ? stored.commits : [...new Set([...stored.commits, begun])],
-        latest: hostsOf(step_properties/* startsOrStopsService */.Js, step_properties/* joinsOrLeaves */.X6).length > 0 ? begun : stored.latest,
-        unverified: [...new Set([...stored.unverified, ...hostsOf(step_properties/* startsService */.xv, step_properties/* stopsService */.Zm)])],
-    };
-}
-/** After an incomplete run. The Node of a `failed` host may still be Ready from before the failure. */
-function workAfterPartialRun(facts, failed) {
-    const stored = storedWork(facts);
-    const isVerified = (name) => {
-        const host = facts.host(name);
-        if (host === undefined || failed.includes(name))
-            return false;
-        return host.did('await-ready') && (0,end_state/* shortfallOf */.HR)(facts, host) === null;
-    };
-    return { ...stored, unverified: stored.unverified.filter((name) => !isVerified(name)) };
-}
-/** After a complete run, only unreachable hosts have work left. `force-unreachable` gives up the removed ones. */
-function workAfterSuccess(facts, baseCommit) {
-    const { hosts, state } = facts;
-    const deferred = hosts.filter((host) => (0,sleeping_agents/* isSleepingAgent */.f)(facts, host) && (0,sleeping_agents/* hasDeferredFiles */.F)(facts, host));
-    const removed = hosts.flatMap(({ name, entry, observation }) => {
-        const commit = entry.listedAt ?? baseCommit;
-        const isUnreached = entry.leaving && observation?.kind === 'unreachable' && !state.intent.forceUnreachable;
-        return isUnreached && commit !== null ? [{ host: name, commit }] : [];
-    });
-    return { ...state_observation/* NO_PENDING_WORK */.MU, deferred: deferred.map(({ name }) => name), removed };
-}
-
+// EXTERNAL MODULE: ./lib/plan/pending-work.js
+var pending_work = __nccwpck_require__(5832);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
 var plan = __nccwpck_require__(2865);
 // EXTERNAL MODULE: ./lib/state/facts.js + 3 modules
@@ -54344,6 +54323,8 @@ function withRollback(state, names) {
 var check = __nccwpck_require__(3719);
 // EXTERNAL MODULE: ./lib/preflight/scope.js
 var preflight_scope = __nccwpck_require__(7747);
+// EXTERNAL MODULE: ./lib/state/observation.js
+var state_observation = __nccwpck_require__(1095);
 // EXTERNAL MODULE: ./lib/state/run.js
 var run = __nccwpck_require__(2900);
 ;// CONCATENATED MODULE: ./lib/reconcile/ending.js
@@ -54810,7 +54791,7 @@ class ClusterRun {
         }
         const { continues, diagnoses } = this.#cleanup;
         if (continues)
-            await this.#recordPending(workAfterPartialRun(this.#facts(), this.#failedHosts));
+            await this.#recordPending((0,pending_work/* workAfterPartialRun */.GM)(this.#facts(), this.#failedHosts));
         if (diagnoses && this.#failures.length + this.#steps.length > 0)
             this.#noteNodeStates();
     }
@@ -54920,7 +54901,7 @@ class ClusterRun {
             this.#failures.push({ kind: 'unconfirmed', reason: checked.reason });
             return;
         }
-        if (!isApiDown && !(await this.#recordPending(workBefore(this.#facts(), steps))))
+        if (!isApiDown && !(await this.#recordPending((0,pending_work/* workBefore */.fc)(this.#facts(), steps))))
             return;
         const batches = Map.groupBy(steps, ({ host }) => host);
         const observations = new Map(this.#assessment.observed.hosts);
@@ -55025,7 +55006,7 @@ class ClusterRun {
     async #recordPending(pending) {
         const facts = this.#facts();
         const isRecorded = facts.isAdopted && this.#policy.recordsPendingWork;
-        if (this.#lock === null || !isRecorded || (0,state_observation/* isSameWork */.cq)(pending, storedWork(facts)))
+        if (this.#lock === null || !isRecorded || (0,state_observation/* isSameWork */.cq)(pending, (0,pending_work/* storedWork */.RD)(facts)))
             return true;
         if (!(await this.#verifyLock()).ok)
             return false;
@@ -55045,11 +55026,11 @@ class ClusterRun {
             return;
         const isManaged = state.desired.cluster.controller === true;
         if (isManaged && (0,plan/* unguardedServers */.Qs)(state).length > 0) {
-            await this.#recordPending(workAfterPartialRun(facts, []));
+            await this.#recordPending((0,pending_work/* workAfterPartialRun */.GM)(facts, []));
             return;
         }
-        const pending = workAfterSuccess(facts, this.#assessment.input.baseCommit);
-        const isCurrent = members.record?.commit === state.intent.head && (0,state_observation/* isSameWork */.cq)(pending, storedWork(facts));
+        const pending = (0,pending_work/* workAfterSuccess */.D$)(facts, this.#assessment.input.baseCommit);
+        const isCurrent = members.record?.commit === state.intent.head && (0,state_observation/* isSameWork */.cq)(pending, (0,pending_work/* storedWork */.RD)(facts));
         if (isManaged ? isCurrent : members.record === null)
             return;
         if (this.#lock === null) {
@@ -55169,11 +55150,14 @@ async function riskOfRecording(context) {
 
 
 
+
 /**
  * Asks for confirmation if there is an operator to ask. Returns false if the plans would write nothing.
  * @throws UserError if the operator declines.
  */
 async function confirmPlans(context, assessments, plans) {
+    if (command_properties/* COMMANDS */.Lo[context.event.mode].isDestructive)
+        throw new Error(`${context.event.mode} is destructive, so its handler must ask for the cluster's name`);
     const { confirm, signal } = context.io;
     if (confirm === undefined)
         return true;
@@ -55196,7 +55180,7 @@ function isRecorded({ input: { desired, baseCommit }, intent, observed }) {
     if (!desired.cluster.controller)
         return intent.relation === 'none';
     const facts = new state_facts/* Facts */.A({ desired, intent, observed });
-    return intent.relation === 'same' && (0,state_observation/* isSameWork */.cq)(storedWork(facts), workAfterSuccess(facts, baseCommit));
+    return intent.relation === 'same' && (0,state_observation/* isSameWork */.cq)((0,pending_work/* storedWork */.RD)(facts), (0,pending_work/* workAfterSuccess */.D$)(facts, baseCommit));
 }
 const INTERRUPTS = 1;
 const CHANGES_ROLE = 2;
@@ -57534,20 +57518,18 @@ function missingCluster({ inventory, clusters }, gone, base) {
     const message = `Cluster ${gone.name} (${hosts}) is managed by fleet-role but is missing from the inventory. Restore it. To stop managing a cluster, set fleet_role_enabled: false first.${(0,_renames_js__WEBPACK_IMPORTED_MODULE_2__/* .renameHint */ .c)(gone.hosts, added)}`;
     return (0,_topology_clusters_js__WEBPACK_IMPORTED_MODULE_0__/* .unreadableCluster */ .CM)(gone.name, [{ code: 'no-such-group', message, file: inventory, line: null, hosts: [] }]);
 }
-/** The server and agent parts of the discovery summary, without host counts. */
-function groupsOf({ discoverySummary }) {
-    return discoverySummary.replace(/ \(\d+\)/g, '').split(/(?<=\.) (?=Agents)/);
-}
 function regroupingProblem(before, now, isListed) {
-    const [previous, current] = [groupsOf(before), groupsOf(now)];
-    if (!now.valid || now.hasExplicitGroups || !before.readable || previous.join() === current.join())
+    const hasSameGroups = JSON.stringify(before.groups) === JSON.stringify(now.groups);
+    if (!now.valid || now.hasExplicitGroups || !before.readable || hasSameGroups)
         return null;
+    const serverSource = ({ groups }) => JSON.stringify([groups?.roles, groups?.hosts, groups?.servers]);
+    const hasOtherServerGroups = serverSource(before) !== serverSource(now);
     const roles = new Map(now.hosts.map(({ name, role }) => [name, role]));
-    const isAffected = (host) => roles.has(host.name) ? previous[0] !== current[0] && roles.get(host.name) !== host.role : isListed(host.name, host);
+    const isAffected = (host) => roles.has(host.name) ? hasOtherServerGroups && roles.get(host.name) !== host.role : isListed(host.name, host);
     const hosts = before.hosts.filter(isAffected).map(({ name }) => name);
     if (hosts.length === 0)
         return null;
-    const message = `${hosts.join(', ')} would be removed from ${now.name} or change role only because different groups were detected. Before: ${previous.join(' ')} Now: ${current.join(' ')} Correct the group names, pin the groups in fleet_role_clusters, or set the server-groups and agent-groups inputs. To remove a host, delete it from the inventory.`;
+    const message = `${hosts.join(', ')} would be removed from ${now.name} or change role only because different groups were detected. Before: ${before.discoverySummary} Now: ${now.discoverySummary} Correct the group names, pin the groups in fleet_role_clusters, or set the server-groups and agent-groups inputs. To remove a host, delete it from the inventory.`;
     const location = now.hosts[0]?.location ?? { file: null, line: null };
     return { code: 'other-groups', message, ...location, hosts };
 }
@@ -59939,6 +59921,7 @@ function declareCluster(found, declared, problems) {
         readable: true,
         valid: all.length === 0,
         discoverySummary: found.discoverySummary,
+        groups: found.pin,
         hasExplicitGroups: found.isExplicit === true,
         settings,
         controller: settings.controller,
@@ -60045,13 +60028,16 @@ function ignoredGroups({ groups }, clusters) {
     if (!clusters.every(({ pin }) => pin?.servers !== undefined))
         return [];
     const members = new Set(clusters.flatMap((cluster) => cluster.members.map(({ name }) => name)));
+    // A plain `server` is as likely as the generic `masters` that displaced it.
+    const isGeneric = !clusters.some(({ name, pin }) => pin?.servers?.some((group) => (0,role_groups/* isK3sName */.zS)(group) || (groups.get(name) !== undefined && (0,role_groups/* isK3sName */.zS)(name))));
     const ignored = groups.named.filter(({ name }) => {
-        const hosts = (0,role_groups/* roleName */.S3)(name)?.isClear ? groups.namesOf(name) : [];
+        const isRival = (0,role_groups/* roleName */.S3)(name)?.isClear || (isGeneric && /^servers?$/i.test(name));
+        const hosts = isRival ? groups.namesOf(name) : [];
         return hosts.length > 0 && !hosts.some((host) => members.has(host));
     });
     if (ignored[0] === undefined)
         return [];
-    const message = `The hosts in ${(0,problem/* listNames */.Z)(ignored.map(({ name }) => name))} are not counted as k3s nodes, because other groups match better. To confirm or change that, ${PIN_HINT}.`;
+    const message = `The hosts in ${(0,problem/* listNames */.Z)(ignored.map(({ name }) => name))} are not counted as k3s nodes, because other groups match better. To confirm that, ${PIN_HINT}. To choose other groups, set the server-groups and agent-groups inputs.`;
     return [{ code: 'ignored-group', message, ...ignored[0].location, hosts: [] }];
 }
 
@@ -66134,7 +66120,7 @@ function describeUnfinished(facts, record) {
         `${target === null ? 'A restart' : `An upgrade to ${target}`} ${pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_state_workloads_js__WEBPACK_IMPORTED_MODULE_1__/* .abbreviate */ .Sm)(pending)}`}.`,
         ...(active !== null && facts.host(active.host)?.isCordonedByUs ? [`${active.host} is cordoned.`] : []),
         ...(snapshot === null ? [] : [`The etcd snapshot from before it is ${snapshot}.`]),
-        `If its run has ended, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(resume(record))}${usesCommand ? ' and the same --command' : ''}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(abandon(record))}.`,
+        `If its run has ended, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(resume(record))}${usesCommand ? ' and your --command' : ''}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(abandon(record))}.`,
     ].join(' ');
     const remedy = { ...(usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .remedyOf */ .SM)(resume(record))), fallback: [abandon(record)] };
     return { code: 'maintenance-pending', message, hosts: pending, remedy };
@@ -67166,7 +67152,10 @@ var steps = __nccwpck_require__(8771);
 var fleet = __nccwpck_require__(4248);
 // EXTERNAL MODULE: ./lib/plan/host-plan.js
 var host_plan = __nccwpck_require__(6305);
+// EXTERNAL MODULE: ./lib/plan/pending-work.js
+var pending_work = __nccwpck_require__(5832);
 ;// CONCATENATED MODULE: ./lib/plan/stop-managing.js
+
 
 
 
@@ -67178,10 +67167,20 @@ function planStopManaging(facts, hosts) {
     if (older.length > 0)
         return { steps: [], refused: older };
     const removals = hosts.map((host) => planFileRemoval(facts, host));
-    const refused = removals.flatMap((removal) => removal.refused ?? []);
+    const refused = [...removals.flatMap((removal) => removal.refused ?? []), ...checkPendingRemovals(facts)];
     // A pending role change still needs the guards on every host.
     const isBlocked = refused.some(({ code }) => code === 'running-role' || code === 'pending-change');
     return { steps: isBlocked ? [] : removals.flatMap(({ steps }) => steps), refused };
+}
+/** Disabling deletes the record, which is all that remembers a host that was unreachable when it was removed. */
+function checkPendingRemovals(facts) {
+    const names = (0,pending_work/* storedWork */.RD)(facts).removed.map(({ host }) => host);
+    if (names.length === 0 || facts.state.intent.forceUnreachable)
+        return [];
+    const forced = { ...operations_remedy/* APPLY */.pJ, forceUnreachable: true };
+    const message = `k3s has not been stopped yet on ${names.join(', ')}, which left the inventory while unreachable. Keep fleet_role_enabled: true until an apply has reached every removed host. To forget them instead, run ${(0,operations_remedy/* quoteCommands */.PH)(forced)}.`;
+    const remedy = { ...(0,operations_remedy/* remedyOf */.SM)({ kind: 'enable' }, operations_remedy/* APPLY */.pJ), fallback: [forced] };
+    return [{ code: 'pending-change', message, hosts: names, remedy }];
 }
 /** Without its guards, a former server would join again or bootstrap a second cluster next to the remaining servers. */
 function checkGuardsUnneeded({ hosts }, host) {
@@ -67347,7 +67346,7 @@ function pendingRestartNotes({ state }, hosts) {
     if (isManaged && state.intent.rollout)
         return [];
     const fix = isManaged
-        ? 'Run "fleet-role apply --rollout" (rollout: true) before your playbook, which would restart them without a drain.'
+        ? 'Run "fleet-role apply --rollout" (the input rollout: true) before your playbook, which would restart them without a drain.'
         : 'Your playbook restarts them without a drain, so drain each node first and limit the playbook to it.';
     const agents = hosts.filter((host) => host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true);
     const servers = hosts.filter((host) => host.staleSettings.length > 0);
@@ -67415,6 +67414,7 @@ function notesOf(state) {
         facts.members.identity !== null &&
         host.desiredRole === 'server' &&
         host.isProvisioned &&
+        host.current?.takenDown === undefined &&
         host.service('server')?.guarded === false, (names) => `The guards are not active on ${names}, so the k3s server can start there regardless of the inventory. Run fleet-role once with rollout: true to restart these servers one at a time.`);
     notes.push(...pendingRestartNotes(facts, hosts));
     addNote('key-rotation', ({ host, node }) => cluster.controller === true &&
@@ -67579,6 +67579,68 @@ function adviseLeftoverGuards(facts, evidence) {
     };
     const text = `${cause} To get the cluster back from a snapshot, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(restore)} once k3s is installed. If k3s was uninstalled on purpose, remove fleet-role's files before you run your playbook`;
     return evidence === undefined ? (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(`${text}. For the commands, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .XQ) : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(`${text}:`, ...removal);
+}
+
+
+/***/ }),
+
+/***/ 5832:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+
+/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
+/* harmony export */   D$: () => (/* binding */ workAfterSuccess),
+/* harmony export */   GM: () => (/* binding */ workAfterPartialRun),
+/* harmony export */   RD: () => (/* binding */ storedWork),
+/* harmony export */   fc: () => (/* binding */ workBefore)
+/* harmony export */ });
+/* harmony import */ var _operations_step_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(6093);
+/* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(3378);
+/* harmony import */ var _state_observation_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1095);
+/* harmony import */ var _state_sleeping_agents_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7215);
+/* harmony import */ var _end_state_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(3938);
+
+
+
+
+
+// What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
+function storedWork({ members }) {
+    return members.record?.pending ?? _state_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .NO_PENDING_WORK */ .MU;
+}
+/** Stored before the steps run, because a killed run stores nothing afterwards. */
+function workBefore(facts, steps) {
+    const stored = storedWork(facts);
+    const { head } = facts.state.intent;
+    const begun = head === facts.members.record?.commit ? null : head;
+    const hostsOf = (...tests) => steps.filter((step) => tests.some((test) => test(step)) && !(0,_operations_step_js__WEBPACK_IMPORTED_MODULE_4__/* .stopsIdleService */ .B)(step)).map(({ host }) => host);
+    return {
+        ...stored,
+        commits: begun === null ? stored.commits : [...new Set([...stored.commits, begun])],
+        latest: hostsOf(_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .startsOrStopsService */ .Js, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .joinsOrLeaves */ .X6).length > 0 ? begun : stored.latest,
+        unverified: [...new Set([...stored.unverified, ...hostsOf(_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .startsService */ .xv, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .stopsService */ .Zm)])],
+    };
+}
+/** After an incomplete run. The Node of a `failed` host may still be Ready from before the failure. */
+function workAfterPartialRun(facts, failed) {
+    const stored = storedWork(facts);
+    const isVerified = (name) => {
+        const host = facts.host(name);
+        if (host === undefined || failed.includes(name))
+            return false;
+        return host.did('await-ready') && (0,_end_state_js__WEBPACK_IMPORTED_MODULE_3__/* .shortfallOf */ .HR)(facts, host) === null;
+    };
+    return { ...stored, unverified: stored.unverified.filter((name) => !isVerified(name)) };
+}
+/** After a complete run, only unreachable hosts have work left. `force-unreachable` gives up the removed ones. */
+function workAfterSuccess(facts, baseCommit) {
+    const { hosts, state } = facts;
+    const deferred = hosts.filter((host) => (0,_state_sleeping_agents_js__WEBPACK_IMPORTED_MODULE_2__/* .isSleepingAgent */ .f)(facts, host) && (0,_state_sleeping_agents_js__WEBPACK_IMPORTED_MODULE_2__/* .hasDeferredFiles */ .F)(facts, host));
+    const removed = hosts.flatMap(({ name, entry, observation }) => {
+        const commit = entry.listedAt ?? baseCommit;
+        const isUnreached = entry.leaving && observation?.kind === 'unreachable' && !state.intent.forceUnreachable;
+        return isUnreached && commit !== null ? [{ host: name, commit }] : [];
+    });
+    return { ..._state_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .NO_PENDING_WORK */ .MU, deferred: deferred.map(({ name }) => name), removed };
 }
 
 
@@ -69100,7 +69162,8 @@ function adviseUnreachable({ members }, { name, desiredRole, member, isMember })
     const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(forced)} (the input force-unreachable: true).`;
     if (desiredRole === 'nobody' || (desiredRole === 'agent' && isMember))
         return (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)((0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`If ${name} is permanently lost, ${run}`, reconnect), powerOff, forced);
-    const lost = `If ${name} is permanently lost, ${desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and ${run}`;
+    const wake = desiredRole === 'agent' ? `Wake or reconnect ${name}, then run this again. ` : '';
+    const lost = `${wake}If ${name} is permanently lost, ${desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and ${run}`;
     const mayBeSuperseded = record !== null && desiredRole === 'server' && member === 'none';
     const text = mayBeSuperseded
         ? `${lost} If it boots again, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)} at once. Do not run your playbook until a live server is listed first.`
@@ -69819,7 +69882,9 @@ function adviseForeignClusters({ members, state, hosts }) {
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(6884);
 /* harmony import */ var _state_members_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8250);
 /* harmony import */ var _state_observation_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(1095);
-/* harmony import */ var _repairs_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(649);
+/* harmony import */ var _state_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(6141);
+/* harmony import */ var _repairs_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(649);
+
 
 
 
@@ -69830,7 +69895,7 @@ function refuse(code, host, message, remedy, retryable = false) {
     return { code, message, hosts: [host.name], remedy, ...(retryable && { retryable }) };
 }
 /** etcd cannot change its membership without quorum. */
-const requireQuorum = ({ members }, host) => {
+const requireQuorum = ({ members, hosts }, host) => {
     if (members.hasQuorum)
         return null;
     if (members.isSqlite) {
@@ -69838,7 +69903,12 @@ const requireQuorum = ({ members }, host) => {
         return refuse('no-quorum', host, message, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .APPLY */ .pJ));
     }
     const [healthy, all] = [members.healthyVoters.length, members.voters.length];
-    const message = `${host.name} cannot be changed because etcd has lost quorum: ${healthy} of ${all} servers ${healthy === 1 ? 'is' : 'are'} healthy, and quorum requires ${(0,_state_members_js__WEBPACK_IMPORTED_MODULE_1__/* .quorumOf */ .N)(all)}. Run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .XQ)} to see how to restore them.`;
+    const unobserved = hosts.filter((each) => each.member === 'voter' && !(0,_state_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isObserved */ .XJ)(each)).map(({ name }) => name);
+    const count = `${healthy} of ${all} servers ${healthy === 1 ? 'is' : 'are'}`;
+    const cause = unobserved.length === 0
+        ? `etcd has lost quorum: ${count} healthy`
+        : `${unobserved.join(', ')} could not be inspected: only ${count} known to be healthy`;
+    const message = `${host.name} cannot be changed because ${cause}, and quorum requires ${(0,_state_members_js__WEBPACK_IMPORTED_MODULE_1__/* .quorumOf */ .N)(all)}. Run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .XQ)} to see how to restore them.`;
     return refuse('no-quorum', host, message, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .XQ), true);
 };
 /** Concurrent membership changes can leave the members without a common majority. */
@@ -69871,7 +69941,7 @@ const requireHealthyVoters = (facts, host) => {
         const declare = { kind: 'declare', host: unhealthy.nodeName ?? unhealthy.name, role: 'agent' };
         return refuse('unhealthy-voter', host, `${cause} ${fix}`, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .remedyOf */ .SM)(declare, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .APPLY */ .pJ));
     }
-    const { fix, remedy } = (0,_repairs_js__WEBPACK_IMPORTED_MODULE_3__/* .repairOf */ .dI)(facts, voter);
+    const { fix, remedy } = (0,_repairs_js__WEBPACK_IMPORTED_MODULE_4__/* .repairOf */ .dI)(facts, voter);
     const mayRecover = voter.desiredRole !== 'nobody' && (voter.current === null || voter.unknownState !== null || voter.hasDatastore);
     return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedy, mayRecover);
 };
@@ -69891,7 +69961,7 @@ const requireReplacementFirst = (facts, host) => {
         return null;
     const names = missing.map(({ name }) => name).join(', ');
     const message = `${host.name} cannot leave etcd until ${names} ${missing.length === 1 ? 'has' : 'have'} joined. Resolve what is reported for ${names}, or declare a different replacement.`;
-    return refuse('pending-change', host, message, (0,_repairs_js__WEBPACK_IMPORTED_MODULE_3__/* .repairOf */ .dI)(facts, missing[0]).remedy);
+    return refuse('pending-change', host, message, (0,_repairs_js__WEBPACK_IMPORTED_MODULE_4__/* .repairOf */ .dI)(facts, missing[0]).remedy);
 };
 /** A removed server that restarts would join again or bootstrap a second cluster. */
 const requireFencing = ({ state }, host) => {
@@ -71430,7 +71500,7 @@ function warn(summary, items, fix) {
     return items.length === 0 ? [] : [{ status: 'warning', evidence: `${summary}: ${(0,state_workloads/* abbreviate */.Sm)(items)}.`, fix }];
 }
 /** Missing evidence is only a warning where it could not have stopped the plan. */
-function unread(what, { why }, isRequired = true) {
+function unread(what, { why }, { isRequired = true } = {}) {
     const fix = 'Check that the Kubernetes API responds, then retry.';
     return [{ status: isRequired ? 'unknown' : 'warning', evidence: `Could not list ${what}: ${why}.`, fix }];
 }
@@ -71445,9 +71515,9 @@ function checkRunners({ workloads, node, isDrained, runners, pods }) {
         return [{ status: isDrained ? 'failure' : 'warning', evidence, fix }];
     }
     if (workloads.runners.kind === 'unknown')
-        return unread('runner pods', workloads.runners, isDrained);
+        return unread('runner pods', workloads.runners, { isRequired: isDrained });
     if (workloads.pods.kind === 'unknown')
-        return unread('pods', workloads.pods, false);
+        return unread('pods', workloads.pods, { isRequired: false });
     const unselected = pods.filter(hasRunnerOwner);
     if (!isDrained) {
         return warn(`${node} is not drained, so jobs in these runner pods may be interrupted`, [...runners, ...unselected].map(state_workloads/* keyOf */.TN), 'Only a Ready node that runs k3s is drained. Restore the node first, or wait until the jobs have ended.');
@@ -71515,11 +71585,11 @@ function hasReplicaElsewhere(pod, active) {
 function checkVolumes({ workloads, node, isRemoved, removed, pods }) {
     const { volumes, nodes } = workloads;
     if (volumes.kind === 'unknown')
-        return unread('PersistentVolumes', volumes, isRemoved);
+        return unread('PersistentVolumes', volumes, { isRequired: isRemoved });
     if (nodes.kind === 'unknown')
-        return unread('Nodes', nodes, isRemoved);
+        return unread('Nodes', nodes, { isRequired: isRemoved });
     if (workloads.pods.kind === 'unknown')
-        return unread('pods', workloads.pods, isRemoved);
+        return unread('pods', workloads.pods, { isRequired: isRemoved });
     const ephemeral = new Set(workloads.pods.value.flatMap(({ namespace, ephemeralClaims }) => ephemeralClaims.map((name) => (0,state_workloads/* keyOf */.TN)({ namespace, name }))));
     const isConfined = (terms) => {
         const names = nodes.value.filter((each) => (0,scheduling/* matchesNode */.ck)(terms, each)).map(({ name }) => name);
@@ -74309,7 +74379,7 @@ class HostFacts {
         if (this.needsRejoin)
             return 'The server rejoins with an empty datastore.';
         if (this.desiredRole === 'nobody')
-            return 'The host was removed from the inventory.';
+            return 'The inventory no longer lists the host in this cluster.';
         return `The inventory declares the host as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_5__/* .withArticle */ .v)(this.desiredRole)}.`;
     }
     get drain() {

@@ -1,7 +1,11 @@
-import type { ServiceState } from '../state/observation.js';
+import type { ServiceObservation, ServiceState } from '../state/observation.js';
 
-/** A process that has lived this long is not about to exit again. One that is not ready yet gets more time. */
-const STABLE_SECONDS = { running: 10, starting: 60 };
+/** Longer than the interval at which a service on probation is observed, so that no restart goes unnoticed. */
+const JUST_STARTED_SECONDS = 10;
+/** A process that has lived this long is not about to exit again. */
+const STABLE_SECONDS = 60;
+
+type Stability = Pick<ServiceObservation, 'isCrashLooping' | 'isOnProbation'>;
 
 export interface RestartHistory {
   readonly state: ServiceState;
@@ -13,7 +17,10 @@ export interface RestartHistory {
 }
 
 /** The restart count alone proves nothing, because it outlives the fault. */
-export function isCrashLooping({ state, awaitsRestart, restarts, ageSeconds }: RestartHistory): boolean {
-  if (state !== 'running' && state !== 'starting') return false;
-  return awaitsRestart || (restarts > 1 && Math.abs(ageSeconds) < STABLE_SECONDS[state]);
+export function stabilityOf({ state, awaitsRestart, restarts, ageSeconds }: RestartHistory): Stability {
+  if (state !== 'running' && state !== 'starting') return { isCrashLooping: false };
+  const isYoungerThan = (seconds: number): boolean => restarts > 1 && Math.abs(ageSeconds) < seconds;
+  if (awaitsRestart || isYoungerThan(state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS))
+    return { isCrashLooping: true };
+  return { isCrashLooping: false, ...(isYoungerThan(STABLE_SECONDS) && { isOnProbation: true }) };
 }

@@ -6,6 +6,7 @@ import type { StepResult } from '../operations/step-result.js';
 import type { DoneStep, HostObservation, LastAppliedRecord, Observation } from '../state/observation.js';
 import { valueOr } from '../state/observation.js';
 import { type Desired, hostsToContact } from '../state/state.js';
+import { observeSettled } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
 
 /** One run of the operator's command. */
@@ -54,7 +55,7 @@ export async function observe(
   const entries = hostsToContact(desired).map(({ host }) => host);
   const former = new Set(desired.hosts.flatMap(({ host, listedAt }) => (listedAt === undefined ? [] : host.name)));
   const observeHost = async (host: Host): Promise<HostObservation> => {
-    const found = known.get(host.name) ?? (await clients.hosts.observe(host));
+    const found = known.get(host.name) ?? (await observeSettled(host, clients));
     // A machine that left the inventory earlier may no longer run Docker. That must not block the cluster.
     return former.has(host.name) && found.kind === 'reached' && found.services.kind === 'unknown'
       ? { kind: 'unreachable', message: `${host.name} could not be inspected: ${found.services.why}.` }

@@ -68,6 +68,8 @@ export interface ServiceObservation {
   readonly restarts: number;
   /** k3s keeps exiting. The state is `starting`, or `running` for the moment between a start and the next exit. */
   readonly isCrashLooping?: boolean | undefined;
+  /** k3s runs after repeated crashes, but not yet long enough to rule out a slow crash loop. */
+  readonly isOnProbation?: boolean;
   /** Changes with every start, so that a step can detect a service that was started after it was observed. */
   readonly instance: string;
   /** The k3s binary that a systemd unit starts. It need not be on the PATH. */

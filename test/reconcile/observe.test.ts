@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
+import { stabilityOf } from '../../src/hosts/crash-loop.js';
 import { assumeBase } from '../../src/plan/offline.js';
+import { observeSettled } from '../../src/reconcile/crash-watch.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { Facts } from '../../src/state/facts.js';
-import { PLAIN_NODE, unknown } from '../../src/state/observation.js';
+import { known, PLAIN_NODE, unknown } from '../../src/state/observation.js';
 import { INTENT } from '../model/explore.js';
 import { desiredOf } from '../model/run.js';
 
@@ -27,4 +29,27 @@ test('an unreachable agent is matched with the Node that has its address', () =>
   expect(new Facts({ desired: { ...desired, hosts }, observed, intent: INTENT }).host(host.name).host.nodeName).toBe(
     'laptop',
   );
+});
+
+test.each([
+  { name: 'exits again', lifetime: 30, isCrashLooping: true, seconds: 15 },
+  { name: 'keeps running', lifetime: Infinity, isCrashLooping: false, seconds: 45 },
+])('a service that has crashed lately is watched: it $name', async ({ lifetime, isCrashLooping, seconds }) => {
+  let now = 0;
+  const agent = () => {
+    const elapsed = 15 + now / 1000;
+    const history = { state: 'running', restarts: 2 + Math.floor(elapsed / lifetime), ageSeconds: elapsed % lifetime };
+    return { ...history, ...stabilityOf({ ...history, awaitsRestart: false }) };
+  };
+  const clients = {
+    clock: () => now,
+    sleep: async (milliseconds) => {
+      now += milliseconds;
+    },
+    hosts: {
+      observe: async () => ({ kind: 'reached', services: known({ server: { state: 'absent' }, agent: agent() }) }),
+    },
+  };
+  const observed = await observeSettled(desiredOf(['AA']).hosts[0].host, clients);
+  expect({ ...observed.services.value.agent, seconds: now / 1000 }).toMatchObject({ isCrashLooping, seconds });
 });

@@ -12,7 +12,7 @@ import {
   unknown,
   valueOr,
 } from '../../state/observation.js';
-import { isCrashLooping } from '../crash-loop.js';
+import { stabilityOf } from '../crash-loop.js';
 import { DATASTORE_PATHS } from '../paths.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { withoutSwallowedText } from '../redact.js';
@@ -132,7 +132,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     const regradeLevel = role === 'server' && probe.server.k3s ? regradeLevelOf(probe.server.regradeLevel) : undefined;
     return {
       state,
-      isCrashLooping: isCrashLooping({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
+      ...stabilityOf({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
       name: container?.name ?? '',
       guarded: enforcesRole(project, probe, role) && isMounted(container, definition),
       restarts,

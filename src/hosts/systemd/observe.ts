@@ -3,7 +3,7 @@ import type { RoleFile } from '../../operations/host-files.js';
 import type { ServiceObservation, ServiceState } from '../../state/observation.js';
 import { known, type ReachedHost, regradeLevelOf, SPLIT_FLAGS, unknown } from '../../state/observation.js';
 import { hasRoleKey } from '../../state/taint.js';
-import { isCrashLooping } from '../crash-loop.js';
+import { stabilityOf } from '../crash-loop.js';
 import { hasConflictingRoleFiles, needsUpgrade } from '../format-migration/systemd.js';
 import { type NodeFacts, parseNodeFacts } from '../node-facts.js';
 import { DATASTORE_PATHS, NODE_PASSWORD, REGRADE_LEVEL } from '../paths.js';
@@ -125,7 +125,7 @@ function serviceOf(machine: Machine, role: Role): ServiceObservation {
   const awaitsRestart = properties.get('SubState')?.startsWith('auto-restart') === true;
   return {
     state,
-    isCrashLooping: isCrashLooping({ state, awaitsRestart, restarts, ageSeconds }),
+    ...stabilityOf({ state, awaitsRestart, restarts, ageSeconds }),
     name: unit.unit,
     guarded: isGuarded(unit),
     restarts,

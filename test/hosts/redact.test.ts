@@ -62,11 +62,23 @@ describe('on a systemd host', () => {
     'server: https://n1:6443\n  zebra',
     'server: "https://n1:6443\n  token: zebra"',
     'node-name: n4\n  zebra',
+    'data-dir: /srv/k3stoken=zebra',
+    'data-dir: "/srv/k3s\n  token: zebra"',
   ])('the configuration %j does not publish the token', async (text) => {
     using warn = vi.spyOn(process, 'emitWarning');
     const outcome = await machineOf(4, 'agent', { files: { [CONFIG]: text } }).then(observationOf, messageOf);
     expect(JSON.stringify([outcome, warn.mock.calls])).not.toContain('zebra');
   });
+
+  test.each(['K3S_DATA_DIR=/srv/k3sK3S_TOKEN=zebra', 'K3S_TOKEN=x'])(
+    'a path of a server with %j does not publish the token',
+    async (env) => {
+      const files = { [CONFIG]: 'etcd-snapshot-dir: "/srv/snapshots\n  token: zebra"' };
+      const outcome = await machineOf(1, 'server', { env, files }).then(observationOf, messageOf);
+      expect(outcome).toMatch(/has swallowed/);
+      expect(outcome).not.toContain('zebra');
+    },
+  );
 
   test('a configured token is masked wherever it appears', async () => {
     expect(redactSecrets('rejected giraffe')).toBe('rejected giraffe');

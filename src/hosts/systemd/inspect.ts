@@ -43,6 +43,7 @@ export async function inspectMachine(connection: Connection, host: Host): Promis
     const service = serviceIn(files, unit, [...all('FragmentPath'), ...all('DropInPaths')], environment);
     if (service === null) return [];
     for (const { flag, values } of settingsOf(service)) for (const value of values) rememberSecret(flag, value);
+    checkPaths(service);
     // With `log` set, the main process is a supervisor titled "k3s init", and the node is its child.
     const title = / (server|agent|init) /.exec(`${contentOf(`runs ${unit}`)} `)?.[1] ?? null;
     return { ...service, properties: new Map(lines), runs: title === 'init' ? service.role : (title as Role | null) };
@@ -71,6 +72,15 @@ export async function inspectMachine(connection: Connection, host: Host): Promis
     roleFile: ownRoleFile ?? `${ROLE_DIRECTORY}/role`,
     hasOwnGuards: ownRoleFile !== undefined,
   };
+}
+
+/** These paths appear in messages and printed commands, where a swallowed token could not be masked. */
+function checkPaths(service: K3sService): void {
+  const flag = ['data-dir', 'etcd-snapshot-dir'].find((each) => /token[=:]/i.test(valueOfFlag(service, each) ?? ''));
+  if (flag !== undefined)
+    throw new HostError(
+      `The setting ${flag} of ${service.unit} has swallowed the next one. Restore the quote or line break after it.`,
+    );
 }
 
 /**

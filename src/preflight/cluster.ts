@@ -55,11 +55,11 @@ const ALARMS: Readonly<Record<Exclude<EtcdHealth, 'healthy'>, readonly [evidence
   ],
   CORRUPT: [
     'etcd has a CORRUPT alarm.',
-    'Find the member with "etcdctl alarm list", stop k3s there, run "etcdctl alarm disarm" and rejoin that server.',
+    'Install etcdctl, which k3s does not include. Find the member with "etcdctl alarm list", stop k3s there, run "etcdctl alarm disarm" and rejoin that server.',
   ],
   unhealthy: [
     'etcd fails its health check, because of an alarm or because it has no leader.',
-    'Run "etcdctl alarm list" on a server, and check the k3s logs.',
+    'Check the k3s logs. To list the alarms, install etcdctl, which k3s does not include, and run "etcdctl alarm list".',
   ],
 };
 

@@ -5,6 +5,7 @@ import { hostBlocker } from '../plan/rules/blockers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { maintenanceOf } from '../state/maintenance.js';
+import { valueOr } from '../state/observation.js';
 import { mayBeServer, sqliteOwners } from '../state/voters.js';
 import { type ClusterReadings, error, errorOf, refusalError, type StatusProblem, warning } from './status.js';
 
@@ -35,6 +36,13 @@ function checkObstacle({ name, current }: HostFacts): StatusProblem | null {
   return current?.obstacle ? warning('obstacle', [name], `${name} cannot be changed. ${current.obstacle}`) : null;
 }
 
+/** k3s-ansible empties an agent's environment file if `token` is undefined, and the running agent does not notice. */
+function checkAgentToken({ name, runningRole, current }: HostFacts): StatusProblem | null {
+  if (runningRole !== 'agent' || current === null || valueOr(current.token, true)) return null;
+  const message = `The agent ${name} has no join token, so it would fail at its next restart. Set K3S_TOKEN there to the value in server/token in a server's data directory.`;
+  return warning('no-token', [name], message);
+}
+
 /** The first problem of a host. Later ones usually follow from it. */
 export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostFacts): StatusProblem | null {
   const { isSqlite, recoveries } = facts.members;
@@ -50,5 +58,5 @@ export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostF
   const inProgress = checkDeadline(facts).find(({ hosts }) => hosts.includes(host.name));
   if (fault !== null && inProgress !== undefined)
     return refusalError({ ...inProgress, message: `${host.name} is out of service. ${inProgress.message}` });
-  return fault ?? checkInterruptedChange(facts, host) ?? checkObstacle(host);
+  return fault ?? checkInterruptedChange(facts, host) ?? checkObstacle(host) ?? checkAgentToken(host);
 }

@@ -164,3 +164,9 @@ test('servers that could not be inspected are not reported as lost quorum', asyn
   const facts = new Facts({ desired, intent: INTENT, observed });
   expect(checkMemberRemoval(facts, facts.host('n1'))?.message).toContain('n2, n3 could not be inspected');
 });
+
+test('status warns about an agent that could not restart, because it has no token', async () => {
+  const distort = (observed) => withHost(observed, 'n4', () => ({ token: known(false) }));
+  const { problems } = await statusOnModel(THREE, fleet(), { distort });
+  expect(problems).toContainEqual(expect.objectContaining({ code: 'no-token', severity: 'warning', hosts: ['n4'] }));
+});

@@ -36,6 +36,8 @@ export class Members {
   readonly foreignClusters: readonly Partition[];
   /** The servers of the foreign clusters that cannot be the managed one, even if that does not respond. */
   readonly strayServers: readonly string[];
+  /** Before adoption, the servers whose CA all agents trust, although another cluster responds. */
+  readonly rivalServers: readonly string[];
   /** The hosts that serve the cluster's API, with declared servers first. */
   readonly apiServers: readonly Host[];
   readonly all: readonly Member[];
@@ -57,11 +59,13 @@ export class Members {
     const recorded = countRecordedIdentities(desired.hosts, observed, rejoined);
     const strays = partitions.filter((partition) => isStray(partition, recorded, observed));
     this.strayServers = strays.flatMap(({ hosts }) => hosts);
-    const primary = primaryPartition(
+    const likeliest = primaryPartition(
       partitions.filter((partition) => !strays.includes(partition)),
       recorded,
       rejoined,
     );
+    this.rivalServers = likeliest === null || recorded.size > 0 ? [] : rivalsOf(likeliest, observed);
+    const primary = this.rivalServers.length > 0 ? null : likeliest;
     this.identity = primary?.identity ?? null;
     this.foreignClusters = partitions.filter((partition) => partition !== primary);
     this.#servers = new Map([...observed.servers].filter(([name]) => primary?.hosts.includes(name)));
@@ -234,6 +238,18 @@ function isStray(
       : [],
   );
   return owners.length > 0 && !owners.some((name) => hosts.includes(name));
+}
+
+/** Until an identity is recorded, the agents are the only witnesses against the cluster that happens to respond. */
+function rivalsOf({ hosts }: Partition, observed: ClusterState['observed']): readonly string[] {
+  if (hosts.some((name) => valueOr(observed.servers.get(name)?.record ?? NOT_QUERIED, null) !== null)) return [];
+  const reached = [...observed.hosts].flatMap(([name, host]) => (host.kind === 'reached' ? { name, ...host } : []));
+  const agents = reached.filter(({ services }) => valueOr(services, null)?.agent.state === 'running');
+  const trusted = new Set(agents.flatMap(({ trustedCa }) => trustedCa ?? []));
+  const isTrusted = ({ serverCa }: ReachedHost): boolean => serverCa !== undefined && trusted.has(serverCa);
+  const own = reached.filter(({ name }) => hosts.includes(name));
+  if (own.some((host) => host.serverCa === undefined || isTrusted(host))) return [];
+  return reached.flatMap((host) => (isTrusted(host) && valueOr(host.datastore, 'none') !== 'none' ? host.name : []));
 }
 
 /** The partition whose identity most declared servers have recorded. The number of servers breaks a tie. */

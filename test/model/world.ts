@@ -45,6 +45,11 @@ export class World {
     this.#configMap = { commit: this.history.head, repository: INTENT.repository };
   }
 
+  /** As before the first apply. */
+  forgetRecord(): void {
+    this.#configMap = null;
+  }
+
   get inventory(): Inventory {
     return this.history.inventory();
   }

@@ -233,6 +233,16 @@ const checkRunnerNode: HostCheck = ({ state }, { host, name }) =>
       ]
     : null;
 
+/**
+ * Whether the inventory only refills a cluster that has lost a server. Such a cluster cannot be adopted as it runs,
+ * because it has an even number of working servers.
+ */
+function replacesLostServer({ members, hosts, state }: Facts): boolean {
+  const working = members.healthyVoters.length;
+  const demotesWorking = hosts.some((host) => host.isHealthyVoter && host.desiredRole !== 'server');
+  return working > 0 && working % 2 === 0 && !demotesWorking && state.desired.cluster.servers.length === working + 1;
+}
+
 /** Roles cannot change until an inventory that matches the running cluster has been applied once. */
 const checkAdoption: HostCheck = (facts, host) => {
   // A recovery has installed the guards, and the lost servers must be replaced next.
@@ -240,8 +250,14 @@ const checkAdoption: HostCheck = (facts, host) => {
   if (facts.isAdopted || isRepair || !host.isProvisioned) return null;
   const runs = host.runningRole;
   if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;
+  const isReplacement = host.desiredRole === 'server' && replacesLostServer(facts);
+  if (isReplacement && facts.state.intent.forceUnreachable) return null;
   const status = runs === null ? 'is not running k3s' : `runs as ${withArticle(runs)}`;
   const cause = `${host.name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
+  if (runs !== null && isReplacement) {
+    const forced = { ...APPLY, forceUnreachable: true };
+    return blockerOf('adoption', advise(`${cause} If ${host.name} replaces a permanently lost server, run:`, forced));
+  }
   if (runs !== null) {
     const fix = `Declare ${host.name} as ${withArticle(runs)} and apply, then make this change in a separate commit.`;
     return ['adoption', `${cause} ${fix}`, remedyOf({ kind: 'declare', host: host.name, role: runs }, APPLY)];

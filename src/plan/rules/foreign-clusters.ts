@@ -26,6 +26,12 @@ export function adviseForeignClusters({ members, state, hosts }: Facts): Advice 
     const text = `${groups} ${foreign.length > 1 ? 'belong' : 'belongs'} to a different cluster than the rest of ${name}. To move that datastore aside, run:`;
     return advise(text, ...stops, ...(servers.length > 0 ? namesOf(servers).map(rejoin) : [APPLY]));
   }
+  if (members.rivalServers.length > 0) {
+    const rivals = members.rivalServers.join(' and ');
+    return advise(
+      `fleet-role cannot determine which cluster is ${name}: one responds on ${groups}, but the agents trust the CA of ${rivals}. To keep the data on ${rivals}, stop k3s on the other servers, move their server/db directories aside, and run this again. To keep the other cluster, restart the agents in it with your provisioning tool.`,
+    );
+  }
   const cause = `fleet-role cannot determine which cluster is ${name}, because its servers disagree on the cluster identity or members (${groups}).`;
   const recorded = new Set(hosts.flatMap(({ current }) => current?.cluster ?? []));
   // A server whose demotion is pending has a record too.

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { loseDatastore, playbook, powerOff, stop, straySqlite, wipe } from './events.js';
+import { quiesce, UNMANAGED, votersOf, withMachine } from './fleet.js';
+import { followAdvice } from './operator.js';
+import { worldOf } from './sequences.js';
+
+function unadopted(roles = 'SSSAA') {
+  const world = worldOf(roles);
+  world.forgetRecord();
+  for (const name of Object.keys(world.state.machines)) world.state = withMachine(world.state, name, UNMANAGED);
+  return world;
+}
+
+test.each(
+  Object.entries({ powerOff, wipe, loseDatastore, straySqlite, stop }).flatMap(([name, fault]) =>
+    ['n1', 'n3'].map((host) => ({ name, fault, host })),
+  ),
+)('before adoption, the advice repairs $name on $host', async ({ fault, host }) => {
+  const world = unadopted();
+  world.state = quiesce(fault(world.state, host));
+  await followAdvice(world).catch((error) => expect.fail(`${error.message}\n${world.story.join('\n')}`));
+  expect(votersOf(world.state, 0)).toHaveLength(3);
+});
+
+test.each([
+  { name: 'a healthy cluster', dead: [], servers: ['n1', 'n2', 'n4'], agents: ['n3', 'n5'] },
+  { name: 'growth beyond the lost server', dead: ['n3'], servers: ['n1', 'n2', 'n4', 'n5', 'n6'], agents: ['n3'] },
+])('force-unreachable lifts no adoption refusal for $name', async ({ dead, servers, agents }) => {
+  const world = unadopted('SSSAAA');
+  world.state = dead.reduce(powerOff, world.state);
+  expect(await world.commit({ servers, agents })).toBe(true);
+  const { plan } = await world.run({ kind: 'apply', forceUnreachable: true });
+  expect(plan.refusals).toContainEqual(expect.objectContaining({ code: 'adoption', hosts: ['n4'] }));
+});
+
+test('a new cluster is not taken for the real one while the agents trust a stopped server', async () => {
+  const world = unadopted();
+  world.state = quiesce(playbook(['n1', 'n2'].reduce(wipe, world.state), world.inventory, ['n1', 'n2']));
+  const { problems } = await world.status();
+  expect(problems).toContainEqual(
+    expect.objectContaining({ code: 'two-identities', message: expect.stringMatching(/n1 and n2.*CA of n3/) }),
+  );
+  expect(problems.flatMap(({ remedy }) => remedy.actions)).not.toContainEqual({ kind: 'rejoin', host: 'n3' });
+  expect(await world.run({ kind: 'rejoin', host: 'n3' })).toMatchObject({ succeeded: false, plan: { steps: [] } });
+
+  world.state = ['n1', 'n2'].reduce((state, name) => loseDatastore(stop(state, name), name), world.state);
+  await followAdvice(world).catch((error) => expect.fail(`${error.message}\n${world.story.join('\n')}`));
+  expect(votersOf(world.state, 0)).toHaveLength(3);
+});

@@ -36,7 +36,7 @@ export class Members {
   readonly foreignClusters: readonly Partition[];
   /** The servers of the foreign clusters that cannot be the managed one, even if that does not respond. */
   readonly strayServers: readonly string[];
-  /** Before adoption, the servers whose CA all agents trust, although another cluster responds. */
+  /** Before adoption, the unresponsive servers whose CA the agents trust, although another cluster responds. */
   readonly rivalServers: readonly string[];
   /** The hosts that serve the cluster's API, with declared servers first. */
   readonly apiServers: readonly Host[];
@@ -249,7 +249,10 @@ function rivalsOf({ hosts }: Partition, observed: ClusterState['observed']): rea
   const isTrusted = ({ serverCa }: ReachedHost): boolean => serverCa !== undefined && trusted.has(serverCa);
   const own = reached.filter(({ name }) => hosts.includes(name));
   if (own.some((host) => host.serverCa === undefined || isTrusted(host))) return [];
-  return reached.flatMap((host) => (isTrusted(host) && valueOr(host.datastore, 'none') !== 'none' ? host.name : []));
+  // Agents follow a new cluster too, but that one responds, and its servers have been counted.
+  return reached
+    .filter(({ name }) => observed.servers.get(name)?.identity.kind !== 'known')
+    .flatMap((host) => (isTrusted(host) && valueOr(host.datastore, 'none') !== 'none' ? host.name : []));
 }
 
 /** The partition whose identity most declared servers have recorded. The number of servers breaks a tie. */

@@ -22,6 +22,13 @@ test.each(
   expect(votersOf(world.state, 0)).toHaveLength(3);
 });
 
+test('agents that followed a reinstalled first server do not outweigh the responding cluster', async () => {
+  const world = unadopted();
+  world.state = quiesce(playbook(wipe(world.state, 'n1'), world.inventory));
+  await followAdvice(world).catch((error) => expect.fail(`${error.message}\n${world.story.join('\n')}`));
+  expect(votersOf(world.state, 0)).toHaveLength(3);
+});
+
 test.each([
   { name: 'a healthy cluster', dead: [], servers: ['n1', 'n2', 'n4'], agents: ['n3', 'n5'] },
   { name: 'growth beyond the lost server', dead: ['n3'], servers: ['n1', 'n2', 'n4', 'n5', 'n6'], agents: ['n3'] },

@@ -49101,13 +49101,18 @@ function removeManagedFilesScript(host, project) {
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/crash-loop.js
-/** A process that has lived this long is not about to exit again. One that is not ready yet gets more time. */
-const STABLE_SECONDS = { running: 10, starting: 60 };
+/** Longer than the interval at which a service on probation is observed, so that no restart goes unnoticed. */
+const JUST_STARTED_SECONDS = 10;
+/** A process that has lived this long is not about to exit again. */
+const STABLE_SECONDS = 60;
 /** The restart count alone proves nothing, because it outlives the fault. */
-function isCrashLooping({ state, awaitsRestart, restarts, ageSeconds }) {
+function stabilityOf({ state, awaitsRestart, restarts, ageSeconds }) {
     if (state !== 'running' && state !== 'starting')
-        return false;
-    return awaitsRestart || (restarts > 1 && Math.abs(ageSeconds) < STABLE_SECONDS[state]);
+        return { isCrashLooping: false };
+    const isYoungerThan = (seconds) => restarts > 1 && Math.abs(ageSeconds) < seconds;
+    if (awaitsRestart || isYoungerThan(state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS))
+        return { isCrashLooping: true };
+    return { isCrashLooping: false, ...(isYoungerThan(STABLE_SECONDS) && { isOnProbation: true }) };
 }
 
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
@@ -49416,7 +49421,7 @@ function toObservation(host, project, text, replacesEntrypoint) {
         const regradeLevel = role === 'server' && probe.server.k3s ? (0,observation/* regradeLevelOf */.q9)(probe.server.regradeLevel) : undefined;
         return {
             state,
-            isCrashLooping: isCrashLooping({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
+            ...stabilityOf({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),
             name: container?.name ?? '',
             guarded: enforcesRole(project, probe, role) && isMounted(container, definition),
             restarts,
@@ -51701,6 +51706,7 @@ async function inspectMachine(connection, host) {
         for (const { flag, values } of derive_config_settingsOf(service))
             for (const value of values)
                 (0,redact/* rememberSecret */.Gz)(flag, value);
+        checkPaths(service);
         // With `log` set, the main process is a supervisor titled "k3s init", and the node is its child.
         const title = / (server|agent|init) /.exec(`${contentOf(`runs ${unit}`)} `)?.[1] ?? null;
         return { ...service, properties: new Map(lines), runs: title === 'init' ? service.role : title };
@@ -51726,6 +51732,12 @@ async function inspectMachine(connection, host) {
         roleFile: ownRoleFile ?? `${ROLE_DIRECTORY}/role`,
         hasOwnGuards: ownRoleFile !== undefined,
     };
+}
+/** These paths appear in messages and printed commands, where a swallowed token could not be masked. */
+function checkPaths(service) {
+    const flag = ['data-dir', 'etcd-snapshot-dir'].find((each) => /token[=:]/i.test(valueOfFlag(service, each) ?? ''));
+    if (flag !== undefined)
+        throw new HostError(`The setting ${flag} of ${service.unit} has swallowed the next one. Restore the quote or line break after it.`);
 }
 /**
  * Parses a unit's service from `files`, or returns null if it starts no k3s node. `paths` lists the unit file and its
@@ -52074,7 +52086,7 @@ function serviceOf(machine, role) {
     const awaitsRestart = properties.get('SubState')?.startsWith('auto-restart') === true;
     return {
         state,
-        isCrashLooping: isCrashLooping({ state, awaitsRestart, restarts, ageSeconds }),
+        ...stabilityOf({ state, awaitsRestart, restarts, ageSeconds }),
         name: unit.unit,
         guarded: isGuarded(unit),
         restarts,
@@ -52757,8 +52769,8 @@ function mayBelong(facts, host) {
 
 // EXTERNAL MODULE: ./lib/state/facts.js + 3 modules
 var facts = __nccwpck_require__(5305);
-// EXTERNAL MODULE: ./lib/reconcile/observe.js + 2 modules
-var reconcile_observe = __nccwpck_require__(6547);
+// EXTERNAL MODULE: ./lib/reconcile/observe.js + 3 modules
+var reconcile_observe = __nccwpck_require__(3477);
 ;// CONCATENATED MODULE: ./lib/reconcile/assess.js
 
 
@@ -54371,8 +54383,8 @@ var recovery_history = __nccwpck_require__(6803);
 var join_url_checks = __nccwpck_require__(2030);
 // EXTERNAL MODULE: ./lib/state/workloads.js
 var workloads = __nccwpck_require__(4791);
-// EXTERNAL MODULE: ./lib/reconcile/observe.js + 2 modules
-var observe = __nccwpck_require__(6547);
+// EXTERNAL MODULE: ./lib/reconcile/observe.js + 3 modules
+var observe = __nccwpck_require__(3477);
 ;// CONCATENATED MODULE: ./lib/reconcile/maintenance.js
 
 
@@ -56273,6 +56285,7 @@ var repairs = __nccwpck_require__(649);
 
 
 
+
 function checkHealth(facts, host) {
     const fault = (0,repairs/* faultOf */.Kl)(facts, host);
     const mayBeMisnamed = fault === null || (fault.code === 'not-ready' && !fault.shown.includes(operations_remedy/* APPLY */.pJ));
@@ -56298,6 +56311,13 @@ function checkInterruptedChange(facts, host) {
 function checkObstacle({ name, current }) {
     return current?.obstacle ? warning('obstacle', [name], `${name} cannot be changed. ${current.obstacle}`) : null;
 }
+/** k3s-ansible empties an agent's environment file if `token` is undefined, and the running agent does not notice. */
+function checkAgentToken({ name, runningRole, current }) {
+    if (runningRole !== 'agent' || current === null || (0,state_observation/* valueOr */.dd)(current.token, true))
+        return null;
+    const message = `The agent ${name} has no join token, so it would fail at its next restart. Set K3S_TOKEN there to the value in server/token in a server's data directory.`;
+    return warning('no-token', [name], message);
+}
 /** The first problem of a host. Later ones usually follow from it. */
 function hostProblem(facts, readings, host) {
     const { isSqlite, recoveries } = facts.members;
@@ -56312,7 +56332,7 @@ function hostProblem(facts, readings, host) {
     const inProgress = (0,unfinished/* checkDeadline */.Ft)(facts).find(({ hosts }) => hosts.includes(host.name));
     if (fault !== null && inProgress !== undefined)
         return refusalError({ ...inProgress, message: `${host.name} is out of service. ${inProgress.message}` });
-    return fault ?? checkInterruptedChange(facts, host) ?? checkObstacle(host);
+    return fault ?? checkInterruptedChange(facts, host) ?? checkObstacle(host) ?? checkAgentToken(host);
 }
 
 ;// CONCATENATED MODULE: ./lib/status/readings.js
@@ -56477,8 +56497,8 @@ function inventoryError({ code, hosts, message, file, line }) {
 var ports = __nccwpck_require__(8300);
 // EXTERNAL MODULE: ./lib/status/candidates.js
 var candidates = __nccwpck_require__(6386);
-// EXTERNAL MODULE: ./lib/reconcile/observe.js + 2 modules
-var observe = __nccwpck_require__(6547);
+// EXTERNAL MODULE: ./lib/reconcile/observe.js + 3 modules
+var observe = __nccwpck_require__(3477);
 // EXTERNAL MODULE: ./lib/reconcile/preflight.js + 5 modules
 var preflight = __nccwpck_require__(7568);
 ;// CONCATENATED MODULE: ./lib/reconcile/candidates.js
@@ -69712,6 +69732,15 @@ const checkRunnerNode = ({ state }, { host, name }) => host.nodeName !== null &&
         `This workflow's runner is on ${name}, where k3s would be stopped. Use a GitHub-hosted runner, or a runner on a host that does not change.`,
     ]
     : null;
+/**
+ * Whether the inventory only refills a cluster that has lost a server. Such a cluster cannot be adopted as it runs,
+ * because it has an even number of working servers.
+ */
+function replacesLostServer({ members, hosts, state }) {
+    const working = members.healthyVoters.length;
+    const demotesWorking = hosts.some((host) => host.isHealthyVoter && host.desiredRole !== 'server');
+    return working > 0 && working % 2 === 0 && !demotesWorking && state.desired.cluster.servers.length === working + 1;
+}
 /** Roles cannot change until an inventory that matches the running cluster has been applied once. */
 const checkAdoption = (facts, host) => {
     // A recovery has installed the guards, and the lost servers must be replaced next.
@@ -69721,8 +69750,15 @@ const checkAdoption = (facts, host) => {
     const runs = host.runningRole;
     if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server'))
         return null;
+    const isReplacement = host.desiredRole === 'server' && replacesLostServer(facts);
+    if (isReplacement && facts.state.intent.forceUnreachable)
+        return null;
     const status = runs === null ? 'is not running k3s' : `runs as ${(0,fleet/* withArticle */.v)(runs)}`;
     const cause = `${host.name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
+    if (runs !== null && isReplacement) {
+        const forced = { ...operations_remedy/* APPLY */.pJ, forceUnreachable: true };
+        return blockerOf('adoption', (0,operations_remedy/* advise */.TH)(`${cause} If ${host.name} replaces a permanently lost server, run:`, forced));
+    }
     if (runs !== null) {
         const fix = `Declare ${host.name} as ${(0,fleet/* withArticle */.v)(runs)} and apply, then make this change in a separate commit.`;
         return ['adoption', `${cause} ${fix}`, (0,operations_remedy/* remedyOf */.SM)({ kind: 'declare', host: host.name, role: runs }, operations_remedy/* APPLY */.pJ)];
@@ -69849,6 +69885,10 @@ function adviseForeignClusters({ members, state, hosts }) {
         const stops = foreign.filter((host) => !servers.includes(host)).map(_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .stopServer */ .gG);
         const text = `${groups} ${foreign.length > 1 ? 'belong' : 'belongs'} to a different cluster than the rest of ${name}. To move that datastore aside, run:`;
         return (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, ...stops, ...(servers.length > 0 ? (0,_host_names_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .e)(servers).map(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .rejoin */ .AH) : [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .APPLY */ .pJ]));
+    }
+    if (members.rivalServers.length > 0) {
+        const rivals = members.rivalServers.join(' and ');
+        return (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(`fleet-role cannot determine which cluster is ${name}: one responds on ${groups}, but the agents trust the CA of ${rivals}. To keep the data on ${rivals}, stop k3s on the other servers, move their server/db directories aside, and run this again. To keep the other cluster, restart the agents in it with your provisioning tool.`);
     }
     const cause = `fleet-role cannot determine which cluster is ${name}, because its servers disagree on the cluster identity or members (${groups}).`;
     const recorded = new Set(hosts.flatMap(({ current }) => current?.cluster ?? []));
@@ -70649,7 +70689,7 @@ async function probeUrl(facts, users, url, hosts) {
 /* harmony import */ var _preflight_check_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(3719);
 /* harmony import */ var _state_observation_js__WEBPACK_IMPORTED_MODULE_3__ = __nccwpck_require__(1095);
 /* harmony import */ var _endpoints_js__WEBPACK_IMPORTED_MODULE_4__ = __nccwpck_require__(2314);
-/* harmony import */ var _observe_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(6547);
+/* harmony import */ var _observe_js__WEBPACK_IMPORTED_MODULE_5__ = __nccwpck_require__(3477);
 
 
 
@@ -70752,7 +70792,7 @@ function skipLeaderless(clients) {
 
 /***/ }),
 
-/***/ 6547:
+/***/ 3477:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -71009,9 +71049,37 @@ function validateConcurrency(concurrency) {
 var state_observation = __nccwpck_require__(1095);
 // EXTERNAL MODULE: ./lib/state/state.js
 var state = __nccwpck_require__(8832);
+;// CONCATENATED MODULE: ./lib/reconcile/crash-watch.js
+
+const POLL_MILLISECONDS = 5000;
+/** More than a service needs to prove stable. */
+const MAX_POLLS = 15;
+/**
+ * Observes a host. One look cannot tell a slow crash loop from a recent repair, so a service that has crashed lately is
+ * watched until it exits again or has proved stable.
+ */
+async function observeSettled(host, { hosts, clock, sleep, onWait }) {
+    let observed = await hosts.observe(host);
+    for (let polls = 0; polls < MAX_POLLS && isOnProbation(observed); polls++) {
+        onWait?.(`k3s has crashed lately on ${host.name}. Checking that it keeps running.`);
+        const started = clock();
+        await sleep(POLL_MILLISECONDS);
+        const isCancelled = clock() - started < POLL_MILLISECONDS / 2;
+        if (isCancelled)
+            break;
+        observed = await hosts.observe(host);
+    }
+    return observed;
+}
+function isOnProbation(observed) {
+    const services = observed.kind === 'reached' ? (0,state_observation/* valueOr */.dd)(observed.services, null) : null;
+    return services?.server.isOnProbation === true || services?.agent.isOnProbation === true;
+}
+
 // EXTERNAL MODULE: ./lib/reconcile/endpoints.js
 var endpoints = __nccwpck_require__(2314);
 ;// CONCATENATED MODULE: ./lib/reconcile/observe.js
+
 
 
 
@@ -71029,7 +71097,7 @@ async function observe(desired, clients, done = [], known = new Map()) {
     const entries = (0,state/* hostsToContact */.b)(desired).map(({ host }) => host);
     const former = new Set(desired.hosts.flatMap(({ host, listedAt }) => (listedAt === undefined ? [] : host.name)));
     const observeHost = async (host) => {
-        const found = known.get(host.name) ?? (await clients.hosts.observe(host));
+        const found = known.get(host.name) ?? (await observeSettled(host, clients));
         // A machine that left the inventory earlier may no longer run Docker. That must not block the cluster.
         return former.has(host.name) && found.kind === 'reached' && found.services.kind === 'unknown'
             ? { kind: 'unreachable', message: `${host.name} could not be inspected: ${found.services.why}.` }
@@ -71149,11 +71217,11 @@ const ALARMS = {
     ],
     CORRUPT: [
         'etcd has a CORRUPT alarm.',
-        'Find the member with "etcdctl alarm list", stop k3s there, run "etcdctl alarm disarm" and rejoin that server.',
+        'Install etcdctl, which k3s does not include. Find the member with "etcdctl alarm list", stop k3s there, run "etcdctl alarm disarm" and rejoin that server.',
     ],
     unhealthy: [
         'etcd fails its health check, because of an alarm or because it has no leader.',
-        'Run "etcdctl alarm list" on a server, and check the k3s logs.',
+        'Check the k3s logs. To list the alarms, install etcdctl, which k3s does not include, and run "etcdctl alarm list".',
     ],
 };
 /** Every member reports the alarms of the whole cluster, so one healthy response rules them out. */
@@ -71616,8 +71684,8 @@ function checkVolumes({ workloads, node, isRemoved, removed, pods }) {
 var run = __nccwpck_require__(2900);
 // EXTERNAL MODULE: ./lib/reconcile/join-url-checks.js
 var join_url_checks = __nccwpck_require__(2030);
-// EXTERNAL MODULE: ./lib/reconcile/observe.js + 2 modules
-var observe = __nccwpck_require__(6547);
+// EXTERNAL MODULE: ./lib/reconcile/observe.js + 3 modules
+var observe = __nccwpck_require__(3477);
 ;// CONCATENATED MODULE: ./lib/reconcile/preflight.js
 
 
@@ -74506,6 +74574,8 @@ class Members {
     foreignClusters;
     /** The servers of the foreign clusters that cannot be the managed one, even if that does not respond. */
     strayServers;
+    /** Before adoption, the unresponsive servers whose CA the agents trust, although another cluster responds. */
+    rivalServers;
     /** The hosts that serve the cluster's API, with declared servers first. */
     apiServers;
     all;
@@ -74526,7 +74596,9 @@ class Members {
         const recorded = countRecordedIdentities(desired.hosts, observed, rejoined);
         const strays = partitions.filter((partition) => isStray(partition, recorded, observed));
         this.strayServers = strays.flatMap(({ hosts }) => hosts);
-        const primary = primaryPartition(partitions.filter((partition) => !strays.includes(partition)), recorded, rejoined);
+        const likeliest = primaryPartition(partitions.filter((partition) => !strays.includes(partition)), recorded, rejoined);
+        this.rivalServers = likeliest === null || recorded.size > 0 ? [] : rivalsOf(likeliest, observed);
+        const primary = this.rivalServers.length > 0 ? null : likeliest;
         this.identity = primary?.identity ?? null;
         this.foreignClusters = partitions.filter((partition) => partition !== primary);
         this.#servers = new Map([...observed.servers].filter(([name]) => primary?.hosts.includes(name)));
@@ -74666,6 +74738,22 @@ function isStray({ identity, hosts }, recorded, observed) {
         ? name
         : []);
     return owners.length > 0 && !owners.some((name) => hosts.includes(name));
+}
+/** Until an identity is recorded, the agents are the only witnesses against the cluster that happens to respond. */
+function rivalsOf({ hosts }, observed) {
+    if (hosts.some((name) => (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(observed.servers.get(name)?.record ?? NOT_QUERIED, null) !== null))
+        return [];
+    const reached = [...observed.hosts].flatMap(([name, host]) => (host.kind === 'reached' ? { name, ...host } : []));
+    const agents = reached.filter(({ services }) => (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(services, null)?.agent.state === 'running');
+    const trusted = new Set(agents.flatMap(({ trustedCa }) => trustedCa ?? []));
+    const isTrusted = ({ serverCa }) => serverCa !== undefined && trusted.has(serverCa);
+    const own = reached.filter(({ name }) => hosts.includes(name));
+    if (own.some((host) => host.serverCa === undefined || isTrusted(host)))
+        return [];
+    // Agents follow a new cluster too, but that one responds, and its servers have been counted.
+    return reached
+        .filter(({ name }) => observed.servers.get(name)?.identity.kind !== 'known')
+        .flatMap((host) => (isTrusted(host) && (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(host.datastore, 'none') !== 'none' ? host.name : []));
 }
 /** The partition whose identity most declared servers have recorded. The number of servers breaks a tie. */
 function primaryPartition(partitions, recorded, rejoined) {

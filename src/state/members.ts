@@ -232,6 +232,7 @@ function isStray(
   // A SQLite server records no identity, but adoption leaves a role file there and a record in its cluster.
   const isAdopted = hosts.some((name) => valueOr(observed.servers.get(name)?.record ?? NOT_QUERIED, true) !== null);
   if (isAdopted) return false;
+  if ([...observed.servers.values()].some(({ record }) => valueOr(record, null) !== null)) return true;
   const owners = [...observed.hosts].flatMap(([name, current]) =>
     current.kind === 'reached' && current.roleFile === 'server' && valueOr(current.datastore, 'none') === 'sqlite'
       ? name

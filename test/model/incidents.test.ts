@@ -86,6 +86,13 @@ const INCIDENTS: Readonly<Record<string, readonly [roles: string, ...Event[]]>> 
   'a reinstalled server that became an agent': ['SSSA', on('n3', events.wipe), swap, apply, playbook],
   'a dead agent of a SQLite cluster': ['SAA', on('n1', events.onSqlite), on('n3', events.powerOff)],
   'a second SQLite cluster on an agent': ['SAA', on('n1', events.onSqlite), on('n2', events.straySqlite)],
+  'a second cluster next to a SQLite cluster that a playbook migrated': [
+    'SAA',
+    on('n1', events.onSqlite),
+    declare({ n2: 'server', n3: 'server' }),
+    on('n2', events.straySqlite),
+    playbook,
+  ],
   'a lost datastore on the only server that stays': [
     'SSSA',
     declare({ n2: 'agent', n3: 'agent' }),

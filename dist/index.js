@@ -74734,6 +74734,8 @@ function isStray({ identity, hosts }, recorded, observed) {
     const isAdopted = hosts.some((name) => (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(observed.servers.get(name)?.record ?? NOT_QUERIED, true) !== null);
     if (isAdopted)
         return false;
+    if ([...observed.servers.values()].some(({ record }) => (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(record, null) !== null))
+        return true;
     const owners = [...observed.hosts].flatMap(([name, current]) => current.kind === 'reached' && current.roleFile === 'server' && (0,_observation_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(current.datastore, 'none') === 'sqlite'
         ? name
         : []);

@@ -23,6 +23,14 @@ const RELEASED_LINKS: Readonly<Record<string, readonly string[]>> = {
     'docs/status.md#remedies',
     'docs/stored-formats.md#manual-removal',
   ],
+  '550d7f7': [
+    'docs/maintenance.md#go-back',
+    'docs/maintenance.md#known-issues',
+    'docs/maintenance.md#the-command',
+    'docs/playbooks.md',
+    'docs/role-change.md',
+    'docs/security.md',
+  ],
 };
 
 function isBroken(link: string): boolean {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { FakeCluster, IDENTITY, N1, until } from '../cluster/fake-cluster.js';
-import { clusterObjects, FORMATS, UNFINISHED_WORK } from './releases.js';
+import { clusterObjects, FORMATS, LATE_RESTART, UNFINISHED_WORK } from './releases.js';
 
 const COMMIT = 'b'.repeat(40);
 const LEASES = 'leases.coordination.k8s.io';
@@ -45,4 +45,11 @@ test('the pending-work and maintenance records of 31807f8 are read whole', async
   expect((await world.api().observe(N1)).record).toMatchObject({
     value: { pending: JSON.parse(UNFINISHED_WORK.pending), maintenance: JSON.parse(UNFINISHED_WORK.maintenance) },
   });
+});
+
+test('the maintenance record of 550d7f7 is read whole', async () => {
+  const world = new FakeCluster(1);
+  const { configMap } = clusterObjects(2, COMMIT, IDENTITY);
+  world.put('configmaps', { ...configMap, data: { ...configMap.data, maintenance: LATE_RESTART } });
+  expect((await world.api().observe(N1)).record).toMatchObject({ value: { maintenance: JSON.parse(LATE_RESTART) } });
 });

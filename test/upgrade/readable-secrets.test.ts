@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readableSecrets } from '../../src/hosts/format-migration/readable-secrets.js';
 import { inspectMachine } from '../../src/hosts/systemd/inspect.js';
+import { observationOf } from '../../src/hosts/systemd/observe.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { warningsOf as reportedWarnings } from '../../src/report/warnings.js';
@@ -10,7 +11,7 @@ import { INTENT } from '../model/explore.js';
 import { withMachine } from '../model/fleet.js';
 import { desiredOf, fleetOf, observeFleet } from '../model/run.js';
 import { runOnModel, statusOnModel } from '../model/support.js';
-import { ROLE_DIRECTORY, readableSecret } from './releases.js';
+import { privateSecrets, ROLE_DIRECTORY, readableSecret } from './releases.js';
 
 const ROLE = { [`${ROLE_DIRECTORY}/role`]: 'agent', writable: '' };
 const DEMOTED = { ...ROLE, [`${DATA}/server/db.demoted`]: '' };
@@ -31,6 +32,21 @@ test.each(['demoted', 'promoted'] as const)('the token on a host that 31807f8 ha
   const find = async (mode: string) =>
     readableSecrets(await machineOf(4, role, { files: left, modes: { [CONFIG]: mode } }));
   expect([await find(files[CONFIG].mode.toString(8)), await find('600')]).toEqual([[CONFIG], []]);
+});
+
+test('an agent whose token 550d7f7 has moved to a private file has a token, and needs no repair', async () => {
+  const left = Object.entries(privateSecrets(UNITS.agent, 'abc'));
+  const machine = await machineOf(4, 'agent', {
+    env: '',
+    files: {
+      ...DEMOTED,
+      ...Object.fromEntries(left.map(([path, { text }]) => [path, text])),
+      'unit k3s-agent.service': `ActiveState=active\nFragmentPath=${UNITS.agent}\nEnvironmentFiles=${UNITS.agent}.secrets`,
+    },
+    modes: Object.fromEntries(left.map(([path, { mode }]) => [path, mode.toString(8)])),
+  });
+  expect(observationOf(machine).token).toEqual({ kind: 'known', value: true });
+  expect(await readableSecrets(machine)).toEqual([]);
 });
 
 test('environment files and files that flags name are found too', async () => {

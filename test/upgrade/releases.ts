@@ -1,6 +1,6 @@
 // What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
 // so they never follow a change in src/. The files in format-1/ (f513c13), format-2/ (86afccf) and
-// format-2-recovery/ (8edb098 and 31807f8) are verbatim copies.
+// format-2-recovery/ (8edb098, 31807f8 and 550d7f7) are verbatim copies.
 import { readFileSync } from 'node:fs';
 import { file, type Left, type Role } from '../test-fleet/tools/tool.js';
 
@@ -150,5 +150,20 @@ export function readableSecret(change: 'demoted' | 'promoted', token: string, ad
   return {
     files: { '/etc/rancher/k3s/config.yaml': file(text, 0o644) },
     marker: change === 'demoted' ? 'server/db.demoted' : 'agent/fleet-role-agent-pods',
+  };
+}
+
+/** 550d7f7 adds to `active` what the node must come back with, and that it was not back in time. */
+export const LATE_RESTART =
+  '{"mode":"restart","host":null,"clusters":["k3s_cluster"],"target":null,"usesCommand":false,"snapshot":null,"pending":["node2"],"finished":["node1"],"active":{"reachesKubelet":true,"host":"node2","instance":"5c0ffee0","member":"node2-0b0b0b0b","guarded":true,"deadline":null,"failed":false,"version":"v1.34.1+k3s1","address":"10.0.0.2","isLate":true}}';
+
+/** What 550d7f7 leaves on an agent whose derived unit had the token: a private environment file, and its mark. */
+export function privateSecrets(unit: string, token: string): Left['files'] {
+  return {
+    [unit]: file(
+      `[Service]\nEnvironmentFile=-${unit}.secrets\nExecStart=/usr/local/bin/k3s agent --server https://10.0.0.1:6443\n`,
+    ),
+    [`${unit}.secrets`]: file(`K3S_TOKEN=${token}\n`, 0o600),
+    [`${ROLE_DIRECTORY}/secrets-checked`]: file(''),
   };
 }

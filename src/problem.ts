@@ -48,6 +48,7 @@ export const PROBLEM_CODES = [
   'bad-node-name',
   'host-in-two-clusters',
   'same-machine',
+  'address-reused',
 ] as const;
 
 export type ProblemCode = (typeof PROBLEM_CODES)[number];

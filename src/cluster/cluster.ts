@@ -55,7 +55,7 @@ export interface ClusterApi {
   /** Reads the cluster lock without acquiring it. */
   lockState(through: readonly Host[]): Promise<Known<LockState>>;
   /** The nodes that run this job's runner pod and workflow pods. Empty if no such pod is found. */
-  ownNodes(through: readonly Host[]): Promise<readonly string[]>;
+  ownNodes(through: readonly Host[]): Promise<Known<readonly string[]>>;
   /** Reads the evidence for the workload checks of `nodes`. */
   observeWorkloads(through: readonly Host[], nodes: readonly DisruptedNode[]): Promise<Workloads>;
   /** Reads the evidence for the other preflight checks. The Nodes are not listed if their `addresses` are given. */

@@ -111,8 +111,8 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
       if (report !== lastReport) options.progress(report);
       lastReport = report;
     } else if (leases.kind === 'known') {
-      const takenAt = clock();
-      request = await write(servers, leases.value, heldBy(holder, takenAt));
+      const takenAt = momentOf(clock);
+      request = await write(servers, leases.value, heldBy(holder, takenAt.wall));
       // A write can succeed even though its response is lost, so read the Leases back.
       const now = await readLeases(servers);
       const isOurs = now.kind === 'known' && now.value.every((lease) => lease.holder === holder);
@@ -129,12 +129,25 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
   }
 }
 
-/** Renews the lock until it is released or lost. `renewedAt` is the local time just before it was acquired. */
+/** A point in time on both of this machine's clocks, in milliseconds. */
+interface Moment {
+  readonly wall: number;
+  readonly monotonic: number;
+}
+
+const momentOf = (clock: LockOptions['clock']): Moment => ({ wall: clock(), monotonic: performance.now() });
+
+/** The wall clock can be set back, and the monotonic one stands still while a laptop sleeps, so either makes a renewal due. */
+function isRenewalDue(renewedAt: Moment, now: Moment): boolean {
+  return Math.max(now.monotonic - renewedAt.monotonic, now.wall - renewedAt.wall) >= RENEW_SECONDS * 1000;
+}
+
+/** Renews the lock until it is released or lost. `renewedAt` is just before it was acquired. */
 function hold(
   servers: Servers,
   holder: string,
   acquired: readonly Lease[],
-  renewedAt: number,
+  renewedAt: Moment,
   { clock, sleep, signal, onLost }: LockOptions,
 ): ClusterLock {
   const held = new Set(acquired.map(({ name }) => name));
@@ -146,7 +159,7 @@ function hold(
 
   /** Whether this run holds the Leases, which are renewed if due. False if their state is unknown. */
   const checkAndRenew = async (): Promise<boolean> => {
-    const now = clock();
+    const now = momentOf(clock);
     const leases = await readLeases(servers);
     // If the collection is installed during the run, its Lease becomes part of the lock.
     const added = valueOr(leases, []).find((lease) => !held.has(lease.name) && lease.holder === '');
@@ -157,17 +170,16 @@ function hold(
       onLost?.(lostReason);
     }
     if (lostReason !== null) return false;
-    if (leases.kind === 'known' && added === undefined && isAnnotated() && now - renewedAt < RENEW_SECONDS * 1000)
-      return true;
+    if (leases.kind === 'known' && added === undefined && isAnnotated() && !isRenewalDue(renewedAt, now)) return true;
     const nodes = wantedNodes;
     // An expired Lease is safe to renew as long as it still names this run.
-    if (leases.kind === 'known' && (await write(servers, leases.value, heldBy(holder, now), nodes)).ok) {
+    if (leases.kind === 'known' && (await write(servers, leases.value, heldBy(holder, now.wall), nodes)).ok) {
       writtenNodes = nodes;
       renewedAt = now;
       for (const { name } of leases.value) held.add(name);
       return true;
     }
-    if (now - renewedAt > LOST_SECONDS * 1000) {
+    if (now.monotonic - renewedAt.monotonic > LOST_SECONDS * 1000) {
       lostReason = `The Kubernetes API has not responded for ${minutes(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
     }
     return false;
@@ -181,7 +193,7 @@ function hold(
   };
   // Renewal continues after a cancellation, until the lock is released.
   const timer = setInterval(() => {
-    if (clock() - renewedAt >= RENEW_SECONDS * 1000) void confirm();
+    if (isRenewalDue(renewedAt, momentOf(clock))) void confirm();
   }, POLL_SECONDS * 1000).unref();
 
   return {

@@ -1,4 +1,4 @@
-import { valueOr } from '../state/observation.js';
+import { type Known, known, valueOr } from '../state/observation.js';
 import type { Workloads } from '../state/workloads.js';
 import {
   type DisruptionBudget,
@@ -183,17 +183,20 @@ export async function observeWorkloads(kubectl: Kubectl, selector: string): Prom
   };
 }
 
-/** The nodes of the pods with one of these names, and of their workflow pods. */
-export async function findOwnNodes(kubectl: Kubectl, candidates: readonly string[]): Promise<readonly string[]> {
+/** The nodes of the pods with one of these names, and of their workflow pods. A failed query rules no node out. */
+export async function findOwnNodes(kubectl: Kubectl, candidates: readonly string[]): Promise<Known<readonly string[]>> {
   const names = [...new Set(candidates)].filter((name) => /^[a-z0-9][-a-z0-9.]*$/.test(name));
-  if (names.length === 0) return [];
+  if (names.length === 0) return known([]);
   const queries = [
     ...names.map((name) => podQuery(`--field-selector=metadata.name=${name}`)),
     podQuery(`--selector=${WORKFLOW_LABEL}`),
   ];
   const results = await kubectl.run(queries);
-  const own = queries
-    .flatMap((each, index) => valueOr(each.parse(results[index]), []))
+  const lists = queries.map((each, index) => each.parse(results[index]));
+  const failure = lists.find((each) => each.kind === 'unknown');
+  if (failure !== undefined) return failure;
+  const own = lists
+    .flatMap((each) => valueOr(each, []))
     .filter((pod) => names.includes(pod.name) || names.includes(pod.labels[WORKFLOW_LABEL] ?? ''));
-  return [...new Set(own.filter((pod) => pod.node !== '' && !isFinished(pod)).map(({ node }) => node))];
+  return known([...new Set(own.filter((pod) => pod.node !== '' && !isFinished(pod)).map(({ node }) => node))]);
 }

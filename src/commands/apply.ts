@@ -72,7 +72,7 @@ export async function reconcileFleet(
       plans.find(({ cluster, refusals }) => !cluster.valid || refusals.some(({ defers }) => !defers));
     for (const [index, plan] of plans.entries())
       if (refused && plan !== refused) plans[index] = heldBack(plan, refused, mode);
-    const isBlocked = assessments.every((each, index) => plans[index] && isFullyBlocked(each, plans[index]));
+    const isBlocked = plans.every(isFullyBlocked);
     const proceeds = !settings.dryRun && !refused && !isBlocked && (await confirmPlans(context, assessments, plans));
     // Clusters are changed in sequence, so a bad edit becomes visible before it reaches all of them.
     for (const [index, assessment] of proceeds ? assessments.entries() : []) {

@@ -1,5 +1,6 @@
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { withCosts } from './advice/costs.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
 import { inactiveGuards, pendingRollout } from './cluster/rollouts.js';
 import { secondCluster } from './cluster/second-cluster.js';
@@ -11,6 +12,7 @@ import * as agent from './host/agent.js';
 import * as identity from './host/identity.js';
 import { notInstalled } from './host/installation.js';
 import * as leftovers from './host/leftovers.js';
+import { wrongMachine } from './host/name-conflict.js';
 import * as role from './host/role.js';
 import * as service from './host/service.js';
 
@@ -29,7 +31,7 @@ const HOST_DETECTORS = {
   'datastore-unknown': access.datastoreUnknown,
   obstacle: access.obstacle,
   'not-installed': notInstalled,
-  'wrong-machine': identity.wrongMachine,
+  'wrong-machine': wrongMachine,
   unregistered: identity.unregistered,
   'node-name-unknown': identity.nodeNameUnknown,
   'foreign-datastore': role.foreignDatastore,
@@ -91,7 +93,7 @@ export type HostView<Row extends HostRow> = { readonly [C in HostCondition]: Row
 export type ClusterView<Row extends ClusterRow> = { readonly [C in ClusterCondition]: Row | null };
 
 export function detectInCluster(condition: ClusterCondition, facts: Facts): readonly ClusterFinding[] {
-  return CLUSTER_DETECTORS[condition](facts);
+  return CLUSTER_DETECTORS[condition](facts).map((found) => ({ ...found, fix: withCosts(facts, found.fix) }));
 }
 
 /** The conditions that a view does not ignore, in its order. */
@@ -107,7 +109,7 @@ export function firstOnHost<Row extends HostRow>(
 ): (Finding & { readonly row: Row }) | null {
   for (const [condition, row] of rows) {
     const found = row.applies?.(facts, host) === false ? null : HOST_DETECTORS[condition](facts, host);
-    if (found !== null) return { ...found, row };
+    if (found !== null) return { ...found, fix: withCosts(facts, found.fix), row };
   }
   return null;
 }

@@ -9,6 +9,8 @@ export interface Finding {
   readonly cause: string;
   /** Its text follows the cause. It is empty if the cause includes the fix. */
   readonly fix: Advice;
+  /** The other hosts that a host's condition involves, by inventory name. */
+  readonly others?: readonly string[];
 }
 
 export interface ClusterFinding extends Finding {

@@ -97,6 +97,8 @@ export interface Host {
    * unknown names must never be treated as equal.
    */
   readonly nodeName: string | null;
+  /** The value of `fleet_role_previous_name`: the inventory name that this machine had before an edit. */
+  readonly previousName?: string | undefined;
   readonly address: string;
   readonly role: Role;
   /** Whether this host bootstraps the cluster. */

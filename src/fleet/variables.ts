@@ -13,6 +13,9 @@ export const ENABLED = 'fleet_role_enabled';
 /** Pins each cluster's groups. Discovery then only checks edits. */
 export const PINS = 'fleet_role_clusters';
 
+/** Says which host of the base commit a host is, where its address suggests another. */
+export const PREVIOUS_NAME = 'fleet_role_previous_name';
+
 /** The key in `Host.sources` for the group that sets the role. It is not a variable name. */
 export const ROLE_SOURCE = 'the group';
 
@@ -85,6 +88,7 @@ export const VERSION_VARIABLES = [
 const READ = new Set([
   PINS,
   ENABLED,
+  PREVIOUS_NAME,
   ...COLLECTION_VARIABLES.map((short) => PREFIX + short),
   ...CONNECTION_VARIABLES,
   ...ENDPOINT_VARIABLES,

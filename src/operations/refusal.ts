@@ -31,6 +31,7 @@ export const REFUSAL_CODES = [
   'preflight',
   'recovery-pending',
   'superseded',
+  'stray-recovery',
   // Recovery
   'has-quorum',
   'quorum-restorable',

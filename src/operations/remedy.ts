@@ -64,6 +64,8 @@ export interface HostCommand {
     | 'create-container'
     | 'start-engine'
     | 'start-services'
+    | 'set-hostname'
+    | 'remove-files'
     | 'remove-guards';
   readonly host: string;
   readonly role: Role;

@@ -1,4 +1,5 @@
-import { compareClusters, projectOf } from '../fleet/diff/compare-clusters.js';
+import { compareClusters } from '../fleet/diff/compare-clusters.js';
+import { projectOf } from '../fleet/diff/host-pairs.js';
 import type { Fleet } from '../fleet/fleet.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -62,7 +63,8 @@ function mayBelong(facts: Facts, host: HostFacts): boolean {
   const isNameTaken = facts.hosts.some(
     (other) => other.entry.listedAt === undefined && other.host.nodeName === nodeName,
   );
-  if (nodeName !== null && isNameTaken) return false;
+  // A machine that has another use by now may report any name.
+  if ((nodeName !== null && isNameTaken) || facts.ties.conflicts.get(host.name)?.other) return false;
   if (host.isMember) return true;
   if (trustsForeignCa(facts, host) || facts.members.servesForeignCluster(host.name)) return false;
   if (host.node !== null) return true;

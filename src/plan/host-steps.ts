@@ -3,6 +3,7 @@ import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { isSetUpAsAgent } from '../state/host-signs.js';
 import type { ReachedHost } from '../state/observation.js';
 import { isDriftCheck } from '../state/run.js';
 import { agentRepairReason, needsAgentRollout, planAgentRollout, restartAgent } from './agent-restarts.js';
@@ -343,6 +344,15 @@ export function planFiles(facts: Facts, host: HostFacts): readonly Step[] {
       : 'The guards prevent a removed server from starting again.';
     steps.push(step(host, { action: 'install-guards' }, why));
   }
+  // Once the agent is a server, its record would count as a vote for the cluster that it came from.
+  const { identity } = facts.members;
+  if (
+    desiredRole === 'server' &&
+    isSetUpAsAgent(current) &&
+    identity !== null &&
+    (current.clusterId ?? identity) !== identity
+  )
+    steps.push(step(host, { action: 'write-identity', identity }, 'The host has the identity of another cluster.'));
   const paths = current.readableSecrets ?? [];
   if (paths.length > 0 && !rollsBack && recovery === undefined)
     steps.push(step(host, { action: 'protect-secrets', paths }, 'Other users can read the token or another secret.'));

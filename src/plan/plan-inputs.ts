@@ -1,6 +1,7 @@
 import type { Change } from '../fleet/diff/change.js';
-import { type Comparison, compareClusters, projectOf } from '../fleet/diff/compare-clusters.js';
+import { type Comparison, compareClusters } from '../fleet/diff/compare-clusters.js';
 import { findBaseCluster } from '../fleet/diff/continuity.js';
+import { projectOf } from '../fleet/diff/host-pairs.js';
 import type { Cluster, Fleet, Host } from '../fleet/fleet.js';
 import { asEnabled } from '../fleet/topology/assign-roles.js';
 import { isExample } from '../inventory/paths.js';

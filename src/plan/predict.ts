@@ -29,7 +29,7 @@ export function predict(step: Step, state: ClusterState): ClusterState {
   const { onHost, ...changed } = effectOf(step, host, facts);
   const hosts = new Map(observed.hosts);
   if (host.current !== null) hosts.set(step.host, { ...host.current, ...onHost });
-  return { ...state, observed: { ...observed, ...changed, hosts, done } };
+  return { ...state, observed: { ...observed, ...changed, hosts, done, ties: facts.ties } };
 }
 
 /** The changes that a step makes to the host's and the API servers' observations. */

@@ -92,6 +92,8 @@ function rank(facts: Facts, host: HostFacts): number {
   if (host.isStoppedVoter || needsEtcdMigration(facts, host)) return 0;
   if (host.desiredRole === 'server' && host.isLearner) return 1;
   if (host.needsMemberRemoval && !host.isHealthyVoter) return 2;
+  // A playbook can start an agent next to a server. If that server is unhealthy, it blocks joins until it is repaired.
+  if (host.member === 'voter' && !host.isHealthyVoter && host.isUp('agent')) return 2;
   // A running server that is not listed blocks every join, so an unwanted one stops before the others are awaited.
   if (host.desiredRole !== 'server' && host.isUp('server') && host.member === 'none') return 2;
   if (host.desiredRole === 'server' && host.isUp('server') && !host.isMember) return 3;

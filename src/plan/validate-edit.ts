@@ -1,5 +1,6 @@
 import type { Comparison } from '../fleet/diff/compare-clusters.js';
 import { renameHint } from '../fleet/diff/renames.js';
+import { renumberingProblem } from '../fleet/diff/renumbering.js';
 import type { Cluster } from '../fleet/fleet.js';
 import { ROLE_SOURCE } from '../fleet/topology/declared-host.js';
 import { PREFIX } from '../fleet/variables.js';
@@ -8,6 +9,7 @@ import type { Problem } from '../problem.js';
 /** Returns the cluster, marked invalid if the edit from `before` is unsafe although each inventory is valid alone. */
 export function validateEdit(before: Cluster, cluster: Cluster, comparison: Comparison): Cluster {
   const checks = [
+    rejectRenumbering,
     rejectReturnToSqlite,
     rejectEvenServers,
     rejectNewBootstrapServer,
@@ -16,6 +18,12 @@ export function validateEdit(before: Cluster, cluster: Cluster, comparison: Comp
     rejectRemovalWhileDisabling,
   ];
   return checks.reduce((checked, check) => check(before, checked, comparison), cluster);
+}
+
+/** The other checks would judge one reading of the edit, which may be the wrong one. */
+function rejectRenumbering(before: Cluster, cluster: Cluster, { pairs }: Comparison): Cluster {
+  const problem = cluster.valid ? renumberingProblem(before, cluster, pairs) : null;
+  return problem === null ? cluster : { ...cluster, valid: false, problems: [problem], warnings: [] };
 }
 
 /**

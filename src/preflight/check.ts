@@ -68,6 +68,8 @@ export interface Preflight {
   /** False for an offline plan, and for a plan that drains, stops and starts nothing. */
   readonly ran: boolean;
   readonly results: readonly CheckOutcome[];
+  /** If a result blocks the plan: the hosts whose repair an apply carries out regardless. */
+  readonly waivedFor?: readonly string[];
 }
 
 export const NOT_RUN: Preflight = { ran: false, results: [] };

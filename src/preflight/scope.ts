@@ -106,16 +106,12 @@ export class Scope {
     return !this.has(host, displacesPods, 'await-voter') && this.has(host, 'uncordon', 'cancel-removal');
   }
 
-  /** Those of the `next` steps that may run although a check blocks the plan. */
-  repairSteps(next: readonly Step[]): readonly Step[] {
+  /** The hosts whose steps may run although a check blocks the plan. */
+  get repairedHosts(): readonly string[] {
     // The refusal for a server without k3s says that this run has fenced it, which may take nothing but the guards.
     const hasOwnSteps = (host: HostFacts): boolean =>
       this.stepsOf(host).some((step) => !isPrerequisite(step) || isBareServer(host));
-    const repaired = new Set(
-      this.facts.hosts.filter((host) => hasOwnSteps(host) && this.isRepair(host)).map(({ name }) => name),
-    );
-    if (repaired.size === 0) return [];
-    return next.filter(({ host, action }) => repaired.has(host) || isPrerequisite({ action }));
+    return this.facts.hosts.filter((host) => hasOwnSteps(host) && this.isRepair(host)).map(({ name }) => name);
   }
 }
 

@@ -5,7 +5,7 @@ import { COMMANDS } from '../operations/command-properties.js';
 import { withFormerHosts, withoutStrangers } from '../plan/former-hosts.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
 import { Facts } from '../state/facts.js';
-import { type LastAppliedRecord, type Observation, valueOr } from '../state/observation.js';
+import { known, type LastAppliedRecord, type Observation, valueOr } from '../state/observation.js';
 import { type DesiredHost, hostsToContact, type Intent, type Relation } from '../state/state.js';
 import { observeEndpoints } from './endpoints.js';
 import { type Clients, observe, readLastApplied } from './observe.js';
@@ -49,11 +49,13 @@ export async function assess(declared: PlanInput, options: AssessOptions): Promi
     record !== null || !apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');
   const relation = isRecordKnown ? await relationTo(record, options) : 'unknown';
   const ordersServers = intent.maintenance?.host === null && record?.maintenance === undefined && apiServers.length > 1;
-  const [runsOn, leader] = await Promise.all([
-    options.cluster.ownNodes(apiServers),
+  const [own, leader] = await Promise.all([
+    // Without the API, a run only restores it, and is assessed again afterwards.
+    apiServers.length === 0 ? known([]) : options.cluster.ownNodes(apiServers),
     ordersServers ? findLeader(apiServers, options) : undefined,
   ]);
-  return { input, observed: { ...observed, leader }, intent: { ...intent, relation, runsOn } };
+  const runner = { runsOn: valueOr(own, []), runnerUnknown: own.kind === 'unknown' ? own.why : undefined };
+  return { input, observed: { ...observed, leader }, intent: { ...intent, relation, ...runner } };
 }
 
 /** Another base commit usually lists the same hosts, which have only just been observed. */

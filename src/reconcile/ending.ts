@@ -9,6 +9,7 @@ export type RunFailure =
         | 'lock-lost'
         | 'lock-not-released'
         | 'unconfirmed'
+        | 'no-mandate'
         | 'not-recorded'
         | 'diverged';
       readonly reason: string;

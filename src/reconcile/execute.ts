@@ -12,7 +12,7 @@ import { type ClusterPlan, type PlannedStep, simulateStep, unguardedServers, wit
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { predict } from '../plan/predict.js';
 import { abandonedDrains, hostsToRollBack, withRollback } from '../plan/rollback.js';
-import { isBlocked, type Preflight } from '../preflight/check.js';
+import type { Preflight } from '../preflight/check.js';
 import { Scope } from '../preflight/scope.js';
 import { Facts } from '../state/facts.js';
 import type { DoneStep, HostObservation, PendingWork } from '../state/observation.js';
@@ -24,6 +24,7 @@ import type { Assessment } from './assess.js';
 import { CLEANUP, type Cleanup, type Ending, endingOf, type RunFailure } from './ending.js';
 import { executeStep } from './execute-step.js';
 import { readFailureLogs } from './failure-logs.js';
+import { checkMandate, needsMandate } from './mandate.js';
 import { type Clients, hostLimit, observe } from './observe.js';
 import { runPreflight } from './preflight.js';
 import { PreflightGate } from './preflight-gate.js';
@@ -208,8 +209,7 @@ class ClusterRun {
     if (this.#lock === null || !this.#policy.runsPreflight || next.steps.length === 0) return next;
     const scope = new Scope(this.#state, this.#remaining);
     if (scope.facts.members.identity === null) return next;
-    const steps = await this.#gate.admit(scope, next.steps);
-    return { steps, refused: isBlocked(this.#gate.latest) ? this.#remaining.refusals : next.refused };
+    return this.#gate.admit(scope, next);
   }
 
   /** etcd rejects the lock's write during an alarm. The failed check then explains more than the lock's error. */
@@ -297,6 +297,7 @@ class ClusterRun {
           step.action === 'start-service' && done.findLast(({ host }) => host === name)?.action === 'stop-service';
         if (!isRestart && this.#options.signal.aborted) return;
         if (!isRestart && !isApiDown && !(await this.#verifyLock(nodes)).ok) return;
+        if (!isRestart && !(await this.#hasMandate(step))) return;
         const planned = this.#remaining.steps.find((each) => isSame(each, step));
         this.#remaining = { ...this.#remaining, steps: this.#remaining.steps.filter((each) => each !== planned) };
         const { after, voters } = simulateStep(step, simulated);
@@ -329,6 +330,19 @@ class ClusterRun {
     });
     // GitHub kills a cancelled job within ten seconds, which an observation could use up.
     if (!this.#options.signal.aborted) await this.#observe(observations, done);
+  }
+
+  /** A step without a mandate shows that the plan rests on an error, so it ends the run on every host. */
+  async #hasMandate(step: Step): Promise<boolean> {
+    if (this.#failures.some(({ kind }) => kind === 'no-mandate')) return false;
+    if (!needsMandate(step)) return true;
+    const { input, intent, observed } = this.#assessment;
+    const facts = this.#facts();
+    const target = { node: facts.host(step.host)?.host.nodeName ?? null, through: facts.members.apiServers };
+    const state = { desired: input.desired, intent: { ...intent, rollsBack: this.#rollback ?? [] }, observed };
+    const result = await checkMandate(step, target, state, this.#options);
+    if (!result.ok) this.#failures.push({ kind: 'no-mandate', reason: result.reason });
+    return result.ok;
   }
 
   #exceedsRepeatLimit(step: Step): boolean {

@@ -76,7 +76,7 @@ export async function observe(
     return services?.server.state === 'running';
   });
   const queryServers = (): Promise<Observation['servers']> =>
-    observeServers(serving, desired, clients.cluster, limit, done.length === 0);
+    observeServers(serving, desired, clients.cluster, limit, done.length === 0, hosts);
   let servers = await queryServers();
   if (memberListsDiffer(servers)) {
     // A membership change in progress can look like two separate clusters.

@@ -1,4 +1,7 @@
+import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
+import { isPrerequisite } from '../operations/step-properties.js';
+import type { NextSteps } from '../plan/host-steps.js';
 import { isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
 import type { Scope } from '../preflight/scope.js';
 
@@ -7,6 +10,8 @@ export class PreflightGate {
   #latest: Preflight = NOT_RUN;
   /** The changing hosts of the plan that passed; null if none has. */
   #cleared: ReadonlySet<string> | null = null;
+  /** Once a check has blocked the run: the hosts that it was waived for. A dry run shows these, so no other host changes. */
+  #waivedFor: readonly string[] | null = null;
   readonly #run: (scope: Scope) => Promise<Preflight>;
 
   constructor(run: (scope: Scope) => Promise<Preflight>) {
@@ -26,9 +31,29 @@ export class PreflightGate {
     this.#cleared = isBlocked(this.#latest) ? null : new Set(names);
   }
 
-  /** Those of the `next` steps that may run. */
-  async admit(scope: Scope, next: readonly Step[]): Promise<readonly Step[]> {
+  /** Those of the `next` steps that may run, and the refusals that keep back the others. */
+  async admit(scope: Scope, next: NextSteps): Promise<NextSteps> {
     await this.check(scope);
-    return isBlocked(this.#latest) ? scope.repairSteps(next) : next;
+    if (isBlocked(this.#latest)) {
+      const repaired = scope.repairedHosts;
+      // A dry run says that the apply waits for such a refusal to clear, and then continues.
+      if (!scope.refusals.some(({ retryable }) => retryable)) this.#waivedFor ??= repaired;
+      const hosts = repaired.filter((name) => this.#waivedFor?.includes(name) ?? true);
+      return { steps: repairSteps(next.steps, hosts), refused: scope.refusals };
+    }
+    if (this.#waivedFor === null) return next;
+    const steps = repairSteps(next.steps, this.#waivedFor);
+    return steps.length > 0 ? { ...next, steps } : { steps, refused: [...next.refused, refuseRest(next.steps)] };
   }
+}
+
+/** The steps of these hosts, and those that the planner takes before any other. */
+function repairSteps(steps: readonly Step[], hosts: readonly string[]): readonly Step[] {
+  return hosts.length === 0 ? [] : steps.filter((step) => hosts.includes(step.host) || isPrerequisite(step));
+}
+
+function refuseRest(steps: readonly Step[]): Refusal {
+  const message =
+    'A preflight check blocked this run, so it made only repairs. The checks pass now: run this again for the rest.';
+  return { code: 'preflight', message, hosts: [...new Set(steps.map(({ host }) => host))] };
 }

@@ -40,9 +40,8 @@ export async function planWithPreflight(
 }
 
 /** Whether a check blocks the plan, and the plan has no repair that would run regardless. */
-export function isFullyBlocked({ input, intent, observed }: Assessment, plan: ClusterPlan): boolean {
-  if (!isBlocked(plan.preflight)) return false;
-  return new Scope({ desired: input.desired, intent, observed }, plan).repairSteps(plan.steps).length === 0;
+export function isFullyBlocked({ preflight }: ClusterPlan): boolean {
+  return isBlocked(preflight) && !preflight.waivedFor?.length;
 }
 
 /**
@@ -66,7 +65,8 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
     ...(await checkNewJoinUrls(scope, clients)),
     ...checkClientEndpoints(scope),
   ]);
-  return { ran: results.length > 0, results };
+  const preflight = { ran: results.length > 0, results };
+  return isBlocked(preflight) ? { ...preflight, waivedFor: scope.repairedHosts } : preflight;
 }
 
 async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {

@@ -8,6 +8,7 @@ import { availability, disruption, minutesOf } from './impact.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { count, formatList } from './text.js';
+import { despiteRefusals } from './waivers.js';
 
 export function describeMaintenance(
   { mode, abandons, usesCommand }: MaintenanceRequest,
@@ -38,7 +39,9 @@ export function maintenanceSummary(
   if (refusals.length > 0 && !isPartial)
     return [
       ...warnings,
-      done === 0 ? 'No node was changed.' : `The ${request.mode} stopped after ${count(done, 'step')}.`,
+      done === 0
+        ? `No node was changed. ${despiteRefusals(report, plan)}`.trimEnd()
+        : `The ${request.mode} stopped after ${count(done, 'step')}.`,
     ];
   if (steps.length === 0) {
     const why = request.abandons

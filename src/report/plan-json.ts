@@ -45,7 +45,11 @@ function clusterToJson(
     steps: steps.map((step) => stepToJson(step, observed)),
     refusals: refusals.map(refusalToJson),
     notes: notes.map(reasonToJson),
-    preflight: { ran: preflight.ran, results: preflight.results.map(checkToJson) },
+    preflight: {
+      ran: preflight.ran,
+      results: preflight.results.map(checkToJson),
+      waivedFor: preflight.waivedFor ?? [],
+    },
   };
 }
 

@@ -18,6 +18,7 @@ import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { count, describeStep, formatList, sentence } from './text.js';
 import { describeTopology, describeUnmanaged } from './topology.js';
+import { despiteRefusals } from './waivers.js';
 import { isHostNote, warningsOf } from './warnings.js';
 
 /**
@@ -52,7 +53,7 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
   const rest = withoutRefused(plan);
   // Show only the refusals, unless another change starts or restarts k3s.
   if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(startsService))) {
-    return warnings;
+    return [...warnings, despiteRefusals(report, plan)].filter((line) => line !== '');
   }
   if (steps.length === 0) {
     const isUnmanaged = COMMANDS[report.plan.mode].report === 'proposal' && cluster.isEnabled === false;
@@ -93,7 +94,7 @@ const OFFLINE =
 
 function describeBlocked(report: RunReport, plan: ClusterPlan): string {
   const blocked = `Blocked: ${describeChanges(plan)}`;
-  if (!executesSteps(report)) return blocked;
+  if (!executesSteps(report)) return `${blocked} ${despiteRefusals(report, plan)}`.trimEnd();
   const done = plan.steps.filter(({ state }) => state === 'done').length;
   return done === 0
     ? `${blocked} Nothing was changed.`

@@ -5,8 +5,8 @@ import { hostsNamed } from './host-index.js';
 import { JoinUrls } from './join-urls.js';
 import { Members } from './members.js';
 import { memoize } from './memoize.js';
-import { withNodeNames } from './node-names.js';
-
+import { assumedTies, claimedNames, tieHosts, withNodeNames } from './node-names.js';
+import type { NodeTies } from './observation.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
 /** Returns the reason why a membership change is unsafe now, or null if the rule allows it. */
@@ -24,6 +24,7 @@ export interface SafetyRules {
 export class Facts {
   readonly state: ClusterState;
   readonly members: Members;
+  readonly ties: NodeTies;
   /** Undefined selects the standard rules. */
   readonly rules: SafetyRules | undefined;
   readonly #byName = new Map<string, HostFacts>();
@@ -32,7 +33,8 @@ export class Facts {
 
   constructor(state: ClusterState, rules?: SafetyRules) {
     this.rules = rules;
-    this.state = withNodeNames(state);
+    this.ties = tiesOf(state);
+    this.state = withNodeNames(state, this.ties.names);
     this.members = new Members(this.state);
   }
 
@@ -75,6 +77,12 @@ export class Facts {
   get isAdopted(): boolean {
     return this.members.record !== null;
   }
+}
+
+/** Only the managed cluster's lists are evidence, so that cluster is found first. */
+function tiesOf(state: ClusterState): NodeTies {
+  if (!state.observed.isLive) return assumedTies(state.desired);
+  return state.observed.ties ?? tieHosts(state, new Members(withNodeNames(state, claimedNames(state))));
 }
 
 const ROLES = ['server', 'agent'] as const;

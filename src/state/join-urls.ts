@@ -51,8 +51,14 @@ export class JoinUrls {
     const urls = [...new Set(this.#hosts.map(({ current }) => current?.joinUrl ?? ''))];
     // Names are used only if no host joins by address.
     if (urls.some((url) => this.#hostAt(url) !== undefined)) return null;
-    const domains = urls.flatMap((url) => this.#hosts.map((host) => this.#domainSuffix(host, url)));
-    return domains.find((domain) => domain !== null) ?? null;
+    const domainsOn = (hosts: readonly HostFacts[]): readonly string[] =>
+      [...new Set(hosts.map(({ current }) => current?.joinUrl ?? ''))].flatMap((url) =>
+        this.#hosts.flatMap((host) => this.#domainSuffix(host, url) ?? []),
+      );
+    const [ofServer] = domainsOn(this.#hosts.filter(({ runningRole }) => runningRole !== 'agent'));
+    // Other hosts would send their token to that domain, so one agent cannot choose it against the others.
+    const [ofAgents = null, ...more] = new Set(domainsOn(this.#hosts));
+    return ofServer ?? (more.length === 0 ? ofAgents : null);
   }
 
   #urlAt(address: string): string {

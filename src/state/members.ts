@@ -1,5 +1,6 @@
 import type { Datastore, Host } from '../fleet/fleet.js';
 import { declaredServers, hostsNamed } from './host-index.js';
+import { isSetUpAsAgent } from './host-signs.js';
 import {
   type LastAppliedRecord,
   type Member,
@@ -9,7 +10,7 @@ import {
   valueOr,
 } from './observation.js';
 import { RecoveryHistory } from './recovery-history.js';
-import { hasSplitOff, rivalsInOutage, rivalsOf } from './rivals.js';
+import { hasSplitOff, rivalsInOutage, rivalsOf, unlistedHolders } from './rivals.js';
 import { rejoinTarget } from './run.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
@@ -47,7 +48,7 @@ export class Members {
   readonly strayServers: readonly string[];
   /** A record on a host or in the cluster shows which cluster is the managed one. False before the first apply. */
   readonly isIdentityRecorded: boolean;
-  /** Without such a record, the hosts whose datastore may be the cluster's and conflicts with another. See rivals.ts. */
+  /** The hosts whose datastore may be the cluster's and conflicts with another. See rivals.ts. */
   readonly rivalServers: readonly string[];
   /** The hosts that serve the cluster's API, with declared servers first. */
   readonly apiServers: readonly Host[];
@@ -81,7 +82,13 @@ export class Members {
       recorded,
       rejoined,
     );
-    if (this.isIdentityRecorded || !observed.isLive) this.rivalServers = [];
+    // A recovery, or the operator's rejoin of a server that responds, has already decided against its datastore.
+    const isOutdated = (name: string): boolean =>
+      !this.recoveries.isCurrent(name) ||
+      this.recoveries.oldServers.has(name) ||
+      (name === rejoined && servers.has(name));
+    const holders = observed.isLive && likeliest !== null ? unlistedHolders(state, likeliest.hosts, isOutdated) : [];
+    if (this.isIdentityRecorded || !observed.isLive || holders.length > 0) this.rivalServers = holders;
     else if (partitions.length === 0) this.rivalServers = rivalsInOutage(state);
     else this.rivalServers = likeliest === null ? [] : rivalsOf(state, likeliest.hosts);
     const primary = this.rivalServers.length > 0 ? null : likeliest;
@@ -228,7 +235,8 @@ function countRecordedIdentities(
       const current = observations.get(host.name);
       return current?.kind === 'reached' && host.name !== rejoined ? current : [];
     });
-  const declared = reached(declaredServers(hosts));
+  // An agent whose promotion is pending may have the file of another cluster.
+  const declared = reached(declaredServers(hosts)).filter((host) => !isSetUpAsAgent(host));
   const witnesses =
     declared.some(({ clusterId, roleFile }) => clusterId !== null || roleFile === 'server') || !isLive
       ? declared

@@ -1,60 +1,84 @@
 import type { Host } from '../fleet/fleet.js';
-import { valueOr } from './observation.js';
+import { memoize } from './memoize.js';
+import { Claims, type ManagedCluster } from './name-claims.js';
+import type { NodeTies } from './observation.js';
 import type { ClusterState, Desired, DesiredHost } from './state.js';
 
-/** The names in an offline plan depend only on the inventory, so they are the same at every step. */
-const namedStates = new WeakMap<Desired, Desired>();
-
-/**
- * Fills in the node names that the inventory omits. A reachable host reports its own, and an offline plan uses the
- * inventory name. An unreachable host is matched to an etcd member by address, or else to an unclaimed Node by name
- * or address.
- */
-export function withNodeNames(state: ClusterState): ClusterState {
-  const { desired, observed } = state;
-  const cached = namedStates.get(desired);
-  if (cached !== undefined && !observed.isLive) return { ...state, desired: cached };
-  const taken = new Set(desired.hosts.flatMap(({ before }) => (before === null ? [] : assumedNodeName(before))));
-  const assumed = ({ host, before }: DesiredHost): string =>
-    before !== null ? assumedNodeName(before) : taken.has(host.name) ? `${host.name} (new)` : host.name;
-  const explicitName = ({ host }: DesiredHost): string | null => {
-    const observation = observed.hosts.get(host.name);
-    return host.nodeName ?? (observation?.kind === 'reached' ? observation.nodeName : null);
-  };
-  const explicitNames = new Set(desired.hosts.map(explicitName));
-  const servers = [...observed.servers.values()];
-  const members = servers.flatMap((server) => valueOr(server.members, []));
-  const isNode = (name: string): boolean => servers.some(({ nodes }) => valueOr(nodes, null)?.has(name));
-  const inferName = (entry: DesiredHost): string | null => {
-    const member = members.find(({ addresses }) => addresses.includes(entry.host.address));
-    const owners = new Set(
-      servers.flatMap(({ nodes }) =>
-        [...valueOr(nodes, [])].flatMap(([node, { addresses }]) =>
-          addresses?.includes(entry.host.address) ? node : [],
-        ),
-      ),
-    );
-    const [owner] = owners.size === 1 ? owners : [];
-    const assumedName = assumed(entry);
-    // k3s lowercases the hostname, and inventory names often include a domain.
-    const short = assumedName.toLowerCase().split('.')[0] ?? '';
-    const name = member?.nodeName ?? [assumedName, short].find(isNode) ?? owner ?? assumedName;
-    // An etcd member that matches no host may belong to this one, so the name is then uncertain.
-    const isKnown = isNode(name) || members.every(({ nodeName }) => explicitNames.has(nodeName));
-    return isKnown && !explicitNames.has(name) ? name : null;
-  };
-  const named = (entry: DesiredHost): Host => {
-    const isUnreachable = observed.hosts.get(entry.host.name)?.kind === 'unreachable';
-    const other = !observed.isLive ? assumed(entry) : isUnreachable ? inferName(entry) : null;
-    return { ...entry.host, nodeName: explicitName(entry) ?? other };
-  };
-  const hosts = desired.hosts.map((entry) => ({ ...entry, host: named(entry) }));
-  const result = { ...desired, hosts };
-  if (!observed.isLive) namedStates.set(desired, result);
-  return { ...state, desired: result };
-}
+// Ties each host to its Node and its etcd member, both of which go by the node name. No other code may decide that.
+//
+// The inventory rarely declares that name, so it comes from the host, which can be wrong. A reported name is used only if
+// no other host reports it, and a second source agrees: the inventory name, the address of the member or the Node, or the
+// node password. Otherwise the host has a conflict, and no name.
+//
+// For example, the agent n4 is cloned from n3 and reports the name n3. If that were believed, n4 would be an agent with
+// an etcd member, and an apply would remove the member of the healthy n3.
 
 /** The node name to use for a host that was not observed. */
 export function assumedNodeName(host: Host): string {
   return host.nodeName ?? host.name;
+}
+
+/** An added host may reuse the inventory name of one that leaves. */
+const assumedNames = memoize(({ hosts }: Desired): ReadonlyMap<string, string> => {
+  const taken = new Set(hosts.flatMap(({ before }) => (before === null ? [] : assumedNodeName(before))));
+  const assumed = ({ host, before }: DesiredHost): string =>
+    before !== null ? assumedNodeName(before) : taken.has(host.name) ? `${host.name} (new)` : host.name;
+  return new Map(hosts.map((entry) => [entry.host.name, entry.host.nodeName ?? assumed(entry)]));
+});
+
+/** The names in an offline plan depend only on the inventory, so they are the same at every step. */
+export const assumedTies = memoize(
+  (desired: Desired): NodeTies => ({ names: assumedNames(desired), conflicts: new Map() }),
+);
+
+/** The names as declared or reported, before any check. They serve only to find the managed cluster. */
+export function claimedNames({ desired, observed }: ClusterState): NodeTies['names'] {
+  return new Map(
+    desired.hosts.map(({ host }) => {
+      const observation = observed.hosts.get(host.name);
+      return [host.name, host.nodeName ?? (observation?.kind === 'reached' ? observation.nodeName : null)];
+    }),
+  );
+}
+
+const namedStates = memoize((_: NodeTies['names']) => new WeakMap<Desired, Desired>());
+
+/** A plan asks for this at each of its steps, so the result is kept. */
+export function withNodeNames(state: ClusterState, names: NodeTies['names']): ClusterState {
+  const { desired } = state;
+  const named = (entry: DesiredHost): DesiredHost => ({
+    ...entry,
+    host: { ...entry.host, nodeName: names.get(entry.host.name) ?? null },
+  });
+  const result = namedStates(names).get(desired) ?? { ...desired, hosts: desired.hosts.map(named) };
+  namedStates(names).set(desired, result);
+  return { ...state, desired: result };
+}
+
+export function tieHosts(state: ClusterState, cluster: ManagedCluster): NodeTies {
+  const claims = new Claims(state, cluster, claimedNames(state));
+  const conflicts = new Map(
+    state.desired.hosts.flatMap((entry) => {
+      const conflict = claims.conflictOf(entry);
+      return conflict === null ? [] : [[entry.host.name, conflict] as const];
+    }),
+  );
+  const names = new Map(
+    state.desired.hosts.map((entry) => {
+      const { name, nodeName } = entry.host;
+      return [name, conflicts.has(name) ? nodeName : claims.nameOf(entry)];
+    }),
+  );
+  const used = new Set(names.values());
+  const isMemberListTied = cluster.all.every(({ nodeName }) => used.has(nodeName));
+  const unreachable = state.desired.hosts.filter(
+    ({ host }) => host.nodeName === null && state.observed.hosts.get(host.name)?.kind === 'unreachable',
+  );
+  // An etcd member that matches no host may belong to an unreachable one, whose assumed name is then uncertain.
+  const likeliest = (entry: DesiredHost): string | null =>
+    claims.likeliestFor(entry) ??
+    (isMemberListTied ? (assumedNames(state.desired).get(entry.host.name) ?? null) : null);
+  for (const [name, [entry, ...others]] of Map.groupBy(unreachable, likeliest))
+    if (entry !== undefined && others.length === 0 && !used.has(name)) names.set(entry.host.name, name);
+  return { names, conflicts };
 }

@@ -191,6 +191,8 @@ export interface ReachedHost {
   readonly recovery?: Known<RecoveryFiles> | undefined;
   /** The node name that k3s uses; null if it cannot be determined. */
   readonly nodeName: string | null;
+  /** Under systemd, `nodeName` is the hostname, because the configuration has no `node-name`. */
+  readonly isNamedByHostname?: boolean;
   /** The configured k3s data directory. */
   readonly dataDir: string;
   /** `none` only if every possible location was inspected. */
@@ -308,6 +310,30 @@ export interface UrlProbe {
   readonly addresses: readonly string[];
 }
 
+/** Why the node name that a host reports cannot be used. */
+export interface NameConflict {
+  /**
+   * - `declared`: the inventory declares another name for the host, and the reported one is in use.
+   * - `duplicate`: `other` reports the name too, and is its owner. `undecided`: nothing shows which of the two is.
+   * - `taken`: `other` does not report the name, but the cluster or the inventory has it for that host.
+   * - `renamed`: the cluster has the host under the name `expected`.
+   * - `unconfirmed`: no second source agrees, and the name may be another machine's.
+   */
+  readonly kind: 'declared' | 'duplicate' | 'undecided' | 'taken' | 'renamed' | 'unconfirmed';
+  readonly reported: string;
+  /** An inventory name. */
+  readonly other: string | null;
+  /** The node name that the inventory or the cluster has for the host; null if neither has one. */
+  readonly expected: string | null;
+}
+
+/** Which Node and member each host is. Both maps are by inventory name. */
+export interface NodeTies {
+  /** Null if the name is unknown or cannot be believed. */
+  readonly names: ReadonlyMap<string, string | null>;
+  readonly conflicts: ReadonlyMap<string, NameConflict>;
+}
+
 /** The state of the hosts and the cluster at one moment. */
 export interface Observation {
   /** False for an offline plan, whose state is assumed from the base commit. */
@@ -322,6 +348,8 @@ export interface Observation {
   readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
   /** The inventory name of the etcd leader. Only a restart or an upgrade that has not begun looks it up. */
   readonly leader?: string | undefined;
+  /** A predicted state has no evidence of its own, so it keeps the ties of the observation that it began with. */
+  readonly ties?: NodeTies;
   /** The steps that this run has completed, in order. This list keeps the planner stateless. */
   readonly done: readonly DoneStep[];
 }

@@ -1,21 +1,43 @@
 import type { RecoveryMarker, RecoveryRecord } from '../operations/host-files.js';
-import { hostsNamed } from './host-index.js';
+import { declaredServers, hostsNamed } from './host-index.js';
+import { holdsServerData, isSetUpAsAgent } from './host-signs.js';
 import {
   type HostObservation,
+  type Member,
   type Observation,
+  type ReachedHost,
   type RecoveryFiles,
-  type ServerObservation,
+  unknown,
   valueOr,
 } from './observation.js';
-import type { ClusterState } from './state.js';
+import type { ClusterState, Desired, DesiredHost } from './state.js';
 
 const NO_FILES: RecoveryFiles = { marker: null, record: null };
+const NO_LIST = unknown('the host runs no server');
 
 export function recoveryFilesOf(host: HostObservation | null | undefined): RecoveryFiles {
   return host?.kind === 'reached' && host.recovery !== undefined ? valueOr(host.recovery, NO_FILES) : NO_FILES;
 }
 
-/** What the hosts' markers and records say about the recoveries of a cluster. */
+/** A marker or a record, and the host that has it. */
+interface HeldFile<File extends RecoveryRecord = RecoveryRecord> {
+  readonly file: File;
+  readonly entry: DesiredHost;
+  readonly current: ReachedHost;
+}
+
+/** The file of a recovery that no server confirms. */
+export interface StrayRecovery {
+  /** The inventory name of the host that has it. */
+  readonly holder: string;
+  readonly record: RecoveryRecord;
+}
+
+/**
+ * What the hosts' markers and records say about the recoveries of a cluster. A record makes an apply stop every server
+ * that lacks it, so it counts only if a server has it. An agent runs other people's jobs, and may have been used for a
+ * restore drill.
+ */
 export class RecoveryHistory {
   /** The latest finished reset; null if there is none. */
   readonly lastReset: RecoveryRecord | null;
@@ -23,64 +45,143 @@ export class RecoveryHistory {
   readonly pending: readonly RecoveryMarker[];
   /** The servers that respond for the cluster as it was before the latest reset. */
   readonly oldServers: ReadonlySet<string>;
+  /** The files that would change the above if they were believed, newest first. */
+  readonly stray: readonly StrayRecovery[];
+  readonly #desired: Desired;
   readonly #observed: Observation;
 
-  constructor(state: Pick<ClusterState, 'desired' | 'observed'>) {
-    const { observed } = state;
+  constructor({ desired, observed }: Pick<ClusterState, 'desired' | 'observed'>) {
+    this.#desired = desired;
     this.#observed = observed;
-    const hosts = observed.isLive ? [...observed.hosts.values()] : [];
-    const files = hosts.map(recoveryFilesOf).filter((each) => each !== NO_FILES);
-    const records = files.flatMap(({ record }) => record ?? []).toSorted(newestFirst);
-    this.lastReset = records.find((record) => isOfCluster(record, state)) ?? null;
+    const [markers, records] = [this.#filesOf('marker'), this.#filesOf('record')];
+    this.lastReset = records.find((held) => this.#isConfirmed(held, [...markers, ...records]))?.file ?? null;
     const latest = this.lastReset?.id ?? 0;
     // A host is marked before it gets the record, so a record without a marker shows that the recovery ended.
-    const hasEnded = files.some(({ marker, record }) => record?.id === latest && marker?.id !== latest);
-    this.pending = files
-      .flatMap(({ marker }) => marker ?? [])
-      .filter(({ id }) => id > latest || (id === latest && !hasEnded))
-      .toSorted(newestFirst);
+    const hasEnded = records.some(
+      ({ file, current }) => file.id === latest && recoveryFilesOf(current).marker?.id !== latest,
+    );
+    const open = markers.filter(({ file: { id } }) => id > latest || (id === latest && !hasEnded));
+    // A marker only keeps other runs out, so any host that may be a server can confirm it.
+    const begun = open.filter(
+      (held) => isServer(held) || holdsServerData(held.current, true) || this.#isSurvivorAway(held.file),
+    );
+    const isBegun = ({ file }: HeldFile): boolean =>
+      file.id === latest || begun.some((each) => each.file.id === file.id);
+    this.pending = open.filter(isBegun).map(({ file }) => file);
     this.oldServers = new Set(this.lastReset === null ? [] : this.#findOldServers(this.lastReset));
+    this.stray = [
+      ...records.filter(({ file }) => file.id > latest && !this.#describesServers(file)),
+      ...open.filter((held) => !isBegun(held)),
+    ].map(({ file, entry }) => ({ holder: entry.host.name, record: file }));
   }
 
   /** Whether the host has the record of the latest reset. True if there was none. */
   isCurrent(name: string): boolean {
-    return this.lastReset === null || recoveryFilesOf(this.#observed.hosts.get(name)).record?.id === this.lastReset.id;
+    return this.lastReset === null || this.#holds(name, this.lastReset);
+  }
+
+  #holds(name: string, { id }: RecoveryRecord): boolean {
+    return recoveryFilesOf(this.#observed.hosts.get(name)).record?.id === id;
+  }
+
+  /** The files of this cluster, newest first. */
+  #filesOf<Kind extends keyof RecoveryFiles>(kind: Kind): readonly HeldFile<NonNullable<RecoveryFiles[Kind]>>[] {
+    const { isLive, hosts } = this.#observed;
+    return (isLive ? this.#desired.hosts : [])
+      .flatMap((entry) => {
+        const current = hosts.get(entry.host.name);
+        const file = recoveryFilesOf(current)[kind];
+        return current?.kind === 'reached' && file !== null ? [{ file, entry, current }] : [];
+      })
+      .filter(({ file }) => this.#isOfCluster(file))
+      .toSorted((a, b) => newestFirst(a.file, b.file));
+  }
+
+  /** A host that comes from another cluster may still have that cluster's files, including its identity. */
+  #isOfCluster(record: RecoveryRecord): boolean {
+    if (record.identity === null) return true;
+    const { hosts, servers } = this.#observed;
+    const recorded = [...hosts.values()].flatMap((host) => (host.kind === 'reached' && host.clusterId ? host : []));
+    const identities = [
+      ...[...servers.values()].flatMap(({ identity }) => valueOr(identity, [])),
+      ...recorded.filter((host) => holdsServerData(host, true)).map(({ clusterId }) => clusterId),
+    ];
+    return identities.length > 0
+      ? identities.includes(record.identity)
+      : hostsNamed(this.#desired.hosts, [record.host]).length > 0;
+  }
+
+  #isConfirmed(held: HeldFile, all: readonly HeldFile[]): boolean {
+    const { file, entry, current } = held;
+    const opposed = this.#findOldServers(file);
+    const hasData = valueOr(current.datastore, null) === 'etcd';
+    // A record without an identity may be any cluster's, unless it lies beside a datastore or names a listed host.
+    const isOurs = hasData || file.identity !== null || hostsNamed(this.#desired.hosts, [file.host]).length > 0;
+    if (opposed.length === 0) return (isServer(held) && isOurs) || this.#isSurvivorAway(file);
+    if (!isServer(held) || !hasData) return false;
+    if (!hostsNamed(this.#desired.hosts, opposed).some(isDeclaredServer)) return true;
+    // An edit may have made a server of a drill's machine. A real survivor was a member, or has told other hosts.
+    const oldMembers = opposed.flatMap((name) => this.#membersOn(name));
+    const wasMember = oldMembers.some(
+      ({ name, nodeName }) => name === file.formerMember || nodeName === current.nodeName,
+    );
+    return (
+      wasMember ||
+      all.some((other) => other.entry !== entry && other.file.id === file.id && other.file.host === file.host)
+    );
+  }
+
+  /** While the survivor cannot be asked, its cluster may be running, so the old servers must not be started. */
+  #isSurvivorAway({ host }: RecoveryRecord): boolean {
+    const observation = this.#observed.hosts.get(host);
+    const isAway = observation?.kind !== 'reached' || observation.services.kind === 'unknown';
+    return isAway && hostsNamed(this.#desired.hosts, [host]).some(isDeclaredServer);
+  }
+
+  /** The declared servers already run the cluster that this recovery made, so believing it would change nothing. */
+  #describesServers(record: RecoveryRecord): boolean {
+    const { member } = record;
+    if (this.#findOldServers(record).length > 0) return false;
+    const lists = declaredServers(this.#desired.hosts).map(({ host }) => this.#memberNamesOn(host.name));
+    return member !== null && lists.some((names) => names.includes(member));
+  }
+
+  #memberNamesOn(name: string): readonly string[] {
+    return this.#membersOn(name).flatMap((member) => member.name || []);
+  }
+
+  #membersOn(name: string): readonly Member[] {
+    return valueOr(this.#observed.servers.get(name)?.members ?? NO_LIST, []);
   }
 
   /** Both sides have the same cluster identity, but no etcd member in common. */
-  #findOldServers({ identity, formerMember, member }: RecoveryRecord): readonly string[] {
-    const namesIn = ({ members }: ServerObservation): readonly string[] =>
-      valueOr(members, []).flatMap(({ name }) => name || []);
-    const servers = [...this.#observed.servers].filter(
-      ([, server]) => server.identity.kind === 'known' && (identity === null || server.identity.value === identity),
+  #findOldServers(record: RecoveryRecord): readonly string[] {
+    const { identity, formerMember, member } = record;
+    const servers = [...this.#observed.servers].flatMap(([name, server]) =>
+      server.identity.kind === 'known' && (identity === null || server.identity.value === identity) ? name : [],
     );
-    const recovered = new Map(
-      servers.filter(([name, server]) => this.isCurrent(name) && !namesIn(server).includes(formerMember ?? '')),
+    const recovered = servers.filter(
+      (name) => this.#holds(name, record) && !this.#memberNamesOn(name).includes(formerMember ?? ''),
     );
-    const members = new Set([member, ...[...recovered.values()].flatMap(namesIn)]);
-    return servers
-      .filter(([name, server]) => !recovered.has(name) && !namesIn(server).some((each) => members.has(each)))
-      .map(([name]) => name);
+    const members = new Set([member, ...recovered.flatMap((name) => this.#memberNamesOn(name))]);
+    return servers.filter(
+      (name) => !recovered.includes(name) && !this.#memberNamesOn(name).some((each) => members.has(each)),
+    );
   }
+}
+
+/** A server whose demotion is pending still counts. */
+function isDeclaredServer({ host, before }: DesiredHost): boolean {
+  return host.role === 'server' || before?.role === 'server';
+}
+
+/** An agent whose promotion is pending is no server yet. */
+function isServer({ entry, current }: HeldFile): boolean {
+  return isDeclaredServer(entry) && !isSetUpAsAgent(current);
 }
 
 function newestFirst(a: RecoveryRecord, b: RecoveryRecord): number {
   return b.id - a.id || Number(a.member === null) - Number(b.member === null);
-}
-
-/** A host that comes from another cluster may still have that cluster's record. */
-function isOfCluster(
-  record: RecoveryRecord,
-  { desired, observed }: Pick<ClusterState, 'desired' | 'observed'>,
-): boolean {
-  if (record.identity === null) return true;
-  const identities = [
-    ...[...observed.servers.values()].flatMap(({ identity }) => valueOr(identity, [])),
-    ...[...observed.hosts.values()].flatMap((host) => (host.kind === 'reached' && host.clusterId) || []),
-  ];
-  return identities.length > 0
-    ? identities.includes(record.identity)
-    : hostsNamed(desired.hosts, [record.host]).length > 0;
 }
 
 /** Such as `2026-03-01 12:00:00 UTC`. */

@@ -1,4 +1,6 @@
 import { haveDifferentCas } from './authority.js';
+import { declaredServers } from './host-index.js';
+import { namesOf } from './host-names.js';
 import { type ReachedHost, valueOr } from './observation.js';
 import type { ClusterState } from './state.js';
 
@@ -82,4 +84,43 @@ export function rivalsInOutage(state: State): readonly string[] {
   if (holders.some(({ roleFile, recovery }) => roleFile === 'server' || recovery !== undefined)) return [];
   const differ = holders.some((one) => holders.some((other) => haveDifferentCas(one, other)));
   return differ ? holders.map(({ name }) => name) : [];
+}
+
+/**
+ * A copy of the cluster's data has its identity too. For example, n1 is restored from an image of the time when it was
+ * the only member, and responds while n2 and n3 are stopped. It does not list them, so an apply would set their
+ * datastores aside. Returns such declared servers if they are as many as the members that respond on `servers`, or if
+ * only agents respond. Fewer of them have merely been removed while they were down.
+ */
+export function unlistedHolders(
+  state: State,
+  servers: readonly string[],
+  isExempt: (name: string) => boolean,
+): readonly string[] {
+  const { desired, observed } = state;
+  const responses = servers.flatMap((name) => observed.servers.get(name) ?? []);
+  const members = responses.map((each) => valueOr(each.members, [])).find(({ length }) => length > 0) ?? [];
+  const own = servers.flatMap((name) => observed.hosts.get(name) ?? []).filter((host) => host.kind === 'reached');
+  if (members.length === 0 && !own.some(({ datastore }) => valueOr(datastore, null) === 'sqlite')) return [];
+  const isOfCluster = ({ clusterId, serverCa }: ReachedHost): boolean =>
+    clusterId === null
+      ? serverCa !== undefined && own.some((each) => each.serverCa === serverCa)
+      : responses.some(({ identity }) => valueOr(identity, null) === clusterId);
+  const declared = declaredServers(desired.hosts).map(({ host }) => host);
+  const unlisted = declared.filter(({ name, nodeName, address }) => {
+    const isListed = members.some((member) => member.nodeName === nodeName || member.addresses.includes(address));
+    return !isListed && !servers.includes(name) && !isExempt(name);
+  });
+  const holders = unlisted.filter(({ name }) => {
+    const host = observed.hosts.get(name);
+    return (
+      host?.kind === 'reached' && holdsDatastore(host) && (host.roleFile ?? 'server') === 'server' && isOfCluster(host)
+    );
+  });
+  if (declared.some(({ name }) => servers.includes(name)))
+    return holders.length < members.length ? [] : namesOf(holders);
+  // A snapshot that was restored on an agent has one member, and still has the Nodes of the servers, which may be away.
+  const nodes = responses.map((each) => valueOr(each.nodes, null)).find((each) => each !== null);
+  const former = unlisted.filter(({ name, nodeName }) => nodes?.get(nodeName ?? name)?.hasServerMetadata);
+  return namesOf(holders.length === 0 && members.length === 1 && former.length > 1 ? former : holders);
 }

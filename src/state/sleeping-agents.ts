@@ -1,4 +1,4 @@
-import { keepsNodeName } from '../fleet/diff/compare-clusters.js';
+import { keepsNodeName } from '../fleet/diff/host-pairs.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { isDriftCheck } from './run.js';

@@ -58,8 +58,10 @@ export interface Intent {
   readonly repository: string;
   /** The head's ancestry relative to the last applied commit. */
   readonly relation: Relation;
-  /** The nodes of this run's runner and workflow pods; empty if they are unknown or outside the cluster. */
+  /** The nodes of this run's runner and workflow pods; empty if it runs outside the cluster. */
   readonly runsOn: readonly string[];
+  /** Why the search for those pods failed. The run may then be on any node. */
+  readonly runnerUnknown?: string | undefined;
 }
 
 /** The role and membership changes that a pull request's plan showed. */

@@ -64,7 +64,7 @@ export function isForeign({ members, hosts }: Facts, host: HostFacts): boolean {
   // has bootstrapped has a CA of its own, which shows against the responding servers, or else those with a record.
   const isWitness = (other: HostFacts): boolean =>
     members.identity === null
-      ? recorded === null && other.hasEtcdDatastore && other.current?.clusterId != null
+      ? recorded === null && other.hasEtcdDatastore && other.runningRole !== 'agent' && other.current?.clusterId != null
       : members.apiServers.some(({ name }) => name === other.name);
   const witnesses = hosts.filter((other) => isWitness(other) && other.current?.serverCa !== undefined);
   if (witnesses.length > 0 && witnesses.every(({ current }) => haveDifferentCas(current, host.current))) return true;
@@ -72,7 +72,8 @@ export function isForeign({ members, hosts }: Facts, host: HostFacts): boolean {
   if (members.identity !== null)
     return recorded !== members.identity && !members.apiServers.some(({ name }) => name === host.name);
   const counts = Map.groupBy(
-    hosts.flatMap(({ current }) => current?.clusterId ?? []),
+    // An agent may have the file of another cluster, and says nothing about a server.
+    hosts.filter(hasSignOfServer).flatMap(({ current }) => current?.clusterId ?? []),
     (identity) => identity,
   );
   return [...counts.values()].some(({ length }) => length > (counts.get(recorded)?.length ?? 0));

@@ -1,8 +1,9 @@
+import { withCosts } from '../diagnosis/advice/costs.js';
 import { createDirectory, readLog, restartService, saveSnapshot } from '../diagnosis/advice/host-commands.js';
 import { adviseOutage, formerServers, hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
 import { clusterProblemsOf } from '../diagnosis/views/status.js';
 import { versionsDiffer } from '../fleet/k3s-version.js';
-import { APPLY, quoteCommands, STATUS } from '../operations/remedy.js';
+import { APPLY, advise, quoteCommands, STATUS } from '../operations/remedy.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
 import { supersededNotes } from '../plan/recovery/notes.js';
 import { advisePending, checkRecoveries } from '../plan/recovery/superseded.js';
@@ -76,15 +77,16 @@ function alarmError(facts: Facts, alarm: 'NOSPACE' | 'CORRUPT'): StatusProblem {
       'etcd has a CORRUPT alarm. Install etcdctl, which k3s does not include. Find the member with "etcdctl alarm list", stop k3s there, and run "etcdctl alarm disarm" and "fleet-role rejoin HOST".',
   };
   // The restarts are not listed as a block, because running them all at once would lose quorum.
-  return { ...error('etcd-alarm', [], messages[alarm], ...(alarm === 'NOSPACE' ? restarts : [])), commands: [] };
+  const advice = advise(messages[alarm], ...(alarm === 'NOSPACE' ? restarts : []));
+  return { ...errorOf('etcd-alarm', [], withCosts(facts, advice)), commands: [] };
 }
 
 const checkDatabase: Check = (facts, { alarms, databaseBytes, quotaBytes }) => {
   if (alarms?.length) return alarms.map((alarm) => alarmError(facts, alarm));
   const ratio = databaseBytes && quotaBytes ? databaseBytes / quotaBytes : 0;
   if (ratio < QUOTA_WARNING_RATIO) return [];
-  const message = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota. Restart the servers one at a time to defragment it, or raise quota-backend-bytes in their etcd-arg.`;
-  return [warning('database-size', [], message)];
+  const message = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota. Raise quota-backend-bytes in the servers' etcd-arg, or defragment it with a drained restart:`;
+  return [warning('database-size', [], message, { kind: 'maintenance', mode: 'restart' })];
 };
 
 /** Servers that are down have an error already. */

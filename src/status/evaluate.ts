@@ -17,7 +17,7 @@ export function statusFacts({ desired, observed, intent }: ClusterState): Facts 
     rollout: false,
     rolloutAgents: false,
   };
-  return new Facts({ desired, observed, intent: { ...intent, ...neutral, runsOn: [] } });
+  return new Facts({ desired, observed, intent: { ...intent, ...neutral, runsOn: [], runnerUnknown: undefined } });
 }
 
 /** `enabled` is the declared setting. `facts` treats every cluster as enabled, so that its hosts are observed. */

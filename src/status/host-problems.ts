@@ -20,11 +20,17 @@ export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostF
     readings.quorum !== true && !(isSqlite && sqliteOwners(facts).includes(host)) && mayBeServer(host);
   const isSplit = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
   const isExplained = outageCauses(facts).length > 0 && host.isUp('server');
-  if (awaitsQuorum || isSplit || isExplained || recoveries.pending.length > 0 || host.isSuperseded)
+  const isInDoubt = recoveries.pending.length + recoveries.stray.length > 0 || isMistaken(facts, host);
+  if (awaitsQuorum || isSplit || isExplained || isInDoubt || host.isSuperseded)
     return report(accessProblem(facts, host));
   const problem = rootCauseOf(facts, host);
   const inProgress = checkDeadline(facts).find(({ hosts }) => hosts.includes(host.name));
   if (problem !== null && inProgress !== undefined)
     return refusalError({ ...inProgress, message: `${host.name} is out of service. ${inProgress.message}` });
   return report(problem ?? leftoverProblem(facts, host));
+}
+
+/** Another host reports this one's name, so what the cluster shows under that name may be about either. */
+function isMistaken({ ties }: Facts, { name }: HostFacts): boolean {
+  return [...ties.conflicts.values()].some(({ other }) => other === name);
 }

@@ -33,6 +33,23 @@ const regrade = (holderIdentity: string, leaseDurationSeconds: number, renewTime
   });
 
 describe('the cluster lock', () => {
+  it("stays with a run whose machine's clock is set back", async () => {
+    let offset = 0;
+    expect((await until(acquire('run 1', { clock: () => Date.now() + offset }))).kind).toBe('held');
+    offset = -120_000;
+    expect((await until(acquire('run 2', { lockTimeoutSeconds: 300 }))).kind).toBe('busy');
+  });
+
+  it('outlasts a short API outage during which the clock is set forward', async () => {
+    let offset = 0;
+    const acquired = await until(acquire('run 1', { clock: () => Date.now() + offset }));
+    offset = 3_600_000;
+    cluster.intercept = () => ({ kind: 'refused', why: 'no leader' });
+    await seconds(20);
+    cluster.intercept = () => null;
+    expect(acquired.kind === 'held' && (await until(acquired.lock.verify()))).toEqual(OK);
+  });
+
   it('can be read on a busy server, which takes longer than a renewal may', async () => {
     cluster.latency = 20_000;
     expect(await until(cluster.api().lockState([N1]))).toMatchObject({ kind: 'known', value: { holder: null } });

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterStep } from '../../src/cluster/options.js';
 import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
+import { known } from '../../src/state/observation.js';
 import { FakeCluster, IDENTITY, memberOf, N1, N2, until } from './fake-cluster.js';
 
 const timedOut = (text: string) => ({ ...failed(expect.stringContaining(text)), hasTimedOut: true });
@@ -238,8 +239,13 @@ it('creates, updates and deletes the last-applied record', async () => {
 
 it("finds the node that runs the runner's own pod", async () => {
   cluster.put('pods', { metadata: { name: 'runner-x', namespace: 'arc' }, spec: { nodeName: 'n2' } });
-  expect(await cluster.api({ runner: ['My Mac', 'other', 'runner-x'] }).ownNodes([N1])).toEqual(['n2']);
-  expect(await cluster.api({ runner: ['other'] }).ownNodes([N1])).toEqual([]);
+  expect(await cluster.api({ runner: ['My Mac', 'other', 'runner-x'] }).ownNodes([N1])).toEqual(known(['n2']));
+  expect(await cluster.api({ runner: ['other'] }).ownNodes([N1])).toEqual(known([]));
+});
+
+it("does not take a failed search for the runner's pod to mean that it runs elsewhere", async () => {
+  cluster.intercept = (command) => (command.includes('metadata.name=') ? { kind: 'refused', why: 'timeout' } : null);
+  expect(await cluster.api({ runner: ['runner-x'] }).ownNodes([N1])).toMatchObject({ kind: 'unknown' });
 });
 
 it("waits for a new server's own API, although its Node is Ready", async () => {

@@ -235,5 +235,5 @@ it("counts the nodes of this job's workflow pods as its own", async () => {
     ['other', 'n2'],
   ])
     putPod(cluster, `${runner}-workflow`, { metadata: { labels: { 'runner-pod': runner } }, spec: { nodeName } });
-  expect(await cluster.api({ runner: ['own'] }).ownNodes([N1])).toEqual(['mini', 'n1']);
+  expect(await cluster.api({ runner: ['own'] }).ownNodes([N1])).toEqual({ kind: 'known', value: ['mini', 'n1'] });
 });

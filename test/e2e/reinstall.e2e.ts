@@ -5,7 +5,7 @@ import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { followInstallation } from './playbook-advice.js';
 import { stages } from './scenario.js';
 
-// An operator reinstalls machines, and then runs only the commands that fleet-role prints.
+// An operator clones and reinstalls machines, and then runs only the commands that fleet-role prints.
 
 const SERVERS = ['mini-1', 'mini-2', 'mini-3'];
 /** What k3s's uninstall scripts remove. Drop-in directories stay. */
@@ -43,6 +43,33 @@ beforeAll(async () => {
   identity = await identityOn('mini-2');
 });
 afterAll(() => Promise.all([fleet?.close(), user?.close()]));
+
+stage("an agent with a server's hostname changes nothing, and the command that status prints repairs it", async () => {
+  const agent = fleet.machine('mini-4');
+  // Docker mounts this file, whereas a real host lets hostnamectl replace it.
+  await agent.run('umount /etc/hostname; hostnamectl set-hostname mini-3 && systemctl restart --no-block k3s-agent');
+  await fleet.until('mini-4 is not Ready', async () => String(await fleet.ready()) === String(SERVERS));
+  for (const command of ['fleet-role apply --dry-run', 'fleet-role apply --force-unreachable']) {
+    const { code, output } = await type(command);
+    expect(code, output).toBe(1);
+    expect(unwrapped(output)).toContain('mini-4 reports the node name mini-3, which belongs to mini-3');
+  }
+  expect({ voters: await fleet.voters(), role: await agent.read('/etc/github-runner/role') }).toEqual({
+    voters: SERVERS,
+    role: expect.stringMatching(/^agent/),
+  });
+
+  const { output } = await type('fleet-role status');
+  const commands = commandsIn(output).filter(({ host }) => host !== undefined);
+  expect(
+    commands.map(({ host }) => host),
+    output,
+  ).toEqual(['mini-4']);
+  await agent.run(commands[0]?.command ?? '');
+  await fleet.until('mini-4 is Ready', async () => (await fleet.ready()).includes('mini-4'));
+  const repaired = await type('fleet-role status');
+  expect(repaired.code, repaired.output).toBe(0);
+});
 
 stage('the command that status prints for a wiped first server fences it', async () => {
   await fleet.machine('mini-1').run(WIPE);

@@ -16,6 +16,8 @@ export interface Scenario extends Hooks {
   readonly options?: Partial<ApplyOptions>;
   /** Makes the run a recovery from `intent.host`. */
   readonly recovery?: Partial<RecoveryOptions>;
+  /** False: as with role groups, the inventory leaves the node names to the hosts. */
+  readonly declaresNames?: boolean;
   /** Replaces methods of the host client. */
   readonly hosts?: object;
 }
@@ -25,7 +27,13 @@ let runs = 0;
 /** Runs the real executor, preflight checks and wait steps on the model's fleet. */
 export async function applyToModel(change: Change, scenario: Scenario = {}) {
   const intent = { ...INTENT, ...scenario.intent };
-  const desired = desiredOf(change);
+  const declared = desiredOf(change);
+  const unnamed = declared.hosts.map((entry) => ({
+    ...entry,
+    host: { ...entry.host, nodeName: null },
+    before: entry.before && { ...entry.before, nodeName: null },
+  }));
+  const desired = scenario.declaresNames === false ? { ...declared, hosts: unnamed } : declared;
   const simulation = new Simulation(scenario.start ?? fleetOf(change), scenario);
   const clients = simulation.clients();
   const options = {

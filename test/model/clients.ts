@@ -15,7 +15,10 @@ import {
   hasQuorum,
   identityOf,
   isHealthy,
+  machineAt,
+  machineNamed,
   machineOf,
+  nodeNameOf,
   type State,
   servedBy,
   transitions,
@@ -70,7 +73,8 @@ export class Simulation implements Backend {
   readonly signal: AbortSignal;
   /** Each finished step, plus `lock` and `record`. */
   readonly log: string[] = [];
-  readonly trace: { step: Step; before: State; after: State }[] = [];
+  /** `machine` is the one that the step has affected, which need not be the one that it names. */
+  readonly trace: { step: Step; machine: string; before: State; after: State }[] = [];
   readonly #hooks: Hooks;
   #attempts = 0;
 
@@ -97,17 +101,21 @@ export class Simulation implements Backend {
     return this.#hooks.distort?.(observeFleet(this.state), this.trace.length);
   }
 
-  async #execute(step: Step, wait?: () => Promise<StepResult>): Promise<StepResult> {
+  #at({ name }: Host): string {
+    return machineAt(this.state, name);
+  }
+
+  async #execute(step: Step, machine: string, wait?: () => Promise<StepResult>): Promise<StepResult> {
     const { beforeStep, inject, failing } = this.#hooks;
     this.state = beforeStep?.(this.state, step) ?? this.state;
     const fault = inject?.(step, this.#attempts++);
     if (step.action === failing || fault === 'fail') return failed('injected failure');
     const waited = wait === undefined ? OK : await wait();
     if (!waited.ok) return waited;
-    const after = wait === undefined ? applyStep(this.state, step) : this.state;
+    const after = wait === undefined ? applyStep(this.state, { ...step, host: machine }) : this.state;
     if (after === 'waits') throw new Error(`${step.action} is missing from WAITS.`);
     if ('failed' in after) return failed(after.failed);
-    this.trace.push({ step, before: this.state, after });
+    this.trace.push({ step, machine, before: this.state, after });
     this.state = after;
     this.log.push(`${step.action} ${step.host}`);
     return fault === 'lost' ? failed('connection lost') : OK;
@@ -116,9 +124,11 @@ export class Simulation implements Backend {
   /** Machines with enough space, equal versions and no firewall. */
   #hosts(): Hosts {
     return {
-      observe: async ({ name, role }) => this.#distorted()?.hosts.get(name) ?? observeHost(this.state, name, role),
-      executeStep: (_host, step) => this.#execute(step),
-      inspectStart: async ({ name }, { step, builds }) => {
+      observe: async (host) =>
+        this.#distorted()?.hosts.get(host.name) ?? observeHost(this.state, this.#at(host), host.role),
+      executeStep: (host, step) => this.#execute(step, this.#at(host)),
+      inspectStart: async (host, { step, builds }) => {
+        const name = this.#at(host);
         const { systemd, k3s } = machineOf(this.state, name);
         if (!systemd || k3s === undefined || step.action === 'prepare-service')
           return known({ image: null, token: null });
@@ -133,16 +143,17 @@ export class Simulation implements Backend {
         return { answers: known(endpoint !== null && portState(this.state, endpoint) === 'open'), addresses: [] };
       },
       checkConfig: async () => known([]),
-      probe: async ({ name }, { endpoints }) =>
+      probe: async (host, { endpoints }) =>
         known({
           ports: new Map(endpoints.map((each) => [formatEndpoint(each), known(portState(this.state, each))])),
           disk: known({ path: '/var/lib/rancher/k3s', freeBytes: 20 * 2 ** 30 }),
           datastoreBytes: 32 * 2 ** 20,
           version: known(VERSION),
           clockOffset: known({ min: -500, max: 500 }),
-          etcd: known(this.#hasLeader(name) ? 'healthy' : 'unhealthy'),
+          etcd: known(this.#hasLeader(this.#at(host)) ? 'healthy' : 'unhealthy'),
         }),
-      probeDatastore: async ({ name }) => {
+      probeDatastore: async (host) => {
+        const name = this.#at(host);
         const { server, data } = machineOf(this.state, name);
         const files = { bytes: data && 32 * 2 ** 20, snapshots: known([]) };
         const closed = unknown('the connection was refused');
@@ -157,20 +168,23 @@ export class Simulation implements Backend {
         };
         return { ...files, metrics: known(metrics), health: known(hasLeader ? 'healthy' : 'unhealthy') };
       },
-      inspectDatastore: async ({ name }, query) => {
+      inspectDatastore: async (host, query) => {
+        const name = this.#at(host);
         const { data } = machineOf(this.state, name);
         const identity = identityOf(this.state, data?.cluster ?? 0);
         return known({
           ...DATASTORE,
-          member: data && `${name}-${data.member}`,
+          member: data && `${nodeNameOf(this.state, name)}-${data.member}`,
           members: data
-            ? this.state.clusters[data.cluster]?.map(({ host, id }) => k3sMemberName(`${host}-${id}`))
+            ? this.state.clusters[data.cluster]?.map((each) =>
+                k3sMemberName(`${nodeNameOf(this.state, each.host)}-${each.id}`),
+              )
             : undefined,
           authority: authorityOf(identity),
           isForeign: query.snapshot === null && query.identity !== null && query.identity !== `cluster ${identity}`,
         });
       },
-      authority: async ({ name }) => authorityOf(machineOf(this.state, name).trusts),
+      authority: async (host) => authorityOf(machineOf(this.state, this.#at(host)).trusts),
       log: async () => ['no space left on device'],
       connection: () => notSimulated('SSH'),
       commands: () => notSimulated('The k3s binary'),
@@ -204,12 +218,15 @@ export class Simulation implements Backend {
     // A run that takes another cluster for the managed one holds its lock there.
     const isApiUp = (through: readonly Host[]) =>
       [0, ...(this.state.former ?? [])].some((cluster) => hasQuorum(this.state, cluster)) ||
-      through.some(({ name }) => servedBy(this.state, name) !== null);
+      through.some((host) => servedBy(this.state, this.#at(host)) !== null);
     return {
       ...real,
-      observe: async ({ name }, depth) => {
+      observe: async (host, depth) => {
+        const { name } = host;
         const distorted = this.#distorted();
-        const whole = distorted ? (distorted.servers.get(name) ?? UNRESPONSIVE) : observeServer(this.state, name);
+        const whole = distorted
+          ? (distorted.servers.get(name) ?? UNRESPONSIVE)
+          : observeServer(this.state, this.#at(host));
         const server = limitTo(depth, whole);
         if (target === undefined) {
           const { pending } = this.state;
@@ -218,16 +235,18 @@ export class Simulation implements Backend {
         }
         return { ...server, record: (await queryServer(modelKubectl(this, name), ['objects'])).record };
       },
-      executeStep: (through, step, ...rest) => {
-        if (!WAITS.includes(step.action)) return this.#execute(step);
+      executeStep: (through, step, node, voters) => {
+        // The API knows only the name of the Node.
+        const machine = machineNamed(this.state, node ?? '') ?? machineAt(this.state, step.host);
+        if (!WAITS.includes(step.action)) return this.#execute(step, machine);
         const named = 'member' in step ? { ...step, member: k3sMemberName(step.member) } : step;
-        return this.#execute(step, () => real.executeStep(through, named, ...rest));
+        return this.#execute(step, machine, () => real.executeStep(through, named, node, voters));
       },
       beginWatch: real.beginWatch,
-      snapshot: async ({ name }) => {
+      snapshot: async (host) => {
         // A snapshot is slow, so any step that runs concurrently finishes first.
         await new Promise((resolve) => setImmediate(resolve));
-        const result = await this.#execute({ action: 'snapshot', host: name, why: '' });
+        const result = await this.#execute({ action: 'snapshot', host: host.name, why: '' }, this.#at(host));
         return result.ok
           ? { kind: 'saved', location: '/snapshots/new', pruneError: null }
           : { kind: 'failed', reason: result.reason };
@@ -251,7 +270,7 @@ export class Simulation implements Backend {
       observeWorkloads: async () => NO_WORKLOADS,
       recordBaseline: async () => OK,
       reachesKubelet: async () => false,
-      ownNodes: async () => [],
+      ownNodes: async () => known([]),
       publishedFitness: async () => null,
     };
   }

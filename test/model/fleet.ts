@@ -50,6 +50,10 @@ export interface Machine {
   readonly dialled?: { readonly host: string; readonly answered: boolean };
   /** The identity of the cluster whose CA the agent trusts. The default is the managed cluster. */
   readonly trusts?: number;
+  /** The node name that the machine reports. The default is the machine's own name. */
+  readonly hostname?: string | undefined;
+  /** The name of the machine's Node and member. It follows the hostname when k3s registers anew. */
+  readonly nodeName?: string | undefined;
   /** k3s's versions, and how often it has started. Left out where states are enumerated. */
   readonly k3s?: {
     readonly installed: string;
@@ -87,6 +91,12 @@ export interface State {
   readonly clusters: readonly (readonly ModelMember[])[];
   /** The clusters that resets left behind. They have the identity of the managed one. */
   readonly former?: readonly number[];
+  /** The clusters that run on a copy of the managed one's data, such as an old disk image. They have its identity too. */
+  readonly copies?: readonly number[];
+  /** The cluster that was the managed one at the start, if a reset has changed that. */
+  readonly original?: number;
+  /** For each host whose SSH address leads to another machine: that machine. */
+  readonly routes?: Readonly<Record<string, string>> | undefined;
   readonly nodes: Readonly<Record<string, ModelNode>>;
   readonly record: boolean;
   readonly pending?: PendingWork | undefined;
@@ -132,6 +142,29 @@ export function machineOf(state: State, name: string): Machine {
   return machine;
 }
 
+/** The machine at the SSH address of an inventory host. */
+export const machineAt = (state: State, host: string): string => state.routes?.[host] ?? host;
+
+export const hostnameOf = (state: State, name: string): string => machineOf(state, name).hostname ?? name;
+export const nodeNameOf = (state: State, name: string): string => state.machines[name]?.nodeName ?? name;
+
+/** The machine whose Node or member has this name; undefined if the cluster has neither. */
+export function machineNamed(state: State, node: string): string | undefined {
+  const registered = [...(state.clusters[0] ?? []).map(({ host }) => host), ...Object.keys(state.nodes)];
+  return registered.find((name) => nodeNameOf(state, name) === node);
+}
+
+/**
+ * The state once k3s has presented the machine's hostname; null if the cluster rejects it, because another machine has
+ * that name. A member keeps its name. The Node of an agent's former name is dropped, as if someone had deleted it.
+ */
+function register(state: State, name: string): State | null {
+  const hostname = hostnameOf(state, name);
+  if ((machineNamed(state, hostname) ?? name) !== name) return null;
+  const keepsName = hostname === nodeNameOf(state, name) || state.clusters[0]?.some(({ host }) => host === name);
+  return keepsName ? state : withMachine(state, name, { nodeName: hostname });
+}
+
 /** Commands for k3s and kubectl work on the machine. */
 export function isOperable(state: State, name: string): boolean {
   const { at, engine } = machineOf(state, name);
@@ -163,7 +196,7 @@ export function servedBy(state: State, name: string): number | null {
 
 /** Clusters with one identity share their CA. The managed cluster has identity 0. */
 export function identityOf(state: State, cluster: number): number {
-  return state.former?.includes(cluster) ? 0 : cluster;
+  return state.former?.includes(cluster) || state.copies?.includes(cluster) ? 0 : cluster;
 }
 
 /** The host's kubelet reports to the managed cluster. */
@@ -173,10 +206,13 @@ export function hasKubelet(state: State, name: string): boolean {
 }
 
 /** An agent takes the CA of the cluster at its URL. While that URL is unchanged, it also tries the servers it knew. */
-function connectAgent(state: State, name: string, host: string): State {
-  const { systemd, dialled, trusts = 0 } = machineOf(state, name);
-  if (!systemd) return withMachine(withNode(state, name, {}), name, { agent: 'runs' });
+function connectAgent(before: State, name: string, host: string): State {
+  const { systemd, dialled, trusts = 0 } = machineOf(before, name);
   const answered = dialled?.host === host && dialled.answered;
+  const state = register(before, name);
+  // k3s retries a rejected node password indefinitely.
+  if (state === null) return withMachine(before, name, { agent: 'waits', dialled: { host, answered } });
+  if (!systemd) return withMachine(withNode(state, name, {}), name, { agent: 'runs' });
   // An address that belongs to no machine is a load balancer in front of the managed cluster.
   const direct = host in state.machines ? servedBy(state, host) : host !== '' && hasQuorum(state, 0) ? 0 : null;
   const cluster = direct ?? (answered && hasQuorum(state, trusts) ? trusts : null);
@@ -265,9 +301,10 @@ export function transitions(state: State): readonly (readonly [string, State])[]
     const isBlocked =
       members.some(({ votes, host }) => !votes || host === name || machineOf(state, host).data?.sqlite) ||
       !members.every((one) => isHealthy(state, target ?? 0, one));
-    if (target !== null && !isBlocked) {
+    const named = target === null || isBlocked ? null : register(state, name);
+    if (target !== null && named !== null) {
       const id = state.nextId;
-      const joined = withMembers(state, target, [...members, { host: name, id, votes: false }]);
+      const joined = withMembers(named, target, [...members, { host: name, id, votes: false }]);
       const node = target === 0 ? withNode(joined, name, { hasServerMetadata: true }) : joined;
       found.push([
         `${name} joins`,
@@ -329,7 +366,7 @@ function swapClusters(state: State, other: number): State {
     { ...machine, data: data && { ...data, cluster: swapped(data.cluster) } },
   ]);
   const clusters = state.clusters.map((_, index) => state.clusters[swapped(index)] ?? []);
-  return { ...state, clusters, machines: Object.fromEntries(machines) };
+  return { ...state, clusters, machines: Object.fromEntries(machines), original: swapped(state.original ?? 0) };
 }
 
 /** `--cluster-reset`. The other members keep their member list, and never learn of the reset. */

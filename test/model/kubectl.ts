@@ -1,6 +1,6 @@
 import type { Kubectl, KubectlCall, KubectlResult } from '../../src/cluster/kubectl.js';
 import { valueOr } from '../../src/state/observation.js';
-import { hasKubelet, identityOf, isOperable, machineOf, type State, servedBy } from './fleet.js';
+import { hasKubelet, identityOf, isOperable, machineAt, machineOf, nodeNameOf, type State, servedBy } from './fleet.js';
 import { observeServer } from './run.js';
 
 /** What the model's API servers read and write. */
@@ -23,7 +23,7 @@ const refused = (why: string): KubectlResult => ({ kind: 'refused', why });
 
 /** kubectl on one server of the model. A call that is not modelled throws. */
 export function modelKubectl(backend: Backend, host: string): Kubectl {
-  return { host, run: async (calls) => calls.map((call) => respond(backend, host, call)) };
+  return { host, run: async (calls) => calls.map((call) => respond(backend, machineAt(backend.state, host), call)) };
 }
 
 function respond(backend: Backend, host: string, { args, input }: KubectlCall): KubectlResult {
@@ -48,7 +48,7 @@ function respond(backend: Backend, host: string, { args, input }: KubectlCall): 
     case '/db/info': {
       if (machineOf(state, host).data?.sqlite) return refused('Error from server (NotFound)');
       const members = state.clusters[cluster]?.map((member) => ({
-        name: k3sMemberName(`${member.host}-${member.id}`),
+        name: k3sMemberName(`${nodeNameOf(state, member.host)}-${member.id}`),
         peerURLs: [`https://${member.host}:2380`],
         isLearner: !member.votes,
       }));
@@ -59,7 +59,7 @@ function respond(backend: Backend, host: string, { args, input }: KubectlCall): 
     case 'get leases.coordination.k8s.io':
       return print(
         Object.keys(state.nodes).map((name) => ({
-          '.metadata.name': name,
+          '.metadata.name': nodeNameOf(state, name),
           '.spec.renewTime': new Date(hasKubelet(state, name) ? backend.now : 0).toISOString(),
         })),
       );
@@ -94,7 +94,7 @@ function nodesOf(state: State, server: string): readonly Fields[] {
     '.status.nodeInfo.kubeletVersion': node.version,
     '.spec.unschedulable': node.unschedulable || null,
     '.status.conditions[?(@.type=="Ready")].status': node.ready ? 'True' : 'Unknown',
-    '.status.addresses[?(@.type=="InternalIP")].address': name,
+    '.status.addresses[?(@.type=="InternalIP")].address': node.addresses?.[0] ?? name,
     '.metadata.labels.node-role\\.kubernetes\\.io/control-plane': node.hasServerMetadata || null,
     '.metadata.annotations.etcd\\.k3s\\.cattle\\.io/remove': node.removalRequested || null,
   }));

@@ -3,9 +3,13 @@ import type { HostCommand, Remedy, RemedyAction } from '../../src/operations/rem
 import { playbook, powerOff, reconnect, repair, restart, stop } from './events.js';
 import {
   createContainer,
-  identityOf,
+  hasQuorum,
+  hostnameOf,
+  isActive,
   isOperable,
+  machineAt,
   machineOf,
+  nodeNameOf,
   quiesce,
   type State,
   start,
@@ -14,12 +18,14 @@ import {
   withMachine,
 } from './fleet.js';
 import { type Roles, withRoles } from './history.js';
-import { checkDataKept, checkNoSecondCluster, Violation } from './oracles.js';
+import { checkDataKept, checkNoSecondCluster, hasData, Violation } from './oracles.js';
 import type { Command, World } from './world.js';
+import { DRILL, FOREIGN } from './wrong-hosts.js';
 
 interface Advice {
   readonly code: string;
   readonly message: string;
+  readonly hosts: readonly string[];
   readonly remedy?: Remedy | undefined;
 }
 
@@ -74,7 +80,7 @@ class Operator {
 
   get situation(): string {
     const { state, inventory, isInMaintenance } = this.#world;
-    const parts = [state.machines, state.clusters, state.nodes, inventory, isInMaintenance];
+    const parts = [state.machines, state.clusters, state.nodes, state.routes, inventory, isInMaintenance];
     // Each recovery run writes its own name to the markers, and any run may start k3s in vain. Neither is progress.
     return JSON.stringify(parts).replace(/"run \d+"|"starts":\d+/g, '');
   }
@@ -131,11 +137,18 @@ class Operator {
     status: () => true,
     wait: () => true,
     enable: () => true,
-    manual: (_action, { advice, actions }) =>
-      advice.code === 'two-identities' ? this.#chooseCluster(advice) : this.#recognisesDatastores(actions),
-    reconnect: ({ host }) => this.#reconnect(host),
-    'power-off': ({ host }) => {
+    manual: (_action, { advice, actions }) => {
+      if (advice.code !== 'stray-recovery' && actions.some(({ kind }) => kind === 'remove-files'))
+        return this.#recognisesForeignHosts(actions);
+      if (advice.code === 'two-identities') return this.#chooseCluster(advice);
+      if (advice.code === 'stray-recovery') return this.#recognisesStrayFiles(advice);
+      const isAboutNames = advice.code === 'unknown-node' || /hostname changed/.test(advice.message);
+      return isAboutNames ? this.#correctNames(advice) : this.#recognisesDatastores(actions);
+    },
+    reconnect: ({ host }) => this.#reconnect(machineAt(this.#world.state, host)),
+    'power-off': (action) => {
       const { state } = this.#world;
+      const host = machineAt(state, action.host);
       if (machineOf(state, host).at !== 'dead') this.#poweredOff.add(host);
       return this.#change(`power-off ${host}`, powerOff(state, host));
     },
@@ -152,19 +165,37 @@ class Operator {
     ),
     'create-container': this.#onHost(createContainer),
     'start-services': this.#onHost((state, host) => withMachine(state, host, { lacksServices: false })),
-    'start-engine': ({ host }) => this.#reconnect(host, true),
+    'start-engine': ({ host }) => this.#reconnect(machineAt(this.#world.state, host), true),
     'remove-guards': this.#onHost((state, host) => {
       const { guarded, lacksGuards } = machineOf(state, host);
       return withMachine(state, host, { ...UNMANAGED, guarded, lacksGuards });
     }),
+    'set-hostname': this.#onHost((state, host, role, command) => {
+      const renamed = withMachine(state, host, { hostname: /set-hostname (\S+)/.exec(command)?.[1] });
+      return command.includes('restart') ? restart(renamed, host, role) : renamed;
+    }),
+    'remove-files': this.#onHost((state, host, _role, command) =>
+      command.includes(' cluster') && machineOf(state, host).written !== FOREIGN
+        ? state
+        : withMachine(state, host, {
+            ...(command.includes('recovered') && { record: null }),
+            ...(command.includes(' cluster') && { written: null }),
+            ...(command.includes('recovering') && { marker: null }),
+          }),
+    ),
     'save-snapshot': this.#onHost((state) => state),
     'create-directory': this.#onHost((state) => state),
   };
 
-  #onHost(effect: (state: State, host: string, role: Role) => State): Handler<HostCommand> {
-    return ({ kind, host, role }) => {
+  #onHost(effect: (state: State, host: string, role: Role, command: string) => State): Handler<HostCommand> {
+    return ({ kind, host, role, command }, { advice }) => {
       const { state } = this.#world;
-      return isOperable(state, host) && this.#change(`${kind} ${host}`, effect(state, host, role));
+      const machine = machineAt(state, host);
+      if (!isOperable(state, machine)) return false;
+      const after = effect(state, machine, role, command);
+      if (hasQuorum(state, 0) && !hasQuorum(after, 0) && !/quorum|API/.test(advice.message))
+        throw new Violation('unnamed harm', `the advice ${kind} ${host} costs quorum without a warning`);
+      return this.#change(`${kind} ${host}`, after);
     };
   }
 
@@ -193,12 +224,47 @@ class Operator {
   #chooseCluster({ message }: Advice): boolean {
     const { state } = this.#world;
     const wrong = Object.entries(state.machines).flatMap(([name, { data }]) =>
-      data !== null && identityOf(state, data.cluster) !== 0 && isOperable(state, name) ? name : [],
+      data !== null && data.cluster !== 0 && isOperable(state, name) ? name : [],
     );
     const movesData = /move server\/db.* aside/.test(message);
     const discard = (before: State, name: string) =>
       withMachine(stop(before, name, ['server']), name, movesData ? { data: null, tombstone: false } : {});
     return wrong.length > 0 && this.#change(`give up the cluster on ${wrong}`, wrong.reduce(discard, state));
+  }
+
+  /** The operator knows each machine's address and node name, and restores them on the hosts that the message names. */
+  #correctNames({ hosts }: Advice): boolean {
+    const { state } = this.#world;
+    if (hosts.some((host) => machineAt(state, host) !== host))
+      return this.#change('correct the addresses', { ...state, routes: undefined });
+    const isShared = (name: string) =>
+      Object.keys(state.machines).some(
+        (other) => other !== name && hostnameOf(state, other) === hostnameOf(state, name),
+      );
+    const rightName = (name: string) =>
+      isShared(name) && !state.clusters[0]?.some(({ host }) => host === name) ? name : nodeNameOf(state, name);
+    const wrong = hosts.filter((name) => isOperable(state, name) && hostnameOf(state, name) !== rightName(name));
+    const restore = (before: State, name: string) => {
+      const renamed = withMachine(before, name, { hostname: rightName(name) });
+      return isActive(machineOf(before, name).agent) ? restart(renamed, name, 'agent') : renamed;
+    };
+    return wrong.length > 0 && this.#change(`restore the hostname of ${wrong}`, wrong.reduce(restore, state));
+  }
+
+  /** The operator knows which machines came from another cluster. */
+  #recognisesForeignHosts(actions: readonly RemedyAction[]): boolean {
+    const { state } = this.#world;
+    return actions.some(
+      (each) => each.kind === 'remove-files' && machineOf(state, machineAt(state, each.host)).written === FOREIGN,
+    );
+  }
+
+  /** The operator knows which recoveries were drills, and whether a server still holds the cluster that a real one made. */
+  #recognisesStrayFiles({ hosts }: Advice): boolean {
+    const { state, inventory } = this.#world;
+    const files = hosts.map((host) => machineOf(state, machineAt(state, host)));
+    const isDrill = files.some(({ record, marker }) => [record, marker].some((each) => each?.snapshot === DRILL));
+    return isDrill || !hasData(state) || hasData(state, { ...inventory, agents: [] });
   }
 
   /** The operator knows whether the hosts that the advice would make servers again have the cluster's data. */
@@ -221,6 +287,7 @@ class Operator {
   async #declare(roles: Roles): Promise<boolean> {
     const { state, inventory } = this.#world;
     const { servers, agents } = inventory;
+    if (Object.keys(roles).some((name) => !(name in state.machines))) return false;
     if (JSON.stringify(withRoles(inventory, roles)) === JSON.stringify(inventory)) return true;
     const isUp = (name: string) => machineOf(state, name).at === 'up';
     const isVoter = (name: string) => votersOf(state, 0).some(({ host }) => host === name);

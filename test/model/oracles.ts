@@ -1,11 +1,23 @@
 import type { Step } from '../../src/operations/step.js';
+import type { ClusterPlan } from '../../src/plan/plan.js';
 import type { Inventory } from './events.js';
-import { hasKubelet, hasQuorum, identityOf, isActive, machineOf, type State, servedBy, votersOf } from './fleet.js';
+import {
+  hasKubelet,
+  hasQuorum,
+  identityOf,
+  isActive,
+  machineAt,
+  machineOf,
+  type State,
+  servedBy,
+  votersOf,
+} from './fleet.js';
+import type { Command } from './world.js';
 
 // Judgements from the model's own state. None of them asks fleet-role.
 
 export class Violation extends Error {
-  readonly kind: 'false success' | 'dead end' | 'second cluster' | 'harm';
+  readonly kind: 'false success' | 'dead end' | 'second cluster' | 'harm' | 'unnamed harm' | 'unannounced step';
 
   constructor(kind: Violation['kind'], detail: string) {
     super(`${kind}: ${detail}`);
@@ -18,7 +30,12 @@ export function hasData(state: State, inventory?: Inventory): boolean {
   const listed = inventory ? [...inventory.servers, ...inventory.agents] : Object.keys(state.machines);
   return votersOf(state, 0).some(({ host, id }) => {
     const { at, data } = machineOf(state, host);
-    return at !== 'dead' && data?.member === id && listed.includes(host);
+    return (
+      at !== 'dead' &&
+      data?.member === id &&
+      listed.includes(host) &&
+      listed.some((each) => machineAt(state, each) === host)
+    );
   });
 }
 
@@ -69,8 +86,16 @@ export function checkDataKept(before: State, after: State, cause: string): void 
   if (holdsData(before) && !holdsData(after)) throw new Violation('harm', `${cause} discards the last datastore`);
 }
 
+/** What a step did, and to which machine. */
+export interface Effect {
+  readonly step: Step;
+  readonly machine: string;
+  readonly before: State;
+  readonly after: State;
+}
+
 /** With `isForced`, the operator has promised that unreachable machines stay powered off. */
-export function checkStep(before: State, after: State, { action, host }: Step, isForced: boolean): void {
+export function checkStep({ step: { action }, machine: host, before, after }: Effect, isForced: boolean): void {
   const name = `${action} ${host}`;
   checkNoSecondCluster(before, after, name);
   if (hasData(before) && !hasData(after)) throw new Violation('harm', `${name} discards the last datastore`);
@@ -91,4 +116,53 @@ export function checkStep(before: State, after: State, { action, host }: Step, i
     return machine.data?.member === voter.id && !isFenced && (machine.at === 'up' || !isForced);
   });
   if (unfenced.length > voters.length / 2) throw new Violation('second cluster', `${name} leaves a majority unfenced`);
+}
+
+/** Throws if a step takes a healthy voter or a working Node out of service, and neither the inventory nor the command names it. */
+export function checkNamed(
+  { step, machine, before }: Effect,
+  start: State,
+  inventory: Inventory,
+  command: Command,
+): void {
+  const { servers, agents } = inventory;
+  const isVoter = (state: State) => serverDefect(state, machine) === null;
+  const stops = step.action === 'stop-service' && step.role === 'server';
+  const restarts = step.action === 'restart-service' && step.role === 'server';
+  const fences = step.action === 'write-role' && step.role !== 'server';
+  const isCommanded =
+    command.kind === 'recover' ||
+    (command.kind === 'maintenance'
+      ? restarts && (command.host ?? machine) === machine
+      : restarts && command.rollout) ||
+    (command.kind === 'rejoin' && command.host === machine);
+  // A SQLite server restarts to migrate, and a server that joins during the run may be rolled back.
+  const staysVoter = isVoter(start) && isVoter(before) && servers.includes(machine);
+  const migrates = stops && machineOf(before, machine).data?.sqlite === true;
+  const harmsVoter = staysVoter && (stops || restarts || fences || step.action === 'remove-member');
+  const harmsNode =
+    hasKubelet(before, machine) &&
+    (step.action === 'delete-node'
+      ? [...servers, ...agents].includes(machine)
+      : ['drain', 'clean-node', 'reset-node-password'].includes(step.action) && machine !== step.host);
+  if ((harmsVoter && !isCommanded && !migrates) || harmsNode)
+    throw new Violation('unnamed harm', `${step.action} ${step.host} hits ${machine}`);
+}
+
+const DISRUPTIVE = ['drain', 'stop-service', 'restart-service', 'remove-member', 'delete-node', 'set-datastore-aside'];
+
+/**
+ * Throws if a run disrupts a host although its dry run, from the same state, was blocked or refused and did not announce
+ * that. A dry run announces that the apply waits for a refusal to clear, and which hosts a failed check is waived for.
+ */
+export function checkAnnounced({ preflight, refusals, steps }: ClusterPlan, effects: readonly Effect[]): void {
+  if (refusals.length === 0 || refusals.some(({ retryable }) => retryable)) return;
+  const isBlocked = preflight.results.some(({ effect }) => effect === 'blocks');
+  const announced = isBlocked ? (preflight.waivedFor ?? []) : steps.map(({ host }) => host);
+  const other = effects.find(({ step }) => DISRUPTIVE.includes(step.action) && !announced.includes(step.host));
+  if (other !== undefined)
+    throw new Violation(
+      'unannounced step',
+      `${other.step.action} after a dry run that was ${isBlocked ? 'blocked' : 'refused'}`,
+    );
 }

@@ -165,7 +165,8 @@ describe('old servers that come back with a quorum of their own', async () => {
 
   test('are neither used nor touched while the recovered server is unreachable', async () => {
     const run = await apply(withMachines(split, { n2: { at: 'cut' } }));
-    expect({ codes: codes(run), log: run.log }).toEqual({ codes: ['superseded'], log: [] });
+    expect({ codes: codes(run), log: run.log }).toEqual({ codes: ['stray-recovery'], log: [] });
+    expect(run.plan.refusals[0]?.remedy?.actions[0]).toEqual({ kind: 'reconnect', host: 'n2' });
   });
 
   test('are not preferred even if one of them has the record', async () => {

@@ -19,6 +19,7 @@ import {
 import type { ClusterState, Desired, DesiredHost, Intent } from '../../src/state/state.js';
 import {
   hasKubelet,
+  hostnameOf,
   identityOf,
   isActive,
   isHealthy,
@@ -26,6 +27,7 @@ import {
   type Machine,
   type ModelService,
   machineOf,
+  nodeNameOf,
   reset,
   type State,
   servedBy,
@@ -258,7 +260,8 @@ function observeNode(state: State, name: string): ReachedHost {
     roleFile: machine.roleFile,
     managedFiles: machine.roleFile !== null || (machine.systemd && !machine.lacksGuards) ? 'own' : 'none',
     joinUrl: machine.join === '' ? '' : `https://${machine.join}:6443`,
-    nodeName: name,
+    nodeName: hostnameOf(state, name),
+    ...(machine.systemd && { isNamedByHostname: true }),
     dataDir: '',
     obstacle: null,
     clusterId: machine.written === null ? null : `cluster ${machine.written}`,
@@ -296,8 +299,8 @@ export const UNRESPONSIVE: ServerObservation = {
 
 function serverOf(state: State, cluster: number): ServerObservation {
   const members = (state.clusters[cluster] ?? []).map(({ host, id, votes }) => ({
-    name: `${host}-${id}`,
-    nodeName: host,
+    name: `${nodeNameOf(state, host)}-${id}`,
+    nodeName: nodeNameOf(state, host),
     addresses: [host],
     learner: !votes,
   }));
@@ -307,9 +310,10 @@ function serverOf(state: State, cluster: number): ServerObservation {
     const isServing = at === 'up' && server === 'runs' && (!systemd || data?.cluster === cluster);
     const ready = isServing || hasKubelet(state, name);
     return [
-      name,
+      nodeNameOf(state, name),
       {
         ready,
+        addresses: [name],
         unschedulable: node.cordoned,
         cordonedBy: node.cordoned ? 'a run' : null,
         isVoter: null,

@@ -11,10 +11,10 @@ const seeds = SEEDS.split(',').flatMap((range) => {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 });
 
-test.each(seeds)('seed %i has no false success, dead end or second cluster', { timeout: 120_000 }, async (seed) => {
+test.each(seeds)('seed %i has no violation', { timeout: 120_000 }, async (seed) => {
   const replay = `Replay on this commit with: FLEET_ROLE_SEEDS=${seed} npm test -- test/model/sequences`;
   const failure = await playSeed(seed, process.env.FLEET_ROLE_SHRINK !== '0').catch((error) => {
-    throw new Error(replay, { cause: error });
+    throw new Error(`${error.message}\n${error.cause?.message}\n${replay}`, { cause: error });
   });
   expect(failure?.violation.message, [...(failure?.story ?? []), replay, ''].join('\n')).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { VERSION } from './clients.js';
 import * as events from './events.js';
-import { isOperable, machineOf, quiesce, reboot, type State, start, withMachine } from './fleet.js';
+import { isOperable, machineAt, machineOf, quiesce, reboot, type State, start, withMachine } from './fleet.js';
 import { type Roles, withRoles } from './history.js';
 import { withVersions } from './maintenance.js';
 import { followAdvice } from './operator.js';
@@ -9,6 +9,7 @@ import { hasData, Violation } from './oracles.js';
 import { killedAt } from './recover.js';
 import { fleetOf, nameOf } from './run.js';
 import { type Command, type RunOptions, World } from './world.js';
+import * as wrong from './wrong-hosts.js';
 
 // Random sequences of faults, edits and commands, after which an operator follows fleet-role's advice.
 
@@ -54,12 +55,27 @@ const DOCKER = {
 
 const ALL_FAULTS = { ...FAULTS, ...MISTAKES, ...PROVISIONING, ...DOCKER };
 
+/** Faults after which a host's answers are wrong. These happen only between runs. */
+const WRONG_ANSWERS = {
+  'gets the hostname of OTHER': ({ state }, name, other) => wrong.cloneHostname(state, name, other),
+  'is renamed': ({ state }, name) => wrong.rename(state, name),
+  'exchanges its address with OTHER': ({ state }, name, other) => wrong.exchangeAddresses(state, name, other),
+  'is restored from an old image': ({ state, image }, name) => wrong.restoreImage(state, name, image),
+  'has the files of another cluster': ({ state }, name) => wrong.leaveForeignFiles(state, name, true),
+  'has a record without an identity': ({ state }, name) => wrong.leaveForeignFiles(state, name, false),
+  'has the marker of another cluster': ({ state }, name) => wrong.leaveForeignMarker(state, name),
+  'has the record of a restore drill': ({ state, inventory }, name) =>
+    wrong.restoreDrill(state, name, inventory, false),
+  'still runs a restore drill': ({ state, inventory }, name) => wrong.restoreDrill(state, name, inventory, true),
+} satisfies Record<string, (world: World, name: string, other: string) => State>;
+
 const keyOf = <T extends object>(table: T) => fc.constantFrom(...(Object.keys(table) as (keyof T)[]));
 /** An index into whichever hosts qualify at the time, so that every shortened sequence is valid too. */
 const choice = fc.nat(29);
 const pick = (names: readonly string[], index: number): string => names[index % names.length] ?? '';
 
 const faultEvent = fc.record({ fault: keyOf(ALL_FAULTS), host: choice });
+const wrongEvent = fc.record({ wrong: keyOf(WRONG_ANSWERS), host: choice, other: choice });
 const returnEvent = fc.record({ returns: choice });
 const editEvent = fc.record({
   edit: fc.constantFrom('swap', 'replace', 'grow', 'shrink', 'add agent', 'remove agent', 'revert'),
@@ -101,6 +117,7 @@ const sequence = fc.record({
       { arbitrary: editEvent, weight: 5 },
       { arbitrary: commandEvent, weight: 7 },
       { arbitrary: returnEvent, weight: 1 },
+      { arbitrary: wrongEvent, weight: 4 },
     ),
     { minLength: 1, maxLength: 10, size: 'max' },
   ),
@@ -164,6 +181,23 @@ function inflict(world: World, state: State, { fault, host }: ValueOf<typeof fau
   return after;
 }
 
+function makeWrong(world: World, event: ValueOf<typeof wrongEvent>): void {
+  const { state, inventory } = world;
+  const listed = [...inventory.servers, ...inventory.agents];
+  // Files from elsewhere come with a machine that has no datastore of this cluster.
+  const hosts = event.wrong.startsWith('has') ? listed.filter((each) => machineOf(state, each).data === null) : listed;
+  const name = pick(hosts, event.host);
+  const other = pick(
+    listed.filter((each) => each !== name),
+    event.other,
+  );
+  if (name === '' || other === '' || !isOperable(state, name)) return;
+  const after = WRONG_ANSWERS[event.wrong](world, name, other);
+  if (after === state || wrong.hasUnrecognisableMachine(after) || !hasData(quiesce(after), inventory)) return;
+  world.story.push(`! ${name} ${event.wrong.replace('OTHER', other)}`);
+  world.state = after;
+}
+
 async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<void> {
   const { inventory, history, state } = world;
   const { servers, agents } = inventory;
@@ -181,6 +215,7 @@ async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<voi
   };
   const roles = edits[event.edit];
   const edited = event.edit === 'revert' ? history.inventory(history.parent) : withRoles(inventory, roles);
+  if (edited.servers.some((name) => name !== '' && wrong.holdsDrill(state, machineAt(state, name)))) return;
   // fleet-role cannot find a cluster if the inventory lists none of its datastores.
   if (!('' in roles) && edited.servers.length > 0 && hasData(quiesce(state), edited)) await world.commit(edited);
 }
@@ -231,6 +266,7 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
       if (index === options.outage?.before) await loseMajority(world, options.outage);
       if ('command' in event) await runCommand(world, event);
       else if ('edit' in event) await edit(world, event);
+      else if ('wrong' in event) makeWrong(world, event);
       else if ('fault' in event) world.state = inflict(world, world.state, event);
       else {
         const away = Object.keys(world.state.machines).filter((name) => !isOperable(world.state, name));

@@ -16,10 +16,19 @@ import type { ClusterStatus } from '../../src/status/status.js';
 import { advance, type Hooks, Simulation } from './clients.js';
 import type { Inventory } from './events.js';
 import { INTENT } from './explore.js';
-import { isActive, machineOf, type State } from './fleet.js';
+import { isActive, machineAt, machineOf, type State, transitions } from './fleet.js';
 import { History } from './history.js';
 import type { Backend } from './kubectl.js';
-import { checkStep, defectsOf, hasData, mayBeSkipped, serverDefect, Violation } from './oracles.js';
+import {
+  checkAnnounced,
+  checkNamed,
+  checkStep,
+  defectsOf,
+  hasData,
+  mayBeSkipped,
+  serverDefect,
+  Violation,
+} from './oracles.js';
 
 export type Command = Exclude<FleetRoleCommand, { kind: 'status' }>;
 
@@ -31,6 +40,8 @@ export interface RunOptions extends Hooks {
 /** A fleet and its repository. Every command is checked against the oracles, and throws a `Violation`. */
 export class World {
   state: State;
+  /** The fleet at the start, from which a disk can be restored. */
+  readonly image: State;
   readonly history: History;
   /** What has happened so far. */
   readonly story: string[] = [];
@@ -41,6 +52,7 @@ export class World {
 
   constructor(state: State, inventory: Inventory) {
     this.state = state;
+    this.image = state;
     this.history = new History(inventory);
     this.#configMap = { commit: this.history.head, repository: INTENT.repository };
   }
@@ -74,7 +86,7 @@ export class World {
     const status = await readStatus((probing) => run.assess(run.input, probing), run.clients);
     const errors = status.problems.filter(({ severity }) => severity === 'error');
     this.story.push(`status: ${status.healthy ? 'healthy' : summarize(errors)}`);
-    if (status.healthy) this.#requireNone('status', defectsOf(this.state, this.inventory));
+    if (status.healthy) this.#requireNone('status', this.#defects(this.inventory));
     return status;
   }
 
@@ -109,7 +121,13 @@ export class World {
       return found;
     };
     const settings = { assess: reassess, signal, retryTimeoutSeconds: 15, progress() {} };
-    const applied = await applyCluster(await reassess(run.input), { ...clients, ...settings });
+    const start = this.state;
+    const first = await reassess(run.input);
+    // A dry run says nothing about a fleet that is still changing, or about a run that meets trouble.
+    const isComparable =
+      mode !== 'recover' && !options.inject && !options.beforeStep && transitions(start).length === 0;
+    const dryRun = isComparable ? await planWithPreflight(first, clients) : null;
+    const applied = await applyCluster(first, { ...clients, ...settings });
     this.state = simulation.state;
     this.#configMap = simulation.configMap;
     this.#now = simulation.now + 60_000;
@@ -123,8 +141,11 @@ export class World {
       ...(log.length > 0 ? [`    ${log.join(', ')}`] : []),
       ...(signal.aborted ? [] : failures).map(({ step, reason }) => `    failed ${step?.action ?? 'run'}: ${reason}`),
     );
-    for (const { before, after, step } of trace.filter((each) => hasData(each.before)))
-      checkStep(before, after, step, command.forceUnreachable === true);
+    for (const effect of trace.filter((each) => hasData(each.before))) {
+      checkStep(effect, command.forceUnreachable === true);
+      checkNamed(effect, start, this.inventory, command);
+    }
+    if (dryRun !== null) checkAnnounced(dryRun, trace);
     if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan));
     return { ...applied, succeeded: exitCode === 0 };
   }
@@ -152,7 +173,14 @@ export class World {
 
   #unreported(plan: ClusterPlan, { servers, agents }: Inventory): readonly string[] {
     const isSkipped = (name: string) => mayBeSkipped(this.state, name) && isNoted(plan, name);
-    return defectsOf(this.state, { servers, agents: agents.filter((name) => !isSkipped(name)) });
+    return this.#defects({ servers, agents: agents.filter((name) => !isSkipped(name)) });
+  }
+
+  /** If an address leads to a machine that the inventory does not list, the host is simply that machine by another name. */
+  #defects({ servers, agents }: Inventory): readonly string[] {
+    const listed = [...this.inventory.servers, ...this.inventory.agents];
+    const meant = (host: string) => (listed.includes(machineAt(this.state, host)) ? host : machineAt(this.state, host));
+    return defectsOf(this.state, { servers: servers.map(meant), agents: agents.map(meant) });
   }
 
   #requireNone(mode: string, [defect]: readonly string[]): void {

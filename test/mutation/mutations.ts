@@ -436,4 +436,52 @@ const RECOVERY: readonly Mutation[] = [
   },
 ];
 
-export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...COMPOSE_ROWS, ...OTHER_GUARDS, ...RECOVERY];
+const MANDATE = 'src/reconcile/mandate.ts';
+const mandateTest = (name: string) => ({ file: 'test/reconcile/mandate.test.ts', name });
+
+const TRUST: readonly Mutation[] = [
+  {
+    name: 'mandate: the executor ignores the check',
+    file: 'src/reconcile/execute.ts',
+    from: 'if (!needsMandate(step)) return true;',
+    to: 'return true;',
+    test: mandateTest('refuses the Node of a listed agent'),
+  },
+  {
+    name: 'mandate: a declared server may lose its member',
+    file: MANDATE,
+    from: 'staysServer(entry) && !isRejoined(subject) && !undoesPromotion',
+    to: 'false',
+    test: mandateTest('refuses the member of a declared server'),
+  },
+  {
+    name: "mandate: a member's datastore may be moved",
+    file: MANDATE,
+    from: 'return member === undefined ? null :',
+    to: 'return true ? null :',
+    test: mandateTest('refuses the datastore'),
+  },
+  {
+    name: 'mandate: a healthy voter may be stopped',
+    file: MANDATE,
+    from: 'if (!isCalledFor)',
+    to: 'if (false)',
+    test: mandateTest('refuses a stop of a healthy voter'),
+  },
+  {
+    name: "mandate: a step may use another host's name",
+    file: MANDATE,
+    from: 'return owner === undefined ? null :',
+    to: 'return true ? null :',
+    test: mandateTest('keeps the member'),
+  },
+  {
+    name: "trust: an agent's record of a recovery is believed",
+    file: 'src/state/recovery-history.ts',
+    from: 'const opposed = this.#findOldServers(file);',
+    to: 'const opposed = []; return true;',
+    test: { file: 'test/model/wrong-hosts.test.ts', name: 'under systemd.*record of a drill' },
+  },
+];
+
+export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...COMPOSE_ROWS, ...OTHER_GUARDS, ...RECOVERY, ...TRUST];

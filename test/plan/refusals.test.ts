@@ -13,6 +13,7 @@ import type { ClusterState, Intent } from '../../src/state/state.js';
 import { INTENT } from '../model/explore.js';
 import { type Machine, type State, withMachine } from '../model/fleet.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
+import { leaveForeignFiles } from '../model/wrong-hosts.js';
 
 // Every refusal code has a scenario that triggers it, with the hosts that it must name.
 
@@ -98,7 +99,8 @@ const CASES: readonly Case[] = [
     when: "a server's hostname changed",
     change: 'SS SS SS',
     hosts: 'n1 n2 n3',
-    clusterState: variables('n3', { nodeName: 'rack-3' }),
+    fleet: machine('n3', { hostname: 'rack-3' }),
+    clusterState: variables('n3', { nodeName: null }),
   },
   {
     code: 'unknown-state',
@@ -198,8 +200,22 @@ const CASES: readonly Case[] = [
     code: 'unknown-node',
     when: 'the address leads to a different node',
     change: 'SS AA AA',
-    hosts: 'n2',
+    hosts: 'n2 n3',
     clusterState: host('n2', { nodeName: 'n3' }),
+  },
+  {
+    code: 'stray-recovery',
+    when: 'only an agent has the record of a recovery',
+    change: 'SS SS SS AA',
+    hosts: 'n4',
+    fleet: (state) => leaveForeignFiles(state, 'n4', false),
+  },
+  {
+    code: 'unknown-state',
+    when: "the search for the runner's pod has failed",
+    change: 'SS SS SS AS SA',
+    hosts: 'n4',
+    intent: { runnerUnknown: 'timeout' },
   },
   {
     code: 'runs-on-node',

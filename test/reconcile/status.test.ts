@@ -425,12 +425,22 @@ describe('recoveries', () => {
   );
 
   test.each([
-    ['up', true],
-    ['cut', null],
-  ] as const)('the quorum of old servers does not count while the recovered one is %s', async (at, quorum) => {
-    const state = withMachine(revive((await recoverModel(outage())).state), 'n2', { at });
+    ['runs', true],
+    ['off', false],
+  ] as const)('the quorum of old servers does not count while the recovered one %s', async (server, quorum) => {
+    const state = withMachine(revive((await recoverModel(outage())).state), 'n2', { server });
     const { status } = await statusOf({ change: THREE, edit: () => state });
     expect(status).toMatchObject({ healthy: false, quorum, hosts: [{ etcd: 'foreign' }, {}, { etcd: 'foreign' }, {}] });
     expect(status.problems[0]).toMatchObject({ code: 'superseded', hosts: ['n1', 'n3'] });
+  });
+
+  test('the old servers are not healthy while only an agent can tell of the recovery', async () => {
+    const state = withMachine(revive((await recoverModel(outage())).state), 'n2', { at: 'cut' });
+    const { status } = await statusOf({ change: THREE, edit: () => state });
+    expect(status.healthy).toBe(false);
+    expect(status.problems[0]).toMatchObject({
+      code: 'stray-recovery',
+      message: expect.stringContaining('First bring back n2'),
+    });
   });
 });

@@ -19,7 +19,7 @@ function onService(
 /** A service that is fenced or has no container needs an apply. */
 export function startService(host: HostFacts, role: Role): RemedyAction {
   const service = host.service(role);
-  if (!service?.name || (host.current?.roleFile ?? role) !== role) return APPLY;
+  if (!service?.name || service.state === 'absent' || (host.current?.roleFile ?? role) !== role) return APPLY;
   return onService('start', host, role, (name) => ({
     // Without quorum, a server's unit does not finish starting until the others have started.
     unit: ['systemctl', 'start', '--no-block', name],
@@ -51,6 +51,13 @@ export function restartWithoutWaiting(host: HostFacts, role: Role): HostCommand 
     unit: ['systemctl', 'restart', '--no-block', name],
     container: ['restart', name],
   }));
+}
+
+/** With `restartsAgent`, the agent then registers under that name. */
+export function setHostname(host: HostFacts, hostname: string, restartsAgent: boolean): HostCommand {
+  const rename = shellWords(['hostnamectl', 'set-hostname', hostname]);
+  const command = restartsAgent ? `${rename} && ${restartWithoutWaiting(host, 'agent').command}` : rename;
+  return { kind: 'set-hostname', host: host.name, role: host.runningRole ?? host.host.role, command };
 }
 
 export function readLog(host: HostFacts): HostCommand {
@@ -98,8 +105,8 @@ export function createDirectory(host: HostFacts, path: string): HostCommand {
 }
 
 /** Removes the files by which the guards hold k3s. Their scripts stay, and let k3s start as it would without them. */
-export function releaseGuards({ host, current, runsUnderSystemd }: HostFacts): HostCommand {
-  const directory = runsUnderSystemd ? '/etc/github-runner' : `${host.directory}/fleet-role.d`;
+export function releaseGuards(host: HostFacts): HostCommand {
+  const { current, runsUnderSystemd } = host;
   const files = [
     ...(current?.keepsRoleFile ? [] : ['role']),
     ...(runsUnderSystemd ? ['join.env', 'agent-backup.json'] : ['join-url']),
@@ -108,6 +115,24 @@ export function releaseGuards({ host, current, runsUnderSystemd }: HostFacts): H
     'recovering',
     'recovered',
   ];
+  return removeFiles('remove-guards', host, files);
+}
+
+export function removeIdentity(host: HostFacts): HostCommand {
+  return removeFiles('remove-files', host, ['cluster', 'recovered']);
+}
+
+export function removeRecoveryFiles(host: HostFacts): HostCommand {
+  const { marker, record } = host.recovery;
+  return removeFiles('remove-files', host, [...(marker ? ['recovering'] : []), ...(record ? ['recovered'] : [])]);
+}
+
+function removeFiles(
+  kind: HostCommand['kind'],
+  { host, runsUnderSystemd }: HostFacts,
+  files: readonly string[],
+): HostCommand {
+  const directory = runsUnderSystemd ? '/etc/github-runner' : `${host.directory}/fleet-role.d`;
   const command = `cd ${shellWords([directory]).replace(/^\\~/, '~')} && rm -f ${shellWords(files)}`;
-  return { kind: 'remove-guards', host: host.name, role: host.role, command };
+  return { kind, host: host.name, role: host.role, command };
 }

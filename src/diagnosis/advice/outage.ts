@@ -108,6 +108,10 @@ function adviseFormerServers(facts: Facts): Advice | null {
     ...former.map(({ name }) => ({ kind: 'declare', host: name, role: 'server' }) as const),
     ...successors.map(({ name }) => ({ kind: 'declare', host: name, role: 'agent' }) as const),
     ...former.filter((host) => host.isUp('agent')).map((host) => stopService(host, 'agent')),
+    // Nothing is left to declare if the inventory already has the host as its only server.
+    ...(successors.length > 0
+      ? []
+      : startServers(former.filter((host) => host.desiredRole === 'server' && host.runningRole === null))),
     STATUS,
   );
 }

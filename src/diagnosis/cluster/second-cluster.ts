@@ -1,8 +1,10 @@
-import { APPLY, rejoin, STATUS } from '../../operations/remedy.js';
+import { APPLY, advise, rejoin, STATUS } from '../../operations/remedy.js';
+import { haveDifferentCas } from '../../state/authority.js';
 import type { Facts } from '../../state/facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
 import { rejoinTarget } from '../../state/run.js';
 import { stopServer } from '../advice/host-commands.js';
+import { unlessLeftOver } from '../advice/leftover-identity.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';
 
 /** Some hosts serve a cluster that is not the managed one, or that cannot be told from it. */
@@ -25,6 +27,11 @@ function describeRivals({ members, hosts }: Facts): string {
     return `its servers have datastores with different CAs (${names.join('; ')})`;
   }
   const names = namesOf(rivals).join(' and ');
+  if (
+    rivals.every(({ current }) => responding.every((each) => !haveDifferentCas(each.current, current))) &&
+    members.isIdentityRecorded
+  )
+    return `one responds on ${namesOf(responding).join(' and ')}, but it does not list ${names}, where another copy of its data may be. One side may come from an old disk image or a snapshot`;
   const trusted = hosts.flatMap(({ runningRole, current }) => (runningRole === 'agent' && current?.trustedCa) || []);
   const evidence = rivals.every(({ current }) => trusted.includes(current?.serverCa ?? ''))
     ? `the agents trust the CA of ${names}`
@@ -61,11 +68,11 @@ function describe(facts: Facts): Finding {
     // The record of the identity outlives a datastore. Once such a server is stopped, nothing shows that its new
     // datastore is another cluster's, and it would be started again to regain quorum.
     if (wrong.some(({ current }) => current?.clusterId != null)) {
-      const fix = `${evidence} If the addresses in the inventory are right, stop k3s there and then move server/db in its data directory aside:`;
+      const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down, and then move server/db in its data directory aside:`;
       return finding(cause, fix, ...wrong.map(stopServer), { kind: 'manual' }, STATUS);
     }
-    const fix = `${evidence} Stop k3s there, if the addresses in the inventory are right:`;
-    return finding(cause, fix, ...wrong.map(stopServer), STATUS);
+    const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down:`;
+    return { cause, fix: unlessLeftOver(facts, advise(fix, ...wrong.map(stopServer), STATUS)) };
   }
   return foreign.every((host) => host.name === rejoinTarget(state.intent))
     ? finding(
@@ -73,5 +80,5 @@ function describe(facts: Facts): Finding {
         'Leave it running, and run:',
         STATUS,
       )
-    : finding(cause, CHOOSE);
+    : { cause, fix: unlessLeftOver(facts, advise(CHOOSE)) };
 }

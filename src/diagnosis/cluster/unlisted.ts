@@ -15,7 +15,8 @@ export function listsWholeCluster({ state }: Facts): boolean {
 }
 
 /** Otherwise, a member or a Node that matches no host may still be one of them. */
-export function knowsAllNodeNames({ hosts }: Facts): boolean {
+export function knowsAllNodeNames({ hosts, ties }: Facts): boolean {
+  if (ties.conflicts.size > 0) return false;
   return hosts.every(({ host, current, isProvisioned }) => host.nodeName !== null || (current && !isProvisioned));
 }
 

@@ -7,23 +7,6 @@ import { finding, type HostDetector } from '../finding.js';
 
 // Conditions in which a host cannot be matched with its Node and its etcd member.
 
-/** If the connection leads to a different node than the inventory declares, a step would change the wrong machine. */
-export const wrongMachine: HostDetector = (facts, { host, current, name }) => {
-  if (current === null) return null;
-  const [reported, declared] = [current.nodeName, host.nodeName];
-  if (reported !== null && declared !== null && reported !== declared && facts.members.nodes?.has(reported))
-    return finding(
-      `The inventory declares ${name} as node ${declared}, but the machine at its address is node ${reported}.`,
-      'Correct its ansible_host or github_runner_cluster_node_name.',
-    );
-  const duplicate = facts.sameMachineAs(host);
-  if (duplicate === undefined) return null;
-  return finding(
-    `${name} and ${duplicate.name} are the same machine.`,
-    'Correct the wrong ansible_host, or remove the duplicate host.',
-  );
-};
-
 /** A server that was removed while it was down runs on its old datastore when it boots, until etcd rejects it. */
 function isRemovedServer({ members }: Facts, host: HostFacts): boolean {
   const wasMember = host.current?.clusterId === members.identity && host.hasServerData;

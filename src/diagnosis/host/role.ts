@@ -1,5 +1,5 @@
 import { type Role, withArticle } from '../../fleet/fleet.js';
-import { roleEdit } from '../../fleet/topology/role-edit.js';
+import { describeSideEffects, roleEdit, sideEffectsOf } from '../../fleet/topology/role-edit.js';
 import { APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
 import { byFrontEnd, commandFor } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
@@ -28,12 +28,25 @@ export const foreignDatastore: HostDetector = (facts, host) =>
 export const leftInventory: HostDetector = (_facts, { name, desiredRole }) =>
   desiredRole === 'nobody' ? finding(`${name} has left the inventory.`, 'To remove it, run:', APPLY) : null;
 
+/** What else the operator would get by declaring every host's running role. Empty, or a sentence after a space. */
+function caveatOfKeeping({ hosts, state }: Facts, { name }: HostFacts, role: Role): string {
+  const running = hosts.flatMap((each) => {
+    const actual = each.isMember ? 'server' : each.runningRole;
+    return actual === null || actual === each.host.role || each.entry.leaving ? [] : [[each.name, actual] as const];
+  });
+  const effects = sideEffectsOf(state.desired.cluster, new Map([...running, [name, role]]));
+  if (effects.moved.length > 0) return ` That edit also ${describeSideEffects(effects)}.`;
+  return effects.servers % 2 === 0
+    ? ` That leaves ${effects.servers} servers, so change one more host to keep the number odd.`
+    : '';
+}
+
 /** `actual` continues "HOST is declared as a server, but". */
 function otherRole(facts: Facts, host: HostFacts, other: Role, actual: string): Finding {
   const { name } = host;
   const { file, line, text } = roleEdit(facts.state.desired.cluster, host.host, other);
   const cause = `${name} is declared as ${withArticle(host.host.role)}, but ${actual}.`;
-  const keep = `To keep that role, edit ${file === null ? 'the inventory' : `${file}:${line ?? 1}`} (${name} ${text}).`;
+  const keep = `To keep that role, edit ${file === null ? 'the inventory' : `${file}:${line ?? 1}`} (${name} ${text}).${caveatOfKeeping(facts, host, other)}`;
   // Without the API, the record of the adoption cannot be read, but only an adopted host has a role file.
   const isAdopted = facts.members.identity === null ? host.current?.roleFile != null : facts.isAdopted;
   // Even the first apply stops an agent next to a working server. It also adds a server to an even number of them,

@@ -78,7 +78,7 @@ export function hostBlockerOf(...concerns: readonly HostConcern[]): (facts: Fact
   const rows = rowsOf(HOST_BLOCKERS).filter(([, { concern }]) => concerns.includes(concern));
   return (facts, host) => {
     const found = firstOnHost(rows, facts, host);
-    return found && reportOf(found.row.code, { ...found, hosts: [host.name] });
+    return found && reportOf(found.row.code, { ...found, hosts: [host.name, ...(found.others ?? [])] });
   };
 }
 

@@ -41,6 +41,7 @@ const hasKubectl = ({ state }: Facts, { name }: HostFacts): boolean => !state.ob
 
 const HOST_PROBLEMS: HostView<HostStatusRow> = {
   unreachable: error('access', 'unreachable'),
+  'wrong-machine': error('access', 'unknown-node'),
   'engine-down': error('access', 'unknown-state'),
   'taken-down': error('access', 'not-running'),
   'services-unknown': error('access', 'unknown-state'),
@@ -62,7 +63,6 @@ const HOST_PROBLEMS: HostView<HostStatusRow> = {
   stopped: error('health', 'not-running'),
   learner: error('health', 'pending-change', hasKubectl),
   'api-not-ready': error('health', 'unhealthy-voter', (facts, host) => host.isMember && hasKubectl(facts, host)),
-  'wrong-machine': error('health', 'unknown-node'),
   unregistered: error('health', 'unknown-node'),
   'node-name-unknown': error('health', 'unknown-node'),
   'node-not-ready': error('health', 'not-ready', ({ members }) => members.nodes !== null),
@@ -85,7 +85,7 @@ export function hostProblemOf(...stages: readonly Stage[]): (facts: Facts, host:
   const rows = rowsOf(HOST_PROBLEMS).filter(([, { stage }]) => stages.includes(stage));
   return (facts, host) => {
     const found = firstOnHost(rows, facts, host);
-    return found && { ...found.row, hosts: [host.name], advice: adviceOf(found) };
+    return found && { ...found.row, hosts: [host.name, ...(found.others ?? [])], advice: adviceOf(found) };
   };
 }
 

@@ -5,10 +5,11 @@ import { joinUrlOf, parseJoinUrl, sameJoinUrl } from '../join-url.js';
 import { hasNewSshAddress } from '../ssh-address.js';
 import { inlineTokenWarnings } from '../tools/token.js';
 import { toolOf } from '../tools/tools.js';
-import { machineOf } from '../topology/connection.js';
+import { describeSideEffects, sideEffectsOf } from '../topology/role-edit.js';
 import { CONNECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
 import { bootstrapUrl, CauseFinder, causeAtHost, findVariableEdit, type HostPairs, roleReason } from './causes.js';
 import type { Cause, Change, ChangeKind } from './change.js';
+import { keepsNodeName, pairHosts, removedHosts } from './host-pairs.js';
 
 /** The differences in one cluster between two commits. */
 export interface Comparison {
@@ -100,49 +101,6 @@ function withoutKeptJoinUrls(changes: readonly Change[], head: Cluster, pairs: H
     ({ kind, host, joinUrl }) =>
       kind !== 'join-url' || explicit.has(host) || !kept.has(`${joinUrl.from} ${joinUrl.to}`),
   );
-}
-
-/** Keys that identify a host across commits, most reliable first. A name can be reused for another machine. */
-const IDENTITY_KEYS: readonly ((host: Host) => string | null)[] = [
-  (host) => `${host.name} ${projectOf(host)}`,
-  projectOf,
-  ({ name }) => name,
-  ({ nodeName }) => nodeName,
-];
-
-export function pairHosts(base: Cluster, head: Cluster): HostPairs {
-  const pairs = new Map<string, Host>();
-  const kept = new Set<Host>();
-  for (const keyOf of IDENTITY_KEYS) {
-    const left = new Map(base.hosts.filter((host) => !kept.has(host)).map((host) => [keyOf(host), host]));
-    for (const host of head.hosts) {
-      const key = keyOf(host);
-      const same = key === null || pairs.has(host.name) ? undefined : left.get(key);
-      if (same === undefined || kept.has(same)) continue;
-      pairs.set(host.name, same);
-      kept.add(same);
-    }
-  }
-  return pairs;
-}
-
-export function removedHosts(base: Cluster, pairs: HostPairs): readonly Host[] {
-  if (pairs.size === base.hosts.length) return [];
-  const kept = new Set(pairs.values());
-  return base.hosts.filter((host) => !kept.has(host));
-}
-
-/**
- * Whether a host keeps its node name. An unknown name counts as unchanged: the host was matched by inventory name or
- * machine, and its node name is read when the host is observed.
- */
-export function keepsNodeName(before: Host, after: Host): boolean {
-  return before.nodeName === null || after.nodeName === null || before.nodeName === after.nodeName;
-}
-
-/** Identifies a project directory on a machine, independently of the inventory name. */
-export function projectOf({ connection, directory }: Host): string {
-  return JSON.stringify([machineOf(connection), directory]);
 }
 
 function added(host: Host, reason: string): Change {
@@ -264,7 +222,7 @@ export function declaredTolerance(cluster: Cluster): number {
 function editWarnings(base: Cluster, head: Cluster, pairs: HostPairs, finder: CauseFinder): readonly Warning[] {
   return [
     ...bootstrapWarning(base, head, pairs, finder),
-    ...head.hosts.flatMap((host) => roleWarning(head, pairs.get(host.name), host, finder)),
+    ...head.hosts.flatMap((host) => roleWarning(base, head, pairs.get(host.name), host, finder)),
     ...toleranceWarning(base, head, pairs, finder),
     ...head.hosts.flatMap((host) => addressWarning(head, pairs, host)),
     ...endpointWarning(base, head, pairs),
@@ -306,18 +264,35 @@ function bootstrapFix(previous: Host, now: Host, kept: Host | undefined, finder:
 }
 
 /** Warns when a host's role changes as a side effect of another edit. */
-function roleWarning(head: Cluster, before: Host | undefined, host: Host, finder: CauseFinder): readonly Warning[] {
+function roleWarning(
+  base: Cluster,
+  head: Cluster,
+  before: Host | undefined,
+  host: Host,
+  finder: CauseFinder,
+): readonly Warning[] {
   if (before === undefined || before.role === host.role || finder.ownRoleEdit(before, host) !== null) return [];
   const cause = finder.ofRole(before, host);
-  const append = finder.appended.roles.get(host.name) === before.role ? 'list new hosts last, or ' : '';
-  // Role assignment keeps the server count odd, so forcing this host to stay a server would demote another.
-  const hasRoom = head.servers.length + 2 <= (head.settings?.maxServers ?? 0);
-  const isEven = hasRoom && before.role === 'server' && head.servers.length % 2 === 1 && append === '';
-  const fix = isEven
-    ? 'add another host that can be a server'
-    : `${append}set ${PREFIX}node_role: ${before.role} for it`;
-  const message = `${host.name} becomes ${withArticle(host.role)} as a side effect: ${cause.reason}. To keep it ${withArticle(before.role)}, ${fix}.`;
+  const message = `${host.name} becomes ${withArticle(host.role)} as a side effect: ${cause.reason}. ${keepRoleAdvice(base, head, host, before, finder)}`;
   return [{ code: 'role-moved', message, ...locationOf(cause, host), hosts: [host.name] }];
+}
+
+/** Role assignment keeps the server count odd, so forcing one host's role moves another host, or two servers go. */
+function keepRoleAdvice(base: Cluster, head: Cluster, host: Host, { role }: Host, finder: CauseFinder): string {
+  const goal = `To keep it ${withArticle(role)},`;
+  const append = finder.appended.roles.get(host.name) === role ? 'list new hosts last' : '';
+  const effects = sideEffectsOf(head, new Map([[host.name, role]]));
+  const hasRoom = head.servers.length + 2 <= (head.settings?.maxServers ?? 0);
+  const isEven = hasRoom && role === 'server' && head.servers.length % 2 === 1;
+  if (append === '' && isEven) return `${goal} add another host that can be a server.`;
+  if (effects.servers < Math.min(base.servers.length, head.servers.length) || effects.servers % 2 === 0)
+    return `${goal} ${append || `list another host that can be a server before it. Otherwise the cluster cannot have ${head.servers.length} servers`}.`;
+  // Undoing another side effect of the same edit needs no mention.
+  const moved = effects.moved.filter(
+    ({ name, role }) => !base.hosts.some((each) => each.name === name && each.role === role),
+  );
+  const also = moved.length === 0 ? '' : `, which ${describeSideEffects({ ...effects, moved })}`;
+  return `${goal} ${append && `${append}, or `}set ${PREFIX}node_role: ${role} for it${also}.`;
 }
 
 function toleranceWarning(base: Cluster, head: Cluster, pairs: HostPairs, finder: CauseFinder): readonly Warning[] {

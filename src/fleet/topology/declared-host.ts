@@ -14,6 +14,7 @@ import {
   ENDPOINT_VARIABLES,
   isKnownVariable,
   PREFIX,
+  PREVIOUS_NAME,
   ROLE_SOURCE,
   sourceOf,
   VERSION_VARIABLES,
@@ -53,6 +54,7 @@ export interface DeclaredHost extends RoleInput, HostProperties {
 type HostProperties = Pick<
   Host,
   | 'nodeName'
+  | 'previousName'
   | 'address'
   | 'eligible'
   | 'pinned'
@@ -120,6 +122,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
       'bad-join-url',
     ),
     nodeName,
+    previousName: reader.text(PREVIOUS_NAME),
     address,
     eligible: flag('voter_eligible'),
     pinned: flag('voter_pinned') ?? false,

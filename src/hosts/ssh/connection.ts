@@ -102,12 +102,19 @@ export function createConnector(options: ConnectorOptions): Connector {
 const SHUTTING_DOWN = unreachable('The command was cancelled because the run is shutting down.');
 const LOST = unreachable('The connection was lost while a script was running. Check that the host is up, then retry.');
 
+const OVERFLOWED = answered(
+  unreachable(
+    "A command printed more than any valid answer has, and was stopped. Check the login shell's startup files there.",
+  ),
+);
+
 /** Runs a command in the host's login shell. */
 type RunCommand = (command: string, input: string | Buffer, seconds: number) => Promise<ProcessResult>;
 
 /** A script cannot carry a large file, because some shells read their input one byte at a time. */
 async function sendFile(runCommand: RunCommand, path: string, content: Buffer, seconds: number): Promise<Result> {
-  const { code, stdout, stderr, timedOut } = await runCommand(`${RECEIVE_FILE} ${path}`, content, seconds);
+  const { code, stdout, stderr, timedOut, overflowed } = await runCommand(`${RECEIVE_FILE} ${path}`, content, seconds);
+  if (overflowed) return OVERFLOWED;
   if (timedOut) return { kind: 'timed-out', seconds };
   if (code === null || code === 255) return LOST;
   return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr: redactSecrets(stderr) };
@@ -166,6 +173,7 @@ function scriptRunner(
 
 /** Parses the output of a framed script. Anything before the mark comes from the login shell. */
 function resultOf({ code, ...output }: ProcessResult, mark: string): Result | SudoFailure {
+  if (output.overflowed) return OVERFLOWED;
   const [before = '', stdout] = output.stdout.split(`\n${mark}\n`);
   const [errorsBefore = '', stderr = ''] = output.stderr.split(`\n${mark}\n`);
   if (code === null || code === 255) return stdout === undefined ? loginFailure(errorsBefore) : LOST;

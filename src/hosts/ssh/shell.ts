@@ -6,12 +6,17 @@ import { asset } from '../../assets.js';
 /** The environment variables that ssh and local scripts inherit by default. Others may hold secrets. */
 const INHERITED_VARIABLES = /^(?:PATH|HOME|USER|LOGNAME|TMPDIR|SSH_AUTH_SOCK|XDG_RUNTIME_DIR|DOCKER_.*)$/;
 
+/** What one command may print. The longest answer, the pod list of a large cluster, has a few megabytes. */
+const OUTPUT_LIMITS = { stdout: 64 * 2 ** 20, stderr: 2 ** 20 } as const;
+
 export interface ProcessResult {
   /** Null if the process was killed or could not be started. */
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
   readonly timedOut: boolean;
+  /** The process was killed because it exceeded `OUTPUT_LIMITS`. Its output is discarded. */
+  readonly overflowed?: true;
 }
 
 interface ProcessOptions {
@@ -26,7 +31,7 @@ interface ProcessOptions {
   readonly inheritsEnvironment?: boolean;
 }
 
-/** Runs a program until it exits, times out or is aborted. */
+/** Runs a program until it exits, times out, prints too much or is aborted. */
 export function execute(
   [program = '', ...args]: readonly string[],
   { input, seconds, signal, cwd, detached, inheritsEnvironment }: ProcessOptions,
@@ -39,20 +44,22 @@ export function execute(
   return new Promise((resolve) => {
     const child = spawn(program, args, { cwd, env, detached, signal, killSignal: 'SIGKILL' });
     const output = { stdout: '', stderr: '' };
-    const finish = (code: number | null, timedOut: boolean): void => {
+    const finish = (code: number | null, ending: Partial<ProcessResult> = {}): void => {
       clearTimeout(timer);
       // The shared connection or a local script can hold the pipes open after the process is killed.
       for (const stream of child.stdio ?? []) stream?.destroy();
-      resolve({ code, ...output, timedOut });
+      resolve({ code, ...output, timedOut: false, ...ending });
     };
-    const timer = setTimeout(() => {
-      finish(null, true);
+    const kill = (ending: Partial<ProcessResult>): void => {
+      finish(null, ending);
       child.kill('SIGKILL');
-    }, seconds * 1000);
-    child.on('error', () => finish(null, false)).on('close', (code) => finish(code, false));
+    };
+    const timer = setTimeout(() => kill({ timedOut: true }), seconds * 1000);
+    child.on('error', () => finish(null)).on('close', (code) => finish(code));
     for (const name of ['stdout', 'stderr'] as const) {
       child[name]?.setEncoding('utf8').on('data', (text: string) => {
         output[name] += text;
+        if (output[name].length > OUTPUT_LIMITS[name]) kill({ overflowed: true, stdout: '', stderr: '' });
       });
     }
     // The process may exit before reading all input. Its exit status reports the failure.

@@ -57,6 +57,7 @@ export function observationOf(machine: Machine): ReachedHost {
     clusterId: files.get(IDENTITY_FILE)?.text?.trim() || null,
     recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),
     nodeName: hasNodeIdSuffix ? null : withoutSwallowedText(flag('node-name') ?? hostname).toLowerCase(),
+    isNamedByHostname: flag('node-name') === null,
     dataDir,
     datastore: knownIfRoot(exists(DATASTORE_PATHS.etcd) ? 'etcd' : exists(DATASTORE_PATHS.sqlite) ? 'sqlite' : 'none'),
     tombstone: knownIfRoot(exists(DATASTORE_PATHS.tombstone)),

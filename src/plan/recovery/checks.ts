@@ -1,6 +1,10 @@
+import { withCosts } from '../../diagnosis/advice/costs.js';
 import { readLog, stopServer, stopService } from '../../diagnosis/advice/host-commands.js';
+import { unlessLeftOver } from '../../diagnosis/advice/leftover-identity.js';
 import { startServers } from '../../diagnosis/advice/outage.js';
 import { detectInCluster } from '../../diagnosis/conditions.js';
+import { reportOf } from '../../diagnosis/finding.js';
+import { adviseRenamed } from '../../diagnosis/host/name-conflict.js';
 import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import {
@@ -15,7 +19,7 @@ import {
 import { bareOption, optionNoun, optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf } from '../../state/host-names.js';
+import { listOf, namesOf } from '../../state/host-names.js';
 import { quorumOf } from '../../state/members.js';
 import { isNotRunning } from '../../state/not-running.js';
 import { unknown, valueOr } from '../../state/observation.js';
@@ -43,6 +47,11 @@ function refuse(
   ...actions: readonly RemedyAction[]
 ): readonly Refusal[] {
   return [{ code, hosts: hosts.map(({ name }) => name), ...inline(advise(text, ...actions)) }];
+}
+
+/** The identity that the survivor differs from may itself be the wrong one. */
+function refuseForeign(facts: Facts, { name }: HostFacts, text: string): readonly Refusal[] {
+  return [{ code: 'unusable-survivor', hosts: [name], ...inline(unlessLeftOver(facts, advise(text))) }];
 }
 
 function orElse(refusals: readonly Refusal[], ...fallback: readonly RemedyAction[]): readonly Refusal[] {
@@ -123,7 +132,8 @@ const checkNoQuorum: Check = (facts, survivor, { evidence }) => {
     const old = foreign.filter((host) => members.recoveries.oldServers.has(host.name));
     const stops =
       old.length > 0 ? old.map(stopServer) : detectInCluster('second-cluster', facts).flatMap(({ fix }) => fix.shown);
-    return refuse('two-identities', foreign, stops.length > 0 ? `${message} To stop them, run:` : message, ...stops);
+    const advice = advise(stops.length > 0 ? `${message} To stop them and take its API down, run:` : message, ...stops);
+    return [{ code: 'two-identities', hosts: namesOf(foreign), ...inline(unlessLeftOver(facts, advice)) }];
   }
   // A restore is the remedy for a CORRUPT alarm, but not for NOSPACE.
   const healthy = hosts.filter((host) => {
@@ -212,7 +222,11 @@ const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
   const authorities = witnesses.flatMap((host) => evidence.authorities.get(host.name) ?? []);
   const fix = 'Check its address in the inventory, or choose another server.';
   if (differs(current?.clusterId, identities))
-    return unusable(`${name} belongs to another cluster: the other servers have recorded a different identity.`, fix);
+    return refuseForeign(
+      facts,
+      survivor,
+      `${name} belongs to another cluster: the other servers have recorded a different identity. ${fix}`,
+    );
   // Agents follow whichever cluster their join URL leads to, so another server's record outweighs them.
   const isConfirmed = identities.includes(current?.clusterId ?? '');
   if (survivor.hasEtcdDatastore && !isConfirmed && differs(evidence.authorities.get(name), authorities)) {
@@ -220,7 +234,8 @@ const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
     const agents = witnesses.filter((host) => host.runningRole === 'agent');
     if (agents.length === 0) return unusable(cause, fix);
     const text = `${cause} ${fix} If it is these agents that joined a second cluster, stop them and run this again. The recovery starts them:`;
-    return refuse('unusable-survivor', [survivor], text, ...agents.map((host) => stopService(host, 'agent')));
+    const stops = withCosts(facts, advise(text, ...agents.map((host) => stopService(host, 'agent'))));
+    return [{ code: 'unusable-survivor', hosts: [name], ...inline(stops) }];
   }
   return [];
 };
@@ -228,7 +243,7 @@ const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
 /** A reset would make the survivor's data the cluster's, and the recovery would then set every other datastore aside. */
 const checkNoRivals: Check = (facts) => clusterBlockersOf(facts, 'identity');
 
-const checkSource: Check = (_facts, survivor, { snapshot, evidence }) => {
+const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
   const { name, current } = survivor;
   const found = evidence.datastores.get(name) ?? NOT_INSPECTED;
   const refuseAs = (code: RefusalCode, message: string): readonly Refusal[] => refuse(code, [survivor], message);
@@ -245,15 +260,13 @@ const checkSource: Check = (_facts, survivor, { snapshot, evidence }) => {
         ? 'is damaged, or is not an etcd snapshot'
         : isForeign && 'belongs to another cluster';
   if (problem !== false) {
-    return snapshot === null
-      ? refuseAs(
-          'unusable-survivor',
-          `The database ${path} on ${name} ${problem}. Choose another server, or use ${optionValue('snapshot', 'FILE')}.`,
-        )
-      : refuseAs(
-          'unusable-snapshot',
-          `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. fleet-role status shows the newest snapshot.`,
-        );
+    if (snapshot !== null)
+      return refuseAs(
+        'unusable-snapshot',
+        `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. fleet-role status shows the newest snapshot.`,
+      );
+    const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${optionValue('snapshot', 'FILE')}.`;
+    return source === 'intact' ? refuseForeign(facts, survivor, message) : refuseAs('unusable-survivor', message);
   }
   if (token !== 'matches') {
     const cause =
@@ -267,6 +280,18 @@ const checkSource: Check = (_facts, survivor, { snapshot, evidence }) => {
   return refuseAs('no-space', message);
 };
 
+const nodeNameIn = (member: string): string => member.replace(/-[\da-f]+$/, '');
+
+/** A server whose hostname has changed would be taken for a lost one, and the recovered cluster would not know its Node. */
+const checkMemberNames: Check = (facts, _survivor, { evidence }) =>
+  facts.hosts.flatMap((host) => {
+    const member = valueOr(evidence.datastores.get(host.name) ?? NOT_INSPECTED, null)?.member;
+    const { nodeName } = host.host;
+    if (!member || nodeName === null || nodeNameIn(member) === nodeName || isForeign(facts, host)) return [];
+    const found = adviseRenamed(facts, host, nodeName, nodeNameIn(member));
+    return reportOf('unknown-node', { ...found, hosts: [host.name] });
+  });
+
 /** The node names of the members in the survivor's database that no inventory host accounts for. */
 export function unlistedMembers(
   { hosts }: Facts,
@@ -274,7 +299,7 @@ export function unlistedMembers(
   { evidence }: RecoveryRequest,
 ): readonly string[] {
   const members = valueOr(evidence.datastores.get(survivor.name) ?? NOT_INSPECTED, null)?.members ?? [];
-  const names = new Set(members.filter(Boolean).map((member) => member.replace(/-[\da-f]+$/, '')));
+  const names = new Set(members.filter(Boolean).map(nodeNameIn));
   return [...names].filter((name) => !hosts.some(({ host }) => (host.nodeName ?? host.name) === name));
 }
 
@@ -345,6 +370,7 @@ export function checkReset(facts: Facts, survivor: HostFacts, request: RecoveryR
     checkNotRestorable,
     ...ofSurvivor,
     checkNoRivals,
+    checkMemberNames,
     checkFencing,
     checkUnlisted,
   ];

@@ -53,7 +53,7 @@ export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps 
 
   const hosts = facts.hosts.filter(isWritable);
   const isReset = record !== null && record.id >= request.id;
-  if (isReset && pending.length === 0) return planEnding(facts);
+  if (isReset && pending.length === 0) return planEnding(facts, survivor);
   const refused = isReset ? checkSurvivorAccess(facts, survivor, request) : checkReset(facts, survivor, request);
   if (refused.length > 0) return stop(refused);
 
@@ -76,9 +76,9 @@ export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps 
 }
 
 /** A server may fail while the markers are removed, so the last observation decides. */
-function planEnding({ hosts, members }: Facts): NextSteps {
+function planEnding({ hosts, members }: Facts, survivor: HostFacts): NextSteps {
   const steps = unmark(hosts);
-  const isHealthy = members.hasQuorum && members.all.every((member) => members.isHealthy(member));
+  const isHealthy = survivor.isHealthyVoter && members.all.every((member) => members.isHealthy(member));
   if (steps.length > 0 || isHealthy) return proceed(steps);
   const message = `The recovery has ended, but a server is no longer healthy. Run ${quoteCommands(STATUS)}.`;
   return stop([{ code: 'unhealthy-voter', message, hosts: [], retryable: true, remedy: remedyOf(STATUS) }]);

@@ -20,6 +20,7 @@ import { formatTime } from '../../state/recovery-history.js';
 import { isObserved, mayBeServer } from '../../state/voters.js';
 import { step } from '../host-steps.js';
 import { identityBlocker } from '../rules/host-blockers.js';
+import { checkStrayRecoveries } from './stray.js';
 
 // What every run does about a recovery: it stays out of an unfinished one, and fences the servers that one left behind.
 
@@ -79,7 +80,8 @@ export function checkRecoveries(facts: Facts): readonly Refusal[] {
   const damaged = checkRecoveryFiles(facts);
   if (damaged.length > 0) return damaged;
   if (pending[0] !== undefined) return [refusePending(facts, pending[0])];
-  if (record === null) return [];
+  const stray = checkStrayRecoveries(facts);
+  if (stray.length > 0 || record === null) return stray;
   const names = hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)).map(({ name }) => name);
   const refuse = (fix: string, ...actions: readonly RemedyAction[]): Refusal => ({
     code: 'superseded',
@@ -98,7 +100,7 @@ export function checkRecoveries(facts: Facts): readonly Refusal[] {
   if (oldServers.size === 0 || members.identity !== null) return [];
   const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
   const actions = [...hosts.filter(({ name }) => oldServers.has(name)).map(stopServer), STATUS];
-  const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')}, and find out what the recovered servers need: ${quoteCommands(...actions)}.`;
+  const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')}, which takes its API down, and find out what the recovered servers need: ${quoteCommands(...actions)}.`;
   return [{ ...refuse(fix, ...actions), ...retryable }];
 }
 
@@ -136,6 +138,8 @@ export function planShutdown({ state }: Facts, host: HostFacts, why: string): re
 export function planSuperseded(facts: Facts): readonly Step[] {
   const record = facts.members.recoveries.lastReset;
   if (record === null || (record.identity ?? facts.members.identity) !== facts.members.identity) return [];
+  // The record counts because a declared server has it, so there must be no doubt about which machine that is.
+  if (facts.members.apiServers.some(({ name }) => facts.ties.conflicts.has(name))) return [];
   const why = "The server's datastore is from before the recovery.";
   const hosts = facts.hosts.filter(
     (host) => host.isSuperseded && host.member === 'none' && isWritable(host) && identityBlocker(facts, host) === null,

@@ -9,7 +9,7 @@ import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import { isObserved, mayBeServer, membershipOf } from '../../state/voters.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
-import { accessBlocker, hostBlocker } from './host-blockers.js';
+import { accessBlocker, hostBlocker, identityBlocker } from './host-blockers.js';
 import { checkPolicies } from './policy.js';
 
 // Why a run may change nothing in a cluster. The etcd membership rules are in membership.ts.
@@ -29,11 +29,25 @@ const SERVER_CHECKS: readonly Check[] = [diagnosed('layout'), diagnosed('kubectl
 const CHANGE_CHECKS: readonly Check[] = [checkRecord, diagnosed('lists'), checkSwaps, checkHeadscale, checkPolicies];
 
 export function clusterBlockers(facts: Facts): readonly Refusal[] {
-  return firstOf(facts, ...SERVER_CHECKS, checkApi, ...CHANGE_CHECKS, checkUnseenHosts);
+  return firstOf(facts, checkNames, ...SERVER_CHECKS, checkApi, ...CHANGE_CHECKS, checkUnseenHosts);
+}
+
+/**
+ * While one host is mistaken for another, the health of both is in doubt, and with it every count of voters. In an
+ * outage, the servers that have a datastore are started regardless.
+ */
+function checkNames(facts: Facts): readonly Refusal[] {
+  if (facts.members.identity === null) return [];
+  return [...facts.ties.conflicts.keys()].flatMap((name) => {
+    const host = facts.host(name);
+    return (host && identityBlocker(facts, host)) ?? [];
+  });
 }
 
 /** For a status, which has more evidence about an outage and gives its own advice on it. */
 export function blockersBesidesOutage(facts: Facts): readonly Refusal[] {
+  // Each of those hosts has an error of its own.
+  if (checkNames(facts).length > 0) return [];
   return firstOf(facts, ...SERVER_CHECKS, ...(facts.members.identity === null ? [] : CHANGE_CHECKS));
 }
 

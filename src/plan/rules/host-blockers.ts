@@ -1,6 +1,6 @@
 import { startService } from '../../diagnosis/advice/host-commands.js';
 import { hostBlockerOf } from '../../diagnosis/views/blockers.js';
-import { keepsNodeName } from '../../fleet/diff/compare-clusters.js';
+import { keepsNodeName } from '../../fleet/diff/host-pairs.js';
 import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
@@ -36,6 +36,11 @@ const checkRename: HostCheck = (_facts, subject) => {
 /** A run would terminate itself by stopping the node that hosts it. */
 const checkRunnerNode: HostCheck = ({ state }, host) => {
   const { name, nodeName } = host.host;
+  const { runnerUnknown } = state.intent;
+  if (runnerUnknown !== undefined) {
+    const text = `The pods could not be listed (${runnerUnknown}), so this run may be on ${name}, where k3s would be stopped. Check that "kubectl get pods --all-namespaces" works on a server, then run this again.`;
+    return refuse('unknown-state', host, text);
+  }
   if (nodeName === null || !state.intent.runsOn.includes(nodeName)) return null;
   const message = `This workflow's runner is on ${name}, where k3s would be stopped. Use a GitHub-hosted runner, or a runner on a host that does not change.`;
   return refuse('runs-on-node', host, message);

@@ -50,7 +50,6 @@ const requireNoPendingChange: SafetyRule = ({ members, hosts }, host) => {
   return refuse('pending-change', host, message, { actions: [{ kind: 'wait' }], fallback: [STATUS] }, true);
 };
 
-/** The fix for an unreachable server that has to be removed. */
 /** An unhealthy voter must be repaired or removed before any other membership change. */
 const requireHealthyVoters: SafetyRule = (facts, host) => {
   const { members } = facts;
@@ -76,6 +75,17 @@ const requireToken: SafetyRule = (_facts, host) => {
   const why = host.current.token.kind === 'unknown' ? ` (${host.current.token.why})` : '';
   const message = `${host.name} cannot join because no join token was found there${why}. Without a token, k3s would bootstrap a new cluster. Set K3S_TOKEN on the host.`;
   return refuse('no-token', host, message, MANUAL);
+};
+
+/** An unhealthy voter leaves before its replacement joins. If none can, the voter is worth keeping: it may only be asleep. */
+const requireReachableReplacement: SafetyRule = (facts, host) => {
+  const mayReturn = host.member === 'voter' && (host.current === null || host.hasEtcdDatastore);
+  if (!mayReturn || host.isHealthyVoter || host.needsRejoin || facts.state.intent.rollsBack) return null;
+  const away = facts.hosts.filter((other) => other.desiredRole === 'server' && !other.isMember && !isObserved(other));
+  if (away[0] === undefined) return null;
+  const names = away.map(({ name }) => name).join(', ');
+  const message = `${host.name} stays in etcd while its replacement ${names} cannot be reached. Bring back ${names}, or declare a different replacement.`;
+  return refuse('pending-change', host, message, repairOf(facts, away[0]).remedy);
 };
 
 /** New servers join before a healthy server leaves, which preserves fault tolerance. */
@@ -131,6 +141,7 @@ export const SAFETY_RULES: SafetyRules = {
     requireNoPendingChange,
     requireHealthyVoters,
     requireReplacementFirst,
+    requireReachableReplacement,
     requireNoDependentJoinUrls,
     requireFencing,
   ],

@@ -109,3 +109,15 @@ test('adds every host when there is no base', () => {
   ]);
   expect(leaving).toEqual([]);
 });
+
+test.each<[string, Side, Side, RegExp]>([
+  ['would leave one server', ['n1 n2 n3 n4'], ['n2 n3 n4'], /list another host that can be a server before it/],
+  [
+    'promotes the next host',
+    [SIX, {}, AT_MOST_3],
+    ['n2 n3 n4 n5 n6', {}, AT_MOST_3],
+    /node_role: agent for it, which makes n5 a server/,
+  ],
+])('the edit that keeps an agent is planned before it is suggested: it %s', (_, base, head, advice) => {
+  expect(compare(base, head).warnings.find(({ code }) => code === 'role-moved')?.message).toMatch(advice);
+});

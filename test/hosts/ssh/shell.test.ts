@@ -84,3 +84,17 @@ it.each(['.docker/bin', '.orbstack/bin'])('finds programs in ~/%s, which cannot 
   const result = await execute(['sh', '-s', home], { input, seconds: 60, signal, cwd: undefined });
   expect(result).toMatchObject({ code: 0, stdout: '\nMARK\ndocker-credential-test\n' });
 });
+
+it.each(['', '>&2'])(
+  'a process that prints without end is killed, and its output discarded (yes %s)',
+  async (redirection) => {
+    const options = { input: '', seconds: 20, signal: new AbortController().signal, cwd: undefined };
+    const { stdout, stderr, ...result } = await execute(['sh', '-c', `exec yes ${redirection}`], options);
+    expect({ ...result, length: stdout.length + stderr.length }).toEqual({
+      code: null,
+      timedOut: false,
+      overflowed: true,
+      length: 0,
+    });
+  },
+);

@@ -1,0 +1,89 @@
+import { type Advice, type HostCommand, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { listOf } from '../../state/host-names.js';
+import { quorumOf } from '../../state/members.js';
+
+// A command that the operator pastes bypasses the drain and the quorum rules of fleet-role's own steps. Every fix
+// therefore passes through here, and says what its commands cost.
+//
+// For example, the server n2 sleeps and Docker hangs on the server n3, where k3s keeps running. Restarting Docker would
+// take the API down, so the fix begins with waking n2.
+
+/** Adds what the printed commands cost in quorum and jobs. If they cost quorum, the safe way comes first. */
+export function withCosts(facts: Facts, advice: Advice): Advice {
+  const { actions: first, fallback = [] } = advice.remedy;
+  const commands = [...first, ...fallback]
+    .filter((action) => 'command' in action)
+    .filter((action) => advice.shown.includes(action) || advice.text.includes(`"${action.command}"`));
+  const hostsOf = (costs: (host: HostFacts, command: HostCommand) => boolean): readonly HostFacts[] =>
+    commands.flatMap((command) => {
+      const host = facts.host(command.host);
+      return host !== undefined && stopsK3s(host, command) && costs(host, command) ? host : [];
+    });
+  const busy = hostsOf((host, command) => endsJobs(facts, host, command));
+  const jobs = busy.length === 0 ? [] : [`That ends the jobs on ${listOf(busy)}, so let them finish first.`];
+  const voters = hostsOf((host, { role }) => isSupporting(facts, host) && (role === 'server' || isHung(host)));
+  const [critical] = voters.filter((host) => costsQuorum(facts, host));
+  if (critical === undefined) return withWarnings(advice, [...overlapWarning(facts, voters), ...jobs]);
+
+  const down = facts.hosts.filter((host) => host.member === 'voter' && !isSupporting(facts, host));
+  if (down.length === 0)
+    return withWarnings(advice, [`That takes the API down until ${critical.name} is back.`, ...jobs]);
+  const lead = `First bring back ${listOf(down)}: without ${critical.name} too, etcd loses quorum and the API stops.`;
+  if (!commands.every((command) => advice.shown.includes(command))) return withWarnings(advice, [lead, ...jobs]);
+  const only = `Only if that is impossible, run ${quoteCommands(...advice.shown)}.`;
+  const asleep = down.filter(({ answersSsh }) => !answersSsh);
+  const actions = [...asleep.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
+  // The commands are not listed as a block, which a tired operator would paste.
+  return { text: [lead, only, ...jobs].join(' '), shown: [], remedy: { actions, fallback: first } };
+}
+
+/** Each hung server gets a command of its own, and the quorum may survive only one of them at a time. */
+function overlapWarning(facts: Facts, affected: readonly HostFacts[]): readonly string[] {
+  const hung = facts.hosts.filter((host) => isHung(host) && isSupporting(facts, host));
+  if (hung.length < 2 || !affected.some(isHung)) return [];
+  return [`Restart ${listOf(hung)} one at a time, each once the last is Ready, or etcd loses quorum.`];
+}
+
+/** The last sentence of a fix introduces its commands, so it stays last. */
+function withWarnings(advice: Advice, warnings: readonly string[]): Advice {
+  if (warnings.length === 0) return advice;
+  if (!advice.text.endsWith(':')) return { ...advice, text: [advice.text, ...warnings].join(' ') };
+  const ahead = warnings.map((each) => each.replace(/^That/, 'The fix'));
+  return { ...advice, text: [...ahead, advice.text].join(' ') };
+}
+
+const isHung = ({ current }: HostFacts): boolean => current?.engine?.state === 'hung';
+
+function stopsK3s(host: HostFacts, { kind, role }: HostCommand): boolean {
+  return kind === 'start-engine' ? isHung(host) : (kind === 'stop' || kind === 'restart') && host.isUp(role);
+}
+
+/** k3s keeps running in a hung engine, so such a voter may be one of those that the quorum rests on. */
+function isSupporting(facts: Facts, host: HostFacts): boolean {
+  const isOnlyServer = facts.members.isSqlite && host.isApiReady;
+  return host.isHealthyVoter || isOnlyServer || (isHung(host) && mayVote(host));
+}
+
+/** The member list has no name for a host that cannot be inspected, unless its address or the inventory gives one. */
+function mayVote(host: HostFacts): boolean {
+  const isRuledOut = host.member === 'none' || host.node?.ready === false;
+  return !isRuledOut && (host.member === 'voter' || (host.member === 'unknown' && host.host.role === 'server'));
+}
+
+function costsQuorum(facts: Facts, host: HostFacts): boolean {
+  const others = facts.hosts.filter((other) => other !== host && isSupporting(facts, other));
+  const voters = facts.members.voters.length || facts.state.desired.cluster.servers.length;
+  return others.length < quorumOf(voters);
+}
+
+/** Pods outlive a stop of the systemd unit, but not that of a container. A Node that is not Ready runs no job. */
+function endsJobs({ members }: Facts, host: HostFacts, { role }: HostCommand): boolean {
+  if (isHung(host)) return host.node?.ready !== false;
+  return (
+    !host.runsUnderSystemd &&
+    host.service(role)?.state === 'running' &&
+    (members.nodes === null || host.node?.ready === true)
+  );
+}

@@ -1,0 +1,115 @@
+import { PREFIX } from '../../fleet/variables.js';
+import { STATUS } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import type { NameConflict } from '../../state/observation.js';
+import { setHostname } from '../advice/host-commands.js';
+import { type Finding, finding, type HostDetector } from '../finding.js';
+
+// A host that reports the name of another node has either a wrong hostname or a wrong address. The fix for the first
+// would rename a healthy node in the second case, so a command is given only if the machine is known to be another one.
+
+const NODE_NAME = `${PREFIX}node_name`;
+/** Kubernetes accepts no longer name, and a host may report any text. */
+const MAX_NAME_LENGTH = 253;
+
+/** If the host is not the node that it says, a step would change the wrong machine. */
+export const wrongMachine: HostDetector = (facts, host) => {
+  if (host.current === null) return null;
+  const conflict = facts.ties.conflicts.get(host.name);
+  const twin = facts.sameMachineAs(host.host);
+  if (twin !== undefined && conflict?.kind !== 'declared') {
+    const cause = `${host.name} and ${twin.name} are the same machine.`;
+    return { ...finding(cause, 'Correct the wrong ansible_host, or remove the duplicate host.'), others: [twin.name] };
+  }
+  if (conflict === undefined) return null;
+  const shortened = { ...conflict, reported: conflict.reported.slice(0, MAX_NAME_LENGTH) };
+  return { ...describe(facts, host, shortened), others: conflict.other === null ? [] : [conflict.other] };
+};
+
+function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Finding {
+  const { name } = host;
+  const { kind, reported, other, expected } = conflict;
+  const ifRight = `If ${name} really is node ${reported}, set ${NODE_NAME}: ${reported} for it.`;
+  const rename = `${whereToName(host)} ${expected ?? 'a name of its own'}`;
+  switch (kind) {
+    case 'declared': {
+      const owner = other === null ? '' : `, as ${other} is`;
+      const cause = `The inventory declares ${name} as node ${expected}, but the machine at its address is node ${reported}${owner}.`;
+      return isOtherMachine(facts, host, conflict)
+        ? adviseRename(facts, host, cause, expected)
+        : finding(cause, `Correct its ansible_host or ${NODE_NAME}. If both are right, ${rename}.`);
+    }
+    case 'duplicate': {
+      const cause = `${name} reports the node name ${reported}, which belongs to ${other}.`;
+      return isOtherMachine(facts, host, conflict)
+        ? adviseRename(facts, host, cause, expected)
+        : finding(cause, `If both addresses lead to one machine, correct ansible_host. Otherwise, ${rename}.`);
+    }
+    case 'undecided':
+      return finding(
+        `${name} and ${other} both report the node name ${reported}.`,
+        'Check their ansible_host, and give the machine that is not that node a name of its own.',
+      );
+    case 'taken':
+      return finding(
+        `The machine at the address of ${name} reports the node name ${reported}, which seems to belong to ${other}.`,
+        `If their addresses were exchanged, correct ansible_host for both. If the machine is ${name}, ${rename}. ${ifRight}`,
+      );
+    case 'renamed': {
+      const found = adviseRenamed(facts, host, reported, expected);
+      // If the Node works although k3s does not run here, it is on another machine.
+      const isElsewhere = host.runningRole === null && facts.members.nodes?.get(expected ?? '')?.ready === true;
+      if (!isElsewhere && !facts.members.nodes?.has(reported)) return found;
+      return finding(found.cause, `Check its ansible_host. If that is right, ${rename}. ${ifRight}`);
+    }
+    case 'unconfirmed':
+      return finding(
+        `${name} reports the node name ${reported}, but neither its inventory name, its address nor its node password confirms that.`,
+        `${ifRight} Otherwise, ${rename}.`,
+      );
+  }
+}
+
+export function adviseRenamed(facts: Facts, host: HostFacts, reported: string, expected: string | null): Finding {
+  const cause = `${host.name} reports the node name ${reported}, but the cluster has it as ${expected}.`;
+  return adviseRename(facts, host, cause, expected);
+}
+
+/** The name's owner was observed too, and differs from this host in what it runs. */
+function isOtherMachine(facts: Facts, host: HostFacts, { other, reported }: NameConflict): boolean {
+  const owner = facts.host(other ?? '');
+  const role = owner?.runningRole ?? host.runningRole;
+  if (owner?.current?.nodeName !== reported || role === null) return false;
+  // If only this host's k3s works, the Node may be its own after all, at the other's address.
+  if (host.isSteady && !owner.isSteady && owner.node?.ready) return false;
+  const [theirs, own] = [owner, host].map((each) => each.service(role));
+  return theirs?.state !== own?.state || theirs?.instance !== own?.instance;
+}
+
+/** Continues with the name. */
+function whereToName({ name, host, current, runsUnderSystemd, runningRole }: HostFacts): string {
+  if (current?.isNamedByHostname) return `set the hostname of ${name} to`;
+  if (runsUnderSystemd) return `set node-name in the k3s configuration of ${name} to`;
+  const variable = (runningRole ?? host.role) === 'agent' ? 'K3S_AGENT_NODE_NAME' : 'K3S_NODE_NAME';
+  return `recreate the k3s container on ${name}, with ${variable} in ${host.directory}/.env set to`;
+}
+
+function adviseRename(facts: Facts, host: HostFacts, cause: string, expected: string | null): Finding {
+  const own = expected ?? freeName(facts, host);
+  if (own === null || !host.current?.isNamedByHostname) {
+    const restart = host.runsUnderSystemd && host.runningRole !== null ? ', and restart k3s there' : '';
+    return finding(cause, `To correct that, ${whereToName(host)} ${own ?? 'a name of its own'}${restart}.`);
+  }
+  // k3s reads the hostname when it starts. If the Node works, k3s still runs under the old one.
+  const restarts = host.isUp('agent') && !(host.isSteady && facts.members.nodes?.get(own)?.ready);
+  const text = `To ${expected === null ? 'give it a name of its own' : 'give it its name back'}, run:`;
+  return finding(cause, text, setHostname(host, own, restarts), STATUS);
+}
+
+/** The inventory name, if that is a valid hostname which nothing uses. */
+function freeName({ members, hosts }: Facts, { name }: HostFacts): string | null {
+  const own = name.toLowerCase();
+  const isUsed = members.nodes?.has(own) || hosts.some(({ current }) => current?.nodeName === own);
+  return /^[a-z][a-z0-9.-]{0,62}$/.test(own) && !isUsed ? own : null;
+}

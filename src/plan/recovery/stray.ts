@@ -1,0 +1,43 @@
+import { removeRecoveryFiles } from '../../diagnosis/advice/host-commands.js';
+import type { Refusal } from '../../operations/refusal.js';
+import { quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
+import { listNames } from '../../problem.js';
+import type { Facts } from '../../state/facts.js';
+import { listOf, namesOf } from '../../state/host-names.js';
+import { formatTime } from '../../state/recovery-history.js';
+import { isObserved } from '../../state/voters.js';
+
+/**
+ * Some hosts have the file of a recovery that no server confirms. If the recovery was real, the servers hold the old
+ * cluster, and a run must not build on them. If it was a drill, they must not be stopped. Only the operator can tell.
+ */
+export function checkStrayRecoveries(facts: Facts): readonly Refusal[] {
+  const { stray } = facts.members.recoveries;
+  const [newest] = stray;
+  if (newest === undefined) return [];
+  const { id, host: survivor } = newest.record;
+  const holders = facts.hosts.filter(({ name }) =>
+    stray.some(({ holder, record }) => holder === name && record.id === id),
+  );
+  const cause = `${listNames(namesOf(holders))} ${holders.length === 1 ? 'has' : 'have'} the files of a recovery from ${survivor} at ${formatTime(id)}, but no server confirms it.`;
+  const removal: readonly RemedyAction[] = [{ kind: 'manual' }, ...holders.map(removeRecoveryFiles), STATUS];
+  const ifStray = `If they are from a restore drill or another cluster, or the recovered cluster is gone for good, run ${quoteCommands(...holders.map(removeRecoveryFiles))}.`;
+  const refusal = { code: 'stray-recovery', hosts: namesOf(holders) } as const;
+
+  const away = facts.hosts.filter((host) => host.desiredRole === 'server' && !isObserved(host));
+  const holder = holders.find((host) => host.hasEtcdDatastore);
+  if (away.length > 0 && holder === undefined) {
+    const message = `${cause} First bring back ${listOf(away)}, which may hold the recovered cluster. ${ifStray}`;
+    const actions = [...away.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
+    return [{ ...refusal, message, remedy: { actions, fallback: removal } }];
+  }
+  const owner = holder?.name ?? survivor;
+  const isDeclared = facts.host(owner)?.desiredRole === 'server';
+  const ifReal = isDeclared
+    ? 'If the recovery was real, stop k3s on the old servers, and an apply then fences them.'
+    : `If the recovery was real, declare ${owner} as a server, and an apply then fences the old servers.`;
+  const fallback: readonly RemedyAction[] = [
+    isDeclared ? { kind: 'manual' } : { kind: 'declare', host: owner, role: 'server' },
+  ];
+  return [{ ...refusal, message: `${cause} ${ifStray} ${ifReal}`, remedy: { actions: removal, fallback } }];
+}

@@ -1,0 +1,203 @@
+import type { Host } from '../fleet/fleet.js';
+import { holdsServerData } from './host-signs.js';
+import { isNamedLike, NodeEvidence, type NodeLists, WEIGHT } from './node-evidence.js';
+import { type NameConflict, type NodeTies, type ReachedHost, valueOr } from './observation.js';
+import type { ClusterState, DesiredHost } from './state.js';
+
+// When the node name that a host reports may be believed. node-names.ts has the overview.
+
+/** The managed cluster, as found with the names that the hosts report. */
+export interface ManagedCluster extends NodeLists {
+  readonly apiServers: readonly Host[];
+}
+
+/** The names that hosts declare or report, compared with each other and with the evidence. */
+export class Claims {
+  readonly #state: ClusterState;
+  readonly #cluster: ManagedCluster;
+  readonly #evidence: NodeEvidence;
+  readonly #names: NodeTies['names'];
+  readonly #claimants: ReadonlyMap<string | null, readonly DesiredHost[]>;
+
+  constructor(state: ClusterState, cluster: ManagedCluster, names: NodeTies['names']) {
+    this.#state = state;
+    this.#cluster = cluster;
+    this.#evidence = new NodeEvidence(state.desired.hosts, cluster);
+    this.#names = names;
+    this.#claimants = Map.groupBy(state.desired.hosts, (entry) => this.nameOf(entry));
+  }
+
+  nameOf({ host }: DesiredHost): string | null {
+    return this.#names.get(host.name) ?? null;
+  }
+
+  likeliestFor(entry: DesiredHost): string | undefined {
+    return this.#evidence.nodesFor(entry)[0];
+  }
+
+  conflictOf(entry: DesiredHost): NameConflict | null {
+    const reported = this.#observed(entry)?.nodeName ?? null;
+    const declared = entry.host.nodeName;
+    if (reported === null || reported === declared) return null;
+    const conflict = (kind: NameConflict['kind'], other?: DesiredHost): NameConflict => ({
+      kind,
+      reported,
+      other: other?.host.name ?? null,
+      expected: declared ?? this.#unclaimedFor(entry) ?? null,
+    });
+    const others = (this.#claimants.get(reported) ?? []).filter((other) => other !== entry);
+    const isRegistered = this.#evidence.registered.has(reported);
+    if (declared !== null) return isRegistered || others.length > 0 ? conflict('declared', others[0]) : null;
+
+    // New machines often share a default hostname until the playbook has run.
+    const rivals = isRegistered ? others : this.#hasK3s(entry) ? others.filter((other) => this.#hasK3s(other)) : [];
+    const [rival] = rivals.toSorted((a, b) => this.#rank(b, reported) - this.#rank(a, reported));
+    const lead = rival === undefined ? 1 : this.#rank(entry, reported) - this.#rank(rival, reported);
+    if (lead <= 0) return conflict(lead < 0 ? 'duplicate' : 'undecided', rival);
+    if (this.#cluster.nodes === null) {
+      const namesake = this.#findNamesake(entry, reported);
+      return namesake === undefined ? null : conflict('taken', namesake);
+    }
+    if (!isRegistered) return this.#hasLostItsName(entry) ? conflict('renamed') : null;
+
+    const owner = this.#evidence.hostsFor(reported).find((other) => this.#outweighs(other, entry, reported));
+    if (owner !== undefined) return conflict('taken', owner);
+    if (this.#isConfirmed(entry, reported)) return null;
+    return conflict(this.#unclaimedFor(entry) === undefined ? 'unconfirmed' : 'renamed');
+  }
+
+  #observed({ host }: DesiredHost): ReachedHost | null {
+    const observation = this.#state.observed.hosts.get(host.name);
+    return observation?.kind === 'reached' ? observation : null;
+  }
+
+  #hasK3s(entry: DesiredHost): boolean {
+    const services = this.#observed(entry)?.services;
+    return services?.kind !== 'known' || Object.values(services.value).some(({ state }) => state !== 'absent');
+  }
+
+  #hasDatastore(entry: DesiredHost): boolean {
+    const current = this.#observed(entry);
+    return current !== null && holdsServerData(current, false);
+  }
+
+  #servesApi({ host }: DesiredHost): boolean {
+    return this.#cluster.apiServers.some(({ name }) => name === host.name);
+  }
+
+  #isMember(node: string | undefined): boolean {
+    return this.#cluster.all.some(({ nodeName }) => nodeName === node);
+  }
+
+  #hasPassword(entry: DesiredHost, node: string): boolean {
+    const accepts = this.#cluster.nodes?.get(node)?.acceptsPassword;
+    return accepts !== undefined && this.#observed(entry)?.nodePasswords?.some(accepts) === true;
+  }
+
+  /** The Node or member that seems to be this host's, although no host reports its name. */
+  #unclaimedFor(entry: DesiredHost): string | undefined {
+    const isOthers = (node: string): boolean =>
+      this.#evidence.hostsFor(node).some((other) => other !== entry && this.#isSilentOwner(other, node));
+    return this.#evidence.nodesFor(entry).find((node) => !this.#claimants.has(node) && !isOthers(node));
+  }
+
+  #isSilentOwner(entry: DesiredHost, node: string): boolean {
+    return this.nameOf(entry) === null && this.likeliestFor(entry) === node;
+  }
+
+  /** Of two hosts that report one name, the one with the higher rank is its owner. The first sign that differs decides. */
+  #rank(entry: DesiredHost, node: string): number {
+    const weight = this.#evidence.weight(entry, node);
+    const signs = [
+      entry.host.nodeName === node,
+      entry.listedAt === undefined,
+      weight >= WEIGHT.memberAddress,
+      this.#servesApi(entry),
+      this.#unclaimedFor(entry) === undefined,
+      isNamedLike(entry, node),
+      weight >= WEIGHT.nodeAddress,
+      this.#hasPassword(entry, node),
+    ];
+    return signs.reduce((rank, sign) => rank * 2 + Number(sign), 0);
+  }
+
+  /**
+   * In an outage, only the inventory can contradict a host. It does if another host is called by the reported name and
+   * reports a different one, only one of the two has a datastore, and that does not fit their declared roles.
+   */
+  #findNamesake(entry: DesiredHost, node: string): DesiredHost | undefined {
+    if (isNamedLike(entry, node)) return undefined;
+    const isMisplaced = (each: DesiredHost): boolean => this.#hasDatastore(each) !== (each.host.role === 'server');
+    const other = this.#state.desired.hosts.find((each) => isNamedLike(each, node) && this.nameOf(each) !== null);
+    return other !== undefined &&
+      [entry, other].some(isMisplaced) &&
+      this.#hasDatastore(entry) !== this.#hasDatastore(other)
+      ? other
+      : undefined;
+  }
+
+  /**
+   * A server keeps its member name when its hostname changes. It would then look like a stranger with a stale datastore,
+   * which an apply sets aside. If it serves the API, the member list itself is distrusted instead. Any other node runs
+   * under its old name until it restarts, so a drain would miss its pods.
+   */
+  #hasLostItsName(entry: DesiredHost): boolean {
+    const own = this.#unclaimedFor(entry);
+    if (own === undefined) return false;
+    if (!this.#isMember(own)) return this.#hasK3s(entry) && this.#cluster.nodes?.get(own)?.ready === true;
+    return !this.#servesApi(entry) && (this.#hasDatastore(entry) || isNamedLike(entry, own));
+  }
+
+  /** Whether the name that `entry` reports is more likely that of `other`, which does not report it. */
+  #outweighs(other: DesiredHost, entry: DesiredHost, node: string): boolean {
+    if (other === entry || this.nameOf(other) === node) return false;
+    const [own, theirs] = [this.#evidence.weight(entry, node), this.#evidence.weight(other, node)];
+    // A replacement may take over the name of a machine that is gone.
+    if (other.leaving && this.nameOf(other) === null)
+      return theirs > own && this.#cluster.nodes?.get(node)?.ready === true;
+    // A clone has the node password too, so it can write its own address to the Node of a host that sleeps.
+    if (this.#isSilentOwner(other, node)) return own < WEIGHT.memberAddress;
+    if (theirs <= own || isNamedLike(entry, node)) return false;
+    // Some inventories number their hosts differently from the hostnames, so a name alone proves little.
+    return theirs > WEIGHT.name || this.#mayChange(entry, node);
+  }
+
+  #isConfirmed(entry: DesiredHost, node: string): boolean {
+    const weight = this.#evidence.weight(entry, node);
+    if (isNamedLike(entry, node) || weight >= WEIGHT.memberAddress) return true;
+    if (this.#isMember(node)) {
+      if (this.#servesApi(entry)) return true;
+      // Whatever an agent shows, it may have copied from a server.
+      const isServer = [entry.host.role, entry.before?.role].includes('server') || this.#hasDatastore(entry);
+      if (!isServer) return false;
+    }
+    if (weight >= WEIGHT.nodeAddress) return true;
+    if (this.#unclaimedFor(entry) !== undefined) return false;
+    return !this.#mayChange(entry, node) || this.#hasPassword(entry, node) || this.#isLeftOver(node);
+  }
+
+  /**
+   * A reinstalled machine on a mesh has no known address and a new password. Its name is still certain if every other
+   * host is accounted for, and no machine outside the inventory can be using the name.
+   */
+  #isLeftOver(node: string): boolean {
+    const silent = this.#claimants.get(null) ?? [];
+    const inferred = silent.map((entry) => this.likeliestFor(entry));
+    if (inferred.includes(undefined)) return false;
+    const isTied = (name: string): boolean => this.#claimants.has(name) || inferred.includes(name);
+    return this.#cluster.nodes?.get(node)?.ready !== true || [...this.#evidence.registered].every(isTied);
+  }
+
+  /** No step uses the name of a node that works in its declared role, unless the run restarts nodes. */
+  #mayChange(entry: DesiredHost, node: string): boolean {
+    const { host, leaving } = entry;
+    const { intent } = this.#state;
+    const service = valueOr(this.#observed(entry)?.services ?? UNOBSERVED, null)?.[host.role];
+    const works = service?.state === 'running' && this.#cluster.nodes?.get(node)?.ready === true;
+    const hasRole = this.#isMember(node) === (host.role === 'server');
+    const restarts = intent.rollout || (intent.maintenance !== undefined && (intent.host ?? host.name) === host.name);
+    return leaving || restarts || !works || !hasRole;
+  }
+}
+
+const UNOBSERVED = { kind: 'unknown', why: 'the host was not reached' } as const;

@@ -1,0 +1,149 @@
+import { describe, expect, test } from 'vitest';
+import * as events from './events.js';
+import { quiesce, type State, votersOf, withMachine } from './fleet.js';
+import { withRoles } from './history.js';
+import { followAdvice } from './operator.js';
+import { defectsOf } from './oracles.js';
+import { worldOf } from './sequences.js';
+import type { World } from './world.js';
+import * as wrong from './wrong-hosts.js';
+
+// Fixed sequences with hosts whose answers are wrong. The oracles judge every command and every remedy.
+
+const APPLY = { kind: 'apply' } as const;
+const voters = ({ state }: World) => votersOf(state, 0).map(({ host }) => host);
+const asleep = (state: State, name: string) => withMachine(state, name, { at: 'cut' });
+const declare = (world: World, roles: Parameters<typeof withRoles>[1]) =>
+  world.commit(withRoles(world.inventory, roles));
+
+type Fault = (state: State, inventory: events.Inventory) => State;
+
+describe.each([
+  ['under systemd', true],
+  ['in containers', false],
+])('%s', (_, systemd) => {
+  test.each<[string, Fault, string, string]>([
+    ["an agent has a server's hostname", (state) => wrong.cloneHostname(state, 'n4', 'n3'), 'unknown-node', 'n4 n3'],
+    ["an agent has another's hostname", (state) => wrong.cloneHostname(state, 'n4', 'n5'), 'unknown-node', 'n4 n5'],
+    ["a server has another's hostname", (state) => wrong.cloneHostname(state, 'n2', 'n3'), 'unknown-node', 'n2 n3'],
+    [
+      'an agent has the hostname of a sleeping server',
+      (state) => asleep(wrong.cloneHostname(state, 'n4', 'n3'), 'n3'),
+      'unknown-node',
+      'n4 n3',
+    ],
+    ['a stopped server is renamed', (state) => wrong.rename(events.stop(state, 'n3'), 'n3'), 'unknown-node', 'n3'],
+    [
+      'a server and an agent exchange addresses',
+      (state) => wrong.exchangeAddresses(state, 'n3', 'n4'),
+      'unknown-node',
+      'n3 n4',
+    ],
+    [
+      'an agent has the record of a drill',
+      (state, inventory) => wrong.restoreDrill(state, 'n4', inventory, false),
+      'stray-recovery',
+      'n4',
+    ],
+    [
+      'an agent still runs a drill',
+      (state, inventory) => wrong.restoreDrill(state, 'n4', inventory, true),
+      'stray-recovery',
+      'n4',
+    ],
+    [
+      'an agent has a record without an identity',
+      (state) => wrong.leaveForeignFiles(state, 'n4', false),
+      'stray-recovery',
+      'n4',
+    ],
+  ])('nothing changes if %s, and the advice repairs it', async (_, fault, code, hosts) => {
+    const world = worldOf('SSSAA', { systemd });
+    world.state = quiesce(fault(world.state, world.inventory));
+    const before = world.state;
+    const { plan } = await world.run({ ...APPLY, forceUnreachable: true });
+    expect(plan.refusals[0]).toMatchObject({ code, hosts: hosts.split(' ') });
+    expect(world.state).toEqual(before);
+    expect((await world.status()).problems).toContainEqual(expect.objectContaining({ code, hosts: hosts.split(' ') }));
+    await followAdvice(world);
+    expect(defectsOf(world.state, { servers: ['n1', 'n2', 'n3'], agents: ['n4', 'n5'] })).toEqual([]);
+  });
+
+  test('promoting the machine of a drill does not replace the cluster', async () => {
+    const world = worldOf('SSSAA', { systemd });
+    world.state = wrong.restoreDrill(world.state, 'n4', world.inventory, true);
+    await declare(world, { n3: 'agent', n4: 'server' });
+    expect((await world.run(APPLY)).plan.refusals).toMatchObject([{ code: 'stray-recovery' }]);
+    await followAdvice(world);
+    expect(voters(world)).toEqual(['n1', 'n2', 'n4']);
+  });
+
+  test("an agent with another cluster's files is no obstacle, and can be promoted", async () => {
+    const world = worldOf('SSSA', { systemd });
+    world.state = wrong.leaveForeignMarker(wrong.leaveForeignFiles(world.state, 'n4', true), 'n4');
+    expect((await world.status()).healthy).toBe(true);
+    await declare(world, { n3: 'agent', n4: 'server' });
+    expect((await world.run(APPLY)).succeeded, world.story.join('\n')).toBe(true);
+  });
+
+  test('an old image of the first server does not replace the stopped servers that joined later', async () => {
+    const world = worldOf('SAA', { systemd });
+    await declare(world, { n2: 'server', n3: 'server' });
+    await world.run(APPLY);
+    world.state = wrong.restoreImage(events.stop(events.stop(world.state, 'n2'), 'n3'), 'n1', world.image);
+    expect((await world.run(APPLY)).plan.refusals).toMatchObject([{ code: 'two-identities' }]);
+    await followAdvice(world);
+    expect(defectsOf(world.state, world.inventory)).toEqual([]);
+  });
+
+  test('force-unreachable keeps a member while its replacement is unreachable too', async () => {
+    const world = worldOf('SSSAA', { systemd });
+    world.state = asleep(events.powerOff(world.state, 'n3'), 'n4');
+    await declare(world, { n3: 'nobody', n4: 'server' });
+    const { plan } = await world.run({ ...APPLY, forceUnreachable: true });
+    expect(plan.refusals).toContainEqual(
+      expect.objectContaining({ message: expect.stringContaining('n3 stays in etcd') }),
+    );
+    expect(voters(world)).toEqual(['n1', 'n2', 'n3']);
+    world.state = events.reconnect(world.state, 'n4');
+    expect((await world.run({ ...APPLY, forceUnreachable: true })).succeeded).toBe(true);
+    expect(voters(world)).toEqual(['n1', 'n2', 'n4']);
+  });
+});
+
+test('the command for a cloned hostname renames the clone, and none is given while the owner cannot be seen', async () => {
+  const world = worldOf('SSSAA');
+  world.state = wrong.cloneHostname(world.state, 'n4', 'n3');
+  const commands = async () =>
+    (await world.status()).problems.filter(({ code }) => code === 'unknown-node').flatMap((each) => each.commands);
+  expect((await commands())[0]).toEqual({
+    host: 'n4',
+    command: 'hostnamectl set-hostname n4 && systemctl restart --no-block k3s-agent.service',
+  });
+  world.state = asleep(world.state, 'n3');
+  expect(await commands()).toEqual([]);
+});
+
+test('a server that is reinstalled under its old name rejoins', async () => {
+  const world = worldOf('SSSA');
+  world.state = events.wipe(world.state, 'n3');
+  await followAdvice(world);
+  expect(world.story.join('\n')).not.toContain('unknown-node');
+  expect(voters(world).toSorted()).toEqual(['n1', 'n2', 'n3']);
+});
+
+test('an agent next to an unhealthy voter is stopped before another server joins', async () => {
+  const world = worldOf('SSSAA', { systemd: true });
+  await declare(world, { n4: 'server', n5: 'server' });
+  world.state = withMachine(world.state, 'n3', { server: 'loops', crashes: 'server', agent: 'runs' });
+  const { plan } = await world.run(APPLY);
+  expect(world.story.join('\n')).toContain('stop-service n3');
+  expect(plan.refusals.map(({ message }) => message).join()).not.toContain('runs as an agent');
+});
+
+test('a stopped former server without an agent container is not told to start one', async () => {
+  const world = worldOf('SSSAA');
+  world.state = withMachine(world.state, 'n4', { agent: 'absent', server: 'off' });
+  const { problems } = await world.status();
+  expect(problems[0]).toMatchObject({ code: 'not-running', hosts: ['n4'], remedy: { actions: [{ kind: 'apply' }] } });
+});

@@ -65,6 +65,11 @@ export interface Plan {
   readonly clusters: readonly ClusterPlan[];
 }
 
+/** Whether the steps start servers while the API is down. What follows can be planned only once it responds. */
+export function restoresApi({ steps }: Pick<ClusterPlan, 'steps'>): boolean {
+  return steps.some((step) => step.action === 'start-service' && step.role === 'server' && step.voters === null);
+}
+
 /** No real change needs this many steps. Exceeding the limit means that the planner and `predict` disagree. */
 const MAX_STEPS_PER_HOST = 60;
 

@@ -60,8 +60,11 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     return { nodes: known(new Map(members.nodes).set(nodeName, { ...(host.node ?? PLAIN_NODE), ...change })) };
   };
   // Keep the only server's observation, because that server restarts with the same cluster state.
+  const servesSqlite = members.isSqlite && members.apiServers.some(({ name }) => name === host.name);
   const withoutHost = (from: Observation['servers']): Observation['servers'] =>
-    from.size === 1 && members.identity !== null ? from : new Map([...from].filter(([name]) => name !== host.name));
+    (from.size === 1 || servesSqlite) && members.identity !== null
+      ? from
+      : new Map([...from].filter(([name]) => name !== host.name));
   /** The observations once this host serves the API with the given members. */
   const serving = (all: readonly Member[]): Observation['servers'] => {
     const response = { members: known(all), ...node({ ready: true, isVoter: true, hasServerMetadata: true }) };

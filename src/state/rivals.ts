@@ -1,8 +1,10 @@
+import type { Host } from '../fleet/fleet.js';
 import { haveDifferentCas } from './authority.js';
 import { declaredServers } from './host-index.js';
 import { namesOf } from './host-names.js';
 import { type ReachedHost, valueOr } from './observation.js';
-import type { ClusterState } from './state.js';
+import { recoveryFilesOf } from './recovery-history.js';
+import type { ClusterState, DesiredHost } from './state.js';
 
 // Until the hosts have recorded the cluster identity, no file says which datastore is the cluster's. The cluster that
 // responds, or has the most servers, may be one that a playbook bootstrapped by accident. What does tell two clusters
@@ -106,21 +108,31 @@ export function unlistedHolders(
     clusterId === null
       ? serverCa !== undefined && own.some((each) => each.serverCa === serverCa)
       : responses.some(({ identity }) => valueOr(identity, null) === clusterId);
-  const declared = declaredServers(desired.hosts).map(({ host }) => host);
-  const unlisted = declared.filter(({ name, nodeName, address }) => {
-    const isListed = members.some((member) => member.nodeName === nodeName || member.addresses.includes(address));
-    return !isListed && !servers.includes(name) && !isExempt(name);
-  });
-  const holders = unlisted.filter(({ name }) => {
+  const unlisted = (entries: readonly DesiredHost[]): readonly Host[] =>
+    entries
+      .map(({ host }) => host)
+      .filter(({ name, nodeName, address }) => {
+        const isListed = members.some((member) => member.nodeName === nodeName || member.addresses.includes(address));
+        return !isListed && !servers.includes(name) && !isExempt(name);
+      });
+  const isHolder = ({ name }: Host): boolean => {
     const host = observed.hosts.get(name);
     return (
       host?.kind === 'reached' && holdsDatastore(host) && (host.roleFile ?? 'server') === 'server' && isOfCluster(host)
     );
-  });
-  if (declared.some(({ name }) => servers.includes(name)))
+  };
+  const declared = declaredServers(desired.hosts);
+  if (declared.some(({ host }) => servers.includes(host.name))) {
+    const holders = unlisted(declared).filter(isHolder);
     return holders.length < members.length ? [] : namesOf(holders);
+  }
+  // The demotion of the real server may be committed too.
+  const holders = unlisted(members.length === 1 ? desired.hosts : declared).filter(isHolder);
+  // The record of a recovery explains why its survivor is the only member.
+  const isRecovered = own.some((host) => recoveryFilesOf(host).record !== null);
+  if (holders.length > 0 || members.length !== 1 || isRecovered) return namesOf(holders);
   // A snapshot that was restored on an agent has one member, and still has the Nodes of the servers, which may be away.
   const nodes = responses.map((each) => valueOr(each.nodes, null)).find((each) => each !== null);
-  const former = unlisted.filter(({ name, nodeName }) => nodes?.get(nodeName ?? name)?.hasServerMetadata);
-  return namesOf(holders.length === 0 && members.length === 1 && former.length > 1 ? former : holders);
+  const former = unlisted(declared).filter(({ name, nodeName }) => nodes?.get(nodeName ?? name)?.hasServerMetadata);
+  return former.length > 1 ? namesOf(former) : [];
 }

@@ -141,6 +141,7 @@ class Operator {
       if (advice.code !== 'stray-recovery' && actions.some(({ kind }) => kind === 'remove-files'))
         return this.#recognisesForeignHosts(actions);
       if (advice.code === 'two-identities') return this.#chooseCluster(advice);
+      if (advice.message.includes('Add its servers to the inventory')) return this.#declareVoters();
       if (advice.code === 'stray-recovery') return this.#recognisesStrayFiles(advice);
       const isAboutNames = advice.code === 'unknown-node' || /hostname changed/.test(advice.message);
       return isAboutNames ? this.#correctNames(advice) : this.#recognisesDatastores(actions);
@@ -152,7 +153,13 @@ class Operator {
       if (machineOf(state, host).at !== 'dead') this.#poweredOff.add(host);
       return this.#change(`power-off ${host}`, powerOff(state, host));
     },
-    install: ({ host }) => this.#change(`install ${host}`, playbook(this.#world.state, this.#world.inventory, [host])),
+    install: ({ host }) => {
+      const { state, inventory } = this.#world;
+      // The playbook connects to the same addresses as fleet-role.
+      const at = (names: readonly string[]) => names.map((name) => machineAt(state, name));
+      const reached = { servers: at(inventory.servers), agents: at(inventory.agents) };
+      return this.#change(`install ${host}`, playbook(state, reached, at([host])));
+    },
     declare: (_action, { actions }) =>
       this.#declare(
         Object.fromEntries(actions.flatMap((each) => (each.kind === 'declare' ? [[each.host, each.role]] : []))),
@@ -251,6 +258,12 @@ class Operator {
     return wrong.length > 0 && this.#change(`restore the hostname of ${wrong}`, wrong.reduce(restore, state));
   }
 
+  /** The operator knows where the cluster runs, even if an edit has deleted those hosts. */
+  #declareVoters(): Promise<boolean> {
+    const voters = votersOf(this.#world.state, 0);
+    return this.#declare(Object.fromEntries(voters.map(({ host }) => [host, 'server'])));
+  }
+
   /** The operator knows which machines came from another cluster. */
   #recognisesForeignHosts(actions: readonly RemedyAction[]): boolean {
     const { state } = this.#world;
@@ -264,7 +277,8 @@ class Operator {
     const { state, inventory } = this.#world;
     const files = hosts.map((host) => machineOf(state, machineAt(state, host)));
     const isDrill = files.some(({ record, marker }) => [record, marker].some((each) => each?.snapshot === DRILL));
-    return isDrill || !hasData(state) || hasData(state, { ...inventory, agents: [] });
+    const wasReset = files.some(({ record }) => record != null);
+    return isDrill || !wasReset || !hasData(state) || hasData(state, { ...inventory, agents: [] });
   }
 
   /** The operator knows whether the hosts that the advice would make servers again have the cluster's data. */

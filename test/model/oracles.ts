@@ -1,5 +1,5 @@
 import type { Step } from '../../src/operations/step.js';
-import type { ClusterPlan } from '../../src/plan/plan.js';
+import { type ClusterPlan, restoresApi } from '../../src/plan/plan.js';
 import type { Inventory } from './events.js';
 import {
   hasKubelet,
@@ -153,10 +153,12 @@ const DISRUPTIVE = ['drain', 'stop-service', 'restart-service', 'remove-member',
 
 /**
  * Throws if a run disrupts a host although its dry run, from the same state, was blocked or refused and did not announce
- * that. A dry run announces that the apply waits for a refusal to clear, and which hosts a failed check is waived for.
+ * that. A dry run announces that the apply waits for a refusal to clear or continues once the API is back, and which
+ * hosts a failed check is waived for.
  */
-export function checkAnnounced({ preflight, refusals, steps }: ClusterPlan, effects: readonly Effect[]): void {
-  if (refusals.length === 0 || refusals.some(({ retryable }) => retryable)) return;
+export function checkAnnounced(dryRun: ClusterPlan, effects: readonly Effect[]): void {
+  const { preflight, refusals, steps } = dryRun;
+  if (refusals.length === 0 || refusals.some(({ retryable }) => retryable) || restoresApi(dryRun)) return;
   const isBlocked = preflight.results.some(({ effect }) => effect === 'blocks');
   const announced = isBlocked ? (preflight.waivedFor ?? []) : steps.map(({ host }) => host);
   const other = effects.find(({ step }) => DISRUPTIVE.includes(step.action) && !announced.includes(step.host));

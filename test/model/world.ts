@@ -172,7 +172,7 @@ export class World {
   }
 
   #unreported(plan: ClusterPlan, { servers, agents }: Inventory): readonly string[] {
-    const isSkipped = (name: string) => mayBeSkipped(this.state, name) && isNoted(plan, name);
+    const isSkipped = (name: string) => mayBeSkipped(this.state, machineAt(this.state, name)) && isNoted(plan, name);
     return this.#defects({ servers, agents: agents.filter((name) => !isSkipped(name)) });
   }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import * as events from './events.js';
-import { quiesce, type State, votersOf, withMachine } from './fleet.js';
+import { quiesce, type State, start, votersOf, withMachine } from './fleet.js';
 import { withRoles } from './history.js';
 import { followAdvice } from './operator.js';
 import { defectsOf } from './oracles.js';
@@ -141,9 +141,39 @@ test('an agent next to an unhealthy voter is stopped before another server joins
   expect(plan.refusals.map(({ message }) => message).join()).not.toContain('runs as an agent');
 });
 
-test('a stopped former server without an agent container is not told to start one', async () => {
-  const world = worldOf('SSSAA');
+test('a former server without an agent container is not told to start one', async () => {
+  const world = worldOf('SSSAA', { systemd: false });
   world.state = withMachine(world.state, 'n4', { agent: 'absent', server: 'off' });
   const { problems } = await world.status();
   expect(problems[0]).toMatchObject({ code: 'not-running', hosts: ['n4'], remedy: { actions: [{ kind: 'apply' }] } });
+});
+
+test('a record that names a healthy server as its survivor is no reason to stop the others', async () => {
+  const world = worldOf('SSSA');
+  const { record } = wrong.restoreDrill(world.state, 'n4', world.inventory, false).machines.n4;
+  world.state = withMachine(world.state, 'n4', { record: { ...record, host: 'n2' } });
+  const [refusal] = (await world.run(APPLY)).plan.refusals;
+  expect(refusal.message).toMatch(/rm -f recovered" on n4\.$/);
+});
+
+test('a drill on an agent does not replace a stopped server whose demotion is committed', async () => {
+  const world = worldOf('SAA');
+  world.state = wrong.restoreDrill(events.stop(world.state, 'n1'), 'n2', world.inventory, true);
+  world.state = withMachine(world.state, 'n2', { record: null });
+  await declare(world, { n1: 'agent', n3: 'server' });
+  expect((await world.run(APPLY)).plan.refusals).toMatchObject([{ code: 'two-identities' }]);
+});
+
+test("a reinstalled server with another cluster's identity does not rule out the survivor", async () => {
+  const world = worldOf('SSSA', { systemd: true });
+  world.state = wrong.leaveForeignFiles(events.powerOff(events.wipe(world.state, 'n1'), 'n2'), 'n1', true);
+  await followAdvice(world);
+  expect(world.story).toContain('remove-files n1');
+});
+
+test('the dry run of a migration from SQLite keeps the Nodes while another server waits to join', async () => {
+  const world = worldOf('SAA-', { sqlite: true, systemd: false });
+  await declare(world, { n3: 'server', n4: 'server' });
+  world.state = start(world.state, 'n4', 'server');
+  expect((await world.run(APPLY)).succeeded, world.story.join('\n')).toBe(true);
 });

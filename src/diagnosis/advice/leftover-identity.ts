@@ -1,14 +1,14 @@
 import { type Advice, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
-import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
 import { listOf } from '../../state/host-names.js';
 import { removeIdentity } from './host-commands.js';
 
 /**
- * A host's record of the cluster identity outlives its datastore, and an uninstall of k3s. If no datastore has the recorded
- * identity, either that cluster was lost and `advice` holds, or the host came from another cluster. Only the operator
+ * A host's record of the cluster identity outlives its datastore, and an uninstall of k3s. If none of the `hosts` that have
+ * recorded one has a datastore, either that cluster was lost and `advice` holds, or the host came from another cluster. Only the operator
  * knows which, and the harmless reading comes first.
  */
-export function unlessLeftOver({ hosts }: Facts, advice: Advice): Advice {
+export function unlessLeftOver(hosts: readonly HostFacts[], advice: Advice): Advice {
   const recorders = hosts.filter(({ current }) => current?.clusterId != null);
   if (recorders.length === 0 || recorders.some((host) => host.hasServerData)) return advice;
   const removals = recorders.map(removeIdentity);

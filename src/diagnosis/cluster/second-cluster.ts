@@ -1,6 +1,7 @@
-import { APPLY, advise, rejoin, STATUS } from '../../operations/remedy.js';
+import { type Advice, APPLY, advise, rejoin, STATUS, withFallback } from '../../operations/remedy.js';
 import { haveDifferentCas } from '../../state/authority.js';
 import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
 import { rejoinTarget } from '../../state/run.js';
 import { stopServer } from '../advice/host-commands.js';
@@ -39,6 +40,16 @@ function describeRivals({ members, hosts }: Facts): string {
   return `one responds on ${namesOf(responding).join(' and ')}, but ${evidence}`;
 }
 
+/** Nothing can be stopped on rivals that are away or empty. Declaring the host that responds is then how to choose it. */
+function adviseChoice({ members, hosts }: Facts, responding: readonly HostFacts[]): Advice {
+  const hasRivalData = hosts.some((host) => members.rivalServers.includes(host.name) && host.hasServerData);
+  if (hasRivalData || responding.length === 0 || responding.some(({ desiredRole }) => desiredRole === 'server'))
+    return advise(CHOOSE);
+  const declarations = responding.map(({ name }) => ({ kind: 'declare', host: name, role: 'server' }) as const);
+  const text = `${CHOOSE} To keep the one on ${listOf(responding)}, declare that host as a server.`;
+  return withFallback(advise(text), ...declarations);
+}
+
 function describe(facts: Facts): Finding {
   const { members, state, hosts } = facts;
   const { name } = state.desired.cluster;
@@ -54,7 +65,10 @@ function describe(facts: Facts): Finding {
     );
   }
   if (members.rivalServers.length > 0)
-    return finding(`fleet-role cannot determine which cluster is ${name}: ${describeRivals(facts)}.`, CHOOSE);
+    return {
+      cause: `fleet-role cannot determine which cluster is ${name}: ${describeRivals(facts)}.`,
+      fix: adviseChoice(facts, foreign),
+    };
   const cause = `fleet-role cannot determine which cluster is ${name}, because its servers disagree on the cluster identity or members (${groups}).`;
   const recorded = new Set(hosts.flatMap(({ current }) => current?.clusterId ?? []));
   // A server whose demotion is pending has a record too.
@@ -72,7 +86,7 @@ function describe(facts: Facts): Finding {
       return finding(cause, fix, ...wrong.map(stopServer), { kind: 'manual' }, STATUS);
     }
     const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down:`;
-    return { cause, fix: unlessLeftOver(facts, advise(fix, ...wrong.map(stopServer), STATUS)) };
+    return { cause, fix: unlessLeftOver(facts.hosts, advise(fix, ...wrong.map(stopServer), STATUS)) };
   }
   return foreign.every((host) => host.name === rejoinTarget(state.intent))
     ? finding(
@@ -80,5 +94,5 @@ function describe(facts: Facts): Finding {
         'Leave it running, and run:',
         STATUS,
       )
-    : { cause, fix: unlessLeftOver(facts, advise(CHOOSE)) };
+    : { cause, fix: unlessLeftOver(facts.hosts, advise(CHOOSE)) };
 }

@@ -50,8 +50,9 @@ function refuse(
 }
 
 /** The identity that the survivor differs from may itself be the wrong one. */
-function refuseForeign(facts: Facts, { name }: HostFacts, text: string): readonly Refusal[] {
-  return [{ code: 'unusable-survivor', hosts: [name], ...inline(unlessLeftOver(facts, advise(text))) }];
+/** The `witnesses` are the hosts whose recorded identity may speak against the survivor. */
+function refuseForeign(witnesses: readonly HostFacts[], { name }: HostFacts, text: string): readonly Refusal[] {
+  return [{ code: 'unusable-survivor', hosts: [name], ...inline(unlessLeftOver(witnesses, advise(text))) }];
 }
 
 function orElse(refusals: readonly Refusal[], ...fallback: readonly RemedyAction[]): readonly Refusal[] {
@@ -133,7 +134,7 @@ const checkNoQuorum: Check = (facts, survivor, { evidence }) => {
     const stops =
       old.length > 0 ? old.map(stopServer) : detectInCluster('second-cluster', facts).flatMap(({ fix }) => fix.shown);
     const advice = advise(stops.length > 0 ? `${message} To stop them and take its API down, run:` : message, ...stops);
-    return [{ code: 'two-identities', hosts: namesOf(foreign), ...inline(unlessLeftOver(facts, advice)) }];
+    return [{ code: 'two-identities', hosts: namesOf(foreign), ...inline(unlessLeftOver(facts.hosts, advice)) }];
   }
   // A restore is the remedy for a CORRUPT alarm, but not for NOSPACE.
   const healthy = hosts.filter((host) => {
@@ -223,7 +224,7 @@ const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
   const fix = 'Check its address in the inventory, or choose another server.';
   if (differs(current?.clusterId, identities))
     return refuseForeign(
-      facts,
+      others.filter(mayBeServer),
       survivor,
       `${name} belongs to another cluster: the other servers have recorded a different identity. ${fix}`,
     );
@@ -266,7 +267,7 @@ const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
         `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. fleet-role status shows the newest snapshot.`,
       );
     const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${optionValue('snapshot', 'FILE')}.`;
-    return source === 'intact' ? refuseForeign(facts, survivor, message) : refuseAs('unusable-survivor', message);
+    return source === 'intact' ? refuseForeign(facts.hosts, survivor, message) : refuseAs('unusable-survivor', message);
   }
   if (token !== 'matches') {
     const cause =

@@ -3,6 +3,7 @@ import type { Refusal } from '../../operations/refusal.js';
 import { quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { listNames } from '../../problem.js';
 import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
 import { formatTime } from '../../state/recovery-history.js';
 import { isObserved } from '../../state/voters.js';
@@ -31,13 +32,29 @@ export function checkStrayRecoveries(facts: Facts): readonly Refusal[] {
     const actions = [...away.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
     return [{ ...refusal, message, remedy: { actions, fallback: removal } }];
   }
-  const owner = holder?.name ?? survivor;
-  const isDeclared = facts.host(owner)?.desiredRole === 'server';
-  const ifReal = isDeclared
-    ? 'If the recovery was real, stop k3s on the old servers, and an apply then fences them.'
-    : `If the recovery was real, declare ${owner} as a server, and an apply then fences the old servers.`;
-  const fallback: readonly RemedyAction[] = [
-    isDeclared ? { kind: 'manual' } : { kind: 'declare', host: owner, role: 'server' },
-  ];
-  return [{ ...refusal, message: `${cause} ${ifStray} ${ifReal}`, remedy: { actions: removal, fallback } }];
+  const ifReal = adviseIfReal(facts, holder, survivor);
+  const message = [cause, ifStray, ...(ifReal === null ? [] : [ifReal.text])].join(' ');
+  return [{ ...refusal, message, remedy: { actions: removal, ...(ifReal && { fallback: ifReal.actions }) } }];
+}
+
+/** `holder` has both the files and a datastore. Null if the recovered cluster cannot exist, since its survivor lacks them. */
+function adviseIfReal(
+  facts: Facts,
+  holder: HostFacts | undefined,
+  survivor: string,
+): { readonly text: string; readonly actions: readonly RemedyAction[] } | null {
+  const owner = holder ?? facts.host(survivor);
+  if (holder === undefined && owner !== undefined && isObserved(owner)) return null;
+  const name = owner?.name ?? survivor;
+  if (owner?.desiredRole !== 'server')
+    return {
+      text: `If the recovery was real, declare ${name} as a server, and an apply then fences the old servers.`,
+      actions: [{ kind: 'declare', host: name, role: 'server' }],
+    };
+  const old = facts.hosts.filter((host) => host !== owner && host.isUp('server'));
+  if (old.length === 0) return null;
+  return {
+    text: `Only if ${name} has the data to keep, stop k3s on ${listOf(old)}, which takes their API down. An apply then fences them.`,
+    actions: [{ kind: 'manual' }],
+  };
 }

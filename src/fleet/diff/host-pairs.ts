@@ -10,9 +10,13 @@ type Key = (host: Host) => string | null;
  * The host's `fleet_role_previous_name`, if it counts for this edit. A line that is left from an earlier edit counts only
  * if it keeps the host under its name, because that reading changes no role.
  */
-export function previousNameOf(base: Cluster, { name, previousName }: Host): string | null {
+export function previousNameOf(base: Cluster, host: Host): string | null {
+  const { name, previousName } = host;
   if (previousName === undefined || previousName === name) return previousName ?? null;
-  const isLeftOver = base.hosts.some((host) => host.name === name && host.previousName === previousName);
+  // The line stays with the inventory name, or with the machine if the host is renamed again.
+  const isSame = (old: Host): boolean =>
+    old.name === name || (old.name !== previousName && projectOf(old) === projectOf(host));
+  const isLeftOver = base.hosts.some((old) => old.previousName === previousName && isSame(old));
   return isLeftOver ? null : previousName;
 }
 

@@ -1,14 +1,34 @@
 import { listNames, type Problem } from '../../problem.js';
-import type { Cluster } from '../fleet.js';
+import type { Cluster, Host } from '../fleet.js';
 import { PREVIOUS_NAME } from '../variables.js';
 import type { HostPairs } from './causes.js';
 import { previousNameOf, projectOf } from './host-pairs.js';
+
+/** Why it is unclear which host of the base a machine was; null if that is clear. */
+export function renumberingProblem(base: Cluster, head: Cluster, pairs: HostPairs): Problem | null {
+  return contradiction(base, head) ?? reusedAddress(base, head, pairs);
+}
+
+/** Several hosts claim to have been one host. That decides nothing if it keeps both its name and its address. */
+function contradiction(base: Cluster, head: Cluster): Problem | null {
+  for (const [name, claimants] of Map.groupBy(head.hosts, (host) => previousNameOf(base, host))) {
+    const former = claimants.length > 1 ? base.hosts.find((host) => host.name === name) : undefined;
+    const other = claimants.find((host) => host.name !== name);
+    if (former === undefined || other === undefined) continue;
+    if (head.hosts.some((host) => host.name === name && projectOf(host) === projectOf(former))) continue;
+    const hosts = claimants.map((host) => host.name);
+    const message = `${PREVIOUS_NAME} is ${name} for more than one host (${listNames(hosts)}), but only one machine had that name. Set it to the name that each machine had before this edit.`;
+    const { file, line } = other.sources.get(PREVIOUS_NAME) ?? other.location;
+    return { code: 'address-reused', message, file, line, hosts };
+  }
+  return null;
+}
 
 /**
  * An edit gives a host the former address of another that is still listed. Either the machines got new addresses, or
  * they kept them and got new names. The second reading moves roles between machines, so it must not be a guess.
  */
-export function renumberingProblem(base: Cluster, head: Cluster, pairs: HostPairs): Problem | null {
+function reusedAddress(base: Cluster, head: Cluster, pairs: HostPairs): Problem | null {
   const listed = new Map(head.hosts.map((host) => [host.name, host]));
   const takers = head.hosts.flatMap((host) => {
     const former = pairs.get(host.name);
@@ -21,19 +41,37 @@ export function renumberingProblem(base: Cluster, head: Cluster, pairs: HostPair
   });
   const [first] = takers;
   if (first === undefined) return null;
-  const { host, former } = first;
-  const more =
-    takers.length === 1
-      ? ''
-      : `, as ${takers.length === 2 ? 'does' : 'do'} ${listNames(takers.slice(1).map((each) => each.host.name))}`;
-  const readings = (describe: (taker: (typeof takers)[number]) => string): string => listNames(takers.map(describe));
-  const changesRoles = takers.some((each) => each.host.role !== each.former.role);
+  const addresses = takers.map(
+    ({ host, former }, index) =>
+      `${host.name} ${index === 0 ? 'has the former address' : 'that'} of ${former.name} (${former.connection.host})`,
+  );
+  const oldNames = takers.map(({ host, former }) => `${former.name} for ${host.name}`);
+  const changesRoles = takers.some(({ host, former }) => host.role !== former.role);
+  const hosts = [...new Set(takers.flatMap(({ host, former }) => [host.name, former.name]))];
   const message = [
-    `${host.name} takes the former address of another listed host (${former.name}, ${former.connection.host})${more}.`,
-    `If the machines got new addresses and only need new connection settings, set ${PREVIOUS_NAME} to ${readings((each) => `${each.former.name} for ${each.former.name}`)}.`,
-    `If they kept their addresses and get new names${changesRoles ? ' and roles' : ''}, set it to ${readings((each) => `${each.former.name} for ${each.host.name}`)}.`,
+    `${addresses.length === 2 ? addresses.join(', and ') : listNames(addresses)}.`,
+    ...ignoredValues(
+      base,
+      hosts.flatMap((name) => listed.get(name) ?? []),
+    ),
+    `If the machines got new addresses, set ${PREVIOUS_NAME}: "{{ inventory_hostname }}" for all hosts.`,
+    `If they kept their addresses and get new names${changesRoles ? ' and roles' : ''}, set it to the old name: ${listNames(oldNames)}.`,
   ].join(' ');
-  const { file, line } = host.sources.get('ansible_host') ?? host.location;
-  const hosts = [...new Set(takers.flatMap((each) => [each.host.name, each.former.name]))];
+  const { file, line } = first.host.sources.get('ansible_host') ?? first.host.location;
   return { code: 'address-reused', message, file, line, hosts };
+}
+
+/** Sentences on the previous names that these hosts have, but that decide nothing. */
+function ignoredValues(base: Cluster, hosts: readonly Host[]): readonly string[] {
+  const known = new Set(base.hosts.map(({ name }) => name));
+  const stated = hosts.filter(({ name, previousName = name }) => previousName !== name);
+  const stale = stated.filter((host) => previousNameOf(base, host) === null).map(({ name }) => name);
+  const mistyped = stated
+    .filter(({ name, previousName = '' }) => !stale.includes(name) && !known.has(previousName))
+    .map(({ name, previousName }) => `${previousName} for ${name}`);
+  return [
+    mistyped.length > 0 && `${PREVIOUS_NAME} is ${listNames(mistyped)}, but the base commit has no such host.`,
+    stale.length > 0 &&
+      `${PREVIOUS_NAME} of ${listNames(stale)} is left from an earlier edit and is ignored. To use the same value again, first remove it in a separate commit.`,
+  ].filter((sentence) => sentence !== false);
 }

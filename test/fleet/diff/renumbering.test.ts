@@ -26,8 +26,9 @@ test.each([
 test('the refusal gives both readings at the line of the host, and each can be followed', async () => {
   const { error } = await planEdit(BASE, inventory('red=11 green=12 blue=21', 'cyan=13 pink=22'));
   expect(error).toMatchObject({ file: 'hosts.ini', line: 4, hosts: ['blue', 'cyan'] });
-  expect(error?.message).toMatch(/new addresses.* fleet_role_previous_name to cyan for cyan, blue for blue\./);
-  expect(error?.message).toMatch(/new names and roles, set it to cyan for blue, blue for cyan\./);
+  expect(error?.message).toBe(
+    'blue has the former address of cyan (192.0.2.21), and cyan that of blue (192.0.2.13). If the machines got new addresses, set fleet_role_previous_name: "{{ inventory_hostname }}" for all hosts. If they kept their addresses and get new names and roles, set it to the old name: cyan for blue, blue for cyan.',
+  );
   expect(await changesOf(inventory('red=11 green=12 blue=21<blue', 'cyan=13<cyan pink=22'))).toBe(
     'connection blue, connection cyan',
   );
@@ -65,4 +66,30 @@ test.each([
   ['a rename', inventory('red=11 green=12 blue=13', 'gold=21 pink=22'), 'renamed gold'],
 ])('%s needs no declaration', async (_, head, changes) => {
   expect(await changesOf(head)).toBe(changes);
+});
+
+test('the refusal quotes a previous name that no host had', async () => {
+  const { error } = await planEdit(BASE, inventory('red=11 green=12 blue=13', 'cyan=22<pnik pink=21'));
+  expect(error?.message).toContain('fleet_role_previous_name is pnik for cyan, but the base commit has no such host.');
+});
+
+test('the refusal says that a name from an earlier edit does not count', async () => {
+  const base = inventory('red=11 green=12 blue=13', 'cyan=22<pink pink=21<cyan');
+  const { error } = await planEdit(base, inventory('red=11 green=12 blue=13', 'cyan=21<pink pink=22<cyan'));
+  expect(error?.message).toContain('fleet_role_previous_name of cyan, pink is left from an earlier edit');
+});
+
+test('two hosts cannot have the same previous name', async () => {
+  const { error } = await planEdit(BASE, inventory('red=21<red green=12 blue=13', 'cyan=11<red pink=22'));
+  expect(error).toMatchObject({ code: 'address-reused', hosts: ['red', 'cyan'], line: 6 });
+  expect(error?.message).toMatch(/^fleet_role_previous_name is red for more than one host \(red, cyan\)/);
+});
+
+test.each([
+  ['a new address', 'cyan=31<cyan pink=22<cyan gold=23<gone', 'connection cyan'],
+  ['a rename', 'cyan=21<cyan pink=22<cyan grey=23<gone', 'renamed grey'],
+  ['a rename and a new address', 'cyan=31<cyan rose=22<cyan gold=23<gone', 'connection cyan, renamed rose'],
+])('stale previous names do not affect %s', async (_, agents, changes) => {
+  const base = inventory('red=11 green=12 blue=13', 'cyan=21<cyan pink=22<cyan gold=23<gone');
+  expect(await changesOf(inventory('red=11 green=12 blue=13', agents), base)).toBe(changes);
 });

@@ -11,7 +11,7 @@ import type { Intent } from '../state/state.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
 import { notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
-import { assumeBase } from './offline.js';
+import { assumeBase, serverRenameRefusals } from './offline.js';
 import { pendingNotes } from './pending-notes.js';
 import { type ClusterPlan, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
@@ -36,7 +36,9 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const state = { desired, intent, observed: observed ?? assumeBase(desired) };
   // Without a base commit or an observation, the current state is unknown.
   const isStateUnknown = observed === null && desired.base === null;
-  const { steps, refused, end } = isStateUnknown ? { steps: [], refused: [], end: state } : planSteps(state);
+  const renames = observed === null ? serverRenameRefusals(state) : [];
+  const { steps, refused, end } =
+    isStateUnknown || renames.length > 0 ? { steps: [], refused: renames, end: state } : planSteps(state);
   const scope = new Scope(state, { steps, refusals: refused });
   const notes = [...input.notes, ...notesOf(state), ...maintenanceNotes(scope.facts), ...pendingNotes(new Facts(end))];
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;

@@ -1,4 +1,7 @@
+import { keepsNodeName } from '../fleet/diff/host-pairs.js';
 import type { Role } from '../fleet/fleet.js';
+import type { Refusal } from '../operations/refusal.js';
+import { Facts } from '../state/facts.js';
 import { assumedNodeName } from '../state/node-names.js';
 import {
   known,
@@ -11,7 +14,8 @@ import {
   type ServiceObservation,
   unknown,
 } from '../state/observation.js';
-import type { Desired, DesiredHost } from '../state/state.js';
+import type { ClusterState, Desired, DesiredHost } from '../state/state.js';
+import { renameBlocker } from './rules/host-blockers.js';
 
 /** A placeholder for values that only the servers can provide. Reports never show it. */
 const ASSUMED = 'the cluster';
@@ -46,6 +50,22 @@ export function assumeBase({ base, hosts }: Desired): Observation {
     ),
     done: [],
   };
+}
+
+/**
+ * The refusals of an edit that takes a node name from a server or gives it to another host; empty for any other edit.
+ * The assumed members then match the wrong hosts, so the planner would find faults in a cluster that it has not seen.
+ */
+export function serverRenameRefusals(state: ClusterState): readonly Refusal[] {
+  const { hosts, base, cluster } = state.desired;
+  const members = new Set(base?.hosts.filter(({ role }) => role === 'server').map(assumedNodeName));
+  const renamesMember = ({ host, before }: DesiredHost): boolean =>
+    before !== null &&
+    !keepsNodeName(before, host) &&
+    [before, host].some((each) => members.has(assumedNodeName(each)));
+  if (cluster.isEnabled !== true || !hosts.some(renamesMember)) return [];
+  const facts = new Facts(state);
+  return facts.hosts.flatMap((host) => renameBlocker(facts, host) ?? []);
 }
 
 function nodeOf(role: Role): NodeObservation {

@@ -43,6 +43,7 @@ export async function planEdit(
     /** `SERVERS | AGENTS` for each cluster, or the first error's code. */
     result: errors[0]?.code ?? roles.join(', '),
     error: errors[0],
+    errorCodes: errors.map(({ code }) => code),
     warningCodes: warnings.map(({ code }) => code),
     warning: (code: string) => warnings.find((each) => each.code === code),
     changes: plans.flatMap(({ changes }) => changes.map(({ kind, host }) => `${kind} ${host}`)),

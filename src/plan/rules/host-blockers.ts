@@ -20,7 +20,7 @@ function refuse(code: RefusalCode, { name }: HostFacts, text: string, ...actions
 }
 
 /** Kubernetes identifies a node by name, so a registered node cannot be renamed. */
-const checkRename: HostCheck = (_facts, subject) => {
+export const renameBlocker: HostCheck = (_facts, subject) => {
   const { host, before, leaving, movedAcross } = subject.entry;
   if (movedAcross !== null) {
     const message = leaving
@@ -29,7 +29,7 @@ const checkRename: HostCheck = (_facts, subject) => {
     return refuse('renamed', subject, message);
   }
   if (before === null || keepsNodeName(before, host)) return null;
-  const message = `Node ${before.nodeName ?? before.name} cannot be renamed to ${host.nodeName ?? host.name}. Remove ${before.name} and apply, then add ${host.name}. To keep the node name instead, set github_runner_cluster_node_name.`;
+  const message = `Node ${before.nodeName ?? before.name} cannot be renamed to ${host.nodeName ?? host.name}. To keep the node name, set github_runner_cluster_node_name to ${before.nodeName} for ${host.name}. To replace the node, remove ${before.name} and apply, then add ${host.name}.`;
   return refuse('renamed', subject, message);
 };
 
@@ -98,7 +98,7 @@ function firstOf(...checks: readonly HostCheck[]): HostCheck {
 /** Why no step may run on this host; null if nothing blocks it. */
 export const hostBlocker = firstOf(
   hostBlockerOf('access', 'installation'),
-  checkRename,
+  renameBlocker,
   hostBlockerOf('machine', 'node', 'files'),
   checkAdoption,
   checkSqliteMove,

@@ -93,3 +93,32 @@ test.each([
   const base = inventory('red=11 green=12 blue=13', 'cyan=21<cyan pink=22<cyan gold=23<gone');
   expect(await changesOf(inventory('red=11 green=12 blue=13', agents), base)).toBe(changes);
 });
+
+/** The collection's layout, in which the host order assigns the roles. `red=11!cyan` also sets the node name. */
+function collection(hosts: string): string {
+  const lines = hosts
+    .replace(/=(\d+)/g, ' ansible_host=192.0.2.$1')
+    .replace(/</g, ' fleet_role_previous_name=')
+    .replace(/!/g, ' github_runner_cluster_node_name=');
+  return `[github_runner_cluster] ${lines}`;
+}
+
+const MINIS = collection('mini1=10 mini2=20 mini3=30 mini4=40');
+
+test.each([
+  ['a renamed server', 'mini9=10 mini2=20 mini3=30 mini4=40', 'mini1 for mini9'],
+  ['a renamed agent', 'mini1=10 mini2=20 mini3=30 mini9=40', 'mini4 for mini9'],
+  ['exchanged names', 'mini1=40<mini4 mini2=20 mini3=30 mini4=10<mini1', 'mini4 for mini1'],
+  ['shifted names', 'mini1=20<mini2 mini2=30<mini3 mini3=40<mini4', 'mini2 for mini1'],
+])('where node names follow the inventory, an offline plan refuses only the rename for %s', async (_, head, fix) => {
+  const { error, errorCodes } = await planEdit(MINIS, collection(head));
+  expect([...new Set(errorCodes)]).toEqual(['renamed']);
+  expect(error?.message).toContain(`set github_runner_cluster_node_name to ${fix}.`);
+});
+
+test.each(['mini9=10!mini1 mini2=20 mini3=30 mini4=40', 'mini1=40<mini4!mini4 mini2=20 mini3=30 mini4=10<mini1!mini1'])(
+  'a rename that keeps the node names is planned: %s',
+  async (head) => {
+    expect((await planEdit(MINIS, collection(head))).errorCodes).toEqual([]);
+  },
+);

@@ -95,9 +95,10 @@ export class CauseFinder {
       );
     }
     const after = this.#head.hosts.find((host) => this.#pairs.get(host.name) === previous);
+    const name = after?.name ?? (previous && removedName(previous, this.#head));
     return (
       (now && before && findVariableEdit(before, now, BOOTSTRAP_VARIABLES)) ??
-      this.#find(({ bootstrap }) => bootstrap?.name === (after ?? previous)?.name) ??
+      this.#find(({ bootstrap }) => bootstrap?.name === name) ??
       causeAtHost(now ?? affected, `${now?.name ?? 'no host'} is now the bootstrap server`)
     );
   }
@@ -133,7 +134,11 @@ export class CauseFinder {
     }
     const kept = new Set(this.#pairs.values());
     for (const removed of this.#base.hosts.filter((host) => !kept.has(host))) {
-      const cause: Cause = { commit: 'base', ...removed.location, reason: `${removed.name} was removed` };
+      const cause: Cause = {
+        commit: 'base',
+        ...removed.location,
+        reason: `${removedName(removed, this.#head)} was removed`,
+      };
       edits.push({ cause, without: () => this.#rolesOf(this.#reinsert(removed)) });
     }
     // Restore the base order, with new hosts last.
@@ -142,8 +147,13 @@ export class CauseFinder {
     const ordered = hosts.toSorted((a, b) => rank(a) - rank(b));
     const moved = hosts.filter(({ name }) => this.#pairs.has(name)).find((host, index) => ordered[index] !== host);
     if (moved !== undefined) {
+      const former = this.#pairs.get(moved.name)?.name;
+      const reason =
+        former === moved.name
+          ? `${moved.name} changed position in the host list`
+          : `${former} is renamed to ${moved.name}, which has another position in the host list`;
       edits.push({
-        cause: causeAtHost(moved, `${moved.name} changed position in the host list`),
+        cause: causeAtHost(moved, reason),
         without: () => this.#rolesOf(ordered),
       });
     }
@@ -154,8 +164,13 @@ export class CauseFinder {
   #reinsert(removed: Host): readonly Host[] {
     const preceding = new Set(this.#base.hosts.slice(0, this.#base.hosts.indexOf(removed)));
     const at = this.#head.hosts.findLastIndex((host) => preceding.has(this.#pairs.get(host.name) as Host));
-    return this.#head.hosts.toSpliced(at + 1, 0, removed);
+    return this.#head.hosts.toSpliced(at + 1, 0, { ...removed, name: removedName(removed, this.#head) });
   }
+}
+
+/** The name of a removed host, with its address if another machine has that name now. */
+export function removedName({ name, connection }: Host, head: Cluster): string {
+  return head.hosts.some((host) => host.name === name) ? `${name} at ${connection.host}` : name;
 }
 
 /** The edit to the first of these variables that differs between base and head for this host, or null. */

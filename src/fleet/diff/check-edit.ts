@@ -53,11 +53,9 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
   return { ...fleet, clusters };
 }
 
-function sshAddresses({ before, after, inventory }: Edit): readonly Warning[] {
-  const previous = new Map(before.hosts.map((host) => [host.name, host]));
-  return after.hosts.flatMap((host) => {
-    const old = previous.get(host.name);
-    if (old === undefined || after.hosts.length === 1 || !hasNewSshAddress(old, host)) return [];
+function sshAddresses({ after, kept, inventory }: Edit): readonly Warning[] {
+  return kept.flatMap(({ old, host }) => {
+    if (after.hosts.length === 1 || !hasNewSshAddress(old, host)) return [];
     const variable = inventory
       .namesOf(host.name)
       .find((name) => inventory.valuesOf(host.name, name)[0]?.written === old.address);

@@ -7,7 +7,15 @@ import { inlineTokenWarnings } from '../tools/token.js';
 import { toolOf } from '../tools/tools.js';
 import { describeSideEffects, sideEffectsOf } from '../topology/role-edit.js';
 import { CONNECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
-import { bootstrapUrl, CauseFinder, causeAtHost, findVariableEdit, type HostPairs, roleReason } from './causes.js';
+import {
+  bootstrapUrl,
+  CauseFinder,
+  causeAtHost,
+  findVariableEdit,
+  type HostPairs,
+  removedName,
+  roleReason,
+} from './causes.js';
 import type { Cause, Change, ChangeKind } from './change.js';
 import { keepsNodeName, pairHosts, removedHosts } from './host-pairs.js';
 
@@ -36,10 +44,10 @@ export function compareClusters(
     return { changes, warnings: inlineTokenWarnings(head), leaving: [], pairs: new Map() };
   }
   const pairs = pairHosts(base, head);
-  const names = new Set(head.hosts.map(({ name }) => name));
-  const leaving = removedHosts(base, pairs).map((host) =>
-    names.has(host.name) ? { ...host, name: `${host.name} at ${host.connection.host}` } : host,
-  );
+  const leaving = removedHosts(base, pairs).map((host) => {
+    const name = removedName(host, head);
+    return name === host.name ? host : { ...host, name };
+  });
   const finder = new CauseFinder(base, head, pairs);
   const turnedOff = base.isEnabled === true && head.isEnabled === false;
   const changes: Change[] = [];
@@ -222,7 +230,7 @@ export function declaredTolerance(cluster: Cluster): number {
 function editWarnings(base: Cluster, head: Cluster, pairs: HostPairs, finder: CauseFinder): readonly Warning[] {
   return [
     ...bootstrapWarning(base, head, pairs, finder),
-    ...head.hosts.flatMap((host) => roleWarning(base, head, pairs.get(host.name), host, finder)),
+    ...head.hosts.flatMap((host) => roleWarning(base, head, pairs, host, finder)),
     ...toleranceWarning(base, head, pairs, finder),
     ...head.hosts.flatMap((host) => addressWarning(head, pairs, host)),
     ...endpointWarning(base, head, pairs),
@@ -235,6 +243,11 @@ function locationOf(cause: Cause, about: Host): SourceLocation {
   return cause.commit === 'head' ? { file: cause.file, line: cause.line } : about.location;
 }
 
+function withFormerName({ name }: Host, pairs: HostPairs): string {
+  const former = pairs.get(name)?.name ?? name;
+  return former === name ? name : `${name} (formerly ${former})`;
+}
+
 /** Warns when the bootstrap host changes and other nodes join through it. */
 function bootstrapWarning(base: Cluster, head: Cluster, pairs: HostPairs, finder: CauseFinder): readonly Warning[] {
   const now = head.hosts.find((host) => host.name === head.bootstrap);
@@ -244,19 +257,19 @@ function bootstrapWarning(base: Cluster, head: Cluster, pairs: HostPairs, finder
   const isJoined = head.hosts.some((host) => host !== now && host.joinUrl === bootstrapUrl(head));
   if (!isJoined) return [];
   const cause = finder.ofBootstrap(now);
-  const kept = head.hosts.find((host) => pairs.get(host.name) === previous && host.role === 'server');
-  const fix = bootstrapFix(previous, now, kept, finder);
-  const former = previous.name === now.name ? `${previous.name} at ${previous.connection.host}` : previous.name;
-  const message = `Nodes will be configured to join through ${now.name} instead of ${former}, because ${cause.reason}.${fix}`;
-  return [{ code: 'bootstrap-moved', message, ...locationOf(cause, now), hosts: [now.name, previous.name] }];
+  const kept = head.hosts.find((host) => pairs.get(host.name) === previous);
+  const fix = bootstrapFix(now, kept?.role === 'server' ? kept : undefined, finder);
+  const former = kept === undefined ? removedName(previous, head) : withFormerName(kept, pairs);
+  const message = `Nodes will be configured to join through ${withFormerName(now, pairs)} instead of ${former}, because ${cause.reason}.${fix}`;
+  return [{ code: 'bootstrap-moved', message, ...locationOf(cause, now), hosts: [now.name, (kept ?? previous).name] }];
 }
 
 /** `kept` is the previous bootstrap host, if it is still a server. */
-function bootstrapFix(previous: Host, now: Host, kept: Host | undefined, finder: CauseFinder): string {
+function bootstrapFix(now: Host, kept: Host | undefined, finder: CauseFinder): string {
   const variable = toolOf(now).bootstrapVariable;
   const isDeclared = now.declaredBootstrap === true;
   if (kept === undefined && isDeclared) return '';
-  const goal = kept === undefined ? ' To choose a different server,' : ` To keep ${previous.name},`;
+  const goal = kept === undefined ? ' To choose a different server,' : ` To keep ${kept.name},`;
   if (variable === null)
     return `${goal} ${isDeclared ? `remove ${PREFIX}bootstrap and ` : ''}list it first among the servers.`;
   const isAppended = kept !== undefined && finder.appended.bootstrap?.name === kept.name;
@@ -267,18 +280,26 @@ function bootstrapFix(previous: Host, now: Host, kept: Host | undefined, finder:
 function roleWarning(
   base: Cluster,
   head: Cluster,
-  before: Host | undefined,
+  pairs: HostPairs,
   host: Host,
   finder: CauseFinder,
 ): readonly Warning[] {
+  const before = pairs.get(host.name);
   if (before === undefined || before.role === host.role || finder.ownRoleEdit(before, host) !== null) return [];
   const cause = finder.ofRole(before, host);
-  const message = `${host.name} becomes ${withArticle(host.role)} as a side effect: ${cause.reason}. ${keepRoleAdvice(base, head, host, before, finder)}`;
+  const message = `${withFormerName(host, pairs)} becomes ${withArticle(host.role)} as a side effect: ${cause.reason}. ${keepRoleAdvice(base, head, pairs, host, before, finder)}`;
   return [{ code: 'role-moved', message, ...locationOf(cause, host), hosts: [host.name] }];
 }
 
 /** Role assignment keeps the server count odd, so forcing one host's role moves another host, or two servers go. */
-function keepRoleAdvice(base: Cluster, head: Cluster, host: Host, { role }: Host, finder: CauseFinder): string {
+function keepRoleAdvice(
+  base: Cluster,
+  head: Cluster,
+  pairs: HostPairs,
+  host: Host,
+  { role }: Host,
+  finder: CauseFinder,
+): string {
   const goal = `To keep it ${withArticle(role)},`;
   const append = finder.appended.roles.get(host.name) === role ? 'list new hosts last' : '';
   const effects = sideEffectsOf(head, new Map([[host.name, role]]));
@@ -288,9 +309,7 @@ function keepRoleAdvice(base: Cluster, head: Cluster, host: Host, { role }: Host
   if (effects.servers < Math.min(base.servers.length, head.servers.length) || effects.servers % 2 === 0)
     return `${goal} ${append || `list another host that can be a server before it. Otherwise the cluster cannot have ${head.servers.length} servers`}.`;
   // Undoing another side effect of the same edit needs no mention.
-  const moved = effects.moved.filter(
-    ({ name, role }) => !base.hosts.some((each) => each.name === name && each.role === role),
-  );
+  const moved = effects.moved.filter(({ name, role }) => pairs.get(name)?.role !== role);
   const also = moved.length === 0 ? '' : `, which ${describeSideEffects({ ...effects, moved })}`;
   return `${goal} ${append && `${append}, or `}set ${PREFIX}node_role: ${role} for it${also}.`;
 }

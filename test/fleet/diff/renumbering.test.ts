@@ -122,3 +122,26 @@ test.each(['mini9=10!mini1 mini2=20 mini3=30 mini4=40', 'mini1=40<mini4!mini4 mi
     expect((await planEdit(MINIS, collection(head))).errorCodes).toEqual([]);
   },
 );
+
+test('shifted names are compared by machine, not by name', async () => {
+  const base = inventory('node1=10 node2=20 node3=30', 'node4=40');
+  const head = inventory('node1=20<node2 node2=30<node3 node3=40<node4', '').replace('  ', ' ');
+  const { warningCodes, warning } = await planEdit(base, head);
+  expect.soft(warningCodes).not.toContain('ssh-address');
+  expect(warning('bootstrap-moved')?.message).toContain(
+    'through node1 (formerly node2) instead of node1 at 192.0.2.10, because node1 at 192.0.2.10 was removed.',
+  );
+});
+
+test('a role that moves with an exchange of names is put down to the rename', async () => {
+  const head = collection('mini1=40<mini4!mini4 mini2=20 mini3=30 mini4=10<mini1!mini1');
+  const { warning } = await planEdit(MINIS, head);
+  expect
+    .soft(warning('role-moved')?.message)
+    .toContain(
+      'mini1 (formerly mini4) becomes a server as a side effect: mini4 is renamed to mini1, which has another position in the host list.',
+    );
+  expect(warning('bootstrap-moved')?.message).toContain(
+    'through mini1 (formerly mini4) instead of mini4 (formerly mini1),',
+  );
+});

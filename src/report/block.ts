@@ -37,6 +37,13 @@ export interface Item {
   readonly locations?: readonly ItemLocation[];
 }
 
+/** The comment that says where a command runs. A local command needs one only after a host's command. */
+export function commandHeading(commands: readonly FixCommand[], index: number): readonly string[] {
+  const host = commands[index]?.host ?? null;
+  if (host !== null) return [`# on ${host}`];
+  return (commands[index - 1]?.host ?? null) === null ? [] : ['# in the fleet repository'];
+}
+
 export interface ItemLocation extends SourceLocation {
   /** Absent for the commit that the report is about. */
   readonly commit?: string;

@@ -1,4 +1,4 @@
-import type { Block, Item, Line } from './block.js';
+import { type Block, commandHeading, type Item, type Line } from './block.js';
 import { code, linkedProse, outsideTable, prose, visible } from './escape.js';
 import { locationOf } from './text.js';
 
@@ -102,7 +102,7 @@ function render(block: Block, maxRows: number, docs: string | null, source: WebS
 
 /** No line can close the fence, because each starts with a comment sign or a program. */
 function commandsOf({ commands = [] }: Item): string {
-  const lines = commands.flatMap(({ host, command }) => (host === null ? [command] : [`# on ${host}`, command]));
+  const lines = commands.flatMap(({ command }, index) => [...commandHeading(commands, index), command]);
   return lines.length === 0 ? '' : ['', '```sh', ...lines.map((line) => visible(line)), '```'].join('\n  ');
 }
 

@@ -1,4 +1,4 @@
-import { type Block, type Item, lineText } from './block.js';
+import { type Block, commandHeading, type Item, lineText } from './block.js';
 import { logText, visible } from './escape.js';
 import { type TerminalOptions, wrap } from './terminal.js';
 
@@ -42,8 +42,8 @@ function split(line: string, columns: number): readonly string[] {
 function itemLines({ code, text, commands = [] }: Item, columns: number): readonly string[] {
   return [
     ...wrap(`- ${code === null ? '' : `[${code}] `}${text}`, columns, '  '),
-    ...commands.flatMap(({ host, command }) => [
-      ...(host === null ? [] : [`${COMMAND_INDENT}# on ${visible(host)}`]),
+    ...commands.flatMap(({ command }, index) => [
+      ...commandHeading(commands, index).map((heading) => COMMAND_INDENT + visible(heading)),
       ...commandLines(visible(command), columns),
     ]),
   ];

@@ -28,7 +28,7 @@ const identityOn = (name: string): Promise<string> =>
 /** The commands under the errors of a status, as they would be pasted. */
 function commandsIn(status: string): readonly { host: string | undefined; command: string }[] {
   const [errors = ''] = status.slice(status.indexOf('\nErrors\n')).split('\nWarnings\n');
-  const found = errors.matchAll(/^(?: {4}# on (.+)\n)? {4}((?:.*\\\n)*.+)$/gm);
+  const found = errors.matchAll(/^(?: {4}# (?:on (.+)|in the fleet repository)\n)? {4}((?:.*\\\n)*.+)$/gm);
   return [...found].map(([, host, command = '']) => ({ host, command }));
 }
 

@@ -4,6 +4,7 @@ import type { Block } from '../../src/report/block.js';
 import { documentOf, titleOf } from '../../src/report/document.js';
 import { visible } from '../../src/report/escape.js';
 import { LIMITS, toMarkdown } from '../../src/report/markdown.js';
+import { statusToTerminal } from '../../src/report/status-terminal.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { changeOf, clusterOf, clusterPlanOf, hostOf, planOf, reportOf, stepOf } from './builders.js';
 import { forgedIn, HOSTILE, hiddenIn } from './hostile.js';
@@ -64,4 +65,20 @@ test.each([
 ])('a line to copy is rendered as it was written, in a $kind', (block) => {
   const html = marked.parse(toMarkdown([block], 1000, null), { async: false });
   expect(html.replace(/<[^>]+>/g, '')).toContain(SETTING);
+});
+
+test("a local command after a host's command has a heading of its own", () => {
+  const commands = [
+    { host: null, command: 'fleet-role apply' },
+    { host: 'n2', command: 'hostnamectl set-hostname n2' },
+    { host: null, command: 'fleet-role status' },
+    { host: null, command: 'fleet-role apply' },
+  ];
+  const blocks: readonly Block[] = [{ kind: 'list', title: 'Errors', items: [{ code: null, text: 'Run:', commands }] }];
+  for (const text of [toMarkdown(blocks, 1_000, null), statusToTerminal(blocks, { columns: 80, colours: false })])
+    expect
+      .soft(text.replace(/\n +/g, '\n').replace('```sh\n', ''))
+      .toContain(
+        'Run:\nfleet-role apply\n# on n2\nhostnamectl set-hostname n2\n# in the fleet repository\nfleet-role status\nfleet-role apply',
+      );
 });

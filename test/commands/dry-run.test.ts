@@ -36,7 +36,7 @@ test('a blocked dry run names the repair for which the apply waives the check', 
   session.edit(MOVE);
   session.commit();
   expect(flat(await session.run('apply --dry-run', { exitCode: 1 }))).toMatch(
-    /Blocked: .* Waived for a repair: an apply still takes the steps on n5\./,
+    /Blocked: .* Waived for a repair: an apply still starts k3s on n5\./,
   );
   const json = await session.run('apply --dry-run --json', { exitCode: 1 });
   expect(JSON.parse(json.slice(json.indexOf('{'), json.lastIndexOf('}') + 1)).clusters[0].preflight.waivedFor).toEqual([
@@ -50,6 +50,6 @@ test('a dry run in an outage says that the apply starts the servers and goes on'
   const session = await adopted();
   session.state = stop(stop(session.state, 'n2'), 'n3');
   expect(flat(await session.run('apply --dry-run', { exitCode: 1 }))).toMatch(
-    /An apply still takes 4 steps on n2 and n3\. An apply waits for this to clear/,
+    /An apply still starts k3s on n2 and n3\. It waits for the refusal \[no-majority\] to clear, and continues if it does\./,
   );
 });

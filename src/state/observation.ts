@@ -151,6 +151,8 @@ export interface ReachedHost {
   readonly containerAllowsServer?: boolean;
   /** For a node whose containers were removed: the shell commands that start it, and that only create its container. */
   readonly takenDown?: { readonly role: Role; readonly start: string; readonly create: string } | undefined;
+  /** The shell commands that recreate a role's container after an edit of `.env`. */
+  readonly recreateCommands?: { readonly [R in Role]?: string | undefined };
   /** The server container runs the Headscale control server of the cluster's own mesh. */
   readonly hostsHeadscale?: boolean;
   /** The host has no usable server configuration, so a promotion must derive one from another systemd server. */

@@ -143,3 +143,18 @@ test.each([
   const { plan } = await runOnModel(FLEET, hooks);
   expect(plan.notes).toMatchObject([{ code, message: expect.stringContaining(command) }]);
 });
+
+test("a Compose agent with another node's name gets the command that recreates its container", async () => {
+  const command = 'cd ~/node && docker compose -p fleet up --detach k3s-agent';
+  const hooks = seeing({ nodeName: 'n3', isNamedByHostname: false, recreateCommands: { agent: command } }, 'n4');
+  const problem = (await problemsOf(hooks)).find(({ code }) => code === 'unknown-node');
+  expect
+    .soft(problem.message)
+    .toMatch(
+      /reports the node name n3, which belongs to the host n3\..* To correct that, set K3S_AGENT_NODE_NAME to n4 in \S*\/\.env on n4, then recreate the container:$/,
+    );
+  expect(problem.commands).toEqual([
+    { host: 'n4', command },
+    { host: null, command: 'fleet-role status' },
+  ]);
+});

@@ -60,6 +60,13 @@ export function setHostname(host: HostFacts, hostname: string, restartsAgent: bo
   return { kind: 'set-hostname', host: host.name, role: host.runningRole ?? host.host.role, command };
 }
 
+/** Null without a Compose service, and for a stopped server, which could bootstrap a second cluster when it starts. */
+export function recreateContainer({ name, host, current, runningRole }: HostFacts): HostCommand | null {
+  const role = runningRole ?? host.role;
+  const command = role === 'server' && runningRole === null ? undefined : current?.recreateCommands?.[role];
+  return command === undefined ? null : { kind: 'restart', host: name, role, command };
+}
+
 export function readLog(host: HostFacts): HostCommand {
   return onService('read-log', host, host.runningRole ?? host.host.role, (name) => ({
     unit: ['journalctl', '--lines=50', `--unit=${name}`],

@@ -3,7 +3,7 @@ import { STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { NameConflict } from '../../state/observation.js';
-import { setHostname } from '../advice/host-commands.js';
+import { recreateContainer, setHostname } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
 
 // A host that reports the name of another node has either a wrong hostname or a wrong address. The fix for the first
@@ -34,8 +34,8 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
   const rename = `${whereToName(host)} ${expected ?? 'a name of its own'}`;
   switch (kind) {
     case 'declared': {
-      const owner = other === null ? '' : `, as ${other} is`;
-      const cause = `The inventory declares ${name} as node ${expected}, but the machine at its address is node ${reported}${owner}.`;
+      const owner = other === null ? '' : `, which belongs to the host ${other}`;
+      const cause = `The inventory declares ${name} as node ${expected}, but the machine at its address reports the node name ${reported}${owner}.`;
       return isOtherMachine(facts, host, conflict)
         ? adviseRename(facts, host, cause, expected)
         : finding(cause, `Correct its ansible_host or ${NODE_NAME}. If both are right, ${rename}.`);
@@ -88,15 +88,30 @@ function isOtherMachine(facts: Facts, host: HostFacts, { other, reported }: Name
 }
 
 /** Continues with the name. */
-function whereToName({ name, host, current, runsUnderSystemd, runningRole }: HostFacts): string {
+function whereToName(subject: HostFacts): string {
+  const { name, host, current, runsUnderSystemd } = subject;
   if (current?.isNamedByHostname) return `set the hostname of ${name} to`;
   if (runsUnderSystemd) return `set node-name in the k3s configuration of ${name} to`;
-  const variable = (runningRole ?? host.role) === 'agent' ? 'K3S_AGENT_NODE_NAME' : 'K3S_NODE_NAME';
-  return `recreate the k3s container on ${name}, with ${variable} in ${host.directory}/.env set to`;
+  return `recreate the k3s container on ${name}, with ${nameVariable(subject)} in ${host.directory}/.env set to`;
+}
+
+function nameVariable({ host, runningRole }: HostFacts): string {
+  return (runningRole ?? host.role) === 'agent' ? 'K3S_AGENT_NODE_NAME' : 'K3S_NODE_NAME';
 }
 
 function adviseRename(facts: Facts, host: HostFacts, cause: string, expected: string | null): Finding {
   const own = expected ?? freeName(facts, host);
+  const recreate = host.current?.isNamedByHostname ? null : recreateContainer(host);
+  if (recreate !== null) {
+    const edit = `set ${nameVariable(host)} to ${own ?? 'a name of its own'} in ${host.host.directory}/.env on ${host.name}`;
+    return finding(
+      cause,
+      `To correct that, ${edit}, then recreate the container:`,
+      { kind: 'manual' },
+      recreate,
+      STATUS,
+    );
+  }
   if (own === null || !host.current?.isNamedByHostname) {
     const restart = host.runsUnderSystemd && host.runningRole !== null ? ', and restart k3s there' : '';
     return finding(cause, `To correct that, ${whereToName(host)} ${own ?? 'a name of its own'}${restart}.`);

@@ -31,6 +31,13 @@ export function restoreCommands(host: Host, project: Project): ReachedHost['take
   };
 }
 
+/** Naming a service activates its profile. */
+export function recreateCommands(host: Host, project: Project): NonNullable<ReachedHost['recreateCommands']> {
+  const up = (definition: Definition | null): string | undefined =>
+    definition === null ? undefined : composeCommand(host, project, 'up', '--detach', definition.service);
+  return { server: up(project.definitions.server), agent: up(project.definitions.agent) };
+}
+
 /**
  * The profiles with which the project is started; null if they cannot be known. The collection leaves COMPOSE_PROFILES
  * unset, and passes the profile of the host's k3s service on the command line.

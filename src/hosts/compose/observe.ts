@@ -19,7 +19,7 @@ import { withoutSwallowedText } from '../redact.js';
 import { confirmingTimeouts, describeFailure } from '../remote-command.js';
 import type { Peer } from '../runtime.js';
 import type { Connection, Result } from '../ssh/connection.js';
-import { composeCommand, misplacedLookup, missingServices, restoreCommands } from './advice.js';
+import { composeCommand, misplacedLookup, missingServices, recreateCommands, restoreCommands } from './advice.js';
 import { guardsOf, serverLeftovers } from './differences.js';
 import { isLiteral, joinUrlIn } from './env.js';
 import { keepsRoleFile, managedFilesOf, needsJoinUrlFile } from './files.js';
@@ -177,6 +177,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     apiPort: probe.server.apiPort,
     containerAllowsServer: services.server.guarded && probe.server.allowsServer,
     takenDown: restoreCommands(host, project),
+    recreateCommands: recreateCommands(host, project),
     staleSettings: services.server.state === 'running' ? staleServerSettings(host, project) : [],
     needsJoinUrlFile: needsJoinUrlFile(host, project),
     appliedRole: files.get('applied-role'),

@@ -170,3 +170,14 @@ test.each([
 ])('the missing services with $name are $names', async ({ names, ...project }) => {
   expect((await missingOn(project))?.names).toEqual(names);
 });
+
+test('the commands that recreate a container name its service, which activates its profile', async () => {
+  const stdout = `config\n${JSON.stringify({ services: COLLECTION })}`;
+  const project = { directory: '~/node', composeProject: 'fleet', composeFiles: ['extra.yml'] };
+  const host = { ...desiredOf(['AA']).hosts[0].host, ...project };
+  const up = 'cd ~/node && docker compose -p fleet -f docker-compose.yml -f extra.yml up --detach';
+  expect((await observe({ run: async () => ({ kind: 'done', stdout }) }, host)).recreateCommands).toEqual({
+    server: `${up} k3s`,
+    agent: `${up} k3s-agent`,
+  });
+});

@@ -2,7 +2,7 @@ import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import { stopsIdleService } from '../operations/step.js';
 import { matchesAny, type StepSelector } from '../operations/step-properties.js';
-import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
+import { type ClusterPlan, type PlannedStep, restoresApi } from '../plan/plan.js';
 import { formatList, sentence } from './text.js';
 
 /** Builds an imperative clause from a formatted list of hosts. */
@@ -35,6 +35,9 @@ export function describeChanges({
   const keepsRoles = hostsOf(steps, ['prepare-service', 'confirm-removed']).length === 0;
   const rolled = new Set(steps.flatMap((step) => ('isRollout' in step ? step.host : [])));
   if (base === null && steps.length > 0 && keepsRoles) {
+    // In an outage, the base is unknown because the cluster's record cannot be read.
+    if (restoresApi({ steps }) && !steps.some(({ action }) => action === 'install-guards'))
+      return `Start k3s on ${formatList(hostsOf(steps, ['start-service']))} to restore the API.`;
     const adoption = `Adopt ${cluster.name} with its current roles.`;
     if (rolled.size === 0) return adoption;
     // An adoption is recorded only once the guards are active, which in a container takes a rollout.

@@ -5,7 +5,7 @@ import { toolOf } from '../fleet/tools/tools.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { startsService, stopsService } from '../operations/step-properties.js';
 import { byFrontEnd, optionValue } from '../options.js';
-import type { ClusterPlan } from '../plan/plan.js';
+import { type ClusterPlan, restoresApi } from '../plan/plan.js';
 import { isBlocked } from '../preflight/check.js';
 import { type Line, lineText } from './block.js';
 import { addsServer, describeChanges, hostsOf } from './changes.js';
@@ -51,8 +51,9 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
   }
   if (isBlocked(plan.preflight) && report.isFinished && !failed) return [...warnings, describeBlocked(report, plan)];
   const rest = withoutRefused(plan);
-  // Show only the refusals, unless another change starts or restarts k3s.
-  if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(startsService))) {
+  // Show only the refusals, unless another change starts or restarts k3s. Without the API, no change is known yet.
+  const isIncomplete = !executesSteps(report) && restoresApi(plan);
+  if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(startsService) || isIncomplete)) {
     return [...warnings, despiteRefusals(report, plan)].filter((line) => line !== '');
   }
   if (steps.length === 0) {

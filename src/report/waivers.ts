@@ -1,6 +1,6 @@
 import { COMMANDS } from '../operations/command-properties.js';
 import { isHostStep, restartsService, type StepSelector } from '../operations/step-properties.js';
-import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
+import { type ClusterPlan, type PlannedStep, restoresApi } from '../plan/plan.js';
 import { isBlocked } from '../preflight/check.js';
 import { hostsOf } from './changes.js';
 import { executesSteps } from './result.js';
@@ -8,7 +8,8 @@ import type { RunReport } from './run.js';
 import { formatList } from './text.js';
 
 /** What a real run would still do, although its dry run is blocked or refused. Empty if it would do nothing. */
-export function despiteRefusals(report: RunReport, { preflight, refusals, steps }: ClusterPlan): string {
+export function despiteRefusals(report: RunReport, plan: ClusterPlan): string {
+  const { preflight, refusals, steps } = plan;
   const { mode, observed } = report.plan;
   if (executesSteps(report) || !observed || refusals.length === 0 || COMMANDS[mode].report === 'drift') return '';
   const run = COMMANDS[mode].run === 'apply' ? 'An apply' : `The ${mode}`;
@@ -18,6 +19,8 @@ export function despiteRefusals(report: RunReport, { preflight, refusals, steps 
     effects === '' ? [] : [`${blocked ? `Waived for a repair: ${run.toLowerCase()}` : run} still ${effects}.`];
   // Some reports list the refusals above this text and some below, so it names their codes.
   const codes = [...new Set(refusals.filter(({ retryable }) => retryable).map(({ code }) => `[${code}]`))];
+  if (codes.length === 0 && !blocked && restoresApi(plan))
+    sentences.push('Once the API responds, it plans again and makes every change that is not refused.');
   if (codes.length === 0) return sentences.join(' ');
   const [noun, clears] = codes.length === 1 ? ['refusal', 'it does'] : ['refusals', 'they do'];
   const wait = `${effects === '' ? run : 'It'} waits for the ${noun} ${formatList(codes)} to clear, and continues if ${clears}.`;

@@ -52,4 +52,13 @@ test('a dry run in an outage says that the apply starts the servers and goes on'
   expect(flat(await session.run('apply --dry-run', { exitCode: 1 }))).toMatch(
     /An apply still starts k3s on n2 and n3\. It waits for the refusal \[no-majority\] to clear, and continues if it does\./,
   );
+  expect(await session.run('apply')).toContain('Applied: Start k3s on n2 and n3 to restore the API.');
+});
+
+test('a dry run that can only restore the API says that the apply then plans the rest', async () => {
+  const session = await adopted();
+  session.state = withMachine(stop(stop(session.state, 'n2'), 'n3'), 'n1', { at: 'cut' });
+  expect(flat(await session.run('apply --dry-run', { exitCode: 1 }))).toContain(
+    'An apply still starts k3s on n2 and n3. Once the API responds, it plans again',
+  );
 });

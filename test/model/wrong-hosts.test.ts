@@ -177,3 +177,11 @@ test('the dry run of a migration from SQLite keeps the Nodes while another serve
   world.state = start(world.state, 'n4', 'server');
   expect((await world.run(APPLY)).succeeded, world.story.join('\n')).toBe(true);
 });
+
+test("a new host with another cluster's identity and a state.db is no reason to stop the servers", async () => {
+  const world = worldOf('SSS--', { adopted: false });
+  await declare(world, { n4: 'server', n5: 'server' });
+  world.state = events.leftoverSqlite(wrong.leaveForeignFiles(world.state, 'n4', true), 'n4');
+  const [problem] = (await world.status()).problems;
+  expect(problem.remedy.actions.map(({ kind }) => kind)).toEqual(['manual', 'remove-files', 'status']);
+});

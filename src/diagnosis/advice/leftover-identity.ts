@@ -5,14 +5,14 @@ import { removeIdentity } from './host-commands.js';
 
 /**
  * A host's record of the cluster identity outlives its datastore, and an uninstall of k3s. If none of the `hosts` that have
- * recorded one has a datastore, either that cluster was lost and `advice` holds, or the host came from another cluster. Only the operator
+ * recorded one has an etcd datastore, either that cluster was lost and `advice` holds, or the host came from another cluster. Only the operator
  * knows which, and the harmless reading comes first.
  */
 export function unlessLeftOver(hosts: readonly HostFacts[], advice: Advice): Advice {
   const recorders = hosts.filter(({ current }) => current?.clusterId != null);
-  if (recorders.length === 0 || recorders.some((host) => host.hasServerData)) return advice;
+  if (recorders.length === 0 || recorders.some((host) => host.hasEtcdDatastore)) return advice;
   const removals = recorders.map(removeIdentity);
-  const text = `No datastore was seen for the cluster identity recorded on ${listOf(recorders)}. If such a host came from another cluster, only remove its files: ${quoteCommands(...removals)}. Otherwise: ${advice.text}`;
+  const text = `No etcd datastore was seen for the cluster identity recorded on ${listOf(recorders)}. If such a host came from another cluster, only remove its files: ${quoteCommands(...removals)}. Otherwise: ${advice.text}`;
   const actions: readonly RemedyAction[] = [{ kind: 'manual' }, ...removals, STATUS];
   return { ...advice, text, remedy: { actions, fallback: advice.remedy.actions } };
 }

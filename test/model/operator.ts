@@ -20,7 +20,7 @@ import {
 import { type Roles, withRoles } from './history.js';
 import { checkDataKept, checkNoSecondCluster, hasData, Violation } from './oracles.js';
 import type { Command, World } from './world.js';
-import { DRILL, FOREIGN } from './wrong-hosts.js';
+import { DRILL, FOREIGN, holdsDrill } from './wrong-hosts.js';
 
 interface Advice {
   readonly code: string;
@@ -273,8 +273,15 @@ class Operator {
   }
 
   /** The operator knows which recoveries were drills, and whether a server still holds the cluster that a real one made. */
-  #recognisesStrayFiles({ hosts }: Advice): boolean {
+  #recognisesStrayFiles({ hosts, message }: Advice): boolean {
     const { state, inventory } = this.#world;
+    const drill = /If the datastore on (\S+) is from a drill/.exec(message)?.[1];
+    const machine = drill === undefined ? undefined : machineAt(state, drill);
+    if (machine !== undefined && holdsDrill(state, machine))
+      this.#change(
+        `give up the drill on ${machine}`,
+        withMachine(stop(state, machine, ['server']), machine, { data: null }),
+      );
     const files = hosts.map((host) => machineOf(state, machineAt(state, host)));
     const isDrill = files.some(({ record, marker }) => [record, marker].some((each) => each?.snapshot === DRILL));
     const wasReset = files.some(({ record }) => record != null);

@@ -185,3 +185,23 @@ test("a new host with another cluster's identity and a state.db is no reason to 
   const [problem] = (await world.status()).problems;
   expect(problem.remedy.actions.map(({ kind }) => kind)).toEqual(['manual', 'remove-files', 'status']);
 });
+
+test('the datastore of a stopped drill is not started to regain quorum', async () => {
+  const world = worldOf('SAA', { adopted: false });
+  const drilled = wrong.restoreDrill(world.state, 'n2', world.inventory, true);
+  world.state = events.crashLoop(events.stop(drilled, 'n2'), 'n1', 'server');
+  await followAdvice(world);
+  expect(world.story).toContain('give up the drill on n2');
+});
+
+test.each([
+  ['has a pending demotion', false, { n1: 'agent', n2: 'server' }],
+  ['keeps exiting on SQLite', true, { n2: 'server', n3: 'server' }],
+] as const)("another cluster's identity on a new server is cleared if the only server %s", async (_, sqlite, roles) => {
+  const world = worldOf('SAA', { sqlite });
+  await declare(world, roles);
+  world.state = wrong.leaveForeignFiles(events.wipe(world.state, 'n2'), 'n2', true);
+  if (sqlite) world.state = events.crashLoop(world.state, 'n1', 'server');
+  await followAdvice(world);
+  expect(world.story).toContain('remove-files n2');
+});

@@ -1,16 +1,17 @@
 import { type Advice, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
-import type { HostFacts } from '../../state/host-facts.js';
+import type { Facts } from '../../state/facts.js';
 import { listOf } from '../../state/host-names.js';
 import { removeIdentity } from './host-commands.js';
 
 /**
- * A host's record of the cluster identity outlives its datastore, and an uninstall of k3s. If none of the `hosts` that have
- * recorded one has an etcd datastore, either that cluster was lost and `advice` holds, or the host came from another cluster. Only the operator
- * knows which, and the harmless reading comes first.
+ * A host's record of the cluster identity outlives its datastore, and an uninstall of k3s. If no etcd datastore has the
+ * recorded identity, either that cluster was lost and `advice` holds, or the host came from another cluster. Only the
+ * operator knows which, and the harmless reading comes first.
  */
-export function unlessLeftOver(hosts: readonly HostFacts[], advice: Advice): Advice {
-  const recorders = hosts.filter(({ current }) => current?.clusterId != null);
-  if (recorders.length === 0 || recorders.some((host) => host.hasEtcdDatastore)) return advice;
+export function unlessLeftOver({ hosts }: Facts, advice: Advice): Advice {
+  const held = new Set(hosts.filter((host) => host.hasEtcdDatastore).map(({ current }) => current?.clusterId));
+  const recorders = hosts.filter(({ current }) => current?.clusterId != null && !held.has(current.clusterId));
+  if (recorders.length === 0) return advice;
   const removals = recorders.map(removeIdentity);
   const text = `No etcd datastore was seen for the cluster identity recorded on ${listOf(recorders)}. If such a host came from another cluster, only remove its files: ${quoteCommands(...removals)}. Otherwise: ${advice.text}`;
   const actions: readonly RemedyAction[] = [{ kind: 'manual' }, ...removals, STATUS];

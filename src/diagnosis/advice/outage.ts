@@ -24,10 +24,11 @@ import {
   votersToStart,
 } from '../../state/voters.js';
 import { readLog, releaseGuards, startProject, startService, stopService } from './host-commands.js';
+import { unlessLeftOver } from './leftover-identity.js';
 
 /** The least destructive way to bring back a cluster whose API does not respond. Only a status has `evidence`. */
 export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
-  const { datastore, expected, possible } = membershipOf(facts);
+  const { datastore, certain, expected, possible } = membershipOf(facts);
   const takenDown = possible.filter((host) => startProject(host) !== null);
   const creations = takenDown.flatMap((host) => startProject(host) ?? []).filter(({ kind }) => kind !== 'start');
   const declarations = creations.filter((each) => each.kind === 'declare');
@@ -52,7 +53,15 @@ export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
     );
   const leftover = adviseLeftoverGuards(facts, evidence);
   if (leftover !== null) return leftover;
+  const advice = adviseLostQuorum(facts, evidence);
+  // Only a recorded identity may speak against a SQLite server being the cluster's.
+  const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
+  return mayBeSqlite ? unlessLeftOver(facts, advice) : advice;
+}
 
+/** No server can simply be started. */
+function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefined): Advice {
+  const { possible } = membershipOf(facts);
   const missing = possible.filter((host) => host.current === null);
   const reconnect = missing.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name }));
   const rebuild = adviseRebuild(facts, evidence);

@@ -86,7 +86,7 @@ function describe(facts: Facts): Finding {
       return finding(cause, fix, ...wrong.map(stopServer), { kind: 'manual' }, STATUS);
     }
     const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down:`;
-    return { cause, fix: unlessLeftOver(facts.hosts, advise(fix, ...wrong.map(stopServer), STATUS)) };
+    return { cause, fix: unlessLeftOver(facts, advise(fix, ...wrong.map(stopServer), STATUS)) };
   }
   return foreign.every((host) => host.name === rejoinTarget(state.intent))
     ? finding(
@@ -94,5 +94,5 @@ function describe(facts: Facts): Finding {
         'Leave it running, and run:',
         STATUS,
       )
-    : { cause, fix: unlessLeftOver(facts.hosts, advise(CHOOSE)) };
+    : { cause, fix: unlessLeftOver(facts, advise(CHOOSE)) };
 }

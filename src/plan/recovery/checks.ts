@@ -50,9 +50,8 @@ function refuse(
 }
 
 /** The identity that the survivor differs from may itself be the wrong one. */
-/** The `witnesses` are the hosts whose recorded identity may speak against the survivor. */
-function refuseForeign(witnesses: readonly HostFacts[], { name }: HostFacts, text: string): readonly Refusal[] {
-  return [{ code: 'unusable-survivor', hosts: [name], ...inline(unlessLeftOver(witnesses, advise(text))) }];
+function refuseForeign(facts: Facts, { name }: HostFacts, text: string): readonly Refusal[] {
+  return [{ code: 'unusable-survivor', hosts: [name], ...inline(unlessLeftOver(facts, advise(text))) }];
 }
 
 function orElse(refusals: readonly Refusal[], ...fallback: readonly RemedyAction[]): readonly Refusal[] {
@@ -134,7 +133,7 @@ const checkNoQuorum: Check = (facts, survivor, { evidence }) => {
     const stops =
       old.length > 0 ? old.map(stopServer) : detectInCluster('second-cluster', facts).flatMap(({ fix }) => fix.shown);
     const advice = advise(stops.length > 0 ? `${message} To stop them and take its API down, run:` : message, ...stops);
-    return [{ code: 'two-identities', hosts: namesOf(foreign), ...inline(unlessLeftOver(facts.hosts, advice)) }];
+    return [{ code: 'two-identities', hosts: namesOf(foreign), ...inline(unlessLeftOver(facts, advice)) }];
   }
   // A restore is the remedy for a CORRUPT alarm, but not for NOSPACE.
   const healthy = hosts.filter((host) => {
@@ -224,7 +223,7 @@ const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
   const fix = 'Check its address in the inventory, or choose another server.';
   if (differs(current?.clusterId, identities))
     return refuseForeign(
-      others.filter(mayBeServer),
+      facts,
       survivor,
       `${name} belongs to another cluster: the other servers have recorded a different identity. ${fix}`,
     );
@@ -267,7 +266,7 @@ const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
         `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. fleet-role status shows the newest snapshot.`,
       );
     const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${optionValue('snapshot', 'FILE')}.`;
-    return source === 'intact' ? refuseForeign(facts.hosts, survivor, message) : refuseAs('unusable-survivor', message);
+    return source === 'intact' ? refuseForeign(facts, survivor, message) : refuseAs('unusable-survivor', message);
   }
   if (token !== 'matches') {
     const cause =

@@ -22,7 +22,11 @@ export function checkStrayRecoveries(facts: Facts): readonly Refusal[] {
   );
   const cause = `${listNames(namesOf(holders))} ${holders.length === 1 ? 'has' : 'have'} the files of a recovery from ${survivor} at ${formatTime(id)}, but no server confirms it.`;
   const removal: readonly RemedyAction[] = [{ kind: 'manual' }, ...holders.map(removeRecoveryFiles), STATUS];
-  const ifStray = `If they are from a restore drill or another cluster, or the recovered cluster is gone for good, run ${quoteCommands(...holders.map(removeRecoveryFiles))}.`;
+  // Without its record, the datastore of a drill would look like that of a stopped voter.
+  const ofDrill = holders.some((host) => host.name === survivor && host.hasEtcdDatastore)
+    ? ` If the datastore on ${survivor} is from a drill too, first stop k3s there and move server/db in its data directory aside.`
+    : '';
+  const ifStray = `If they are from a restore drill or another cluster, or the recovered cluster is gone for good, run ${quoteCommands(...holders.map(removeRecoveryFiles))}.${ofDrill}`;
   const refusal = { code: 'stray-recovery', hosts: namesOf(holders) } as const;
 
   const away = facts.hosts.filter((host) => host.desiredRole === 'server' && !isObserved(host));
@@ -37,22 +41,22 @@ export function checkStrayRecoveries(facts: Facts): readonly Refusal[] {
   return [{ ...refusal, message, remedy: { actions: removal, ...(ifReal && { fallback: ifReal.actions }) } }];
 }
 
-/** `holder` has both the files and a datastore. Null if the recovered cluster cannot exist, since its survivor lacks them. */
+/** `holder` has both the files and a datastore. Null if no choice of the operator could bring such a cluster back. */
 function adviseIfReal(
   facts: Facts,
   holder: HostFacts | undefined,
   survivor: string,
 ): { readonly text: string; readonly actions: readonly RemedyAction[] } | null {
   const owner = holder ?? facts.host(survivor);
-  if (holder === undefined && owner !== undefined && isObserved(owner)) return null;
+  if (owner !== undefined && isObserved(owner) && !owner.hasEtcdDatastore) return null;
   const name = owner?.name ?? survivor;
   if (owner?.desiredRole !== 'server')
     return {
-      text: `If the recovery was real, declare ${name} as a server, and an apply then fences the old servers.`,
+      text: `If the recovery was real, declare ${name} as a server, and run this again.`,
       actions: [{ kind: 'declare', host: name, role: 'server' }],
     };
   const old = facts.hosts.filter((host) => host !== owner && host.isUp('server'));
-  if (old.length === 0) return null;
+  if (holder === undefined || old.length === 0) return null;
   return {
     text: `Only if ${name} has the data to keep, stop k3s on ${listOf(old)}, which takes their API down. An apply then fences them.`,
     actions: [{ kind: 'manual' }],

@@ -115,9 +115,9 @@ export class RecoveryHistory {
     const { file, entry, current } = held;
     const opposed = this.#findOldServers(file);
     const hasData = valueOr(current.datastore, null) === 'etcd';
-    // A record without an identity may be any cluster's, unless it lies beside a datastore or names a listed host.
-    const isOurs = hasData || file.identity !== null || hostsNamed(this.#desired.hosts, [file.host]).length > 0;
-    if (opposed.length === 0) return (isServer(held) && isOurs) || this.#isSurvivorAway(file);
+    // A record without an identity may be any cluster's, unless it names a listed host.
+    if (file.identity === null && hostsNamed(this.#desired.hosts, [file.host]).length === 0) return false;
+    if (opposed.length === 0) return isServer(held) || this.#isSurvivorAway(file);
     if (!isServer(held) || !hasData) return false;
     if (!hostsNamed(this.#desired.hosts, opposed).some(isDeclaredServer)) return true;
     // An edit may have made a server of a drill's machine. A real survivor was a member, or has told other hosts.

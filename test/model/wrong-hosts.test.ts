@@ -205,3 +205,11 @@ test.each([
   await followAdvice(world);
   expect(world.story).toContain('remove-files n2');
 });
+
+test("another cluster's record does not supersede the servers once its holder has bootstrapped a datastore", async () => {
+  const world = worldOf('SSSA');
+  const reinstalled = wrong.leaveForeignFiles(events.wipe(world.state, 'n1'), 'n1', false);
+  world.state = quiesce(events.playbook(reinstalled, world.inventory, ['n1']));
+  await declare(world, { n2: 'agent', n3: 'agent' });
+  expect((await world.status()).problems[0]).toMatchObject({ code: 'stray-recovery', hosts: ['n1'] });
+});

@@ -189,7 +189,7 @@ it('a drain waits for workflow pods, and lets a pinned one start on the cordoned
     fleet.startRunner('far', 'mini-1'),
     startPod('far-workflow', { labels: { 'runner-pod': 'far' } }),
   ]);
-  expect(await api({ runner: ['far'] }).ownNodes(SERVERS)).toEqual(['mini-1', NODE]);
+  expect(await api({ runner: ['far'] }).ownNodes(SERVERS)).toEqual({ kind: 'known', value: ['mini-1', NODE] });
   const drain = startDrain();
   await drain.reports('default/near (running a job)');
   await startPod('near-workflow', { labels: { 'runner-pod': 'near' } }, { nodeSelector: { [HOSTNAME]: NODE } });

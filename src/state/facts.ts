@@ -33,9 +33,10 @@ export class Facts {
 
   constructor(state: ClusterState, rules?: SafetyRules) {
     this.rules = rules;
-    this.ties = tiesOf(state);
-    this.state = withNodeNames(state, this.ties.names);
-    this.members = new Members(this.state);
+    const cluster = clusterOf(state);
+    this.ties = cluster.ties;
+    this.state = cluster.state;
+    this.members = cluster.members;
   }
 
   get hosts(): readonly HostFacts[] {
@@ -79,11 +80,21 @@ export class Facts {
   }
 }
 
-/** Only the managed cluster's lists are evidence, so that cluster is found first. */
-function tiesOf(state: ClusterState): NodeTies {
-  if (!state.observed.isLive) return assumedTies(state.desired);
-  return state.observed.ties ?? tieHosts(state, new Members(withNodeNames(state, claimedNames(state))));
-}
+/** Planning and predicting a step each ask about the same state, so the result is kept. */
+const clusterOf = memoize((state: ClusterState): Pick<Facts, 'ties' | 'state' | 'members'> => {
+  const under = (names: NodeTies['names']): Pick<Facts, 'state' | 'members'> => {
+    const named = withNodeNames(state, names);
+    return { state: named, members: new Members(named) };
+  };
+  const settled = state.observed.isLive ? state.observed.ties : assumedTies(state.desired);
+  if (settled !== undefined) return { ties: settled, ...under(settled.names) };
+  // Only the managed cluster's lists are evidence for a name, so that cluster is found first.
+  const claimed = claimedNames(state);
+  const found = under(claimed);
+  const ties = tieHosts(state, found.members);
+  const isAsClaimed = [...ties.names].every(([host, name]) => claimed.get(host) === name);
+  return { ties, ...(isAsClaimed ? found : under(ties.names)) };
+});
 
 const ROLES = ['server', 'agent'] as const;
 

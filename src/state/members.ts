@@ -227,13 +227,16 @@ function partitionsOf(
  */
 function countRecordedIdentities(
   hosts: readonly DesiredHost[],
-  { hosts: observations, isLive }: ClusterState['observed'],
+  observed: ClusterState['observed'],
   rejoined: string | null,
 ): ReadonlyMap<string, number> {
+  const { hosts: observations, isLive } = observed;
   const reached = (entries: readonly DesiredHost[]): readonly ReachedHost[] =>
     entries.flatMap(({ host }) => {
       const current = observations.get(host.name);
-      return current?.kind === 'reached' && host.name !== rejoined ? current : [];
+      return current?.kind === 'reached' && host.name !== rejoined && !hasLeftoverIdentity(observed, host.name)
+        ? current
+        : [];
     });
   // An agent whose promotion is pending may have the file of another cluster.
   const declared = reached(declaredServers(hosts)).filter((host) => !isSetUpAsAgent(host));
@@ -248,6 +251,18 @@ function countRecordedIdentities(
   for (const { clusterId } of witnesses)
     if (clusterId !== null) recorded.set(clusterId, (recorded.get(clusterId) ?? 0) + 1);
   return recorded;
+}
+
+/** The host has recorded one identity, but serves another together with a server that has recorded that one. */
+function hasLeftoverIdentity({ hosts, servers }: ClusterState['observed'], name: string): boolean {
+  const recordedOn = (each: string): string | null => {
+    const current = hosts.get(each);
+    return current?.kind === 'reached' ? current.clusterId : null;
+  };
+  const servedOn = (each: string): string | null => valueOr(servers.get(each)?.identity ?? NOT_QUERIED, null);
+  const served = servedOn(name);
+  if (served === null || (recordedOn(name) ?? served) === served) return false;
+  return [...servers.keys()].some((other) => servedOn(other) === served && recordedOn(other) === served);
 }
 
 /** Whether the hosts' files rule out that the partition is the managed cluster. */

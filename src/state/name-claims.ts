@@ -166,7 +166,9 @@ export class Claims {
     const weight = this.#evidence.weight(entry, node);
     if (isNamedLike(entry, node) || weight >= WEIGHT.memberAddress) return true;
     if (this.#isMember(node)) {
-      if (this.#servesApi(entry)) return true;
+      // Serving the API shows that the host is a member, but its address may be that of another one.
+      if (this.#servesApi(entry))
+        return this.#evidence.weight(entry, this.#unclaimedFor(entry) ?? node) < WEIGHT.memberAddress;
       // Whatever an agent shows, it may have copied from a server.
       const isServer = [entry.host.role, entry.before?.role].includes('server') || this.#hasDatastore(entry);
       if (!isServer) return false;

@@ -123,6 +123,17 @@ export function refillsCluster({ members, hosts, state }: Facts): boolean {
 }
 
 /**
+ * Whether the host is the one voter too many in a cluster that has an even number of them, and can be stopped without
+ * losing quorum. No valid inventory matches such a cluster either.
+ */
+export function isSurplusVoter({ members, hosts }: Facts, host: HostFacts): boolean {
+  const { length } = members.voters;
+  const staying = hosts.filter((each) => each.desiredRole === 'server');
+  const keepsOthers = staying.length === length - 1 && staying.every((each) => each.isHealthyVoter);
+  return length > 2 && keepsOthers && host.isHealthyVoter && host.desiredRole !== 'server';
+}
+
+/**
  * Whether a declared server has to wait until the cluster is adopted. Only a later apply migrates SQLite to etcd, and
  * joining an odd number of voters would make it even, which no valid inventory matches.
  */

@@ -8,6 +8,7 @@ import { defectsOf } from './oracles.js';
 import { killedAt } from './recover.js';
 import { worldOf } from './sequences.js';
 import type { Command, World } from './world.js';
+import * as wrong from './wrong-hosts.js';
 
 // Fixed sequences, judged by the same oracles as the random ones.
 
@@ -348,6 +349,56 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     declare({ n3: 'agent', n4: 'agent' }),
     playbook,
     declare({ n1: 'server', n5: 'nobody' }),
+  ],
+  "the only declared server, which has joined with another cluster's identity file": [
+    unadopted('SSSA-', CONTAINERS),
+    apply,
+    declare({ n3: 'agent', n5: 'server' }),
+    on('n5', (state, name) => wrong.leaveForeignFiles(state, name, true)),
+    declare({ n1: 'agent', n2: 'agent' }),
+    on('n5', (state, name) => start(state, name, 'server')),
+    settle,
+  ],
+  'an abandoned recovery whose running survivor is declared as an agent': [
+    unadopted('SSSSSA-', CONTAINERS),
+    on('n2 n5', cut),
+    on('n1', events.powerOff),
+    run({ kind: 'recover', host: 'n4', forceUnreachable: true }, 'start-service'),
+    on('n4', (state, name) => start(state, name, 'server')),
+    settle,
+    declare({ n4: 'agent', n6: 'server' }),
+    run({ kind: 'recover', host: 'n4', abandon: true }),
+    ({ state }) => expect(state.machines.n4.record).toMatchObject({ host: 'n4' }),
+  ],
+  'a server with the hostname of a lost one that has left the inventory': [
+    unadopted('SSSSSA-', CONTAINERS),
+    on('n3', (state, name) => wrong.cloneHostname(state, name, 'n1')),
+    on('n1', events.powerOff),
+    declare({ n1: 'nobody', n6: 'server' }),
+  ],
+  'a survivor whose agents have followed the first server into a second cluster': [
+    unadopted('SSSAA'),
+    on('n3', events.powerOff),
+    on('n1', events.loseDatastore),
+    playbook,
+    on('n5', events.wipe),
+    (world) => on('n5', (state, name) => wrong.restoreImage(state, name, world.image))(world),
+    (world) => on('n5', (state, name) => events.playbook(state, world.inventory, [name]))(world),
+  ],
+  'a crashing SQLite server and a lost agent, halfway through adoption': [
+    unadopted('SAA', { sqlite: true }),
+    declare({ n1: 'agent', n3: 'server' }),
+    apply,
+    revert,
+    on('n3', events.powerOff),
+    on('n1', (state, name) => events.crashLoop(state, name, 'server')),
+  ],
+  'four voters and no spare host, before adoption': [
+    unadopted('SSSA-', CONTAINERS),
+    declare({ n4: 'server', n5: 'server' }),
+    run({ kind: 'rejoin', host: 'n5' }),
+    on('n4', events.powerOff),
+    declare({ n4: 'nobody', n5: 'agent' }),
   ],
 };
 

@@ -291,7 +291,8 @@ class Operator {
   /** The operator knows whether the hosts that the advice would make servers again have the cluster's data. */
   #recognisesDatastores(actions: readonly RemedyAction[]): boolean {
     const hosts = actions.flatMap((each) => (each.kind === 'declare' && each.role === 'server' ? each.host : []));
-    return hosts.length > 0 && hosts.every((name) => machineOf(this.#world.state, name).data?.cluster === 0);
+    const { state } = this.#world;
+    return hosts.length > 0 && hosts.every((name) => machineOf(state, machineAt(state, name)).data?.cluster === 0);
   }
 
   #change(label: string, changed: State): true {

@@ -16,7 +16,7 @@ import type { ClusterStatus } from '../../src/status/status.js';
 import { advance, type Hooks, Simulation } from './clients.js';
 import type { Inventory } from './events.js';
 import { INTENT } from './explore.js';
-import { isActive, machineAt, machineOf, type State, transitions } from './fleet.js';
+import { isActive, machineAt, machineOf, nodeNameOf, type State, transitions } from './fleet.js';
 import { History } from './history.js';
 import type { Backend } from './kubectl.js';
 import {
@@ -159,8 +159,9 @@ export class World {
       return [command.host, ...voters].flatMap((name) => serverDefect(state, name) ?? []);
     }
     const declared = [...inventory.servers, ...inventory.agents];
+    const isNamed = (name: string) => isNoted(plan, name) || isNoted(plan, nodeNameOf(state, name));
     const forgotten = Object.keys(state.nodes).filter(
-      (name) => !declared.includes(name) && isActive(machineOf(state, name).agent) && !isNoted(plan, name),
+      (name) => !declared.includes(name) && isActive(machineOf(state, name).agent) && !isNamed(name),
     );
     const cordoned = declared.filter((name) => state.nodes[name]?.cordoned && !mayBeSkipped(state, name));
     return [

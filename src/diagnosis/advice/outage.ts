@@ -111,8 +111,14 @@ function adviseFormerServers(facts: Facts): Advice | null {
   const former = formerServers(facts);
   if (former.length === 0) return null;
   const successors = facts.hosts.filter((host) => host.desiredRole === 'server' && !former.includes(host));
+  const cause = `No server is known to have a datastore, but one is on ${listOf(former)}.`;
+  if (successors.length === 0 && former.every((host) => host.desiredRole === 'server' && !host.isUp('agent'))) {
+    const failing = former.filter((host) => host.isUp('server'));
+    if (failing.length > 0)
+      return advise(`${cause} If it is this cluster's, fix the error in the k3s log:`, ...failing.map(readLog));
+  }
   return advise(
-    `No server is known to have a datastore, but one is on ${listOf(former)}. If it is this cluster's, declare the servers as they were when it last ran, and run:`,
+    `${cause} If it is this cluster's, declare the servers as they were when it last ran, and run:`,
     { kind: 'manual' },
     ...former.map(({ name }) => ({ kind: 'declare', host: name, role: 'server' }) as const),
     ...successors.map(({ name }) => ({ kind: 'declare', host: name, role: 'agent' }) as const),

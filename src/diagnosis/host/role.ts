@@ -6,6 +6,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isForeign, joinsAfterAdoption, refillsCluster } from '../../state/voters.js';
 import { stopServer } from '../advice/host-commands.js';
+import { adviseSurplusVoter } from '../advice/surplus-voter.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
 
 // Conditions in which a host's role, etcd member or datastore is not what the inventory declares.
@@ -54,6 +55,8 @@ function otherRole(facts: Facts, host: HostFacts, other: Role, actual: string): 
   const needsNoAdoption = other === 'agent' && (host.isMember || host.isOnSqlite || refillsCluster(facts));
   if (isAdopted || needsNoAdoption || facts.members.recoveries.lastReset !== null)
     return finding(cause, `${keep} To apply the committed role, run:`, APPLY);
+  const trim = adviseSurplusVoter(facts, host);
+  if (trim !== null) return { cause, fix: trim };
   // A playbook has started a server that could not join. Declaring that role would not make it work either.
   const hasNotJoined = host.member === 'none' || (facts.members.isSqlite && facts.members.identity !== null);
   return other === 'server' && hasNotJoined && !host.isOnSqlite

@@ -63,12 +63,15 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
   ]);
 }
 
-/** The survivor stays fenced from before its reset until it starts. */
+/**
+ * The survivor stays fenced from before its reset until it starts. Any host's record counts here, because an edit may
+ * have made an agent of the survivor, and keeping a record changes no server.
+ */
 function mayHaveStarted(facts: Facts, marker: RecoveryMarker): boolean {
-  const record = facts.members.recoveries.lastReset;
-  if (record?.id !== marker.id) return false;
+  const records = facts.hosts.flatMap(({ recovery: { record } }) => (record?.id === marker.id ? record : []));
+  if (records.length === 0) return false;
   const survivor = facts.host(marker.host);
-  if (record.member !== null || survivor === undefined || !isWritable(survivor)) return true;
+  if (records.some(({ member }) => member !== null) || survivor === undefined || !isWritable(survivor)) return true;
   return survivor.recovery.record?.id === marker.id && !survivor.hasFenceFile;
 }
 

@@ -189,7 +189,8 @@ const checkNotRepeated: Check = ({ members }, survivor, { snapshot }) => {
   return refuse('unusable-snapshot', [survivor], message);
 };
 
-const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
+const checkSurvivor: Check = (facts, survivor, request) => {
+  const { snapshot, evidence } = request;
   const { name, current } = survivor;
   const others = facts.hosts.filter((host) => host !== survivor);
   const unusable = (cause: string, fix = 'Choose another server.'): readonly Refusal[] =>
@@ -233,8 +234,10 @@ const checkSurvivor: Check = (facts, survivor, { snapshot, evidence }) => {
     const cause = `${name} may belong to another cluster: the other nodes (${listOf(witnesses)}) trust a different CA.`;
     const agents = witnesses.filter((host) => host.runningRole === 'agent');
     if (agents.length === 0) return unusable(cause, fix);
-    const text = `${cause} ${fix} If it is these agents that joined a second cluster, stop them and run this again. The recovery starts them:`;
-    const stops = withCosts(facts, advise(text, ...agents.map((host) => stopService(host, 'agent'))));
+    const text = `${cause} ${fix} If it is these agents that joined a second cluster, stop them and recover, which starts them again:`;
+    const { forceUnreachable } = facts.state.intent;
+    const again = { ...forcedRecovery(survivor, request), forceUnreachable };
+    const stops = withCosts(facts, advise(text, ...agents.map((host) => stopService(host, 'agent')), again));
     return [{ code: 'unusable-survivor', hosts: [name], ...inline(stops) }];
   }
   return [];

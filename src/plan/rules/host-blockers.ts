@@ -1,4 +1,7 @@
+import { withCosts } from '../../diagnosis/advice/costs.js';
 import { startService } from '../../diagnosis/advice/host-commands.js';
+import { adviseSurplusVoter } from '../../diagnosis/advice/surplus-voter.js';
+import { reportOf } from '../../diagnosis/finding.js';
 import { hostBlockerOf } from '../../diagnosis/views/blockers.js';
 import { keepsNodeName } from '../../fleet/diff/host-pairs.js';
 import { withArticle } from '../../fleet/fleet.js';
@@ -61,6 +64,8 @@ const checkAdoption: HostCheck = (facts, host) => {
     const forced = { ...APPLY, forceUnreachable: true };
     return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, forced);
   }
+  const trim = adviseSurplusVoter(facts, host);
+  if (trim !== null) return reportOf('adoption', { cause, fix: withCosts(facts, trim), hosts: [name] });
   const role = runs ?? (joinsAfterAdoption(facts, host) ? 'agent' : null);
   if (role !== null) {
     const fix = `Declare ${name} as ${withArticle(role)} and apply, then make this change in a separate commit.`;

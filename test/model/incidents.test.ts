@@ -400,6 +400,14 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n4', events.powerOff),
     declare({ n4: 'nobody', n5: 'agent' }),
   ],
+  "the last survivor, which had joined with another cluster's identity file": [
+    unadopted('SSS--'),
+    declare({ n4: 'server', n5: 'server' }),
+    on('n5', (state, name) => wrong.leaveForeignFiles(state, name, true)),
+    playbook,
+    on('n1 n2 n3', events.powerOff),
+    on('n4', events.wipe),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

@@ -140,11 +140,12 @@ export function checkNamed(
   const staysVoter = isVoter(start) && isVoter(before) && servers.includes(machine);
   const migrates = stops && machineOf(before, machine).data?.sqlite === true;
   const harmsVoter = staysVoter && (stops || restarts || fences || step.action === 'remove-member');
+  // If an address leads to a machine that the inventory does not list, the host is that machine by another name.
+  const hitsOtherHost = ['drain', 'clean-node', 'reset-node-password'].includes(step.action) && machine !== step.host;
   const harmsNode =
     hasKubelet(before, machine) &&
-    (step.action === 'delete-node'
-      ? [...servers, ...agents].includes(machine)
-      : ['drain', 'clean-node', 'reset-node-password'].includes(step.action) && machine !== step.host);
+    [...servers, ...agents].includes(machine) &&
+    (step.action === 'delete-node' || hitsOtherHost);
   if ((harmsVoter && !isCommanded && !migrates) || harmsNode)
     throw new Violation('unnamed harm', `${step.action} ${step.host} hits ${machine}`);
 }

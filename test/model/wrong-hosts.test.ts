@@ -213,3 +213,12 @@ test("another cluster's record does not supersede the servers once its holder ha
   await declare(world, { n2: 'agent', n3: 'agent' });
   expect((await world.status()).problems[0]).toMatchObject({ code: 'stray-recovery', hosts: ['n1'] });
 });
+
+test("before adoption, a server that has joined with another cluster's identity costs no healthy server", async () => {
+  const world = worldOf('SSS--', { adopted: false });
+  await declare(world, { n4: 'server', n5: 'server' });
+  world.state = events.playbook(wrong.leaveForeignFiles(world.state, 'n5', true), world.inventory);
+  await followAdvice(world);
+  expect(world.story).toContain('remove-files n5');
+  expect(world.story.filter((line) => line.startsWith('stop'))).toEqual([]);
+});

@@ -83,7 +83,7 @@ function describe(facts: Facts): Finding {
     // datastore is another cluster's, and it would be started again to regain quorum.
     if (wrong.some(({ current }) => current?.clusterId != null)) {
       const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down, and then move server/db in its data directory aside:`;
-      return finding(cause, fix, ...wrong.map(stopServer), { kind: 'manual' }, STATUS);
+      return { cause, fix: unlessLeftOver(facts, advise(fix, ...wrong.map(stopServer), { kind: 'manual' }, STATUS)) };
     }
     const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down:`;
     return { cause, fix: unlessLeftOver(facts, advise(fix, ...wrong.map(stopServer), STATUS)) };

@@ -50,8 +50,9 @@ function refuse(
 }
 
 /** The identity that the survivor differs from may itself be the wrong one. */
-function refuseForeign(facts: Facts, { name }: HostFacts, text: string): readonly Refusal[] {
-  return [{ code: 'unusable-survivor', hosts: [name], ...inline(unlessLeftOver(facts, advise(text))) }];
+function refuseForeign(facts: Facts, survivor: HostFacts, text: string, isDatabase = false): readonly Refusal[] {
+  const advice = unlessLeftOver(facts, advise(text), isDatabase ? survivor : undefined);
+  return [{ code: 'unusable-survivor', hosts: [survivor.name], ...inline(advice) }];
 }
 
 function orElse(refusals: readonly Refusal[], ...fallback: readonly RemedyAction[]): readonly Refusal[] {
@@ -269,7 +270,7 @@ const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
         `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. fleet-role status shows the newest snapshot.`,
       );
     const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${optionValue('snapshot', 'FILE')}.`;
-    return source === 'intact' ? refuseForeign(facts, survivor, message) : refuseAs('unusable-survivor', message);
+    return source === 'intact' ? refuseForeign(facts, survivor, message, true) : refuseAs('unusable-survivor', message);
   }
   if (token !== 'matches') {
     const cause =

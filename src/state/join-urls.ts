@@ -203,8 +203,11 @@ export class JoinUrls {
     // Keep the provisioning tool's spelling of a URL that already points to the right server.
     const urlFor = (server: HostFacts): string => (server === currentTarget ? written : this.#urlOf(server.host));
     // A SQLite server cannot move, regardless of the inventory.
-    if (this.#members.isSqlite)
-      return declaredTarget === undefined ? '' : declaredTarget.isUp('server') ? urlFor(declaredTarget) : written;
+    if (this.#members.isSqlite) {
+      if (declaredTarget === undefined) return '';
+      // Any other server that runs has not joined, or has a cluster of its own.
+      return declaredTarget.isUp('server') && declaredTarget.isOnSqlite ? urlFor(declaredTarget) : written;
+    }
     // A join URL is only replaced or cleared on positive evidence from the member list.
     if (currentTarget?.member === 'unknown' || declaredTarget?.member === 'unknown') return written;
     if (declared === '' && host.member === 'voter' && host.desiredRole === 'server' && this.#members.all.length === 1)

@@ -49,8 +49,10 @@ export class Claims {
     const isRegistered = this.#evidence.registered.has(reported);
     if (declared !== null) return isRegistered || others.length > 0 ? conflict('declared', others[0]) : null;
 
-    // New machines often share a default hostname until the playbook has run.
-    const rivals = isRegistered ? others : this.#hasK3s(entry) ? others.filter((other) => this.#hasK3s(other)) : [];
+    // New machines often share a default hostname until the playbook has run. A host that the inventory calls by the
+    // name is going to need it, and a server cannot give its name up once it has joined.
+    const needsName = (other: DesiredHost): boolean => this.#hasK3s(other) || isNamedLike(other, reported);
+    const rivals = isRegistered ? others : this.#hasK3s(entry) ? others.filter(needsName) : [];
     const [rival] = rivals.toSorted((a, b) => this.#rank(b, reported) - this.#rank(a, reported));
     const lead = rival === undefined ? 1 : this.#rank(entry, reported) - this.#rank(rival, reported);
     if (lead <= 0) return conflict(lead < 0 ? 'duplicate' : 'undecided', rival);

@@ -408,6 +408,30 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n1 n2 n3', events.powerOff),
     on('n4', events.wipe),
   ],
+  'a crashing server with a state.db of its own, which is to join a SQLite cluster': [
+    ['SAA', { sqlite: true }],
+    on('n2', (state, name) => events.crashLoop(events.straySqlite(state, name), name, 'server')),
+    declare({ n2: 'server', n3: 'server' }),
+  ],
+  'a stopped server of an accidental cluster while the real one is away, before adoption': [
+    unadopted('SSSA', CONTAINERS),
+    on('n2', cut),
+    on('n4', events.composeDown),
+    on('n3 n1', events.loseDatastore),
+    settle,
+    on('n3', events.stop),
+  ],
+  'a new server with the hostname of a host that has no k3s yet': [
+    'SSS--',
+    declare({ n3: 'agent', n4: 'server', n5: 'agent' }),
+    on('n4', (state, name) => wrong.cloneHostname(state, name, 'n5')),
+    apply,
+    (world) => on('n4', (state, name) => events.playbook(state, world.inventory, [name]))(world),
+    async (world) =>
+      expect((await world.status()).problems).toContainEqual(
+        expect.objectContaining({ code: 'unknown-node', hosts: ['n4', 'n5'] }),
+      ),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

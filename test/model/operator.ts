@@ -1,5 +1,5 @@
 import type { Role } from '../../src/fleet/fleet.js';
-import type { HostCommand, Remedy, RemedyAction } from '../../src/operations/remedy.js';
+import { type HostCommand, MANUAL, type Remedy, type RemedyAction } from '../../src/operations/remedy.js';
 import { playbook, powerOff, reconnect, repair, restart, stop } from './events.js';
 import {
   createContainer,
@@ -89,7 +89,7 @@ class Operator {
   async follow(advice: readonly Advice[], depth = 0): Promise<void> {
     const before = this.situation;
     const options = (['actions', 'fallback'] as const).flatMap((part) =>
-      advice.map((each) => ({ advice: each, actions: each.remedy?.[part] ?? [], depth })),
+      advice.map((each) => ({ advice: each, actions: (each.remedy ?? MANUAL)[part] ?? [], depth })),
     );
     for (const context of options) {
       const { actions } = context;
@@ -143,6 +143,8 @@ class Operator {
       if (advice.code === 'two-identities') return this.#chooseCluster(advice);
       if (advice.message.includes('Add its servers to the inventory')) return this.#declareVoters();
       if (advice.code === 'stray-recovery') return this.#recognisesStrayFiles(advice);
+      if (advice.message.includes('node_address') && this.#world.state.routes !== undefined)
+        return this.#change('correct the addresses', { ...this.#world.state, routes: undefined });
       const isAboutNames = advice.code === 'unknown-node' || /hostname changed/.test(advice.message);
       return isAboutNames ? this.#correctNames(advice) : this.#recognisesDatastores(actions);
     },
@@ -284,7 +286,8 @@ class Operator {
       );
     const files = hosts.map((host) => machineOf(state, machineAt(state, host)));
     const isDrill = files.some(({ record, marker }) => [record, marker].some((each) => each?.snapshot === DRILL));
-    const wasReset = files.some(({ record }) => record != null);
+    // An abandoned recovery may have undone its reset while a host with its record was away.
+    const wasReset = files.some(({ record }) => record != null) && (state.original ?? 0) !== 0;
     return isDrill || !wasReset || !hasData(state) || hasData(state, { ...inventory, agents: [] });
   }
 

@@ -4,10 +4,12 @@ import type { Inventory } from './events.js';
 import {
   hasKubelet,
   hasQuorum,
+  hostnameOf,
   identityOf,
   isActive,
   machineAt,
   machineOf,
+  nodeNameOf,
   type State,
   servedBy,
   votersOf,
@@ -67,10 +69,15 @@ export function defectsOf(state: State, { servers, agents }: Inventory): readonl
   ].filter((defect) => defect !== null);
 }
 
-/** An apply may pass over an agent that is asleep or has no k3s, unless its demotion is unfinished. */
+/**
+ * An apply may pass over an agent that is asleep or has no k3s, unless its demotion is unfinished. A machine that was
+ * reinstalled under a new name has none to finish: its former Node belongs to no host.
+ */
 export function mayBeSkipped(state: State, name: string): boolean {
   const { at, server, agent } = machineOf(state, name);
-  return (at !== 'up' || (server === 'absent' && agent === 'absent')) && !state.nodes[name]?.hasServerMetadata;
+  const isBare = server === 'absent' && agent === 'absent';
+  const isRenamed = isBare && hostnameOf(state, name) !== nodeNameOf(state, name);
+  return (at !== 'up' || isBare) && (isRenamed || !state.nodes[name]?.hasServerMetadata);
 }
 
 /** Throws if another cluster has begun to serve. */

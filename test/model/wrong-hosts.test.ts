@@ -222,3 +222,12 @@ test("before adoption, a server that has joined with another cluster's identity 
   expect(world.story).toContain('remove-files n5');
   expect(world.story.filter((line) => line.startsWith('stop'))).toEqual([]);
 });
+
+test('force-unreachable removes a member only once if its server turns out to be running', async () => {
+  const world = worldOf('SSSAA', { systemd: false, adopted: false });
+  world.state = events.powerOff(wrong.exchangeAddresses(world.state, 'n3', 'n4'), 'n4');
+  await declare(world, { n3: 'agent', n4: 'nobody', n5: 'server' });
+  const { plan } = await world.run({ ...APPLY, forceUnreachable: true });
+  expect(world.story.join().match(/remove-member n3/g), world.story.join('\n')).toHaveLength(1);
+  expect(plan.refusals).toContainEqual(expect.objectContaining({ code: 'unknown-node', hosts: ['n3'] }));
+});

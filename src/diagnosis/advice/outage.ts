@@ -42,7 +42,7 @@ export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
   const stopped = [
     ...new Set([...takenDown, ...votersToStart(facts), ...sqlite.filter((host) => !host.isUp('server'))]),
   ];
-  if (stopped.length > 0) return advise(`Start ${listOf(stopped)} to restore it:`, ...startServers(stopped));
+  if (stopped.length > 0) return adviseStart(facts, stopped);
   if (sqlite.length > 0) return advise('Fix the error in the k3s log:', ...sqlite.map(readLog));
   const undeclared = adviseFormerServers(facts);
   if (undeclared !== null) return undeclared;
@@ -57,6 +57,20 @@ export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
   // Only a recorded identity may speak against a SQLite server being the cluster's.
   const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
   return mayBeSqlite ? unlessLeftOver(facts, advice) : advice;
+}
+
+/**
+ * Before adoption, the servers that can be seen may have lost their datastores and bootstrapped a new cluster together.
+ * Only a declared server that is away would show that.
+ */
+function adviseStart(facts: Facts, stopped: readonly HostFacts[]): Advice {
+  const starts = startServers(stopped);
+  const isManaged = facts.hosts.some(({ current }) => current?.clusterId != null || current?.roleFile != null);
+  const away = isManaged ? [] : membershipOf(facts).expected.filter((host) => !host.answersSsh);
+  if (away.length === 0) return advise(`Start ${listOf(stopped)} to restore it:`, ...starts);
+  const text = `If you can, first wake or reconnect ${listOf(away)}: no host has recorded which datastore is the cluster's. Otherwise, start ${listOf(stopped)} to restore it:`;
+  const actions = [...away.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
+  return { text, shown: starts, remedy: { actions, fallback: starts } };
 }
 
 /** No server can simply be started. */

@@ -98,6 +98,13 @@ const requireReplacementFirst: SafetyRule = (facts, host) => {
   return refuse('pending-change', host, message, repairOf(facts, missing[0]).remedy);
 };
 
+/** `force-unreachable` is a promise that the machine is off. A member that is back after its removal disproves it. */
+const requireLostServerGone: SafetyRule = (_facts, host) => {
+  if (host.current !== null || !host.did('confirm-removed')) return null;
+  const message = `${host.name} does not answer SSH, but joined etcd again after its member was removed, so k3s still runs there. Correct its ansible_host, or power the machine off. Then run this again.`;
+  return refuse('unknown-node', host, message, MANUAL);
+};
+
 /** A removed server that restarts would join again or bootstrap a second cluster. */
 const requireFencing: SafetyRule = ({ state }, host) => {
   // A running server without a datastore joins again as soon as its old member is removed.
@@ -143,6 +150,7 @@ export const SAFETY_RULES: SafetyRules = {
     requireReplacementFirst,
     requireReachableReplacement,
     requireNoDependentJoinUrls,
+    requireLostServerGone,
     requireFencing,
   ],
 };

@@ -432,6 +432,11 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
         expect.objectContaining({ code: 'unknown-node', hosts: ['n4', 'n5'] }),
       ),
   ],
+  'a new agent whose name a lost machine had taken': [
+    'SSSA-',
+    declare({ n5: 'agent' }),
+    on('n4', (state, name) => events.powerOff(wrong.cloneHostname(state, name, 'n5'), name)),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

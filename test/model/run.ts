@@ -261,6 +261,7 @@ function observeNode(state: State, name: string): ReachedHost {
     managedFiles: machine.roleFile !== null || (machine.systemd && !machine.lacksGuards) ? 'own' : 'none',
     joinUrl: machine.join === '' ? '' : `https://${machine.join}:6443`,
     nodeName: hostnameOf(state, name),
+    nodePasswords: [name],
     ...(machine.systemd && { isNamedByHostname: true }),
     dataDir: '',
     obstacle: null,
@@ -323,6 +324,8 @@ function serverOf(state: State, cluster: number): ServerObservation {
         version: k3s?.running ?? null,
         hasBaseline: node.hasBaseline,
         address: node.address,
+        // A password would confirm any name, so it is shown only where another machine may want to take the Node over.
+        ...(!ready && nodeNameOf(state, name) !== name && { acceptsPassword: (password) => password === name }),
       },
     ] as const;
   });
@@ -494,7 +497,8 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'snapshot':
     case 'sync-taints':
     case 'reset-node-password':
-      return settle(state);
+      // The model keeps Nodes by machine, so the one that loses its name loses its Node.
+      return settle(nodeNameOf(state, name) === name ? state : withNode(state, name, null));
     case 'run-command':
     case 'await-deadline':
     case 'record-maintenance':

@@ -437,6 +437,12 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     declare({ n5: 'agent' }),
     on('n4', (state, name) => events.powerOff(wrong.cloneHostname(state, name, 'n5'), name)),
   ],
+  'a killed restart, and then a rollout that is killed after its drain': [
+    ['SSSA', { ...CONTAINERS, guarded: false }],
+    run({ kind: 'maintenance', mode: 'restart', host: 'n3' }, 'drain'),
+    run({ kind: 'apply', rollout: true }, 'restart-service'),
+    run({ kind: 'maintenance', mode: 'restart', host: 'n3' }),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

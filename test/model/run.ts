@@ -496,6 +496,7 @@ export function applyStep(state: State, step: Step): Outcome {
       );
     case 'snapshot':
     case 'sync-taints':
+      return settle(state);
     case 'reset-node-password':
       // The model keeps Nodes by machine, so the one that loses its name loses its Node.
       return settle(nodeNameOf(state, name) === name ? state : withNode(state, name, null));

@@ -9,6 +9,7 @@ import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, MANUAL, quoteCommands, remedyOf } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { namesOf } from '../../state/host-names.js';
 import { hasActiveGuards, maintenanceOf } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { ignores, overrideOf } from '../../state/turn-checks.js';
@@ -41,6 +42,12 @@ export function checkConverged(facts: Facts, contacted: readonly HostFacts[]): r
 function unapplied(hosts: readonly string[]): Refusal {
   const message = `An apply has work to do on ${abbreviate(hosts)}. Run ${quoteCommands(APPLY)}, then run this again.`;
   return { code: 'pending-change', message, hosts, remedy: remedyOf(APPLY) };
+}
+
+/** An apply may have been killed during its drain while the maintenance was interrupted. */
+export function checkUncordoned({ hosts }: Facts): readonly Refusal[] {
+  const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);
+  return cordoned.length === 0 ? [] : [unapplied(namesOf(cordoned))];
 }
 
 /** What would stop the run half way through `queue`. */

@@ -443,6 +443,11 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     run({ kind: 'apply', rollout: true }, 'restart-service'),
     run({ kind: 'maintenance', mode: 'restart', host: 'n3' }),
   ],
+  'a new machine that gets the address and the name of a lost server': [
+    'SSSA-',
+    on('n1', events.powerOff),
+    on('n1', (state, name) => wrong.exchangeAddresses(state, name, 'n5')),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

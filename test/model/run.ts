@@ -324,8 +324,8 @@ function serverOf(state: State, cluster: number): ServerObservation {
         version: k3s?.running ?? null,
         hasBaseline: node.hasBaseline,
         address: node.address,
-        // A password would confirm any name, so it is shown only where another machine may want to take the Node over.
-        ...(!ready && nodeNameOf(state, name) !== name && { acceptsPassword: (password) => password === name }),
+        // A password would confirm any name, so it is shown only while another machine could take the Node over.
+        ...(at !== 'up' && { acceptsPassword: (password) => password === name }),
       },
     ] as const;
   });
@@ -499,7 +499,7 @@ export function applyStep(state: State, step: Step): Outcome {
       return settle(state);
     case 'reset-node-password':
       // The model keeps Nodes by machine, so the one that loses its name loses its Node.
-      return settle(nodeNameOf(state, name) === name ? state : withNode(state, name, null));
+      return settle(machine.at === 'up' ? state : withNode(state, name, null));
     case 'run-command':
     case 'await-deadline':
     case 'record-maintenance':

@@ -207,7 +207,15 @@ test('a running agent whose old volume cannot be inspected is included', async (
 test('agents that trust another CA are named, and stopping them lets the recovery proceed', async () => {
   const scenario = { hosts: { authority: async () => 'other' } };
   expect((await recoverModel(outage(), scenario)).plan.refusals).toMatchObject([
-    { message: expect.stringContaining('(n4)'), remedy: { actions: [{ kind: 'stop', host: 'n4', role: 'agent' }] } },
+    {
+      message: expect.stringContaining('(n4)'),
+      remedy: {
+        actions: [
+          { kind: 'stop', host: 'n4', role: 'agent' },
+          { kind: 'recover', host: 'n2' },
+        ],
+      },
+    },
   ]);
   expect((await recoverModel(outage({ n4: { agent: 'off' } }), scenario)).log).toContain('start-service n4');
 });

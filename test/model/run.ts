@@ -298,6 +298,12 @@ export const UNRESPONSIVE: ServerObservation = {
   record: unknown('no response'),
 };
 
+function isContested(state: State, name: string): boolean {
+  return Object.keys(state.machines).some(
+    (other) => other !== name && hostnameOf(state, other) === nodeNameOf(state, name),
+  );
+}
+
 function serverOf(state: State, cluster: number): ServerObservation {
   const members = (state.clusters[cluster] ?? []).map(({ host, id, votes }) => ({
     name: `${nodeNameOf(state, host)}-${id}`,
@@ -324,8 +330,8 @@ function serverOf(state: State, cluster: number): ServerObservation {
         version: k3s?.running ?? null,
         hasBaseline: node.hasBaseline,
         address: node.address,
-        // A password would confirm any name, so it is shown only while another machine could take the Node over.
-        ...(at !== 'up' && { acceptsPassword: (password) => password === name }),
+        // A password would confirm any name, so it is shown only where another machine wants to take the Node over.
+        ...(!ready && isContested(state, name) && { acceptsPassword: (password) => password === name }),
       },
     ] as const;
   });
@@ -499,7 +505,7 @@ export function applyStep(state: State, step: Step): Outcome {
       return settle(state);
     case 'reset-node-password':
       // The model keeps Nodes by machine, so the one that loses its name loses its Node.
-      return settle(machine.at === 'up' ? state : withNode(state, name, null));
+      return settle(hasKubelet(state, name) ? state : withNode(state, name, null));
     case 'run-command':
     case 'await-deadline':
     case 'record-maintenance':

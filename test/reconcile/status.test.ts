@@ -212,8 +212,14 @@ describe('health', () => {
     ['a fenced server', { machines: { n2: { roleFile: 'nobody' } } }, 'pending-change', ['.: fleet-role apply']],
     ['another role', { change: [...FIVE, 'AS'] }, 'role-differs', ['.: fleet-role apply']],
     [
-      'another role before adoption',
+      'a sixth voter before adoption',
       { change: [...FIVE, 'SA'], edit: unadopted, isDisabled: true },
+      'role-differs',
+      ['n6: systemctl stop k3s.service', '.: fleet-role apply'],
+    ],
+    [
+      'another role before adoption',
+      { change: [...FIVE, 'AS'], edit: unadopted, isDisabled: true },
       'role-differs',
       [],
     ],

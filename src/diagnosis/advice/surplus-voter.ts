@@ -9,8 +9,7 @@ import { stopServer } from './host-commands.js';
  * server is how the operator confirms that it is the one to leave. Null if the cluster is not in that situation.
  */
 export function adviseSurplusVoter(facts: Facts, host: HostFacts): Advice | null {
-  // Until fleet-role is enabled, the apply would leave the stopped server in etcd.
-  if (facts.state.desired.cluster.isEnabled !== true || !isSurplusVoter(facts, host)) return null;
+  if (!isSurplusVoter(facts, host)) return null;
   const text = `etcd has ${facts.members.voters.length} voters, and the inventory must declare an odd number. To remove ${host.name} from etcd, run:`;
   return advise(text, stopServer(host), APPLY);
 }

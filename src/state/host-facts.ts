@@ -221,10 +221,16 @@ export class HostFacts {
    */
   get hasOtherNodePassword(): boolean {
     const { node } = this;
+    if (node === null || !this.isPasswordRejected) return false;
+    return !node.ready || (node.hasServerMetadata && this.member === 'none' && !this.isOnSqlite);
+  }
+
+  /** The cluster is known to hold another node password for the host's name than the host has. */
+  get isPasswordRejected(): boolean {
+    const accepts = this.node?.acceptsPassword;
     const passwords = this.current?.nodePasswords;
-    if (this.desiredRole === 'nobody' || node?.acceptsPassword === undefined || passwords === undefined) return false;
-    const isNameFree = !node.ready || (node.hasServerMetadata && this.member === 'none' && !this.isOnSqlite);
-    return isNameFree && !passwords.some(node.acceptsPassword);
+    if (this.desiredRole === 'nobody' || accepts === undefined || passwords === undefined) return false;
+    return !passwords.some(accepts);
   }
 
   /** The outdated variables of a server container that stays a server. */

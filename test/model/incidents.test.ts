@@ -448,6 +448,12 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n1', events.powerOff),
     on('n1', (state, name) => wrong.exchangeAddresses(state, name, 'n5')),
   ],
+  'a new agent whose name is in use by a machine that has left the inventory': [
+    ['SAA-', CONTAINERS],
+    declare({ n4: 'agent' }),
+    on('n2', (state, name) => wrong.cloneHostname(state, name, 'n4')),
+    declare({ n2: 'nobody' }),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

@@ -8,6 +8,7 @@ import {
   isActive,
   isOperable,
   machineAt,
+  machineNamed,
   machineOf,
   nodeNameOf,
   quiesce,
@@ -145,6 +146,8 @@ class Operator {
       if (advice.code === 'stray-recovery') return this.#recognisesStrayFiles(advice);
       if (advice.message.includes('node_address') && this.#world.state.routes !== undefined)
         return this.#change('correct the addresses', { ...this.#world.state, routes: undefined });
+      const taken = /another machine.* runs as node (\S+)\./.exec(advice.message)?.[1];
+      if (taken !== undefined) return this.#renameHolder(taken);
       const isAboutNames = advice.code === 'unknown-node' || /hostname changed/.test(advice.message);
       return isAboutNames ? this.#correctNames(advice) : this.#recognisesDatastores(actions);
     },
@@ -258,6 +261,14 @@ class Operator {
       return isActive(machineOf(before, name).agent) ? restart(renamed, name, 'agent') : renamed;
     };
     return wrong.length > 0 && this.#change(`restore the hostname of ${wrong}`, wrong.reduce(restore, state));
+  }
+
+  /** The message gives the address of the machine that has registered under this name. */
+  #renameHolder(node: string): boolean {
+    const { state } = this.#world;
+    const holder = machineNamed(state, node);
+    if (holder === undefined || !isOperable(state, holder)) return false;
+    return this.#change(`rename ${holder}`, restart(withMachine(state, holder, { hostname: holder }), holder, 'agent'));
   }
 
   /** The operator knows where the cluster runs, even if an edit has deleted those hosts. */

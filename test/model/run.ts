@@ -331,7 +331,8 @@ function serverOf(state: State, cluster: number): ServerObservation {
         hasBaseline: node.hasBaseline,
         address: node.address,
         // A password would confirm any name, so it is shown only where another machine wants to take the Node over.
-        ...(!ready && isContested(state, name) && { acceptsPassword: (password) => password === name }),
+        ...((!ready || nodeNameOf(state, name) !== name) &&
+          isContested(state, name) && { acceptsPassword: (password) => password === name }),
       },
     ] as const;
   });

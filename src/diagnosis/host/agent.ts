@@ -43,10 +43,22 @@ export const foreignCa: HostDetector = (facts, host) => {
   return { cause, fix: withFallback({ ...fix, text }, { kind: 'manual' }) };
 };
 
-export const otherNodePassword: HostDetector = (facts, host) =>
-  isFailedAgent(facts, host) && host.hasOtherNodePassword
-    ? finding(`The cluster has the node password of an earlier ${host.name}.`, 'To reset it, run:', APPLY)
-    : null;
+export const otherNodePassword: HostDetector = (facts, host) => {
+  const { name, node } = host;
+  if (host.hasOtherNodePassword)
+    return isFailedAgent(facts, host)
+      ? finding(`The cluster has the node password of an earlier ${name}.`, 'To reset it, run:', APPLY)
+      : null;
+  // The Node is Ready, so resetting its password would only make two machines compete for it.
+  if (host.runningRole !== 'agent' || host.isSteady || !host.isPasswordRejected) return null;
+  const at = node?.address === undefined ? '' : ` at ${node.address}`;
+  return finding(
+    `${name} cannot register, because another machine${at} runs as node ${host.host.nodeName}.`,
+    'Stop k3s on that machine, or restart it under a name of its own. If it is gone, wait a minute. Then run:',
+    { kind: 'manual' },
+    APPLY,
+  );
+};
 
 export const outdatedJoinUrl: HostDetector = (facts, host) => {
   const { name, current } = host;

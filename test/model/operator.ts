@@ -203,7 +203,9 @@ class Operator {
     return ({ kind, host, role, command }, { advice }) => {
       const { state } = this.#world;
       const machine = machineAt(state, host);
-      if (!isOperable(state, machine)) return false;
+      // Removing files needs only SSH, which still answers while the Docker engine does not.
+      const needsNoEngine = kind === 'remove-files' && machineOf(state, machine).engine !== undefined;
+      if (!isOperable(state, machine) && !needsNoEngine) return false;
       const after = effect(state, machine, role, command);
       if (hasQuorum(state, 0) && !hasQuorum(after, 0) && !/quorum|API/.test(advice.message))
         throw new Violation('unnamed harm', `the advice ${kind} ${host} costs quorum without a warning`);

@@ -83,7 +83,9 @@ export function rivalsOf(state: State, servers: readonly string[]): readonly str
 export function rivalsInOutage(state: State): readonly string[] {
   const holders = reachedHosts(state).filter(holdsDatastore);
   // Adoption leaves a role file on the server of a SQLite cluster, and a recovery has already chosen its survivor.
-  if (holders.some(({ roleFile, recovery }) => roleFile === 'server' || recovery !== undefined)) return [];
+  const isChosen = ({ roleFile, datastore, recovery }: ReachedHost): boolean =>
+    (roleFile === 'server' && valueOr(datastore, null) === 'sqlite') || recovery !== undefined;
+  if (holders.some(isChosen)) return [];
   const differ = holders.some((one) => holders.some((other) => haveDifferentCas(one, other)));
   return differ ? holders.map(({ name }) => name) : [];
 }

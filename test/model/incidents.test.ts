@@ -454,6 +454,14 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n2', (state, name) => wrong.cloneHostname(state, name, 'n4')),
     declare({ n2: 'nobody' }),
   ],
+  'a stopped second cluster next to the survivor of an abandoned recovery, before adoption': [
+    unadopted('SSSA'),
+    on('n1 n3', events.wipe),
+    run({ kind: 'recover', host: 'n2', forceUnreachable: true }, 'reset-cluster'),
+    (world) => on('n1 n3', (state, name) => events.playbook(state, world.inventory, [name]))(world),
+    on('n1 n3', events.stop),
+    run({ kind: 'recover', host: 'n2', abandon: true }),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

@@ -93,6 +93,16 @@ export class HostFacts {
     return this.member === 'voter' || this.isLearner;
   }
 
+  /**
+   * The host has no member, or every member belongs to another host. That settles it for a host without a node name,
+   * such as one without a container, or a lost one whose replacement has taken its name.
+   */
+  get cannotBeMember(): boolean {
+    if (this.member !== 'unknown') return this.member === 'none';
+    const { all, untrustedReason } = this.#members;
+    return all.length > 0 && untrustedReason === null && all.every((each) => this.#members.hostOf(each) !== null);
+  }
+
   /** The host's etcd member was added, but does not vote yet. */
   get isLearner(): boolean {
     return this.member === 'learner' || this.member === 'unstarted';

@@ -462,6 +462,12 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n1 n3', events.stop),
     run({ kind: 'recover', host: 'n2', abandon: true }),
   ],
+  'a server without a container that returns after it was replaced, before adoption': [
+    unadopted('SSSA', CONTAINERS),
+    on('n1', (state, name) => cut(events.composeDown(state, name), name)),
+    declare({ n1: 'agent', n4: 'server' }),
+    run({ kind: 'apply', forceUnreachable: true }),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

@@ -88,7 +88,7 @@ export function startProject(host: HostFacts): RemedyAction | null {
   if (project === undefined) return null;
   const { role, start, create } = project;
   // Without a role file, the inventory selects the service. If it was edited early, an agent would replace a server.
-  const mayServe = (host.hasEtcdDatastore || host.isOnSqlite) && host.member !== 'none';
+  const mayServe = (host.hasEtcdDatastore || host.isOnSqlite) && !host.cannotBeMember;
   if (role === 'agent' && host.current?.roleFile === null && mayServe && host.desiredRole === 'agent')
     return { kind: 'declare', host: host.name, role: 'server' };
   const isSafe = role === 'agent' || host.hasRecordedDatastore;

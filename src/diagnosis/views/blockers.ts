@@ -22,10 +22,7 @@ function needsConnection({ members, state: { intent } }: Facts, host: HostFacts)
   if (host.observation === null) return false;
   const hasNoMember = host.member === 'none' || (members.isSqlite && members.identity !== null);
   if (desiredRole === 'nobody' && hasNoMember && (!node?.ready || intent.forceUnreachable)) return false;
-  // A lost host has no node name once its replacement has taken that over. Every member may still be accounted for.
-  const isListComplete = members.all.length > 0 && members.untrustedReason === null;
-  const isRuledOut = isListComplete && !host.isMember && members.all.every((each) => members.hostOf(each) !== null);
-  if (desiredRole === 'nobody' && isRuledOut && intent.forceUnreachable) return false;
+  if (desiredRole === 'nobody' && host.cannotBeMember && intent.forceUnreachable) return false;
   return !(host.isMember && intent.forceUnreachable && (desiredRole !== 'server' || intent.host === host.name));
 }
 

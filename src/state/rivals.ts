@@ -82,9 +82,10 @@ export function rivalsOf(state: State, servers: readonly string[]): readonly str
 /** For when no server responds: every host with a datastore, if these are not all of one cluster. */
 export function rivalsInOutage(state: State): readonly string[] {
   const holders = reachedHosts(state).filter(holdsDatastore);
-  // Adoption leaves a role file on the server of a SQLite cluster, and a recovery has already chosen its survivor.
-  const isChosen = ({ roleFile, datastore, recovery }: ReachedHost): boolean =>
-    (roleFile === 'server' && valueOr(datastore, null) === 'sqlite') || recovery !== undefined;
+  // Adoption leaves a role file on the server of a SQLite cluster, and a reset has already chosen its survivor.
+  // A marker is not enough: the survivor may have lost its datastore since, and bootstrapped another.
+  const isChosen = (host: ReachedHost): boolean =>
+    (host.roleFile === 'server' && valueOr(host.datastore, null) === 'sqlite') || recoveryFilesOf(host).record !== null;
   if (holders.some(isChosen)) return [];
   const differ = holders.some((one) => holders.some((other) => haveDifferentCas(one, other)));
   return differ ? holders.map(({ name }) => name) : [];

@@ -467,6 +467,18 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n1', (state, name) => cut(events.composeDown(state, name), name)),
     declare({ n1: 'agent', n4: 'server' }),
     run({ kind: 'apply', forceUnreachable: true }),
+    on('n1', events.reconnect),
+    async (world) => expect(JSON.stringify((await world.status()).problems)).not.toContain('as a server again'),
+  ],
+  'a survivor that has bootstrapped a new cluster since its recovery was killed, before adoption': [
+    unadopted('SSSSSA'),
+    on('n2 n4', events.loseDatastore),
+    on('n3', events.wipe),
+    run({ kind: 'recover', host: 'n1', forceUnreachable: true }, 'install-guards'),
+    on('n4', events.wipe),
+    on('n1', events.loseDatastore),
+    settle,
+    on('n1 n2', events.stop),
   ],
 };
 

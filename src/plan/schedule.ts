@@ -44,7 +44,7 @@ export function schedule(facts: Facts, pending: readonly PendingHost[]): NextSte
 /** The running servers that etcd does not list. */
 function waitingJoiners(facts: Facts): readonly HostFacts[] {
   // A member that matches no host may be one of them under another name.
-  const isListComplete = facts.members.all.every((member) => facts.members.hostOf(member) !== null);
+  const isListComplete = facts.members.areAllMatched;
   return facts.hosts
     .filter((host) => host.member === 'none' && host.isUp('server') && host.unknownState === null)
     .filter((host) => (isListComplete || !host.hasServerData) && facts.state.intent.rollsBack === undefined)

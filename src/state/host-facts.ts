@@ -100,7 +100,7 @@ export class HostFacts {
   get cannotBeMember(): boolean {
     if (this.member !== 'unknown') return this.member === 'none';
     const { all, untrustedReason } = this.#members;
-    return all.length > 0 && untrustedReason === null && all.every((each) => this.#members.hostOf(each) !== null);
+    return all.length > 0 && untrustedReason === null && this.#members.areAllMatched;
   }
 
   /** The host's etcd member was added, but does not vote yet. */

@@ -158,6 +158,11 @@ export class Members {
     return entry?.host.name ?? null;
   }
 
+  /** No member is left over that could belong to a host whose node name is unknown or wrong. True without a list. */
+  get areAllMatched(): boolean {
+    return this.all.every((member) => this.hostOf(member) !== null);
+  }
+
   /** Whether the member's own API server reports ready. Unknown state is never healthy. */
   isHealthy(member: Member): boolean {
     const server = this.#servers.get(this.hostOf(member) ?? '');

@@ -14,8 +14,7 @@ export function isSleepingAgent({ members, state }: Facts, host: HostFacts): boo
   // Waking the host would not correct the inventory.
   const isRenamed = entry.before !== null && !keepsNodeName(entry.before, host.host);
   if (host.host.connectionProblem !== null || entry.movedAcross !== null || isRenamed) return false;
-  const mayBeMember =
-    host.isMember || (host.host.nodeName === null && members.all.some((each) => members.hostOf(each) === null));
+  const mayBeMember = host.isMember || (host.host.nodeName === null && !members.areAllMatched);
   const pending = members.record?.pending;
   if (mayBeMember || node?.hasServerMetadata || host.isCordonedByUs || pending?.unverified.includes(name)) return false;
   if (!host.isAffected) return true;

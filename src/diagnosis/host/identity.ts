@@ -11,7 +11,7 @@ import { finding, type HostDetector } from '../finding.js';
 function isRemovedServer({ members }: Facts, host: HostFacts): boolean {
   const wasMember = host.current?.clusterId === members.identity && host.hasServerData;
   // A member that matches no host may be this one under another name.
-  return wasMember && host.isUp('server') && members.all.every((member) => members.hostOf(member) !== null);
+  return wasMember && host.isUp('server') && members.areAllMatched;
 }
 
 export const unregistered: HostDetector = (facts, subject) => {

@@ -117,15 +117,10 @@ const byName = new Intl.Collator('en', { numeric: true });
 /** The voters, sorted by name because etcd's order varies; null if they are unknown. */
 function votersIn(state: ClusterState): { readonly names: readonly string[]; readonly healthy: number } | null {
   const { members } = new Facts(state);
+  if (members.identity === null) return null;
   if (members.isSqlite) return { names: members.apiServers.map(({ name }) => name), healthy: 1 };
   const joinsExternalServer = state.desired.cluster.bootstrap === null;
-  if (
-    members.identity === null ||
-    members.untrustedReason !== null ||
-    joinsExternalServer ||
-    members.voters.length === 0
-  )
-    return null;
+  if (members.untrustedReason !== null || joinsExternalServer || members.voters.length === 0) return null;
   const voters = members.voters.map((member) => members.hostOf(member) ?? member.nodeName ?? member.name);
   return { names: voters.toSorted(byName.compare), healthy: members.healthyVoters.length };
 }

@@ -14,7 +14,7 @@ import { maintenanceOf } from '../state/maintenance.js';
 import { valueOr } from '../state/observation.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { upgradeFaultsOf } from '../state/upgrade-faults.js';
-import { isObserved, membershipOf, votersToStart } from '../state/voters.js';
+import { isForeign, isObserved, membershipOf, sqliteOwners, votersToStart } from '../state/voters.js';
 import { quorumProblem } from './quorum.js';
 import {
   type ClusterReadings,
@@ -59,9 +59,12 @@ const checkAvailability: Check = (facts, { quorum, datastore }, evidence) => {
     return [error('api-unavailable', [], message)];
   }
   // Each of these servers has an error of its own, and none says anything about quorum.
-  if (!servers.some((host) => isObserved(host) && host.isProvisioned)) return blockers;
+  const isBlank = !servers.some((host) => isObserved(host) && host.isProvisioned);
+  if (isBlank && !hosts.some((host) => host.isSuperseded && host.hasEtcdDatastore)) return blockers;
   if (quorum !== true && datastore !== 'sqlite') return [...blockers, quorumProblem(facts, evidence)];
-  const running = hosts.filter((host) => host.isUp('server'));
+  // A failing server with another cluster's datastore would serve that cluster once its error is fixed.
+  const own = datastore === 'sqlite' ? sqliteOwners(facts) : hosts.filter((host) => !isForeign(facts, host));
+  const running = own.filter((host) => host.isUp('server'));
   if (running.length === 0) return blockers;
   const message = `The Kubernetes API is not ready${quorum ? ', although etcd has a leader' : ''}. Fix the errors in the k3s log:`;
   return [error('api-unavailable', namesOf(running), message, ...running.map(readLog))];

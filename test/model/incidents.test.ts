@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Action } from '../../src/operations/step.js';
 import * as events from './events.js';
-import { quiesce, type State, start, withMachine } from './fleet.js';
+import { quiesce, reboot, type State, start, withMachine } from './fleet.js';
 import { type Roles, withRoles } from './history.js';
 import { followAdvice } from './operator.js';
 import { defectsOf } from './oracles.js';
@@ -479,6 +479,39 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n1', events.loseDatastore),
     settle,
     on('n1 n2', events.stop),
+  ],
+  'a failing server with a stray state.db next to the stopped SQLite server': [
+    ['SAA-', { sqlite: true }],
+    on('n2', events.straySqlite),
+    on('n2', (state, name) => events.crashLoop(state, name, 'server')),
+    on('n1', events.stop),
+  ],
+  'an agent that needs a restart once the SQLite server is back': [
+    ['SAA-', { sqlite: true }],
+    on('n1', events.stop),
+    on('n2', (state, name) => reboot(events.leftoverSqlite(state, name), name)),
+    settle,
+    apply,
+  ],
+  'the record of a drill on a new server without k3s, in an outage before adoption': [
+    unadopted('SSSAA-'),
+    (world) => on('n4', (state, name) => wrong.restoreDrill(state, name, world.inventory, false))(world),
+    on('n4', events.uninstall),
+    on('n1 n2', (state, name) => events.crashLoop(state, name, 'server')),
+    declare({ n1: 'nobody', n4: 'server' }),
+  ],
+  'a survivor whose address was exchanged after its recovery was killed': [
+    'SSSA-',
+    on('n1 n3', events.loseDatastore),
+    run({ kind: 'recover', host: 'n2', forceUnreachable: true }, 'reset-cluster'),
+    on('n1', (state, name) => events.leftoverSqlite(wrong.exchangeAddresses(state, name, 'n2'), name)),
+  ],
+  'a survivor that has lost its datastore since its recovery was killed': [
+    'SSSA-',
+    on('n1 n3', events.loseDatastore),
+    run({ kind: 'recover', host: 'n2', forceUnreachable: true }, 'reset-cluster'),
+    on('n1', (state, name) => wrong.restoreImage(state, name, worldOf('SSSA-').state)),
+    on('n2', events.leftoverSqlite),
   ],
 };
 

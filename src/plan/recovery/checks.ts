@@ -50,8 +50,8 @@ function refuse(
 }
 
 /** The identity that the survivor differs from may itself be the wrong one. */
-function refuseForeign(facts: Facts, survivor: HostFacts, text: string, isDatabase = false): readonly Refusal[] {
-  const advice = unlessLeftOver(facts, advise(text), isDatabase ? survivor : undefined);
+function refuseForeign(facts: Facts, survivor: HostFacts, text: string, mismatched?: HostFacts): readonly Refusal[] {
+  const advice = unlessLeftOver(facts, advise(text), mismatched);
   return [{ code: 'unusable-survivor', hosts: [survivor.name], ...inline(advice) }];
 }
 
@@ -102,17 +102,26 @@ export function checkAccess(facts: Facts, host: HostFacts): readonly Refusal[] {
   return host.runningRole === 'agent' ? [] : [datastoreUnknownBlocker(facts, host) ?? []].flat();
 }
 
+/** No other recovery can begin until a pending one is given up. */
+function withAbandonment(facts: Facts, survivor: HostFacts, refusals: readonly Refusal[]): readonly Refusal[] {
+  const exit = facts.members.recoveries.pending.length > 0 ? [abandonment(facts, survivor.name)] : [];
+  const first = exit.length > 0 ? ` To give up this recovery first, run ${quoteCommands(...exit)}.` : '';
+  return orElse(
+    refusals.map((each) => ({ ...each, message: each.message + first })),
+    ...exit,
+    STATUS,
+  );
+}
+
 export const checkSurvivorAccess: Check = (facts, survivor) => {
   const other = facts.hosts.find((host) => host !== survivor && host.hasEtcdDatastore);
   const hint =
     survivor.current === null && other ? ` Name a surviving server to recover from, such as ${other.name}.` : '';
-  const exit = facts.members.recoveries.pending.length > 0 ? [abandonment(facts, survivor.name)] : [];
-  const first = exit.length > 0 ? ` To give up this recovery first, run ${quoteCommands(...exit)}.` : '';
   const refusals = checkAccess(facts, survivor).map((each) => ({
     ...each,
-    message: each.message.replace(/\.?$/, '.') + hint + first,
+    message: each.message.replace(/\.?$/, '.') + hint,
   }));
-  return orElse(refusals, ...exit, STATUS);
+  return withAbandonment(facts, survivor, refusals);
 };
 
 const checkNoQuorum: Check = (facts, survivor, { evidence }) => {
@@ -270,7 +279,9 @@ const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
         `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. fleet-role status shows the newest snapshot.`,
       );
     const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${optionValue('snapshot', 'FILE')}.`;
-    return source === 'intact' ? refuseForeign(facts, survivor, message, true) : refuseAs('unusable-survivor', message);
+    return source === 'intact'
+      ? refuseForeign(facts, survivor, message, survivor)
+      : refuseAs('unusable-survivor', message);
   }
   if (token !== 'matches') {
     const cause =
@@ -284,7 +295,34 @@ const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
   return refuseAs('no-space', message);
 };
 
+/**
+ * A marked survivor has passed the checks of its datastore, and an interrupted reset may have changed the token, the
+ * certificates and the free space since. But a reset neither removes the database nor gives it another identity. If that
+ * has happened, the datastore is not the one that was checked.
+ */
+const checkSameDatastore: Check = (facts, survivor, { snapshot, evidence }) => {
+  if (snapshot !== null) return [];
+  const isForeign = valueOr(evidence.datastores.get(survivor.name) ?? NOT_INSPECTED, null)?.isForeign === true;
+  if (survivor.hasEtcdDatastore && !isForeign) return [];
+  const message = `${survivor.name} no longer has the etcd datastore with which the recovery began. Check its ansible_host and its disk.`;
+  return withAbandonment(facts, survivor, refuse('unusable-survivor', [survivor], message));
+};
+
 const nodeNameIn = (member: string): string => member.replace(/-[\da-f]+$/, '');
+
+/**
+ * Every host has the marker, so it does not show which machine the recovery began on. The member name in it does. If the
+ * addresses were exchanged since, a reset would hit a second server, and an abandonment would undo none.
+ */
+export function checkSameMachine({ hosts, members }: Facts, survivor: HostFacts): readonly Refusal[] {
+  const member = members.recoveries.pending.find(({ host }) => host === survivor.name)?.formerMember;
+  const reported = survivor.current?.nodeName;
+  if (member == null || reported == null || reported === nodeNameIn(member)) return [];
+  const other = hosts.find(({ current }) => current?.nodeName === nodeNameIn(member));
+  if (other === undefined) return [];
+  const message = `The recovery began on the node ${nodeNameIn(member)}, which now answers at the address of ${other.name}. The machine at the address of ${survivor.name} reports the node name ${reported}. Correct ansible_host or the hostname of both, then run this again.`;
+  return refuse('unknown-node', [survivor, other], message);
+}
 
 /** A server whose hostname has changed would be taken for a lost one, and the recovered cluster would not know its Node. */
 const checkMemberNames: Check = (facts, _survivor, { evidence }) =>
@@ -364,9 +402,10 @@ const checkFencing: Check = (facts, survivor, request) => {
 
 /** Why the cluster must not be reset from this server; empty if it may be. */
 export function checkReset(facts: Facts, survivor: HostFacts, request: RecoveryRequest): readonly Refusal[] {
-  // A marked survivor has passed these checks, and an interrupted reset may have changed its datastore since.
-  const ofSurvivor =
-    survivor.recovery.marker?.id === request.id ? [] : [checkQuorumKnown, checkSurvivor, checkSource, checkNotRepeated];
+  const isContinued = survivor.recovery.marker?.id === request.id;
+  const ofSurvivor = isContinued
+    ? [checkSameDatastore]
+    : [checkQuorumKnown, checkSurvivor, checkSource, checkNotRepeated];
   const checks: readonly Check[] = [
     checkNoQuorum,
     checkSurvivorAccess,
@@ -380,7 +419,8 @@ export function checkReset(facts: Facts, survivor: HostFacts, request: RecoveryR
   ];
   for (const check of checks) {
     const refusals = check(facts, survivor, request);
-    if (refusals.length > 0) return refusals.map((each) => withOtherSurvivor(facts, survivor, request, each));
+    if (refusals.length === 0) continue;
+    return isContinued ? refusals : refusals.map((each) => withOtherSurvivor(facts, survivor, request, each));
   }
   return [];
 }

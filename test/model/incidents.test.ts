@@ -442,6 +442,7 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     run({ kind: 'maintenance', mode: 'restart', host: 'n3' }, 'drain'),
     run({ kind: 'apply', rollout: true }, 'restart-service'),
     run({ kind: 'maintenance', mode: 'restart', host: 'n3' }),
+    (world) => expect(world.story.slice(-2).join()).not.toMatch(/drain n3/),
   ],
   'a new machine that gets the address and the name of a lost server': [
     'SSSA-',

@@ -45,7 +45,7 @@ function unapplied(hosts: readonly string[]): Refusal {
 }
 
 /** An apply may have been killed during its drain while the maintenance was interrupted. */
-export function checkUncordoned({ hosts }: Facts): readonly Refusal[] {
+export function checkUncordoned(hosts: readonly HostFacts[]): readonly Refusal[] {
   const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);
   return cordoned.length === 0 ? [] : [unapplied(namesOf(cordoned))];
 }
@@ -60,7 +60,9 @@ export function checkQueue(facts: Facts, request: MaintenanceRequest, queue: rea
 /** Checked before the drain and again after it. */
 export function checkTurn(facts: Facts, host: HostFacts): readonly Refusal[] {
   const others = facts.hosts.filter((other) => other !== host);
-  const refusals = [...checkHost(facts, host), ...checkHealth(facts, others)];
+  // Two cordoned nodes may leave no room for the pods. A node that is already out of service waits for no other.
+  const cordons = host.isInService && !host.isCordonedByUs ? checkUncordoned(others) : [];
+  const refusals = [...checkHost(facts, host), ...checkHealth(facts, others), ...cordons];
   return refusals.length > 0 || !host.isHealthyVoter ? refusals : [checkVoterRestart(facts, host) ?? []].flat();
 }
 

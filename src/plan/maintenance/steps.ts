@@ -201,7 +201,7 @@ function planCompletion(
 /** Without the record, the next run would restart every node again, so it stays until the whole cluster is healthy. */
 function planEnd(facts: Facts, record: MaintenanceRecord, deferred: readonly HostFacts[]): NextSteps {
   const unhealthy = checkHealth(facts);
-  const refused = unhealthy.length > 0 ? unhealthy : checkUncordoned(facts);
+  const refused = unhealthy.length > 0 ? unhealthy : checkUncordoned(facts.hosts);
   if (refused.length > 0) return refuse(refused);
   return deferred.length > 0
     ? refuse([describeDeferred(record, deferred)])

@@ -119,7 +119,9 @@ export class RecoveryHistory {
     if (file.identity === null && hostsNamed(this.#desired.hosts, [file.host]).length === 0) return false;
     if (opposed.length === 0) return isServer(held) || this.#isSurvivorAway(file);
     if (!isServer(held) || !hasData) return false;
-    if (!hostsNamed(this.#desired.hosts, opposed).some(isDeclaredServer)) return true;
+    // A survivor cannot serve the cluster that it replaced. If it seems to, its address may lead to another machine.
+    const isContradicted = opposed.includes(file.host);
+    if (!isContradicted && !hostsNamed(this.#desired.hosts, opposed).some(isDeclaredServer)) return true;
     // An edit may have made a server of a drill's machine. A real survivor was a member, or has told other hosts.
     const oldMembers = opposed.flatMap((name) => this.#membersOn(name));
     const wasMember = oldMembers.some(

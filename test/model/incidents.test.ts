@@ -514,6 +514,12 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n1', (state, name) => wrong.restoreImage(state, name, worldOf('SSSA-').state)),
     on('n2', events.leftoverSqlite),
   ],
+  'a drill without a container, at the address of the only server': [
+    ['SAA-', CONTAINERS],
+    (world) => on('n2', (state, name) => wrong.restoreDrill(state, name, world.inventory, true))(world),
+    on('n1', (state, name) => wrong.exchangeAddresses(state, name, 'n2')),
+    on('n2', events.composeDown),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

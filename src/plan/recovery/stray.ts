@@ -21,12 +21,14 @@ export function checkStrayRecoveries(facts: Facts): readonly Refusal[] {
     stray.some(({ holder, record }) => holder === name && record.id === id),
   );
   const cause = `${listNames(namesOf(holders))} ${holders.length === 1 ? 'has' : 'have'} the files of a recovery from ${survivor} at ${formatTime(id)}, but no server confirms it.`;
-  const removal: readonly RemedyAction[] = [{ kind: 'manual' }, ...holders.map(removeRecoveryFiles), STATUS];
+  const removals = holders.map(removeRecoveryFiles);
+  const removal: readonly RemedyAction[] = [{ kind: 'manual' }, ...removals, STATUS];
   // Without its record, the datastore of a drill would look like that of a stopped voter.
-  const ofDrill = holders.some((host) => host.name === survivor && host.hasEtcdDatastore)
-    ? ` If the datastore on ${survivor} is from a drill too, first stop k3s there and move server/db in its data directory aside.`
+  const copy = holders.find((host) => host.hasEtcdDatastore && (host.name === survivor || !host.isHealthyVoter));
+  const ofDrill = copy
+    ? `If the datastore on ${copy.name} is from a drill, first stop k3s there and move server/db in its data directory aside. `
     : '';
-  const ifStray = `If they are from a restore drill or another cluster, or the recovered cluster is gone for good, run ${quoteCommands(...holders.map(removeRecoveryFiles))}.${ofDrill}`;
+  const ifStray = `${ofDrill}If the files are from a restore drill or another cluster, or the recovered cluster is gone for good, run ${quoteCommands(...removals)}.`;
   const refusal = { code: 'stray-recovery', hosts: namesOf(holders) } as const;
 
   const away = facts.hosts.filter((host) => host.desiredRole === 'server' && !isObserved(host));

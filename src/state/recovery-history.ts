@@ -117,6 +117,10 @@ export class RecoveryHistory {
     const hasData = valueOr(current.datastore, null) === 'etcd';
     // A record without an identity may be any cluster's, unless it names a listed host.
     if (file.identity === null && hostsNamed(this.#desired.hosts, [file.host]).length === 0) return false;
+    const isShared = all.some(
+      (other) => other.entry !== entry && other.file.id === file.id && other.file.host === file.host,
+    );
+    if (!isShared && this.#mayBePromotedDrill(held)) return false;
     if (opposed.length === 0) return isServer(held) || this.#isSurvivorAway(file);
     if (!isServer(held) || !hasData) return false;
     // A survivor cannot serve the cluster that it replaced. If it seems to, its address may lead to another machine.
@@ -127,9 +131,21 @@ export class RecoveryHistory {
     const wasMember = oldMembers.some(
       ({ name, nodeName }) => name === file.formerMember || nodeName === current.nodeName,
     );
-    return (
-      wasMember ||
-      all.some((other) => other.entry !== entry && other.file.id === file.id && other.file.host === file.host)
+    return wasMember || isShared;
+  }
+
+  /**
+   * In an outage, an operator promotes an agent that once restored a snapshot as a drill. That edit must not cost the
+   * stopped servers their datastores. The record shows that the host was no member, and the base that it was an agent.
+   */
+  #mayBePromotedDrill({ file, entry }: HeldFile): boolean {
+    if (file.formerMember !== null || file.host !== entry.host.name || entry.before?.role !== 'agent') return false;
+    return [...this.#observed.hosts].some(
+      ([name, host]) =>
+        name !== file.host &&
+        host.kind === 'reached' &&
+        valueOr(host.datastore, null) === 'etcd' &&
+        !isSetUpAsAgent(host),
     );
   }
 

@@ -78,6 +78,43 @@ describe.each([
     expect(voters(world)).toEqual(['n1', 'n2', 'n4']);
   });
 
+  async function promoteDrillInOutage(): Promise<World> {
+    const world = worldOf('SSSAA', { systemd });
+    const drilled = wrong.restoreDrill(world.state, 'n4', world.inventory, true);
+    world.state = ['n1', 'n2', 'n3'].reduce((state, name) => events.stop(state, name), drilled);
+    await declare(world, { n3: 'agent', n4: 'server' });
+    const { plan } = await world.run(APPLY);
+    expect(plan.steps).toEqual([]);
+    expect(plan.refusals).toMatchObject([{ code: 'two-identities' }]);
+    return world;
+  }
+
+  test('promoting the machine of a drill in an outage does not replace the cluster', async () => {
+    const world = await promoteDrillInOutage();
+    await followAdvice(world);
+    expect(voters(world)).toEqual(['n1', 'n2', 'n4']);
+  });
+
+  test('a push that promotes the stopped machine of a drill in an outage says how to keep either side', async () => {
+    const world = worldOf('SSSAA', { systemd });
+    const drilled = wrong.restoreDrill(world.state, 'n4', world.inventory, true);
+    world.state = ['n1', 'n2', 'n3', 'n4'].reduce((state, name) => events.stop(state, name), drilled);
+    await declare(world, { n3: 'agent', n4: 'server' });
+    const { plan } = await world.run(APPLY, { isPush: true });
+    expect(plan.steps).toEqual([]);
+    expect(plan.refusals[0].message).toMatch(/datastore on n4 is from a drill.* aside on n1, n2, n3/);
+    await followAdvice(world);
+    expect(voters(world)).toEqual(['n1', 'n2', 'n4']);
+  });
+
+  test("moving the servers' datastores aside confirms the recovery on a former agent", async () => {
+    const world = await promoteDrillInOutage();
+    world.state = ['n1', 'n2', 'n3'].reduce((state, name) => withMachine(state, name, { data: null }), world.state);
+    await world.run(APPLY);
+    const { n1, n4 } = world.state.machines;
+    expect(n1.data?.cluster).toBe(n4.data.cluster);
+  });
+
   test("an agent with another cluster's files is no obstacle, and can be promoted", async () => {
     const world = worldOf('SSSA', { systemd });
     world.state = wrong.leaveForeignMarker(wrong.leaveForeignFiles(world.state, 'n4', true), 'n4');

@@ -58,9 +58,11 @@ function adviseIfReal(
       actions: [{ kind: 'declare', host: name, role: 'server' }],
     };
   const old = facts.hosts.filter((host) => host !== owner && host.isUp('server'));
-  if (holder === undefined || old.length === 0) return null;
-  return {
-    text: `Only if ${name} has the data to keep, stop k3s on ${listOf(old)}, which takes their API down. An apply then fences them.`,
-    actions: [{ kind: 'manual' }],
-  };
+  const stopped = facts.hosts.filter((host) => host !== owner && host.hasEtcdDatastore && host.runningRole === null);
+  if (holder === undefined || old.length + stopped.length === 0) return null;
+  const fix =
+    old.length > 0
+      ? `stop k3s on ${listOf(old)}, which takes their API down, and run this again`
+      : `move server/db in the data directory aside on ${listOf(stopped)}, and run this again`;
+  return { text: `Only if ${name} has the data to keep, ${fix}.`, actions: [{ kind: 'manual' }] };
 }

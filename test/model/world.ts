@@ -156,9 +156,9 @@ export class World {
     if (command.abandon) return [];
     if (command.kind === 'rejoin' || command.kind === 'recover') {
       const voters = (state.clusters[0] ?? []).flatMap(({ host, votes }) => (votes ? host : []));
-      return [command.host, ...voters].flatMap((name) => serverDefect(state, name) ?? []);
+      return [this.#meant(command.host), ...voters].flatMap((name) => serverDefect(state, name) ?? []);
     }
-    const declared = [...inventory.servers, ...inventory.agents];
+    const declared = [...inventory.servers, ...inventory.agents].map((host) => this.#meant(host));
     const isNamed = (name: string) => isNoted(plan, name) || isNoted(plan, nodeNameOf(state, name));
     const forgotten = Object.keys(state.nodes).filter(
       (name) => !declared.includes(name) && isActive(machineOf(state, name).agent) && !isNamed(name),
@@ -178,9 +178,13 @@ export class World {
   }
 
   /** If an address leads to a machine that the inventory does not list, the host is simply that machine by another name. */
+  #meant(host: string): string {
+    const machine = machineAt(this.state, host);
+    return [...this.inventory.servers, ...this.inventory.agents].includes(machine) ? host : machine;
+  }
+
   #defects({ servers, agents }: Inventory): readonly string[] {
-    const listed = [...this.inventory.servers, ...this.inventory.agents];
-    const meant = (host: string) => (listed.includes(machineAt(this.state, host)) ? host : machineAt(this.state, host));
+    const meant = (host: string) => this.#meant(host);
     return defectsOf(this.state, { servers: servers.map(meant), agents: agents.map(meant) });
   }
 

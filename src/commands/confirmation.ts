@@ -4,7 +4,7 @@ import type { Step } from '../operations/step.js';
 import { changesRole, isDisruptive } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { storedWork, workAfterSuccess } from '../plan/pending-work.js';
-import type { ClusterPlan } from '../plan/plan.js';
+import { type ClusterPlan, restoresApi } from '../plan/plan.js';
 import type { Assessment } from '../reconcile/assess.js';
 import { describeStep } from '../report/text.js';
 import { Facts } from '../state/facts.js';
@@ -68,8 +68,11 @@ export function limitTo(
       hasStarted ? hosts.has(step.host) && impactOf(step) > (allowed.get(step.host) ?? 0) : !shown.has(keyOf(step)),
     );
     if (unconfirmed !== undefined) {
+      const needs = `needs the step "${describeStep(unconfirmed)}"`;
       return failed(
-        `The cluster changed after the plan was confirmed, and now needs the step "${describeStep(unconfirmed)}".`,
+        hasStarted && restoresApi({ steps: confirmed })
+          ? `The API is back. The cluster also ${needs}, which could not be planned in the outage and was not confirmed.`
+          : `The cluster changed after the plan was confirmed, and now ${needs}.`,
       );
     }
     hasStarted = true;

@@ -40,7 +40,8 @@ export type HostAction =
   | { readonly action: 'clean-agent'; readonly like: string | null }
   /** Removes the group and other permissions from the host's `readableSecrets`, without a restart. */
   | { readonly action: 'protect-secrets'; readonly paths: readonly string[] }
-  | { readonly action: 'start-service'; readonly role: Role }
+  /** `restoresApi`: the API is down, and needs this server. */
+  | { readonly action: 'start-service'; readonly role: Role; readonly restoresApi?: true }
   /** With `stopsPods`, the pods that outlive k3s are stopped as well. `isIdle`: the container runs no k3s. */
   | { readonly action: 'stop-service'; readonly role: Role; readonly stopsPods?: true; readonly isIdle?: true }
   /** Recreates the service with the guards and starts it from its existing datastore. `version` is an upgrade's target. */

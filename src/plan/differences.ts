@@ -26,6 +26,8 @@ function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
       if (current.roleFile === null) return 'the role file is missing';
       return host.hasFenceFile ? 'the host is fenced' : `the role file says ${current.roleFile}`;
     case 'write-join-url':
+      // A plan may change the URL and later change it back.
+      if (current.joinUrl === step.url) return [];
       return `the join URL is ${current.joinUrl || 'empty'} instead of ${step.url || 'empty'}`;
     case 'write-tls-sans':
       return "the TLS SANs are not the inventory's";

@@ -66,8 +66,8 @@ export interface Plan {
 }
 
 /** Whether the steps start servers while the API is down. What follows can be planned only once it responds. */
-export function restoresApi({ steps }: Pick<ClusterPlan, 'steps'>): boolean {
-  return steps.some((step) => step.action === 'start-service' && step.role === 'server' && step.voters === null);
+export function restoresApi({ steps }: { readonly steps: readonly Step[] }): boolean {
+  return steps.some((step) => 'restoresApi' in step);
 }
 
 /** No real change needs this many steps. Exceeding the limit means that the planner and `predict` disagree. */
@@ -86,11 +86,14 @@ export function planSteps(start: ClusterState): {
   let state = start;
   let next = nextSteps(state);
   while (next.steps.length > 0) {
+    const before = state;
     for (const each of next.steps) {
       const { after, voters } = simulateStep(each, state);
       state = after;
       steps.push({ ...each, number: steps.length + 1, voters, state: 'to-come' });
     }
+    // The Nodes, the members and the last applied commit cannot be predicted, so any further step would be a guess.
+    if (restoresApi(next)) return { steps, refused: next.refused, end: before };
     if (steps.length > MAX_STEPS_PER_HOST * Math.max(1, state.desired.hosts.length)) {
       const last = steps.slice(-6).map(({ action, host }) => `${action} ${host}`);
       throw new Error(

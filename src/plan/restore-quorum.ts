@@ -24,7 +24,7 @@ export function restoreQuorum(facts: Facts): readonly Step[] {
       const why = 'The cluster needs this server to regain quorum.';
       return [
         step(host, { action: 'write-role', role: 'server' }, why),
-        step(host, { action: 'start-service', role: 'server' }, why),
+        step(host, { action: 'start-service', role: 'server', restoresApi: true }, why),
       ];
     });
 }

@@ -8,7 +8,14 @@ import { makePlan } from '../plan/make-plan.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';
 import { nodeStateNote } from '../plan/node-state.js';
 import { storedWork, workAfterPartialRun, workAfterSuccess, workBefore } from '../plan/pending-work.js';
-import { type ClusterPlan, type PlannedStep, simulateStep, unguardedServers, withPreflight } from '../plan/plan.js';
+import {
+  type ClusterPlan,
+  type PlannedStep,
+  restoresApi,
+  simulateStep,
+  unguardedServers,
+  withPreflight,
+} from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { predict } from '../plan/predict.js';
 import { abandonedDrains, hostsToRollBack, withRollback } from '../plan/rollback.js';
@@ -89,11 +96,14 @@ class ClusterRun {
   /** Hosts whose step failed. A rollback starts with none. */
   readonly #skipped = new Set<string>();
   #rollback: readonly string[] | null = null;
+  /** The run began by restoring the API, and has not been assessed since. */
+  #lacksBase: boolean;
 
   constructor(first: Assessment, options: ApplyOptions) {
     this.#assessment = first;
     this.#remaining = planOf(first);
     this.#changes = this.#remaining.changes;
+    this.#lacksBase = restoresApi(this.#remaining);
     this.#gate = new PreflightGate(options.preflight ?? ((scope) => runPreflight(scope, options, { builds: true })));
     this.#options = options;
   }
@@ -375,6 +385,19 @@ class ClusterRun {
     const { input, observed } = this.#assessment;
     const done = [...observed.done, ...more];
     this.#replan({ ...this.#assessment, observed: await observe(input.desired, this.#options, done, known) });
+    if (this.#lacksBase && this.#facts().members.identity !== null) await this.#assessAfterOutage();
+  }
+
+  /**
+   * In an outage, the last applied commit cannot be read. Without it, a run would miss the hosts that an edit has
+   * removed, and would report every other host as new.
+   */
+  async #assessAfterOutage(): Promise<void> {
+    this.#lacksBase = false;
+    const { done } = this.#assessment.observed;
+    const assessment = await this.#options.assess(this.#assessment.input);
+    this.#replan({ ...assessment, observed: { ...assessment.observed, done } });
+    this.#changes = this.#remaining.changes;
   }
 
   /**

@@ -2,7 +2,7 @@ import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import { stopsIdleService } from '../operations/step.js';
 import { matchesAny, type StepSelector } from '../operations/step-properties.js';
-import { type ClusterPlan, type PlannedStep, restoresApi } from '../plan/plan.js';
+import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
 import { formatList, sentence } from './text.js';
 
 /** Builds an imperative clause from a formatted list of hosts. */
@@ -26,18 +26,21 @@ const CLAUSES: Readonly<Partial<Record<ChangeKind, Clause>>> = {
 export const MINOR: readonly ChangeKind[] = ['join-url', 'connection'];
 
 /** Describes the changes to one cluster in one line. */
-export function describeChanges({
-  cluster,
-  base,
-  changes,
-  steps,
-}: Pick<ClusterPlan, 'cluster' | 'base' | 'changes' | 'steps'>): string {
+export function describeChanges(plan: Described): string {
+  const started = new Set(plan.steps.flatMap((step) => ('restoresApi' in step ? step.host : [])));
+  if (started.size === 0) return describeEdit(plan);
+  const start = `Start k3s on ${formatList([...started])} to restore the API.`;
+  const steps = plan.steps.slice(plan.steps.findLastIndex((step) => 'restoresApi' in step) + 1);
+  // In an outage, the other changes are unknown because the cluster's record cannot be read.
+  return steps.length === 0 ? start : `${start} ${describeEdit({ ...plan, steps })}`;
+}
+
+type Described = Pick<ClusterPlan, 'cluster' | 'base' | 'changes' | 'steps'>;
+
+function describeEdit({ cluster, base, changes, steps }: Described): string {
   const keepsRoles = hostsOf(steps, ['prepare-service', 'confirm-removed']).length === 0;
   const rolled = new Set(steps.flatMap((step) => ('isRollout' in step ? step.host : [])));
   if (base === null && steps.length > 0 && keepsRoles) {
-    // In an outage, the base is unknown because the cluster's record cannot be read.
-    if (restoresApi({ steps }) && !steps.some(({ action }) => action === 'install-guards'))
-      return `Start k3s on ${formatList(hostsOf(steps, ['start-service']))} to restore the API.`;
     const adoption = `Adopt ${cluster.name} with its current roles.`;
     if (rolled.size === 0) return adoption;
     // An adoption is recorded only once the guards are active, which in a container takes a rollout.

@@ -1,8 +1,10 @@
 import { stopsIdleService } from '../operations/step.js';
 import { startsService, stopsService } from '../operations/step-properties.js';
-import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
+import { type ClusterPlan, type PlannedStep, restoresApi, toleranceOf } from '../plan/plan.js';
 import { hostsOf, MINOR } from './changes.js';
 import { formatList, secondsOf } from './text.js';
+
+const PLANS_AGAIN = 'Once the API responds, any pending change follows, and may drain and restart nodes.';
 
 export function disruption(plan: ClusterPlan): string {
   const { steps } = plan;
@@ -14,7 +16,8 @@ export function disruption(plan: ClusterPlan): string {
   );
   const stopped = stopping.filter((host) => !restarting.includes(host));
   const undrained = restarting.filter((host) => !drained.includes(host));
-  if (stopping.length + drained.length === 0) return 'Nothing restarts, and no jobs are interrupted.';
+  if (stopping.length + drained.length === 0)
+    return restoresApi(plan) ? PLANS_AGAIN : 'Nothing restarts, and no jobs are interrupted.';
   const waits = steps.some((step) => step.action === 'drain' && step.waits);
   return [
     ...(drained.length === 0 ? [] : [describeDrains(plan, drained, restarting)]),

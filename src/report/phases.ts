@@ -14,7 +14,7 @@ const PHASE_ENDS: { readonly [A in Action]?: (step: PlannedStep & { readonly act
   'stop-service': ({ host, role, isIdle }) => (isIdle ? null : `Stopped the k3s ${role} on ${host}`),
   'back-up-datastore': ({ host }) => `Copied the datastore on ${host}`,
   'reset-cluster': ({ host }) => `Reset etcd on ${host}`,
-  'undo-reset': ({ host }) => `Put back the datastore on ${host}`,
+  'undo-reset': ({ host }) => `Undid any reset on ${host}`,
   'run-command': ({ host }) => `Ran the command for ${host}`,
   'await-deadline': () => "Waited for the interrupted step's time limit",
   'await-voter': (step) => `${step.host} joined etcd${members(step)}`,

@@ -24,8 +24,9 @@ export function recoverySummary(
   refusals: readonly Line[],
 ): readonly Line[] {
   const { cluster, steps, notes } = plan;
+  const isRefused = plan.refusals.length > 0;
   if (steps.length === 0)
-    return refusals.length > 0 ? refusals : [`Nothing to do: no recovery of ${cluster.name} is in progress.`];
+    return isRefused ? refusals : [`Nothing to do: no recovery of ${cluster.name} is in progress.`];
   const risks = notes
     .filter(({ code }) => code === 'data-loss' || code === 'unfenced')
     .map(({ code, message }) => ({ code, text: message }));
@@ -33,7 +34,7 @@ export function recoverySummary(
   const servers = voters === undefined ? [] : [`etcd members afterwards: ${formatList(voters)}.`];
   const action = describeRecovery(request, plan);
   if (!executesSteps(report)) return [...refusals, action, EXPERIMENTAL, ...risks, ...servers];
-  if (refusals.length > 0) return [...refusals, `Unfinished: ${action}`];
+  if (isRefused) return [...refusals, `Unfinished: ${action}`];
   const next = request.abandons
     ? 'Run fleet-role status for the next step.'
     : `Next, replace any lost server in the inventory, and run fleet-role apply. ${holdPlaybook(cluster.hosts[0])}`;

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { Session } from '../docs/session.js';
-import { stop } from '../model/events.js';
+import { onSqlite, powerOff, stop } from '../model/events.js';
 import { machineOf, withMachine } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
 
@@ -49,9 +49,9 @@ test('a blocked dry run names the repair for which the apply waives the check', 
 test('a dry run in an outage says that the apply starts the servers and goes on', async () => {
   const session = await adopted();
   session.state = stop(stop(session.state, 'n2'), 'n3');
-  expect(flat(await session.run('apply --dry-run', { exitCode: 1 }))).toMatch(
-    /An apply still starts k3s on n2 and n3\. It waits for the refusal \[no-majority\] to clear, and continues if it does\./,
-  );
+  const screen = flat(await session.run('apply --dry-run', { exitCode: 1 }));
+  expect(screen).toContain('An apply still starts k3s on n2 and n3. Once the API responds, it plans again');
+  expect(screen).toContain('Start n2, n3 to restore it');
   expect(await session.run('apply')).toContain('Applied: Start k3s on n2 and n3 to restore the API.');
 });
 
@@ -60,5 +60,60 @@ test('a dry run that can only restore the API says that the apply then plans the
   session.state = withMachine(stop(stop(session.state, 'n2'), 'n3'), 'n1', { at: 'cut' });
   expect(flat(await session.run('apply --dry-run', { exitCode: 1 }))).toContain(
     'An apply still starts k3s on n2 and n3. Once the API responds, it plans again',
+  );
+});
+
+async function editedInOutage(diff: string): Promise<Session> {
+  const session = await adopted();
+  session.state = ['n1', 'n2', 'n3'].reduce((state, name) => stop(state, name), session.state);
+  session.edit(diff);
+  session.commit();
+  return session;
+}
+
+test.each([
+  ['-        n5:\n', 'Remove n5 from the cluster.'],
+  [MOVE, 'Promote n4 to server and demote n3 to agent.'],
+])('an apply that has restored the API makes and reports the pending change (%#)', async (diff, change) => {
+  const session = await editedInOutage(diff);
+  const screen = flat(await session.run('apply --yes'));
+  expect(screen).toContain(`Applied: Start k3s on n1, n2 and n3 to restore the API. ${change}`);
+  expect(screen).not.toContain('Nothing restarts');
+  expect(await session.run('apply --dry-run')).toContain('Nothing to do');
+});
+
+test('a plan that was confirmed in an outage covers no drain, and the next apply asks for it', async () => {
+  const session = await editedInOutage(MOVE);
+  const screen = flat(await session.run('apply', { exitCode: 1 }));
+  expect(screen).toContain('The API is back.');
+  expect(screen).not.toContain('Drained');
+  expect(await session.run('apply')).toContain('Applied: Promote n4 to server and demote n3 to agent.');
+});
+
+test('a dry run does not guess the Nodes of a stopped SQLite server', async () => {
+  const inventory = INVENTORY.replace(/ +n[235]:\n/g, '').replace('n4', 'n2');
+  const session = await Session.start(inventory, onSqlite(fleetOf(['SS', 'AA'], { systemd: true }), 'n1'));
+  onTestFinished(() => session.close());
+  await session.run('apply');
+  session.state = stop(session.state, 'n1');
+  const screen = flat(await session.run('apply --dry-run', { exitCode: 1 }));
+  expect(screen).toContain('An apply still starts k3s on n1.');
+  expect(screen.match(/\[[a-z-]+\]/g)).toEqual(['[no-majority]']);
+});
+
+test('a refused recovery does not say that there is nothing to do', async () => {
+  const session = await adopted();
+  session.state = powerOff(powerOff(session.state, 'n1'), 'n3');
+  const screen = await session.run('recover n2 --confirm k3s_cluster', { exitCode: 1 });
+  expect(screen).toContain('cannot be fenced');
+  expect(screen).not.toMatch(/Nothing to do|Done/);
+});
+
+test('status leaves the Node of a removed host to the apply that is pending', async () => {
+  const session = await adopted();
+  session.edit('-        n5:\n');
+  session.commit();
+  expect(flat(await session.run('status'))).toContain(
+    'not in the inventory: n5. If their removal is committed but not applied, run "fleet-role apply".',
   );
 });

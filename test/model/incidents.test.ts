@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Action } from '../../src/operations/step.js';
 import * as events from './events.js';
-import { quiesce, reboot, type State, start, withMachine } from './fleet.js';
+import { quiesce, reboot, type State, start, withMachine, withNode } from './fleet.js';
 import { type Roles, withRoles } from './history.js';
 import { followAdvice } from './operator.js';
 import { defectsOf } from './oracles.js';
@@ -519,6 +519,17 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     (world) => on('n2', (state, name) => wrong.restoreDrill(state, name, world.inventory, true))(world),
     on('n1', (state, name) => wrong.exchangeAddresses(state, name, 'n2')),
     on('n2', events.composeDown),
+  ],
+  'a killed restart of every node, and a cordon on one whose turn has not come': [
+    ['SSSA', { ...CONTAINERS, guarded: false }],
+    run({ kind: 'maintenance', mode: 'restart' }, 'drain'),
+    (world) => {
+      world.state = withNode(world.state, 'n4', { cordoned: true });
+    },
+    async (world) =>
+      expect((await world.status()).problems).toContainEqual(
+        expect.objectContaining({ code: 'left-cordoned', hosts: ['n4'] }),
+      ),
   ],
 };
 

@@ -8,6 +8,7 @@ import { type ClusterDetector, finding } from '../finding.js';
 // Members and Nodes that belong to no host of the inventory.
 
 const MAX_NAMES = 20;
+const DELETE_NODES = 'or run "kubectl delete node NAME" for those that are gone.';
 
 /** An inventory without a bootstrap server declares that it lists only a part of the cluster. */
 export function listsWholeCluster({ state }: Facts): boolean {
@@ -54,7 +55,14 @@ export const unlistedNodes: ClusterDetector = (facts) => {
   const listed = new Set([...hosts.map(({ host }) => host), ...members.all].map(({ nodeName }) => nodeName));
   const names = [...(members.nodes?.keys() ?? [])].filter((name) => !listed.has(name));
   if (names.length === 0 || !knowsAllNodeNames(facts)) return [];
-  const cause = `These Nodes are not in the inventory, so fleet-role neither checks nor changes them: ${listNames(names, MAX_NAMES)}.`;
-  const fix = 'Add their hosts to the inventory, or run "kubectl delete node NAME" for those that are gone.';
+  const list = listNames(names, MAX_NAMES);
+  const { mode, relation } = facts.state.intent;
+  // A status does not read earlier commits, so the Node may be that of a host which the next apply removes.
+  if (COMMANDS[mode].report === 'status' && relation === 'forward') {
+    const text = `If their removal is committed but not applied, run ${quoteCommands(APPLY)}. Otherwise, add their hosts to the inventory, ${DELETE_NODES}`;
+    return [{ ...finding(`These Nodes are not in the inventory: ${list}.`, text), hosts: [] }];
+  }
+  const cause = `These Nodes are not in the inventory, so fleet-role neither checks nor changes them: ${list}.`;
+  const fix = `Add their hosts to the inventory, ${DELETE_NODES}`;
   return [{ ...finding(cause, fix), hosts: [] }];
 };

@@ -16,11 +16,13 @@ export const removalRequested: HostDetector = (_facts, { name, isMember, node })
     ? finding(`The removal of ${name} from etcd has been requested.`, RESUME, APPLY)
     : null;
 
-/** The cordon of an unfinished restart or upgrade is reported with that maintenance. */
-export const leftCordoned: HostDetector = (facts, { name, isCordonedByUs }) =>
-  isCordonedByUs && !maintenanceOf(facts)?.pending.includes(name)
-    ? finding(`fleet-role has cordoned ${name}.`, RESUME, APPLY)
-    : null;
+/** The cordon of the node whose turn it is in an unfinished restart or upgrade is reported with that maintenance. */
+export const leftCordoned: HostDetector = (facts, { name, isCordonedByUs }) => {
+  if (!isCordonedByUs) return null;
+  const { active, pending = [] } = maintenanceOf(facts) ?? {};
+  const turn = active?.host ?? pending.find((each) => facts.host(each)?.current != null);
+  return name === turn ? null : finding(`fleet-role has cordoned ${name}.`, RESUME, APPLY);
+};
 
 export const readableSecret: HostDetector = (_facts, { name, current }) => {
   const paths = current?.readableSecrets ?? [];

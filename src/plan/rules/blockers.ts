@@ -111,7 +111,7 @@ function checkApi(facts: Facts): readonly Refusal[] {
   );
   const detail = apiError === undefined ? '' : ` (${apiError})`;
   const { message: fix, remedy } = inline(adviseOutage(facts));
-  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so nothing can be changed. ${fix}`;
+  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so no role can be changed. ${fix}`;
   const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
   return [...unreached, { code: 'no-majority', message, hosts: hosts.map(({ name }) => name), remedy, ...retryable }];
 }

@@ -84,8 +84,10 @@ export function rivalsInOutage(state: State): readonly string[] {
   const holders = reachedHosts(state).filter(holdsDatastore);
   // Adoption leaves a role file on the server of a SQLite cluster, and a reset has already chosen its survivor.
   // A marker is not enough: the survivor may have lost its datastore since, and bootstrapped another.
+  // Nor does the role file outweigh an etcd datastore, which everything else takes for the cluster's.
+  const areAllOnSqlite = holders.every(({ datastore }) => valueOr(datastore, null) === 'sqlite');
   const isChosen = (host: ReachedHost): boolean =>
-    (host.roleFile === 'server' && valueOr(host.datastore, null) === 'sqlite') || recoveryFilesOf(host).record !== null;
+    (host.roleFile === 'server' && areAllOnSqlite) || recoveryFilesOf(host).record !== null;
   if (holders.some(isChosen)) return [];
   const differ = holders.some((one) => holders.some((other) => haveDifferentCas(one, other)));
   return differ ? holders.map(({ name }) => name) : [];

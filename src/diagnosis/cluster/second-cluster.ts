@@ -1,4 +1,4 @@
-import { type Advice, APPLY, advise, rejoin, STATUS, withFallback } from '../../operations/remedy.js';
+import { type Advice, APPLY, advise, MANUAL, rejoin, STATUS, withFallback } from '../../operations/remedy.js';
 import { haveDifferentCas } from '../../state/authority.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -81,12 +81,11 @@ function describe(facts: Facts): Finding {
     const evidence = `No host has recorded the cluster on ${listOf(wrong)}.`;
     // The record of the identity outlives a datastore. Once such a server is stopped, nothing shows that its new
     // datastore is another cluster's, and it would be started again to regain quorum.
-    if (wrong.some(({ current }) => current?.clusterId != null)) {
-      const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down, and then move server/db in its data directory aside:`;
-      return { cause, fix: unlessLeftOver(facts, advise(fix, ...wrong.map(stopServer), { kind: 'manual' }, STATUS)) };
-    }
-    const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down:`;
-    return { cause, fix: unlessLeftOver(facts, advise(fix, ...wrong.map(stopServer), STATUS)) };
+    const movesData = wrong.some(({ current }) => current?.clusterId != null);
+    const move = movesData ? ', and then move server/db in its data directory aside' : '';
+    const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down${move}:`;
+    const actions = [...wrong.map(stopServer), ...(movesData ? MANUAL.actions : []), STATUS];
+    return { cause, fix: unlessLeftOver(facts, advise(fix, ...actions)) };
   }
   return foreign.every((host) => host.name === rejoinTarget(state.intent))
     ? finding(

@@ -531,6 +531,29 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
         expect.objectContaining({ code: 'left-cordoned', hosts: ['n4'] }),
       ),
   ],
+  'a new etcd cluster on the successor of a stopped SQLite server': [
+    ['SAA-', { sqlite: true }],
+    on('n3', events.wipe),
+    declare({ n1: 'agent', n3: 'server' }),
+    on('n1', events.stop),
+    playbook,
+  ],
+  'a recovery that began while two addresses were exchanged': [
+    'SSSAA-',
+    declare({ n1: 'agent', n4: 'server' }),
+    on('n2 n3', events.loseDatastore),
+    on('n4', (state, name) => wrong.exchangeAddresses(state, name, 'n1')),
+    run({ kind: 'recover', host: 'n4' }),
+  ],
+  "an abandoned recovery whose survivor was reset, and now has another server's address": [
+    'SSSA',
+    on('n1 n3', cut),
+    run({ kind: 'recover', host: 'n2', forceUnreachable: true }, 'record-recovery'),
+    on('n1 n3', (state, name) => events.stop(events.reconnect(state, name), name)),
+    on('n1', (state, name) => wrong.exchangeAddresses(state, name, 'n2')),
+    run({ kind: 'recover', host: 'n2', abandon: true }),
+    (world) => expect(world.story.at(-1)).toContain('undo-reset n1'),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

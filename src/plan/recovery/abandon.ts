@@ -6,7 +6,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { datastoreAction, type RecoveryRequest } from '../../state/recovery-request.js';
 import { type NextSteps, step } from '../host-steps.js';
-import { checkAccess } from './checks.js';
+import { checkAccess, movedSurvivor } from './checks.js';
 import { isWritable, refusePending, unmark } from './superseded.js';
 
 /**
@@ -46,8 +46,9 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
   if (refused.length > 0) return { steps: [], refused };
   const recorded = marked.filter((host) => host.recovery.record?.id === marker.id);
   const fenced = marked.filter((host) => host.hasFenceFile);
+  const origin = movedSurvivor(facts, marker) ?? survivor;
   const mayBeReset = fenced.filter(
-    (host) => (host === survivor || marker.host !== survivor.name) && !host.isUp('server') && !host.did('undo-reset'),
+    (host) => (host === origin || marker.host !== survivor.name) && !host.isUp('server') && !host.did('undo-reset'),
   );
   const intact = fenced.filter((host) => host.desiredRole === 'server' && host.hasEtcdDatastore && !host.isSuperseded);
   // A container that its guards hold is still up.
@@ -70,7 +71,7 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
 function mayHaveStarted(facts: Facts, marker: RecoveryMarker): boolean {
   const records = facts.hosts.flatMap(({ recovery: { record } }) => (record?.id === marker.id ? record : []));
   if (records.length === 0) return false;
-  const survivor = facts.host(marker.host);
+  const survivor = movedSurvivor(facts, marker) ?? facts.host(marker.host);
   if (records.some(({ member }) => member !== null) || survivor === undefined || !isWritable(survivor)) return true;
   return survivor.recovery.record?.id === marker.id && !survivor.hasFenceFile;
 }

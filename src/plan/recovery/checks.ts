@@ -6,6 +6,7 @@ import { detectInCluster } from '../../diagnosis/conditions.js';
 import { reportOf } from '../../diagnosis/finding.js';
 import { adviseRenamed } from '../../diagnosis/host/name-conflict.js';
 import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
+import type { RecoveryMarker } from '../../operations/host-files.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import {
   advise,
@@ -311,18 +312,22 @@ const checkSameDatastore: Check = (facts, survivor, { snapshot, evidence }) => {
 const nodeNameIn = (member: string): string => member.replace(/-[\da-f]+$/, '');
 
 /**
- * Every host has the marker, so it does not show which machine the recovery began on. The member name in it does. If the
- * addresses were exchanged since, a reset would hit a second server, and an abandonment would undo none.
+ * The host that is now the machine on which the recovery began, if that is no longer its survivor. Every host has the
+ * marker, so only the member name in it shows that two addresses were exchanged, or corrected, since.
  */
-export function checkSameMachine({ hosts, members }: Facts, survivor: HostFacts): readonly Refusal[] {
-  const member = members.recoveries.pending.find(({ host }) => host === survivor.name)?.formerMember;
-  const reported = survivor.current?.nodeName;
-  if (member == null || reported == null || reported === nodeNameIn(member)) return [];
-  const other = hosts.find(({ current }) => current?.nodeName === nodeNameIn(member));
-  if (other === undefined) return [];
-  const message = `The recovery began on the node ${nodeNameIn(member)}, which now answers at the address of ${other.name}. The machine at the address of ${survivor.name} reports the node name ${reported}. Correct ansible_host or the hostname of both, then run this again.`;
-  return refuse('unknown-node', [survivor, other], message);
+export function movedSurvivor(facts: Facts, { host, formerMember }: RecoveryMarker): HostFacts | undefined {
+  const reported = facts.host(host)?.current?.nodeName;
+  if (formerMember === null || reported == null || reported === nodeNameIn(formerMember)) return undefined;
+  return facts.hosts.find(({ current }) => current?.nodeName === nodeNameIn(formerMember));
 }
+
+const checkSameMachine: Check = (facts, survivor) => {
+  const { marker } = survivor.recovery;
+  const moved = marker === null ? undefined : movedSurvivor(facts, marker);
+  if (moved === undefined) return [];
+  const message = `The recovery began on the node ${moved.current?.nodeName}, which now answers at the address of ${moved.name} and not at that of ${survivor.name}. If their ansible_host or hostnames are wrong, correct them, then run this again.`;
+  return withAbandonment(facts, survivor, refuse('unknown-node', [survivor, moved], message));
+};
 
 /** A server whose hostname has changed would be taken for a lost one, and the recovered cluster would not know its Node. */
 const checkMemberNames: Check = (facts, _survivor, { evidence }) =>
@@ -404,7 +409,7 @@ const checkFencing: Check = (facts, survivor, request) => {
 export function checkReset(facts: Facts, survivor: HostFacts, request: RecoveryRequest): readonly Refusal[] {
   const isContinued = survivor.recovery.marker?.id === request.id;
   const ofSurvivor = isContinued
-    ? [checkSameDatastore]
+    ? [checkSameMachine, checkSameDatastore]
     : [checkQuorumKnown, checkSurvivor, checkSource, checkNotRepeated];
   const checks: readonly Check[] = [
     checkNoQuorum,

@@ -11,7 +11,7 @@ import { datastoreAction, type RecoveryRequest } from '../../state/recovery-requ
 import { mayBeServer } from '../../state/voters.js';
 import { type NextSteps, step } from '../host-steps.js';
 import { planAbandonment } from './abandon.js';
-import { checkReset, checkSameMachine, checkSurvivorAccess, expectedIdentity } from './checks.js';
+import { checkReset, checkSurvivorAccess, expectedIdentity } from './checks.js';
 import { planRebuild } from './rebuild.js';
 import {
   abandonment,
@@ -43,11 +43,7 @@ export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps 
   const { pending, lastReset: record } = facts.members.recoveries;
   const survivor = facts.host(facts.state.intent.host ?? '');
   if (survivor === undefined) throw new Error('The host to recover from is not in this cluster.');
-  const conflicts = [
-    ...checkRecoveryFiles(facts),
-    ...checkOwnership(facts, request),
-    ...checkSameMachine(facts, survivor),
-  ];
+  const conflicts = [...checkRecoveryFiles(facts), ...checkOwnership(facts, request)];
   if (conflicts.length > 0) return stop(conflicts);
   if (request.abandons) return planAbandonment(facts, survivor, request);
   const other = pending.find(

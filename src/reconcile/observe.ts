@@ -9,6 +9,7 @@ import { type Desired, hostsToContact } from '../state/state.js';
 import { observeSettled } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
 import { observeServers } from './observe-servers.js';
+import { withOnlyMembers } from './only-members.js';
 
 /** One run of the operator's command. */
 export interface CommandRequest {
@@ -83,7 +84,8 @@ export async function observe(
     await clients.sleep(PROPAGATION_MILLISECONDS);
     servers = await queryServers();
   }
-  const observed = { isLive: true, time, hosts, servers, done };
+  const inspected = await withOnlyMembers(entries, { hosts, servers }, clients.hosts);
+  const observed = { isLive: true, time, hosts: inspected, servers, done };
   return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts, clients.sleep) };
 }
 

@@ -10,7 +10,7 @@ import {
   valueOr,
 } from './observation.js';
 import { RecoveryHistory } from './recovery-history.js';
-import { hasSplitOff, rivalsInOutage, rivalsOf, unlistedHolders } from './rivals.js';
+import { hasSplitOff, rivalsInOutage, rivalsOf, rivalsOfStoppedCopy, unlistedHolders } from './rivals.js';
 import { rejoinTarget } from './run.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
@@ -87,7 +87,11 @@ export class Members {
       !this.recoveries.isCurrent(name) ||
       this.recoveries.oldServers.has(name) ||
       (name === rejoined && servers.has(name));
-    const holders = observed.isLive && likeliest !== null ? unlistedHolders(state, likeliest.hosts, isOutdated) : [];
+    const holders = !observed.isLive
+      ? []
+      : likeliest === null
+        ? rivalsOfStoppedCopy(state, isOutdated)
+        : unlistedHolders(state, likeliest.hosts, isOutdated);
     if (this.isIdentityRecorded || !observed.isLive || holders.length > 0) this.rivalServers = holders;
     else if (partitions.length === 0) this.rivalServers = rivalsInOutage(state);
     else this.rivalServers = likeliest === null ? [] : rivalsOf(state, likeliest.hosts);

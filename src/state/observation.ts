@@ -153,6 +153,8 @@ export interface ReachedHost {
   readonly takenDown?: { readonly role: Role; readonly start: string; readonly create: string } | undefined;
   /** The shell commands that recreate a role's container after an edit of `.env`. */
   readonly recreateCommands?: { readonly [R in Role]?: string | undefined };
+  /** The stopped server's database lists no other etcd member. It is read only in an outage. */
+  readonly isOnlyMember?: boolean;
   /** The server container runs the Headscale control server of the cluster's own mesh. */
   readonly hostsHeadscale?: boolean;
   /** The host has no usable server configuration, so a promotion must derive one from another systemd server. */

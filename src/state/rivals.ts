@@ -141,3 +141,20 @@ export function unlistedHolders(
   const former = unlisted(declared).filter(({ name, nodeName }) => nodes?.get(nodeName ?? name)?.hasServerMetadata);
   return former.length > 1 ? namesOf(former) : [];
 }
+
+/**
+ * The same for when no server responds, and such a copy is stopped. Returns its host and the servers that it does not
+ * list, because none of them may be started until the operator has chosen.
+ */
+export function rivalsOfStoppedCopy(state: State, isExempt: (name: string) => boolean): readonly string[] {
+  const holders = reachedHosts(state).filter(
+    (host) => holdsDatastore(host) && (host.roleFile ?? 'server') === 'server' && !isExempt(host.name),
+  );
+  const copy = holders.find(({ isOnlyMember }) => isOnlyMember);
+  if (copy === undefined || copy.clusterId === null) return [];
+  const declared = declaredServers(state.desired.hosts).map(({ host }) => host.name);
+  // If the only member is declared as a server, a declared agent has merely been removed while it was down.
+  const competes = ({ name }: Named): boolean => declared.includes(name) || !declared.includes(copy.name);
+  const others = holders.filter((host) => host !== copy && host.clusterId === copy.clusterId && competes(host));
+  return others.length === 0 ? [] : namesOf([copy, ...others]);
+}

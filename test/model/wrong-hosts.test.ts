@@ -123,6 +123,19 @@ describe.each([
     expect((await world.run(APPLY)).succeeded, world.story.join('\n')).toBe(true);
   });
 
+  test('a stopped old image of the first server is not started to regain quorum', async () => {
+    const world = worldOf('SAA', { systemd });
+    await declare(world, { n2: 'server', n3: 'server' });
+    await world.run(APPLY);
+    const restored = wrong.restoreImage(world.state, 'n1', world.image);
+    world.state = events.stop(events.stop(restored, 'n1'), 'n2');
+    const { plan } = await world.run(APPLY);
+    expect(plan.steps).toEqual([]);
+    expect(plan.refusals[0].message).toContain('the datastore on n1 lists no other member, but n2, n3 also have one');
+    await followAdvice(world);
+    expect(voters(world).sort()).toEqual(['n1', 'n2', 'n3']);
+  });
+
   test('an old image of the first server does not replace the stopped servers that joined later', async () => {
     const world = worldOf('SAA', { systemd });
     await declare(world, { n2: 'server', n3: 'server' });

@@ -19,9 +19,16 @@ export const secondCluster: ClusterDetector = (facts) => {
 const CHOOSE =
   'Decide which cluster to keep. On the servers of the other, stop k3s and move server/db in its data directory aside. Then run this again.';
 
+const OLD_COPY = 'One side may come from an old disk image or a snapshot';
+
+const isCopy = ({ current }: HostFacts): boolean => current?.isOnlyMember === true && current.clusterId !== null;
+
 function describeRivals({ members, hosts }: Facts): string {
   const rivals = hosts.filter(({ name }) => members.rivalServers.includes(name));
   const responding = hosts.filter((host) => members.servesForeignCluster(host.name) && !rivals.includes(host));
+  const [copy, ...unlisted] = rivals.toSorted((a, b) => Number(isCopy(b)) - Number(isCopy(a)));
+  if (responding.length === 0 && copy !== undefined && isCopy(copy))
+    return `the datastore on ${copy.name} lists no other member, but ${listOf(unlisted)} also ${unlisted.length === 1 ? 'has' : 'have'} one. ${OLD_COPY}`;
   if (responding.length === 0) {
     const groups = Map.groupBy(rivals, ({ current }) => current?.serverCa);
     const names = [...groups.values()].map((group) => namesOf(group).join(' and '));
@@ -32,7 +39,7 @@ function describeRivals({ members, hosts }: Facts): string {
     rivals.every(({ current }) => responding.every((each) => !haveDifferentCas(each.current, current))) &&
     members.isIdentityRecorded
   )
-    return `one responds on ${namesOf(responding).join(' and ')}, but it does not list ${names}, where another copy of its data may be. One side may come from an old disk image or a snapshot`;
+    return `one responds on ${namesOf(responding).join(' and ')}, but it does not list ${names}, where another copy of its data may be. ${OLD_COPY}`;
   const trusted = hosts.flatMap(({ runningRole, current }) => (runningRole === 'agent' && current?.trustedCa) || []);
   const evidence = rivals.every(({ current }) => trusted.includes(current?.serverCa ?? ''))
     ? `the agents trust the CA of ${names}`

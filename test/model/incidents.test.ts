@@ -554,6 +554,15 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     run({ kind: 'recover', host: 'n2', abandon: true }),
     (world) => expect(world.story.at(-1)).toContain('undo-reset n1'),
   ],
+  'a failing new cluster on the only declared server while a former one is away, before adoption': [
+    unadopted('SSSA-', CONTAINERS),
+    on('n3', cut),
+    on('n1', events.loseDatastore),
+    settle,
+    on('n1', (state, name) => events.crashLoop(state, name, 'server')),
+    declare({ n2: 'agent', n3: 'agent' }),
+    declare({ n2: 'nobody' }),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

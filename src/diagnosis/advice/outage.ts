@@ -59,14 +59,17 @@ export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
   return mayBeSqlite ? unlessLeftOver(facts, advice) : advice;
 }
 
+function isManaged({ hosts }: Facts): boolean {
+  return hosts.some(({ current }) => current?.clusterId != null || current?.roleFile != null);
+}
+
 /**
  * Before adoption, the servers that can be seen may have lost their datastores and bootstrapped a new cluster together.
  * Only a declared server that is away would show that.
  */
 function adviseStart(facts: Facts, stopped: readonly HostFacts[]): Advice {
   const starts = startServers(stopped);
-  const isManaged = facts.hosts.some(({ current }) => current?.clusterId != null || current?.roleFile != null);
-  const away = isManaged ? [] : membershipOf(facts).expected.filter((host) => !host.answersSsh);
+  const away = isManaged(facts) ? [] : membershipOf(facts).expected.filter((host) => !host.answersSsh);
   if (away.length === 0) return advise(`Start ${listOf(stopped)} to restore it:`, ...starts);
   const text = `If you can, first wake or reconnect ${listOf(away)}: no host has recorded which datastore is the cluster's. Otherwise, start ${listOf(stopped)} to restore it:`;
   const actions = [...away.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
@@ -88,6 +91,12 @@ function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefined): A
   const running = runningMajority(facts);
   if (running.length > 0) {
     const mayLackVoters = running.length < quorumOf(possible.length) && missing.length > 0;
+    const logs = running.map(readLog);
+    // As in `adviseStart`, the servers that are away may show that the running ones hold a new cluster.
+    if (mayLackVoters && !isManaged(facts)) {
+      const text = `If you can, first wake or reconnect ${listOf(missing)} and run this again: no host has recorded which datastore is the cluster's. Only if a majority is permanently lost, run ${quoteCommands(...rebuild.shown)}. Otherwise, check that TCP port 2380 is open between the servers, and fix the errors in their logs:`;
+      return { text, shown: logs, remedy: { actions: [...reconnect, STATUS], fallback: [...logs, ...forced] } };
+    }
     const text = [
       mayLackVoters
         ? `Bring back ${listOf(missing)}, which may still be in etcd whatever the inventory declares.`
@@ -97,10 +106,7 @@ function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefined): A
     const lastResort = mayLackVoters
       ? `Only if a majority is permanently lost, run ${quoteCommands(...rebuild.shown)}. `
       : '';
-    return withFallback(
-      advise(lastResort + text, ...(mayLackVoters ? reconnect : []), ...running.map(readLog)),
-      ...forced,
-    );
+    return withFallback(advise(lastResort + text, ...(mayLackVoters ? reconnect : []), ...logs), ...forced);
   }
   if (missing.length === 0) return { ...rebuild, text: `Rebuild the control plane ${rebuild.text}` };
   // The printed command lacks the flag, so that pasting it cannot start a second cluster.

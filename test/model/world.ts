@@ -173,7 +173,14 @@ export class World {
   }
 
   #unreported(plan: ClusterPlan, { servers, agents }: Inventory): readonly string[] {
-    const isSkipped = (name: string) => mayBeSkipped(this.state, machineAt(this.state, name)) && isNoted(plan, name);
+    const { state } = this;
+    // Nothing shows which machine is behind an address that does not answer, so the host's own Node counts as well.
+    const candidates = (name: string) => {
+      const machine = machineAt(state, name);
+      return machineOf(state, machine).at === 'up' ? [machine] : [machine, name];
+    };
+    const isSkipped = (name: string) =>
+      candidates(name).some((each) => mayBeSkipped(state, each)) && isNoted(plan, name);
     return this.#defects({ servers, agents: agents.filter((name) => !isSkipped(name)) });
   }
 

@@ -393,11 +393,12 @@ class ClusterRun {
    * removed, and would report every other host as new.
    */
   async #assessAfterOutage(): Promise<void> {
-    this.#lacksBase = false;
     const { done } = this.#assessment.observed;
     const assessment = await this.#options.assess(this.#assessment.input);
     this.#replan({ ...assessment, observed: { ...assessment.observed, done } });
     this.#changes = this.#remaining.changes;
+    // An API that has only just come back may fail once more.
+    this.#lacksBase = this.#facts().members.identity === null;
   }
 
   /**

@@ -80,8 +80,16 @@ class Operator {
   }
 
   get situation(): string {
-    const { state, inventory, isInMaintenance } = this.#world;
-    const parts = [state.machines, state.clusters, state.nodes, state.routes, inventory, isInMaintenance];
+    const { state, inventory, isInMaintenance, appliedCommit } = this.#world;
+    const parts = [
+      state.machines,
+      state.clusters,
+      state.nodes,
+      state.routes,
+      inventory,
+      isInMaintenance,
+      appliedCommit,
+    ];
     // Each recovery run writes its own name to the markers, and any run may start k3s in vain. Neither is progress.
     return JSON.stringify(parts).replace(/"run \d+"|"starts":\d+/g, '');
   }

@@ -66,6 +66,10 @@ export class World {
     return this.#configMap !== null;
   }
 
+  get appliedCommit(): string | undefined {
+    return this.#configMap?.commit;
+  }
+
   /** A restart has begun, and has been neither finished nor abandoned. */
   get isInMaintenance(): boolean {
     return this.#configMap?.maintenance !== undefined;

@@ -563,6 +563,12 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     declare({ n2: 'agent', n3: 'agent' }),
     declare({ n2: 'nobody' }),
   ],
+  'a new agent whose name is in use by an unlisted machine, while the node passwords are unknown': [
+    unadopted('SAA-'),
+    declare({ n3: 'nobody', n4: 'agent' }),
+    on('n4', (state, name) => wrong.cloneHostname(state, name, 'n3')),
+    (world) => on('n4', (state, name) => events.playbook(state, world.inventory, [name]))(world),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

@@ -155,7 +155,8 @@ class Operator {
       if (advice.message.includes('node_address') && this.#world.state.routes !== undefined)
         return this.#change('correct the addresses', { ...this.#world.state, routes: undefined });
       const taken = /another machine.* runs as node (\S+)\./.exec(advice.message)?.[1];
-      if (taken !== undefined) return this.#renameHolder(taken);
+      const mayRenameHost = advice.message.includes('rename one of the two');
+      if (taken !== undefined) return (mayRenameHost && this.#correctNames(advice)) || this.#renameHolder(taken);
       const isAboutNames = advice.code === 'unknown-node' || /hostname changed/.test(advice.message);
       return isAboutNames ? this.#correctNames(advice) : this.#recognisesDatastores(actions);
     },

@@ -24,10 +24,16 @@ export const crashLooping: HostDetector = (_facts, host) =>
     ? inLog(host, `k3s keeps exiting on ${host.name}.`, 'Fix the error in its log:')
     : null;
 
-export const starting: HostDetector = (_facts, host) =>
-  host.service(host.host.role)?.state === 'starting'
-    ? inLog(host, `k3s has not finished starting on ${host.name}.`, 'If that persists, fix the error in its log:')
-    : null;
+export const starting: HostDetector = (_facts, host) => {
+  const { name, role, nodeName } = host.host;
+  if (host.service(role)?.state !== 'starting') return null;
+  const cause = `k3s has not finished starting on ${name}.`;
+  // An agent cannot register under a name that is in use. Only the node password would prove that, and it is unknown.
+  const mayBeTaken = role === 'agent' && host.node?.ready === true && host.node.acceptsPassword === undefined;
+  if (!mayBeTaken) return inLog(host, cause, 'If that persists, fix the error in its log:');
+  const text = `Its Node is Ready, so if that persists, check whether another machine runs as node ${nodeName}. If so, rename one of the two and restart k3s there. Otherwise, fix the error in the log:`;
+  return { cause, fix: withFallback(advise(text, readLog(host)), { kind: 'manual' }) };
+};
 
 export const learner: HostDetector = (_facts, host) =>
   host.isLearner

@@ -60,7 +60,11 @@ export class Claims {
       const namesake = this.#findNamesake(entry, reported);
       return namesake === undefined ? null : conflict('taken', namesake);
     }
-    if (!isRegistered) return this.#hasLostItsName(entry) ? conflict('renamed') : null;
+    if (!isRegistered) {
+      if (this.#hasLostItsName(entry)) return conflict('renamed');
+      const lender = this.#findLender(entry);
+      return lender === undefined ? null : conflict('borrowed', lender);
+    }
 
     const owner = this.#evidence.hostsFor(reported).find((other) => this.#outweighs(other, entry, reported));
     if (owner !== undefined) return conflict('taken', owner);
@@ -148,6 +152,25 @@ export class Claims {
     if (own === undefined) return false;
     if (!this.#isMember(own)) return this.#hasK3s(entry) && this.#cluster.nodes?.get(own)?.ready === true;
     return !this.#servesApi(entry) && (this.#hasDatastore(entry) || isNamedLike(entry, own));
+  }
+
+  /**
+   * A clone registers under the name of a host whose k3s is stopped, and is then renamed without a restart. The Node
+   * seems to be that host's, but it works at the clone's address, so draining or deleting it would hit the clone.
+   */
+  #findLender(entry: DesiredHost): DesiredHost | undefined {
+    const node = this.likeliestFor(entry);
+    if (node === undefined || !this.#runsK3s(entry) || this.#cluster.nodes?.get(node)?.ready !== true) return undefined;
+    const weight = this.#evidence.weight(entry, node);
+    const [claimant] = this.#claimants.get(node) ?? [];
+    const isStopped = claimant !== undefined && this.#runsK3s(claimant) === false;
+    return isStopped && weight >= WEIGHT.nodeAddress ? claimant : undefined;
+  }
+
+  /** Null if that is unknown. */
+  #runsK3s(entry: DesiredHost): boolean | null {
+    const services = valueOr(this.#observed(entry)?.services ?? UNOBSERVED, null);
+    return services && Object.values(services).some(({ state }) => state === 'running');
   }
 
   /** Whether the name that `entry` reports is more likely that of `other`, which does not report it. */

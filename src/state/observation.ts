@@ -321,9 +321,10 @@ export interface NameConflict {
    * - `duplicate`: `other` reports the name too, and is its owner. `undecided`: nothing shows which of the two is.
    * - `taken`: `other` does not report the name, but the cluster or the inventory has it for that host.
    * - `renamed`: the cluster has the host under the name `expected`.
+   * - `borrowed`: the host's k3s runs as the node of `other`, which is stopped.
    * - `unconfirmed`: no second source agrees, and the name may be another machine's.
    */
-  readonly kind: 'declared' | 'duplicate' | 'undecided' | 'taken' | 'renamed' | 'unconfirmed';
+  readonly kind: 'declared' | 'duplicate' | 'undecided' | 'taken' | 'renamed' | 'borrowed' | 'unconfirmed';
   readonly reported: string;
   /** An inventory name. */
   readonly other: string | null;

@@ -569,6 +569,13 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n4', (state, name) => wrong.cloneHostname(state, name, 'n3')),
     (world) => on('n4', (state, name) => events.playbook(state, world.inventory, [name]))(world),
   ],
+  'a renamed agent that still runs as the node of a stopped host, which is removed': [
+    ['SAA-', CONTAINERS],
+    declare({ n4: 'agent' }),
+    on('n3', (state, name) => wrong.rename(quiesce(wrong.cloneHostname(state, name, 'n4')), name)),
+    declare({ n4: 'nobody' }),
+    (world) => world.run({ kind: 'apply' }, { isPush: true }),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

@@ -63,6 +63,10 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
       if (!isElsewhere && !facts.members.nodes?.has(reported)) return found;
       return finding(found.cause, `Check its ansible_host. If that is right, ${rename}. ${ifRight}`);
     }
+    case 'borrowed': {
+      const cause = `${name} reports the node name ${reported}, but its k3s still runs under that of ${other}.`;
+      return adviseRename(facts, host, cause, null);
+    }
     case 'unconfirmed':
       return finding(
         `${name} reports the node name ${reported}, but neither its inventory name, its address nor its node password confirms that.`,

@@ -116,6 +116,9 @@ class Operator {
     const run = await world.run(command);
     for (const name of run.failures.flatMap(({ step }) => step?.host ?? []))
       if (machineOf(world.state, name).crashes) this.#change(`fix ${name}`, repair(world.state, name));
+    // A join URL that does not answer makes the operator check the addresses, as the same words in a refusal do.
+    if (world.state.routes !== undefined && run.failures.some(({ reason }) => reason.includes('node_address')))
+      this.#change('correct the addresses', { ...world.state, routes: undefined });
     // An inventory error has no structured remedy. This one says to list one of the base commit's servers first.
     if (run.plan.cluster.problems.some(({ code }) => code === 'new-first-server')) {
       const { servers, agents } = world.inventory;

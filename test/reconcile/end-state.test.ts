@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { differencesOf } from '../../src/plan/differences.js';
 import { makePlan } from '../../src/plan/make-plan.js';
+import { Facts } from '../../src/state/facts.js';
 import { known, type Observation, type ReachedHost, valueOr } from '../../src/state/observation.js';
 import { crashLoop, repair, wipe } from '../model/events.js';
 import { INTENT } from '../model/explore.js';
@@ -125,6 +127,14 @@ describe('drift', () => {
     ['k3s keeps exiting on n4', observeFleet(crashLoop(fleetOf(STEADY), 'n4', 'agent'))],
   ])('says that %s', (reason, observed) => {
     expect(driftOf(observed)).toMatchObject({ changes: [{ host: 'n4', cause: { reason } }], refusals: [] });
+  });
+
+  test('does not call the current join URL a difference when a plan changes it back', () => {
+    const facts = new Facts({ desired: desiredOf(STEADY), intent: INTENT, observed: healthy });
+    const steps = ['https://n2:6443', 'https://n1:6443'].map((url) => ({ action: 'write-join-url', url }));
+    expect(differencesOf(facts, facts.host('n4'), steps)).toEqual([
+      'the join URL is https://n1:6443 instead of https://n2:6443',
+    ]);
   });
 
   test('reports a Node that is not Ready next to a sleeping agent', () => {

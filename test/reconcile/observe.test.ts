@@ -13,7 +13,9 @@ test('only a host that left the inventory earlier counts as unreachable when Doc
   const hosts = desired.hosts.with(1, { ...desired.hosts[1], leaving: true, listedAt: 'earlier' });
   const clients = {
     clock: Date.now,
-    hosts: { observe: async () => ({ kind: 'reached', services: unknown('no engine') }) },
+    hosts: {
+      observe: async () => ({ kind: 'reached', services: unknown('no engine'), datastore: unknown('no engine') }),
+    },
   };
   const observed = await observe({ ...desired, hosts }, clients);
   expect(Object.fromEntries(observed.hosts)).toMatchObject({

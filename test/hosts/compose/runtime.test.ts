@@ -11,6 +11,9 @@ import { temporaryFolder } from '../../helpers/temporary.js';
 
 const SERVICES = known({ server: { name: 'k3s', guarded: true, state: 'running' }, agent: { state: 'stopped' } });
 
+/** Skips delays, except in the watchdog of `ask_docker`, which would otherwise race the request and report a hang. */
+const SLEEP = 'request=; sleep() { [ -z "$request" ] || exec sleep "$@"; }';
+
 /** The first of three servers. Its scripts run in a real shell, in which `docker` is the given function body. */
 async function server(docker: string, variables = {}) {
   const dir = await temporaryFolder('compose-runtime');
@@ -19,7 +22,7 @@ async function server(docker: string, variables = {}) {
   mkdirSync(join(dir, 'fleet-role.d'));
   writeFileSync(join(dir, 'fleet-role.d/role'), 'server\n');
   const run = async (script: string) => {
-    const { status, stdout, stderr } = spawnSync('sh', ['-c', `sleep() { :; }\ndocker() { ${docker}; }\n${script}`], {
+    const { status, stdout, stderr } = spawnSync('sh', ['-c', `${SLEEP}\ndocker() { ${docker}; }\n${script}`], {
       encoding: 'utf8',
     });
     return { kind: status === 0 ? 'done' : 'exited', code: status, stdout, stderr };

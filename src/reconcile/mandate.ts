@@ -130,9 +130,21 @@ async function objectToRemoval(step: Step, subject: Subject, clients: Clients): 
   const member = lists.members.find(
     (each) =>
       (each.nodeName !== null && names.includes(each.nodeName)) ||
-      (each.nodeName !== null && each.addresses.includes(entry.host.address) && !isReported(each)),
+      (each.nodeName !== null && !isReported(each) && isSameMachine(subject, each)),
   );
   return member === undefined ? null : `its datastore may be that of the etcd member ${member.name}`;
+}
+
+/** A host keeps its address and its node password when its hostname changes. */
+function isSameMachine(subject: Subject, { addresses, nodeName }: Member): boolean {
+  const { entry, observed, through } = subject;
+  if (addresses.includes(entry.host.address)) return true;
+  const passwords = observedOn(subject, entry)?.nodePasswords ?? [];
+  return through.some(({ name }) => {
+    const nodes = observed.servers.get(name)?.nodes;
+    const accepts = nodes && valueOr(nodes, null)?.get(nodeName ?? '')?.acceptsPassword;
+    return accepts !== undefined && passwords.some(accepts);
+  });
 }
 
 /** Why the node, which the cluster has at these addresses, may be another host that stays. Null if nothing suggests that. */

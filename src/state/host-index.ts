@@ -16,3 +16,8 @@ export function hostsNamed(hosts: readonly DesiredHost[], names: Iterable<string
 export const declaredServers = memoize((hosts: readonly DesiredHost[]) =>
   hosts.filter(({ host, leaving }) => host.role === 'server' && !leaving),
 );
+
+/** A server whose demotion is pending still counts. */
+export function isOrWasServer({ host, before }: DesiredHost): boolean {
+  return host.role === 'server' || before?.role === 'server';
+}

@@ -162,9 +162,14 @@ export class Members {
     return entry?.host.name ?? null;
   }
 
+  /** The members that belong to no host of the inventory, or to one whose node name is unknown or wrong. */
+  get unmatched(): readonly Member[] {
+    return this.all.filter((member) => this.hostOf(member) === null);
+  }
+
   /** No member is left over that could belong to a host whose node name is unknown or wrong. True without a list. */
   get areAllMatched(): boolean {
-    return this.all.every((member) => this.hostOf(member) !== null);
+    return this.unmatched.length === 0;
   }
 
   /** Whether the member's own API server reports ready. Unknown state is never healthy. */

@@ -1,4 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
+import { isOrWasServer } from './host-index.js';
 import { holdsServerData } from './host-signs.js';
 import { isNamedLike, NodeEvidence, type NodeLists, WEIGHT } from './node-evidence.js';
 import { type NameConflict, type NodeTies, type ReachedHost, valueOr } from './observation.js';
@@ -104,7 +105,25 @@ export class Claims {
   #unclaimedFor(entry: DesiredHost): string | undefined {
     const isOthers = (node: string): boolean =>
       this.#evidence.hostsFor(node).some((other) => other !== entry && this.#isSilentOwner(other, node));
-    return this.#evidence.nodesFor(entry).find((node) => !this.#claimants.has(node) && !isOthers(node));
+    const isUnclaimed = (node: string): boolean => !this.#claimants.has(node) && !isOthers(node);
+    return this.#evidence.nodesFor(entry).find(isUnclaimed) ?? this.#findByPassword(entry, isUnclaimed);
+  }
+
+  /**
+   * On a mesh, the inventory may have neither the name nor the address of a Node. If the hostname then changes, only the
+   * node password shows which Node the machine had. Each test of a password is slow, so this is the last resort.
+   */
+  #findByPassword(entry: DesiredHost, isCandidate: (node: string) => boolean): string | undefined {
+    const reported = this.nameOf(entry) ?? '';
+    const candidates = [...this.#evidence.registered].filter(isCandidate);
+    if (candidates.length === 0 || this.#hasPassword(entry, reported)) return undefined;
+    // An agent may have been cloned from a server, together with its password.
+    const fitsRole = (node: string): boolean => !this.#isMember(node) || this.#mayBeServer(entry);
+    return candidates.find((node) => fitsRole(node) && this.#hasPassword(entry, node));
+  }
+
+  #mayBeServer(entry: DesiredHost): boolean {
+    return isOrWasServer(entry) || this.#hasDatastore(entry);
   }
 
   #isSilentOwner(entry: DesiredHost, node: string): boolean {
@@ -151,7 +170,9 @@ export class Claims {
     const own = this.#unclaimedFor(entry);
     if (own === undefined) return false;
     if (!this.#isMember(own)) return this.#hasK3s(entry) && this.#cluster.nodes?.get(own)?.ready === true;
-    return !this.#servesApi(entry) && (this.#hasDatastore(entry) || isNamedLike(entry, own));
+    // The address of a Node alone may have passed to another machine.
+    const isCertain = this.#hasDatastore(entry) || this.#evidence.weight(entry, own) !== WEIGHT.nodeAddress;
+    return isCertain && !this.#servesApi(entry);
   }
 
   /**
@@ -195,8 +216,7 @@ export class Claims {
       if (this.#servesApi(entry))
         return this.#evidence.weight(entry, this.#unclaimedFor(entry) ?? node) < WEIGHT.memberAddress;
       // Whatever an agent shows, it may have copied from a server.
-      const isServer = [entry.host.role, entry.before?.role].includes('server') || this.#hasDatastore(entry);
-      if (!isServer) return false;
+      if (!this.#mayBeServer(entry)) return false;
     }
     if (weight >= WEIGHT.nodeAddress) return true;
     if (this.#unclaimedFor(entry) !== undefined) return false;

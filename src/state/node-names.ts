@@ -1,4 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
+import { isOrWasServer } from './host-index.js';
 import { memoize } from './memoize.js';
 import { Claims, type ManagedCluster } from './name-claims.js';
 import type { NodeTies } from './observation.js';
@@ -74,11 +75,38 @@ export function tieHosts(state: ClusterState, cluster: ManagedCluster): NodeTies
   const unreachable = state.desired.hosts.filter(
     ({ host }) => host.nodeName === null && state.observed.hosts.get(host.name)?.kind === 'unreachable',
   );
+  const lost =
+    conflicts.size === 0 && unreachable.length > 0
+      ? findLostServer(state.desired, cluster, (entry) => claims.nameOf(entry) ?? claims.likeliestFor(entry))
+      : null;
   // An etcd member that matches no host may belong to an unreachable one, whose assumed name is then uncertain.
   const likeliest = (entry: DesiredHost): string | null =>
-    claims.likeliestFor(entry) ??
+    (entry === lost?.entry ? lost.node : claims.likeliestFor(entry)) ??
     (isMemberListTied ? (assumedNames(state.desired).get(entry.host.name) ?? null) : null);
   for (const [name, [entry, ...others]] of Map.groupBy(unreachable, likeliest))
     if (entry !== undefined && others.length === 0 && !used.has(name)) names.set(entry.host.name, name);
   return { names, conflicts };
+}
+
+/**
+ * On a mesh, the inventory may have neither the name nor the address of a server that has died. It is still certain which
+ * node that was, if the cluster has one server that is down and matches no host, and no other host may be that one.
+ */
+function findLostServer(
+  { hosts, cluster }: Desired,
+  { all: members, nodes }: ManagedCluster,
+  nameOf: (entry: DesiredHost) => string | undefined,
+): { readonly entry: DesiredHost; readonly node: string } | null {
+  // An inventory without a bootstrap server lists only a part of the cluster.
+  if (nodes === null || cluster.bootstrap === null) return null;
+  const tied = new Set(hosts.map(nameOf));
+  const untiedMembers = members.flatMap(({ nodeName }) => (nodeName === null || tied.has(nodeName) ? [] : nodeName));
+  // The Node outlasts the member, and has to be deleted next.
+  const untiedNodes = [...nodes].flatMap(([name, each]) => (each.hasServerMetadata && !tied.has(name) ? name : []));
+  const [node, ...otherNodes] = untiedMembers.length > 0 ? untiedMembers : untiedNodes;
+  const [entry, ...otherHosts] = hosts.filter(
+    (each) => nameOf(each) === undefined && (each.before === null || isOrWasServer(each)),
+  );
+  if (node === undefined || entry === undefined || otherNodes.length + otherHosts.length > 0) return null;
+  return (entry.before ?? entry.host).role === 'server' && nodes.get(node)?.ready !== true ? { entry, node } : null;
 }

@@ -1,5 +1,5 @@
 import type { RecoveryMarker, RecoveryRecord } from '../operations/host-files.js';
-import { declaredServers, hostsNamed } from './host-index.js';
+import { declaredServers, hostsNamed, isOrWasServer } from './host-index.js';
 import { holdsServerData, isSetUpAsAgent } from './host-signs.js';
 import {
   type HostObservation,
@@ -125,7 +125,7 @@ export class RecoveryHistory {
     if (!isServer(held) || !hasData) return false;
     // A survivor cannot serve the cluster that it replaced. If it seems to, its address may lead to another machine.
     const isContradicted = opposed.includes(file.host);
-    if (!isContradicted && !hostsNamed(this.#desired.hosts, opposed).some(isDeclaredServer)) return true;
+    if (!isContradicted && !hostsNamed(this.#desired.hosts, opposed).some(isOrWasServer)) return true;
     // An edit may have made a server of a drill's machine. A real survivor was a member, or has told other hosts.
     const oldMembers = opposed.flatMap((name) => this.#membersOn(name));
     const wasMember = oldMembers.some(
@@ -153,7 +153,7 @@ export class RecoveryHistory {
   #isSurvivorAway({ host }: RecoveryRecord): boolean {
     const observation = this.#observed.hosts.get(host);
     const isAway = observation?.kind !== 'reached' || observation.services.kind === 'unknown';
-    return isAway && hostsNamed(this.#desired.hosts, [host]).some(isDeclaredServer);
+    return isAway && hostsNamed(this.#desired.hosts, [host]).some(isOrWasServer);
   }
 
   /** The declared servers already run the cluster that this recovery made, so believing it would change nothing. */
@@ -188,14 +188,9 @@ export class RecoveryHistory {
   }
 }
 
-/** A server whose demotion is pending still counts. */
-function isDeclaredServer({ host, before }: DesiredHost): boolean {
-  return host.role === 'server' || before?.role === 'server';
-}
-
 /** An agent whose promotion is pending is no server yet. */
 function isServer({ entry, current }: HeldFile): boolean {
-  return isDeclaredServer(entry) && !isSetUpAsAgent(current);
+  return isOrWasServer(entry) && !isSetUpAsAgent(current);
 }
 
 function newestFirst(a: RecoveryRecord, b: RecoveryRecord): number {

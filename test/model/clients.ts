@@ -19,6 +19,7 @@ import {
   machineNamed,
   machineOf,
   nodeNameOf,
+  ownerOf,
   type State,
   servedBy,
   transitions,
@@ -278,7 +279,7 @@ export class Simulation implements Backend {
 
 /** An address that belongs to no machine is a working load balancer. */
 function portState(state: State, { host, port }: Endpoint): PortState {
-  const machine = state.machines[host];
+  const machine = state.machines[ownerOf(host)];
   if (machine === undefined) return 'open';
   if (machine.at !== 'up') return 'filtered';
   return machine.server === 'runs' && (port === 6443 || !machine.data?.sqlite) ? 'open' : 'refused';

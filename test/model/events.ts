@@ -7,6 +7,8 @@ import { isActive, machineOf, quiesce, reboot, type State, settle, start, UNMANA
 export interface Inventory {
   readonly servers: readonly string[];
   readonly agents: readonly string[];
+  /** The node names that are declared, by host. */
+  readonly nodeNames?: Readonly<Record<string, string>>;
 }
 
 /** `reset.yml` removes k3s and its data, but none of fleet-role's files. */

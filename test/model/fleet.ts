@@ -50,7 +50,7 @@ export interface Machine {
   readonly dialled?: { readonly host: string; readonly answered: boolean };
   /** The identity of the cluster whose CA the agent trusts. The default is the managed cluster. */
   readonly trusts?: number;
-  /** The node name that the machine reports. The default is the machine's own name. */
+  /** The node name that the machine reports. The default is `originalNameOf`. */
   readonly hostname?: string | undefined;
   /** The name of the machine's Node and member. It follows the hostname when k3s registers anew. */
   readonly nodeName?: string | undefined;
@@ -97,6 +97,10 @@ export interface State {
   readonly original?: number;
   /** For each host whose SSH address leads to another machine: that machine. */
   readonly routes?: Readonly<Record<string, string>> | undefined;
+  /** The hostnames differ from the inventory names, as where an inventory lists addresses or aliases. */
+  readonly hasAliases?: boolean;
+  /** Members and Nodes have addresses that the inventory does not know. */
+  readonly isOnMesh?: boolean;
   readonly nodes: Readonly<Record<string, ModelNode>>;
   readonly record: boolean;
   readonly pending?: PendingWork | undefined;
@@ -145,8 +149,21 @@ export function machineOf(state: State, name: string): Machine {
 /** The machine at the SSH address of an inventory host. */
 export const machineAt = (state: State, host: string): string => state.routes?.[host] ?? host;
 
-export const hostnameOf = (state: State, name: string): string => machineOf(state, name).hostname ?? name;
-export const nodeNameOf = (state: State, name: string): string => state.machines[name]?.nodeName ?? name;
+/** The hostname that the machine was installed with. */
+export const originalNameOf = (state: State, name: string): string => (state.hasAliases ? `box-${name}` : name);
+export const hostnameOf = (state: State, name: string): string =>
+  machineOf(state, name).hostname ?? originalNameOf(state, name);
+export const nodeNameOf = (state: State, name: string): string =>
+  state.machines[name]?.nodeName ?? originalNameOf(state, name);
+
+/** The address of the machine's member and Node. */
+export const nodeAddressOf = (state: State, name: string): string => (state.isOnMesh ? `mesh-${name}` : name);
+
+/** The machine that has this address on either network. Any other address is returned as it is. */
+export const ownerOf = (address: string): string => address.replace(/^mesh-/, '');
+
+/** Neither a name nor an address ties a host to its Node, so only the node password can. */
+export const isTiedByPasswordOnly = ({ hasAliases, isOnMesh }: State): boolean => Boolean(hasAliases && isOnMesh);
 
 /** The machine whose Node or member has this name; undefined if the cluster has neither. */
 export function machineNamed(state: State, node: string): string | undefined {

@@ -6,8 +6,18 @@ import type { Inventory } from './events.js';
 
 const parsed = new Map<string, Fleet>();
 
-async function parse({ servers, agents }: Inventory): Promise<Fleet> {
-  const groups = ['[server]', ...servers, '[agent]', ...agents, '[k3s_cluster:children]', 'server', 'agent'];
+async function parse({ servers, agents, nodeNames = {} }: Inventory): Promise<Fleet> {
+  const line = (name: string) =>
+    name in nodeNames ? `${name} github_runner_cluster_node_name=${nodeNames[name]}` : name;
+  const groups = [
+    '[server]',
+    ...servers.map(line),
+    '[agent]',
+    ...agents.map(line),
+    '[k3s_cluster:children]',
+    'server',
+    'agent',
+  ];
   const text = [...groups, '[all:vars]', 'fleet_role_enabled=true'].join('\n');
   const fleet = parsed.get(text) ?? (await readFleet(commitOf({ 'hosts.ini': text }), NO_INPUTS, null)).fleet;
   parsed.set(text, fleet);
@@ -56,8 +66,8 @@ export class History {
 export type Roles = Readonly<Record<string, 'server' | 'agent' | 'nobody'>>;
 
 /** Moves hosts to the end of their new groups. */
-export function withRoles({ servers, agents }: Inventory, roles: Roles): Inventory {
+export function withRoles({ servers, agents, ...rest }: Inventory, roles: Roles): Inventory {
   const group = (names: readonly string[], role: string) =>
     [...new Set([...names, ...Object.keys(roles)])].filter((name) => (roles[name] ?? role) === role);
-  return { servers: group(servers, 'server'), agents: group(agents, 'agent') };
+  return { servers: group(servers, 'server'), agents: group(agents, 'agent'), ...rest };
 }

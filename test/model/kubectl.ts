@@ -1,6 +1,16 @@
 import type { Kubectl, KubectlCall, KubectlResult } from '../../src/cluster/kubectl.js';
 import { valueOr } from '../../src/state/observation.js';
-import { hasKubelet, identityOf, isOperable, machineAt, machineOf, nodeNameOf, type State, servedBy } from './fleet.js';
+import {
+  hasKubelet,
+  identityOf,
+  isOperable,
+  machineAt,
+  machineOf,
+  nodeAddressOf,
+  nodeNameOf,
+  type State,
+  servedBy,
+} from './fleet.js';
 import { observeServer } from './run.js';
 
 /** What the model's API servers read and write. */
@@ -49,7 +59,7 @@ function respond(backend: Backend, host: string, { args, input }: KubectlCall): 
       if (machineOf(state, host).data?.sqlite) return refused('Error from server (NotFound)');
       const members = state.clusters[cluster]?.map((member) => ({
         name: k3sMemberName(`${nodeNameOf(state, member.host)}-${member.id}`),
-        peerURLs: [`https://${member.host}:2380`],
+        peerURLs: [`https://${nodeAddressOf(state, member.host)}:2380`],
         isLearner: !member.votes,
       }));
       return ok(JSON.stringify({ members }));

@@ -11,6 +11,7 @@ import {
   machineNamed,
   machineOf,
   nodeNameOf,
+  originalNameOf,
   quiesce,
   type State,
   start,
@@ -163,10 +164,10 @@ class Operator {
       const isAboutNames = advice.code === 'unknown-node' || /hostname changed/.test(advice.message);
       return isAboutNames ? this.#correctNames(advice) : this.#recognisesDatastores(actions);
     },
-    reconnect: ({ host }) => this.#reconnect(machineAt(this.#world.state, host)),
+    reconnect: ({ host }) => this.#reconnect(machineAt(this.#world.state, this.#hostCalled(host))),
     'power-off': (action) => {
       const { state } = this.#world;
-      const host = machineAt(state, action.host);
+      const host = machineAt(state, this.#hostCalled(action.host));
       if (machineOf(state, host).at !== 'dead') this.#poweredOff.add(host);
       return this.#change(`power-off ${host}`, powerOff(state, host));
     },
@@ -177,10 +178,12 @@ class Operator {
       const reached = { servers: at(inventory.servers), agents: at(inventory.agents) };
       return this.#change(`install ${host}`, playbook(state, reached, at([host])));
     },
-    declare: (_action, { actions }) =>
-      this.#declare(
-        Object.fromEntries(actions.flatMap((each) => (each.kind === 'declare' ? [[each.host, each.role]] : []))),
-      ),
+    declare: (_action, { actions, advice }) => {
+      const roles = actions.flatMap((each) =>
+        each.kind === 'declare' ? [[this.#hostCalled(each.host), each.role]] : [],
+      );
+      return this.#declare(Object.fromEntries(roles), /permanently lost, [^.]*_node_name/.test(advice.message));
+    },
     start: this.#onHost(start),
     stop: this.#onHost((state, host, role) => stop(state, host, [role])),
     restart: this.#onHost(restart),
@@ -210,6 +213,15 @@ class Operator {
     'save-snapshot': this.#onHost((state) => state),
     'create-directory': this.#onHost((state) => state),
   };
+
+  /** A message gives the node name of a machine that is tied to no host. The operator knows which machine that is. */
+  #hostCalled(name: string): string {
+    const { state } = this.#world;
+    if (name in state.machines) return name;
+    return (
+      machineNamed(state, name) ?? Object.keys(state.machines).find((each) => nodeNameOf(state, each) === name) ?? name
+    );
+  }
 
   #onHost(effect: (state: State, host: string, role: Role, command: string) => State): Handler<HostCommand> {
     return ({ kind, host, role, command }, { advice }) => {
@@ -268,7 +280,9 @@ class Operator {
         (other) => other !== name && hostnameOf(state, other) === hostnameOf(state, name),
       );
     const rightName = (name: string) =>
-      isShared(name) && !state.clusters[0]?.some(({ host }) => host === name) ? name : nodeNameOf(state, name);
+      isShared(name) && !state.clusters[0]?.some(({ host }) => host === name)
+        ? originalNameOf(state, name)
+        : nodeNameOf(state, name);
     const wrong = hosts.filter((name) => isOperable(state, name) && hostnameOf(state, name) !== rightName(name));
     const restore = (before: State, name: string) => {
       const renamed = withMachine(before, name, { hostname: rightName(name) });
@@ -282,7 +296,10 @@ class Operator {
     const { state } = this.#world;
     const holder = machineNamed(state, node);
     if (holder === undefined || !isOperable(state, holder)) return false;
-    return this.#change(`rename ${holder}`, restart(withMachine(state, holder, { hostname: holder }), holder, 'agent'));
+    return this.#change(
+      `rename ${holder}`,
+      restart(withMachine(state, holder, { hostname: originalNameOf(state, holder) }), holder, 'agent'),
+    );
   }
 
   /** The operator knows where the cluster runs, even if an edit has deleted those hosts. */
@@ -333,12 +350,18 @@ class Operator {
     return true;
   }
 
-  /** If the edit is rejected, one more host keeps the server count odd, preferably by keeping the role that it has. */
-  async #declare(roles: Roles): Promise<boolean> {
-    const { state, inventory } = this.#world;
-    const { servers, agents } = inventory;
+  /**
+   * If the edit is rejected, one more host keeps the server count odd, preferably by keeping the role that it has. With
+   * `namesLostHosts`, the edit also declares the node names of those machines that are lost.
+   */
+  async #declare(roles: Roles, namesLostHosts = false): Promise<boolean> {
+    const { state, inventory: current } = this.#world;
+    const { servers, agents } = current;
     if (Object.keys(roles).some((name) => !(name in state.machines))) return false;
-    if (JSON.stringify(withRoles(inventory, roles)) === JSON.stringify(inventory)) return true;
+    const lost = Object.keys(roles).filter((name) => namesLostHosts && machineOf(state, name).at === 'dead');
+    const nodeNames = Object.fromEntries(lost.map((name) => [name, nodeNameOf(state, name)]));
+    const inventory = lost.length === 0 ? current : { ...current, nodeNames: { ...current.nodeNames, ...nodeNames } };
+    if (JSON.stringify(withRoles(inventory, roles)) === JSON.stringify(current)) return true;
     const isUp = (name: string) => machineOf(state, name).at === 'up';
     const isVoter = (name: string) => votersOf(state, 0).some(({ host }) => host === name);
     const others = [...agents, ...Object.keys(state.machines)].filter((name) => !servers.includes(name) && isUp(name));

@@ -24,10 +24,13 @@ import {
   isActive,
   isHealthy,
   isOperable,
+  isTiedByPasswordOnly,
   type Machine,
   type ModelService,
   machineOf,
+  nodeAddressOf,
   nodeNameOf,
+  originalNameOf,
   reset,
   type State,
   servedBy,
@@ -298,7 +301,10 @@ export const UNRESPONSIVE: ServerObservation = {
   record: unknown('no response'),
 };
 
-function isContested(state: State, name: string): boolean {
+/** A password would confirm any name, so it is shown only where nothing else can, or another machine wants the Node. */
+function showsPassword(state: State, name: string, isReady: boolean): boolean {
+  if (isTiedByPasswordOnly(state)) return true;
+  if (isReady && nodeNameOf(state, name) === originalNameOf(state, name)) return false;
   return Object.keys(state.machines).some(
     (other) => other !== name && hostnameOf(state, other) === nodeNameOf(state, name),
   );
@@ -308,7 +314,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
   const members = (state.clusters[cluster] ?? []).map(({ host, id, votes }) => ({
     name: `${nodeNameOf(state, host)}-${id}`,
     nodeName: nodeNameOf(state, host),
-    addresses: [host],
+    addresses: [nodeAddressOf(state, host)],
     learner: !votes,
   }));
   const nodes = Object.entries(state.nodes).map(([name, node]) => {
@@ -320,7 +326,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
       nodeNameOf(state, name),
       {
         ready,
-        addresses: [name],
+        addresses: [nodeAddressOf(state, name)],
         unschedulable: node.cordoned,
         cordonedBy: node.cordoned ? 'a run' : null,
         isVoter: null,
@@ -330,9 +336,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
         version: k3s?.running ?? null,
         hasBaseline: node.hasBaseline,
         address: node.address,
-        // A password would confirm any name, so it is shown only where another machine wants to take the Node over.
-        ...((!ready || nodeNameOf(state, name) !== name) &&
-          isContested(state, name) && { acceptsPassword: (password) => password === name }),
+        ...(showsPassword(state, name, ready) && { acceptsPassword: (password) => password === name }),
       },
     ] as const;
   });
@@ -352,7 +356,9 @@ function foreignNodes(state: State, cluster: number): readonly (readonly [string
   return Object.entries(state.machines).flatMap(([name, { at, agent, trusts }]) => {
     const isServer = state.clusters[cluster]?.some(({ host }) => host === name) === true;
     const ready = isServer ? servedBy(state, name) === cluster : at === 'up' && agent === 'runs';
-    return isServer || trusts === cluster ? [[name, { ...PLAIN_NODE, ready, hasServerMetadata: isServer }]] : [];
+    return isServer || trusts === cluster
+      ? [[originalNameOf(state, name), { ...PLAIN_NODE, ready, hasServerMetadata: isServer }]]
+      : [];
   });
 }
 

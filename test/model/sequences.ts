@@ -128,6 +128,8 @@ const sequence = fc.record({
   guarded: fc.constantFrom(true, true, false),
   adopted: fc.constantFrom(true, true, false),
   outage: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 3 }, outage),
+  aliases: fc.constantFrom(false, false, true),
+  mesh: fc.constantFrom(false, false, true),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
@@ -139,13 +141,23 @@ type Sequence = ValueOf<typeof sequence>;
  */
 export function worldOf(
   roles: string,
-  { systemd = true, sqlite = false, virtual = false, guarded = true, adopted = true } = {},
+  {
+    systemd = true,
+    sqlite = false,
+    virtual = false,
+    guarded = true,
+    adopted = true,
+    aliases = false,
+    mesh = false,
+  } = {},
 ): World {
   const named = (letter: string) => [...roles].flatMap((each, index) => (each === letter ? nameOf(index) : []));
   const servers = named('S');
   const inventory = { servers, agents: named('A') };
   const traits: readonly (readonly [boolean, string, (state: State) => State])[] = [
     [!adopted, 'before adoption', (state) => events.beforeAdoption(state, inventory)],
+    [aliases, 'with aliases', (state) => ({ ...state, hasAliases: true })],
+    [mesh, 'on a mesh', (state) => ({ ...state, isOnMesh: true })],
     [systemd, 'under systemd', (state) => named('-').reduce(events.wipe, state)],
     [sqlite && servers.length === 1, 'on SQLite', (state) => events.onSqlite(state, 'n1')],
     [virtual && systemd, 'behind a load balancer', events.behindLoadBalancer],

@@ -16,7 +16,7 @@ import type { ClusterStatus } from '../../src/status/status.js';
 import { advance, type Hooks, Simulation } from './clients.js';
 import type { Inventory } from './events.js';
 import { INTENT } from './explore.js';
-import { isActive, machineAt, machineOf, nodeNameOf, type State, transitions } from './fleet.js';
+import { isActive, isTiedByPasswordOnly, machineAt, machineOf, nodeNameOf, type State, transitions } from './fleet.js';
 import { History } from './history.js';
 import type { Backend } from './kubectl.js';
 import {
@@ -183,8 +183,11 @@ export class World {
       const machine = machineAt(state, name);
       return machineOf(state, machine).at === 'up' ? [machine] : [machine, name];
     };
+    // Only its password would show which Node a silent host had, so a note on that Node is all that a run can give.
+    const isUntraceable = (name: string) =>
+      isTiedByPasswordOnly(state) && machineOf(state, name).at !== 'up' && isNoted(plan, nodeNameOf(state, name));
     const isSkipped = (name: string) =>
-      candidates(name).some((each) => mayBeSkipped(state, each)) && isNoted(plan, name);
+      candidates(name).some((each) => mayBeSkipped(state, each) || isUntraceable(each)) && isNoted(plan, name);
     return this.#defects({ servers, agents: agents.filter((name) => !isSkipped(name)) });
   }
 

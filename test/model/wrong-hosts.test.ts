@@ -281,3 +281,55 @@ test('force-unreachable removes a member only once if its server turns out to be
   expect(world.story.join().match(/remove-member n3/g), world.story.join('\n')).toHaveLength(1);
   expect(plan.refusals).toContainEqual(expect.objectContaining({ code: 'unknown-node', hosts: ['n3'] }));
 });
+
+describe('where the inventory has neither the name nor the address of a Node', () => {
+  const ON_MESH = { aliases: true, mesh: true };
+  const FORCED = { ...APPLY, forceUnreachable: true };
+
+  test('a dead server is replaced in one edit, although an agent sleeps', async () => {
+    const world = worldOf('SSSAA', ON_MESH);
+    world.state = asleep(events.powerOff(world.state, 'n3'), 'n5');
+    await declare(world, { n3: 'nobody', n4: 'server' });
+    expect((await world.run(FORCED)).succeeded, world.story.join('\n')).toBe(true);
+    expect([voters(world), 'n3' in world.state.nodes]).toEqual([['n1', 'n2', 'n4'], false]);
+  });
+
+  test('of two silent servers, neither loses its member until the lost one is named', async () => {
+    const world = worldOf('SSSSSA', ON_MESH);
+    world.state = asleep(events.powerOff(world.state, 'n4'), 'n5');
+    await declare(world, { n4: 'nobody', n6: 'server' });
+    const { refusals } = (await world.run(FORCED)).plan;
+    expect(refusals.find(({ hosts }) => hosts[0] === 'n4')?.message).toMatch(/member box-n4 or box-n5.*_node_name/);
+    expect(voters(world)).toHaveLength(5);
+    world.state = events.powerOff(world.state, 'n5');
+    await followAdvice(world);
+    expect(defectsOf(world.state, world.inventory)).toEqual([]);
+  });
+
+  test('a dead host is not taken for a working server that the inventory omits', async () => {
+    const world = worldOf('SSS-', { ...ON_MESH, adopted: false });
+    world.state = events.powerOff(world.state, 'n4');
+    await declare(world, { n3: 'nobody', n4: 'server' });
+    expect((await world.status()).hosts.map(({ node }) => node)).toEqual(['box-n1', 'box-n2', null]);
+  });
+
+  test.each<[string, (state: State) => State]>([
+    ["has another's hostname", (state) => wrong.cloneHostname(state, 'n3', 'n2')],
+    ['is stopped and renamed', (state) => wrong.rename(events.stop(state, 'n3'), 'n3')],
+  ])('a server that %s gets its own name back, and keeps its datastore', async (_, fault) => {
+    const world = worldOf('SSSA', ON_MESH);
+    const { data } = world.state.machines.n3;
+    world.state = fault(world.state);
+    const [problem] = (await world.status()).problems;
+    expect(problem.commands[0]).toEqual({ host: 'n3', command: 'hostnamectl set-hostname box-n3' });
+    await followAdvice(world);
+    expect(world.state.machines.n3.data).toEqual(data);
+  });
+});
+
+test('a server that has lost both its datastore and its hostname is recognised by its address', async () => {
+  const world = worldOf('SSSA', { aliases: true });
+  world.state = wrong.rename(events.loseDatastore(world.state, 'n3'), 'n3');
+  await followAdvice(world);
+  expect(voters(world).toSorted()).toEqual(['n1', 'n2', 'n3']);
+});

@@ -1,6 +1,17 @@
 import type { RecoveryRecord } from '../../src/operations/host-files.js';
 import { type Inventory, stop } from './events.js';
-import { hostnameOf, type Machine, machineAt, machineOf, reboot, type State, votersOf, withMachine } from './fleet.js';
+import {
+  hostnameOf,
+  isTiedByPasswordOnly,
+  type Machine,
+  machineAt,
+  machineOf,
+  originalNameOf,
+  reboot,
+  type State,
+  votersOf,
+  withMachine,
+} from './fleet.js';
 
 // Faults after which a host's answers are wrong, or are those of another machine.
 
@@ -85,9 +96,14 @@ export function holdsDrill(state: State, name: string): boolean {
   return record?.snapshot === DRILL && state.copies?.includes(data?.cluster ?? 0) === true;
 }
 
-/** A host's address leads to another machine, whose hostname has changed too. Only node passwords would show which it is. */
+/**
+ * A host's address leads to another machine, and nothing contradicts that: the hostname has changed too, or the inventory
+ * has neither the name nor the address of any Node.
+ */
 export function hasUnrecognisableMachine(state: State): boolean {
   return Object.entries(state.routes ?? {}).some(
-    ([host, machine]) => machine !== host && hostnameOf(state, machine) !== machine,
+    ([host, machine]) =>
+      machine !== host &&
+      (isTiedByPasswordOnly(state) || hostnameOf(state, machine) !== originalNameOf(state, machine)),
   );
 }

@@ -476,6 +476,13 @@ const TRUST: readonly Mutation[] = [
     test: mandateTest('keeps the member'),
   },
   {
+    name: 'trust: a silent host is taken for a server that works',
+    file: 'src/state/node-names.ts',
+    from: 'nodes.get(node)?.ready !== true',
+    to: 'true',
+    test: { file: 'test/model/wrong-hosts.test.ts', name: 'not taken for a working server' },
+  },
+  {
     name: "trust: an agent's record of a recovery is believed",
     file: 'src/state/recovery-history.ts',
     from: 'const opposed = this.#findOldServers(file);',

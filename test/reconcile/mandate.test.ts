@@ -10,7 +10,7 @@ import { stop } from '../model/events.js';
 import { type State, withMachine } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
 import { runOnModel } from '../model/support.js';
-import { cloneHostname, exchangeAddresses } from '../model/wrong-hosts.js';
+import { cloneHostname, exchangeAddresses, rename } from '../model/wrong-hosts.js';
 
 // The planner is made to go wrong, so that only the executor's own check stands between a step and a healthy server.
 
@@ -109,6 +109,13 @@ test('the executor keeps the member of a server whose hostname an agent has', as
   const scenario = believing(cloneHostname(fleetOf(STEADY), 'n4', 'n3'));
   const run = await runRogue('n4', { action: 'remove-member', member: 'n3-2' }, scenario);
   expect(run.failures, run.story).toMatchObject([{ kind: 'no-mandate', reason: expect.stringContaining('may be n3') }]);
+  expect(run.trace).toEqual([]);
+});
+
+test('the executor keeps the datastore of a renamed voter that only its node password identifies', async () => {
+  const start = rename({ ...STOPPED.start, hasAliases: true, isOnMesh: true }, 'n3');
+  const run = await runRogue('n3', { action: 'set-datastore-aside' }, believing(start));
+  expect(run.failures, run.story).toMatchObject([{ kind: 'no-mandate', reason: expect.stringContaining('box-n3') }]);
   expect(run.trace).toEqual([]);
 });
 

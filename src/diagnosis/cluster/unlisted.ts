@@ -1,3 +1,4 @@
+import { NODE_NAME } from '../../fleet/variables.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import { APPLY, advise, quoteCommands, type RemedyAction } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
@@ -21,12 +22,17 @@ export function knowsAllNodeNames({ hosts, ties }: Facts): boolean {
   return hosts.every(({ host, current, isProvisioned }) => host.nodeName !== null || (current && !isProvisioned));
 }
 
+/** A machine that is gone cannot report its node name, and its inventory name and address need not show it. */
+export function removeUnlistedMember(): string {
+  return `To remove it, declare its host as an agent. If the machine is permanently lost, also set its ${NODE_NAME}, and apply with ${optionValue('force-unreachable', true)}.`;
+}
+
 export const ghostMembers: ClusterDetector = ({ members, state }) => {
-  const ghosts = members.all.filter((member) => member.name !== '' && members.hostOf(member) === null);
+  const ghosts = members.unmatched.filter(({ name }) => name !== '');
   if (ghosts.length === 0) return [];
   const names = ghosts.map(({ nodeName, name }) => nodeName ?? name);
   const cause = `The etcd member list includes ${names.join(', ')}, but the inventory does not.`;
-  const text = `To keep a member, declare its host as a server. To remove it, declare its host as an agent, and apply with ${optionValue('force-unreachable', true)} if the machine no longer exists.`;
+  const text = `To keep a member, declare its host as a server. ${removeUnlistedMember()}`;
   const removal = [...names.map((host): RemedyAction => ({ kind: 'declare', host, role: 'agent' })), APPLY];
   // Unlike an apply, a status does not read earlier commits, so it cannot see a removal that has yet to be applied.
   const fix =
@@ -40,8 +46,8 @@ export const ghostMembers: ClusterDetector = ({ members, state }) => {
 };
 
 export const unstartedMembers: ClusterDetector = ({ members }) =>
-  members.all
-    .filter((member) => member.name === '' && members.hostOf(member) === null)
+  members.unmatched
+    .filter(({ name }) => name === '')
     .map(({ addresses }) => {
       const cause = `An etcd member at ${addresses.join(', ')} was added but has not started.`;
       return {

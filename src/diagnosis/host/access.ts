@@ -1,8 +1,10 @@
 import { holdPlaybook } from '../../fleet/tools/advice.js';
+import { NODE_NAME } from '../../fleet/variables.js';
 import { type Advice, APPLY, advise, quoteCommands, STATUS, withFallback } from '../../operations/remedy.js';
 import { inputHint } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { isOrWasServer } from '../../state/host-index.js';
 import { startProject } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector, sentence } from '../finding.js';
 
@@ -29,7 +31,8 @@ export const unreachable: HostDetector = (facts, subject) => {
 };
 
 /** The remedy is to reconnect the host. Its fallback and the text are for a machine that never returns. */
-function adviseIfLost({ members }: Facts, { name, host, desiredRole, member, isMember }: HostFacts): Advice {
+function adviseIfLost({ members }: Facts, subject: HostFacts): Advice {
+  const { name, host, entry, desiredRole, member, isMember } = subject;
   const [reconnect, powerOff] = [
     { kind: 'reconnect', host: name },
     { kind: 'power-off', host: name },
@@ -39,6 +42,12 @@ function adviseIfLost({ members }: Facts, { name, host, desiredRole, member, isM
   const forced = { ...APPLY, forceUnreachable: true };
   const run = `run ${quoteCommands(forced)}${inputHint('force-unreachable', true)}.`;
   const ifLost = `Only if ${name} is permanently lost,`;
+  // A forced apply removes only a member that is tied to the host, and a deleted host cannot be given a node name.
+  const unmatched = members.unmatched.flatMap(({ nodeName }) => nodeName ?? []);
+  if (host.nodeName === null && isOrWasServer(entry) && unmatched.length > 0) {
+    const text = `It may be the etcd member ${unmatched.join(' or ')}. ${ifLost} declare it as an agent, set ${NODE_NAME} to the node name that it had, and ${run}`;
+    return withFallback(advise(text, reconnect), powerOff, { kind: 'declare', host: name, role: 'agent' }, forced);
+  }
   if (desiredRole === 'nobody' || (desiredRole === 'agent' && isMember))
     return withFallback(advise(`${ifLost} ${run}`, reconnect), powerOff, forced);
   const lost = `${ifLost} ${desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and ${run}`;

@@ -1,4 +1,4 @@
-import { PREFIX } from '../../fleet/variables.js';
+import { NODE_NAME } from '../../fleet/variables.js';
 import { STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -9,7 +9,6 @@ import { type Finding, finding, type HostDetector } from '../finding.js';
 // A host that reports the name of another node has either a wrong hostname or a wrong address. The fix for the first
 // would rename a healthy node in the second case, so a command is given only if the machine is known to be another one.
 
-const NODE_NAME = `${PREFIX}node_name`;
 /** Kubernetes accepts no longer name, and a host may report any text. */
 const MAX_NAME_LENGTH = 253;
 

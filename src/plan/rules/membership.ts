@@ -1,3 +1,4 @@
+import { removeUnlistedMember } from '../../diagnosis/cluster/unlisted.js';
 import { repairOf } from '../../diagnosis/views/status.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, MANUAL, quoteCommands, type Remedy, remedyOf, STATUS } from '../../operations/remedy.js';
@@ -60,7 +61,7 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
   const voter = facts.host(members.hostOf(unhealthy) ?? '');
   const cause = `${host.name} cannot be changed while server ${voter?.name ?? unhealthy.name} is unhealthy.`;
   if (voter === undefined) {
-    const fix = `That server is not in the inventory. To remove it, declare its host as an agent. If the machine is permanently lost, run this again with ${optionValue('force-unreachable', true)}.`;
+    const fix = `That server matches no host of the inventory. ${removeUnlistedMember()}`;
     const declare = { kind: 'declare', host: unhealthy.nodeName ?? unhealthy.name, role: 'agent' } as const;
     return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedyOf(declare, APPLY));
   }

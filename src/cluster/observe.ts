@@ -162,6 +162,8 @@ function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly
     removalRequested: text(annotation(REMOVE))?.toLowerCase() === 'true',
     previouslyRemoved: text(annotation(REMOVED)) !== null,
     hasServerMetadata: SERVER_FIELDS.some((field) => text(field) !== null),
+    // Any kubelet can annotate its own Node, but none can give it this label.
+    member: (text(label(ETCD_LABEL)) && text(annotation(MEMBER_NAME))) ?? undefined,
     addresses: text(ADDRESSES)?.split(' '),
     address: text(INTERNAL_IPS)?.split(' ')[0],
     hasBaseline: text(annotation(BASELINE)) !== null || undefined,

@@ -99,8 +99,18 @@ export async function executeStep(context: StepContext, options: ClusterOptions)
         '--ignore-not-found',
       ]);
     case 'delete-node':
-      return servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
+      return deleteNode(servers, node);
   }
+}
+
+/**
+ * When a Node with the etcd label is deleted, k3s removes whichever member its annotations name. That can be the member
+ * of a healthy server which once started under this Node's name, so the label goes first.
+ */
+async function deleteNode(servers: Servers, node: string): Promise<StepResult> {
+  const unlabelled = await patchNode(servers, node, deletionPatch([ETCD_LABEL], []));
+  if (!unlabelled.ok && !unlabelled.reason.includes('(NotFound)')) return unlabelled;
+  return servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
 }
 
 function deletionPatch(labels: readonly string[], annotations: readonly string[]): object {

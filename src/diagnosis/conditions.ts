@@ -12,7 +12,7 @@ import * as agent from './host/agent.js';
 import * as identity from './host/identity.js';
 import { notInstalled } from './host/installation.js';
 import * as leftovers from './host/leftovers.js';
-import { wrongMachine } from './host/name-conflict.js';
+import { formerName, wrongMachine } from './host/name-conflict.js';
 import * as role from './host/role.js';
 import * as service from './host/service.js';
 
@@ -32,6 +32,7 @@ const HOST_DETECTORS = {
   obstacle: access.obstacle,
   'not-installed': notInstalled,
   'wrong-machine': wrongMachine,
+  'former-name': formerName,
   unregistered: identity.unregistered,
   'node-name-unknown': identity.nodeNameUnknown,
   'foreign-datastore': role.foreignDatastore,

@@ -143,6 +143,8 @@ export interface Advice {
   readonly text: string;
   readonly remedy: Remedy;
   readonly shown: readonly RemedyAction[];
+  /** What `text` asks for in words only. It costs as much as a command would. */
+  readonly described?: readonly HostCommand[];
 }
 
 export function advise(text: string, ...actions: readonly RemedyAction[]): Advice {

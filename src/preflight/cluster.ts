@@ -48,15 +48,12 @@ export function checkMembership(scope: Scope): readonly CheckResult[] {
     : [];
 }
 
+/** The repair stops servers, and only a status says what that costs in quorum and jobs. */
+const SEE_STATUS = 'Run "fleet-role status" for the repair.';
+
 const ALARMS: Readonly<Record<Exclude<EtcdHealth, 'healthy'>, readonly [evidence: string, fix: string]>> = {
-  NOSPACE: [
-    'etcd has a NOSPACE alarm and rejects writes.',
-    'Restart the servers one at a time: k3s defragments its member and clears its alarm. If the alarm returns, raise quota-backend-bytes.',
-  ],
-  CORRUPT: [
-    'etcd has a CORRUPT alarm.',
-    'Install etcdctl, which k3s does not include. Find the member with "etcdctl alarm list", stop k3s there, run "etcdctl alarm disarm" and rejoin that server.',
-  ],
+  NOSPACE: ['etcd has a NOSPACE alarm and rejects writes.', SEE_STATUS],
+  CORRUPT: ['etcd has a CORRUPT alarm.', SEE_STATUS],
   unhealthy: [
     'etcd fails its health check, because of an alarm or because it has no leader.',
     'Check the k3s logs. To list the alarms, install etcdctl, which k3s does not include, and run "etcdctl alarm list".',

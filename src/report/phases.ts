@@ -12,12 +12,15 @@ const PHASE_ENDS: { readonly [A in Action]?: (step: PlannedStep & { readonly act
   drain: ({ host, keepsPods }) => `${keepsPods ? 'Cordoned' : 'Drained'} ${host}`,
   'confirm-removed': (step) => `${step.host} left etcd${members(step)}`,
   'stop-service': ({ host, role, isIdle }) => (isIdle ? null : `Stopped the k3s ${role} on ${host}`),
+  // The run may be refused once the API is back, so no later phase is certain to mention this start.
+  'start-service': ({ host, restoresApi }) => (restoresApi ? `Started the k3s server on ${host}` : null),
   'back-up-datastore': ({ host }) => `Copied the datastore on ${host}`,
   'reset-cluster': ({ host }) => `Reset etcd on ${host}`,
   'undo-reset': ({ host }) => `Undid any reset on ${host}`,
   'run-command': ({ host }) => `Ran the command for ${host}`,
   'await-deadline': () => "Waited for the interrupted step's time limit",
-  'await-voter': (step) => `${step.host} joined etcd${members(step)}`,
+  'await-voter': (step) =>
+    `${step.host} ${step.voters?.before.includes(step.host) ? 'votes in' : 'joined'} etcd${members(step)}`,
   'await-ready': ({ host, role }) => `The k3s ${role} on ${host} is ready`,
   settle: () => 'The servers stayed healthy',
   'await-workloads': ({ host }) => `${host} is back in service`,

@@ -117,10 +117,22 @@ export class Members {
     const names = this.all.flatMap(({ nodeName }) => nodeName ?? []);
     const duplicate = names.find((name, index) => names.indexOf(name) !== index);
     if (duplicate !== undefined) return `two members belong to node ${duplicate}`;
-    const missing = this.apiServers.find((host) => host.nodeName !== null && !names.includes(host.nodeName));
+    const [missing] = this.misnamedServers;
     return missing === undefined
       ? null
       : `${missing.name} serves the API as node ${missing.nodeName}, but the members are ${names.join(', ')}`;
+  }
+
+  /** The hosts that serve the API, and so have a member, although no member has their node name. */
+  get misnamedServers(): readonly Host[] {
+    const isListed = ({ nodeName }: Host): boolean => this.all.some((member) => member.nodeName === nodeName);
+    return this.all.length === 0 ? [] : this.apiServers.filter((host) => host.nodeName !== null && !isListed(host));
+  }
+
+  /** A server that starts under a new name registers a second Node, but keeps its member. Returns that member. */
+  memberBehind(node: string): Member | undefined {
+    const name = this.nodes?.get(node)?.member;
+    return this.all.find((member) => member.name === name && member.nodeName !== node);
   }
 
   /** A SQLite cluster has one server and no etcd members. */

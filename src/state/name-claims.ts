@@ -2,7 +2,7 @@ import type { Host } from '../fleet/fleet.js';
 import { isOrWasServer } from './host-index.js';
 import { holdsServerData } from './host-signs.js';
 import { isNamedLike, NodeEvidence, type NodeLists, WEIGHT } from './node-evidence.js';
-import { type NameConflict, type NodeTies, type ReachedHost, valueOr } from './observation.js';
+import { type Member, type NameConflict, type NodeTies, type ReachedHost, valueOr } from './observation.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
 // When the node name that a host reports may be believed. node-names.ts has the overview.
@@ -10,6 +10,7 @@ import type { ClusterState, DesiredHost } from './state.js';
 /** The managed cluster, as found with the names that the hosts report. */
 export interface ManagedCluster extends NodeLists {
   readonly apiServers: readonly Host[];
+  memberBehind(node: string): Member | undefined;
 }
 
 /** The names that hosts declare or report, compared with each other and with the evidence. */
@@ -69,6 +70,9 @@ export class Claims {
 
     const owner = this.#evidence.hostsFor(reported).find((other) => this.#outweighs(other, entry, reported));
     if (owner !== undefined) return conflict('taken', owner);
+    // A server that has started under a new name has a Node to confirm it, but its member has kept the old one.
+    const former = this.#hasDatastore(entry) ? this.#cluster.memberBehind(reported)?.nodeName : null;
+    if (former && !this.#claimants.has(former)) return { ...conflict('renamed'), expected: former };
     if (this.#isConfirmed(entry, reported)) return null;
     return conflict(this.#unclaimedFor(entry) === undefined ? 'unconfirmed' : 'renamed');
   }

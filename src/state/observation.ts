@@ -261,6 +261,8 @@ export interface NodeObservation {
   readonly previouslyRemoved: boolean;
   /** Any server label, etcd annotation or encryption hash that an agent must not have. */
   readonly hasServerMetadata: boolean;
+  /** The name of the etcd member that k3s removes if this Node is deleted. */
+  readonly member?: string | undefined;
   /** kubeletVersion, such as v1.33.4+k3s1. */
   readonly version: string | null;
   /** The IP addresses and hostnames in the Node's status. */

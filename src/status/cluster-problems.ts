@@ -77,7 +77,7 @@ function alarmError(facts: Facts, alarm: 'NOSPACE' | 'CORRUPT'): StatusProblem {
   const messages = {
     NOSPACE: `etcd has a NOSPACE alarm and rejects writes. A restart of k3s defragments its member and clears its alarm. If the alarm returns, raise quota-backend-bytes in the servers' etcd-arg. Restart one server at a time, and wait until it is back before the next: ${quoteCommands(...restarts)}.`,
     CORRUPT:
-      'etcd has a CORRUPT alarm. Install etcdctl, which k3s does not include. Find the member with "etcdctl alarm list", stop k3s there, and run "etcdctl alarm disarm" and "fleet-role rejoin HOST".',
+      'etcd has a CORRUPT alarm. Install etcdctl, which k3s does not include. Find the member with "etcdctl alarm list". Stopping it ends its jobs, and the API too unless the other servers have quorum, so bring those back first. Then stop k3s there, and run "etcdctl alarm disarm" and "fleet-role rejoin HOST".',
   };
   // The restarts are not listed as a block, because running them all at once would lose quorum.
   const advice = advise(messages[alarm], ...(alarm === 'NOSPACE' ? restarts : []));

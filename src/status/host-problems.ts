@@ -30,7 +30,8 @@ export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostF
   return report(problem ?? leftoverProblem(facts, host));
 }
 
-/** Another host reports this one's name, so what the cluster shows under that name may be about either. */
-function isMistaken({ ties }: Facts, { name }: HostFacts): boolean {
+/** The host has changed its name, or another reports it too, so what the cluster shows under it may not be about the host. */
+function isMistaken({ ties, members }: Facts, { name }: HostFacts): boolean {
+  if (members.misnamedServers.some((each) => each.name === name)) return true;
   return [...ties.conflicts.values()].some(({ other }) => other === name);
 }

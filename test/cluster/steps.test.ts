@@ -138,6 +138,13 @@ describe('a node', () => {
     expect(cluster.get('nodes', 'n3').metadata.labels).toEqual({});
   });
 
+  it('loses its etcd label before it is deleted, so that k3s removes no member with it', async () => {
+    cluster.node('n3', { ...cluster.get('nodes', 'n3').metadata, finalizers: ['wrangler.cattle.io/node'] });
+    expect(await executeStep({ action: 'delete-node' })).toEqual(OK);
+    const { labels, deletionTimestamp } = cluster.get('nodes', 'n3').metadata;
+    expect([labels['node-role.kubernetes.io/etcd'], deletionTimestamp]).toEqual([undefined, 'now']);
+  });
+
   it('is deleted idempotently', async () => {
     await executeStep({ action: 'clean-node', of: 'server' });
     expect(await executeStep({ action: 'delete-node' })).toEqual(OK);

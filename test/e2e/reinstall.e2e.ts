@@ -71,6 +71,22 @@ stage("an agent with a server's hostname changes nothing, and the command that s
   expect(repaired.code, repaired.output).toBe(0);
 });
 
+stage('a server that was restarted under a new hostname keeps its member through all that status advises', async () => {
+  const server = fleet.machine('mini-3');
+  await server.run('umount /etc/hostname; hostnamectl set-hostname studio && systemctl restart k3s');
+  await fleet.until('studio is Ready', async () => (await fleet.ready()).includes('studio'));
+  const { output: renamed } = await type('fleet-role status');
+  const commands = commandsIn(renamed).filter(({ command }) => !command.startsWith('fleet-role'));
+  expect(commands, renamed).toHaveLength(2);
+  for (const { command } of commands) await server.run(command);
+  await fleet.until('only mini-3 is Ready', async () => String(await fleet.ready()) === `${SERVERS},mini-4`);
+  const { output: restored } = await type('fleet-role status');
+  for (const [command] of unwrapped(restored).matchAll(/(?<=")kubectl [^"]+/g)) await server.run(`k3s ${command}`);
+  const { code, output } = await type('fleet-role status');
+  expect({ code, voters: await fleet.voters() }, output).toEqual({ code: 0, voters: SERVERS });
+  expect(output).not.toContain('studio');
+});
+
 stage('the command that status prints for a wiped first server fences it', async () => {
   await fleet.machine('mini-1').run(WIPE);
   await fleet.untilVoters(SERVERS, 'mini-2');

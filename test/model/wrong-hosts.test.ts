@@ -333,3 +333,9 @@ test('a server that has lost both its datastore and its hostname is recognised b
   await followAdvice(world);
   expect(voters(world).toSorted()).toEqual(['n1', 'n2', 'n3']);
 });
+
+test("in an outage, an agent's record says that it keeps the servers from being started", async () => {
+  const world = worldOf('SSSA');
+  world.state = events.stop(events.stop(wrong.restoreDrill(world.state, 'n4', world.inventory, false), 'n2'), 'n3');
+  expect((await world.status()).problems[0].message).toContain('no stopped server is safe to start');
+});

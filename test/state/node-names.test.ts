@@ -18,6 +18,8 @@ interface Fleet {
   readonly passwords?: Readonly<Record<string, string>>;
   readonly nodeAddresses?: Readonly<Record<string, string>>;
   readonly notReady?: string;
+  /** The node name in the member of n3, if its Node has another. */
+  readonly formerName?: string;
   readonly change?: string;
   readonly intent?: Partial<Intent>;
 }
@@ -37,9 +39,12 @@ function factsOf({ nodes = 'n1 n2 n3 n4 n5', network = 'lan', change = 'SS SS SS
   const model = observeFleet(fleetOf(['SS', 'SS', 'SS', 'AA', 'AA']));
   const lists = {
     members: known(
-      hosts
-        .slice(0, 3)
-        .map((host) => ({ name: host, nodeName: nodeOf(host), addresses: [inner(host)], learner: false })),
+      hosts.slice(0, 3).map((host) => ({
+        name: host,
+        nodeName: (host === 'n3' && fleet.formerName) || nodeOf(host),
+        addresses: [inner(host)],
+        learner: false,
+      })),
     ),
     nodes: known(
       new Map(
@@ -47,6 +52,7 @@ function factsOf({ nodes = 'n1 n2 n3 n4 n5', network = 'lan', change = 'SS SS SS
           nodeOf(host),
           {
             ...PLAIN_NODE,
+            member: host,
             ready: fleet.notReady !== host,
             addresses: [inner(fleet.nodeAddresses?.[host] ?? host), ...(network === 'nat' ? [listed(host)] : [])],
             acceptsPassword: (password: string) => password === host,
@@ -112,6 +118,11 @@ describe.each(['lan', 'mesh', 'nat'] as const)('on a %s', (network) => {
 
   test("a server and an agent that report each other's names are both in conflict", () => {
     expect(conflictsOf({ network, reports: { n3: 'n4', n4: 'n3' } })).toEqual(['n3 taken n4', 'n4 taken n3']);
+  });
+
+  test('a server that has registered a Node under a new name is still tied to its member', () => {
+    const { conflicts } = factsOf({ network, nodes: UNRELATED, formerName: 'old' }).ties;
+    expect([...conflicts]).toMatchObject([['n3', { kind: 'renamed', reported: 'c', expected: 'old' }]]);
   });
 
   test("a clone with a sleeping server's password does not get its member", () => {

@@ -1,4 +1,11 @@
-import { type Advice, type HostCommand, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
+import {
+  type Advice,
+  type HostCommand,
+  inline,
+  quoteCommands,
+  type RemedyAction,
+  STATUS,
+} from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listOf } from '../../state/host-names.js';
@@ -15,7 +22,8 @@ export function withCosts(facts: Facts, advice: Advice): Advice {
   const { actions: first, fallback = [] } = advice.remedy;
   const commands = [...first, ...fallback]
     .filter((action) => 'command' in action)
-    .filter((action) => advice.shown.includes(action) || advice.text.includes(`"${action.command}"`));
+    .filter((action) => advice.shown.includes(action) || advice.text.includes(`"${action.command}"`))
+    .concat(advice.described ?? []);
   const hostsOf = (costs: (host: HostFacts, command: HostCommand) => boolean): readonly HostFacts[] =>
     commands.flatMap((command) => {
       const host = facts.host(command.host);
@@ -23,16 +31,22 @@ export function withCosts(facts: Facts, advice: Advice): Advice {
     });
   const busy = hostsOf((host, command) => endsJobs(facts, host, command));
   const jobs = busy.length === 0 ? [] : [`That ends the jobs on ${listOf(busy)}, so let them finish first.`];
-  const voters = hostsOf((host, { role }) => isSupporting(facts, host) && (role === 'server' || isHung(host)));
+  const voters = hostsOf((host, { role }) => isSupporting(host) && (role === 'server' || isHung(host)));
   const [critical] = voters.filter((host) => costsQuorum(facts, host));
   if (critical === undefined) return withWarnings(advice, [...overlapWarning(facts, voters), ...jobs]);
 
-  const down = facts.hosts.filter((host) => host.member === 'voter' && !isSupporting(facts, host));
+  const down = facts.hosts.filter(
+    (host) => facts.members.memberOf(host.host)?.learner === false && !isSupporting(host),
+  );
   if (down.length === 0)
     return withWarnings(advice, [`That takes the API down until ${critical.name} is back.`, ...jobs]);
   const lead = `First bring back ${listOf(down)}: without ${critical.name} too, etcd loses quorum and the API stops.`;
-  if (!commands.every((command) => advice.shown.includes(command))) return withWarnings(advice, [lead, ...jobs]);
-  const only = `Only if that is impossible, run ${quoteCommands(...advice.shown)}.`;
+  if (!commands.every((command) => advice.shown.includes(command)))
+    return withWarnings({ ...advice, text: `${lead} ${advice.text}` }, jobs);
+  // Commands that follow a manual step make no sense without the words for it.
+  const only = advice.shown.some(({ kind }) => kind === 'manual')
+    ? `Otherwise, expect an outage. ${inline(advice).message}`
+    : `Only if that is impossible, run ${quoteCommands(...advice.shown)}.`;
   const asleep = down.filter(({ answersSsh }) => !answersSsh);
   const actions = [...asleep.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
   // The commands are not listed as a block, which a tired operator would paste.
@@ -41,7 +55,7 @@ export function withCosts(facts: Facts, advice: Advice): Advice {
 
 /** Each hung server gets a command of its own, and the quorum may survive only one of them at a time. */
 function overlapWarning(facts: Facts, affected: readonly HostFacts[]): readonly string[] {
-  const hung = facts.hosts.filter((host) => isHung(host) && isSupporting(facts, host));
+  const hung = facts.hosts.filter((host) => isHung(host) && isSupporting(host));
   if (hung.length < 2 || !affected.some(isHung)) return [];
   return [`Restart ${listOf(hung)} one at a time, each once the last is Ready, or etcd loses quorum.`];
 }
@@ -61,9 +75,8 @@ function stopsK3s(host: HostFacts, { kind, role }: HostCommand): boolean {
 }
 
 /** k3s keeps running in a hung engine, so such a voter may be one of those that the quorum rests on. */
-function isSupporting(facts: Facts, host: HostFacts): boolean {
-  const isOnlyServer = facts.members.isSqlite && host.isApiReady;
-  return host.isHealthyVoter || isOnlyServer || (isHung(host) && mayVote(host));
+function isSupporting(host: HostFacts): boolean {
+  return (host.isApiReady && !host.isLearner) || (isHung(host) && mayVote(host));
 }
 
 /** The member list has no name for a host that cannot be inspected, unless its address or the inventory gives one. */
@@ -73,7 +86,7 @@ function mayVote(host: HostFacts): boolean {
 }
 
 function costsQuorum(facts: Facts, host: HostFacts): boolean {
-  const others = facts.hosts.filter((other) => other !== host && isSupporting(facts, other));
+  const others = facts.hosts.filter((other) => other !== host && isSupporting(other));
   const voters = facts.members.voters.length || facts.state.desired.cluster.servers.length;
   return others.length < quorumOf(voters);
 }
@@ -81,9 +94,11 @@ function costsQuorum(facts: Facts, host: HostFacts): boolean {
 /** Pods outlive a stop of the systemd unit, but not that of a container. A Node that is not Ready runs no job. */
 function endsJobs({ members }: Facts, host: HostFacts, { role }: HostCommand): boolean {
   if (isHung(host)) return host.node?.ready !== false;
+  // A host with a wrong name may run its jobs under that one.
+  const nodes = [host.node, members.nodes?.get(host.current?.nodeName ?? '')];
   return (
     !host.runsUnderSystemd &&
     host.service(role)?.state === 'running' &&
-    (members.nodes === null || host.node?.ready === true)
+    (members.nodes === null || nodes.some((node) => node?.ready))
   );
 }

@@ -2,6 +2,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { namesOf } from '../../state/host-names.js';
 import type { SplitFlag } from '../../state/observation.js';
 import { type ClusterDetector, finding } from '../finding.js';
+import { describeRenamedServer } from '../host/name-conflict.js';
 
 // Conditions in which an observation of the cluster cannot be the basis of a write.
 
@@ -44,8 +45,11 @@ export const kubectlFailed: ClusterDetector = ({ members, state, hosts }) => {
 };
 
 /** Join URLs and membership changes are derived from the member list. */
-export const membersUntrusted: ClusterDetector = ({ members, state, hosts }) => {
+export const membersUntrusted: ClusterDetector = (facts) => {
+  const { members, state, hosts } = facts;
   if (members.untrustedReason === null) return [];
+  const renamed = describeRenamedServer(facts);
+  if (renamed !== null) return [{ ...renamed, hosts: namesOf(hosts) }];
   const cause = `The etcd member list of ${state.desired.cluster.name} cannot be trusted: ${members.untrustedReason}.`;
   const fix =
     members.all.length === 0

@@ -1,10 +1,10 @@
 import { NODE_NAME } from '../../fleet/variables.js';
 import { COMMANDS } from '../../operations/command-properties.js';
-import { APPLY, advise, quoteCommands, type RemedyAction } from '../../operations/remedy.js';
+import { APPLY, advise, quoteCommands, type RemedyAction, shellWords } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
 import { listNames } from '../../problem.js';
 import type { Facts } from '../../state/facts.js';
-import { type ClusterDetector, finding } from '../finding.js';
+import { type ClusterDetector, type ClusterFinding, finding } from '../finding.js';
 
 // Members and Nodes that belong to no host of the inventory.
 
@@ -16,10 +16,14 @@ export function listsWholeCluster({ state }: Facts): boolean {
   return state.desired.cluster.bootstrap !== null;
 }
 
+function hasWrongName({ ties, members }: Facts): boolean {
+  return ties.conflicts.size > 0 || members.misnamedServers.length > 0;
+}
+
 /** Otherwise, a member or a Node that matches no host may still be one of them. */
-export function knowsAllNodeNames({ hosts, ties }: Facts): boolean {
-  if (ties.conflicts.size > 0) return false;
-  return hosts.every(({ host, current, isProvisioned }) => host.nodeName !== null || (current && !isProvisioned));
+export function knowsAllNodeNames(facts: Facts): boolean {
+  if (hasWrongName(facts)) return false;
+  return facts.hosts.every(({ host, current, isProvisioned }) => host.nodeName !== null || (current && !isProvisioned));
 }
 
 /** A machine that is gone cannot report its node name, and its inventory name and address need not show it. */
@@ -27,9 +31,10 @@ export function removeUnlistedMember(): string {
   return `To remove it, declare its host as an agent. If the machine is permanently lost, also set its ${NODE_NAME}, and apply with ${optionValue('force-unreachable', true)}.`;
 }
 
-export const ghostMembers: ClusterDetector = ({ members, state }) => {
+export const ghostMembers: ClusterDetector = (facts) => {
+  const { members, state } = facts;
   const ghosts = members.unmatched.filter(({ name }) => name !== '');
-  if (ghosts.length === 0) return [];
+  if (ghosts.length === 0 || hasWrongName(facts)) return [];
   const names = ghosts.map(({ nodeName, name }) => nodeName ?? name);
   const cause = `The etcd member list includes ${names.join(', ')}, but the inventory does not.`;
   const text = `To keep a member, declare its host as a server. ${removeUnlistedMember()}`;
@@ -60,7 +65,26 @@ export const unlistedNodes: ClusterDetector = (facts) => {
   const { hosts, members } = facts;
   const listed = new Set([...hosts.map(({ host }) => host), ...members.all].map(({ nodeName }) => nodeName));
   const names = [...(members.nodes?.keys() ?? [])].filter((name) => !listed.has(name));
-  if (names.length === 0 || !knowsAllNodeNames(facts)) return [];
+  // Without the member list, any of them may have a member.
+  if (names.length === 0 || members.untrustedReason !== null || !knowsAllNodeNames(facts)) return [];
+  const strangers = names.filter((name) => members.memberBehind(name) === undefined);
+  return [...names.flatMap((name) => describeSecondNode(facts, name)), ...describeStrangers(facts, strangers)];
+};
+
+/** k3s removes the member that a deleted Node names, unless the Node has lost its etcd label. */
+function describeSecondNode({ members }: Facts, node: string): readonly ClusterFinding[] {
+  const member = members.memberBehind(node);
+  // While the server still runs under that name, it has an error of its own, and would restore the label.
+  if (member === undefined || members.nodes?.get(member.nodeName ?? '')?.ready !== true) return [];
+  const server = members.hostOf(member) ?? member.name;
+  const name = shellWords([node]);
+  const cause = `The Node ${node} is left from a start of ${server} under that name. Deleting it with its etcd label would remove ${server} from etcd.`;
+  const fix = `Run "kubectl label node ${name} node-role.kubernetes.io/etcd-", and only then "kubectl delete node ${name}".`;
+  return [{ ...finding(cause, fix), hosts: [] }];
+}
+
+function describeStrangers(facts: Facts, names: readonly string[]): readonly ClusterFinding[] {
+  if (names.length === 0) return [];
   const list = listNames(names, MAX_NAMES);
   const { mode, relation } = facts.state.intent;
   // A status does not read earlier commits, so the Node may be that of a host which the next apply removes.
@@ -71,4 +95,4 @@ export const unlistedNodes: ClusterDetector = (facts) => {
   const cause = `These Nodes are not in the inventory, so fleet-role neither checks nor changes them: ${list}.`;
   const fix = `Add their hosts to the inventory, ${DELETE_NODES}`;
   return [{ ...finding(cause, fix), hosts: [] }];
-};
+}

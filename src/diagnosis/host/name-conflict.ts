@@ -1,9 +1,9 @@
 import { NODE_NAME } from '../../fleet/variables.js';
-import { STATUS } from '../../operations/remedy.js';
+import { advise, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { NameConflict } from '../../state/observation.js';
-import { recreateContainer, setHostname } from '../advice/host-commands.js';
+import { recreateContainer, restartService, setHostname } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
 
 // A host that reports the name of another node has either a wrong hostname or a wrong address. The fix for the first
@@ -11,6 +11,7 @@ import { type Finding, finding, type HostDetector } from '../finding.js';
 
 /** Kubernetes accepts no longer name, and a host may report any text. */
 const MAX_NAME_LENGTH = 253;
+const IF_EXCHANGED = 'If their addresses were exchanged, correct ansible_host for both, or your SSH configuration.';
 
 /** If the host is not the node that it says, a step would change the wrong machine. */
 export const wrongMachine: HostDetector = (facts, host) => {
@@ -31,19 +32,25 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
   const { kind, reported, other, expected } = conflict;
   const ifRight = `If ${name} really is node ${reported}, set ${NODE_NAME}: ${reported} for it.`;
   const rename = `${whereToName(host)} ${expected ?? 'a name of its own'}`;
+  const isSameMember = facts.members.memberBehind(reported)?.nodeName === expected;
   switch (kind) {
     case 'declared': {
       const owner = other === null ? '' : `, which belongs to the host ${other}`;
       const cause = `The inventory declares ${name} as node ${expected}, but the machine at its address reports the node name ${reported}${owner}.`;
-      return isOtherMachine(facts, host, conflict)
-        ? adviseRename(facts, host, cause, expected)
-        : finding(cause, `Correct its ansible_host or ${NODE_NAME}. If both are right, ${rename}.`);
+      if (isSameMember || isOtherMachine(facts, host, conflict)) return adviseRename(facts, host, cause, expected);
+      return facts.ties.conflicts.get(other ?? '')?.other === name
+        ? renameInWords(host, cause, `${IF_EXCHANGED} If the machine is ${name}, ${rename}.`)
+        : renameInWords(host, cause, `Correct its ansible_host or ${NODE_NAME}. If both are right, ${rename}.`);
     }
     case 'duplicate': {
       const cause = `${name} reports the node name ${reported}, which belongs to ${other}.`;
       return isOtherMachine(facts, host, conflict)
         ? adviseRename(facts, host, cause, expected)
-        : finding(cause, `If both addresses lead to one machine, correct ansible_host. Otherwise, ${rename}.`);
+        : renameInWords(
+            host,
+            cause,
+            `If both addresses lead to one machine, correct ansible_host. Otherwise, ${rename}.`,
+          );
     }
     case 'undecided':
       return finding(
@@ -51,27 +58,47 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
         'Check their ansible_host, and give the machine that is not that node a name of its own.',
       );
     case 'taken':
-      return finding(
+      return renameInWords(
+        host,
         `The machine at the address of ${name} reports the node name ${reported}, which seems to belong to ${other}.`,
-        `If their addresses were exchanged, correct ansible_host for both. If the machine is ${name}, ${rename}. ${ifRight}`,
+        `${IF_EXCHANGED} If the machine is ${name}, ${rename}. ${ifRight}`,
       );
     case 'renamed': {
       const found = adviseRenamed(facts, host, reported, expected);
       // If the Node works although k3s does not run here, it is on another machine.
       const isElsewhere = host.runningRole === null && facts.members.nodes?.get(expected ?? '')?.ready === true;
-      if (!isElsewhere && !facts.members.nodes?.has(reported)) return found;
-      return finding(found.cause, `Check its ansible_host. If that is right, ${rename}. ${ifRight}`);
+      if (!isElsewhere && (isSameMember || !facts.members.nodes?.has(reported))) return found;
+      return renameInWords(host, found.cause, `Check its ansible_host. If that is right, ${rename}. ${ifRight}`);
     }
     case 'borrowed': {
       const cause = `${name} reports the node name ${reported}, but its k3s still runs under that of ${other}.`;
       return adviseRename(facts, host, cause, null);
     }
     case 'unconfirmed':
-      return finding(
+      return renameInWords(
+        host,
         `${name} reports the node name ${reported}, but neither its inventory name, its address nor its node password confirms that.`,
         `${ifRight} Otherwise, ${rename}.`,
       );
   }
+}
+
+/** A host that serves the API has a member. Null unless it is certain which one, under its former name. */
+export function describeRenamedServer(facts: Facts): Finding | null {
+  const { misnamedServers, unmatched } = facts.members;
+  const [host, former] = [facts.host(misnamedServers[0]?.name ?? ''), unmatched[0]?.nodeName];
+  if (host === undefined || !former || misnamedServers.length > 1 || unmatched.length > 1) return null;
+  const { name, nodeName, sources } = host.host;
+  if (!sources.has(NODE_NAME)) return adviseRenamed(facts, host, (nodeName ?? '').slice(0, MAX_NAME_LENGTH), former);
+  const cause = `The inventory declares ${name} as node ${nodeName}, but its etcd member has the name ${former}, and cannot be renamed.`;
+  return finding(cause, `Set ${NODE_NAME}: ${former} for it, then run this again.`);
+}
+
+/** For a fix without a command. Unless the hostname gives the node name, k3s has to restart for a new one. */
+function renameInWords(host: HostFacts, cause: string, fix: string): Finding {
+  const { runningRole, current } = host;
+  const described = runningRole === null || current?.isNamedByHostname ? [] : [restartService(host, runningRole)];
+  return { cause, fix: { ...advise(fix), described } };
 }
 
 export function adviseRenamed(facts: Facts, host: HostFacts, reported: string, expected: string | null): Finding {
@@ -117,13 +144,29 @@ function adviseRename(facts: Facts, host: HostFacts, cause: string, expected: st
   }
   if (own === null || !host.current?.isNamedByHostname) {
     const restart = host.runsUnderSystemd && host.runningRole !== null ? ', and restart k3s there' : '';
-    return finding(cause, `To correct that, ${whereToName(host)} ${own ?? 'a name of its own'}${restart}.`);
+    return renameInWords(host, cause, `To correct that, ${whereToName(host)} ${own ?? 'a name of its own'}${restart}.`);
   }
   // k3s reads the hostname when it starts. If the Node works, k3s still runs under the old one.
   const restarts = host.isUp('agent') && !(host.isSteady && facts.members.nodes?.get(own)?.ready);
+  const restartsServer = secondNodeOf(facts, own) !== undefined && host.isApiReady;
+  const restart = restartsServer ? [restartService(host, 'server')] : [];
   const text = `To ${expected === null ? 'give it a name of its own' : 'give it its name back'}, run:`;
-  return finding(cause, text, setHostname(host, own, restarts), STATUS);
+  return finding(cause, text, setHostname(host, own, restarts), ...restart, STATUS);
 }
+
+/** The Node under which the server with this member name runs, if that is not its own. */
+function secondNodeOf({ members }: Facts, own: string | null): string | undefined {
+  const working = [...(members.nodes ?? [])].filter(([, { ready, member }]) => ready && member !== undefined);
+  return working.find(([node]) => members.memberBehind(node)?.nodeName === own)?.[0];
+}
+
+/** A server has got its name back, but has not been restarted since. */
+export const formerName: HostDetector = (facts, host) => {
+  const node = host.isApiReady && host.node?.ready === false ? secondNodeOf(facts, host.host.nodeName) : undefined;
+  if (node === undefined) return null;
+  const cause = `k3s on ${host.name} still runs as node ${node}.`;
+  return finding(cause, 'To give it its name back, run:', restartService(host, 'server'), STATUS);
+};
 
 /** The inventory name, if that is a valid hostname which nothing uses. */
 function freeName({ members, hosts }: Facts, { name }: HostFacts): string | null {

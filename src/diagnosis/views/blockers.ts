@@ -38,6 +38,7 @@ const HOST_BLOCKERS: HostView<HostBlocker> = {
   'services-unknown': { code: 'obstacle', concern: 'access' },
   obstacle: { code: 'obstacle', concern: 'access' },
   'wrong-machine': { code: 'unknown-node', concern: 'machine' },
+  'former-name': { code: 'unknown-node', concern: 'node' },
   unregistered: { code: 'unknown-node', concern: 'node' },
   'datastore-unknown': { code: 'unknown-state', concern: 'files' },
   'node-name-unknown': { code: 'unknown-node', concern: 'node' },

@@ -53,6 +53,7 @@ const HOST_END_STATE: HostView<EndRow> = {
   learner: null,
   'other-node-password': null,
   'outdated-join-url': null,
+  'former-name': null,
   unregistered: null,
   // With these, the node works.
   'datastore-unknown': null,

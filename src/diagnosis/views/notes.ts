@@ -19,6 +19,7 @@ const HOST_NOTES: HostView<HostRow & { readonly code: NoteCode }> = {
   'datastore-unknown': null,
   obstacle: null,
   'wrong-machine': null,
+  'former-name': null,
   unregistered: null,
   'node-name-unknown': null,
   'foreign-datastore': null,

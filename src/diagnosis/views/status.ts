@@ -63,6 +63,7 @@ const HOST_PROBLEMS: HostView<HostStatusRow> = {
   stopped: error('health', 'not-running'),
   learner: error('health', 'pending-change', hasKubectl),
   'api-not-ready': error('health', 'unhealthy-voter', (facts, host) => host.isMember && hasKubectl(facts, host)),
+  'former-name': error('health', 'unknown-node'),
   unregistered: error('health', 'unknown-node'),
   'node-name-unknown': error('health', 'unknown-node'),
   'node-not-ready': error('health', 'not-ready', ({ members }) => members.nodes !== null),

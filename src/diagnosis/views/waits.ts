@@ -41,6 +41,7 @@ const WAIT_CAUSES: HostView<WaitRow> = {
   'datastore-unknown': null,
   obstacle: null,
   'not-installed': null,
+  'former-name': null,
   unregistered: null,
   'node-name-unknown': null,
   'foreign-datastore': null,

@@ -20,7 +20,12 @@ export function checkStrayRecoveries(facts: Facts): readonly Refusal[] {
   const holders = facts.hosts.filter(({ name }) =>
     stray.some(({ holder, record }) => holder === name && record.id === id),
   );
-  const cause = `${listNames(namesOf(holders))} ${holders.length === 1 ? 'has' : 'have'} the files of a recovery from ${survivor} at ${formatTime(id)}, but no server confirms it.`;
+  const hasStoppedServer = facts.hosts.some((host) => host.hasEtcdDatastore && host.runningRole === null);
+  const ofOutage =
+    hasStoppedServer && facts.members.identity === null
+      ? ' Until that is settled, no stopped server is safe to start.'
+      : '';
+  const cause = `${listNames(namesOf(holders))} ${holders.length === 1 ? 'has' : 'have'} the files of a recovery from ${survivor} at ${formatTime(id)}, but no server confirms it.${ofOutage}`;
   const removals = holders.map(removeRecoveryFiles);
   const removal: readonly RemedyAction[] = [{ kind: 'manual' }, ...removals, STATUS];
   // Without its record, the datastore of a drill would look like that of a stopped voter.

@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { known, PLAIN_NODE } from '../../src/state/observation.js';
+import { stop } from '../model/events.js';
+import { type State, withMachine } from '../model/fleet.js';
+import { followAdvice } from '../model/operator.js';
+import { fleetOf } from '../model/run.js';
+import { worldOf } from '../model/sequences.js';
+import { statusOnModel, withHost } from '../model/support.js';
+import { exchangeAddresses, rename } from '../model/wrong-hosts.js';
+
+// The server n3 has been started as "studio". Both of its Nodes name its one etcd member.
+
+const FLEET = ['SS', 'SS', 'SS', 'AA'];
+const UNITS = fleetOf(FLEET, { systemd: true });
+const asStudio = (state: State) => withMachine(state, 'n3', { hostname: 'studio' });
+
+async function problemsOf(state: State, runsAs: 'n3' | 'studio') {
+  const nodes = ['n3', 'studio'].map((name) => [name, { ...PLAIN_NODE, ready: name === runsAs, member: 'n3-2' }]);
+  const withNodes = ([name, server]) => [name, { ...server, nodes: known(new Map([...server.nodes.value, ...nodes])) }];
+  const distort = (observed) => ({
+    ...withHost(observed, 'n3', () => ({ recreateCommands: { server: 'docker compose up' } })),
+    servers: new Map([...observed.servers].map(withNodes)),
+  });
+  const { problems } = await statusOnModel(FLEET, state, { distort });
+  return problems.filter(({ code }) => !code.includes('snapshot'));
+}
+
+test.each([
+  ['has the new name', asStudio(UNITS), ['hostnamectl set-hostname n3', 'systemctl restart k3s.service']],
+  ['has its hostname back', UNITS, ['systemctl restart k3s.service']],
+  ['is a container', asStudio(fleetOf(FLEET)), ['docker compose up']],
+])('a server that runs as another node and %s has one problem, whose commands restart it', async (_, state, lines) => {
+  const commands = [...lines.map((command) => ({ host: 'n3', command })), { command: 'fleet-role status' }];
+  expect(await problemsOf(state, 'studio')).toMatchObject([{ code: 'unknown-node', commands }]);
+});
+
+test('that restart waits for a server that is down, and keeps its edit of .env', async () => {
+  const problems = await problemsOf(asStudio(stop(fleetOf(FLEET), 'n2')), 'studio');
+  expect(problems.find(({ code }) => code === 'unknown-node')).toMatchObject({
+    message: expect.stringMatching(/First bring back n2: .* loses quorum.* K3S_NODE_NAME to n3.* ends the jobs on n3/),
+    commands: [],
+  });
+});
+
+test('the Node that is left over loses its etcd label before it is deleted', async () => {
+  const command =
+    '"kubectl label node studio node-role.kubernetes.io/etcd-", and only then "kubectl delete node studio"';
+  expect(await problemsOf(UNITS, 'n3')).toMatchObject([
+    { code: 'unlisted-node', message: expect.stringContaining(command) },
+  ]);
+});
+
+test('a fix in words states its cost too, and suspects the addresses first if two hosts mirror each other', async () => {
+  const { problems } = await statusOnModel(FLEET, exchangeAddresses(stop(fleetOf(FLEET), 'n1'), 'n2', 'n3'));
+  expect(problems.find(({ hosts }) => hosts[0] === 'n3')?.message).toMatch(
+    /First bring back n1: .* loses quorum.* addresses were exchanged.* recreate.* ends the jobs/,
+  );
+});
+
+test('a server that is renamed while it runs is neither a ghost nor told to stop', async () => {
+  const world = worldOf('SSSA');
+  world.state = rename(world.state, 'n3');
+  expect((await world.run({ kind: 'apply' })).plan.notes).toEqual([]);
+  await followAdvice(world);
+  expect(world.story).toContain('set-hostname n3');
+  world.state = rename(world.state, 'n3');
+  const errors = (await world.status()).problems.filter(({ severity }) => severity === 'error');
+  expect(errors.map(({ code }) => code)).toEqual(['untrusted-members']);
+});
+
+test('declaring the new name of a server is no fix', async () => {
+  const world = worldOf('SSSA');
+  world.state = asStudio(world.state);
+  await world.commit({ ...world.inventory, nodeNames: { n3: 'studio' } });
+  expect((await world.status()).problems[0].message).toContain('Set github_runner_cluster_node_name: n3 for it');
+});

@@ -161,7 +161,8 @@ class Operator {
       const taken = /another machine.* runs as node (\S+)\./.exec(advice.message)?.[1];
       const mayRenameHost = advice.message.includes('rename one of the two');
       if (taken !== undefined) return (mayRenameHost && this.#correctNames(advice)) || this.#renameHolder(taken);
-      const isAboutNames = advice.code === 'unknown-node' || /hostname changed/.test(advice.message);
+      const isAboutNames =
+        advice.code === 'unknown-node' || /hostname changed|but the cluster has it as/.test(advice.message);
       return isAboutNames ? this.#correctNames(advice) : this.#recognisesDatastores(actions);
     },
     reconnect: ({ host }) => this.#reconnect(machineAt(this.#world.state, this.#hostCalled(host))),

@@ -3,6 +3,7 @@ import { isOrWasServer } from './host-index.js';
 import { holdsServerData } from './host-signs.js';
 import { isNamedLike, NodeEvidence, type NodeLists, WEIGHT } from './node-evidence.js';
 import { type Member, type NameConflict, type NodeTies, type ReachedHost, valueOr } from './observation.js';
+import { recoveryFilesOf } from './recovery-history.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
 // When the node name that a host reports may be believed. node-names.ts has the overview.
@@ -68,7 +69,9 @@ export class Claims {
       return lender === undefined ? null : conflict('borrowed', lender);
     }
 
-    const owner = this.#evidence.hostsFor(reported).find((other) => this.#outweighs(other, entry, reported));
+    const owner =
+      this.#evidence.hostsFor(reported).find((other) => this.#outweighs(other, entry, reported)) ??
+      this.#findSurvivor(entry, reported);
     if (owner !== undefined) return conflict('taken', owner);
     // A server that has started under a new name has a Node to confirm it, but its member has kept the old one.
     const former = this.#hasDatastore(entry) ? this.#cluster.memberBehind(reported)?.nodeName : null;
@@ -192,6 +195,20 @@ export class Claims {
     return isStopped && weight >= WEIGHT.nodeAddress ? claimant : undefined;
   }
 
+  /**
+   * A recovery record has the inventory name of the survivor, and its member. If only this machine has the record, it is
+   * that survivor, even if it answers at another host's address. Otherwise, a restore drill on an agent could pass for
+   * a declared server's recovery.
+   */
+  #findSurvivor(entry: DesiredHost, node: string): DesiredHost | undefined {
+    const { record } = recoveryFilesOf(this.#observed(entry));
+    if (record === null || record.host === entry.host.name) return undefined;
+    const { hosts } = this.#state.desired;
+    const holders = hosts.filter((each) => recoveryFilesOf(this.#observed(each)).record?.id === record.id);
+    const hasMember = this.#cluster.all.some(({ name, nodeName }) => name === record.member && nodeName === node);
+    return hasMember && holders.length === 1 ? hosts.find(({ host }) => host.name === record.host) : undefined;
+  }
+
   /** Null if that is unknown. */
   #runsK3s(entry: DesiredHost): boolean | null {
     const services = valueOr(this.#observed(entry)?.services ?? UNOBSERVED, null);
@@ -216,15 +233,22 @@ export class Claims {
     const weight = this.#evidence.weight(entry, node);
     if (isNamedLike(entry, node) || weight >= WEIGHT.memberAddress) return true;
     if (this.#isMember(node)) {
-      // Serving the API shows that the host is a member, but its address may be that of another one.
-      if (this.#servesApi(entry))
-        return this.#evidence.weight(entry, this.#unclaimedFor(entry) ?? node) < WEIGHT.memberAddress;
+      if (this.#servesApi(entry)) return !this.#isOtherMember(entry, node);
       // Whatever an agent shows, it may have copied from a server.
       if (!this.#mayBeServer(entry)) return false;
     }
     if (weight >= WEIGHT.nodeAddress) return true;
     if (this.#unclaimedFor(entry) !== undefined) return false;
     return !this.#mayChange(entry, node) || this.#hasPassword(entry, node) || this.#isLeftOver(node);
+  }
+
+  /** Serving the API shows that the host is a member, but its address or its node password may be another one's. */
+  #isOtherMember(entry: DesiredHost, node: string): boolean {
+    const own = this.#unclaimedFor(entry);
+    if (own === undefined) return false;
+    if (this.#evidence.weight(entry, own) >= WEIGHT.memberAddress) return true;
+    const isRejected = this.#cluster.nodes?.get(node)?.acceptsPassword !== undefined && !this.#hasPassword(entry, node);
+    return isRejected && this.#isMember(own) && this.#hasPassword(entry, own);
   }
 
   /**

@@ -151,7 +151,7 @@ test("a Compose agent with another node's name gets the command that recreates i
   expect
     .soft(problem.message)
     .toMatch(
-      /reports the node name n3, which belongs to the host n3\..* To correct that, set K3S_AGENT_NODE_NAME to n4 in \S*\/\.env on n4, then recreate the container:$/,
+      /reports the node name n3, which belongs to the host n3\..* To correct the name, set K3S_AGENT_NODE_NAME to n4 in \S*\/\.env on n4, then recreate the container:$/,
     );
   expect(problem.commands).toEqual([
     { host: 'n4', command },

@@ -42,10 +42,12 @@ test('that restart waits for a server that is down, and keeps its edit of .env',
   });
 });
 
-test('the Node that is left over loses its etcd label before it is deleted', async () => {
-  const command =
-    '"kubectl label node studio node-role.kubernetes.io/etcd-", and only then "kubectl delete node studio"';
-  expect(await problemsOf(UNITS, 'n3')).toMatchObject([
+test.each([
+  ['k3s kubectl', UNITS],
+  ['docker exec server kubectl', fleetOf(FLEET)],
+])('the Node that is left over loses its etcd label before %s deletes it', async (kubectl, state) => {
+  const command = `On n1, run "${kubectl} label node studio node-role.kubernetes.io/etcd-", and only then "${kubectl} delete node studio"`;
+  expect(await problemsOf(state, 'n3')).toMatchObject([
     { code: 'unlisted-node', message: expect.stringContaining(command) },
   ]);
 });

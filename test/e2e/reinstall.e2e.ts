@@ -81,7 +81,8 @@ stage('a server that was restarted under a new hostname keeps its member through
   for (const { command } of commands) await server.run(command);
   await fleet.until('only mini-3 is Ready', async () => String(await fleet.ready()) === `${SERVERS},mini-4`);
   const { output: restored } = await type('fleet-role status');
-  for (const [command] of unwrapped(restored).matchAll(/(?<=")kubectl [^"]+/g)) await server.run(`k3s ${command}`);
+  for (const [command] of unwrapped(restored).matchAll(/(?<=")\S+ kubectl [^"]+/g))
+    await fleet.machine('mini-1').run(command);
   const { code, output } = await type('fleet-role status');
   expect({ code, voters: await fleet.voters() }, output).toEqual({ code: 0, voters: SERVERS });
   expect(output).not.toContain('studio');

@@ -163,7 +163,9 @@ class Operator {
       if (taken !== undefined) return (mayRenameHost && this.#correctNames(advice)) || this.#renameHolder(taken);
       const isAboutNames =
         advice.code === 'unknown-node' || /hostname changed|but the cluster has it as/.test(advice.message);
-      return isAboutNames ? this.#correctNames(advice) : this.#recognisesDatastores(actions);
+      return isAboutNames
+        ? this.#correctNames(advice) || this.#confirmName(advice)
+        : this.#recognisesDatastores(actions);
     },
     reconnect: ({ host }) => this.#reconnect(machineAt(this.#world.state, this.#hostCalled(host))),
     'power-off': (action) => {
@@ -290,6 +292,14 @@ class Operator {
       return isActive(machineOf(before, name).agent) ? restart(renamed, name, 'agent') : renamed;
     };
     return wrong.length > 0 && this.#change(`restore the hostname of ${wrong}`, wrong.reduce(restore, state));
+  }
+
+  /** The operator declares a node name that the message asks about, if the machine really has it. */
+  async #confirmName({ message }: Advice): Promise<boolean> {
+    const { state, inventory } = this.#world;
+    const [, host, node] = /If (\S+) really is node (\S+), set/.exec(message) ?? [];
+    if (host === undefined || nodeNameOf(state, host) !== node) return false;
+    return this.#world.commit({ ...inventory, nodeNames: { ...inventory.nodeNames, [host]: node } });
   }
 
   /** The message gives the address of the machine that has registered under this name. */

@@ -227,7 +227,9 @@ async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<voi
   };
   const roles = edits[event.edit];
   const edited = event.edit === 'revert' ? history.inventory(history.parent) : withRoles(inventory, roles);
-  if (edited.servers.some((name) => name !== '' && wrong.holdsDrill(state, machineAt(state, name)))) return;
+  // The operator corrects exchanged addresses later, so the edit declares both machines.
+  const declared = edited.servers.flatMap((name) => (name === '' ? [] : [name, machineAt(state, name)]));
+  if (declared.some((name) => wrong.holdsDrill(state, name))) return;
   // fleet-role cannot find a cluster if the inventory lists none of its datastores.
   if (!('' in roles) && edited.servers.length > 0 && hasData(quiesce(state), edited)) await world.commit(edited);
 }

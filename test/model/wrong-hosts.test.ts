@@ -16,6 +16,12 @@ const asleep = (state: State, name: string) => withMachine(state, name, { at: 'c
 const declare = (world: World, roles: Parameters<typeof withRoles>[1]) =>
   world.commit(withRoles(world.inventory, roles));
 
+/** Kubernetes takes most of a minute to notice that a kubelet has stopped. */
+const stillReady = (node: string) => (observed) => {
+  for (const { nodes } of observed.servers.values()) nodes.value?.set(node, { ...nodes.value.get(node), ready: true });
+  return observed;
+};
+
 type Fault = (state: State, inventory: events.Inventory) => State;
 
 describe.each([
@@ -306,6 +312,23 @@ describe('where the inventory has neither the name nor the address of a Node', (
     expect(defectsOf(world.state, world.inventory)).toEqual([]);
   });
 
+  test('a server with the hostname of a sleeping one is recognised by its node password', async () => {
+    const world = worldOf('SSSA', ON_MESH);
+    world.state = quiesce(wrong.cloneHostname(asleep(world.state, 'n2'), 'n1', 'n2'));
+    await world.run(APPLY);
+    expect(world.story.join()).not.toContain('reset-node-password');
+    await followAdvice(world);
+  });
+
+  test('a server that has just died needs no node name, only a minute', async () => {
+    const world = worldOf('SSSA', ON_MESH);
+    world.state = events.powerOff(world.state, 'n3');
+    await declare(world, { n3: 'nobody', n4: 'server' });
+    const { refusals } = (await world.run(FORCED, { distort: stillReady('box-n3') })).plan;
+    expect(refusals.find(({ code }) => code === 'unreachable')?.message).toContain('run this again in a minute');
+    expect((await world.run(FORCED)).succeeded).toBe(true);
+  });
+
   test('a dead host is not taken for a working server that the inventory omits', async () => {
     const world = worldOf('SSS-', { ...ON_MESH, adopted: false });
     world.state = events.powerOff(world.state, 'n4');
@@ -338,4 +361,22 @@ test("in an outage, an agent's record says that it keeps the servers from being 
   const world = worldOf('SSSA');
   world.state = events.stop(events.stop(wrong.restoreDrill(world.state, 'n4', world.inventory, false), 'n2'), 'n3');
   expect((await world.status()).problems[0].message).toContain('no stopped server is safe to start');
+});
+
+test.each([false, true])("a drill at a server's address costs no datastore, with aliases: %s", async (aliases) => {
+  const world = worldOf('SSSAA', { mesh: true, aliases });
+  world.state = events.wipe(events.powerOff(world.state, 'n2'), 'n3');
+  await world.run({ kind: 'recover', host: 'n1', forceUnreachable: true });
+  const drill = wrong.restoreDrill(world.state, 'n5', world.inventory, true);
+  world.state = wrong.exchangeAddresses(quiesce(events.crashLoop(drill, 'n1', 'server')), 'n5', 'n3');
+  const { machines } = world.state;
+  expect((await world.run(APPLY)).plan.refusals).toContainEqual(expect.objectContaining({ code: 'unknown-node' }));
+  expect(world.state.machines.n1).toEqual(machines.n1);
+});
+
+test('a renamed server that has just stopped is not told to declare a name that no member has', async () => {
+  const world = worldOf('SSSA');
+  world.state = wrong.rename(events.stop(world.state, 'n3'), 'n3');
+  const [{ message }] = (await world.run(APPLY, { distort: stillReady('n3') })).plan.refusals;
+  expect(message).toMatch(/Check its ansible_host.* set the hostname of n3 to n3\.$/);
 });

@@ -6,6 +6,7 @@ import {
   type Machine,
   machineAt,
   machineOf,
+  nodeNameOf,
   originalNameOf,
   reboot,
   type State,
@@ -84,7 +85,9 @@ export function restoreDrill(state: State, name: string, { agents }: Inventory, 
   const hasSnapshots = votersOf(state, 0).every(({ host }) => !machineOf(state, host).data?.sqlite);
   const isListedAsAgent = agents.some((host) => machineAt(state, host) === name);
   if (!agents.includes(name) || !isListedAsAgent || agent !== 'runs' || data !== null || !hasSnapshots) return state;
-  const recorded = withMachine(state, name, { record: recordOf(name, 'cluster 0', `${name}-${state.nextId}`) });
+  const recorded = withMachine(state, name, {
+    record: recordOf(name, 'cluster 0', `${nodeNameOf(state, name)}-${state.nextId}`),
+  });
   if (!isRunning) return recorded;
   const serving = withMachine(stop(recorded, name), name, { server: 'runs', roleFile: 'server', written: 0 });
   return withCopy(serving, name);

@@ -45,7 +45,7 @@ export function withCosts(facts: Facts, advice: Advice): Advice {
     return withWarnings({ ...advice, text: `${lead} ${advice.text}` }, jobs);
   // Commands that follow a manual step make no sense without the words for it.
   const only = advice.shown.some(({ kind }) => kind === 'manual')
-    ? `Otherwise, expect an outage. ${inline(advice).message}`
+    ? `Until then, the following fix causes an outage. ${inline(advice).message}`
     : `Only if that is impossible, run ${quoteCommands(...advice.shown)}.`;
   const asleep = down.filter(({ answersSsh }) => !answersSsh);
   const actions = [...asleep.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];

@@ -106,6 +106,13 @@ export function saveSnapshot(host: HostFacts, declaredPort = 6443): HostCommand 
   }));
 }
 
+/** A Mac has kubectl only in the container. */
+export function kubectlOn(server: HostFacts, args: readonly string[]): string {
+  const { name = '', program } = server.service('server') ?? {};
+  const prefix = server.runsUnderSystemd ? [program ?? 'k3s'] : [...dockerCommand(server.host), 'exec', name];
+  return shellWords([...prefix, 'kubectl', ...args]);
+}
+
 export function createDirectory(host: HostFacts, path: string): HostCommand {
   const unit = ['mkdir', '-p', '-m', '700', path];
   return onService('create-directory', host, 'server', (name) => ({ unit, container: ['exec', name, ...unit] }));

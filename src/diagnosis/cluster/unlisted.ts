@@ -1,9 +1,10 @@
 import { NODE_NAME } from '../../fleet/variables.js';
 import { COMMANDS } from '../../operations/command-properties.js';
-import { APPLY, advise, quoteCommands, type RemedyAction, shellWords } from '../../operations/remedy.js';
+import { APPLY, advise, quoteCommands, type RemedyAction } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
 import { listNames } from '../../problem.js';
 import type { Facts } from '../../state/facts.js';
+import { kubectlOn } from '../advice/host-commands.js';
 import { type ClusterDetector, type ClusterFinding, finding } from '../finding.js';
 
 // Members and Nodes that belong to no host of the inventory.
@@ -72,14 +73,16 @@ export const unlistedNodes: ClusterDetector = (facts) => {
 };
 
 /** k3s removes the member that a deleted Node names, unless the Node has lost its etcd label. */
-function describeSecondNode({ members }: Facts, node: string): readonly ClusterFinding[] {
+function describeSecondNode({ members, hosts }: Facts, node: string): readonly ClusterFinding[] {
   const member = members.memberBehind(node);
   // While the server still runs under that name, it has an error of its own, and would restore the label.
   if (member === undefined || members.nodes?.get(member.nodeName ?? '')?.ready !== true) return [];
   const server = members.hostOf(member) ?? member.name;
-  const name = shellWords([node]);
+  const api = hosts.find(({ isApiReady }) => isApiReady);
+  if (api === undefined) return [];
+  const unlabel = kubectlOn(api, ['label', 'node', node, 'node-role.kubernetes.io/etcd-']);
   const cause = `The Node ${node} is left from a start of ${server} under that name. Deleting it with its etcd label would remove ${server} from etcd.`;
-  const fix = `Run "kubectl label node ${name} node-role.kubernetes.io/etcd-", and only then "kubectl delete node ${name}".`;
+  const fix = `On ${api.name}, run "${unlabel}", and only then "${kubectlOn(api, ['delete', 'node', node])}".`;
   return [{ ...finding(cause, fix), hosts: [] }];
 }
 

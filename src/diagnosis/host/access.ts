@@ -45,7 +45,10 @@ function adviseIfLost({ members }: Facts, subject: HostFacts): Advice {
   // A forced apply removes only a member that is tied to the host, and a deleted host cannot be given a node name.
   const unmatched = members.unmatched.flatMap(({ nodeName }) => nodeName ?? []);
   if (host.nodeName === null && isOrWasServer(entry) && unmatched.length > 0) {
-    const text = `It may be the etcd member ${unmatched.join(' or ')}. ${ifLost} declare it as an agent, set ${NODE_NAME} to the node name that it had, and ${run}`;
+    // The only member that is left over is tied to the host once its Node is no longer Ready.
+    const isEarly = unmatched.length === 1 && members.nodes?.get(unmatched[0] ?? '')?.ready === true;
+    const wait = isEarly ? ', whose Node is still Ready. If it has just gone down, run this again in a minute' : '';
+    const text = `It may be the etcd member ${unmatched.join(' or ')}${wait}. ${ifLost} declare it as an agent, set ${NODE_NAME} to the node name that it had, and ${run}`;
     return withFallback(advise(text, reconnect), powerOff, { kind: 'declare', host: name, role: 'agent' }, forced);
   }
   if (desiredRole === 'nobody' || (desiredRole === 'agent' && isMember))

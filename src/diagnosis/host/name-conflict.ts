@@ -33,6 +33,7 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
   const ifRight = `If ${name} really is node ${reported}, set ${NODE_NAME}: ${reported} for it.`;
   const rename = `${whereToName(host)} ${expected ?? 'a name of its own'}`;
   const isSameMember = facts.members.memberBehind(reported)?.nodeName === expected;
+  const isMember = (node: string | null): boolean => facts.members.all.some(({ nodeName }) => nodeName === node);
   switch (kind) {
     case 'declared': {
       const owner = other === null ? '' : `, which belongs to the host ${other}`;
@@ -68,7 +69,10 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
       // If the Node works although k3s does not run here, it is on another machine.
       const isElsewhere = host.runningRole === null && facts.members.nodes?.get(expected ?? '')?.ready === true;
       if (!isElsewhere && (isSameMember || !facts.members.nodes?.has(reported))) return found;
-      return renameInWords(host, found.cause, `Check its ansible_host. If that is right, ${rename}. ${ifRight}`);
+      const fix = `Check its ansible_host. If that is right, ${rename}.`;
+      // An etcd member cannot be renamed, so declaring a name that no member has would not bring a server back.
+      const isFixed = host.hasServerData && isMember(expected) && !isMember(reported);
+      return renameInWords(host, found.cause, isFixed ? fix : `${fix} ${ifRight}`);
     }
     case 'borrowed': {
       const cause = `${name} reports the node name ${reported}, but its k3s still runs under that of ${other}.`;
@@ -77,7 +81,7 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
     case 'unconfirmed':
       return renameInWords(
         host,
-        `${name} reports the node name ${reported}, but neither its inventory name, its address nor its node password confirms that.`,
+        `${name} reports the node name ${reported}, ${isMember(reported) ? "which is an etcd member's, " : ''}but nothing else confirms that.`,
         `${ifRight} Otherwise, ${rename}.`,
       );
   }
@@ -136,7 +140,7 @@ function adviseRename(facts: Facts, host: HostFacts, cause: string, expected: st
     const edit = `set ${nameVariable(host)} to ${own ?? 'a name of its own'} in ${host.host.directory}/.env on ${host.name}`;
     return finding(
       cause,
-      `To correct that, ${edit}, then recreate the container:`,
+      `To correct the name, ${edit}, then recreate the container:`,
       { kind: 'manual' },
       recreate,
       STATUS,
@@ -144,7 +148,11 @@ function adviseRename(facts: Facts, host: HostFacts, cause: string, expected: st
   }
   if (own === null || !host.current?.isNamedByHostname) {
     const restart = host.runsUnderSystemd && host.runningRole !== null ? ', and restart k3s there' : '';
-    return renameInWords(host, cause, `To correct that, ${whereToName(host)} ${own ?? 'a name of its own'}${restart}.`);
+    return renameInWords(
+      host,
+      cause,
+      `To correct the name, ${whereToName(host)} ${own ?? 'a name of its own'}${restart}.`,
+    );
   }
   // k3s reads the hostname when it starts. If the Node works, k3s still runs under the old one.
   const restarts = host.isUp('agent') && !(host.isSteady && facts.members.nodes?.get(own)?.ready);

@@ -30,7 +30,7 @@ const STEP_PROPERTIES: { readonly [A in Action]: StepProperties<A> } = {
   'protect-secrets': { runsOn: 'host', phase: 'files', disrupts: null, membership: null, service: null },
   'clean-agent': { runsOn: 'host', phase: 'cleanup', disrupts: null, membership: null, service: null },
   'write-role': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
-  'write-identity': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
+  'write-identity': { runsOn: 'host', phase: 'cleanup', disrupts: null, membership: null, service: null },
   'prepare-service': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'prepares', service: null },
   'start-service': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: 'starts' },
   'stop-service': { runsOn: 'host', phase: 'change', disrupts: 'service', membership: null, service: 'stops' },

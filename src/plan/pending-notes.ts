@@ -33,6 +33,8 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
   const unmet = unmetEndState(facts, host);
   if (unmet === null) {
     if (observation?.kind !== 'unreachable' || intent.forceUnreachable) return null;
+    // A forced apply would be refused while a member that matches no host may be this one's.
+    if (!host.cannotBeMember) return null;
     const forget = quoteCommands({ ...APPLY, forceUnreachable: true });
     return note(
       'pending-change',

@@ -226,7 +226,21 @@ export class Claims {
     if (this.#isSilentOwner(other, node)) return own < WEIGHT.memberAddress;
     if (theirs <= own || isNamedLike(entry, node)) return false;
     // Some inventories number their hosts differently from the hostnames, so a name alone proves little.
-    return theirs > WEIGHT.name || this.#mayChange(entry, node);
+    if (theirs > WEIGHT.name || this.#mayChange(entry, node)) return true;
+    // If a server and an agent seem to have changed places, the edit that asks for that would count as applied.
+    return entry.host.role !== other.host.role && this.#isInRing(entry);
+  }
+
+  /** Going from each host to the one whose inventory name it reports leads back to the first. An offset never does. */
+  #isInRing(first: DesiredHost): boolean {
+    const seen = new Set<DesiredHost>();
+    let entry: DesiredHost | undefined = first;
+    while (entry !== undefined && !seen.has(entry)) {
+      seen.add(entry);
+      const node: string = this.nameOf(entry) ?? '';
+      entry = this.#state.desired.hosts.find((each) => isNamedLike(each, node));
+    }
+    return entry === first;
   }
 
   #isConfirmed(entry: DesiredHost, node: string): boolean {

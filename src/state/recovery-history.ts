@@ -102,13 +102,16 @@ export class RecoveryHistory {
     if (record.identity === null) return true;
     const { hosts, servers } = this.#observed;
     const recorded = [...hosts.values()].flatMap((host) => (host.kind === 'reached' && host.clusterId ? host : []));
+    const served = [...servers.values()].flatMap(({ identity }) => valueOr(identity, []));
+    if (served.includes(record.identity)) return true;
     const identities = [
-      ...[...servers.values()].flatMap(({ identity }) => valueOr(identity, [])),
+      ...served,
       ...recorded.filter((host) => holdsServerData(host, true)).map(({ clusterId }) => clusterId),
     ];
-    return identities.length > 0
-      ? identities.includes(record.identity)
-      : hostsNamed(this.#desired.hosts, [record.host]).length > 0;
+    const agreeing = identities.filter((identity) => identity === record.identity).length;
+    // The holder agrees with itself, so a record of an unlisted survivor needs most of the datastores.
+    if (hostsNamed(this.#desired.hosts, [record.host]).length === 0) return agreeing * 2 > identities.length;
+    return agreeing > 0 || identities.length === 0;
   }
 
   #isConfirmed(held: HeldFile, all: readonly HeldFile[]): boolean {

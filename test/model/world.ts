@@ -179,15 +179,13 @@ export class World {
   #unreported(plan: ClusterPlan, { servers, agents }: Inventory): readonly string[] {
     const { state } = this;
     // Nothing shows which machine is behind an address that does not answer, so the host's own Node counts as well.
-    const candidates = (name: string) => {
-      const machine = machineAt(state, name);
-      return machineOf(state, machine).at === 'up' ? [machine] : [machine, name];
-    };
+    const seemsAsleep = (name: string) =>
+      machineOf(state, machineAt(state, name)).at !== 'up' && !state.nodes[name]?.hasServerMetadata;
     // Only its password would show which Node a silent host had, so a note on that Node is all that a run can give.
     const isUntraceable = (name: string) =>
       isTiedByPasswordOnly(state) && machineOf(state, name).at !== 'up' && isNoted(plan, nodeNameOf(state, name));
     const isSkipped = (name: string) =>
-      candidates(name).some((each) => mayBeSkipped(state, each) || isUntraceable(each)) && isNoted(plan, name);
+      (mayBeSkipped(state, machineAt(state, name)) || seemsAsleep(name) || isUntraceable(name)) && isNoted(plan, name);
     return this.#defects({ servers, agents: agents.filter((name) => !isSkipped(name)) });
   }
 

@@ -326,7 +326,18 @@ describe('where the inventory has neither the name nor the address of a Node', (
     await declare(world, { n3: 'nobody', n4: 'server' });
     const { refusals } = (await world.run(FORCED, { distort: stillReady('box-n3') })).plan;
     expect(refusals.find(({ code }) => code === 'unreachable')?.message).toContain('run this again in a minute');
+    const { notes } = (await world.run(APPLY, { distort: stillReady('box-n3') })).plan;
+    expect(notes.map(({ message }) => message).join()).not.toContain('to forget it');
     expect((await world.run(FORCED)).succeeded).toBe(true);
+  });
+
+  test('of two dead servers, one is named and the other deleted', async () => {
+    const world = worldOf('SSSSSAA', ON_MESH);
+    world.state = ['n1', 'n2'].reduce(events.powerOff, world.state);
+    const edited = withRoles(world.inventory, { n1: 'agent', n2: 'nobody', n6: 'server', n7: 'server' });
+    await world.commit({ ...edited, nodeNames: { n1: 'box-n1' } });
+    expect((await world.run(FORCED)).plan.refusals).toMatchObject([{ code: 'unreachable', hosts: ['n1'] }]);
+    expect(voters(world).toSorted()).toEqual(['n3', 'n4', 'n5', 'n6', 'n7']);
   });
 
   test('a dead host is not taken for a working server that the inventory omits', async () => {
@@ -379,4 +390,35 @@ test('a renamed server that has just stopped is not told to declare a name that 
   world.state = wrong.rename(events.stop(world.state, 'n3'), 'n3');
   const [{ message }] = (await world.run(APPLY, { distort: stillReady('n3') })).plan.refusals;
   expect(message).toMatch(/Check its ansible_host.* set the hostname of n3 to n3\.$/);
+});
+
+test('on a mesh, exchanged addresses do not pass for the move that an edit asks for', async () => {
+  const world = worldOf('SSSA', { mesh: true });
+  world.state = wrong.exchangeAddresses(world.state, 'n2', 'n4');
+  await declare(world, { n2: 'agent', n4: 'server' });
+  await followAdvice(world);
+  expect(voters(world)).toEqual(['n1', 'n3', 'n4']);
+});
+
+test('before adoption, a hung server is inspected before any other is started', async () => {
+  const world = worldOf('SSSA', { systemd: false, adopted: false });
+  for (const name of ['n1', 'n2']) world.state = quiesce(events.loseDatastore(world.state, name));
+  world.state = quiesce(events.stop(events.hangEngine(world.state, 'n3'), 'n1'));
+  await followAdvice(world);
+  expect(world.story[2]).toBe('start-engine n3');
+});
+
+test("in an outage, one server's files from another cluster do not supersede the last datastore", async () => {
+  const world = worldOf('SSSA');
+  const wiped = wrong.leaveForeignFiles(['n1', 'n3'].reduce(events.wipe, world.state), 'n3', true);
+  world.state = events.powerOff(quiesce(events.playbook(wiped, world.inventory)), 'n1');
+  expect((await world.status()).problems.find(({ code }) => code === 'no-majority')?.hosts).toContain('n2');
+});
+
+test("a replacement's files from another cluster do not hold up the removal of a lost member", async () => {
+  const world = worldOf('SSSSSA');
+  world.state = wrong.leaveForeignFiles(['n1', 'n2'].reduce(events.powerOff, world.state), 'n6', true);
+  await declare(world, { n1: 'nobody', n6: 'server' });
+  await world.run({ ...APPLY, forceUnreachable: true });
+  expect(voters(world)).toEqual(['n2', 'n3', 'n4', 'n5']);
 });

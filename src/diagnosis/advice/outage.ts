@@ -65,13 +65,15 @@ function isManaged({ hosts }: Facts): boolean {
 
 /**
  * Before adoption, the servers that can be seen may have lost their datastores and bootstrapped a new cluster together.
- * Only a declared server that is away would show that.
+ * Only a declared server that is away, or was not inspected, would show that.
  */
 function adviseStart(facts: Facts, stopped: readonly HostFacts[]): Advice {
   const starts = startServers(stopped);
-  const away = isManaged(facts) ? [] : membershipOf(facts).expected.filter((host) => !host.answersSsh);
-  if (away.length === 0) return advise(`Start ${listOf(stopped)} to restore it:`, ...starts);
-  const text = `If you can, first wake or reconnect ${listOf(away)}: no host has recorded which datastore is the cluster's. Otherwise, start ${listOf(stopped)} to restore it:`;
+  const unknown = membershipOf(facts).expected.filter((host) => !isObserved(host) && !stopped.includes(host));
+  if (isManaged(facts) || unknown.length === 0) return advise(`Start ${listOf(stopped)} to restore it:`, ...starts);
+  const away = unknown.filter((host) => !host.answersSsh);
+  const first = away.length === unknown.length ? 'wake or reconnect' : 'fix the error reported for';
+  const text = `If you can, first ${first} ${listOf(unknown)}: no host has recorded which datastore is the cluster's. Otherwise, start ${listOf(stopped)} to restore it:`;
   const actions = [...away.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
   return { text, shown: starts, remedy: { actions, fallback: starts } };
 }

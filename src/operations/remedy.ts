@@ -65,6 +65,7 @@ export interface HostCommand {
     | 'start-engine'
     | 'start-services'
     | 'set-hostname'
+    | 'delete-node'
     | 'remove-files'
     | 'remove-guards';
   readonly host: string;

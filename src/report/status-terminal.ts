@@ -1,6 +1,6 @@
 import { type Block, commandHeading, type Item, lineText } from './block.js';
 import { logText, visible } from './escape.js';
-import { type TerminalOptions, wrap } from './terminal.js';
+import { type TerminalOptions, UNBREAKABLE, wrap } from './terminal.js';
 
 const MAX_COLUMNS = 80;
 const MIN_COLUMNS = 20;
@@ -34,6 +34,8 @@ function linesOf(block: Block, columns: number): readonly string[] {
 
 /** Each part is escaped on its own, because it could start like a workflow command. */
 function split(line: string, columns: number): readonly string[] {
+  // A line that the terminal itself wraps is still copied as one.
+  if (UNBREAKABLE.test(line)) return [logText(line)];
   const characters = [...logText(line)];
   const first = characters.slice(0, columns).join('');
   return characters.length <= columns ? [first] : [first, ...split(characters.slice(columns).join(''), columns)];

@@ -53,9 +53,13 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
   return blocks.map((block, index) => lines(block, index === 0).join('\n')).join('\n\n');
 }
 
-/** A quoted command, or a setting with a template, is one word, because it could not be pasted with a line break in it. */
-const WORDS =
-  /\(?"(?:cd|docker|fleet-role|journalctl|k3s|kubectl|systemctl) [^"\n]*"\S*|\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*|\S+/g;
+const PROGRAMS = 'cd|docker|fleet-role|hostnamectl|journalctl|k3s|kubectl|mkdir|systemctl';
+
+/** A quoted command, or a setting with a template. Neither could be pasted with a line break in it. */
+export const UNBREAKABLE = new RegExp(
+  String.raw`\(?"(?:[\w./~-]*/)?(?:${PROGRAMS}) [^"\n]*"\S*|\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*`,
+);
+const WORDS = new RegExp(String.raw`${UNBREAKABLE.source}|\S+`, 'g');
 
 const DIFF_COLOURS: Readonly<Record<string, number>> = { '-': 31, '+': 32, '!': 33, '@': 36 };
 

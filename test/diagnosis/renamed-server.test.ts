@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { known, PLAIN_NODE } from '../../src/state/observation.js';
 import { stop } from '../model/events.js';
 import { type State, withMachine } from '../model/fleet.js';
@@ -46,10 +46,8 @@ test.each([
   ['k3s kubectl', UNITS],
   ['docker exec server kubectl', fleetOf(FLEET)],
 ])('the Node that is left over loses its etcd label before %s deletes it', async (kubectl, state) => {
-  const command = `On n1, run "${kubectl} label node studio node-role.kubernetes.io/etcd-", and only then "${kubectl} delete node studio"`;
-  expect(await problemsOf(state, 'n3')).toMatchObject([
-    { code: 'unlisted-node', message: expect.stringContaining(command) },
-  ]);
+  const command = `${kubectl} label node studio node-role.kubernetes.io/etcd- && ${kubectl} delete node studio`;
+  expect(await problemsOf(state, 'n3')).toMatchObject([{ code: 'unlisted-node', commands: [{ host: 'n1', command }] }]);
 });
 
 test('a fix in words states its cost too, and suspects the addresses first if two hosts mirror each other', async () => {
@@ -75,4 +73,44 @@ test('declaring the new name of a server is no fix', async () => {
   world.state = asStudio(world.state);
   await world.commit({ ...world.inventory, nodeNames: { n3: 'studio' } });
   expect((await world.status()).problems[0].message).toContain('Set github_runner_cluster_node_name: n3 for it');
+});
+
+describe('a SQLite server that has started as studio', () => {
+  async function problemsAs(hostname: string, ready: readonly string[]) {
+    const world = worldOf('SA', { sqlite: true });
+    world.state = withMachine(world.state, 'n1', { hostname });
+    const distort = (observed) => {
+      const nodes = observed.servers.get('n1').nodes.value;
+      for (const name of ['n1', 'studio'])
+        nodes.set(name, { ...nodes.get('n1'), address: 'n1', hasServerMetadata: true, ready: ready.includes(name) });
+      return observed;
+    };
+    return (await world.status({ distort })).problems;
+  }
+
+  test.each([
+    ['studio', ['n1', 'studio']],
+    ['n1', ['studio']],
+  ])('is told to restart, with the hostname %s', async (hostname, ready) => {
+    const commands = expect.arrayContaining([{ host: 'n1', command: 'systemctl restart k3s.service' }]);
+    expect(await problemsAs(hostname, ready)).toMatchObject([
+      { code: 'unknown-node', message: expect.stringContaining('API down'), commands },
+    ]);
+  });
+
+  test('is named in the warning about its old Node', async () => {
+    const message = expect.stringMatching(/n1 runs as node studio.* Node n1.* local volumes/);
+    expect(await problemsAs('studio', ['studio'])).toMatchObject([{ code: 'unlisted-node', message }]);
+  });
+});
+
+test('a declared node name may change once the cluster has only the new one', async () => {
+  const world = worldOf('SSSA');
+  world.state = withMachine(world.state, 'n4', { hostname: 'studio', nodeName: 'studio' });
+  await world.commit({ ...world.inventory, nodeNames: { n4: 'studio' } });
+  expect((await world.run({ kind: 'apply' })).succeeded).toBe(true);
+  world.state = withMachine(world.state, 'n4', { hostname: 'n4', nodeName: 'n4' });
+  await world.commit({ ...world.inventory, nodeNames: { n4: 'n4' } });
+  expect(world.inventory.nodeNames).toEqual({ n4: 'n4' });
+  expect((await world.run({ kind: 'apply' })).plan.refusals).toEqual([]);
 });

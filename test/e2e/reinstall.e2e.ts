@@ -25,9 +25,9 @@ const type = (command: string): Promise<TerminalResult> =>
 const identityOn = (name: string): Promise<string> =>
   fleet.machine(name).run("k3s kubectl get namespace kube-system --output='jsonpath={.metadata.uid}'");
 
-/** The commands under the errors of a status, as they would be pasted. */
-function commandsIn(status: string): readonly { host: string | undefined; command: string }[] {
-  const [errors = ''] = status.slice(status.indexOf('\nErrors\n')).split('\nWarnings\n');
+/** The commands under a heading of a status, as they would be pasted. */
+function commandsIn(status: string, heading = 'Errors'): readonly { host: string | undefined; command: string }[] {
+  const [errors = ''] = status.slice(status.indexOf(`\n${heading}\n`) + 1).split('\nWarnings\n');
   const found = errors.matchAll(/^(?: {4}# (?:on (.+)|in the fleet repository)\n)? {4}((?:.*\\\n)*.+)$/gm);
   return [...found].map(([, host, command = '']) => ({ host, command }));
 }
@@ -81,8 +81,8 @@ stage('a server that was restarted under a new hostname keeps its member through
   for (const { command } of commands) await server.run(command);
   await fleet.until('only mini-3 is Ready', async () => String(await fleet.ready()) === `${SERVERS},mini-4`);
   const { output: restored } = await type('fleet-role status');
-  for (const [command] of unwrapped(restored).matchAll(/(?<=")\S+ kubectl [^"]+/g))
-    await fleet.machine('mini-1').run(command);
+  const deletion = commandsIn(restored, 'Warnings').find(({ command }) => command.includes('studio'));
+  await fleet.machine(deletion?.host ?? '').run(deletion?.command ?? '');
   const { code, output } = await type('fleet-role status');
   expect({ code, voters: await fleet.voters() }, output).toEqual({ code: 0, voters: SERVERS });
   expect(output).not.toContain('studio');

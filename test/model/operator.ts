@@ -213,6 +213,7 @@ class Operator {
             ...(command.includes('recovering') && { marker: null }),
           }),
     ),
+    'delete-node': this.#onHost((state) => state),
     'save-snapshot': this.#onHost((state) => state),
     'create-directory': this.#onHost((state) => state),
   };

@@ -85,8 +85,8 @@ export class World {
     return isMerged;
   }
 
-  async status(): Promise<ClusterStatus> {
-    const run = await this.#begin({ mode: 'status' }, await this.history.at(this.history.head));
+  async status(hooks: Hooks = {}): Promise<ClusterStatus> {
+    const run = await this.#begin({ mode: 'status' }, await this.history.at(this.history.head), hooks);
     const status = await readStatus((probing) => run.assess(run.input, probing), run.clients);
     const errors = status.problems.filter(({ severity }) => severity === 'error');
     this.story.push(`status: ${status.healthy ? 'healthy' : summarize(errors)}`);

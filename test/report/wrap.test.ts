@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { statusToTerminal } from '../../src/report/status-terminal.js';
 import { wrap } from '../../src/report/terminal.js';
 
 test('a quoted command stays on one line, so that it can be pasted', () => {
@@ -9,4 +10,15 @@ test('a quoted command stays on one line, so that it can be pasted', () => {
 test.each([': ', '='])('a setting with a template stays on one line after %j', (separator) => {
   const setting = `compose_files${separator}"{{ ['a.yml'] if enabled | bool else [] }}"`;
   expect(wrap(`Add this: ${setting} [code]`, 30, '')).toEqual(['Add this:', setting, '[code]']);
+});
+
+test.each([
+  'cd ~/.github-runner/fleet-role.d && rm -f cluster recovered',
+  '/usr/local/bin/k3s kubectl delete node studio',
+  'hostnamectl set-hostname mini-3 && systemctl restart k3s-agent',
+])('a status does not break "%s" in a sentence', (command) => {
+  const items = [{ code: null, text: `If that is so, run "${command}" on n1.` }];
+  expect(statusToTerminal([{ kind: 'list', title: 'Errors', items }], { columns: 30, colours: false })).toContain(
+    command,
+  );
 });

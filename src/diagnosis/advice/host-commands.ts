@@ -106,11 +106,19 @@ export function saveSnapshot(host: HostFacts, declaredPort = 6443): HostCommand 
   }));
 }
 
-/** A Mac has kubectl only in the container. */
-export function kubectlOn(server: HostFacts, args: readonly string[]): string {
-  const { name = '', program } = server.service('server') ?? {};
-  const prefix = server.runsUnderSystemd ? [program ?? 'k3s'] : [...dockerCommand(server.host), 'exec', name];
-  return shellWords([...prefix, 'kubectl', ...args]);
+/**
+ * k3s removes the member that a deleted Node names, unless the Node has lost its etcd label. This is one command, so that
+ * nothing is deleted if the label could not be removed.
+ */
+export function deleteNode(server: HostFacts, node: string, hasEtcdLabel: boolean): HostCommand {
+  const kubectl = (...args: readonly string[]): HostCommand =>
+    onService('delete-node', server, 'server', (name) => ({
+      unit: [server.service('server')?.program ?? 'k3s', 'kubectl', ...args],
+      container: ['exec', name, 'kubectl', ...args],
+    }));
+  const deletion = kubectl('delete', 'node', node);
+  const unlabel = kubectl('label', 'node', node, 'node-role.kubernetes.io/etcd-');
+  return hasEtcdLabel ? { ...deletion, command: `${unlabel.command} && ${deletion.command}` } : deletion;
 }
 
 export function createDirectory(host: HostFacts, path: string): HostCommand {

@@ -4,8 +4,9 @@ import { APPLY, advise, quoteCommands, type RemedyAction } from '../../operation
 import { optionValue } from '../../options.js';
 import { listNames } from '../../problem.js';
 import type { Facts } from '../../state/facts.js';
-import { kubectlOn } from '../advice/host-commands.js';
+import { deleteNode } from '../advice/host-commands.js';
 import { type ClusterDetector, type ClusterFinding, finding } from '../finding.js';
+import { secondNodeOf } from '../host/name-conflict.js';
 
 // Members and Nodes that belong to no host of the inventory.
 
@@ -68,22 +69,36 @@ export const unlistedNodes: ClusterDetector = (facts) => {
   const names = [...(members.nodes?.keys() ?? [])].filter((name) => !listed.has(name));
   // Without the member list, any of them may have a member.
   if (names.length === 0 || members.untrustedReason !== null || !knowsAllNodeNames(facts)) return [];
-  const strangers = names.filter((name) => members.memberBehind(name) === undefined);
-  return [...names.flatMap((name) => describeSecondNode(facts, name)), ...describeStrangers(facts, strangers)];
+  const described = names.map((name) => describeSecondNode(facts, name) ?? describeFormerNode(facts, name));
+  const strangers = names.filter((_, index) => described[index] === null);
+  return [...described.flatMap((each) => each ?? []), ...describeStrangers(facts, strangers)];
 };
 
-/** k3s removes the member that a deleted Node names, unless the Node has lost its etcd label. */
-function describeSecondNode({ members, hosts }: Facts, node: string): readonly ClusterFinding[] {
+/** Null unless the Node names the etcd member of another one. */
+function describeSecondNode({ members, hosts }: Facts, node: string): readonly ClusterFinding[] | null {
   const member = members.memberBehind(node);
-  // While the server still runs under that name, it has an error of its own, and would restore the label.
-  if (member === undefined || members.nodes?.get(member.nodeName ?? '')?.ready !== true) return [];
-  const server = members.hostOf(member) ?? member.name;
+  if (member === undefined) return null;
   const api = hosts.find(({ isApiReady }) => isApiReady);
-  if (api === undefined) return [];
-  const unlabel = kubectlOn(api, ['label', 'node', node, 'node-role.kubernetes.io/etcd-']);
+  // While the server still runs under that name, it has an error of its own, and would restore the label.
+  if (api === undefined || members.nodes?.get(member.nodeName ?? '')?.ready !== true) return [];
+  const server = members.hostOf(member) ?? member.name;
   const cause = `The Node ${node} is left from a start of ${server} under that name. Deleting it with its etcd label would remove ${server} from etcd.`;
-  const fix = `On ${api.name}, run "${unlabel}", and only then "${kubectlOn(api, ['delete', 'node', node])}".`;
-  return [{ ...finding(cause, fix), hosts: [] }];
+  return [{ ...finding(cause, 'To delete it safely, run:', deleteNode(api, node, true)), hosts: [] }];
+}
+
+/** An agent or a SQLite server works under a new name. Null unless the Node seems to be the one that it had before. */
+function describeFormerNode(facts: Facts, name: string): readonly ClusterFinding[] | null {
+  const { members, hosts, sqliteServer } = facts;
+  // That server has an error of its own.
+  if (sqliteServer?.node?.ready === false && secondNodeOf(facts, sqliteServer.host.nodeName) === name) return [];
+  const node = members.nodes?.get(name);
+  if (node?.address === undefined || node.ready) return null;
+  const [host, ...others] = hosts.filter((each) => each.node?.address === node.address);
+  const api = hosts.find(({ isApiReady }) => isApiReady);
+  if (!host?.node?.ready || host.isMember || others.length > 0 || api === undefined) return null;
+  const cause = `${host.name} runs as node ${host.host.nodeName}, at the address of the Node ${name}, which is not Ready.`;
+  const fix = `If it was renamed, the local volumes of ${name} stay unavailable until it has that name again. If you do not need them, run:`;
+  return [{ ...finding(cause, fix, deleteNode(api, name, node.member !== undefined)), hosts: [] }];
 }
 
 function describeStrangers(facts: Facts, names: readonly string[]): readonly ClusterFinding[] {

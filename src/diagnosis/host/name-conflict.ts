@@ -32,13 +32,15 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
   const { kind, reported, other, expected } = conflict;
   const ifRight = `If ${name} really is node ${reported}, set ${NODE_NAME}: ${reported} for it.`;
   const rename = `${whereToName(host)} ${expected ?? 'a name of its own'}`;
-  const isSameMember = facts.members.memberBehind(reported)?.nodeName === expected;
+  const isSameServer =
+    facts.members.memberBehind(reported)?.nodeName === expected ||
+    (host.isOnSqlite && secondNodeOf(facts, expected) === reported);
   const isMember = (node: string | null): boolean => facts.members.all.some(({ nodeName }) => nodeName === node);
   switch (kind) {
     case 'declared': {
       const owner = other === null ? '' : `, which belongs to the host ${other}`;
       const cause = `The inventory declares ${name} as node ${expected}, but the machine at its address reports the node name ${reported}${owner}.`;
-      if (isSameMember || isOtherMachine(facts, host, conflict)) return adviseRename(facts, host, cause, expected);
+      if (isSameServer || isOtherMachine(facts, host, conflict)) return adviseRename(facts, host, cause, expected);
       return facts.ties.conflicts.get(other ?? '')?.other === name
         ? renameInWords(host, cause, `${IF_EXCHANGED} If the machine is ${name}, ${rename}.`)
         : renameInWords(host, cause, `Correct its ansible_host or ${NODE_NAME}. If both are right, ${rename}.`);
@@ -68,7 +70,7 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
       const found = adviseRenamed(facts, host, reported, expected);
       // If the Node works although k3s does not run here, it is on another machine.
       const isElsewhere = host.runningRole === null && facts.members.nodes?.get(expected ?? '')?.ready === true;
-      if (!isElsewhere && (isSameMember || !facts.members.nodes?.has(reported))) return found;
+      if (!isElsewhere && (isSameServer || !facts.members.nodes?.has(reported))) return found;
       const fix = `Check its ansible_host. If that is right, ${rename}.`;
       // An etcd member cannot be renamed, so declaring a name that no member has would not bring a server back.
       const isFixed = host.hasServerData && isMember(expected) && !isMember(reported);
@@ -162,10 +164,13 @@ function adviseRename(facts: Facts, host: HostFacts, cause: string, expected: st
   return finding(cause, text, setHostname(host, own, restarts), ...restart, STATUS);
 }
 
-/** The Node under which the server with this member name runs, if that is not its own. */
-function secondNodeOf({ members }: Facts, own: string | null): string | undefined {
-  const working = [...(members.nodes ?? [])].filter(([, { ready, member }]) => ready && member !== undefined);
-  return working.find(([node]) => members.memberBehind(node)?.nodeName === own)?.[0];
+/** The Node under which the server with this node name runs, if that is not its own. */
+export function secondNodeOf({ members }: Facts, own: string | null): string | undefined {
+  const working = [...(members.nodes ?? [])].filter(([name, { ready }]) => ready && name !== own);
+  if (!members.isSqlite) return working.find(([node]) => members.memberBehind(node)?.nodeName === own)?.[0];
+  // No member links the two Nodes, but the cluster has only one server.
+  const address = members.nodes?.get(own ?? '')?.address;
+  return address && working.find(([, node]) => node.hasServerMetadata && node.address === address)?.[0];
 }
 
 /** A server has got its name back, but has not been restarted since. */

@@ -23,7 +23,7 @@ function refuse(code: RefusalCode, { name }: HostFacts, text: string, ...actions
 }
 
 /** Kubernetes identifies a node by name, so a registered node cannot be renamed. */
-export const renameBlocker: HostCheck = (_facts, subject) => {
+export const renameBlocker: HostCheck = ({ members, state }, subject) => {
   const { host, before, leaving, movedAcross } = subject.entry;
   if (movedAcross !== null) {
     const message = leaving
@@ -32,7 +32,12 @@ export const renameBlocker: HostCheck = (_facts, subject) => {
     return refuse('renamed', subject, message);
   }
   if (before === null || keepsNodeName(before, host)) return null;
-  const message = `Node ${before.nodeName ?? before.name} cannot be renamed to ${host.nodeName ?? host.name}. To keep the node name, set github_runner_cluster_node_name to ${before.nodeName} for ${host.name}. To replace the node, remove ${before.name} and apply, then add ${host.name}.`;
+  // The operator has renamed the machine and deleted its old Node, so the edit only records that.
+  const isInUse = members.nodes?.has(before.nodeName ?? '') || members.memberOf(before) !== null;
+  if (state.observed.isLive && subject.node?.ready && !isInUse) return null;
+  const isOnlyServer = host.role === 'server' && state.desired.cluster.servers.length === 1;
+  const replace = isOnlyServer ? '' : ` To replace the node, remove ${before.name} and apply, then add ${host.name}.`;
+  const message = `Node ${before.nodeName ?? before.name} cannot be renamed to ${host.nodeName ?? host.name}. To keep the node name, set github_runner_cluster_node_name to ${before.nodeName} for ${host.name}.${replace}`;
   return refuse('renamed', subject, message);
 };
 

@@ -64,7 +64,11 @@ export class Claims {
       return namesake === undefined ? null : conflict('taken', namesake);
     }
     if (!isRegistered) {
-      if (this.#hasLostItsName(entry)) return conflict('renamed');
+      if (this.#hasLostItsName(entry)) {
+        // The name of a host that has not joined yet suggests a wrong address rather than a new hostname.
+        const namesake = this.#state.desired.hosts.find((other) => other !== entry && isNamedLike(other, reported));
+        return namesake === undefined || others.includes(namesake) ? conflict('renamed') : conflict('taken', namesake);
+      }
       const lender = this.#findLender(entry);
       return lender === undefined ? null : conflict('borrowed', lender);
     }

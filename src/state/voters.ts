@@ -130,7 +130,8 @@ export function isSurplusVoter({ members, hosts }: Facts, host: HostFacts): bool
   const { length } = members.voters;
   const staying = hosts.filter((each) => each.desiredRole === 'server');
   const keepsOthers = staying.length === length - 1 && staying.every((each) => each.isHealthyVoter);
-  return length > 2 && keepsOthers && host.isHealthyVoter && host.desiredRole !== 'server';
+  const isRunningVoter = host.member === 'voter' && host.isUp('server');
+  return length > 2 && keepsOthers && isRunningVoter && host.desiredRole !== 'server';
 }
 
 /**

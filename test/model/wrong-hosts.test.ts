@@ -422,3 +422,19 @@ test("a replacement's files from another cluster do not hold up the removal of a
   await world.run({ ...APPLY, forceUnreachable: true });
   expect(voters(world)).toEqual(['n2', 'n3', 'n4', 'n5']);
 });
+
+test("a new machine at a sleeping server's address is not told to take that server's name", async () => {
+  const world = worldOf('SSS-', { mesh: true });
+  await declare(world, { n4: 'agent' });
+  world.state = wrong.exchangeAddresses(asleep(world.state, 'n3'), 'n3', 'n4');
+  const problem = (await world.status()).problems.find(({ code }) => code === 'unknown-node');
+  expect(problem).toMatchObject({ hosts: ['n3', 'n4'], message: expect.stringContaining('exchanged'), commands: [] });
+});
+
+test('before adoption, a fourth voter that has lost its datastore can become an agent', async () => {
+  const world = worldOf('SSSS', { adopted: false });
+  world.state = quiesce(events.loseDatastore(world.state, 'n2'));
+  await declare(world, { n2: 'agent' });
+  await followAdvice(world);
+  expect(voters(world)).toEqual(['n1', 'n3', 'n4']);
+});

@@ -6,6 +6,7 @@ import type { Mode } from '../operations/command-properties.js';
 import type { RunReport } from '../report/run.js';
 import type { Settings } from '../settings/settings.js';
 import { apply } from './apply.js';
+import { withConfidentialOutput } from './confidential-output.js';
 import { type CommandContext, createContext } from './context.js';
 import { drift } from './drift.js';
 import { explain } from './explain.js';
@@ -34,7 +35,7 @@ const HANDLERS: Readonly<Record<Mode, (context: CommandContext) => RunReport | P
  */
 export function run(settings: Settings, event: RunContext, io: Io): Promise<RunReport> {
   return withRepository(settings, io, async (repository) =>
-    HANDLERS[event.mode](await createContext(settings, event, io, repository)),
+    withConfidentialOutput(await createContext(settings, event, io, repository), HANDLERS[event.mode]),
   );
 }
 

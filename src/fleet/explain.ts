@@ -35,7 +35,7 @@ export function explainHost(fleet: Fleet, inventory: Inventory, name: string): E
     .sort();
   const variables = read.map((variable): ExplainedVariable => {
     const [winner, ...overrides] = inventory.valuesOf(name, variable).map((each): ExplainedValue => {
-      const { value: _, ...source } = sourceOf(inventory, each);
+      const { value: _, ...source } = sourceOf(each);
       return source;
     });
     if (winner === undefined) throw new Error(`${variable} is listed but has no value`);

@@ -1,4 +1,5 @@
-import type { Inventory, Resolved } from '../inventory/inventory.js';
+import type { Inventory, Resolved, Variable } from '../inventory/inventory.js';
+import { NOT_SHOWN } from '../inventory/quoting.js';
 import { show, type Value } from '../inventory/value.js';
 import type { Problem, ProblemCode, SourceLocation } from '../problem.js';
 
@@ -110,12 +111,27 @@ export class VariableReader {
     return null;
   }
 
+  /** Formats a variable's value, or a part of it, for a message. */
+  quote(name: string, part: Value): string {
+    return quoteFrom(this.#inventory.resolve(this.host, name), part);
+  }
+
+  /** Returns a part of a variable's value that will be used on its own, and keeps it as confidential as the whole. */
+  part(name: string, part: string): string {
+    if (this.#inventory.resolve(this.host, name)?.isConfidential)
+      this.#inventory.confidential.set(part, { text: part, variable: name, isCredential: false });
+    return part;
+  }
+
   problem(code: ProblemCode, name: string, message: string): void {
     this.problems.push({ code, message, ...this.location(name), hosts: [this.host] });
   }
 
   #reportInvalid(name: string, value: Value, accepted: string, code: ProblemCode = 'bad-value'): void {
-    this.problem(code, name, `${name} of ${this.host} is ${show(value)}. Set it to ${accepted}.`);
+    const fault = this.#inventory.resolve(this.host, name)?.isConfidential
+      ? 'has an invalid value, which is not shown because it may be a secret'
+      : `is ${show(value)}`;
+    this.problem(code, name, `${name} of ${this.host} ${fault}. Set it to ${accepted}.`);
   }
 
   #unresolved({ name, why, code }: Resolved & { kind: 'unresolved' }): void {
@@ -130,4 +146,9 @@ export class VariableReader {
 export function hasControlCharacter(text: string): boolean {
   // Includes the Unicode separators, which some parsers treat as line breaks.
   return /[\p{Cc}\u2028\u2029]/u.test(text);
+}
+
+/** Formats a variable's value, or a part of it, for a message. */
+export function quoteFrom(variable: Variable | null, part: Value): string {
+  return variable?.isConfidential ? NOT_SHOWN : show(part);
 }

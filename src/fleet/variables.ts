@@ -1,4 +1,4 @@
-import type { Inventory, Variable } from '../inventory/inventory.js';
+import type { Variable } from '../inventory/inventory.js';
 import { show } from '../inventory/value.js';
 import { DEPRECATED_NAMES } from './deprecated.js';
 import type { Host, Source } from './fleet.js';
@@ -111,9 +111,9 @@ export function isKnownVariable(name: string): boolean {
 const SENSITIVE = new Set([...FLAG_VARIABLES, 'ansible_ssh_common_args', 'ansible_ssh_extra_args']);
 
 /** A variable's origin and display value. Free-form and decrypted values are never displayed. */
-export function sourceOf({ secrets }: Inventory, { name, written, source, file, line }: Variable): Source {
+export function sourceOf({ name, written, source, file, line, isConfidential }: Variable): Source {
   const value = typeof written === 'string' ? written : show(written);
-  const isSecret = SENSITIVE.has(name) || [...secrets].some((secret) => value.includes(secret));
+  const isSecret = SENSITIVE.has(name) || isConfidential;
   return { file, line, source, value, shown: isSecret ? null : value };
 }
 

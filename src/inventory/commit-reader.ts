@@ -2,7 +2,9 @@ import { Vault } from 'ansible-vault';
 import { isMap } from 'yaml';
 import { option } from '../options.js';
 import type { Problem } from '../problem.js';
+import { credentialIn } from './credentials.js';
 import { addVariables } from './inventory-files.js';
+import { ownWords } from './quoting.js';
 import { hasCiphertext, isSopsFile, lockValues, type SopsDecrypter } from './sops.js';
 import { withLineFeeds } from './text.js';
 import { Budget, InventoryParseError, type Value, type Variables } from './value.js';
@@ -42,6 +44,10 @@ export class CommitReader {
   readonly #password: string | null;
   readonly #sops: SopsDecrypter;
   readonly #layers = new Map<string, Layer>();
+  /** The files that were decrypted, by path. */
+  readonly #decrypted = new Map<string, 'vault' | 'sops'>();
+  /** The lines of the files that have errors, by path. */
+  readonly #lines = new Map<string, readonly string[]>();
   readonly #budget = new Budget();
   #bytes = 0;
 
@@ -73,7 +79,9 @@ export class CommitReader {
         );
       this.#bytes += bytes.length;
       if (this.#bytes > MAX_TOTAL_BYTES) {
-        const message = `the inventory and variables files exceed 4 MB in total. Select a smaller inventory with the ${option('inventory')}`;
+        const message = ownWords(
+          `the inventory and variables files exceed 4 MB in total. Select a smaller inventory with the ${option('inventory')}`,
+        );
         throw new InventoryParseError('too-big', message, null);
       }
       read(decodeText(bytes), this.#budget);
@@ -88,7 +96,10 @@ export class CommitReader {
     }
   }
 
-  problemIn(path: string, { code, line, message }: InventoryParseError): Problem {
+  problemIn(path: string, { code, line, wording }: InventoryParseError): Problem {
+    const message = wording.text(
+      (quotation) => this.#decrypted.has(path) || this.#mayBeCredential(quotation, path, line),
+    );
     const hint = code === 'bad-syntax' || code === 'bad-structure' ? noBreakSpaceHint(this.#files.get(path)) : '';
     return {
       code,
@@ -97,6 +108,16 @@ export class CommitReader {
       line,
       hosts: [],
     };
+  }
+
+  /** A damaged credential can fall apart into several words, and continue on the next line. */
+  #mayBeCredential(quotation: string, path: string, line: number | null): boolean {
+    if (credentialIn(quotation) !== '') return true;
+    const lines = this.#lines.get(path) ?? withLineFeeds(new TextDecoder().decode(this.#files.get(path))).split('\n');
+    this.#lines.set(path, lines);
+    const credential = credentialIn(lines.slice(Math.max((line ?? 0) - 2, 0), line ?? 0).join('\n'));
+    const words = quotation.match(/[\p{L}\p{N}]+/gu) ?? [''];
+    return credential !== '' && words.some((word) => credential.includes(word));
   }
 
   /** The variables of a file below `group_vars` or `host_vars`. */
@@ -111,14 +132,14 @@ export class CommitReader {
         this.locked.set(path, { file: path, text: written, why, names: null });
         return;
       }
-      const yaml = new Yaml(isLocked ? withLineFeeds(this.open(written)) : written, budget);
+      const yaml = new Yaml(isLocked ? this.decryptedFile(path, written) : written, budget);
       if (yaml.root === null) return;
       if (!isMap(yaml.root))
         throw new InventoryParseError('bad-structure', 'variables must be a mapping. Use `name: value` lines', 1);
       addVariables(variables, yaml, yaml.root, path);
-      if (isLocked) this.keepSecrets(variables);
       if (isSopsFile(variables)) this.#openSops(path, written, variables);
     });
+    this.keepSecrets(variables);
     const layer: Layer = { source: path, variables, problem };
     this.#layers.set(path, layer);
     return layer;
@@ -135,38 +156,55 @@ export class CommitReader {
       for (const [name, entry] of encrypted) variables.set(name, { ...entry, value: lockValues(entry.value, why) });
       return;
     }
+    this.#decrypted.set(file, 'sops');
     const yaml = new Yaml(result.text, this.#budget);
     const decrypted: Variables = new Map();
     if (isMap(yaml.root)) addVariables(decrypted, yaml, yaml.root, file);
     for (const [name, entry] of encrypted) {
       const value = decrypted.get(name)?.value ?? null;
       this.#keepSecret(value);
-      variables.set(name, { ...entry, value });
+      variables.set(name, { ...entry, value, isDecrypted: true });
     }
   }
 
   /** Decrypts a value and records it as a secret. Throws a InventoryParseError (`vault-locked`) without the right password. */
   decrypted(envelope: string): string {
-    const text = this.open(envelope);
+    const text = this.#open(envelope);
     this.secrets.add(text);
     return text;
   }
 
-  /** Decrypts without recording a secret. For a whole file, the caller records the parsed values instead. */
-  open(envelope: string): string {
+  /** Decrypts a whole file. The caller passes what it has parsed to `keepSecrets`, even after an error. */
+  decryptedFile(path: string, envelope: string): string {
+    this.#decrypted.set(path, 'vault');
+    return withLineFeeds(this.#open(envelope));
+  }
+
+  #open(envelope: string): string {
     if (this.#password === null) {
-      const message = `is encrypted with Ansible Vault. Set the ${option('vault-password')}, or store the value unencrypted`;
+      const message = ownWords(
+        `is encrypted with Ansible Vault. Set the ${option('vault-password')}, or store the value unencrypted`,
+      );
       throw new InventoryParseError('vault-locked', message, null);
     }
     try {
       return new Vault({ password: this.#password }).decryptSync(envelope, undefined) ?? '';
     } catch {
-      throw new InventoryParseError('vault-locked', `cannot be decrypted. Check the ${option('vault-password')}`, null);
+      throw new InventoryParseError(
+        'vault-locked',
+        ownWords(`cannot be decrypted. Check the ${option('vault-password')}`),
+        null,
+      );
     }
   }
 
+  /** Marks the variables that come from a wholly encrypted file, and records their values as secrets. */
   keepSecrets(variables: Variables): void {
-    for (const { value } of variables.values()) this.#keepSecret(value);
+    for (const [name, entry] of variables) {
+      if (this.#decrypted.get(entry.file ?? '') !== 'vault') continue;
+      variables.set(name, { ...entry, isDecrypted: true });
+      this.#keepSecret(entry.value);
+    }
   }
 
   #keepSecret(value: Value): void {
@@ -202,7 +240,7 @@ function decodeText(bytes: Uint8Array): string {
   for (const [pattern, message] of FORBIDDEN_PATTERNS) {
     const found = pattern.exec(text);
     if (found === null) continue;
-    throw new InventoryParseError('bad-syntax', message, text.slice(0, found.index).split('\n').length);
+    throw new InventoryParseError('bad-syntax', ownWords(message), text.slice(0, found.index).split('\n').length);
   }
   return text;
 }

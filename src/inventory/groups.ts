@@ -1,4 +1,5 @@
 import type { Problem, SourceLocation } from '../problem.js';
+import { ownWords } from './quoting.js';
 import { InventoryParseError, type Variables } from './value.js';
 
 export interface Group {
@@ -184,7 +185,7 @@ function checkLimit(limit: number, count: number, what: string, { line }: Source
   if (count < limit) return;
   throw new InventoryParseError(
     'too-big',
-    `the inventory has more than ${limit.toLocaleString('en')} ${what}. Split it into smaller inventories`,
+    ownWords(`the inventory has more than ${limit.toLocaleString('en')} ${what}. Split it into smaller inventories`),
     line,
   );
 }

@@ -1,3 +1,5 @@
+import { withoutAssignedValue } from './credentials.js';
+import { quoting } from './quoting.js';
 import { InventoryParseError, show } from './value.js';
 
 /** The hosts that one inventory entry expands to. */
@@ -21,10 +23,10 @@ export function expandHostPattern(pattern: string, line: number): ExpandedHosts 
   const names = expand(name, line);
   const invalid = names.find((each) => each.length > 253 || /[\p{Cc}\p{Cf}\s{}[\],/]|^-|^\.*$/u.test(each));
   if (invalid !== undefined) {
-    const message = `${show(invalid)} is not a valid host name. Write one name or address per line, without spaces, braces or slashes`;
+    const message = quoting`${show(invalid)} is not a valid host name. Write one name or address per line, without spaces, braces or slashes`;
     throw new InventoryParseError('bad-host-name', message, line);
   }
-  return { names, port };
+  return { names: names.map(withoutAssignedValue), port };
 }
 
 /** Splits `name:port` and `[address]:port`. An IPv6 address without brackets is left intact. */
@@ -47,7 +49,7 @@ function expand(name: string, line: number): readonly string[] {
   if (items === null) {
     throw new InventoryParseError(
       'bad-range',
-      `${written} is not a valid range. Use a form such as [1:9], [01:12] or [a:f]`,
+      quoting`${written} is not a valid range. Use a form such as [1:9], [01:12] or [a:f]`,
       line,
     );
   }
@@ -56,7 +58,7 @@ function expand(name: string, line: number): readonly string[] {
   if (items.length * rest.length > MAX_HOSTS) {
     throw new InventoryParseError(
       'too-big',
-      `${show(name)} expands to more than 10,000 hosts. Use a smaller range`,
+      quoting`${show(name)} expands to more than 10,000 hosts. Use a smaller range`,
       line,
     );
   }

@@ -1,8 +1,10 @@
 import { split } from 'shlex';
 import { isMap, isScalar, isSeq, type YAMLMap } from 'yaml';
 import type { Problem, SourceLocation } from '../problem.js';
+import { withoutAssignedValue } from './credentials.js';
 import type { Group, Groups } from './groups.js';
 import { expandHostPattern } from './host-names.js';
+import { ownWords, type Quoting, quoting } from './quoting.js';
 import { hasCiphertext } from './sops.js';
 import { type Budget, InventoryParseError, show, type Value, type Variables } from './value.js';
 import { type OnRepeat, type Pair, Yaml, type YamlNode } from './yaml.js';
@@ -45,7 +47,7 @@ export function addInventoryFile(file: InventoryFile): void {
   const hasYamlExtension = ['.yml', '.yaml', '.json'].includes(extension);
   const isYaml = hasYamlExtension ? !INI_START.test(first) : YAML_START.test(first);
   if (isYaml && !hasYamlExtension && extension !== '') {
-    const message = `Ansible does not read YAML from a file with the extension ${extension}. Rename it to end in .yml`;
+    const message = quoting`Ansible does not read YAML from a file with the extension ${ownWords(extension)}. Rename it to end in .yml`;
     throw new InventoryParseError('bad-syntax', message, null);
   }
   if (isYaml) new YamlInventory(file).read();
@@ -99,18 +101,18 @@ class YamlInventory {
   }
 
   #group({ key, line, node }: Pair): Group {
-    const group = this.#file.groups.add(key, this.#place(line));
+    const group = this.#file.groups.add(withoutAssignedValue(key), this.#place(line));
     if (isSeq(node) && this.#isExport) this.#hosts(group, node, line);
     else if (isMap(node)) {
       for (const section of this.#yaml.pairs(node)) this.#section(group, section);
     } else if (this.#yaml.value(node) !== null) {
-      const message = `the group ${key} ${isSeq(node) ? 'is a list, which Ansible ignores' : 'has a scalar value'}. Use a mapping with the key hosts, children or vars`;
+      const message = quoting`the group ${key} ${ownWords(isSeq(node) ? 'is a list, which Ansible ignores' : 'has a scalar value')}. Use a mapping with the key hosts, children or vars`;
       this.#skip(group, { key, line, node }, message);
     }
     return group;
   }
 
-  #skip(group: Group, { key, line, node }: Pair, message: string): void {
+  #skip(group: Group, { key, line, node }: Pair, message: Quoting): void {
     const entry = {
       group: group.name,
       names: [key, ...this.#yaml.namesIn(node)],
@@ -121,7 +123,7 @@ class YamlInventory {
 
   #section(group: Group, { key, line, node }: Pair): void {
     if ((key === 'hosts' || key === 'children') && isSeq(node) && !this.#isExport) {
-      const message = `the group ${group.name} has a list under ${key}, so Ansible rejects the file. Write each entry as \`name:\` without a dash`;
+      const message = quoting`the group ${group.name} has a list under ${ownWords(key)}, so Ansible rejects the file. Write each entry as \`name:\` without a dash`;
       this.#file.report(new InventoryParseError('bad-structure', message, line));
       if (node.items.some(isMap)) return;
     }
@@ -129,11 +131,11 @@ class YamlInventory {
     else if (key === 'hosts') this.#hosts(group, node, line);
     else if (key === 'children') {
       for (const child of this.#entries(group, node, line)) {
-        this.#file.groups.addChild(group, child.key, this.#place(child.line));
+        this.#file.groups.addChild(group, withoutAssignedValue(child.key), this.#place(child.line));
         this.#group(child);
       }
     } else {
-      const message = `the group ${group.name} has the key ${key}, which Ansible ignores. Correct its indentation, or use hosts, children or vars`;
+      const message = quoting`the group ${group.name} has the key ${key}, which Ansible ignores. Correct its indentation, or use hosts, children or vars`;
       this.#skip(group, { key, line, node }, message);
     }
   }
@@ -141,7 +143,7 @@ class YamlInventory {
   #hosts(group: Group, node: YamlNode, line: number): void {
     for (const host of this.#entries(group, node, line)) {
       if (host.node !== null && !isMap(host.node) && this.#yaml.value(host.node) !== null) {
-        const message = `${host.key} is listed as a host but has a value. If it is a variable, indent it below its host`;
+        const message = quoting`${host.key} is listed as a host but has a value. If it is a variable, indent it below its host`;
         throw new InventoryParseError('bad-structure', message, host.line);
       }
       const { names, port } = expandHostPattern(host.key, host.line);
@@ -236,10 +238,10 @@ class IniInventory {
         else if (groups.get(name) === undefined) named.set(name, line);
         group = groups.add(name, location);
       } else if (content.startsWith('[') && content.endsWith(']')) {
-        const message = `${show(content)} is not a valid section header. Use [group], [group:children] or [group:vars]`;
+        const message = quoting`${show(content)} is not a valid section header. Use [group], [group:children] or [group:vars]`;
         throw new InventoryParseError('bad-syntax', message, line);
       } else if (section === 'children' && group !== null) {
-        const child = content.replace(/\s*#.*$/, '');
+        const child = withoutAssignedValue(content.replace(/\s*#.*$/, ''));
         // A group from an earlier inventory file counts as declared.
         if (groups.get(child) === undefined) named.set(child, line);
         groups.addChild(group, child, location);
@@ -252,7 +254,7 @@ class IniInventory {
     const undeclared = [...named].find(([name]) => !declared.has(name) && name !== 'all' && name !== 'ungrouped');
     if (undeclared !== undefined) {
       const [name, line] = undeclared;
-      const message = `the group ${name} is referenced but never declared. Add [${name}] or correct the name`;
+      const message = quoting`the group ${name} is referenced but never declared. Add [${name}] or correct the name`;
       throw new InventoryParseError('undefined-group', message, line);
     }
   }
@@ -287,7 +289,7 @@ class IniInventory {
   #assignment(word: string, line: number): readonly [string, string] {
     const equals = word.indexOf('=');
     if (equals > 0) return [word.slice(0, equals).trim(), word.slice(equals + 1).trim()];
-    const message = `${show(word)} is not a variable assignment. Use name=value, and quote values that contain spaces`;
+    const message = quoting`${show(word)} is not a variable assignment. Use name=value, and quote values that contain spaces`;
     throw new InventoryParseError('bad-syntax', message, line);
   }
 }

@@ -1,13 +1,14 @@
 import { option } from '../options.js';
 import type { Problem, SourceLocation } from '../problem.js';
 import { type CommitReader, isEncrypted, type Layer, type LockedFile } from './commit-reader.js';
+import { hasCredential, isCredentialName } from './credentials.js';
 import { type Group, Groups } from './groups.js';
 import { addInventoryFile, type InventoryFile, type SkippedEntry } from './inventory-files.js';
 import { hasSopsName, joinPath, variablesFiles, variablesFolders } from './paths.js';
+import { ownWords, quoting } from './quoting.js';
 import { SopsValue } from './sops.js';
 import { isTemplate, Missing, resolveTemplate, type TemplateScope, Unresolved } from './templates.js';
-import { withLineFeeds } from './text.js';
-import { type Assignment, InventoryParseError, type Value, type Variables, Vaulted } from './value.js';
+import { type Assignment, InventoryParseError, textsIn, type Value, type Variables, Vaulted } from './value.js';
 
 /** One assignment of a host's variable, with its location. */
 export interface Variable extends SourceLocation {
@@ -16,6 +17,27 @@ export interface Variable extends SourceLocation {
   readonly written: Value;
   /** The origin for display: `host mini-1`, `group all` or the path of a variables file. */
   readonly source: string;
+  /**
+   * No message may quote the value: it was decrypted, or contains a credential. For a resolved variable, that includes
+   * everything that its templates use.
+   */
+  readonly isConfidential: boolean;
+}
+
+/** The text of a confidential variable that was resolved, and so may reach a report. */
+export interface ConfidentialValue {
+  readonly text: string;
+  readonly variable: string;
+  /** A template took it from a password or a token. It is no address, even if it has that form. */
+  readonly isCredential: boolean;
+}
+
+/** What went into a resolved value. */
+type Ingredient = 'confidential' | 'credential';
+
+interface Tracked {
+  readonly value: Value;
+  readonly ingredients: ReadonlySet<Ingredient>;
 }
 
 /** A variable after templating and decryption, or the reason why that failed. */
@@ -42,6 +64,10 @@ export class Inventory {
   readonly problems: readonly Problem[];
   /** The entries behind those problems about which Ansible only warns. */
   readonly skipped: SkippedEntry[] = [];
+  /** By text. It grows as variables are resolved. */
+  readonly confidential = new Map<string, ConfidentialValue>();
+  /** Of the value that is being resolved. */
+  #ingredients = new Set<Ingredient>();
   readonly #reader: CommitReader;
   readonly #folders: readonly string[];
   readonly #variablesFiles: ReadonlyMap<string, readonly string[]>;
@@ -49,7 +75,7 @@ export class Inventory {
   readonly #groupLayers = new Map<string, { readonly inline: readonly Layer[]; readonly files: readonly Layer[] }>();
   readonly #layers = new Map<string, readonly Layer[]>();
   /** Resolved values by host and name. `undefined` marks a resolution in progress. */
-  readonly #values = new Map<string, Value | undefined>();
+  readonly #values = new Map<string, Tracked | undefined>();
   readonly #repeated = new Map<Assignment, { readonly layer: Variables; readonly problem: Problem }>();
   #defined: ReadonlySet<string> | undefined;
   readonly #scope: TemplateScope = {
@@ -70,6 +96,7 @@ export class Inventory {
     this.#folders = variablesFolders(paths, tree, playbookDir);
     this.#variablesFiles = variablesFiles(reader.paths);
     this.problems = [...paths.flatMap((path) => this.#addFile(path)), ...this.groups.finish()];
+    this.#keepSecrets();
   }
 
   #addFile(path: string): readonly Problem[] {
@@ -81,15 +108,16 @@ export class Inventory {
       if (entry !== undefined) this.skipped.push({ ...entry, problem });
     };
     const fatal = this.#reader.read(path, (written, budget) => {
-      const text = isEncrypted(written) ? withLineFeeds(this.#reader.open(written)) : written;
+      const text = isEncrypted(written) ? this.#reader.decryptedFile(path, written) : written;
       addInventoryFile({ path, text, groups: this.groups, budget, report });
-      if (text !== written) this.#keepSecrets();
     });
     return fatal === null ? problems : [...problems, fatal];
   }
 
   #keepSecrets(): void {
-    const groupVariables = [this.groups.get('all'), ...this.groups.named].map((group) => group?.variables ?? new Map());
+    const groupVariables = [this.groups.get('all'), this.groups.get('ungrouped'), ...this.groups.named].map(
+      (group) => group?.variables ?? new Map(),
+    );
     for (const variables of [...groupVariables, ...this.groups.hosts.values()]) this.#reader.keepSecrets(variables);
   }
 
@@ -145,7 +173,9 @@ export class Inventory {
     for (const { source, variables } of this.#layersOf(host)) {
       const found = variables.get(name);
       if (found === undefined) continue;
-      values.push({ name, written: found.value, source, file: found.file, line: found.line });
+      const { value: written, file, line, isDecrypted = false } = found;
+      const isConfidential = isDecrypted || hasCredential(written);
+      values.push({ name, written, source, file, line, isConfidential });
       if (found.repetition !== undefined && !this.#repeated.has(found))
         this.#repeated.set(found, {
           layer: variables,
@@ -159,19 +189,31 @@ export class Inventory {
   resolve(host: string, name: string): Resolved | null {
     const variable = this.valuesOf(host, name)[0];
     if (variable === undefined) return null;
+    this.#ingredients = new Set(variable.isConfidential ? ['confidential'] : []);
     try {
-      return { ...variable, kind: 'known', value: this.#resolved(variable.written, host) };
+      const value = this.#resolved(variable.written, host);
+      const isConfidential = this.#ingredients.size > 0;
+      // The sudo password is in no report. If it were a common word, hiding that word would give it away.
+      if (isConfidential && !isCredentialName(name)) this.#keepConfidential(name, value);
+      return { ...variable, kind: 'known', value, isConfidential };
     } catch (error) {
       if (error instanceof InventoryParseError) {
         return { ...variable, kind: 'unresolved', why: error.message, code: error.code };
       }
       if (!(error instanceof Unresolved || error instanceof RangeError)) throw error;
-      const why = error instanceof Unresolved ? error.message : 'is nested too deeply';
+      const why =
+        error instanceof Unresolved ? error.wording.text(() => this.#ingredients.size > 0) : 'is nested too deeply';
       const [locked] = error instanceof Missing ? this.locked : [];
       const hint =
         locked === undefined ? '' : ` (it may be in ${locked}, which requires the ${option('vault-password')})`;
       return { ...variable, kind: 'unresolved', why: why + hint, code: 'unresolved-template' };
     }
+  }
+
+  #keepConfidential(variable: string, value: Value): void {
+    const isCredential = this.#ingredients.has('credential');
+    for (const text of textsIn(value))
+      if (isCredential || !this.confidential.has(text)) this.confidential.set(text, { text, variable, isCredential });
   }
 
   /** Resolves part of a host's variable, such as one entry of a mapping; undefined if that fails. */
@@ -225,22 +267,34 @@ export class Inventory {
     if (variable === undefined) return undefined;
     const key = `${host} ${name}`;
     const known = this.#values.get(key);
-    if (known !== undefined) return known;
-    if (this.#values.has(key)) throw new Unresolved(`uses ${name}, which refers to itself`);
+    if (known !== undefined) {
+      for (const each of known.ingredients) this.#ingredients.add(each);
+      return known.value;
+    }
+    if (this.#values.has(key)) throw new Unresolved(quoting`uses ${name}, which refers to itself`);
     this.#values.set(key, undefined);
+    const outer = this.#ingredients;
+    this.#ingredients = new Set(
+      isCredentialName(name) ? ['credential'] : variable.isConfidential ? ['confidential'] : [],
+    );
     try {
       const value = this.#resolved(variable.written, host);
-      this.#values.set(key, value);
+      this.#values.set(key, { value, ingredients: this.#ingredients });
       return value;
     } catch (error) {
       this.#values.delete(key);
       throw error;
+    } finally {
+      this.#ingredients = new Set([...outer, ...this.#ingredients]);
     }
   }
 
   #resolved(value: Value, host: string): Value {
-    if (value instanceof SopsValue) throw new InventoryParseError('vault-locked', value.why, null);
-    if (value instanceof Vaulted) return this.#reader.decrypted(value.envelope);
+    if (value instanceof SopsValue) throw new InventoryParseError('vault-locked', ownWords(value.why), null);
+    if (value instanceof Vaulted) {
+      this.#ingredients.add('confidential');
+      return this.#reader.decrypted(value.envelope);
+    }
     if (Array.isArray(value)) return value.map((item) => this.#resolved(item, host));
     return typeof value === 'string' && isTemplate(value) ? resolveTemplate(value, host, this.#scope) : value;
   }

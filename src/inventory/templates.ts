@@ -1,4 +1,5 @@
 import { CONVERSIONS } from './filters.js';
+import { InputError, type Quoting, quoting } from './quoting.js';
 import { isValueMap, show, type Value, Vaulted } from './value.js';
 
 /** The data available to a template, which is limited to the inventory. */
@@ -15,7 +16,7 @@ export interface TemplateScope {
 }
 
 /** A template cannot be resolved. The message completes "a template that ...". */
-export class Unresolved extends Error {}
+export class Unresolved<T extends string = string> extends InputError<T> {}
 
 export function isTemplate(text: string): boolean {
   return /\{[{%#]/.test(text);
@@ -53,8 +54,8 @@ function stringify(value: Value): string {
 
 /** An undefined value. The `default` filter replaces it, and any other use throws it. */
 export class Missing extends Unresolved {
-  constructor(what: string) {
-    super(`uses ${what}, which is not set`);
+  constructor(what: string | Quoting) {
+    super(quoting`uses ${what}, which is not set`);
   }
 }
 
@@ -97,7 +98,9 @@ class Expression {
   }
 
   #unsupported(): Unresolved {
-    return new Unresolved(`uses ${show(this.#text.slice(this.#position).trim())}, which only Ansible can evaluate`);
+    return new Unresolved(
+      quoting`uses ${show(this.#text.slice(this.#position).trim())}, which only Ansible can evaluate`,
+    );
   }
 
   /** Consumes the next token if it is this symbol. */
@@ -160,7 +163,8 @@ class Expression {
       if (convert !== undefined) {
         const [fallback] = this.#arguments(name === 'int' ? ['default'] : []);
         const value = defined(result);
-        if (typeof value === 'object' && value !== null) throw new Unresolved(`applies ${name} to a list or a mapping`);
+        if (typeof value === 'object' && value !== null)
+          throw new Unresolved(quoting`applies ${String(name)} to a list or a mapping`);
         result = convert(value, fallback === undefined ? undefined : defined(fallback));
         this.#scope.converted?.(value, result);
         continue;
@@ -235,17 +239,17 @@ class Expression {
 
   #name(name: string): Result {
     const scope = this.#scope;
-    if (name === 'groups') return new Lookup((group) => scope.group(group) ?? new Missing(`the group ${group}`));
+    if (name === 'groups') return new Lookup((group) => scope.group(group) ?? new Missing(quoting`the group ${group}`));
     if (name === 'hostvars') {
       return new Lookup((host) =>
-        scope.hasHost(host) ? new Lookup((key) => this.#variable(host, key)) : new Missing(`the host ${host}`),
+        scope.hasHost(host) ? new Lookup((key) => this.#variable(host, key)) : new Missing(quoting`the host ${host}`),
       );
     }
     if (name === 'inventory_hostname') return this.#host;
     if (name === 'inventory_hostname_short') return this.#host.replace(/\..*/, '');
     const result = this.#variable(this.#host, name);
     if (result instanceof Missing && RUNTIME.test(name)) {
-      throw new Unresolved(`uses ${name}, which has a value only while Ansible runs`);
+      throw new Unresolved(quoting`uses ${name}, which has a value only while Ansible runs`);
     }
     return result;
   }
@@ -264,9 +268,10 @@ class Expression {
   #itemOf(of: Result, key: Value): Result {
     if (of instanceof Missing) return of;
     if (of instanceof Lookup) return of.item(String(key));
-    if (Array.isArray(of) && typeof key === 'number') return of.at(key) ?? new Missing(`list item ${key}`);
+    if (Array.isArray(of) && typeof key === 'number')
+      return of.at(key) ?? new Missing(quoting`list item ${String(key)}`);
     if (isValueMap(of) && Object.hasOwn(of, String(key))) return of[String(key)] as Value;
-    return new Missing(`the item ${show(key)}`);
+    return new Missing(quoting`the item ${show(key)}`);
   }
 }
 

@@ -1,5 +1,6 @@
 import { option } from '../options.js';
 import type { ProblemCode, SourceLocation } from '../problem.js';
+import { InputError, ownWords, quoting, type Wording } from './quoting.js';
 
 /** An inventory value: any JSON value, or a string encrypted with Ansible Vault. */
 export type Value = null | boolean | number | string | Vaulted | readonly Value[] | ValueMap;
@@ -26,10 +27,19 @@ export function isValueMap(value: Value): value is ValueMap {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Vaulted);
 }
 
-/** Formats a value for a message. The length limit is above that of any valid name or address. */
+/** The strings and numbers in a value, at any depth, as trimmed text. */
+export function textsIn(value: Value): readonly string[] {
+  if (typeof value === 'string' || typeof value === 'number') return [String(value).trim()];
+  return Array.isArray(value) || isValueMap(value) ? Object.values(value).flatMap(textsIn) : [];
+}
+
+/** Above the length of any valid name or address. */
+export const MAX_SHOWN_LENGTH = 300;
+
+/** Formats a value for a message. */
 export function show(value: Value): string {
   const text = JSON.stringify(value);
-  return text.length > 300 ? `${text.slice(0, 300)}…` : text;
+  return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text;
 }
 
 /** A variable's value and the line that sets it. */
@@ -37,18 +47,20 @@ export interface Assignment extends SourceLocation {
   readonly value: Value;
   /** The variable, or a key in its value, appears twice. As in Ansible, `value` has the last one. */
   readonly repetition?: InventoryParseError;
+  /** The value comes from a wholly encrypted file, or from SOPS. */
+  readonly isDecrypted?: boolean;
 }
 
 /** The variables from one source, by name. */
 export type Variables = Map<string, Assignment>;
 
 /** A fatal error in one file. `CommitReader` adds the path and converts it to a problem. */
-export class InventoryParseError extends Error {
+export class InventoryParseError<T extends string = string> extends InputError<T> {
   readonly code: ProblemCode;
   /** 1-based; null if no single line applies. */
   readonly line: number | null;
 
-  constructor(code: ProblemCode, message: string, line: number | null) {
+  constructor(code: ProblemCode, message: Wording<T>, line: number | null) {
     super(message);
     this.code = code;
     this.line = line;
@@ -68,7 +80,7 @@ export class Budget {
     if (this.#remaining >= 0) return;
     throw new InventoryParseError(
       'too-big',
-      `the inventory and variables files exceed 600,000 tokens after expanding aliases and ranges. Select a smaller inventory with the ${option('inventory')}`,
+      quoting`the inventory and variables files exceed 600,000 tokens after expanding aliases and ranges. Select a smaller inventory with the ${ownWords(option('inventory'))}`,
       line,
     );
   }

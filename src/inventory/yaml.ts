@@ -14,7 +14,9 @@ import {
   visit,
   type YAMLMap,
 } from 'yaml';
+import { quoting } from './quoting.js';
 import { Budget, InventoryParseError, show, type Value, type ValueMap, Vaulted } from './value.js';
+import { describeYamlError } from './yaml-errors.js';
 
 /** A YAML node with aliases resolved; null if it is empty. */
 export type YamlNode = Exclude<Node, Alias> | null;
@@ -49,15 +51,6 @@ const YES_AND_NO: ScalarTag = {
 const VAULT: ScalarTag = { tag: '!vault', resolve: (text) => new Vaulted(text) };
 const UNSAFE: ScalarTag = { tag: '!unsafe', resolve: (text) => text };
 
-/** Replacements for parser messages that do not suggest a fix. */
-const ADVICE: Readonly<Record<string, string>> = {
-  BLOCK_AS_IMPLICIT_KEY: "a second ':' is not allowed here. Put a value that contains ': ' in quotes",
-  MISSING_CHAR: "a ':', a comma, a closing bracket or a closing quote is missing",
-  MULTILINE_IMPLICIT_KEY: "this line has no ':' where a key is expected. Use `key: value` or `name:`",
-  NON_STRING_KEY: 'a key must be a string. A template needs quotes, as in "{{ name }}"',
-  TAB_AS_INDENT: 'YAML does not allow tabs for indentation. Indent with spaces',
-};
-
 /** A parsed YAML or JSON document. Methods throw a InventoryParseError for invalid content. */
 export class Yaml {
   /** Null for an empty document, such as `---` alone. */
@@ -83,10 +76,10 @@ export class Yaml {
       // The range of an indentation error starts at the end of the previous line.
       const [begin, end] = error.pos;
       const { line } = this.#lines.linePos(error.code === 'BAD_INDENT' ? end : begin);
-      throw new InventoryParseError('bad-syntax', ADVICE[error.code] ?? error.message, line);
+      throw new InventoryParseError('bad-syntax', describeYamlError(error), line);
     }
     if (second !== undefined) {
-      const message = "the file contains more than one YAML document. Remove this '---'";
+      const message = describeYamlError({ code: 'MULTIPLE_DOCS' });
       throw new InventoryParseError('bad-syntax', message, this.#lines.linePos(second.range[0]).line);
     }
     if (text.includes('*')) this.#resolveAliases(document);
@@ -132,7 +125,7 @@ export class Yaml {
       const node = this.#follow(item.value as Node | null);
       const first = own.get(key);
       if (first !== undefined) {
-        const message = `the key ${show(key)} is already defined on line ${first.line}. Remove one definition or merge the two`;
+        const message = quoting`the key ${show(key)} is already defined on line ${first.line}. Remove one definition or merge the two`;
         onRepeat(new InventoryParseError('duplicate-key', message, line), first, { key, line, node });
       }
       if (key !== '<<') own.set(key, { key, line, node });

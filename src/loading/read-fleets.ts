@@ -1,3 +1,4 @@
+import { Confidential } from '../fleet/confidential.js';
 import { withoutDoubtedHosts } from '../fleet/diff/adoption.js';
 import { checkEdit } from '../fleet/diff/check-edit.js';
 import { withContinuityProblems, withOrphanedVarsWarnings, withVaultProblems } from '../fleet/diff/continuity.js';
@@ -37,6 +38,8 @@ export interface Fleets {
   readonly uncommitted: () => Promise<readonly string[]>;
   /** The head's inventory, for the explain command. Null if there is none. */
   readonly inventory: Inventory | null;
+  /** The values that no output may contain, from every commit that has been read. */
+  readonly confidential: Confidential;
   /** Reads and caches the fleet at another commit, such as the last applied one. The repository must be open. */
   readonly at: (commit: string) => Promise<Base>;
 }
@@ -62,6 +65,7 @@ export async function readFleets(
           files: await repository.files(await repository.resolve(head ?? fleetHead(settings), headInput)),
           ignoredInventory: null,
         };
+  const confidential = new Confidential();
   const read = async (
     files: CommitFiles,
     preferredPath: string | null,
@@ -70,6 +74,7 @@ export async function readFleets(
   ): Promise<FleetAtCommit> => {
     const fleet = await readFleet(files, { ...inputs, sops }, preferredPath, isEdited);
     for (const secret of fleet.inventory?.secrets ?? []) if (secret.length >= SHORTEST_SECRET) mask(secret);
+    confidential.add(fleet);
     return { ...fleet, files };
   };
   const commits = new Map<string, Promise<FleetAtCommit>>();
@@ -123,6 +128,7 @@ export async function readFleets(
     head: checkedAgainst(atBase, atHead, settings),
     headSince: async (commit) => checkedAgainst(await readCommit(commit), atHead, settings),
     inventory: atHead.inventory,
+    confidential,
     base: before,
     at,
     sameInventory: atBase !== null && changed.length === 0,

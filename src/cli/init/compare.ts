@@ -1,4 +1,5 @@
 import { withClients } from '../../commands/clients.js';
+import { withConfidentialOutput } from '../../commands/confidential-output.js';
 import type { CommandContext } from '../../commands/context.js';
 import { status } from '../../commands/status.js';
 import { UserError } from '../../errors.js';
@@ -14,7 +15,7 @@ import { print, show } from './display.js';
  * @throws UserError unless every host is healthy in its declared role.
  */
 export async function compareWithCluster(context: CommandContext): Promise<void> {
-  const report = await status(context);
+  const report = await withConfidentialOutput(context, status);
   print(statusToTerminal(documentOf(report), terminalOptions()));
   if (report.status?.healthy !== true) {
     throw new UserError(
@@ -40,5 +41,5 @@ export async function compareWithCluster(context: CommandContext): Promise<void>
     }
   }
   if (context.io.signal.aborted) throw new UserError('Cancelled. Nothing was written.');
-  show([{ kind: 'text', lines }]);
+  show([{ kind: 'text', lines: context.fleets.confidential.hide(lines) }]);
 }

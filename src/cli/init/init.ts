@@ -5,6 +5,7 @@ import type { FrontEnd } from '../../commands/invoke.js';
 import type { Io } from '../../commands/io.js';
 import { withRepository } from '../../commands/run.js';
 import { UserError } from '../../errors.js';
+import { Confidential } from '../../fleet/confidential.js';
 import { locate } from '../../git/location.js';
 import type { Repository } from '../../git/repository.js';
 import { localRun } from '../../github/events.js';
@@ -80,7 +81,7 @@ async function setUp(session: Session): Promise<void> {
   const project = withoutHosts(found, leftOut);
   const io = withInventoryConfig(session.io, join(checkout.root, project.source.path), settings.sshUser);
   const names = options.workflow === 'false' ? null : chooseNames(project, Boolean(options.overwrite));
-  show(discoveryBlocks(project));
+  show(new Confidential().add(project).hide(discoveryBlocks(project)));
   if (names !== null && names !== DEFAULT_NAMES && checkout.read(names.path) === null)
     say(`${DEFAULT_NAMES.path} serves another inventory, so this one gets its own workflow, key and secrets.`);
   const variables = await planVariables(project, leftOut);

@@ -41,9 +41,7 @@ const NO_MESH: Mesh = { isHeadscale: false, loginServer: null, domain: null };
 export function readMesh({ inventory, fleet }: Project): Mesh {
   const textOf = (short: string): string | null => {
     const found = inventory.resolve(fleet.clusters[0]?.servers[0] ?? '', PREFIX + short);
-    return found?.kind === 'known' && typeof found.value === 'string' && !inventory.secrets.has(found.value)
-      ? found.value
-      : null;
+    return found?.kind === 'known' && typeof found.value === 'string' && !found.isConfidential ? found.value : null;
   };
   return {
     isHeadscale: textOf('mesh')?.startsWith('headscale') === true,

@@ -1,4 +1,5 @@
 import { UserError } from '../../errors.js';
+import { Confidential } from '../../fleet/confidential.js';
 import type { Fleet } from '../../fleet/fleet.js';
 import { type FindInputs, readFleet } from '../../fleet/read-fleet.js';
 import type { Inventory } from '../../inventory/inventory.js';
@@ -45,7 +46,9 @@ export async function readProject(checkout: Checkout, visible: CommitFiles, inpu
       `A workflow cannot name the inventory ${fleet.inventory}. Rename it, so that it starts with neither $ nor ~.`,
     );
   if (errors.size > 0 || inventory === null || named === null)
-    throw new UserError([...errors, 'Nothing was written.'].join('\n'));
+    throw new UserError(
+      new Confidential().add({ fleet, inventory }).hide([...errors, 'Nothing was written.'].join('\n')),
+    );
   const { configured } = searchRounds(files.entries, await files.read(configPaths(files.entries)));
   const merged = configured.find(
     ({ path, files: own }) => inputs.inventory === null && path === named.path && own.length > named.files.length,

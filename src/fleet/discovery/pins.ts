@@ -1,8 +1,10 @@
-import type { Inventory } from '../../inventory/inventory.js';
-import { isValueMap, show, type Value } from '../../inventory/value.js';
+import type { Inventory, Variable } from '../../inventory/inventory.js';
+import { NOT_SHOWN } from '../../inventory/quoting.js';
+import { isValueMap, type Value } from '../../inventory/value.js';
 import { parseValue } from '../../inventory/yaml.js';
 import type { Problem, ProblemCode, SourceLocation } from '../../problem.js';
 import type { Pin } from '../fleet.js';
+import { quoteFrom } from '../variable-reader.js';
 import { PINS } from '../variables.js';
 
 export interface NamedPin {
@@ -52,9 +54,10 @@ export function readPins(inventory: Inventory): Pins | null {
     if (!isValueMap(value) || Object.keys(value).length === 0) return invalid(`must be a mapping such as ${EXAMPLE}`);
     for (const [name, entry] of Object.entries(value)) {
       if (!/^[\p{L}\p{N}_][\p{L}\p{N}_. -]*$/u.test(name))
-        return invalid(`has the cluster name ${show(name)}. Use letters, digits, "_", "-" and "."`);
-      const parsed = parsePin(entry);
-      if ('fault' in parsed) return invalid(`has an invalid entry ${name}: ${parsed.fault}`);
+        return invalid(`has the cluster name ${quoteFrom(variable, name)}. Use letters, digits, "_", "-" and "."`);
+      const parsed = parsePin(entry, variable);
+      if ('fault' in parsed)
+        return invalid(`has an invalid entry ${variable.isConfidential ? NOT_SHOWN : name}: ${parsed.fault}`);
       const other = pins.get(name) ?? { name, pin: parsed, location };
       if (JSON.stringify(other.pin) !== JSON.stringify(parsed))
         return invalid(
@@ -69,7 +72,7 @@ export function readPins(inventory: Inventory): Pins | null {
 
 const EXAMPLE = '{"k3s_cluster": {"servers": ["server"], "agents": ["agent"]}}';
 
-function parsePin(entry: Value): Pin | { readonly fault: string } {
+function parsePin(entry: Value, variable: Variable): Pin | { readonly fault: string } {
   if (!isValueMap(entry)) return { fault: `each key must be a cluster's name, as in ${EXAMPLE}` };
   const { roles, ...lists } = entry;
   const keys = KEYS.get(roles);
@@ -77,7 +80,7 @@ function parsePin(entry: Value): Pin | { readonly fault: string } {
     return { fault: 'roles must be order, k3s_control_node or k3s_role. Omit it to use servers and agents' };
   const unknown = Object.keys(lists).find((key) => !keys.allowed.includes(key));
   if (unknown !== undefined)
-    return { fault: `the key ${show(unknown)} does not apply. Use ${keys.allowed.join(', ')}` };
+    return { fault: `the key ${quoteFrom(variable, unknown)} does not apply. Use ${keys.allowed.join(', ')}` };
   const pin: Record<string, Value> = roles === undefined ? {} : { roles };
   for (const key of keys.allowed) {
     const names = [lists[key] ?? []].flat();

@@ -1,9 +1,8 @@
 import type { Inventory, Variable } from '../../inventory/inventory.js';
-import { show } from '../../inventory/value.js';
 import { option, optionNoun, optionValue } from '../../options.js';
 import type { Problem } from '../../problem.js';
 import type { Pin, Role } from '../fleet.js';
-import { VariableReader } from '../variable-reader.js';
+import { quoteFrom, VariableReader } from '../variable-reader.js';
 import { isGlobal } from '../variables.js';
 import {
   DEFAULT_CLUSTER_NAME,
@@ -149,7 +148,7 @@ export function roleConflict(inventory: Inventory, { name, role, by }: Member, f
       ? contradictingFlag(inventory, name, role)
       : (inventory.valuesOf(name, 'k3s_role')[0] ?? inventory.valuesOf(name, 'k3s_node_type')[0]);
   if (variable === undefined) return [];
-  const message = `${name} is in ${by}, but its ${variable.name} is ${show(variable.written)}. ${fix}`;
+  const message = `${name} is in ${by}, but its ${variable.name} is ${quoteFrom(variable, variable.written)}. ${fix}`;
   return [{ code: 'unclear-roles', message, file: variable.file, line: variable.line, hosts: [name] }];
 }
 

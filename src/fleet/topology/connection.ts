@@ -97,8 +97,9 @@ function readArguments(reader: VariableReader): SshArguments {
     const text = reader.text(name);
     if (text === undefined) continue;
     try {
-      for (const [keyword, value] of parseOptions(split(text)))
-        applyOption(parsed, keyword, value, (reason) => refuse(reader, name, reason));
+      for (const [keyword, value] of parseOptions(split(text))) applyOption(parsed, keyword, value, reader, name);
+      for (const { value } of parsed.options)
+        for (const user of value.match(/[^,/@]+(?=@)/g) ?? []) reader.part(name, user);
     } catch {
       refuse(reader, name, 'has an unclosed quote. Add the closing quote');
     }
@@ -128,7 +129,14 @@ function parseOptions(words: readonly string[]): readonly (readonly [string, str
   return pairs;
 }
 
-function applyOption(parsed: SshArguments, keyword: string, value: string, reject: (reason: string) => void): void {
+function applyOption(
+  parsed: SshArguments,
+  keyword: string,
+  value: string,
+  reader: VariableReader,
+  variable: string,
+): void {
+  const reject = (reason: string): void => refuse(reader, variable, reason);
   if (value.toLowerCase() === 'none') return;
   const jump = /^ProxyCommand$/i.test(keyword) ? proxyCommandAsJump(value) : null;
   const known = Object.entries(OPTIONS).find(([name]) => name.toLowerCase() === keyword.toLowerCase());
@@ -138,11 +146,11 @@ function applyOption(parsed: SshArguments, keyword: string, value: string, rejec
       `contains ${keyword}, which is not allowed because it could run a local command. Remove it, or use ProxyJump to connect through another host`,
     );
   } else if (/^Port$/i.test(keyword) && /^\d{1,5}$/.test(value)) parsed.port = Number(value);
-  else if (/^User$/i.test(keyword) && isUserName(value)) parsed.user = value;
+  else if (/^User$/i.test(keyword) && isUserName(value)) parsed.user = reader.part(variable, value);
   else if (known !== undefined) {
     const [name, accepts] = known;
     if (accepts(value)) parsed.options.push({ keyword: name as SshOption['keyword'], value });
-    else reject(`sets ${keyword} to the invalid value ${JSON.stringify(value)}. Correct or remove the option`);
+    else reject(`sets ${keyword} to the invalid value ${reader.quote(variable, value)}. Correct or remove the option`);
   }
 }
 

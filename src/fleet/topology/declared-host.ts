@@ -1,5 +1,4 @@
 import type { Inventory, Variable } from '../../inventory/inventory.js';
-import { show } from '../../inventory/value.js';
 import { COMPOSE_FILES, isOverride } from '../collection-override.js';
 import { readRenamed } from '../deprecated.js';
 import type { Member } from '../discovery/discovered-cluster.js';
@@ -211,7 +210,7 @@ function readAddress(reader: VariableReader, nodeName: string | null, role: Role
         : tailnetName !== null
           ? prefixed('tailnet_domain')
           : 'ansible_host';
-    const message = `The node address of ${reader.host} is ${show(address)}, which is not valid in a join URL. Set ${prefixed('node_address')} to a hostname or an IP address.`;
+    const message = `The node address of ${reader.host} is ${reader.quote(variable, address)}, which is not valid in a join URL. Set ${prefixed('node_address')} to a hostname or an IP address.`;
     // An invalid node name is reported separately.
     if (reader.isSet(variable)) reader.problem('bad-value', variable, message);
   }
@@ -268,7 +267,7 @@ function sourcesOf(inventory: Inventory, { name, location, role, by }: Member): 
   for (const variable of inventory.namesOf(name)) {
     const [winner] = isKnownVariable(variable) ? inventory.valuesOf(name, variable) : [];
     if (winner === undefined) continue;
-    sources.set(variable, sourceOf(inventory, winner));
+    sources.set(variable, sourceOf(winner));
   }
   if (role !== null && by !== null) sources.set(ROLE_SOURCE, { ...location, value: by, shown: by, source: `${role}s` });
   return sources;

@@ -1,0 +1,40 @@
+// Passwords and tokens in files that are not encrypted. They have no format, so the name before them identifies them.
+
+import type { Value } from './value.js';
+
+const NAME_ENDING = '(?:token|pass(?:word|wd|phrase)?|secret|(?:auth|api|secret|access|join)[_-]?key)';
+const NAME = new RegExp(`(?<!by|com)${NAME_ENDING}$`, 'i');
+/** What precedes a credential: its name and a separator, a flag, the prefix of a k3s token, or the user in a URL. */
+const LEAD = new RegExp(`${NAME_ENDING}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@]{1,64}:(?=[^\\s/@]{1,256}@)`, 'i');
+const ASSIGNED = new RegExp(`(=|${NAME_ENDING}["']?[:\\s]).+`, 'is');
+
+export function isCredentialName(variable: string): boolean {
+  return NAME.test(variable);
+}
+
+/**
+ * The part of a text that may be a credential; empty if there is none. A lost quote or line break leaves the end of a
+ * credential unknown, so this is everything from its start.
+ */
+export function credentialIn(text: string): string {
+  const lead = LEAD.exec(text);
+  return lead === null ? '' : text.slice(lead.index + lead[0].length).trim();
+}
+
+/** Whether a value has swallowed a credential, as after a lost line break or a wrong indentation. */
+export function hasCredential(value: Value): boolean {
+  // A template such as `{{ vault_token | trim }}` only names a credential.
+  if (typeof value === 'string') return credentialIn(value.replace(/\{\{[\w\s.|()]*\}\}/g, '')) !== '';
+  if (typeof value !== 'object' || value === null) return false;
+  return Object.entries(value).some(
+    ([key, item]) => isCredentialName(key) || hasCredential(key) || hasCredential(item),
+  );
+}
+
+/**
+ * Ansible reads `token=abc` as a host or a group if the line is in the wrong section, and reports then list that name.
+ * No real name has this form, so the value can be dropped.
+ */
+export function withoutAssignedValue(name: string): string {
+  return name.replace(ASSIGNED, '$1…');
+}

@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { describe, expect, test, vi } from 'vitest';
 import { kubectlOn } from '../../src/cluster/kubectl.js';
 import { messageOf } from '../../src/errors.js';
@@ -99,4 +100,19 @@ test("a container's token is masked in its log", async () => {
 
 test.each(['cat: /srv/token: No such file or directory', 'sudo: a password is required'])('%j is kept', (text) => {
   expect(redactSecrets(text)).toBe(text);
+});
+
+test.each([
+  ['-', ''],
+  ['--key', ''],
+  ['K10', ''],
+  ['read load ', ''],
+  ['unexpected character ', ''],
+  ['level=warning msg="The ', ''],
+  ['failed to read ', '\ninvalid template'],
+])('a line that repeats %j for megabytes does not hang', (start, end) => {
+  const text = ''.padEnd(2 ** 22, start) + end;
+  // Vitest's own timeout cannot interrupt a regular expression.
+  const redacted = runInNewContext('redactSecrets(text)', { redactSecrets, text }, { timeout: 20_000 });
+  expect(end === '' ? redacted === text : redacted.startsWith('.env has a syntax error')).toBe(true);
 });

@@ -13,6 +13,8 @@ export function ask(prompt: string, options: { isSecret?: boolean; signal?: Abor
       answer = line;
       lines.close();
     });
+    // Reading from a terminal that was closed can fail, and the run must still clean up.
+    lines.on('error', () => lines.close());
     lines.once('close', () => {
       process.stderr.write('\n');
       resolve(answer);

@@ -13,6 +13,7 @@ import type { Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { deprecationNotices } from '../settings/deprecated-inputs.js';
 import { readSettings, secretsOf } from '../settings/settings.js';
+import { INTERRUPTS } from './interrupts.js';
 import type { Operator } from './io.js';
 import { Progress, type ProgressView, stepLog } from './progress.js';
 import { run } from './run.js';
@@ -96,7 +97,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
 
 function handleInterrupts(logger: Logger): AbortSignal {
   const cancel = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+  for (const signal of INTERRUPTS) {
     process.on(signal, () => {
       logger.warning(`Received ${signal}. No further steps will start.`);
       cancel.abort();

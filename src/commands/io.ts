@@ -18,7 +18,7 @@ export interface Operator {
 export interface Io extends Operator {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly logger: Logger;
-  /** Aborted by SIGINT and SIGTERM. */
+  /** Aborted by SIGINT, SIGTERM and SIGHUP. */
   readonly signal: AbortSignal;
   /** The directory for temporary files. */
   readonly temp: string;

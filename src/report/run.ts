@@ -15,7 +15,7 @@ export interface RunReport {
   readonly waitsFor: string | null;
   /** The first failure is reported as the cause. */
   readonly failures: readonly Failure[];
-  /** The run was cancelled (SIGINT, SIGTERM). */
+  /** The run was cancelled by a signal. */
   readonly cancelled: boolean;
   /** The head is the working tree, including uncommitted edits. */
   readonly isWorkTree: boolean;

@@ -8,6 +8,7 @@ import * as progressModule from '../../src/cli/live-progress.js';
 import { runCli } from '../../src/cli/main.js';
 import * as promptModule from '../../src/cli/prompt.js';
 import * as clusterModule from '../../src/cluster/cluster.js';
+import { INTERRUPTS } from '../../src/commands/interrupts.js';
 import * as loggerModule from '../../src/github/logger.js';
 import * as hostsModule from '../../src/hosts/hosts.js';
 import { loginFailure } from '../../src/hosts/ssh/failures.js';
@@ -118,7 +119,7 @@ export class Session {
   /** Makes this process look like the operator's. Returns the function that undoes that. */
   #enter(): () => void {
     const [directory, env, isTerminal] = [process.cwd(), process.env, process.stdin.isTTY];
-    const listeners = (['SIGINT', 'SIGTERM'] as const).map((name) => [name, process.listeners(name)] as const);
+    const listeners = INTERRUPTS.map((name) => [name, process.listeners(name)] as const);
     process.chdir(this.#clone);
     process.env = { ...this.#env };
     process.stdin.isTTY = true;

@@ -1,6 +1,7 @@
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { createContext } from '../../commands/context.js';
+import { INTERRUPTS } from '../../commands/interrupts.js';
 import type { FrontEnd } from '../../commands/invoke.js';
 import type { Io } from '../../commands/io.js';
 import { withRepository } from '../../commands/run.js';
@@ -141,13 +142,13 @@ async function observe(
   const repository = pinned === null ? session.repository : withWorkTree(session.repository, pinned);
   const cancel = new AbortController();
   const abort = (): void => cancel.abort();
-  process.on('SIGINT', abort).on('SIGTERM', abort);
+  for (const signal of INTERRUPTS) process.on(signal, abort);
   try {
     await compareWithCluster(
       await createContext(settings, localRun(settings), { ...io, signal: cancel.signal }, repository),
     );
   } finally {
-    process.off('SIGINT', abort).off('SIGTERM', abort);
+    for (const signal of INTERRUPTS) process.off(signal, abort);
   }
 }
 

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { buffer } from 'node:stream/consumers';
-import { HttpClient } from '@actions/http-client';
-import { messageOf } from '../errors.js';
+import { isLoopback } from '../fleet/join-url.js';
+import { withoutBrackets } from '../fleet/topology/connection.js';
 import { type Known, known, unknown } from '../state/observation.js';
+import { download } from './download.js';
 
 const GITHUB_RELEASES = 'https://github.com/k3s-io/k3s/releases/download';
 
@@ -26,46 +26,31 @@ export interface Checksums {
 
 /** The files of k3s releases. Each is downloaded at most once, to where fleet-role runs. Failures are returned. */
 export interface Releases {
+  /** The base URL, if the files cross a network without TLS. */
+  readonly insecureMirror: string | undefined;
   checksums(version: string, architecture: Architecture): Promise<Known<Checksums>>;
   /** The binary, if it matches its checksum. */
   binary(version: string, architecture: Architecture): Promise<Known<Buffer>>;
 }
 
-const IDLE_MILLISECONDS = 60_000;
+const MAX_CHECKSUMS_BYTES = 2 ** 20;
+const MAX_BINARY_BYTES = 256 * 2 ** 20;
 
-/** A file is at `BASE/VERSION/FILE`. The client follows redirects and uses `https_proxy`. */
+/** A file is at `BASE/VERSION/FILE`. */
 export function openReleases(base = GITHUB_RELEASES, signal?: AbortSignal): Releases {
-  const client = new HttpClient('fleet-role', [], {
-    allowRetries: true,
-    maxRetries: 2,
-    socketTimeout: IDLE_MILLISECONDS,
-  });
+  const { protocol, hostname } = new URL(base);
   const downloads = new Map<string, Promise<Known<Buffer>>>();
   const urlOf = (version: string, file: string): string => `${base}/${encodeURIComponent(version)}/${file}`;
 
-  const download = async (url: string): Promise<Known<Buffer>> => {
-    try {
-      const { message } = await client.get(url);
-      const cancel = (): void => void message.destroy(new Error('the run was cancelled'));
-      if (message.statusCode !== 200) {
-        message.destroy();
-        return unknown(`${url} returned HTTP ${message.statusCode}`);
-      }
-      signal?.addEventListener('abort', cancel);
-      return known(await buffer(message).finally(() => signal?.removeEventListener('abort', cancel)));
-    } catch (error) {
-      return unknown(`${url} could not be downloaded: ${messageOf(error)}`);
-    }
-  };
-  const fetchOnce = (url: string): Promise<Known<Buffer>> => {
-    const pending = downloads.get(url) ?? download(url);
+  const fetchOnce = (url: string, maxBytes: number): Promise<Known<Buffer>> => {
+    const pending = downloads.get(url) ?? download(url, { maxBytes, signal });
     downloads.set(url, pending);
     return pending;
   };
 
   const checksums: Releases['checksums'] = async (version, architecture) => {
     const url = urlOf(version, `sha256sum-${architecture}.txt`);
-    const list = await fetchOnce(url);
+    const list = await fetchOnce(url, MAX_CHECKSUMS_BYTES);
     if (list.kind === 'unknown') return list;
     const files = [...list.value.toString().matchAll(/^([0-9a-f]{64}) [ *](\S+)\r?$/gm)];
     const digestsOf = (test: (name: string) => boolean): readonly string[] =>
@@ -76,12 +61,13 @@ export function openReleases(base = GITHUB_RELEASES, signal?: AbortSignal): Rele
   };
 
   return {
+    insecureMirror: protocol === 'http:' && !isLoopback(withoutBrackets(hostname)) ? base : undefined,
     checksums,
     async binary(version, architecture) {
       const expected = await checksums(version, architecture);
       if (expected.kind === 'unknown') return expected;
       const url = urlOf(version, BINARIES[architecture]);
-      const file = await fetchOnce(url);
+      const file = await fetchOnce(url, MAX_BINARY_BYTES);
       if (file.kind === 'unknown' || createHash('sha256').update(file.value).digest('hex') === expected.value.binary)
         return file;
       return unknown(`${url} does not match its checksum in sha256sum-${architecture}.txt`);

@@ -75,6 +75,13 @@ export interface DeclaredVersion extends SourceLocation {
   /** A release as k3s spells it, or a channel such as `stable`. */
   readonly text: string;
   readonly variable: string;
+  readonly pin?: ChecksumPin | undefined;
+}
+
+/** The checksum that the inventory requires of a host's k3s binary. */
+export interface ChecksumPin extends SourceLocation {
+  /** Null if the value is malformed or cannot be resolved. No binary matches it then. */
+  readonly sha256: string | null;
 }
 
 /** How the inventory gives k3s-ansible's variable `token`. It is `locked` if an unread encrypted file may contain it. */

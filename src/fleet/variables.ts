@@ -7,6 +7,7 @@ import { TOOLS } from './tools/tools.js';
 /** The variable prefix of the exadev.github_runner collection, whose variable names fleet-role reuses. */
 export const PREFIX = 'github_runner_cluster_';
 export const NODE_NAME = `${PREFIX}node_name`;
+export const K3S_SHA256 = `${PREFIX}native_k3s_sha256`;
 
 /** fleet-role's own switch. It defaults to the switch of the collection's role controller. */
 export const ENABLED = 'fleet_role_enabled';

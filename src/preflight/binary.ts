@@ -16,7 +16,8 @@ export function checkBinaries(scope: Scope, starts: readonly Start[], probes: Ho
     starts.flatMap(({ host, version, evidence }) => {
       const binary = valueOr(evidence, null)?.binary;
       if (binary === undefined) return [];
-      return version === undefined ? checkSameVersion(scope, host, binary, probes) : checkTarget(host, version, binary);
+      if (version === undefined) return checkSameVersion(scope, host, binary, probes);
+      return [...checkTarget(host, version, binary), ...checkMirror(host, binary)];
     }),
   );
 }
@@ -62,6 +63,12 @@ function checkTarget(
   return [passed, resultsOf('air-gap-images')('failure', [name], evidence, fix)];
 }
 
+function checkMirror({ name }: HostFacts, { insecureMirror }: BinaryEvidence): readonly CheckResult[] {
+  if (insecureMirror === undefined) return [];
+  const evidence = `The mirror ${insecureMirror} uses plain http, so anyone on the network path can replace its binaries and their checksums.`;
+  return [resultsOf('binary')('warning', [name], evidence, `Set the ${optionNamed('k3s-mirror')} to an https URL.`)];
+}
+
 function fixOf({ host }: HostFacts, { kind }: BinaryObstacle): string {
   switch (kind) {
     case 'layout':
@@ -72,6 +79,8 @@ function fixOf({ host }: HostFacts, { kind }: BinaryObstacle): string {
       return 'Run this again. If a mirror fails in the same way, copy the release to it again.';
     case 'release':
       return `Check ${host.k3sVersion?.variable} and the ${optionNamed('k3s-mirror')}, then run this again.`;
+    case 'pin':
+      return `In ${host.k3sVersion?.pin?.file}, set it to the SHA-256 of that release's binary for this host's architecture. If it is correct, do not trust the binary or its source.`;
     case 'space':
       return 'Free some space there, then run this again.';
     case 'staging':

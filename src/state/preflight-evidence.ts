@@ -67,7 +67,7 @@ export interface ImageEvidence {
 
 /** Why fleet-role cannot install a release. `why` is a clause. */
 export interface BinaryObstacle {
-  readonly kind: 'layout' | 'read-only' | 'release' | 'download' | 'space' | 'staging';
+  readonly kind: 'layout' | 'read-only' | 'release' | 'pin' | 'download' | 'space' | 'staging';
   readonly why: string;
 }
 
@@ -79,6 +79,8 @@ export interface BinaryEvidence {
   /** These two concern the target of an upgrade. The archives are air-gap images, none of which is of that release. */
   readonly obstacle: BinaryObstacle | null;
   readonly staleArchives: readonly string[];
+  /** The mirror's URL, if the target crosses a network without TLS. */
+  readonly insecureMirror?: string | undefined;
 }
 
 /** What a service will start with. */

@@ -4,7 +4,10 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as clusterModule from '../../src/cluster/cluster.js';
 import { readEvent } from '../../src/github/events.js';
 import * as hostsModule from '../../src/hosts/hosts.js';
-import { titleOf } from '../../src/report/document.js';
+import { briefOf } from '../../src/report/brief.js';
+import { documentOf, titleOf } from '../../src/report/document.js';
+import { toMarkdown } from '../../src/report/markdown.js';
+import { toTerminal } from '../../src/report/terminal.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { known } from '../../src/state/observation.js';
 import type { Files } from '../helpers/edits.js';
@@ -208,6 +211,26 @@ describe('the preflight checks of a command', () => {
     expect(command).toContain(playbook);
     expect(await run({ mode: 'upgrade', command, 'dry-run': 'true' })).toMatchObject({ result: 'planned' });
   });
+});
+
+test.each(['true', 'false'])('with dry-run %s, an http mirror is a warning in both reports', async (dryRun) => {
+  const { folder, hosts } = await simulatedFleet();
+  const { inspectStart } = hosts;
+  hosts.inspectStart = async (...args) => {
+    const { value } = await inspectStart(...args);
+    return known({ ...value, binary: { ...value.binary, insecureMirror: 'http://mirror.test' } });
+  };
+  const { report, verdict } = await runHere({
+    repository: folder,
+    ref: 'main',
+    ...KNOWN_HOSTS,
+    mode: 'upgrade',
+    'dry-run': dryRun,
+  });
+  expect(verdict.exitCode).toBe(0);
+  const brief = briefOf(report, { host: null, wasShown: () => false });
+  expect(toTerminal(brief, { columns: 200, colours: false }).match(/uses plain http/g)).toHaveLength(1);
+  expect(toMarkdown(documentOf(report), 60_000, null)).toContain('uses plain http');
 });
 
 test('an upgrade whose binary is not available offers no override, because it would drain a node in vain', async () => {

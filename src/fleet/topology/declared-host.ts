@@ -18,6 +18,7 @@ import {
   sourceOf,
   VERSION_VARIABLES,
 } from '../variables.js';
+import { readChecksumPin } from './checksum-pin.js';
 import { readConnection, withoutBrackets } from './connection.js';
 import { isOn, type K3sSetting, type K3sSettings, readAgentServer, readK3sSettings } from './k3s-settings.js';
 
@@ -144,7 +145,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
       '/var/lib/rancher/k3s',
     headscale: readHeadscale(reader),
     etcdLan: readEtcdLan(lenientReader),
-    k3sVersion: readVersion(reader),
+    k3sVersion: readVersion(inventory, reader),
     connectionProblem: connectionReader.problems[0] ?? null,
     sources: sourcesOf(inventory, member),
     read: {
@@ -231,11 +232,12 @@ function readEtcdLan(reader: VariableReader): Host['etcdLan'] {
   return { isDeclared: reader.isSet(variable), address: reader.matching(variable, isJoinable, 'an IP address') };
 }
 
-function readVersion(reader: VariableReader): DeclaredVersion | null {
+function readVersion(inventory: Inventory, reader: VariableReader): DeclaredVersion | null {
   const variable = reader.nameOf(...VERSION_VARIABLES);
   const text = reader.textIfKnown(variable)?.trim() ?? '';
   if (!/^[\w.+%-]{1,64}$/.test(text)) return null;
-  return { text: parseK3sVersion(text)?.text ?? text, variable, ...reader.location(variable) };
+  const pin = readChecksumPin(inventory, reader.host);
+  return { text: parseK3sVersion(text)?.text ?? text, variable, pin, ...reader.location(variable) };
 }
 
 /** Inventories with the deprecated controller variable predate the other names, and keep their join URLs. */

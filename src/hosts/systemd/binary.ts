@@ -1,5 +1,7 @@
 import { randomUUID } from 'node:crypto';
+import type { ChecksumPin } from '../../fleet/fleet.js';
 import { releaseOf } from '../../fleet/k3s-version.js';
+import { K3S_SHA256 } from '../../fleet/variables.js';
 import { valueOr } from '../../state/observation.js';
 import type { BinaryEvidence, BinaryObstacle } from '../../state/preflight-evidence.js';
 import { installedVersion } from '../preflight.js';
@@ -19,6 +21,7 @@ export interface Installation {
   readonly connection: Connection;
   readonly program: string;
   readonly dataDir: string;
+  readonly pin: ChecksumPin | undefined;
 }
 
 /** /tmp is often a small file system in memory. */
@@ -39,18 +42,27 @@ export async function inspectBinary(installation: Installation, request: StartRe
   const version = target === undefined ? '' : releaseOf(target);
   const output = await call(installation, version, 'inspect', installation.dataDir);
   const field = (key: string): string => new RegExp(`^${key} (.*)$`, 'm').exec(output)?.[1] ?? '';
+  const installed = installedVersion(field('installed'));
+  const isInstalled = valueOr(installed, null) === version;
   const found = {
     path: field('path'),
-    installed: installedVersion(field('installed')),
+    installed,
+    insecureMirror: target === undefined || isInstalled ? undefined : request.releases.insecureMirror,
     obstacle: null,
     staleArchives: [],
   };
-  if (target === undefined || valueOr(found.installed, null) === version) return found;
+  if (target === undefined) return found;
   const blocked = (kind: BinaryObstacle['kind'], why: string): BinaryEvidence => ({
     ...found,
     obstacle: { kind, why },
   });
 
+  const { pin } = installation;
+  if (pin?.sha256 === null) return blocked('pin', `${K3S_SHA256} cannot be read as 64 hexadecimal digits`);
+  if (isInstalled) {
+    const why = `${found.path} reports that release already, but does not match ${K3S_SHA256}`;
+    return (await violatesPin(installation, version)) ? blocked('pin', why) : found;
+  }
   const architecture = architectureOf(field('machine'));
   if (architecture === null) return blocked('layout', `k3s has no release for ${field('machine')}`);
   const release = valueOr(found.installed, '').replace(/^v|\+.*/g, '');
@@ -59,6 +71,9 @@ export async function inspectBinary(installation: Installation, request: StartRe
   if (field('writable') === '') return blocked('read-only', `the directory of ${found.path} is read-only`);
   const checksums = await request.releases.checksums(version, architecture);
   if (checksums.kind === 'unknown') return blocked('release', checksums.why);
+  // The download and the staged file are compared with this checksum, so the pin holds for both.
+  if (pin !== undefined && pin.sha256 !== checksums.value.binary)
+    return blocked('pin', `its published checksum for ${architecture} differs from ${K3S_SHA256}`);
   const isStaged = field('staged') === checksums.value.binary;
   const shortage = shortageIn(output, Number(field('size')), isStaged);
   if (shortage !== null) return blocked('space', shortage);
@@ -74,6 +89,11 @@ export async function inspectBinary(installation: Installation, request: StartRe
   request.progress(`Copying k3s ${version} to ${installation.name}.`);
   const failure = await stage(installation, version, binary.value, checksums.value.binary);
   return failure === null ? { ...found, staleArchives } : blocked('staging', failure);
+}
+
+async function violatesPin(installation: Installation, version: string): Promise<boolean> {
+  const { pin } = installation;
+  return pin !== undefined && (await call(installation, version, 'next_digest')).trim() !== pin.sha256;
 }
 
 /** The new binary is taken to be as large as the old one. The three directories often share a file system. */
@@ -115,5 +135,9 @@ async function stage(
 
 /** Puts the staged binary in place, unless it already is. The running k3s keeps its own. */
 export async function installBinary(installation: Installation, version: string): Promise<void> {
+  if (await violatesPin(installation, releaseOf(version)))
+    throw new HostError(
+      `The binary of k3s ${version} is missing or does not match ${K3S_SHA256}. Run the upgrade again.`,
+    );
   await call(installation, releaseOf(version), 'install_staged');
 }

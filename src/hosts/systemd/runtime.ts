@@ -147,7 +147,8 @@ function inspectTogether(connection: Connection, host: Host): Promise<Machine> {
 
 function installationOf(machine: Machine, role: Role): Installation {
   const { host, connection, dataDir } = machine;
-  return { name: host.name, connection, dataDir, program: serviceOf(machine, role).program ?? 'k3s' };
+  const pin = host.k3sVersion?.pin;
+  return { name: host.name, connection, dataDir, pin, program: serviceOf(machine, role).program ?? 'k3s' };
 }
 
 async function templateOf(peer: Peer | null, role: Role): Promise<Machine | null> {

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -37,11 +38,12 @@ afterEach(async () => {
 });
 
 /** `tools` are shell functions that replace programs of the host. */
-function hostWith(tools = '') {
+function hostWith(tools = '', sha256?: string | null, insecureMirror?: string) {
   const local = connector.connect('n1', { type: 'local', become: false });
   const connection = { ...local, run: (script: string, ...rest) => local.run(`${tools}\n${script}`, ...rest) };
-  const installation = { name: 'n1', connection, program: bin('k3s'), dataDir: join(root, 'data') };
-  const releases = openReleases(mirror.url);
+  const pin = sha256 === undefined ? undefined : { sha256, file: 'hosts.ini', line: 7 };
+  const installation = { name: 'n1', pin, connection, program: bin('k3s'), dataDir: join(root, 'data') };
+  const releases = { ...openReleases(mirror.url), insecureMirror };
   const step = (version: string) => ({ action: 'restart-service', role: 'agent', version });
   return {
     prepare: (builds = true, version = NEW) =>
@@ -110,6 +112,40 @@ describe.runIf(process.platform === 'linux')('an upgrade', () => {
     sh('rm .k3s.staged');
     expect(await host.prepare()).toMatchObject({ obstacle: null });
     expect(mirror.requests.slice(1)).toEqual([`${NEW}/${file}`]);
+  });
+
+  const PIN = createHash('sha256').update(binaryOf(NEW)).digest('hex');
+  const OTHER = `${binaryOf(NEW)}# another build\n`;
+
+  test.each([
+    [PIN, /checksum.*differs from \w+_sha256/],
+    [null, /cannot be read as/],
+  ])('with the pin %s refuses another binary, also in a dry run and once it is staged', async (pin, why) => {
+    mirror.publish(NEW, OTHER);
+    const refusal = { obstacle: { kind: 'pin', why: expect.stringMatching(why) } };
+    for (const builds of [false, true]) expect(await hostWith('', pin).prepare(builds)).toMatchObject(refusal);
+    expect(readdirSync(bin())).toEqual(['k3s']);
+    await hostWith().prepare();
+    expect(await hostWith('', pin).prepare()).toMatchObject(refusal);
+    await expect(hostWith('', pin).install()).rejects.toThrow('_sha256');
+    expect(versionOf('k3s')).toBe(OLD);
+  });
+
+  test('stages the pinned binary over another, and checks one that only awaits its restart', async () => {
+    writeFileSync(bin('.k3s.staged'), OTHER, { mode: 0o750 });
+    const host = hostWith('', PIN);
+    for (const _ of ['first', 'resumed']) {
+      expect(await host.prepare()).toMatchObject({ obstacle: null });
+      await host.install();
+    }
+    expect(readFileSync(bin('k3s'), 'utf8')).toBe(binaryOf(NEW));
+    writeFileSync(bin('k3s'), OTHER);
+    expect(await host.prepare(false)).toMatchObject({ obstacle: { kind: 'pin' } });
+    await expect(host.install()).rejects.toThrow('_sha256');
+  });
+
+  test('reports an insecure mirror', async () => {
+    expect(await hostWith('', undefined, mirror.url).prepare(false)).toMatchObject({ insecureMirror: mirror.url });
   });
 
   const corrupt = () => {

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# pack.sh X.Y.Z: sets the version that `fleet-role --version` prints, and writes fleet-role-X.Y.Z.tgz.
+# Writes fleet-role-X.Y.Z.tgz from the release's commit.
 set -euo pipefail
 
-npm version --no-git-tag-version --allow-same-version "${1:?usage: pack.sh X.Y.Z}"
-# `fleet-role init` refers to the action by this repository and version.
-npm pkg set "repository=github:${GITHUB_REPOSITORY:?}"
+# `fleet-role init` pins the action to gitHead. A commit cannot contain its own SHA, so only the tarball has it.
+trap 'git checkout --quiet -- package.json' EXIT
+npm pkg set "gitHead=$(git rev-parse HEAD)"
 npm pack --silent

@@ -12,7 +12,7 @@ export default {
     ['@semantic-release/release-notes-generator', { preset: 'conventionalcommits' }],
     '@semantic-release/changelog',
     // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in
-    ['@semantic-release/exec', { prepareCmd: 'bash .github/release/pack.sh "${nextRelease.version}"' }],
+    ['@semantic-release/exec', { prepareCmd: 'bash .github/release/set-version.sh "${nextRelease.version}"' }],
     [
       '@semantic-release/git',
       {
@@ -21,6 +21,7 @@ export default {
         message: 'chore(release): ${nextRelease.version} [skip ci]\n\n${nextRelease.notes}',
       },
     ],
+    ['@semantic-release/exec', { prepareCmd: 'bash .github/release/pack.sh' }],
     // Comments on issues and pull requests would need further permissions.
     [
       '@semantic-release/github',

@@ -92,6 +92,8 @@ test('a release sets the version, moves the major tag and attaches a tarball tha
     await writeFile(join(user.home, name), releases.at(-1).assets[name]);
     await user.install(join(user.home, name));
     expect((await user.run(['--version'])).stdout).toBe(`${version}\n`);
+    const packed = await command('tar', ['-xOf', join(user.home, name), 'package/package.json']);
+    expect(JSON.parse(packed).gitHead).toBe(await user.git('-C', remote, 'rev-parse', `v${version}^{commit}`));
     // Each job has a new checkout.
     await user.git('clean', '--force', name);
   }

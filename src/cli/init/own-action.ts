@@ -10,7 +10,7 @@ export function isActionReference(text: string): boolean {
   return /^[\w.-]+\/[\w./-]+@[\w./-]+$/.test(text);
 }
 
-/** The `uses:` value for this copy of fleet-role: the commit of a clone, or else the tag of a release. */
+/** The `uses:` value for this copy of fleet-role: the commit of a clone or of a release's tarball, or else a tag. */
 export function ownAction(): string | null {
   const installation = new Checkout(dirname(dirname(realpathSync(process.argv[1] ?? '.'))));
   if (installation.stat('.git') && installation.stat('action.yml')) {
@@ -18,12 +18,13 @@ export function ownAction(): string | null {
     const commit = installation.git('rev-parse', 'HEAD');
     if (origin !== null && commit !== null) return `${origin}@${commit}`;
   }
-  const { version, repository } = JSON.parse(asset('../package.json')) as {
+  const { version, repository, gitHead } = JSON.parse(asset('../package.json')) as {
     readonly version: string;
+    readonly gitHead?: string;
     readonly repository?: string | { readonly url: string };
   };
   const name = gitHubName(typeof repository === 'object' ? repository.url : repository);
-  return name && `${name}@v${version}`;
+  return name && `${name}@${gitHead ?? `v${version}`}`;
 }
 
 function gitHubName(url: string | null | undefined): string | null {

@@ -31,7 +31,7 @@ import { type Project, readProject, withoutHosts } from './project.js';
 import { createQuestions, type Questions } from './questions.js';
 import { terminalSteps } from './terminal-steps.js';
 import { filesWithVariables, planVariables } from './variables.js';
-import { choicesIn, chooseNames, renderWorkflow, type WorkflowSpec } from './workflow.js';
+import { choicesIn, chooseNames, isGenerated, renderWorkflow, type WorkflowSpec } from './workflow.js';
 
 /** Sets up a fleet repository: pins its groups, writes the workflow and prints what remains. No host is changed. */
 export async function runInit(options: Options, { readInput, operator }: FrontEnd, logger: Logger): Promise<void> {
@@ -175,7 +175,7 @@ async function planWorkflow(
   const edit = { path: names.path, before: checkout.read(names.path), after: renderWorkflow(spec, names) };
   if (edit.before === edit.after) return null;
   show(editBlocks(edit));
-  const isOurs = edit.before === null || edit.before === renderWorkflow({ ...spec, ...choicesIn(edit.before) }, names);
+  const isOurs = edit.before === null || isGenerated(edit.before, spec, names);
   if (isOurs || options.overwrite || (await questions?.confirm(`Replace your ${names.path}?`, false))) return edit;
   say(`Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
   return null;

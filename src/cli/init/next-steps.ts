@@ -19,6 +19,7 @@ import type { Names } from './names.js';
 import { networkSteps } from './network-steps.js';
 import { PLACEHOLDER_ACTION } from './own-action.js';
 import type { Project } from './project.js';
+import { pinSteps, protectionSteps } from './security-steps.js';
 import { clustersLeftOff } from './variables.js';
 import { PASSWORD_SECRETS, type WorkflowSpec } from './workflow.js';
 
@@ -42,9 +43,11 @@ export function nextSteps(
   steps.push(...directorySteps(project));
   if (spec.action === PLACEHOLDER_ACTION) {
     steps.push([
-      `Replace ${PLACEHOLDER_ACTION} in ${names.path} with fleet-role's repository and a release, or run init again with --action.`,
+      `Replace ${PLACEHOLDER_ACTION} in ${names.path} with fleet-role's repository and the full commit SHA of a release, or run init again with --action.`,
     ]);
   }
+  const workflow = project.checkout.read(names.path) ?? '';
+  steps.push(...pinSteps(workflow, names.path));
   if (project.needsSops) {
     steps.push([
       `Roles or addresses are encrypted with SOPS. In ${names.path}, install sops and set SOPS_AGE_KEY from a secret.`,
@@ -59,7 +62,7 @@ export function nextSteps(
     steps.push([`The workflow is on ${spec.branch} already. If it reaches the hosts, go on to step ${next}.`]);
   }
   const rollout = rolloutSteps(project, "After the merge's apply and before", rolloutCommand(project, spec, names));
-  steps.push(...connecting, ...merging, ...rollout);
+  steps.push(...connecting, ...merging, ...rollout, ...protectionSteps(workflow, spec.branch));
   return numbered(steps.map(([text, ...lines]) => [text, ...lines.map((line) => forRepository(line, repository))]));
 }
 

@@ -76,6 +76,12 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 
+/** Whether init wrote this text and the user has not edited it. Earlier releases named Tailscale's action by its tag. */
+export function isGenerated(text: string, spec: WorkflowSpec, names: Names): boolean {
+  const generated = renderWorkflow({ ...spec, ...choicesIn(text) }, names);
+  return text === generated || text === generated.replace(/(?<=tailscale\/github-action@).*/, 'v4');
+}
+
 /** The choices in a workflow that init wrote earlier. Empty for any other text. */
 export function choicesIn(text: string): Partial<WorkflowSpec> {
   const document = parseDocument(text);

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { matchesGlob } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -30,6 +31,21 @@ test.each(Object.keys(NETWORKS) as Network[])('the %s workflow plans every pull 
   expect(Object.keys(declaredInputs())).toEqual(expect.arrayContaining(Object.keys(jobs.hosts.steps.at(-1).with)));
   const { paths, inputs, plansWithVault } = SPEC;
   expect({ paths, inputs, plansWithVault, ...choicesIn(text) }).toEqual({ ...SPEC, network });
+});
+
+const page = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+
+test.each(Object.keys(NETWORKS) as Network[])('the %s workflow follows the security advice', (network) => {
+  const action = `octo/fleet-role@${'a'.repeat(40)}`;
+  const text = renderWorkflow({ ...SPEC, action, network, plansWithVault: true });
+  for (const other of text.match(/(?<=uses: ).*/g).filter((each) => each !== action)) {
+    expect(other).toMatch(/@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
+    expect(page('examples/tailscale/README.md')).toContain(other);
+  }
+  const section = page('docs/github.md')
+    .split('\n## ')
+    .find((each) => each.startsWith('Protect the SSH key'));
+  for (const secret of text.match(/(?<=secrets\.)\w+/g)) expect(section).toContain(secret);
 });
 
 test('a path cannot become an expression', () => {

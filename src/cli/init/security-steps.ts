@@ -1,0 +1,46 @@
+import { parseDocument, visit } from 'yaml';
+import { formatList } from '../../report/text.js';
+import type { Step } from './common-steps.js';
+import { isActionReference, PLACEHOLDER_ACTION } from './own-action.js';
+
+// These steps read the workflow's text, because the user may have added actions and secrets to it.
+
+/** Asks to pin the actions that are named by a tag or a branch. */
+export function pinSteps(workflow: string, path: string): readonly Step[] {
+  const movable = new Set<string>();
+  visit(parseDocument(workflow), {
+    Pair(_, { key, value }) {
+      const action = String(key) === 'uses' ? String(value) : '';
+      if (isActionReference(action) && action !== PLACEHOLDER_ACTION && !/@[0-9a-f]{40}$/i.test(action))
+        movable.add(action);
+    },
+  });
+  if (movable.size === 0) return [];
+  return [
+    [
+      `In ${path}, pin ${listAll(movable)} to a full commit SHA. Whoever can move a tag or a branch can read the job's secrets.`,
+    ],
+  ];
+}
+
+/** Asks to move the secrets into an environment. This comes last, because it ends test runs on other branches. */
+export function protectionSteps(workflow: string, branch: string): readonly Step[] {
+  const document = parseDocument(workflow);
+  const secretsOf = (job: string): ReadonlySet<string> =>
+    new Set(String(document.getIn(['jobs', job])).match(/(?<=\bsecrets\.)(?!GITHUB_TOKEN\b)\w+/g));
+  const [ofHosts, ofPlan] = [secretsOf('hosts'), secretsOf('plan')];
+  if (ofHosts.size === 0 || document.hasIn(['jobs', 'hosts', 'environment'])) return [];
+  const exception =
+    ofPlan.size === 0
+      ? ''
+      : ` The job plan needs ${listAll(ofPlan)} on other branches too, so first store roles and addresses unencrypted, and remove that from the job.`;
+  return [
+    [
+      `Anyone with write access can read ${listAll(ofHosts)}. If your GitHub plan has environments, move every such secret into one that only ${branch} may use.${exception} See docs/github.md#protect-the-ssh-key.`,
+    ],
+  ];
+}
+
+function listAll(names: ReadonlySet<string>): string {
+  return formatList([...names], names.size);
+}

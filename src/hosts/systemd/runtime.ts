@@ -12,10 +12,10 @@ import type { DatastoreQuery } from '../recovery/datastore.js';
 import { recoveryFileOf } from '../recovery/files.js';
 import type { Peer, PrepareStep, StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
-import { parseTokenDigest, TOKEN_DIGEST } from '../token-digest.js';
+import { digestOfToken } from '../token-digest.js';
 import { NO_AGENT_BACKUP } from './agent-backup.js';
 import { type Installation, inspectBinary, installBinary } from './binary.js';
-import { HostError, run } from './commands.js';
+import { HostError } from './commands.js';
 import { filesOf } from './derive-config.js';
 import { ensureFiles } from './files.js';
 import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgraded } from './guards.js';
@@ -73,8 +73,7 @@ export const systemd = {
       }
       const [machine, template] = await Promise.all([inspectTogether(connection, host), templateOf(peer, step.role)]);
       const token = await preparedToken(machine, step, template);
-      const digest = token === null ? null : await run(connection, `${TOKEN_DIGEST}token_digest token`, [token.trim()]);
-      return known({ image: null, token: digest === null ? null : parseTokenDigest(digest, 'token', 'it is empty') });
+      return known({ image: null, token: token === null ? null : digestOfToken(token) });
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
       return unknown(error.message.replace(/\.$/, ''));

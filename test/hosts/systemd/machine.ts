@@ -1,4 +1,5 @@
 import type { Host, Role } from '../../../src/fleet/fleet.js';
+import type { PrepareStep } from '../../../src/hosts/runtime.js';
 import type { Connection } from '../../../src/hosts/ssh/connection.js';
 import { INSPECT_SCRIPT, inspectMachine } from '../../../src/hosts/systemd/inspect.js';
 import type { Machine } from '../../../src/hosts/systemd/machine.js';
@@ -6,6 +7,18 @@ import type { Machine } from '../../../src/hosts/systemd/machine.js';
 export const DATA = '/var/lib/rancher/k3s';
 export const CONFIG = '/etc/rancher/k3s/config.yaml';
 export const UNITS = { server: '/etc/systemd/system/k3s.service', agent: '/etc/systemd/system/k3s-agent.service' };
+
+export const JOIN_URL = 'https://10.0.0.1:6443';
+
+export const stepTo = (role: Role): PrepareStep => ({
+  action: 'prepare-service',
+  host: 'n4',
+  why: '',
+  role,
+  like: 'n2',
+  joinUrl: JOIN_URL,
+  tlsSans: [],
+});
 
 export interface Setup {
   readonly flags?: string;

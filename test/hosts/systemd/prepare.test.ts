@@ -1,26 +1,14 @@
 import { describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import type { Role } from '../../../src/fleet/fleet.js';
-import type { PrepareStep } from '../../../src/hosts/runtime.js';
 import { filesOf, valueOfFlag, valuesOfFlag, withJoinUrl } from '../../../src/hosts/systemd/derive-config.js';
 import type { Unit } from '../../../src/hosts/systemd/machine.js';
 import { observationOf } from '../../../src/hosts/systemd/observe.js';
 import { checkPreparation, planPreparation, preparedToken } from '../../../src/hosts/systemd/prepare.js';
 import { parseConfig } from '../../../src/hosts/systemd/settings.js';
-import { CONFIG, DATA, machineOf, type Setup, UNITS } from './machine.js';
+import { CONFIG, DATA, JOIN_URL, machineOf, type Setup, stepTo, UNITS } from './machine.js';
 
-const JOIN_URL = 'https://10.0.0.1:6443';
 const MASTER = 'node-role.kubernetes.io/master=true:NoSchedule';
-
-const stepTo = (role: Role): PrepareStep => ({
-  action: 'prepare-service',
-  host: 'n4',
-  why: '',
-  role,
-  like: 'n2',
-  joinUrl: JOIN_URL,
-  tlsSans: [],
-});
 
 /** The files that n4 gets when it takes the role of n2. */
 async function change(role: Role, peer: Setup | null, own: Setup = {}): Promise<Record<string, string | null>> {

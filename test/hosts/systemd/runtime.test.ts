@@ -1,0 +1,22 @@
+import { expect, test, vi } from 'vitest';
+import type { StartRequest } from '../../../src/hosts/runtime.js';
+import { systemd } from '../../../src/hosts/systemd/runtime.js';
+import { CONFIG, machineOf, stepTo } from './machine.js';
+
+test.each([`--config ${CONFIG}`, '--token-file /token'])(
+  'preflight sends a candidate no secret of a server with %s',
+  async (flags) => {
+    const config =
+      'token: hush-1\netcd-s3: true\nvpn-auth: joinKey=hush-2\nkube-apiserver-arg: [encryption-provider-config=/keys]\n';
+    const files = { [CONFIG]: config, '/token': 'hush-3', '/keys': 'hush-4' };
+    const server = await machineOf(2, 'server', { flags, files, env: 'AWS_SECRET_ACCESS_KEY=hush-5\n' });
+    const peer = { ...server, host: { ...server.host, runtime: 'native' } } as const;
+    const [agent, step] = [await machineOf(4, 'agent'), stepTo('server')];
+    const run = vi.spyOn(agent.connection, 'run');
+
+    const start = await systemd.inspectStart(agent, { step } as StartRequest, peer);
+    expect(await systemd.checkConfig(agent.connection, agent.host, step, peer)).toMatchObject({ value: [] });
+    expect(run.mock.calls.join().match(/hush-\d|server-token|base64 -d/g)).toBeNull();
+    expect(start).toMatchObject({ value: { token: { kind: 'known' } } });
+  },
+);

@@ -7,6 +7,7 @@ export interface ConfigProblem {
     | 'relative-path'
     | 'unexpanded-variable'
     | 'peer-identity'
+    | 'agent-path'
     | 'unsupported-setting';
   readonly severity: 'failure' | 'warning';
   /** Whole sentences without secrets. */

@@ -7,6 +7,7 @@ import { asPrivate, holdsSecret } from './secrets.js';
 import type { TextFile } from './settings.js';
 
 const PRINT_FUNCTIONS = remoteScript('hosts/systemd/print-files.sh');
+export const DIGEST_SCRIPT = remoteScript('hosts/systemd/digest-file.sh');
 
 type FilesByPath = Map<string, TextFile & { readonly text: string }>;
 
@@ -26,9 +27,17 @@ export async function collectFiles(
 
 const LINE = /^(\d+) =(\S*) (.+)$/gm;
 
+/** The SHA-256 of a file, made on its host. Null if the path is free, and empty if it is not a regular file. */
+export async function digestOfFile(connection: Connection, path: string): Promise<string | null> {
+  const output = (await run(connection, DIGEST_SCRIPT, [path])).trim();
+  return output === 'absent' ? null : output.slice(0, 64);
+}
+
 /** Missing files are omitted from the result. */
 export async function readFiles(connection: Connection, paths: readonly string[]): Promise<FilesByPath> {
-  return paths.length === 0 ? new Map() : collectFiles(connection, 'texts', paths);
+  if (paths.length === 0) return new Map();
+  // A host cannot add files to its answer.
+  return new Map([...(await collectFiles(connection, 'texts', paths))].filter(([path]) => paths.includes(path)));
 }
 
 /**

@@ -9,7 +9,9 @@ import { redactSecrets, rememberSecret } from '../redact.js';
 import type { PrepareStep } from '../runtime.js';
 import { checkSnapshotDir, customSnapshotDir } from '../snapshot-files.js';
 import { AGENT_BACKUP, restoreAgentBackup, saveAgentBackup } from './agent-backup.js';
+import { admitServiceFiles } from './agent-paths.js';
 import { HostError } from './commands.js';
+import { ConfigError } from './config-error.js';
 import {
   deriveConfig,
   filesOf,
@@ -33,16 +35,6 @@ import { appends, parseEnvironment, quoted, type TextFile } from './settings.js'
 import { renamedUninstallScript } from './uninstall-script.js';
 
 type PrepareAction = HostAction & { readonly action: 'prepare-service' };
-
-/** A problem that leaves no configuration to write. */
-class ConfigError extends HostError {
-  readonly problem: ConfigProblem;
-
-  constructor(problem: ConfigProblem) {
-    super(`${problem.evidence} ${problem.fix}`);
-    this.problem = problem;
-  }
-}
 
 /** Excludes transient units, which some tools use to bootstrap a cluster. */
 export function persistentUnits({ units }: Machine): Machine['units'] {
@@ -155,14 +147,18 @@ export async function planPreparation(
       : await deriveWithoutPeer(machine, role, joinUrl, former);
   // The first server may keep its tool's cluster-init flag, because the join file supplies the join URL.
   const replacesClusterInit = machine.hasOwnGuards || (!reusesUnit && !machine.host.bootstrap);
-  const service = withJoinUrl(derived, joinUrl, replacesClusterInit) ?? derived;
-  const files = filesOf(machine.hasOwnGuards ? withSans(service, tlsSans) : service);
+  const joining = withJoinUrl(derived, joinUrl, replacesClusterInit) ?? derived;
+  const service = machine.hasOwnGuards ? withSans(joining, tlsSans) : joining;
   const referenced = await namedFiles(service, machine, peer, true);
+  const copiesAgent = role === 'agent' && !reusesUnit && template !== null && peer !== null;
+  const { files, problems } = copiesAgent
+    ? await admitServiceFiles(service, machine, peer)
+    : { files: filesOf(service), problems: [] };
   const token = joins && !machine.hasOwnGuards ? await tokenOf(peer ?? machine) : null;
   const join = joinFile(token === null ? '' : joinUrl, token);
   // Most tools remove the other role's files, except those owned by a package. The collection keeps both units, but
   // keeps the server configuration only on eligible hosts.
-  const desiredPaths = new Set(files.map(({ path }) => path));
+  const desiredPaths = new Set(filesOf(service).map(({ path }) => path));
   const isStaged = role === 'server' || machine.host.eligible === true;
   const keptPrefix = machine.hasOwnGuards ? (isStaged ? '/' : '/etc/systemd/') : '/usr/';
   const isObsolete = ({ path }: TextFile): boolean => !desiredPaths.has(path) && !path.startsWith(keptPrefix);
@@ -180,7 +176,7 @@ export async function planPreparation(
     files: [...referenced.files, join, ...files, ...(uninstall?.files ?? []), ...obsolete],
     configuredToken: configuredToken(service, [...referenced.files, ...referenced.existing], token !== null),
     obsoleteUnit: isRemoved ? former.unit : null,
-    problems: [...variables, ...referenced.problems, ...snapshots],
+    problems: [...problems, ...variables, ...referenced.problems, ...snapshots],
   };
 }
 

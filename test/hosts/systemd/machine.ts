@@ -1,6 +1,8 @@
 import type { Host, Role } from '../../../src/fleet/fleet.js';
 import type { PrepareStep } from '../../../src/hosts/runtime.js';
+import { sha256 } from '../../../src/hosts/sha256.js';
 import type { Connection } from '../../../src/hosts/ssh/connection.js';
+import { DIGEST_SCRIPT } from '../../../src/hosts/systemd/files.js';
 import { INSPECT_SCRIPT, inspectMachine } from '../../../src/hosts/systemd/inspect.js';
 import type { Machine } from '../../../src/hosts/systemd/machine.js';
 
@@ -50,6 +52,10 @@ export function machineOf(
   };
   const connection: Connection = {
     async run(script, input) {
+      if (script === DIGEST_SCRIPT) {
+        const text = entries[input.trim()];
+        return { kind: 'done', stdout: text === undefined ? 'absent\n' : `${sha256(text)}  -\n` };
+      }
       if (script.includes('base64 -d')) {
         for (const [, text = '', name = ''] of input.matchAll(/^\d+ (\S+) (.*)$/gm)) {
           if (text === '-') delete entries[name];

@@ -94,13 +94,18 @@ function checkImageVersion(
 
 export function checkTokens(scope: Scope, starts: readonly Start[], probes: HostProbes): readonly CheckResult[] {
   const result = resultsOf('token');
-  return starts.flatMap(({ host: { name }, role, evidence }) => {
+  return starts.flatMap(({ host, role, evidence }) => {
+    const { name } = host;
     const token = valueOr(evidence, null)?.token ?? null;
     if (token === null) return [];
     const subject = `The token of the ${role} on ${name}`;
     const unchecked = (why: string): CheckResult =>
       result('warning', [name], `${subject} was not checked: ${why}.`, 'Make sure that the cluster accepts it.');
     if (token.kind === 'unknown') return unchecked(token.why);
+    if (role === 'agent' && scope.has(host, 'prepare-service') && isServerOnly(token.value, scope, probes)) {
+      const fix = `Once ${name} is an agent, give it the token from server/agent-token in a server's k3s data directory. Under Compose, that is K3S_TOKEN in .env.`;
+      return result('warning', [name], `${subject} is the server token, although the cluster has an agent token.`, fix);
+    }
     // During a rotation, the servers' token files differ.
     const accepted = scope.servers.flatMap((server) =>
       [...new Set(['server', role] as const)].flatMap((each) =>
@@ -118,6 +123,17 @@ export function checkTokens(scope: Scope, starts: readonly Start[], probes: Host
       return result('unknown', [name], "The cluster's token could not be read from any server.", `Restore ${file}.`);
     const fix = `Give ${name} the token from ${file}. Under Compose, that is K3S_TOKEN in .env.`;
     return result('failure', [name], `${subject} is not the cluster's.`, fix);
+  });
+}
+
+/** Whether this is the server token of a cluster that has another one for its agents. */
+function isServerOnly(token: TokenDigest, { servers }: Scope, probes: HostProbes): boolean {
+  return servers.some(({ name }) => {
+    const server = measured(probes, name, ({ tokens }) => tokens.server);
+    const agent = measured(probes, name, ({ tokens }) => tokens.agent);
+    return (
+      server.kind === 'known' && agent.kind === 'known' && matches(token, server.value) && !matches(token, agent.value)
+    );
   });
 }
 

@@ -135,6 +135,12 @@ test.each<[string, Faults, string[]]>([
   ['another patch version', { hosts: { n4: { version: known('v1.33.8+k3s1') } } }, ['version-skew warning']],
   ['an older agent image', { starts: { n2: image('v1.32.9+k3s1') } }, ['version-skew warning']],
   ["each role's token", { starts: { n2: { token: digest('A') }, n4: { token: digest('S', 'ca') } } }, []],
+  ['the server token on an agent', { starts: { n2: { token: digest('S') } } }, ['token warning']],
+  [
+    'one token for both roles',
+    { starts: { n2: { token: digest('S') } }, hosts: { all: { tokens: { server: digest('S'), agent: digest('S') } } } },
+    [],
+  ],
   ["an agent's bootstrap token", { starts: { n2: { token: digest('B', null, true) } } }, ['token warning']],
   ['slight clock skew', { hosts: { n4: ahead(5, 6) } }, ['clock-skew warning']],
   ['a slow connection', { hosts: { n4: ahead(-80, 80) } }, []],

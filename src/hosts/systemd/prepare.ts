@@ -10,6 +10,7 @@ import type { PrepareStep } from '../runtime.js';
 import { checkSnapshotDir, customSnapshotDir } from '../snapshot-files.js';
 import { AGENT_BACKUP, restoreAgentBackup, saveAgentBackup } from './agent-backup.js';
 import { admitServiceFiles } from './agent-paths.js';
+import { withAgentToken } from './agent-token.js';
 import { HostError } from './commands.js';
 import { ConfigError } from './config-error.js';
 import {
@@ -148,8 +149,9 @@ export async function planPreparation(
   // The first server may keep its tool's cluster-init flag, because the join file supplies the join URL.
   const replacesClusterInit = machine.hasOwnGuards || (!reusesUnit && !machine.host.bootstrap);
   const joining = withJoinUrl(derived, joinUrl, replacesClusterInit) ?? derived;
-  const service = machine.hasOwnGuards ? withSans(joining, tlsSans) : joining;
-  const referenced = await namedFiles(service, machine, peer, true);
+  const copied = machine.hasOwnGuards ? withSans(joining, tlsSans) : joining;
+  const named = await namedFiles(copied, machine, peer, true);
+  const { service, referenced } = await withAgentToken({ service: copied, referenced: named }, machine, peer);
   const copiesAgent = role === 'agent' && !reusesUnit && template !== null && peer !== null;
   const { files, problems } = copiesAgent
     ? await admitServiceFiles(service, machine, peer)

@@ -1,6 +1,7 @@
 import type { Role } from '../fleet/fleet.js';
 import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
+import { byAgreement } from '../state/agent-commands.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isSetUpAsAgent } from '../state/host-signs.js';
@@ -234,7 +235,8 @@ function peersOf(facts: Facts, host: HostFacts): readonly HostFacts[] {
   const similarity = (other: HostFacts): number =>
     [wasBootstrap(other), other.host.bootstrap].filter((isBootstrap) => isBootstrap === host.host.bootstrap).length;
   const others = facts.hosts.filter((other) => other !== host && other.runsUnderSystemd === host.runsUnderSystemd);
-  return [...others.filter(runs).toSorted((a, b) => similarity(b) - similarity(a)), ...others.filter(ran)];
+  const running = others.filter(runs).toSorted((a, b) => similarity(b) - similarity(a));
+  return [...(role === 'agent' ? byAgreement(running) : running), ...others.filter(ran)];
 }
 
 /** Whether the provisioning tool configured the host as the bootstrap server. */

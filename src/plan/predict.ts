@@ -120,6 +120,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       return {
         onHost: {
           ...service(step.role, { state: 'stopped', guarded: true, taints }),
+          agentCommands: host.current?.agentCommands ?? peer?.current?.agentCommands,
           joinUrl: step.joinUrl,
           tlsSans: undefined,
           serverLeftovers: [],

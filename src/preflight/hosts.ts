@@ -1,4 +1,5 @@
 import { parseK3sVersion } from '../fleet/k3s-version.js';
+import { commonCommands } from '../state/agent-commands.js';
 import type { ConfigProblem } from '../state/config-problem.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type Known, valueOr } from '../state/observation.js';
@@ -137,14 +138,16 @@ export function checkClockSkew(scope: Scope, probes: HostProbes): readonly Check
 /** The problems of each host's new configuration, by inventory name. */
 export type ConfigEvidence = ReadonlyMap<string, Known<readonly ConfigProblem[]>>;
 
-export function checkConfiguration(configs: ConfigEvidence): readonly CheckResult[] {
+export function checkConfiguration(scope: Scope, configs: ConfigEvidence): readonly CheckResult[] {
   const result = resultsOf('configuration');
+  const common = commonCommands(scope.facts.hosts);
   return [...configs].flatMap(([name, problems]) => {
     if (problems.kind === 'unknown') {
       const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;
       return result('unknown', [name], evidence, 'Fix that, then run this again.');
     }
-    if (problems.value.length === 0) return result('pass', [name], `The new configuration of ${name} can be derived.`);
-    return problems.value.map(({ severity, evidence, fix }) => result(severity, [name], evidence, fix));
+    const found = problems.value.filter(({ command }) => command === undefined || !common.has(command));
+    if (found.length === 0) return result('pass', [name], `The new configuration of ${name} can be derived.`);
+    return found.map(({ severity, evidence, fix }) => result(severity, [name], evidence, fix));
   });
 }

@@ -94,7 +94,7 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
       scope.joining.filter((host) => !withImage.includes(host)),
     ),
     ...checkClockSkew(scope, probes),
-    ...checkConfiguration(configs),
+    ...checkConfiguration(scope, configs),
   ];
 }
 

@@ -8,11 +8,14 @@ export interface ConfigProblem {
     | 'unexpanded-variable'
     | 'peer-identity'
     | 'agent-path'
+    | 'agent-command'
     | 'unsupported-setting';
   readonly severity: 'failure' | 'warning';
   /** Whole sentences without secrets. */
   readonly evidence: string;
   readonly fix: string;
+  /** For `agent-command`: its entry in `ReachedHost.agentCommands`. */
+  readonly command?: string;
 }
 
 export function configFailure(reason: ConfigProblem['reason'], evidence: string, fix: string): ConfigProblem {

@@ -131,6 +131,8 @@ export interface ReachedHost {
    * read, or if k3s is stopped or has just started, because it then renews them anyway.
    */
   readonly firstExpiry?: Certificate | undefined;
+  /** Digests of the commands in a systemd agent's unit, except the stock ones. Undefined without such a unit. */
+  readonly agentCommands?: readonly string[] | undefined;
   readonly roleFile: RoleFile;
   /** The role that fleet-role last wrote on an eligible host. The collection's controller changes only the role file. */
   readonly appliedRole?: string | undefined;

@@ -34,6 +34,7 @@ import { withoutSecretsInUnit } from './secrets.js';
 import type { Setting } from './settings.js';
 import { appends, parseEnvironment, quoted, type TextFile } from './settings.js';
 import { renamedUninstallScript } from './uninstall-script.js';
+import { checkCommands } from './unit-commands.js';
 
 type PrepareAction = HostAction & { readonly action: 'prepare-service' };
 
@@ -171,6 +172,7 @@ export async function planPreparation(
   const variables = reusesUnit
     ? []
     : [...checkVariables(machine, former), ...(peer === null ? [] : checkVariables(peer, templateIn(peer, role)))];
+  const commands = copiesAgent ? checkCommands(service, machine, peer) : [];
   const snapshotDir = customSnapshotDir(machine.dataDir, valueOfFlag(service, 'etcd-snapshot-dir'));
   const snapshots = role === 'server' ? await checkSnapshotDir(dataDirectoryOf(machine), snapshotDir) : [];
   return {
@@ -178,7 +180,7 @@ export async function planPreparation(
     files: [...referenced.files, join, ...files, ...(uninstall?.files ?? []), ...obsolete],
     configuredToken: configuredToken(service, [...referenced.files, ...referenced.existing], token !== null),
     obsoleteUnit: isRemoved ? former.unit : null,
-    problems: [...problems, ...variables, ...referenced.problems, ...snapshots],
+    problems: [...commands, ...problems, ...variables, ...referenced.problems, ...snapshots],
   };
 }
 

@@ -35,6 +35,7 @@ import {
 import { changeDatastore, inspectDatastore } from './recovery.js';
 import { cleanAgent } from './server-leftovers.js';
 import { restartService, setDatastoreAside, startService, stopPods, stopService } from './service.js';
+import { agentCommands } from './unit-commands.js';
 
 /** Each host's last observed configuration per role, so that it can serve as a template after its role changes. */
 const templates = new WeakMap<Connection, Map<Role, Machine>>();
@@ -119,7 +120,11 @@ async function observe(connection: Connection, host: Host, servesPreflight: bool
     const roles = machine.units.map(({ role }) => [role, machine] as const);
     templates.set(connection, new Map([...(templates.get(connection) ?? []), ...roles]));
     if (servesPreflight) observedByStatus.set(connection, machine);
-    return { ...observationOf(machine), readableSecrets: await readableSecrets(machine) };
+    return {
+      ...observationOf(machine),
+      agentCommands: agentCommands(machine),
+      readableSecrets: await readableSecrets(machine),
+    };
   } catch (error) {
     if (!(error instanceof HostError)) throw error;
     return error.unreachable ?? unknownObservation(error.message, host.dataDir);

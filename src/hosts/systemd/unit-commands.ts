@@ -1,0 +1,72 @@
+// Finds what an agent's unit runs besides k3s. A demoted server copies that unit, and would run it as root next to the
+// cluster's keys. Directives that open a path, such as `StandardOutput=file:PATH`, count as commands too.
+
+import type { ConfigProblem } from '../../state/config-problem.js';
+import { redactSecrets } from '../redact.js';
+import { sha256 } from '../sha256.js';
+import type { Machine } from './machine.js';
+import { type K3sService, textOf } from './settings.js';
+
+/** What the k3s installer and the provisioning tools write. Hosts that were installed at different times differ in these. */
+const STOCK_COMMANDS: readonly RegExp[] = [
+  /^ExecStart=\/usr\/(?:local\/)?bin\/k3s(?: --debug)?$/,
+  /^ExecStartPre=-?(?:\/usr)?\/sbin\/modprobe (?:br_netfilter|overlay)$/,
+  /^ExecStartPre=\/bin\/sh -xc '! \/usr\/bin\/systemctl is-enabled --quiet nm-cloud-setup\.service(?: 2>\/dev\/null)?'$/,
+];
+/** These open nothing, or are checked as settings. */
+const OTHER_DIRECTIVE = /^\s*(?:Description|Documentation|Environment|EnvironmentFile|RequiresMountsFor|Condition\w+)=/;
+
+interface Command {
+  readonly path: string;
+  /** `DIRECTIVE=VALUE`, without the role and the flags of k3s. It may hold a secret. */
+  readonly line: string;
+}
+
+/** As systemd does, drops comments before it joins continued lines. */
+function linesOf(text: string): readonly string[] {
+  const lines = text.split(/\r\n|[\r\n\0]/).filter((line) => !/^[ \t]*[#;]/.test(line));
+  return lines
+    .join('\n')
+    .replace(/\\./gs, (pair) => (pair === '\\\n' ? ' ' : pair))
+    .split('\n');
+}
+
+function commandIn(text: string): string | null {
+  const [, directive, value = ''] = /^(\w+) ?= ?(.+)$/.exec(text.replace(/\s+/g, ' ').trim()) ?? [];
+  if (directive === undefined || OTHER_DIRECTIVE.test(text)) return null;
+  if (!directive.startsWith('Exec') && !value.includes('/')) return null;
+  // A semicolon starts another command.
+  const isSingleStart = directive === 'ExecStart' && !value.includes(' ; ');
+  const line = `${directive}=${isSingleStart ? value.replace(/ (["']?)(?:server|agent)\1(?: .*)?$/, '') : value}`;
+  return STOCK_COMMANDS.some((stock) => stock.test(line)) ? null : line;
+}
+
+function commandsOf({ files, others }: K3sService): readonly Command[] {
+  const units = files.flatMap((file) => (file.kind === 'command' ? { path: file.path, text: textOf(file) } : []));
+  return [...units, ...others].flatMap(({ path, text }) =>
+    linesOf(text ?? '')
+      .flatMap((each) => commandIn(each) ?? [])
+      .map((line) => ({ path, line })),
+  );
+}
+
+/** See `ReachedHost.agentCommands`. */
+export function agentCommands({ units }: Machine): readonly string[] | undefined {
+  const agents = units.filter(({ role }) => role === 'agent');
+  return agents.length === 0 ? undefined : [...new Set(agents.flatMap(commandsOf).map(({ line }) => sha256(line)))];
+}
+
+/** Warns of each command that is new to the host in a service that was derived from `agent`. */
+export function checkCommands(service: K3sService, { units, host }: Machine, agent: Machine): readonly ConfigProblem[] {
+  const own = new Set(units.flatMap(commandsOf).map(({ line }) => line));
+  return commandsOf(service)
+    .filter(({ line }) => !own.has(line))
+    .map(({ path, line }) => ({
+      reason: 'agent-command',
+      severity: 'warning',
+      // An argument may be a secret in a form that no pattern recognises.
+      evidence: `${host.name} would get ${redactSecrets(line.replace(/ .*/, ' …'))} from ${path} on ${agent.host.name}. That line would have root access to any cluster keys on ${host.name}.`,
+      fix: `Unless your provisioning wrote it, remove it from ${agent.host.name} first.`,
+      command: sha256(line),
+    }));
+}

@@ -1,13 +1,16 @@
 import { afterAll, beforeAll, expect } from 'vitest';
 import { pullRequestEvent, pushEvent } from '../helpers/events.js';
 import type { UnreachableFleet } from '../helpers/unreachable-fleet.js';
-import type { Workstation } from '../helpers/workstation.js';
+import { unwrapped, type Workstation } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { INVENTORY, NewUser } from './new-user.js';
+import { hasReceived, recordSessions } from './received.js';
 import { stages } from './scenario.js';
 
 // From an inventory to an adopted cluster: an installed copy, the commands that it prints, and one merge under act.
 
+const AGENT_TOKEN = 'only-for-agents';
+const S3_KEY = 'key-of-the-snapshot-bucket';
 const stage = stages();
 
 let newUser: NewUser;
@@ -17,8 +20,15 @@ let user: Workstation;
 let printed: string;
 
 beforeAll(async () => {
-  newUser = await NewUser.create({ tool: 'k3s-ansible', servers: 1, agents: 1 });
+  newUser = await NewUser.create({
+    tool: 'k3s-ansible',
+    servers: 1,
+    agents: 1,
+    k3sConfig: ({ role }) =>
+      role === 'server' ? { 'agent-token': AGENT_TOKEN, 'etcd-s3-secret-key': S3_KEY } : { token: AGENT_TOKEN },
+  });
   ({ fleet, origin, workstation: user } = newUser);
+  await recordSessions(fleet.machine('mini-2'));
 });
 afterAll(() => newUser?.close());
 
@@ -65,4 +75,35 @@ stage('one merge adopts the cluster', async () => {
     lastApplied: { commit: after },
     hosts: [{ guards: 'active' }, { guards: 'active' }],
   });
+});
+
+stage("no command so far, nor drift, a dry run or a refused move, sends the agent a server's secret", async () => {
+  const agent = fleet.machine('mini-2');
+  expect(await user.run(['drift'])).toMatchObject({ code: 0 });
+  // Only a server on etcd can be moved.
+  await fleet
+    .machine('mini-1')
+    .run("echo 'cluster-init: true' >>/etc/rancher/k3s/config.yaml && systemctl restart k3s");
+  await fleet.untilVoters(['mini-1']);
+  await fleet.until('the cluster is healthy', async () => (await status()).healthy);
+  const dropIns = '/etc/systemd/system/k3s-agent.service.d';
+  await agent.run(
+    `mkdir -p ${dropIns} && cat >${dropIns}/site.conf && systemctl daemon-reload`,
+    '[Service]\nExecStopPost=/bin/sync\n',
+  );
+  const swapped = (await user.git('show', `HEAD:${INVENTORY}`)).replace(/(?<=^ {4})(?:server|agent)(?=:)/gm, (group) =>
+    group === 'server' ? 'agent' : 'server',
+  );
+  await user.commit({ [INVENTORY]: swapped });
+  const { code, stdout, stderr } = await user.run(['apply', '--dry-run']);
+  expect(code, stdout + stderr).toBe(0);
+  expect(unwrapped(stdout)).toContain('Promote mini-2');
+  expect.soft(unwrapped(stdout)).toContain('mini-1 would get ExecStopPost=/bin/sync');
+  const data = '/var/lib/rancher/k3s/server';
+  await agent.run(`mkdir -p ${data} && mount -t tmpfs -o size=8m tmpfs ${data}`);
+  expect(await user.run(['apply', '--yes'])).toMatchObject({ code: 1, stdout: expect.stringContaining('disk-space') });
+
+  // The adoption has sent this line in base64, which shows that the search works.
+  expect(await hasReceived(agent, 'ExecCondition=/bin/sh /etc/github-runner')).toBe(true);
+  for (const secret of [fleet.cluster.token, S3_KEY]) expect(await hasReceived(agent, secret), secret).toBe(false);
 });

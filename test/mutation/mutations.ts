@@ -489,6 +489,27 @@ const TRUST: readonly Mutation[] = [
     to: 'const opposed = []; return true;',
     test: { file: 'test/model/wrong-hosts.test.ts', name: 'under systemd.*record of a drill' },
   },
+  {
+    name: 'trust: a candidate chooses which file is read from a server',
+    file: 'src/hosts/systemd/named-files.ts',
+    from: 'paths.filter((path) => usedByPeer.has(path))',
+    to: 'paths',
+    test: { file: 'test/hosts/systemd/named-files.test.ts', name: 'a server is not asked' },
+  },
+  {
+    name: "trust: an agent's path replaces a file of a demoted server",
+    file: 'src/hosts/systemd/agent-paths.ts',
+    from: 'if (digest === null)',
+    to: 'if (true)',
+    test: { file: 'test/hosts/systemd/agent-paths.test.ts', name: 'a demotion is refused' },
+  },
+  {
+    name: "trust: one agent's command counts as common",
+    file: 'src/state/agent-commands.ts',
+    from: 'Math.max(1, agents.length / 2)',
+    to: '0',
+    test: { file: 'test/state/agent-commands.test.ts', name: 'a dry run follows' },
+  },
 ];
 
 export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...COMPOSE_ROWS, ...OTHER_GUARDS, ...RECOVERY, ...TRUST];

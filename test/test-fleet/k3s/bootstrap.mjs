@@ -1,7 +1,17 @@
 // The bootstrap data: files that all servers share, stored in the datastore and encrypted with the server token.
 
 import { createCipheriv, createDecipheriv, createHash, pbkdf2Sync, randomBytes } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { ETCD_CA, PEER_CA, SERVER_CA } from './certificates.mjs';
 import * as etcd from './etcd.mjs';
 import { AGENT_CA, DATA, fatal, IS_RESET, log, SERVER, secretOf, unixTime } from './settings.mjs';
@@ -33,6 +43,14 @@ export function writeTokenFiles(secret) {
   for (const path of [TOKEN_FILE, `${SERVER}/node-token`]) {
     writeFileSync(path, `K10${sha256(serverCa())}::server:${secret}\n`, { mode: 0o600 });
   }
+}
+
+/** Without a separate agent token, the file is a link to the server's. */
+export function writeAgentTokenFile({ token, agentToken }) {
+  const path = `${SERVER}/agent-token`;
+  rmSync(path, { force: true });
+  if (agentToken === token) symlinkSync(TOKEN_FILE, path);
+  else writeFileSync(path, `K10${sha256(serverCa())}::node:${agentToken}\n`, { mode: 0o600 });
 }
 
 export function writeAgentCa(content) {

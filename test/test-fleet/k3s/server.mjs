@@ -48,6 +48,7 @@ export async function runServer(startNode) {
   if (hasEtcd) await retry('the defragmentation', reclaimSpace);
   await retry('the bootstrap data', () => bootstrap.syncBootstrap(server.token, datastoreUrl));
   bootstrap.writeTokenFiles(server.token);
+  bootstrap.writeAgentTokenFile(server);
   if (hasEtcd) await retry('etcd', checkMembership);
   if (hasEtcd) every(TIMES.learnerTick, manageLearners);
   if (isOn('disable-apiserver')) return;

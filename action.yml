@@ -7,16 +7,16 @@ branding:
 
 inputs:
   mode:
-    description: "Command to run: plan, apply, rejoin, recover, restart, upgrade, drift, status or explain. With auto, the event selects the command."
+    description: "Command to run: plan, apply, rejoin, recover, restart, upgrade, purge-keys, drift, status or explain. With auto, the event selects the command."
     default: auto
   host:
-    description: "Inventory name of the host to rejoin, recover from, restart, upgrade or explain."
+    description: "Inventory name of the host to rejoin, recover from, restart, upgrade, purge of keys or explain."
     default: ""
   snapshot:
     description: "For recover: the etcd snapshot to restore, as an absolute path on the host or a name in its server/db/snapshots."
     default: ""
   confirm:
-    description: "For recover: the name of the cluster. Unless it is given here or typed at the prompt, only the plan is shown."
+    description: "For recover and purge-keys: the name of the cluster. Unless it is given here or typed at the prompt, only the plan is shown."
     default: ""
   abandon:
     description: "Give up an unfinished restart, upgrade or recovery. A recovery's reset is undone if the server has not started since."

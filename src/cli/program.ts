@@ -38,6 +38,11 @@ const HELP: Readonly<Record<Mode | 'init' | 'demo', readonly [description: strin
     'inventory k3s-mirror command abandon dry-run yes',
     MAINTAINS,
   ],
+  'purge-keys': [
+    "Delete a former server's CA keys from the agent HOST",
+    'inventory confirm dry-run',
+    `${CONNECTS} step-timeout lock-timeout`,
+  ],
   drift: ['Compare the hosts with the last applied commit', 'inventory json', `${CONNECTS} measure`],
   status: [
     'Show the health of each cluster and its hosts',
@@ -77,7 +82,6 @@ const OWN_HELP: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   explain: { ref: REF_FOR_WORKING_TREE },
   recover: {
     snapshot: 'The etcd snapshot to restore, as an absolute path on HOST or a name in its server/db/snapshots.',
-    confirm: 'The name of the cluster. Unless it is given here or typed at the prompt, only the plan is shown.',
     abandon: 'Give up an unfinished recovery. Its reset is undone if HOST has not started since.',
     'force-unreachable': 'Leave out the servers that cannot be reached. Keep them powered off afterwards.',
   },
@@ -100,6 +104,7 @@ const VALUES: Readonly<Record<string, string>> = {
 };
 
 const SHARED_HELP: Readonly<Record<string, string>> = {
+  confirm: 'The name of the cluster. Unless it is given here or typed at the prompt, only the plan is shown.',
   'dry-run': 'Observe the hosts and show the plan without changing anything.',
   'force-unreachable':
     'Allow an unreachable server to be removed. Do not start k3s on it again until fleet-role has reconfigured it.',

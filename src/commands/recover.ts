@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { UserError } from '../errors.js';
-import { optionNamed, optionNoun, optionValue } from '../options.js';
+import { optionValue } from '../options.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
@@ -14,7 +14,8 @@ import type { RunReport } from '../report/run.js';
 import { toTerminal } from '../report/terminal.js';
 import { toFailure } from './apply.js';
 import { withClients } from './clients.js';
-import { type CommandContext, createReport, requireHost } from './context.js';
+import { type CommandContext, createReport } from './context.js';
+import { askForName, clusterOfHost, requireManagedAndNamed, unconfirmed } from './destructive.js';
 import { checkSource } from './source.js';
 
 const advice = (): string =>
@@ -46,11 +47,9 @@ export async function recover(context: CommandContext): Promise<RunReport> {
 
     if (settings.confirm !== null)
       io.logger.info(toTerminal(documentOf(preview(plan)), { columns: 80, colours: false }));
-    else if (io.confirm === undefined) return preview(unconfirmed(plan));
     else {
       const question = `${EXPERIMENTAL} ${abandons ? 'Abandon the recovery of' : 'Recover'} ${name}?`;
-      if (!(await io.confirm(preview(plan), question, io.signal, name)))
-        throw new UserError(`The answer was not the cluster's name, ${name}. Nothing was changed.`);
+      if (!(await askForName(io, preview(plan), question, name))) return preview(unconfirmed(plan));
       // Quorum may have returned while the prompt was waiting.
       assessment = await io.during(`Observing ${name}`, () => assess(declared));
     }
@@ -80,27 +79,11 @@ export async function recover(context: CommandContext): Promise<RunReport> {
 
 /** @throws UserError unless the host is a server of a managed cluster, which `confirm` names if it is set. */
 function selectCluster(context: CommandContext): PlanInput {
-  requireHost(context);
-  const { host, confirm, abandon } = context.settings;
-  const input = context.inputs.find(({ desired }) => desired.cluster.hosts.some(({ name }) => name === host));
-  if (input === undefined) throw new Error(`${host} is in the fleet, but in no planned cluster`);
-  const { name, isEnabled, servers, valid } = input.desired.cluster;
+  const input = clusterOfHost(context);
+  const { host, abandon } = context.settings;
+  const { servers, valid } = input.desired.cluster;
   if (valid && !abandon && !servers.includes(host ?? ''))
     throw new UserError(`${host} is declared as an agent. Recover from one of the servers: ${servers.join(', ')}.`);
-  if (valid && isEnabled !== true)
-    throw new UserError(
-      `fleet-role does not manage ${name}. Set fleet_role_enabled to true for all of its hosts, for example in group_vars/all.yml, and commit that. Uncommitted edits are not read.`,
-    );
-  if (confirm !== null && confirm !== name) {
-    throw new UserError(
-      `The ${optionNamed('confirm')} is ${JSON.stringify(confirm)}, but ${host} is in the cluster ${name}. Nothing was changed. Check the host, and pass the name of its cluster.`,
-    );
-  }
+  requireManagedAndNamed(context, input);
   return input;
-}
-
-function unconfirmed(plan: ClusterPlan): ClusterPlan {
-  const { name } = plan.cluster;
-  const message = `Nothing was changed, because this plan is not confirmed. Run this again with the ${optionNoun()} ${optionValue('confirm', name)}.`;
-  return { ...plan, refusals: [...plan.refusals, { code: 'unconfirmed', message, hosts: [] }] };
 }

@@ -13,6 +13,7 @@ import { explain } from './explain.js';
 import type { Io } from './io.js';
 import { maintain } from './maintenance.js';
 import { plan } from './plan.js';
+import { purgeKeys } from './purge-keys.js';
 import { recover } from './recover.js';
 import { rejoin } from './rejoin.js';
 import { status } from './status.js';
@@ -24,6 +25,7 @@ const HANDLERS: Readonly<Record<Mode, (context: CommandContext) => RunReport | P
   recover,
   restart: (context) => maintain('restart', context),
   upgrade: (context) => maintain('upgrade', context),
+  'purge-keys': purgeKeys,
   drift,
   status,
   explain,

@@ -36,7 +36,9 @@ export async function checkSource(context: CommandContext): Promise<void> {
 }
 
 export function recordsCommit({ settings }: CommandContext): boolean {
-  return RUN_POLICIES[commandNamed(settings.mode)?.run ?? 'apply'].recordsOutcome;
+  const { run = 'apply', isDestructive = false } = commandNamed(settings.mode) ?? {};
+  // A destructive command is never the application of a commit.
+  return !isDestructive && RUN_POLICIES[run].recordsOutcome;
 }
 
 /** Explains why the commit is a poor choice for the last-applied record; null if it is not. */

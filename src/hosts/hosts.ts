@@ -1,6 +1,7 @@
 import type { Host, Role } from '../fleet/fleet.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { ConfigProblem } from '../state/config-problem.js';
+import type { LeftoverKeys } from '../state/leftover-keys.js';
 import {
   type HostObservation,
   type Known,
@@ -57,6 +58,8 @@ export interface Hosts {
   log(host: Host, service: string): Promise<readonly string[]>;
   /** Checks the data that a recovery would start from. Writes nothing. */
   inspectDatastore(host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
+  /** Lists what a former server has left on an observed agent. Writes nothing. */
+  listKeys(host: Host): Promise<Known<LeftoverKeys>>;
   /** The hash of the cluster CA that a running agent trusts; null if it cannot be read. */
   authority(host: Host): Promise<string | null>;
   close(): Promise<void>;
@@ -167,6 +170,7 @@ export function createHosts(
       readMetrics(connection(host), withDetected(host), execPrefixOf(host, role), runDiskTest),
     log: (host, service) => readLog(connection(host), withDetected(host), service),
     inspectDatastore: (host, query) => runtimeOf(host).inspectDatastore(connection(host), withDetected(host), query),
+    listKeys: (host) => runtimeOf(host).listKeys({ host: withDetected(host), connection: connection(host) }),
     authority: (host) => readAuthority(connection(host), execPrefixOf(host, 'agent'), withDetected(host).dataDir),
     close: () => connector.close(),
   };

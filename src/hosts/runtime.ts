@@ -2,6 +2,7 @@ import type { Host } from '../fleet/fleet.js';
 import type { HostAction, Step } from '../operations/step.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { ConfigProblem } from '../state/config-problem.js';
+import type { LeftoverKeys } from '../state/leftover-keys.js';
 import type { HostObservation, Known, ReachedHost } from '../state/observation.js';
 import type { StartEvidence } from '../state/preflight-evidence.js';
 import type { SourceEvidence } from '../state/recovery-request.js';
@@ -48,6 +49,8 @@ export interface Runtime {
   inspectStart(own: Peer, request: StartRequest, template: Peer | null): Promise<Known<StartEvidence>>;
   /** Checks the data that a recovery would start from. Changes nothing, and works while the server is stopped. */
   inspectDatastore(connection: Connection, host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
+  /** Lists what a former server has left on an agent. Changes nothing. */
+  listKeys(own: Peer): Promise<Known<LeftoverKeys>>;
   /** The arguments that run a command in the service's container. Empty if the service runs directly on the host. */
   execPrefix(host: Host, service: string): readonly string[];
 }

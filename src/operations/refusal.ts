@@ -47,6 +47,9 @@ export const REFUSAL_CODES = [
   'servers-first',
   'cordoned-server',
   'not-verified',
+  // Purging keys
+  'still-server',
+  'unhealthy-cluster',
   // Host blockers
   'unreachable',
   'obstacle',
@@ -100,6 +103,8 @@ export const NOTE_CODES = [
   'join-url',
   'maintenance-pending',
   'workloads-not-ready',
+  'leftover-keys',
+  'secrets-remain',
 ] as const;
 
 export type NoteCode = (typeof NOTE_CODES)[number];

@@ -19,6 +19,7 @@ export type FleetRoleCommand =
   | ({ readonly kind: 'apply' } & Switches)
   | ({ readonly kind: 'rejoin'; readonly host: string } & Switches)
   | ({ readonly kind: 'recover'; readonly host: string; readonly snapshot?: string } & Switches)
+  | ({ readonly kind: 'purge-keys'; readonly host: string } & Switches)
   | MaintenanceCommand;
 
 /** The kind `restart` is a command on a host. */
@@ -33,6 +34,7 @@ const CHANGES_HOSTS: { readonly [K in FleetRoleCommand['kind']]: boolean } = {
   apply: true,
   rejoin: true,
   recover: true,
+  'purge-keys': true,
   maintenance: true,
 };
 
@@ -104,6 +106,10 @@ export function remedyOf(...actions: readonly RemedyAction[]): Remedy {
 
 export function rejoin(host: string): FleetRoleCommand {
   return { kind: 'rejoin', host };
+}
+
+export function purgeKeys(host: string): FleetRoleCommand {
+  return { kind: 'purge-keys', host };
 }
 
 /** Escapes with backslashes, because a line continuation does not work inside single quotes. */

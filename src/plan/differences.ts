@@ -67,6 +67,7 @@ function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
     case 'prepare-service':
     case 'start-service':
     case 'set-datastore-aside':
+    case 'purge-keys':
     case 'remove-guards':
     case 'mark-recovery':
     case 'back-up-datastore':

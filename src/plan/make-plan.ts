@@ -9,7 +9,7 @@ import type { Observation } from '../state/observation.js';
 import { rejoinTarget } from '../state/run.js';
 import type { Intent } from '../state/state.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
-import { notesOf } from './notes.js';
+import { demotionNotes, notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
 import { assumeBase, serverRenameRefusals } from './offline.js';
 import { pendingNotes } from './pending-notes.js';
@@ -40,7 +40,13 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const { steps, refused, end } =
     isStateUnknown || renames.length > 0 ? { steps: [], refused: renames, end: state } : planSteps(state);
   const scope = new Scope(state, { steps, refusals: refused });
-  const notes = [...input.notes, ...notesOf(state), ...maintenanceNotes(scope.facts), ...pendingNotes(new Facts(end))];
+  const notes = [
+    ...input.notes,
+    ...notesOf(state),
+    ...maintenanceNotes(scope.facts),
+    ...pendingNotes(new Facts(end)),
+    ...demotionNotes(scope.facts, steps),
+  ];
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;
   const declared = [...input.changes, ...rejoinOf(input, intent)];
   return {

@@ -2,6 +2,8 @@ import { hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
 import { clusterNotes, hostNotes } from '../diagnosis/views/notes.js';
 import { parseK3sVersion } from '../fleet/k3s-version.js';
 import type { Note } from '../operations/refusal.js';
+import { purgeKeys, quoteCommands } from '../operations/remedy.js';
+import type { Step } from '../operations/step.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type ClusterState, hostsToContact } from '../state/state.js';
@@ -68,4 +70,16 @@ export function notesOf(state: ClusterState): readonly Note[] {
       `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`,
   );
   return notes;
+}
+
+/** A demotion deletes nothing, and the host then runs other people's jobs. */
+export function demotionNotes(facts: Facts, steps: readonly Step[]): readonly Note[] {
+  const hosts = steps.flatMap(({ action, host }) =>
+    action === 'set-datastore-aside' && facts.host(host)?.desiredRole === 'agent' ? host : [],
+  );
+  const [first, second] = hosts;
+  if (first === undefined) return [];
+  const command = quoteCommands(purgeKeys(second === undefined ? first : 'HOST'));
+  const message = `The cluster's CA keys stay on ${hosts.join(', ')} until you run ${command}.`;
+  return [{ code: 'leftover-keys', message, hosts }];
 }

@@ -109,6 +109,8 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       return { onHost: { tlsSans: undefined } };
     case 'clean-agent':
       return { onHost: { serverLeftovers: [] } };
+    case 'purge-keys':
+      return {};
     case 'protect-secrets':
       return { onHost: { readableSecrets: [] } };
     case 'write-identity':

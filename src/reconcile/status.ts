@@ -4,6 +4,7 @@ import type { Facts } from '../state/facts.js';
 import { type HostObservation, valueOr } from '../state/observation.js';
 import { type DatastoreEvidence, isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
 import { evaluateStatus, statusFacts } from '../status/evaluate.js';
+import { isOnlyAgent } from '../status/leftover-keys.js';
 import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates } from './candidates.js';
@@ -15,17 +16,34 @@ export async function readStatus(
   assess: (clients: Clients) => Promise<Assessment>,
   clients: Clients,
 ): Promise<ClusterStatus> {
+  return (await readHealth(assess, clients, checkCandidates)).status;
+}
+
+export interface Health {
+  readonly facts: Facts;
+  readonly evidence: StatusEvidence;
+  readonly status: ClusterStatus;
+}
+
+/** The status and its evidence. By default, no agent is checked as a candidate for promotion. */
+export async function readHealth(
+  assess: (clients: Clients) => Promise<Assessment>,
+  clients: Clients,
+  findCandidates: typeof checkCandidates = async () => [],
+): Promise<Health> {
   const datastores = new Map<string, DatastoreEvidence>();
   const { input, intent, observed } = await assess(withDatastoreProbes(clients, datastores));
   const facts = statusFacts({ desired: input.desired, intent, observed });
-  const [lockAndTime, versions, candidates] = await Promise.all([
+  const [lockAndTime, versions, keys, candidates] = await Promise.all([
     // The Lease's expiry is judged at the time of reading, however long the other probes take.
     clients.cluster.lockState(facts.members.apiServers).then((lock) => ({ lock, now: clients.clock() })),
     readVersions(facts, clients),
-    checkCandidates(facts, clients),
+    readKeys(facts, clients),
+    findCandidates(facts, clients),
   ]);
   const enabled = input.desired.cluster.isEnabled === true && !input.preview;
-  return evaluateStatus(facts, { datastores, versions, ...lockAndTime }, candidates, enabled);
+  const evidence = { datastores, versions, keys, ...lockAndTime };
+  return { facts, evidence, status: evaluateStatus(facts, evidence, candidates, enabled) };
 }
 
 /** Clients that add each server's datastore to `datastores` when they observe the host, and skip leaderless servers. */
@@ -60,4 +78,12 @@ async function readVersions({ hosts }: Facts, clients: Clients): Promise<StatusE
     return [host.name, probe.kind === 'known' ? valueOr(probe.value.version, null) : null] as const;
   });
   return new Map(entries);
+}
+
+async function readKeys({ hosts }: Facts, clients: Clients): Promise<StatusEvidence['keys']> {
+  const read = hostLimit(clients).map(
+    hosts.filter(isOnlyAgent),
+    async ({ host }) => [host.name, await clients.hosts.listKeys(host)] as const,
+  );
+  return new Map(await read);
 }

@@ -8,6 +8,7 @@ import { groupFindings } from './findings.js';
 import { minutesOf } from './impact.js';
 import { nodeDiff } from './node-diff.js';
 import { preflightWarnings } from './preflight.js';
+import { purgedPaths } from './purge.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { summaryOf } from './summary.js';
@@ -91,6 +92,7 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
   return [
     ...text([...head, ...newJoinUrls(plan)]),
     ...nodeDiff(plan, false),
+    ...purgedPaths(plan),
     ...(chart.length === 0 ? [] : [{ kind: 'preformatted', lines: chart } as const]),
     ...list('Differences', plan.base === null ? [] : causes(drifted, plan.base)),
     ...details,

@@ -8,6 +8,7 @@ import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
 import { nodeDiff } from './node-diff.js';
 import { preflightBlocks } from './preflight.js';
+import { purgedPaths } from './purge.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { statusBlocks, statusTitle } from './status.js';
@@ -87,6 +88,7 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
   return [
     { kind: 'text', lines: summary },
     ...nodeDiff(plan),
+    ...purgedPaths(plan),
     ...(picture.length === 0 ? [] : [{ kind: 'preformatted', lines: picture } as const]),
     ...list('Inventory errors', groupFindings(cluster.problems, cluster)),
     ...list('Refused', groupFindings(refusals, cluster)),

@@ -35,6 +35,8 @@ export interface RunReport {
   readonly explanation: Explanation | null;
   /** What a run in recover mode was asked to do. */
   readonly recovery?: { readonly host: string; readonly snapshot: string | null; readonly abandons: boolean };
+  /** The agent on which a run in purge-keys mode deletes files. */
+  readonly purge?: { readonly host: string };
   readonly maintenance?: MaintenanceRequest;
   /** The result of status mode, whose plan has no clusters. */
   readonly status?: FleetStatus;

@@ -13,6 +13,7 @@ import { groupFindings } from './findings.js';
 import { availability, disruption, minutesOf } from './impact.js';
 import { describeMaintenance, maintenanceSummary } from './maintenance.js';
 import { preflightSummary } from './preflight.js';
+import { describePurge, purgeSummary } from './purge.js';
 import { describeRecovery, recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
@@ -40,7 +41,11 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
   const failed = report.failures.length > 0 || report.cancelled;
   const warnings = withFindings ? warningOf(plan) : [];
   const checks = withFindings ? preflightSummary(plan.preflight) : [];
-  const { recovery, maintenance } = report;
+  const { recovery, maintenance, purge } = report;
+  if (purge !== undefined) {
+    if (!report.isFinished || failed) return [describePurge(purge.host), ...progress(report, plan)];
+    return [...(refusals.length > 0 ? warnings : []), ...purgeSummary(report, purge.host, plan)];
+  }
   if (maintenance !== undefined) {
     if (!report.isFinished || failed) return [describeMaintenance(maintenance, plan), ...progress(report, plan)];
     return maintenanceSummary(report, maintenance, plan, warnings, checks);
@@ -161,7 +166,7 @@ function warningOf(plan: ClusterPlan): readonly Line[] {
 }
 
 function progress(
-  { waitsFor, isFinished, failures, cancelled, recovery, maintenance }: RunReport,
+  { waitsFor, isFinished, failures, cancelled, recovery, maintenance, purge }: RunReport,
   { steps }: ClusterPlan,
 ): readonly string[] {
   const done = steps.filter(({ state }) => state === 'done').length;
@@ -170,7 +175,7 @@ function progress(
   if (isFinished) {
     const [failure] = failures;
     const why = cancelled ? 'The run was cancelled' : `Failed: ${failure?.reason ?? ''}`;
-    const again = (recovery ?? maintenance) === undefined ? 'Apply the same commit' : 'Run the same command';
+    const again = (recovery ?? maintenance ?? purge) === undefined ? 'Apply the same commit' : 'Run the same command';
     // Without its record, the same restart would begin anew.
     const hasEnded = steps.some(({ action, state }) => action === 'end-maintenance' && state === 'done');
     const advice = hasEnded

@@ -64,6 +64,7 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
       `Configure the k3s ${role} on ${host}${like === null ? '' : `, based on ${like}`}`,
     seconds: 5,
   },
+  'purge-keys': { describe: ({ host }) => `Delete the former server's keys and data on ${host}`, seconds: 5 },
   'clean-agent': { describe: ({ host }) => `Remove the server configuration from the agent ${host}`, seconds: 2 },
   'protect-secrets': {
     describe: ({ host, paths }) => `Make ${paths.join(', ')} on ${host} readable only by the owner`,

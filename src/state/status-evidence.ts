@@ -1,3 +1,4 @@
+import type { LeftoverKeys } from './leftover-keys.js';
 import { type Known, valueOr } from './observation.js';
 import type { EtcdHealth } from './preflight-evidence.js';
 
@@ -35,6 +36,8 @@ export interface StatusEvidence {
   readonly datastores: ReadonlyMap<string, DatastoreEvidence>;
   /** The installed k3s versions of the hosts whose Node could not be read. */
   readonly versions: ReadonlyMap<string, string | null>;
+  /** For each host that is only an agent. */
+  readonly keys: ReadonlyMap<string, Known<LeftoverKeys>>;
   readonly lock: Known<{ readonly holder: string | null; readonly expiresAt: number }>;
   /** Milliseconds since 1970. */
   readonly now: number;

@@ -5,6 +5,7 @@ import type { ClusterState } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { clusterProblems } from './cluster-problems.js';
 import { hostProblem } from './host-problems.js';
+import { leftoverKeyWarnings } from './leftover-keys.js';
 import { clusterReadings, hostReadings } from './readings.js';
 import { type Candidate, type ClusterStatus, inventoryError, type StatusProblem } from './status.js';
 
@@ -32,14 +33,18 @@ export function evaluateStatus(
   const hosts = cluster.valid ? facts.hosts : [];
   // Without a cluster, the problems of its hosts would only bury the cause.
   const judged = hosts.length > 0 && hostsWithLeftoverGuards(facts).length > 0 ? [] : hosts;
-  const problems = [
+  const faults = [
     ...(cluster.valid ? clusterProblems(facts, readings, evidence) : cluster.problems.map(inventoryError)),
     ...judged.flatMap((host) => hostProblem(facts, readings, host) ?? []),
-  ].map((problem) => (enabled ? problem : afterEnabling(problem)));
+  ];
+  const healthy = readings.quorum === true && !faults.some(({ severity }) => severity === 'error');
+  const problems = [...faults, ...leftoverKeyWarnings(facts, evidence, healthy)].map((problem) =>
+    enabled ? problem : afterEnabling(problem),
+  );
   const { error: errors = [], warning: warnings = [] } = Object.groupBy(problems, ({ severity }) => severity);
   return {
     name: cluster.name,
-    healthy: errors.length === 0 && readings.quorum === true,
+    healthy,
     ...readings,
     hosts: hosts.map((host) => hostReadings(facts, evidence, host)),
     candidates,

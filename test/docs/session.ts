@@ -29,6 +29,12 @@ const SNAPSHOTS = '/var/lib/rancher/k3s/server/db/snapshots';
 const { createClusterApi } = clusterModule;
 const { phaseView } = progressModule;
 
+interface RunOptions extends Hooks {
+  readonly exitCode?: number;
+  /** It may change the hosts while the prompt waits. */
+  readonly answer?: (simulation: Simulation) => string;
+}
+
 /** An operator's clone of a fleet repository, and the hosts that it describes. */
 export class Session {
   /** The hosts. A test may replace them between two commands. */
@@ -92,8 +98,8 @@ export class Session {
     rmSync(this.#home, { recursive: true, force: true });
   }
 
-  /** Runs `fleet-role WORDS`, and answers every question with yes. Throws if the exit code is not the expected one. */
-  async run(words: string, { exitCode = 0, ...hooks }: Hooks & { readonly exitCode?: number } = {}): Promise<string> {
+  /** Runs `fleet-role WORDS`, and answers every question, by default with yes. Throws if the exit code is not the expected one. */
+  async run(words: string, { exitCode = 0, answer = () => 'yes', ...hooks }: RunOptions = {}): Promise<string> {
     const simulation = new Simulation(this.state, { onWait: advance, ...hooks });
     simulation.configMap = this.#record;
     let screen = `$ fleet-role ${words}\n`;
@@ -104,7 +110,7 @@ export class Session {
     const restore = this.#enter();
     try {
       simulateHosts(simulation, this.#git('rev-parse', 'HEAD'));
-      simulateTerminal(print);
+      simulateTerminal(print, () => answer(simulation));
       const code = await runCli(words.split(' '));
       if (code !== exitCode) throw new Error(`The exit code is ${code}:\n${screen}`);
     } finally {
@@ -169,7 +175,7 @@ function simulateHosts(simulation: Simulation, commit: string): void {
   });
 }
 
-function simulateTerminal(print: (text: string | Uint8Array) => boolean): void {
+function simulateTerminal(print: (text: string | Uint8Array) => boolean, answer: () => string): void {
   vi.spyOn(process.stdout, 'write').mockImplementation(print);
   vi.spyOn(process.stderr, 'write').mockImplementation(print);
   vi.spyOn(loggerModule, 'terminalOptions').mockReturnValue({ columns: COLUMNS, colours: false });
@@ -180,8 +186,9 @@ function simulateTerminal(print: (text: string | Uint8Array) => boolean): void {
     tick() {},
   }));
   vi.spyOn(promptModule, 'ask').mockImplementation(async (prompt) => {
-    print(`${prompt}yes\n\n`);
-    return 'yes';
+    const text = answer();
+    print(`${prompt}${text}\n\n`);
+    return text;
   });
   vi.spyOn(questionsModule, 'createQuestions').mockResolvedValue({
     confirm: async () => true,

@@ -254,6 +254,47 @@ stage('no file that the move wrote shows the token to other users', async () => 
   expect.soft(await readableTokens(fleet, provisionedAt)).toEqual([]);
 });
 
+stage('the command that status advises leaves no CA key or admin credential on the demoted host', async () => {
+  const machine = fleet.machine('mini-1');
+  const secrets = await runInNode(
+    fleet.machine(WITNESS),
+    tool,
+    'server',
+    'for key in $(find /var/lib/rancher/k3s/server/tls -name "*-ca.key"); do sed -n 3p $key; done',
+  );
+  // The scan covers Docker's volumes and the layers of stopped containers, and skips the programs in them.
+  const places = `/etc /root /home /tmp /opt /srv /var/lib/rancher ${isNative(tool) ? '' : `/var/lib/docker ${DIRECTORY}`}`;
+  const scan = async (): Promise<string> => {
+    const files = `find ${places} \\( -name usr -o -name proc -o -name sys \\) -prune -o -type f -size +0`;
+    const patterns = secrets.trim().replace(/^/gm, '-e ').replaceAll('\n', ' ');
+    const byName = `${files} \\( -name k3s.yaml -o -name kubeconfig.yaml -o -path '*/member/snap/db' \\) -print`;
+    return (await machine.try(`${files} -size -2048k -exec grep -lF ${patterns} {} +; ${byName}`)).stdout;
+  };
+  const warnings = async () => {
+    const [{ problems }] = JSON.parse((await managed.dispatch(MOVED, { mode: 'status' })).outputs.status).clusters;
+    return problems.filter(({ code }) => code === 'leftover-keys');
+  };
+  const found = await scan();
+  for (const name of [/server-ca\.key/, /snap\/db/, /\.yaml/]) expect(found).toMatch(name);
+  const [{ remedy }] = await warnings();
+  expect(remedy.actions).toEqual([{ kind: 'purge-keys', host: fleet.calls('mini-1') }]);
+  const inputs = { mode: 'purge-keys', host: fleet.calls('mini-1') };
+  const unconfirmed = await managed.dispatch(MOVED, inputs);
+  expectRefusal(unconfirmed, 'unconfirmed', []);
+  expect(await scan()).toBe(found);
+
+  const before = await instances(fleet, tool);
+  const run = await managed.dispatch(MOVED, {
+    ...inputs,
+    confirm: JSON.parse(unconfirmed.outputs.plan).clusters[0].name,
+  });
+  expectResult(run, 'applied');
+  expect.soft(run.log).toContain('keeps the server token');
+  expect.soft(await scan()).toBe('');
+  expect.soft(await warnings()).toEqual([]);
+  expect.soft(await instances(fleet, tool)).toEqual(before);
+});
+
 stage('the files are as the provisioning tool would leave them, and its next run causes no drift', async () => {
   for (const name of HOSTS) {
     // A changed variable makes Compose recreate the container, so a host that keeps its role keeps these for now.
@@ -346,6 +387,18 @@ if (!isNative(tool)) {
     for (const machine of fleet.machines.values()) await expectOverride(machine);
   });
 }
+
+stage('the move can be reverted, although the keys of the former server were purged', async () => {
+  if (isNative(tool)) {
+    await managed.setController(true);
+    expectResult(await push(MOVED), 'applied');
+  }
+  const id = await clusterId(WITNESS);
+  expectResult(await push({}), 'applied');
+  expect(await fleet.voters('mini-1')).toEqual(HOSTS.slice(0, 3));
+  expect(await fleet.ready('mini-1')).toEqual(HOSTS);
+  expect(await clusterId('mini-1')).toBe(id);
+});
 
 stage('no file that was written since the last playbook run shows the token to other users', async () => {
   expect.soft(await readableTokens(fleet, provisionedAt)).toEqual([]);

@@ -127,3 +127,37 @@ stage('a datastore on its own mount is set aside within that mount', async () =>
   await host.execute({ action: 'set-datastore-aside' });
   expect(await host.machine.run(`cd ${volume}/server && mountpoint -q db && ls db && ls db.demoted/`)).toBe('etcd\n');
 });
+
+const purge = async (): Promise<void> => {
+  const { value } = await compose.listKeys(host.peer);
+  await host.execute({ action: 'purge-keys', paths: value.paths });
+  expect(await compose.listKeys(host.peer)).toMatchObject({ value: { paths: [] } });
+};
+
+stage(
+  "a purge empties that mount and the container's own kubeconfig, and spares a mounted snapshot share",
+  async () => {
+    const share = 'server/db.demoted.1/snapshots';
+    await host.machine.run(
+      `cd ${volume} && mkdir -p ${share} /opt/share && echo data >/opt/share/snapshot && mount --bind /opt/share ${share}`,
+    );
+    await host.shell('docker compose --profile agent create k3s-agent');
+    const kubeconfig = () =>
+      host.shell(`docker cp -L ${CONTAINERS.server}:/etc/rancher/k3s/k3s.yaml - 2>/dev/null | tar -xOf - || true`);
+    expect(await kubeconfig()).toContain('server:');
+    expect(await compose.listKeys(host.peer)).toMatchObject({ value: { external: [`${DATA}/${share}`] } });
+    await purge();
+    expect(await kubeconfig()).toBe('');
+    expect(await host.machine.run(`cd ${volume} && find server/db* server/tls* -type f -o -name wal || true`)).toBe(
+      `${share}/snapshot\n`,
+    );
+  },
+);
+
+stage('the keys are also found and purged if the server has no container', async () => {
+  await host.machine.run(
+    `docker rm ${CONTAINERS.server} && cd ${volume}/server && mkdir tls.demoted && echo key >tls.demoted/a.key`,
+  );
+  await purge();
+  expect(await host.machine.read(`${volume}/server/tls.demoted/a.key`)).toBeNull();
+});

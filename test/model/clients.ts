@@ -7,6 +7,7 @@ import type { Hosts } from '../../src/hosts/hosts.js';
 import type { Action, Step } from '../../src/operations/step.js';
 import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
 import type { Clients } from '../../src/reconcile/observe.js';
+import { NO_LEFTOVER_KEYS } from '../../src/state/leftover-keys.js';
 import type { ServerObservation } from '../../src/state/observation.js';
 import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/state/observation.js';
 import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/preflight-evidence.js';
@@ -153,6 +154,13 @@ export class Simulation implements Backend {
           clockOffset: known({ min: -500, max: 500 }),
           etcd: known(this.#hasLeader(this.#at(host)) ? 'healthy' : 'unhealthy'),
         }),
+      listKeys: async (host) => {
+        const names =
+          machineOf(this.state, this.#at(host)).demoted === true
+            ? ['token', 'db.demoted', 'cred.demoted', 'tls.demoted']
+            : [];
+        return known({ ...NO_LEFTOVER_KEYS, paths: names.map((name) => `/var/lib/rancher/k3s/server/${name}`) });
+      },
       probeDatastore: async (host) => {
         const name = this.#at(host);
         const { server, data } = machineOf(this.state, name);

@@ -36,8 +36,8 @@ export interface Machine {
   readonly lacksGuards?: boolean;
   /** `join.env` under systemd. Its token permits one start without a datastore. */
   readonly joinFile?: { readonly host: string; readonly token: boolean } | null;
-  /** `server/db.demoted` exists. */
-  readonly demoted?: boolean;
+  /** `server/db.demoted` exists. It is empty once the keys are purged. */
+  readonly demoted?: boolean | 'purged';
   /** `cluster-init` is set, so a SQLite datastore migrates at the next start. */
   readonly initsEtcd?: boolean;
   /** k3s exits at every start in this role, for a reason that only an operator can fix. */
@@ -244,7 +244,7 @@ function isHeld(machine: Machine, role: Role): boolean {
   if (machine.roleFile !== null && machine.roleFile !== role) return true;
   if (role === 'agent') return false;
   if (machine.tombstone || machine.data !== null) return machine.tombstone;
-  const wasMember = machine.written !== null || machine.record != null || machine.demoted === true;
+  const wasMember = machine.written !== null || machine.record != null || Boolean(machine.demoted);
   if (machine.systemd) return machine.joinFile ? !machine.joinFile.token : wasMember;
   return machine.join === '' ? wasMember : !machine.token;
 }

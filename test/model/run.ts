@@ -416,6 +416,8 @@ export function applyStep(state: State, step: Step): Outcome {
       return onHost(() =>
         withMachine(state, name, { serverConfig: false, ...(hasLeftoverUnit(machine) && { server: 'absent' }) }),
       );
+    case 'purge-keys':
+      return onHost(() => withMachine(state, name, { data: null, demoted: 'purged' }));
     case 'protect-secrets':
       return onHost(() => withMachine(state, name, { readableSecret: undefined }));
     case 'stop-service':

@@ -510,6 +510,20 @@ const TRUST: readonly Mutation[] = [
     to: '0',
     test: { file: 'test/state/agent-commands.test.ts', name: 'a dry run follows' },
   },
+  {
+    name: 'trust: keys are purged in an unhealthy cluster',
+    file: 'src/status/purge-plan.ts',
+    from: 'healthy && voters?.healthy === voters?.total && ',
+    to: '',
+    test: { file: 'test/commands/purge-keys.test.ts', name: 'is refused' },
+  },
+  {
+    name: 'trust: a purge relies on what it saw before the prompt',
+    file: 'src/reconcile/purge-keys.ts',
+    from: 'await assessPurge(options);',
+    to: 'confirmed;',
+    test: { file: 'test/commands/purge-keys.test.ts', name: 'at the prompt' },
+  },
 ];
 
 export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...COMPOSE_ROWS, ...OTHER_GUARDS, ...RECOVERY, ...TRUST];

@@ -50,7 +50,7 @@ jobs:
     # GitHub drops a pending job when a newer one enters its group, which is safe only for pushes.
     concurrency: fleet-role-${{ github.event_name == 'push' && 'push' || github.run_id }}
     steps:
-      - uses: tailscale/github-action@v4
+      - uses: tailscale/github-action@780049a30b6ff5c378a9e7b389d15ece7a204888 # v4.1.3
         with:
           oauth-client-id: ${{ secrets.TS_OAUTH_CLIENT_ID }}
           oauth-secret: ${{ secrets.TS_OAUTH_SECRET }}

@@ -41,6 +41,15 @@ list_archives() {
   done
 }
 
+# The SHA-256 of what the unit will start after `install_staged`. Empty if nothing is staged.
+next_digest() {
+  if [ "$release" = "$VERSION" ]; then
+    digest_of "$current"
+  elif [ -f "$staged" ]; then
+    digest_of "$staged"
+  fi
+}
+
 refuse() {
   rm -f "$staged.part"
   echo "$1" >&2

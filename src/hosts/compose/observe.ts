@@ -257,7 +257,7 @@ type DatastoreLocation =
   | { readonly kind: 'unreadable'; readonly source: string };
 
 /** Where the datastore can be read: in the server container, in an agent that shares its volume, or in the volume. */
-function datastoreLocation({ containers, definitions, volumes }: Project): DatastoreLocation {
+export function datastoreLocation({ containers, definitions, volumes }: Project): DatastoreLocation {
   if (containers.server !== null) return { kind: 'server' };
   const volume = (role: Role) => definitions[role]?.volumes.find(({ target }) => target === DATA)?.source;
   const declared = volume('server');

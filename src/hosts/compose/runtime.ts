@@ -21,6 +21,7 @@ import {
 } from './env.js';
 import { editEnvScript, installOverrideScript, removeManagedFilesScript, writeRoleFilesScript } from './files.js';
 import { BUILD_SECONDS, inspectStart } from './image.js';
+import { listKeys, purgeKeys } from './leftover-keys.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { currentContainer, inspectProject, instanceOf, isUp, observe, otherRole } from './observe.js';
 import { type Container, DATA, type Project, projectDirectory, projectPreamble } from './project.js';
@@ -35,6 +36,8 @@ export const compose: Runtime = {
   observe,
 
   inspectStart,
+
+  listKeys,
 
   checkConfig: (connection, host, step, template) => checkProject({ connection, host }, step, template),
 
@@ -73,6 +76,8 @@ export const compose: Runtime = {
       case 'reset-cluster':
       case 'undo-reset':
         return changeDatastore({ connection, host }, step);
+      case 'purge-keys':
+        return purgeKeys({ connection, host }, step.paths, observed);
       default: {
         const found = await inspectProject({ connection, host });
         if ('kind' in found) return failed(found.message);
@@ -124,7 +129,7 @@ const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
 
 function workFor(
   host: Host,
-  step: Exclude<HostStep, RecoveryFileAction | DatastoreAction>,
+  step: Exclude<HostStep, RecoveryFileAction | DatastoreAction | { readonly action: 'purge-keys' }>,
   observed: ReachedHost,
   project: Project,
   peer: readonly EnvVariable[],

@@ -21,6 +21,7 @@ import { ensureFiles } from './files.js';
 import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgraded } from './guards.js';
 import { inspectMachine } from './inspect.js';
 import { writeJoinUrl } from './join-url.js';
+import { listKeys, purgeKeys } from './leftover-keys.js';
 import { type Machine, ROLE_DIRECTORY } from './machine.js';
 import { observationOf, obstacleOf, serviceOf, unknownObservation } from './observe.js';
 import {
@@ -105,6 +106,8 @@ export const systemd = {
     }
   },
 
+  listKeys,
+
   execPrefix: (): readonly string[] => [],
 };
 
@@ -176,6 +179,8 @@ async function executeAction(
       return restartService(machine, step.role, observed);
     case 'clean-agent':
       return cleanAgent(machine, await templateFor('agent'));
+    case 'purge-keys':
+      return purgeKeys(machine, step.paths);
     case 'protect-secrets':
       return protectSecrets(machine);
     case 'write-role': {

@@ -1,0 +1,56 @@
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import { type LeftoverKeys, NO_LEFTOVER_KEYS } from '../../state/leftover-keys.js';
+import { type Known, known, type ReachedHost, unknown, valueOr } from '../../state/observation.js';
+import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys } from '../leftover-keys.js';
+import { quote } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
+import type { Peer } from '../runtime.js';
+import { datastoreLocation, inspectProject, instanceOf, isUp } from './observe.js';
+import { DATA, type Project, projectPreamble } from './project.js';
+
+const FUNCTIONS = remoteScript('hosts/compose/leftover-keys.sh', { ADMIN_KUBECONFIG, DATA });
+
+export async function listKeys(peer: Peer): Promise<Known<LeftoverKeys>> {
+  const project = await inspectProject(peer);
+  if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
+  const found = await runOnServerFiles(peer, project, null);
+  if (found.kind === 'unknown' || found.value.paths.length === 0) return found;
+  // The server's service stays in the project, and takes its token from there.
+  const hasToken = (project.containers.server ?? project.containers.agent)?.token === true;
+  const tokenFiles = [...found.value.tokenFiles, ...(hasToken ? ['the Compose project'] : [])];
+  return known({ ...found.value, tokenFiles });
+}
+
+export async function purgeKeys(peer: Peer, confirmed: readonly string[], observed: ReachedHost): Promise<StepResult> {
+  const project = await inspectProject(peer);
+  if ('kind' in project) return failed(project.message);
+  const { server } = project.containers;
+  const before = valueOr(observed.services, null)?.server;
+  if (server !== null && isUp(server) && !(before?.state === 'held' && before.instance === instanceOf(server)))
+    return failed(`The server container ${server.name} is running, so nothing was deleted.`);
+  const result = await runOnServerFiles(peer, project, confirmed);
+  return result.kind === 'known' ? OK : failed(`${result.why}.`);
+}
+
+async function runOnServerFiles(
+  { connection, host }: Peer,
+  project: Project,
+  confirmed: readonly string[] | null,
+): Promise<Known<LeftoverKeys>> {
+  const { server, agent } = project.containers;
+  const error = project.dockerError ?? project.composeError;
+  if (error !== null || agent === null) return unknown(error ?? 'the host has no agent container');
+  const location = datastoreLocation(project);
+  if (location.kind === 'none') return known(NO_LEFTOVER_KEYS);
+  if (location.kind === 'unreadable') return unknown(`the volume ${location.source} depends on a variable`);
+  const enter =
+    location.kind === 'volume' ? `in_volume ${quote(location.source)}` : `in_container ${(server ?? agent).id}`;
+  const token = `"token:$(variable ${agent.id} K3S_TOKEN_FILE)"`;
+  const lines = [
+    ...(server && confirmed === null ? [`list_kubeconfig ${server.id}`] : []),
+    ...(server && confirmed?.includes(ADMIN_KUBECONFIG) ? [`empty_kubeconfig ${server.id} || exit 1`] : []),
+    `${enter} '${confirmed === null ? ':ro' : ''}' ${quote(agent.image)} ${keysArguments(DATA, confirmed)} ${token}`,
+  ];
+  const seconds = confirmed === null ? LIST_SECONDS : PURGE_SECONDS;
+  return parseKeys(await connection.run(projectPreamble(host) + FUNCTIONS + lines.join('\n'), '', seconds));
+}

@@ -1,0 +1,13 @@
+/** What a former server has left on an agent. Under Compose, paths are those in the server's container. */
+export interface LeftoverKeys {
+  /** The keys, datastores and credentials that `purge-keys` deletes. */
+  readonly paths: readonly string[];
+  /** Mounts and links among them, which other machines may use too. */
+  readonly external: readonly string[];
+  /** Files with the server token that a service still needs. */
+  readonly tokenFiles: readonly string[];
+  /** Kubeconfigs for this cluster that have other clusters or logins too. */
+  readonly kubeconfigs: readonly string[];
+}
+
+export const NO_LEFTOVER_KEYS: LeftoverKeys = { paths: [], external: [], tokenFiles: [], kubeconfigs: [] };

@@ -1,0 +1,88 @@
+// Deleting a former server's files cannot be undone, so the plan rests on the whole status. If every member of etcd is
+// healthy and the host runs no server, none of its files can belong to a member, whatever names the hosts report.
+
+import { posix } from 'node:path';
+import type { Note, Refusal } from '../operations/refusal.js';
+import { APPLY, remedyOf, STATUS } from '../operations/remedy.js';
+import type { Step } from '../operations/step.js';
+import type { ClusterPlan } from '../plan/plan.js';
+import { NOT_RUN } from '../preflight/check.js';
+import type { Facts } from '../state/facts.js';
+import type { LeftoverKeys } from '../state/leftover-keys.js';
+import type { StatusEvidence } from '../state/status-evidence.js';
+import { isOnlyAgent } from './leftover-keys.js';
+import type { ClusterStatus } from './status.js';
+
+/** Plans `purge-keys` for a host that the inventory declares as an agent. */
+export function planPurge(name: string, facts: Facts, status: ClusterStatus, evidence: StatusEvidence): ClusterPlan {
+  const { cluster } = facts.state.desired;
+  const empty = {
+    cluster,
+    preview: false,
+    base: null,
+    changes: [],
+    steps: [],
+    refusals: [],
+    notes: [],
+    preflight: NOT_RUN,
+  };
+  if (!cluster.valid) return empty;
+  const refusal = refusalOf(name, facts, status);
+  if (refusal !== null) return { ...empty, refusals: [refusal] };
+  const keys = evidence.keys.get(name);
+  if (keys?.kind !== 'known') {
+    const message = `The files on ${name} could not be listed: ${keys?.why ?? 'it was not asked'}. Fix that, then run this again.`;
+    return { ...empty, refusals: [{ code: 'unknown-state', message, hosts: [name] }] };
+  }
+  const { paths } = keys.value;
+  const notes = remainingSecrets(name, keys.value, status);
+  if (paths.length === 0) return { ...empty, notes };
+  const [server] = facts.members.apiServers;
+  const lacksSnapshot = status.datastore === 'etcd' && status.snapshot.state !== 'found';
+  const isOnHost = status.snapshot.state === 'found' && status.snapshot.host === name;
+  const steps: Step[] = [{ action: 'purge-keys', host: name, paths, why: 'A job on an agent must not find them.' }];
+  if (server !== undefined && (lacksSnapshot || isOnHost))
+    steps.unshift({ action: 'snapshot', host: server.name, why: `The data on ${name} may be the latest backup.` });
+  return {
+    ...empty,
+    notes,
+    steps: steps.map((step, index) => ({ ...step, number: index + 1, voters: null, state: 'to-come' })),
+  };
+}
+
+function refusalOf(name: string, facts: Facts, { healthy, voters, problems }: ClusterStatus): Refusal | null {
+  const host = facts.host(name);
+  if (host?.isUp('server') || host?.isMember) {
+    const message = `${name} is still a server. Run "fleet-role apply" to finish its demotion, then run this again.`;
+    return { code: 'still-server', message, hosts: [name], remedy: remedyOf(APPLY) };
+  }
+  if (healthy && voters?.healthy === voters?.total && host != null && isOnlyAgent(host)) return null;
+  const problem = problems.find(({ severity, hosts }) => severity === 'error' || hosts.includes(name));
+  const place = problem?.hosts.length ? ` on ${problem.hosts.join(', ')}` : '';
+  const message = `The cluster is not healthy${problem ? ` (${problem.code}${place})` : ''}, and a repair may need the data on ${name}. Run "fleet-role status", fix what it reports, then run this again.`;
+  return { code: 'unhealthy-cluster', message, hosts: problem?.hosts ?? [name], remedy: remedyOf(STATUS) };
+}
+
+/** What gives control of the cluster even after the purge. */
+function remainingSecrets(name: string, keys: LeftoverKeys, { snapshot }: ClusterStatus): readonly Note[] {
+  const note = (paths: readonly string[], describe: (list: string) => string): readonly Note[] =>
+    paths.length === 0 ? [] : [{ code: 'secrets-remain', message: describe(paths.join(', ')), hosts: [name] }];
+  const directories = snapshot.state === 'found' && keys.paths.length > 0 ? [posix.dirname(snapshot.path)] : [];
+  return [
+    ...note(
+      keys.tokenFiles,
+      (list) =>
+        `${name} keeps the server token in ${list}, and that token can fetch the CA keys from a server. See docs/role-change.md#the-server-token.`,
+    ),
+    ...note(
+      [...keys.external, ...directories.filter((path) => !path.endsWith('/server/db/snapshots'))],
+      (list) =>
+        `Any snapshots or keys in ${list} stay on ${name}, because other machines may share that storage. Unmount it there, or delete them.`,
+    ),
+    ...note(
+      keys.kubeconfigs,
+      (list) =>
+        `${list} stays on ${name}, because it has other clusters or logins too. Remove this cluster's admin user from it.`,
+    ),
+  ];
+}

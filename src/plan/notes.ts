@@ -74,9 +74,9 @@ export function notesOf(state: ClusterState): readonly Note[] {
 
 /** A demotion deletes nothing, and the host then runs other people's jobs. */
 export function demotionNotes(facts: Facts, steps: readonly Step[]): readonly Note[] {
-  const hosts = steps.flatMap(({ action, host }) =>
-    action === 'set-datastore-aside' && facts.host(host)?.desiredRole === 'agent' ? host : [],
-  );
+  const hosts = [
+    ...new Set(steps.filter(({ action }) => action === 'set-datastore-aside').map(({ host }) => host)),
+  ].filter((name) => facts.host(name)?.desiredRole === 'agent');
   const [first, second] = hosts;
   if (first === undefined) return [];
   const command = quoteCommands(purgeKeys(second === undefined ? first : 'HOST'));

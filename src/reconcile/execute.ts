@@ -7,6 +7,7 @@ import type { NextSteps } from '../plan/host-steps.js';
 import { makePlan } from '../plan/make-plan.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';
 import { nodeStateNote } from '../plan/node-state.js';
+import { demotionNotes } from '../plan/notes.js';
 import { storedWork, workAfterPartialRun, workAfterSuccess, workBefore } from '../plan/pending-work.js';
 import {
   type ClusterPlan,
@@ -155,6 +156,7 @@ class ClusterRun {
     if (this.#cleanup.uncordons) await this.#uncordonAbandoned();
     if (this.#policy.recordsOutcome) await this.#recordOutcome();
     if (this.#policy.describesNodes && this.#ending !== 'finished') this.#noteNodeStates();
+    if (this.#ending === 'finished') this.#notes.push(...demotionNotes(this.#facts(), this.#steps));
     return this.#result(this.#refused);
   }
 
@@ -472,7 +474,8 @@ class ClusterRun {
   /** The executed steps, followed by the remaining ones. */
   #plan(refusals: readonly Refusal[]): ClusterPlan {
     const steps = [...this.#steps, ...this.#remaining.steps].map((step, index) => ({ ...step, number: index + 1 }));
-    const notes = [...this.#remaining.notes, ...this.#notes];
+    // A demotion that is still planned may never happen, so the result speaks only of those that did.
+    const notes = [...this.#remaining.notes.filter(({ code }) => code !== 'leftover-keys'), ...this.#notes];
     return withPreflight({ ...this.#remaining, changes: this.#changes, steps, refusals, notes }, this.#gate.latest);
   }
 

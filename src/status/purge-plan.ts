@@ -1,7 +1,6 @@
 // Deleting a former server's files cannot be undone, so the plan rests on the whole status. If every member of etcd is
 // healthy and the host runs no server, none of its files can belong to a member, whatever names the hosts report.
 
-import { posix } from 'node:path';
 import type { Note, Refusal } from '../operations/refusal.js';
 import { APPLY, remedyOf, STATUS } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
@@ -67,7 +66,8 @@ function refusalOf(name: string, facts: Facts, { healthy, voters, problems }: Cl
 function remainingSecrets(name: string, keys: LeftoverKeys, { snapshot }: ClusterStatus): readonly Note[] {
   const note = (paths: readonly string[], describe: (list: string) => string): readonly Note[] =>
     paths.length === 0 ? [] : [{ code: 'secrets-remain', message: describe(paths.join(', ')), hosts: [name] }];
-  const directories = snapshot.state === 'found' && keys.paths.length > 0 ? [posix.dirname(snapshot.path)] : [];
+  const directories =
+    snapshot.state === 'found' && keys.paths.length > 0 ? [snapshot.path.replace(/\/[^/]*$/, '')] : [];
   return [
     ...note(
       keys.tokenFiles,

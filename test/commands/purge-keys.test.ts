@@ -47,7 +47,7 @@ test.each([true, false])(
     expect(flat(await session.run('plan --base-ref HEAD~1'))).toContain(
       'CA keys stay on n3 until you run "fleet-role purge-keys n3"',
     );
-    await session.run('apply');
+    expect((await session.run('apply --yes')).match(/CA keys stay/g)).toHaveLength(1);
     const [, advised] = /fleet-role (purge-keys.*)/.exec(await session.run('status'));
     expect(await session.run(`${advised} --dry-run`)).toContain('/server/tls.demoted');
     expect(hasKeys(session)).toBe(true);
@@ -68,7 +68,6 @@ test.each([
   ['another cluster is named', 'purge-keys n3 --confirm other', (state) => state, 'is in the cluster k3s_cluster'],
   ['the host is a server', 'purge-keys n4 --confirm k3s_cluster', (state) => state, 'is declared as a server'],
   ['a server is down', PURGE, (state) => powerOff(state, 'n2'), 'not healthy (unreachable on n2)'],
-  ['quorum is lost', PURGE, (state) => powerOff(powerOff(state, 'n1'), 'n2'), 'not healthy'],
   ['the host is unreachable', PURGE, (state) => powerOff(state, 'n3'), 'unreachable on n3'],
   ['its agent is stopped', PURGE, (state) => withMachine(state, 'n3', { agent: 'off' }), 'not healthy'],
 ])('a purge is refused if %s', async (_, command, change, message) => {

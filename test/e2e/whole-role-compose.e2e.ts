@@ -44,6 +44,7 @@ beforeAll(async () => {
   const inspect = async (format: string) =>
     (await host.shell(`docker inspect --format '${format}' ${CONTAINERS.server}`)).trim();
   volume = await inspect(`{{range .Mounts}}{{if eq .Destination "${DATA}"}}{{.Source}}{{end}}{{end}}`);
+  await host.shell(`docker cp -L ${CONTAINERS.server}:/etc/rancher/k3s /tmp/k3s`);
   const k3s = {
     image: await inspect('{{.Config.Image}}'),
     network_mode: 'none',
@@ -142,6 +143,8 @@ stage(
       `cd ${volume} && mkdir -p ${share} /opt/share && echo data >/opt/share/snapshot && mount --bind /opt/share ${share}`,
     );
     await host.shell('docker compose --profile agent create k3s-agent');
+    // The promotion above has replaced the container in which k3s wrote its kubeconfig.
+    await host.shell(`docker cp /tmp/k3s ${CONTAINERS.server}:/etc/rancher/`);
     const kubeconfig = () =>
       host.shell(`docker cp -L ${CONTAINERS.server}:/etc/rancher/k3s/k3s.yaml - 2>/dev/null | tar -xOf - || true`);
     expect(await kubeconfig()).toContain('server:');

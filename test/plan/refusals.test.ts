@@ -469,6 +469,7 @@ test('every refusal code has a case here, or in the tests of preflight, the end 
     '../reconcile/preflight.test.ts',
     '../reconcile/end-state.test.ts',
     '../commands/apply.test.ts',
+    '../reconcile/purge-keys.test.ts',
     'recovery.test.ts',
     '../diagnosis/everyday-faults.test.ts',
     '../model/maintenance.test.ts',

@@ -7,6 +7,7 @@ import { readStatus } from '../../src/reconcile/status.js';
 import { toMarkdown } from '../../src/report/markdown.js';
 import { statusBlocks } from '../../src/report/status.js';
 import { statusToTerminal } from '../../src/report/status-terminal.js';
+import { NO_LEFTOVER_KEYS } from '../../src/state/leftover-keys.js';
 import {
   known,
   PLAIN_NODE,
@@ -89,6 +90,7 @@ async function statusOf(scenario: Scenario = {}) {
       ]);
       return { ...host, services: known(Object.fromEntries(units)), ...patch(scenario.hosts, name) };
     },
+    listKeys: async () => known(NO_LEFTOVER_KEYS),
     async probeDatastore({ name }: Host) {
       const [runs, hasLeader] = [machineOf(state, name).server === 'runs', servedBy(state, name) !== null];
       const metrics = { hasLeader, isLeader: hasLeader && name === 'n1', commitIndex: 1, quotaBytes: 2 ** 31 };

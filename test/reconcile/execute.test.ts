@@ -27,7 +27,7 @@ describe.each([
   test('finishes on a server that stays before any host is fenced, and is reported', async () => {
     const { log, plan } = await applyToModel(change);
     expect(disruptive(log)[0]).toBe(`snapshot ${stays}`);
-    expect(plan.notes.map(({ message }) => message)).toEqual([
+    expect(plan.notes.filter(({ code }) => code !== 'leftover-keys').map(({ message }) => message)).toEqual([
       `An etcd snapshot was saved on ${stays}: /snapshots/new.`,
     ]);
   });

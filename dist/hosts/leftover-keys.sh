@@ -38,7 +38,8 @@ classify_all() { for entry in "$@"; do ! is_there "$entry" || classify "$entry" 
 
 # A host that was demoted by hand or by the collection's controller has its files under their usual names.
 server_files() {
-  classify_all server/token server/manifests.demoted* agent/pod-manifests.demoted server/db.before-recovery-* \
+  classify_all server/node-token server/agent-token server/token \
+    server/manifests.demoted* agent/pod-manifests.demoted server/db.before-recovery-* \
     server/db/etcd* server/db/state.db* server/db/snapshots server/db/.demoted.* server/db.demoted* \
     server/rotate-ca server/tls-[0-9]* server/cred.demoted* server/tls.demoted* || return 1
   for folder in server/cred server/tls; do

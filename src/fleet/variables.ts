@@ -111,10 +111,14 @@ export function isKnownVariable(name: string): boolean {
 /** Free-form values that may contain a token or a password. */
 const SENSITIVE = new Set([...FLAG_VARIABLES, 'ansible_ssh_common_args', 'ansible_ssh_extra_args']);
 
+export function isFreeForm(name: string): boolean {
+  return SENSITIVE.has(name);
+}
+
 /** A variable's origin and display value. Free-form and decrypted values are never displayed. */
 export function sourceOf({ name, written, source, file, line, isConfidential }: Variable): Source {
   const value = typeof written === 'string' ? written : show(written);
-  const isSecret = SENSITIVE.has(name) || isConfidential;
+  const isSecret = isFreeForm(name) || isConfidential;
   return { file, line, source, value, shown: isSecret ? null : value };
 }
 

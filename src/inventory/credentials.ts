@@ -4,12 +4,19 @@ import type { Value } from './value.js';
 
 const NAME_ENDING = '(?:token|pass(?:word|wd|phrase)?|secret|(?:auth|api|secret|access|join)[_-]?key)';
 const NAME = new RegExp(`(?<!by|com)${NAME_ENDING}$`, 'i');
+/** Such as `vault_password_n1`, but not `token_file`. */
+const NAME_WITH_SUFFIX = /(?:^|_)(?:token|password|passwd)_(?!file|path|dir|location|host|address|url|port|user|auth)/i;
 /** What precedes a credential: its name and a separator, a flag, the prefix of a k3s token, or the user in a URL. */
 const LEAD = new RegExp(`${NAME_ENDING}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@]{1,64}:(?=[^\\s/@]{1,256}@)`, 'i');
 const ASSIGNED = new RegExp(`(=|${NAME_ENDING}["']?[:\\s]).+`, 'is');
 
 export function isCredentialName(variable: string): boolean {
-  return NAME.test(variable);
+  return NAME.test(variable) || NAME_WITH_SUFFIX.test(variable);
+}
+
+/** Whether a line ends where a credential should follow, as in `mini-1 ansible_password=`. */
+export function awaitsCredential(line: string): boolean {
+  return line.endsWith('=') && NAME.test(line.slice(0, -1));
 }
 
 /**

@@ -1,7 +1,7 @@
 import { split } from 'shlex';
 import { isMap, isScalar, isSeq, type YAMLMap } from 'yaml';
 import type { Problem, SourceLocation } from '../problem.js';
-import { withoutAssignedValue } from './credentials.js';
+import { awaitsCredential, withoutAssignedValue } from './credentials.js';
 import type { Group, Groups } from './groups.js';
 import { expandHostPattern } from './host-names.js';
 import { ownWords, type Quoting, quoting } from './quoting.js';
@@ -217,7 +217,8 @@ class IniInventory {
     let section = 'hosts';
     const declared = new Set<string>();
     const named = new Map<string, number>();
-    for (const [index, written] of text.split('\n').entries()) {
+    const lines = text.split('\n');
+    for (const [index, written] of lines.entries()) {
       const line = index + 1;
       const content = written.trim();
       if (content === '' || /^[#;]/.test(content)) continue;
@@ -229,6 +230,12 @@ class IniInventory {
           line,
         );
       }
+      if (continuesCredential(lines[index - 1] ?? '', written))
+        throw new InventoryParseError(
+          'bad-syntax',
+          'the line seems to be the value that the previous line lacks. Join the two lines',
+          line,
+        );
       const location: SourceLocation = { file: path, line };
       const header = /^\[([^:\]\s]+)(?::(hosts|children|vars))?\]\s*(?:#.*)?$/.exec(content);
       if (header !== null) {
@@ -254,7 +261,9 @@ class IniInventory {
     const undeclared = [...named].find(([name]) => !declared.has(name) && name !== 'all' && name !== 'ungrouped');
     if (undeclared !== undefined) {
       const [name, line] = undeclared;
-      const message = quoting`the group ${name} is referenced but never declared. Add [${name}] or correct the name`;
+      const message = name.includes('=')
+        ? quoting`a variable is listed as a child group. Move it to a [group:vars] section`
+        : quoting`the group ${name} is referenced but never declared. Add [${name}] or correct the name`;
       throw new InventoryParseError('undefined-group', message, line);
     }
   }
@@ -292,6 +301,11 @@ class IniInventory {
     const message = quoting`${show(word)} is not a variable assignment. Use name=value, and quote values that contain spaces`;
     throw new InventoryParseError('bad-syntax', message, line);
   }
+}
+
+/** Ansible would read a password that an editor has wrapped as a host, whose name the plan would publish. */
+function continuesCredential(previous: string, line: string): boolean {
+  return !/^\s*[#;]/.test(previous) && awaitsCredential(previous.trim()) && line.search(/\S/) > previous.search(/\S/);
 }
 
 /** Parses an INI value as an integer, True, False, None, a quoted string or a list. Anything else stays a string. */

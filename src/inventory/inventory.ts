@@ -83,6 +83,9 @@ export class Inventory {
     group: (name) => (this.groups.get(name) === undefined ? undefined : this.groups.namesOf(name)),
     decrypt: (value) => this.#resolved(value, ''),
     hasHost: (name) => this.groups.hosts.has(name),
+    selected: (key) => {
+      if (isCredentialName(key)) this.#ingredients.add('credential');
+    },
     converted: (from, to) => {
       const { secrets } = this.#reader;
       const isSecret = [...secrets].some((secret) => secret !== '' && String(from).includes(secret));

@@ -11,6 +11,8 @@ export interface TemplateScope {
   hasHost(name: string): boolean;
   /** Decrypts an item of a mapping. Throws a InventoryParseError without the key. */
   decrypt(value: Vaulted): Value;
+  /** Called with the key of each item that is taken from a mapping. */
+  selected?(key: string): void;
   /** Called for each conversion, so that a converted secret is masked too. */
   converted?(from: Value, to: Value): void;
 }
@@ -270,7 +272,10 @@ class Expression {
     if (of instanceof Lookup) return of.item(String(key));
     if (Array.isArray(of) && typeof key === 'number')
       return of.at(key) ?? new Missing(quoting`list item ${String(key)}`);
-    if (isValueMap(of) && Object.hasOwn(of, String(key))) return of[String(key)] as Value;
+    if (isValueMap(of) && Object.hasOwn(of, String(key))) {
+      this.#scope.selected?.(String(key));
+      return of[String(key)] as Value;
+    }
     return new Missing(quoting`the item ${show(key)}`);
   }
 }

@@ -25,7 +25,8 @@ const CAUSES: Readonly<Record<ErrorCode, string>> = {
   MULTIPLE_ANCHORS: ANCHOR,
   MULTIPLE_DOCS: "the file contains more than one YAML document. Remove this '---'",
   MULTIPLE_TAGS: TAG,
-  NON_STRING_KEY: 'a key must be a string. A template needs quotes, as in "{{ name }}"',
+  NON_STRING_KEY:
+    'a key must be a string. A template needs quotes, as in "{{ name }}", and so does text with a comma or a brace',
   RESOURCE_EXHAUSTION: 'the file is nested too deeply. Reduce the nesting',
   TAB_AS_INDENT: 'YAML does not allow tabs for indentation. Indent with spaces',
   TAG_RESOLVE_FAILED: TAG,

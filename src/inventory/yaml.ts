@@ -106,7 +106,9 @@ export class Yaml {
       },
       Alias: (_, alias) => {
         const target = anchors.get(alias.source);
-        if (target !== undefined) this.#targets.set(alias, target);
+        if (target === undefined)
+          throw new InventoryParseError('bad-syntax', describeYamlError({ code: 'BAD_ALIAS' }), this.lineOf(alias));
+        this.#targets.set(alias, target);
       },
     });
   }

@@ -170,6 +170,7 @@ const SLIPS = {
   none: (text) => text,
   'a lost line': slip(/.*\n/g, ''),
   'a lost line break': slip(/\n/g, ''),
+  'a wrapped line': slip(/(?<=(?:token|password)(?:=|: ))/g, '\n  '),
   'a lost quote': slip(/"/g, ''),
   'a lost space': slip(/ /g, ''),
   'a lost separator': slip(/: |=/g, ' '),
@@ -269,6 +270,30 @@ describe('no output contains', { timeout: 600_000 }, () => {
 });
 
 describe('a report still gives', () => {
+  test.each(['vault.k3s_token', 'vault_password_n1'])(
+    'a warning, but not the value, if an address is {{ %s }}',
+    async (name) => {
+      const text =
+        line('api_endpoint', `{{ ${name} }}`) +
+        line('vault', { k3s_token: MARKER }) +
+        line('vault_password_n1', MARKER);
+      const outputs = await outputsOf(commitsOf('groups', { 'group_vars/all.yml': encrypt(text) }));
+      expect(leaksIn(outputs.text)).toBeNull();
+      expect(outputs.cluster.warnings).toContainEqual(expect.objectContaining({ code: 'bad-value', line: 1 }));
+    },
+  );
+
+  test.each([
+    ['hosts.ini', `[server]\nn1 ansible_become_password=\n  ${MARKER}\n`, 3, 'Join the two lines'],
+    ['hosts.ini', `[server]\nn1\n[agent]\ntoken=${MARKER}\n`, 4, ':vars]'],
+    ['hosts.ini', `[server]\nn1\n[k3s:children]\nserver\ntoken=${MARKER}\n`, 5, ':vars]'],
+    ['group_vars/all.yml', `token: *${MARKER}\n`, 1, 'single quotes'],
+  ])('the fix for %s with %j', async (path, text, line, fix) => {
+    const outputs = await outputsOf(withFile({ path, text, isEncrypted: true }), { inventory: 'hosts.ini' });
+    expect(leaksIn(outputs.text)).toBeNull();
+    expect(outputs.cluster.problems[0]).toMatchObject({ line, message: expect.stringContaining(fix) });
+  });
+
   test('the file, the line and the cause of an error in an encrypted file', async () => {
     const { cluster } = await outputsOf(
       commitsOf('groups', { 'group_vars/all.yml': encrypt(`a: 1\nb: !${MARKER}\n`) }),

@@ -39,7 +39,7 @@ describe.each(shells())('under $name', ({ command }) => {
     const kept = ['data/agent/client-kubelet.key', 'data/agent/pod-manifests/a.yaml', 'data/storage/pvc/db'];
     const { purge, files, list, sh } = await host(`${SERVER}; ${DEMOTE}; ${SERVER}; ${DEMOTE}; put ${kept.join(' ')}
 cd data/server; put db.before-recovery-1/token db.before-recovery-2.partial/tls/a db.before-recovery-3.abandoned.1/a
-put tls-1700000000/server-ca.key manifests.demoted/a db.demoted/.hidden ../agent/pod-manifests.demoted/a`);
+put node-token agent-token tls-1700000000/server-ca.key manifests.demoted/a db.demoted/.hidden ../agent/pod-manifests.demoted/a`);
     purge();
     expect(files()).toEqual(kept);
     expect(sh('ls -A data/server')).toBe('db.demoted\n');

@@ -11,7 +11,7 @@ import { machineOf } from './connection.js';
 import { type DeclaredHost, declareHost, withAgentServers } from './declared-host.js';
 import { encryptedFileWarnings, encryptedRoleProblems } from './encrypted-files.js';
 import { groupsListedAsHosts, isUnrelated } from './misplaced-entries.js';
-import { typoProblems, typoWarnings } from './typos.js';
+import { credentialsAsSettings, typoProblems, typoWarnings } from './typos.js';
 import { garbledValues, inactiveHosts, undeclaredEndpoint } from './unread-settings.js';
 import { mergeByLocation } from './validate.js';
 
@@ -78,6 +78,7 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
     const doubts = result.valid
       ? [
           ...discoveryDoubts(inventory, cluster, inputs.clusterGroups.length > 0 ? [] : found),
+          ...credentialsAsSettings(inventory, hosts),
           ...inactiveHosts(hosts),
           ...garbledValues(inventory, hosts),
           ...undeclaredEndpoint(inventory, hosts),

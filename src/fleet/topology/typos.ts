@@ -2,14 +2,18 @@ import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem, Warning } from '../../problem.js';
 import { roleName } from '../discovery/role-groups.js';
 import { isMalformedIp } from '../join-url.js';
-import { intendedVariable, isOneTypo, PREFIX } from '../variables.js';
+import { intendedVariable, isFreeForm, isOneTypo, PREFIX, VERSION_VARIABLES } from '../variables.js';
 import { type DeclaredHost, ROLE_SOURCE } from './declared-host.js';
 import { mergeByLocation } from './validate.js';
 
 // Mistakes that Ansible accepts, and that would produce a plausible but wrong plan.
 
 export function typoProblems(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Problem[] {
-  return mergeByLocation([...misspeltVariables(inventory, hosts), ...hosts.flatMap(malformedAddress)]);
+  return mergeByLocation([
+    ...misspeltVariables(inventory, hosts),
+    ...hosts.flatMap(variableAsHost),
+    ...hosts.flatMap(malformedAddress),
+  ]);
 }
 
 export function typoWarnings(
@@ -33,6 +37,12 @@ function misspeltVariables(inventory: Inventory, hosts: readonly DeclaredHost[])
       return [{ code: 'misspelt-variable', message, ...read.reader.location(written), hosts: [name] }];
     });
   });
+}
+
+function variableAsHost({ name, location }: DeclaredHost): readonly Problem[] {
+  if (!name.includes('=')) return [];
+  const message = `${name} is listed as a host. Move it to its host's line, or to a [group:vars] section.`;
+  return [{ code: 'bad-host-name', message, ...location, hosts: [name] }];
 }
 
 function malformedAddress({ name, read: { reader } }: DeclaredHost): readonly Problem[] {
@@ -79,4 +89,20 @@ function missingPrefixes(hosts: readonly DeclaredHost[]): readonly Warning[] {
     const message = `fleet-role does not read ${short}. Did you mean ${PREFIX}${short}?`;
     return [{ code: 'misspelt-variable', message, ...location, hosts: users.map(({ name }) => name) }];
   });
+}
+
+/** A report hides such a value, so the reviewer could not see the mistake. Free-form settings may contain a token. */
+export function credentialsAsSettings({ confidential }: Inventory, hosts: readonly DeclaredHost[]): readonly Warning[] {
+  const credentials = [...confidential.values()].filter(({ isCredential, text }) => isCredential && text !== '');
+  const texts = new Set(credentials.map(({ text }) => text));
+  if (texts.size === 0) return [];
+  const found = hosts.flatMap(({ name: host, sources, read: { reader } }) =>
+    [...sources.keys(), ...VERSION_VARIABLES]
+      .filter((name) => !isFreeForm(name) && texts.has(reader.textIfKnown(name)?.trim() ?? ''))
+      .map((name): Problem => {
+        const message = `${name} takes its value from a password or a token. Check which variable its template names.`;
+        return { code: 'bad-value', message, ...reader.location(name), hosts: [host] };
+      }),
+  );
+  return mergeByLocation(found);
 }

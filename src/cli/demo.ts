@@ -35,7 +35,6 @@ export async function runDemo(plan: (inputs: Options) => Promise<number>, logger
       commit(inventory(servers, agents));
       logger.info(`${sign} [server] ${servers.join(' ')}   [agent] ${agents.join(' ')}`);
     }
-    logger.info('');
     const groups = { 'server-groups': 'server', 'agent-groups': 'agent' };
     return await plan({ mode: 'plan', repository: directory, ref: 'HEAD', 'base-ref': 'HEAD~1', ...groups });
   } finally {

@@ -80,6 +80,6 @@ export function demotionNotes(facts: Facts, steps: readonly Step[]): readonly No
   const [first, second] = hosts;
   if (first === undefined) return [];
   const command = quoteCommands(purgeKeys(second === undefined ? first : 'HOST'));
-  const message = `The cluster's CA keys stay on ${hosts.join(', ')} until you run ${command}.`;
+  const message = `The CA keys stay on ${hosts.join(', ')} until you run ${command}.`;
   return [{ code: 'leftover-keys', message, hosts }];
 }

@@ -57,7 +57,7 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
   const isNew = ({ text }: Item): boolean => !options.wasShown(text);
   // The summary has the risks of a recovery.
   const others = notes.filter(
-    (note) => !isWarningNote(note) && !['node-state', 'data-loss', 'unfenced'].includes(note.code),
+    (note) => !isWarningNote(note) && !['node-state', 'data-loss', 'unfenced', 'leftover-keys'].includes(note.code),
   );
   const { true: required = [], false: remarks = [] } = Object.groupBy(others, (note) => `${hasFix(note)}`);
   const warnings = list(
@@ -67,6 +67,10 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
   const details = [...warnings, ...list('Notes', groupFindings(remarks, cluster).filter(isNew))];
   if (isInterrupted(report)) return details;
   const hasRun = executesSteps(report);
+  // Every demotion has this note, so it is a line of the summary instead of a list of its own.
+  const keys = notes.flatMap(({ code, message }) =>
+    code === 'leftover-keys' && !options.wasShown(message) ? message : [],
+  );
   const refused = list(
     refusals.every(({ defers }) => defers) ? 'Pending' : 'Refused',
     groupFindings(refusals, cluster),
@@ -82,7 +86,12 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
       );
   if (hasRun || steps.length === 0 || summary.length < 2) {
     const guessed = hasRun ? [] : guessesOf(report, plan);
-    return [...details, ...text([...guessed, ...summary, ...leftOutOfService(plan)]), ...next, ...refused];
+    return [
+      ...details,
+      ...text([...guessed, ...summary, ...(hasRun ? keys : []), ...leftOutOfService(plan)]),
+      ...next,
+      ...refused,
+    ];
   }
   // A summary ends with what to do, except that of a recovery.
   const [head, closing] = report.recovery === undefined ? [summary.slice(0, -1), summary.slice(-1)] : [summary, []];
@@ -90,7 +99,7 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
   const drifted = plan.changes.filter(({ kind }) => kind === 'repaired');
   const length = `${count(steps.length, 'step')}${options.isPrelude ? `, about ${minutesOf(steps)}` : ''}. --verbose lists them.`;
   return [
-    ...text([...head, ...newJoinUrls(plan)]),
+    ...text([...head, ...newJoinUrls(plan), ...keys]),
     ...nodeDiff(plan, false),
     ...purgedPaths(plan),
     ...(chart.length === 0 ? [] : [{ kind: 'preformatted', lines: chart } as const]),

@@ -142,8 +142,11 @@ stage('a pull request gets a check run, and its merge moves a server from Docker
   expect(await fleet.ready('mini-3')).toEqual(HOSTS);
 });
 
-stage('after the advised rollout, the playbook again restarts no node and removes no guard', async () => {
+stage('after the advised rollout and purge, the playbook again restarts no node and removes no guard', async () => {
   await followRolloutAdvice(move);
+  expect(unwrapped(move.log)).toContain('fleet-role purge-keys mini-1');
+  const confirm = JSON.parse(move.outputs.plan).clusters[0].name;
+  expectResult(await dispatch({ mode: 'purge-keys', host: 'mini-1', confirm }), 'applied');
   await expectHarmlessPlaybookRun();
 });
 

@@ -86,6 +86,12 @@ async function followRolloutAdvice({ log }: ActionResult): Promise<void> {
   if (advice !== null) expectResult(await dispatch({ mode: 'apply', rollout: advice[1]?.trim() ?? 'true' }), 'applied');
 }
 
+async function followPurgeAdvice({ log, outputs }: ActionResult): Promise<void> {
+  const [, host] = /"fleet-role purge-keys (\S+)"/.exec(unwrapped(log));
+  const confirm = JSON.parse(outputs.plan).clusters[0].name;
+  expectResult(await dispatch({ mode: 'purge-keys', host, confirm }), 'applied');
+}
+
 async function expectHarmlessPlaybookRun(): Promise<void> {
   const before = await nodeInstances();
   await runCollectionPlaybook(fleet, join(user.repository, INVENTORY));
@@ -144,9 +150,7 @@ stage('a pull request gets a check run, and its merge moves a server from Docker
 
 stage('after the advised rollout and purge, the playbook again restarts no node and removes no guard', async () => {
   await followRolloutAdvice(move);
-  expect(unwrapped(move.log)).toContain('fleet-role purge-keys mini-1');
-  const confirm = JSON.parse(move.outputs.plan).clusters[0].name;
-  expectResult(await dispatch({ mode: 'purge-keys', host: 'mini-1', confirm }), 'applied');
+  await followPurgeAdvice(move);
   await expectHarmlessPlaybookRun();
 });
 
@@ -173,6 +177,7 @@ if (inject('isFullSuite')) {
       const servers = fleet.declared(roles).nodes.flatMap(({ name, role }) => (role === 'server' ? name : []));
       expect(await fleet.voters('mini-2')).toEqual(servers);
       await followRolloutAdvice(applied);
+      await followPurgeAdvice(applied);
       await expectHarmlessPlaybookRun();
     });
   }

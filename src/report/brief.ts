@@ -88,7 +88,7 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
     const guessed = hasRun ? [] : guessesOf(report, plan);
     return [
       ...details,
-      ...text([...guessed, ...summary, ...(hasRun ? keys : []), ...leftOutOfService(plan)]),
+      ...text([...guessed, ...(hasRun ? keys : []), ...summary, ...leftOutOfService(plan)]),
       ...next,
       ...refused,
     ];

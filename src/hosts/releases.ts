@@ -1,8 +1,8 @@
-import { createHash } from 'node:crypto';
 import { isLoopback } from '../fleet/join-url.js';
 import { withoutBrackets } from '../fleet/topology/connection.js';
 import { type Known, known, unknown } from '../state/observation.js';
 import { download } from './download.js';
+import { sha256 } from './sha256.js';
 
 const GITHUB_RELEASES = 'https://github.com/k3s-io/k3s/releases/download';
 
@@ -68,8 +68,7 @@ export function openReleases(base = GITHUB_RELEASES, signal?: AbortSignal): Rele
       if (expected.kind === 'unknown') return expected;
       const url = urlOf(version, BINARIES[architecture]);
       const file = await fetchOnce(url, MAX_BINARY_BYTES);
-      if (file.kind === 'unknown' || createHash('sha256').update(file.value).digest('hex') === expected.value.binary)
-        return file;
+      if (file.kind === 'unknown' || sha256(file.value) === expected.value.binary) return file;
       return unknown(`${url} does not match its checksum in sha256sum-${architecture}.txt`);
     },
   };

@@ -77,6 +77,8 @@ export class Inventory {
   /** Resolved values by host and name. `undefined` marks a resolution in progress. */
   readonly #values = new Map<string, Tracked | undefined>();
   readonly #repeated = new Map<Assignment, { readonly layer: Variables; readonly problem: Problem }>();
+  /** Cached because every host of a group looks up the same assignments, and a value can be large. */
+  readonly #isConfidential = new Map<Assignment, boolean>();
   #defined: ReadonlySet<string> | undefined;
   readonly #scope: TemplateScope = {
     variable: (host, name) => this.#valueOf(host, name),
@@ -177,7 +179,8 @@ export class Inventory {
       const found = variables.get(name);
       if (found === undefined) continue;
       const { value: written, file, line, isDecrypted = false } = found;
-      const isConfidential = isDecrypted || hasCredential(written);
+      const isConfidential = this.#isConfidential.get(found) ?? (isDecrypted || hasCredential(written));
+      this.#isConfidential.set(found, isConfidential);
       values.push({ name, written, source, file, line, isConfidential });
       if (found.repetition !== undefined && !this.#repeated.has(found))
         this.#repeated.set(found, {

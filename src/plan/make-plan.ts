@@ -13,7 +13,7 @@ import { demotionNotes, notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
 import { assumeBase, serverRenameRefusals } from './offline.js';
 import { pendingNotes } from './pending-notes.js';
-import { type ClusterPlan, planSteps } from './plan.js';
+import { type ClusterPlan, emptyPlan, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
 import { withRunningVersions } from './running-versions.js';
 
@@ -22,17 +22,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const { desired, baseCommit: base } = input;
   // A preview is planned as enabled, but reports the declared setting.
   const cluster = input.preview ? { ...desired.cluster, isEnabled: false } : desired.cluster;
-  if (!cluster.valid)
-    return {
-      cluster,
-      preview: false,
-      base,
-      changes: [],
-      steps: [],
-      refusals: [],
-      notes: input.notes,
-      preflight: NOT_RUN,
-    };
+  if (!cluster.valid) return { ...emptyPlan(cluster), base, notes: input.notes };
   const state = { desired, intent, observed: observed ?? assumeBase(desired) };
   // Without a base commit or an observation, the current state is unknown.
   const isStateUnknown = observed === null && desired.base === null;

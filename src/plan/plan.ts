@@ -4,8 +4,7 @@ import type { Mode } from '../operations/command-properties.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { optionValue } from '../options.js';
-import type { Preflight } from '../preflight/check.js';
-import { IGNORABLE_CHECKS } from '../preflight/check.js';
+import { IGNORABLE_CHECKS, NOT_RUN, type Preflight } from '../preflight/check.js';
 import { Facts } from '../state/facts.js';
 import { quorumOf } from '../state/members.js';
 import { valueOr } from '../state/observation.js';
@@ -155,4 +154,9 @@ export function withPreflight(plan: ClusterPlan, preflight: Preflight): ClusterP
       return { code: 'preflight', message, hosts };
     });
   return { ...plan, preflight, refusals: [...plan.refusals, ...refusals] };
+}
+
+/** A plan that changes and reports nothing. */
+export function emptyPlan(cluster: Cluster): ClusterPlan {
+  return { cluster, preview: false, base: null, changes: [], steps: [], refusals: [], notes: [], preflight: NOT_RUN };
 }

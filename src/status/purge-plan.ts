@@ -4,8 +4,7 @@
 import type { Note, Refusal } from '../operations/refusal.js';
 import { APPLY, remedyOf, STATUS } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
-import type { ClusterPlan } from '../plan/plan.js';
-import { NOT_RUN } from '../preflight/check.js';
+import { type ClusterPlan, emptyPlan } from '../plan/plan.js';
 import type { Facts } from '../state/facts.js';
 import type { LeftoverKeys } from '../state/leftover-keys.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
@@ -15,16 +14,7 @@ import type { ClusterStatus } from './status.js';
 /** Plans `purge-keys` for a host that the inventory declares as an agent. */
 export function planPurge(name: string, facts: Facts, status: ClusterStatus, evidence: StatusEvidence): ClusterPlan {
   const { cluster } = facts.state.desired;
-  const empty = {
-    cluster,
-    preview: false,
-    base: null,
-    changes: [],
-    steps: [],
-    refusals: [],
-    notes: [],
-    preflight: NOT_RUN,
-  };
+  const empty = emptyPlan(cluster);
   if (!cluster.valid) return empty;
   const refusal = refusalOf(name, facts, status);
   if (refusal !== null) return { ...empty, refusals: [refusal] };

@@ -3,31 +3,9 @@ import { Session } from '../docs/session.js';
 import { onSqlite, powerOff, stop } from '../model/events.js';
 import { machineOf, withMachine } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
+import { adopted, flat, INVENTORY, MOVE } from './five-hosts.js';
 
 // A dry run that is blocked or refused says what the apply does nevertheless.
-
-const INVENTORY = `k3s_cluster:
-  vars: { fleet_role_enabled: true }
-  children:
-    server:
-      hosts:
-        n1:
-        n2:
-        n3:
-    agent:
-      hosts:
-        n4:
-        n5:
-`;
-const MOVE = '-        n3:\n+        n4:\n     agent:\n       hosts:\n-        n4:\n+        n3:\n';
-const flat = (text: string): string => text.replace(/\s+/g, ' ');
-
-async function adopted(): Promise<Session> {
-  const session = await Session.start(INVENTORY, fleetOf(['SS', 'SS', 'SS', 'AA', 'AA'], { systemd: true }));
-  onTestFinished(() => session.close());
-  await session.run('apply');
-  return session;
-}
 
 test('a blocked dry run names the repair for which the apply waives the check', async () => {
   const session = await adopted();

@@ -1,34 +1,15 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { readEvent } from '../../src/github/events.js';
 import { readSettings } from '../../src/settings/settings.js';
-import { Session } from '../docs/session.js';
 import { powerOff } from '../model/events.js';
 import { withMachine } from '../model/fleet.js';
-import { fleetOf } from '../model/run.js';
+import { adopted, flat, MOVE } from './five-hosts.js';
 
-const INVENTORY = `k3s_cluster:
-  vars:
-    fleet_role_enabled: true
-  children:
-    server:
-      hosts:
-        n1:
-        n2:
-        n3:
-    agent:
-      hosts:
-        n4:
-        n5:
-`;
-const MOVE = '-        n3:\n+        n4:\n     agent:\n       hosts:\n-        n4:\n+        n3:\n';
 const PURGE = 'purge-keys n3 --confirm k3s_cluster';
-const flat = (screen) => screen.replace(/\s+/g, ' ');
 const hasKeys = ({ state }) => state.machines.n3.demoted === true;
 
 async function beforeMove(systemd = true) {
-  const session = await Session.start(INVENTORY, fleetOf(['SS', 'SS', 'SS', 'AA', 'AA'], { systemd }));
-  onTestFinished(() => session.close());
-  await session.run('apply');
+  const session = await adopted(systemd);
   session.edit(MOVE);
   session.commit();
   return session;

@@ -7,6 +7,7 @@ import type { ConfidentialValue, Inventory } from '../inventory/inventory.js';
 import { MAX_SHOWN_LENGTH } from '../inventory/value.js';
 import type { Fleet, Host } from './fleet.js';
 import { isJoinable, parseJoinUrl } from './join-url.js';
+import { shellWord } from './shell-word.js';
 import { PREFIX } from './variables.js';
 
 /** Keywords, defaults and generic user names. Messages use them anyway, so replacing them would give them away. */
@@ -104,7 +105,7 @@ function placeholderOf({ variable }: ConfidentialValue): string {
 function spellingsOf(text: string): readonly string[] {
   const start = text.slice(0, MAX_SPELLING_LENGTH);
   return [start, start.replace(/^(?:~|\.+|\[)|(?:\/+|\])$/g, '')]
-    .flatMap((each) => [each, JSON.stringify(each).slice(1, -1), each.replaceAll("'", "'\\''")])
+    .flatMap((each) => [each, JSON.stringify(each).slice(1, -1), each.replaceAll("'", "'\\''"), shellWord(each)])
     .concat(
       JSON.stringify(start)
         .slice(1, -1)

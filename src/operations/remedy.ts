@@ -1,4 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
+import { shellWord } from '../fleet/shell-word.js';
 import type { MaintenanceMode } from './maintenance-record.js';
 
 // These types are part of the plan and status JSON.
@@ -112,9 +113,8 @@ export function purgeKeys(host: string): FleetRoleCommand {
   return { kind: 'purge-keys', host };
 }
 
-/** Escapes with backslashes, because a line continuation does not work inside single quotes. */
 export function shellWords(words: readonly string[]): string {
-  return words.map((word) => word.replace(/[^\w@%+=:,./-]/gu, '\\$&')).join(' ');
+  return words.map(shellWord).join(' ');
 }
 
 export function commandOf(action: FleetRoleCommand | HostCommand): FixCommand {

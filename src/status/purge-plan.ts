@@ -67,7 +67,7 @@ function remainingSecrets(name: string, keys: LeftoverKeys, { snapshot }: Cluste
     ...note(
       [...keys.external, ...directories.filter((path) => !path.endsWith('/server/db/snapshots'))],
       (list) =>
-        `Any snapshots or keys in ${list} stay on ${name}, because other machines may share that storage. Unmount it there, or delete them.`,
+        `Any snapshots or keys in ${list} stay on ${name}, because other machines may share that storage. If they do, unmount it there. Otherwise delete the files.`,
     ),
     ...note(
       keys.kubeconfigs,

@@ -12,6 +12,7 @@ import * as hostsModule from '../../src/hosts/hosts.js';
 import { loginFailure } from '../../src/hosts/ssh/failures.js';
 import { Inventory } from '../../src/inventory/inventory.js';
 import * as sopsModule from '../../src/loading/sops.js';
+import { shellWords } from '../../src/operations/remedy.js';
 import { annotationsOf } from '../../src/report/annotations.js';
 import { briefOf } from '../../src/report/brief.js';
 import { documentOf } from '../../src/report/document.js';
@@ -231,6 +232,14 @@ describe('no output contains', { timeout: 600_000 }, () => {
     });
     await fc.assert(property, RUNS);
     expect(errors).toBeGreaterThan(RUNS.numRuns / 4);
+  });
+
+  test('an encrypted directory that is escaped for a printed command', async () => {
+    const directory = `/srv/my ${MARKER}`;
+    const files = { 'group_vars/all.yml': encrypt(line(`${PREFIX}dir`, directory)) };
+    const { text } = await outputsOf(commitsOf('collection', files), OBSERVE, shellWords(['cd', directory]));
+    expect(leaksIn(text)).toBeNull();
+    expect(text).toContain('cd HIDDEN_DIR');
   });
 
   test('a decrypted value that fleet-role does not read, but that a host prints', async () => {

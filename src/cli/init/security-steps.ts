@@ -18,7 +18,7 @@ export function pinSteps(workflow: string, path: string): readonly Step[] {
   if (movable.size === 0) return [];
   return [
     [
-      `In ${path}, pin ${listAll(movable)} to a full commit SHA. Whoever can move a tag or a branch can read the job's secrets.`,
+      `In ${path}, pin ${listAll(movable)} to a full commit SHA. Anyone who can move a tag or a branch can read the job's secrets.`,
     ],
   ];
 }

@@ -48,6 +48,7 @@ interface PodVolume {
   readonly name: string;
   readonly persistentVolumeClaim?: { readonly claimName: string };
   readonly ephemeral?: object;
+  readonly hostPath?: { readonly path: string };
 }
 
 /** `filters` are kubectl's selector options. */
@@ -65,6 +66,7 @@ export function podQuery(...filters: readonly string[]): Query<Pod> {
         finalizers: json(cells.finalizers, []),
         claims: mounted.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []),
         ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
+        hostPaths: mounted.flatMap(({ hostPath }) => hostPath?.path ?? []),
         nodeSelector: json(cells.nodeSelector, {}),
         nodeAffinity: json(cells.nodeAffinity, null),
         antiAffinity: json(cells.antiAffinity, []),
@@ -136,14 +138,16 @@ const VOLUMES: Query<Volume> = query(
     name: '.metadata.name',
     claim: '.spec.claimRef',
     nodeAffinity: '.spec.nodeAffinity.required.nodeSelectorTerms',
-    hostPath: '.spec.hostPath',
+    hostPath: '.spec.hostPath.path',
+    localPath: '.spec.local.path',
     phase: '.status.phase',
   },
-  ({ name, claim, nodeAffinity, hostPath, phase }) => ({
+  ({ name, claim, nodeAffinity, hostPath, localPath, phase }) => ({
     name,
     claim: phase === 'Released' || phase === 'Failed' ? null : json(claim, null),
     nodeAffinity: json(nodeAffinity, null),
     isHostPath: hostPath !== '',
+    path: hostPath || localPath,
   }),
 );
 

@@ -59,6 +59,8 @@ export interface Pod extends NamespacedName {
   /** PersistentVolumeClaims that outlive the pod, and those that are deleted with it. */
   readonly claims: readonly string[];
   readonly ephemeralClaims: readonly string[];
+  /** The paths of its `hostPath` volumes. */
+  readonly hostPaths: readonly string[];
   readonly nodeSelector: Labels;
   /** Required terms only. */
   readonly nodeAffinity: readonly NodeSelectorTerm[] | null;
@@ -94,6 +96,8 @@ export interface Volume {
   readonly claim: NamespacedName | null;
   readonly nodeAffinity: readonly NodeSelectorTerm[] | null;
   readonly isHostPath: boolean;
+  /** Where a `local` or `hostPath` volume is on its node; empty for any other. */
+  readonly path: string;
 }
 
 /** Actions Runner Controller's container hooks set this label to the name of the runner pod. */

@@ -1,23 +1,49 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
-import { type Baseline, baselineOf, unreadyWorkloads } from '../state/baseline.js';
+import {
+  type Baseline,
+  baselineOf,
+  type Census,
+  describeShortfall,
+  type ReplicaSet,
+  shortfallsOf,
+} from '../state/baseline.js';
+import { hasServerLabel } from '../state/node-changes.js';
 import { type Known, known, valueOr } from '../state/observation.js';
-import { abbreviate, keyOf } from '../state/workloads.js';
+import { abbreviate } from '../state/workloads.js';
 import { patchNode } from './cordon.js';
+import { readDemands } from './demand.js';
+import type { KubectlResult } from './kubectl.js';
 import { BASELINE } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
 import { despiteOutage } from './outage.js';
 import { poll } from './poll.js';
-import { type Query, query, runQuery } from './query.js';
+import { combine, type Query, query, runQuery } from './query.js';
 import type { Servers } from './servers.js';
-import { NAME_FIELDS, NODES, podQuery, runnerQuery } from './workloads.js';
+import { controllerOf, NAME_FIELDS, NODES, podQuery, runnerQuery } from './workloads.js';
 
 // The baseline is an annotation of the Node, so that a run that resumes an interrupted one still waits for it.
 
-const REPLICAS = query(
-  ['replicasets.apps,statefulsets.apps', '--all-namespaces'],
-  { ...NAME_FIELDS, kind: '.kind', replicas: '.spec.replicas' },
-  (cells) => [`${cells.kind} ${keyOf(cells)}`, Number(cells.replicas)] as const,
+const PODS = podQuery();
+const REPLICA_SETS = query(
+  ['replicasets.apps', '--all-namespaces'],
+  { ...NAME_FIELDS, owners: '.metadata.ownerReferences', replicas: '.spec.replicas' },
+  ({ owners, replicas, ...name }): ReplicaSet => ({
+    ...name,
+    controller: controllerOf(owners),
+    replicas: Number(replicas),
+  }),
 );
+const CENSUS = combine({ Pod: PODS, ReplicaSet: REPLICA_SETS, Node: NODES });
+
+function parseCensus(result: KubectlResult | undefined): Known<Census> {
+  const pods = PODS.parse(CENSUS.resultFor('Pod', result));
+  const replicaSets = REPLICA_SETS.parse(CENSUS.resultFor('ReplicaSet', result));
+  const nodes = NODES.parse(CENSUS.resultFor('Node', result));
+  if (pods.kind === 'unknown') return pods;
+  if (replicaSets.kind === 'unknown') return replicaSets;
+  if (nodes.kind === 'unknown') return nodes;
+  return known({ pods: pods.value, replicaSets: replicaSets.value, nodes: nodes.value });
+}
 
 /** Null for a Node without the annotation. */
 function baselineQuery(node: string): Query<Baseline | null> {
@@ -41,15 +67,23 @@ function store(servers: Servers, node: string, baseline: Baseline | null): Promi
 }
 
 /** Stores how ready the node's workloads are, unless it has none. */
-export async function recordBaseline(servers: Servers, node: string, options: ClusterOptions): Promise<StepResult> {
-  const [stored, all, selected] = [baselineQuery(node), podQuery(), runnerQuery(options.runnerSelector)];
+export async function recordBaseline(
+  servers: Servers,
+  node: string,
+  options: ClusterOptions,
+  becomesServer = false,
+): Promise<StepResult> {
+  const [stored, selected] = [baselineQuery(node), runnerQuery(options.runnerSelector)];
   const result = await despiteOutage(options, async () => {
-    const results = await servers.run([stored, all, selected]);
-    const [earlier, pods] = [stored.parse(results[0]), all.parse(results[1])];
+    const results = await servers.run([stored, CENSUS, selected]);
+    const [earlier, census] = [stored.parse(results[0]), parseCensus(results[1])];
     if (earlier.kind === 'unknown') return failed(earlier.why);
-    if (pods.kind === 'unknown') return failed(pods.why);
+    if (census.kind === 'unknown') return failed(census.why);
+    const startsServer =
+      becomesServer || census.value.nodes.some(({ name, labels }) => name === node && hasServerLabel(labels));
     // Only a drain that waits for runners requires a valid selector.
-    const baseline = baselineOf(pods.value, valueOr(selected.parse(results[2]), []), node, earlier.value[0] ?? {});
+    const runners = valueOr(selected.parse(results[2]), []);
+    const baseline = baselineOf(census.value, { node, startsServer, runners }, earlier.value[0] ?? {});
     return Object.keys(baseline).length === 0 ? OK : store(servers, node, baseline);
   });
   return result.ok ? OK : failed(`Could not record which workloads of ${node} are ready: ${result.reason}.`);
@@ -59,7 +93,7 @@ export async function recordBaseline(servers: Servers, node: string, options: Cl
 export async function awaitWorkloads(
   servers: Servers,
   node: string,
-  ifUnready: (ClusterStep & { readonly action: 'await-workloads' })['ifUnready'],
+  { ifUnready, acceptsStranded }: ClusterStep & { readonly action: 'await-workloads' },
   options: ClusterOptions,
 ): Promise<StepResult> {
   let baseline: Baseline | null | undefined;
@@ -70,7 +104,7 @@ export async function awaitWorkloads(
       baseline = stored.value[0] ?? null;
     }
     if (baseline === null || ifUnready === 'skips') return OK;
-    const unready = await readUnready(servers, node, baseline, ifUnready === 'warns');
+    const unready = await readUnready(servers, node, baseline, acceptsStranded ?? ifUnready === 'warns');
     if (unready.kind === 'unknown') return failed(`Could not list the pods: ${unready.why}`);
     if (unready.value.length === 0) return OK;
     options.progress(`Waiting for ${abbreviate(unready.value)}.`);
@@ -86,13 +120,17 @@ async function readUnready(
   servers: Servers,
   node: string,
   baseline: Baseline,
-  mayHaveChanged: boolean,
+  skipsShutOut: boolean,
 ): Promise<Known<readonly string[]>> {
-  const all = podQuery();
-  const results = await servers.run([all, REPLICAS, ...(mayHaveChanged ? [NODES] : [])]);
-  const [pods, replicas] = [all.parse(results[0]), REPLICAS.parse(results[1])];
-  if (pods.kind === 'unknown') return pods;
-  if (replicas.kind === 'unknown') return replicas;
-  const changed = valueOr(NODES.parse(results[2]), []).find(({ name }) => name === node);
-  return known(unreadyWorkloads(baseline, node, { pods: pods.value, replicas: new Map(replicas.value), changed }));
+  const census = parseCensus((await servers.run([CENSUS]))[0]);
+  if (census.kind === 'unknown') return census;
+  const recovery = { ...census.value, node, skipsShutOut };
+  const demands = await readDemands(servers, shortfallsOf(baseline, node, census.value));
+  return known(
+    demands.flatMap(([shortfall, demand]) =>
+      demand.kind === 'unknown'
+        ? `${shortfall.key} (a pod is missing or not ready, and its owner could not be read: ${demand.why})`
+        : (describeShortfall(shortfall, demand.value, recovery) ?? []),
+    ),
+  );
 }

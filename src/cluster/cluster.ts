@@ -3,8 +3,7 @@ import type { MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { Known, PendingWork, ServerObservation } from '../state/observation.js';
 import type { ClusterEvidence } from '../state/preflight-evidence.js';
-import type { DisruptedNode } from '../state/workloads.js';
-import { NO_WORKLOADS, type Workloads } from '../state/workloads.js';
+import type { Workloads } from '../state/workloads.js';
 import { recordBaseline } from './baseline.js';
 import type { Kubectl } from './kubectl.js';
 import { type AcquireResult, acquireLock, type LockState, readLockState } from './lock.js';
@@ -56,8 +55,8 @@ export interface ClusterApi {
   lockState(through: readonly Host[]): Promise<Known<LockState>>;
   /** The nodes that run this job's runner pod and workflow pods. Empty if no such pod is found. */
   ownNodes(through: readonly Host[]): Promise<Known<readonly string[]>>;
-  /** Reads the evidence for the workload checks of `nodes`. */
-  observeWorkloads(through: readonly Host[], nodes: readonly DisruptedNode[]): Promise<Workloads>;
+  /** Reads the evidence for the workload checks. */
+  observeWorkloads(through: readonly Host[]): Promise<Workloads>;
   /** Reads the evidence for the other preflight checks. The Nodes are not listed if their `addresses` are given. */
   probe(through: readonly Host[], addresses?: ReadonlyMap<string, string>): Promise<ClusterEvidence>;
   /** The fitness JSON that the exadev.github_runner collection publishes, or null if there is none. */
@@ -91,8 +90,7 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
     lockState: (through) => readLockState(serversOf(through)),
     probe: (through, addresses) => probeCluster(serversOf(through), addresses),
     ownNodes: (through) => findOwnNodes(serversOf(through), options.runner),
-    observeWorkloads: async (through, nodes) =>
-      nodes.length === 0 ? NO_WORKLOADS : observeWorkloads(serversOf(through), options.runnerSelector),
+    observeWorkloads: (through) => observeWorkloads(serversOf(through), options.runnerSelector),
     async publishedFitness(through) {
       const status = ['configmap', 'fleet-role-status', '--namespace=github-runner-platform', '--ignore-not-found'];
       const call = { args: ['get', ...status, '--output=jsonpath={.data.status\\.json}'] };

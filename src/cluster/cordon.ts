@@ -1,6 +1,8 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
+import { hasServerLabel } from '../state/node-changes.js';
+import { DNS_PODS, endHandover } from './dns.js';
 import { BASELINE, CORDON } from './observe.js';
-import { json, type Query, query, runQuery } from './query.js';
+import { json, type Query, query } from './query.js';
 import type { Servers } from './servers.js';
 import { READY_FIELD } from './workloads.js';
 
@@ -10,6 +12,7 @@ export interface NodeState {
   readonly ready: boolean;
   readonly cordon: 'none' | 'ours' | 'foreign';
   readonly isAnnotated: boolean;
+  readonly isServer: boolean;
 }
 
 interface ManagedFields {
@@ -22,6 +25,7 @@ interface ManagedFields {
 
 const FIELDS = {
   name: '.metadata.name',
+  labels: '.metadata.labels',
   ready: READY_FIELD,
   unschedulable: '.spec.unschedulable',
   run: `.metadata.annotations.${CORDON}`,
@@ -33,7 +37,12 @@ export function nodeQuery(node: string): Query<NodeState> {
   return query(['nodes', `--field-selector=metadata.name=${node}`], FIELDS, (cells): NodeState => {
     const isAnnotated = cells.run !== '';
     const owner = isAnnotated && !isAnnotationStale(json(cells.managers, [])) ? 'ours' : 'foreign';
-    return { ready: cells.ready === 'True', cordon: cells.unschedulable === 'true' ? owner : 'none', isAnnotated };
+    return {
+      ready: cells.ready === 'True',
+      cordon: cells.unschedulable === 'true' ? owner : 'none',
+      isAnnotated,
+      isServer: hasServerLabel(json(cells.labels, {})),
+    };
   });
 }
 
@@ -58,10 +67,13 @@ export function takeCordon(servers: Servers, node: string, run: string): Promise
   return patchNode(servers, node, { metadata: { annotations: { [CORDON]: run } } }, `${FIELD_MANAGER}-takeover`);
 }
 
-/** Removes fleet-role's annotations, and the cordon if fleet-role set it. */
+/** Undoes what a drain leaves: a released DNS pod, fleet-role's annotations, and the cordon if fleet-role set it. */
 export async function uncordon(servers: Servers, node: string, keepsBaseline: boolean): Promise<StepResult> {
-  const observed = await runQuery(servers, nodeQuery(node));
+  const request = nodeQuery(node);
+  const [response, dnsPods] = await servers.run([request, DNS_PODS]);
+  const observed = request.parse(response);
   if (observed.kind === 'unknown') return failed(observed.why);
+  await endHandover(servers, DNS_PODS.parse(dnsPods));
   const [state] = observed.value;
   if (!state?.isAnnotated) return OK;
   const spec = state.cordon === 'ours' ? { unschedulable: null } : {};

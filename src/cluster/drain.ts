@@ -1,14 +1,26 @@
 import { addAbortListener } from 'node:events';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
+import { isDnsPod } from '../state/dns.js';
 import { type Known, known } from '../state/observation.js';
-import { abbreviate, isFinished, isWorkflowPod, keyOf, type Pod, WORKFLOW_LABEL } from '../state/workloads.js';
+import {
+  abbreviate,
+  isEvictable,
+  isFinished,
+  isRunningHelm,
+  isWorkflowPod,
+  keyOf,
+  type Pod,
+  WORKFLOW_LABEL,
+} from '../state/workloads.js';
 import { recordBaseline } from './baseline.js';
 import { cordon, type NodeState, nodeQuery, takeCordon } from './cordon.js';
 import { admitPods, findCordonedOut } from './cordoned-out.js';
+import { DNS_PODS, DnsHandover, endHandover } from './dns.js';
 import { Eviction, type Obstacle } from './eviction.js';
 import { minutes } from './lock.js';
 import type { ClusterOptions } from './options.js';
+import { runQuery } from './query.js';
 import { deleteIdleRunners, describeRunner, observeRunners, type Runner } from './runners.js';
 import type { Servers } from './servers.js';
 import { returnToService } from './uncordon.js';
@@ -36,7 +48,7 @@ export async function drain(
   node: string,
   waits: boolean,
   options: ClusterOptions,
-  { takesCordon = false, stopsApi = false, keepsPods = false } = {},
+  { takesCordon = false, stopsApi = false, keepsPods = false, keepsDns = false, becomesServer = false } = {},
 ): Promise<StepResult> {
   const { signal, runnerSelector } = options;
   const request = nodeQuery(node);
@@ -53,7 +65,7 @@ export async function drain(
     return failed(`${bareOption('runner-selector')} is invalid: ${invalid}. Use a label selector such as app=runner.`);
 
   const empty = async (): Promise<StepResult> => {
-    const emptied = await new NodeDrain(servers, node, { waits, keepsPods }, options).run();
+    const emptied = await new NodeDrain(servers, node, { waits, keepsPods, keepsDns, becomesServer }, options).run();
     return emptied.ok && stopsApi ? awaitWorkflowPods(servers, node, options) : emptied;
   };
   // The cordon is awaited even after a cancellation, so that it cannot overtake the uncordon.
@@ -62,7 +74,11 @@ export async function drain(
     ? await untilCancelled(signal, empty())
     : failed(`Could not cordon ${node}: ${cordoned.reason}.`);
   if (drained.ok && takesCordon && state.cordon === 'foreign') return takeCordon(servers, node, options.run);
-  if (drained.ok || state.cordon === 'foreign') return drained;
+  if (drained.ok) return drained;
+  if (state.cordon === 'foreign') {
+    await endHandover(servers, await runQuery(servers, DNS_PODS));
+    return drained;
+  }
   const uncordoned = await returnToService(servers, node, options);
   const status = uncordoned.ok
     ? 'The node was uncordoned.'
@@ -84,6 +100,8 @@ function untilCancelled(signal: AbortSignal, work: Promise<StepResult>): Promise
 interface DrainMode {
   readonly waits: boolean;
   readonly keepsPods: boolean;
+  readonly keepsDns: boolean;
+  readonly becomesServer: boolean;
 }
 
 interface Occupants {
@@ -97,19 +115,22 @@ interface Occupants {
 class NodeDrain {
   readonly #servers: Servers;
   readonly #node: string;
-  readonly #waits: boolean;
-  readonly #keepsPods: boolean;
+  readonly #mode: DrainMode;
+  readonly #dns: DnsHandover;
   readonly #options: ClusterOptions;
   readonly #startedAt: number;
   #eviction: Eviction | null = null;
+  /** When the baseline was recorded and DNS handed over. */
+  #preparedAt: number | null = null;
   #lastReport = '';
   #notReadySince: number | null = null;
 
-  constructor(servers: Servers, node: string, { waits, keepsPods }: DrainMode, options: ClusterOptions) {
+  constructor(servers: Servers, node: string, mode: DrainMode, options: ClusterOptions) {
     this.#servers = servers;
     this.#node = node;
-    this.#waits = waits;
-    this.#keepsPods = keepsPods;
+    this.#mode = mode;
+    const progress = (text: string): void => this.#report(text);
+    this.#dns = new DnsHandover(servers, node, mode.keepsPods || mode.keepsDns, { ...options, progress });
     this.#options = options;
     this.#startedAt = options.clock();
   }
@@ -139,15 +160,15 @@ class NodeDrain {
     const all = podQuery(onNode(this.#node));
     const matching = runnerQuery(this.#options.runnerSelector, onNode(this.#node));
     // Runners are listed last, so that a new one is never mistaken for an ordinary pod.
-    const results = await this.#servers.run(this.#waits ? [node, all, matching] : [node, all]);
+    const results = await this.#servers.run(this.#mode.waits ? [node, all, matching] : [node, all]);
     const states = node.parse(results[0]);
     const pods = all.parse(results[1]);
-    const selected = this.#waits ? matching.parse(results[2]) : known<readonly string[]>([]);
+    const selected = this.#mode.waits ? matching.parse(results[2]) : known<readonly string[]>([]);
     if (states.kind === 'unknown') return states;
     if (pods.kind === 'unknown') return pods;
     if (selected.kind === 'unknown') return selected;
     const awaited = pods.value.filter(
-      (pod) => this.#waits && !isFinished(pod) && (isWorkflowPod(pod) || selected.value.includes(keyOf(pod))),
+      (pod) => this.#mode.waits && !isFinished(pod) && (isWorkflowPod(pod) || selected.value.includes(keyOf(pod))),
     );
     return known({ state: states.value[0], pods: pods.value, runners: await observeRunners(this.#servers, awaited) });
   }
@@ -168,8 +189,9 @@ class NodeDrain {
     }
     const mayRegister = this.#since(this.#startedAt) < Math.min(REGISTER_SECONDS, this.#options.drainTimeoutSeconds);
     const awaited = runners.filter((runner) => mayRegister || runner.state !== 'unregistered');
-    if (awaited.length === 0) return this.#evict(pods, state);
+    if (awaited.length === 0) return this.#empty(pods, state);
     this.#eviction = null;
+    this.#preparedAt = null;
     return this.#awaitRunners(awaited, state);
   }
 
@@ -205,14 +227,51 @@ class NodeDrain {
     return null;
   }
 
+  async #empty(pods: readonly Pod[], state: NodeState): Promise<StepResult | null> {
+    if (this.#preparedAt === null) {
+      // The wait for jobs can take an hour, so the baseline is taken only now.
+      const recorded = await this.#recordBaseline(pods, state);
+      const hasDns = pods.some((pod) => isDnsPod(pod) && isEvictable(pod));
+      const prepared = recorded.ok && hasDns ? await this.#dns.beforeEviction() : recorded;
+      if (!prepared.ok) return prepared;
+      this.#preparedAt = this.#options.clock();
+      // A handover can take minutes, after which `pods` is outdated.
+      if (hasDns) return null;
+    }
+    const charts = pods.filter(isRunningHelm);
+    if (charts.length > 0) return this.#awaitHelm(charts, this.#preparedAt);
+    if (this.#mode.keepsPods) return OK;
+    const result = await this.#evict(
+      pods.filter((pod) => !(this.#dns.keepsPods && isDnsPod(pod))),
+      state,
+    );
+    if (result?.ok) await this.#dns.afterEviction();
+    return result;
+  }
+
+  /** Most runner nodes have nothing to count. */
+  async #recordBaseline(pods: readonly Pod[], { isServer }: NodeState): Promise<StepResult> {
+    const { becomesServer } = this.#mode;
+    const isNeeded = isServer || becomesServer || pods.some((pod) => pod.ready && pod.controller !== null);
+    return isNeeded ? recordBaseline(this.#servers, this.#node, this.#options, becomesServer) : OK;
+  }
+
+  /** A chart may need other pods of the node, such as a webhook, so none is evicted meanwhile. */
+  async #awaitHelm(pods: readonly Pod[], since: number): Promise<StepResult | null> {
+    const { sleep, stepTimeoutSeconds } = this.#options;
+    const names = abbreviate(pods.map(keyOf));
+    if (this.#since(since) >= stepTimeoutSeconds) {
+      return failed(
+        `Helm was still running on ${this.#node} after ${stepTimeoutSeconds} seconds (${bareOption('step-timeout')}): ${names}. An interruption could leave its chart half installed. Retry when it has finished; "kubectl logs" shows what it waits for.`,
+      );
+    }
+    this.#report(`Waiting for Helm to finish on ${this.#node}: ${names}.`);
+    await sleep(EVICTION_POLL_SECONDS * 1000);
+    return null;
+  }
+
   async #evict(pods: readonly Pod[], { ready }: NodeState): Promise<StepResult | null> {
     const { clock, signal, sleep, stepTimeoutSeconds } = this.#options;
-    // The wait for jobs can take an hour, so the baseline is taken only now. Most runner nodes have nothing to count.
-    if (this.#eviction === null && pods.some((pod) => pod.ready && pod.controller !== null)) {
-      const recorded = await recordBaseline(this.#servers, this.#node, this.#options);
-      if (!recorded.ok) return recorded;
-    }
-    if (this.#keepsPods) return OK;
     this.#eviction ??= new Eviction(this.#servers, pods, clock());
     const eviction = this.#eviction;
     const remaining = eviction.remaining(pods);

@@ -1,3 +1,4 @@
+import { ETCD_LABEL, SERVER_LABELS } from '../state/node-changes.js';
 import {
   type Known,
   known,
@@ -23,7 +24,6 @@ export const BASELINE = 'fleet-role/ready-before';
 
 const PREFIX = 'etcd.k3s.cattle.io/';
 /** k3s finds the member of a Node by this label and the next two annotations. */
-export const ETCD_LABEL = 'node-role.kubernetes.io/etcd';
 export const MEMBER_NAME = `${PREFIX}node-name`;
 export const MEMBER_ADDRESS = `${PREFIX}node-address`;
 /** The value "true" makes k3s remove the etcd member. */
@@ -32,7 +32,6 @@ export const REMOVE = `${PREFIX}remove`;
 export const REMOVED = `${PREFIX}removed-node-name`;
 
 /** The metadata that k3s leaves on the Node of a demoted server. */
-export const SERVER_LABELS = ['node-role.kubernetes.io/control-plane', ETCD_LABEL, 'node-role.kubernetes.io/master'];
 export const SERVER_ANNOTATIONS = [
   REMOVE,
   REMOVED,

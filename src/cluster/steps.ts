@@ -1,5 +1,6 @@
 import { versionsDiffer } from '../fleet/k3s-version.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
+import { ETCD_LABEL, SERVER_LABELS } from '../state/node-changes.js';
 import { type NodeObservation, type ServerObservation, valueOr } from '../state/observation.js';
 import { overrideOf } from '../state/turn-checks.js';
 import { awaitWorkloads } from './baseline.js';
@@ -8,16 +9,7 @@ import { drain } from './drain.js';
 import { settle } from './health-watch.js';
 import type { Kubectl } from './kubectl.js';
 import { passwordSecretOf } from './node-password.js';
-import {
-  ETCD_LABEL,
-  MEMBER_ADDRESS,
-  MEMBER_NAME,
-  queryServer,
-  REMOVE,
-  REMOVED,
-  SERVER_ANNOTATIONS,
-  SERVER_LABELS,
-} from './observe.js';
+import { MEMBER_ADDRESS, MEMBER_NAME, queryServer, REMOVE, REMOVED, SERVER_ANNOTATIONS } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
 import { POLL_SECONDS, poll } from './poll.js';
 import { Servers } from './servers.js';
@@ -64,7 +56,7 @@ export async function executeStep(context: StepContext, options: ClusterOptions)
     case 'uncordon':
       return returnToService(servers, node, options, step.precedesWait);
     case 'await-workloads':
-      return awaitWorkloads(servers, node, step.ifUnready, options);
+      return awaitWorkloads(servers, node, step, options);
     case 'remove-member':
       return removeMember(servers, node, step.member);
     case 'cancel-removal':

@@ -1,47 +1,79 @@
+import { DNS_SELECTOR, isDnsPod } from '../state/dns.js';
 import { type Known, known, valueOr } from '../state/observation.js';
 import type { Workloads } from '../state/workloads.js';
 import {
+  type Controller,
   type DisruptionBudget,
   isFinished,
   keyOf,
+  type Placeable,
   type Pod,
   type Resources,
   type SchedulingNode,
+  SYSTEM_NAMESPACE,
   type Volume,
   WORKFLOW_LABEL,
 } from '../state/workloads.js';
 import type { Kubectl, KubectlResult } from './kubectl.js';
-import { combine, json, type Query, query } from './query.js';
+import { combine, json, type Query, query, runQuery } from './query.js';
 
 export const NAME_FIELDS = { namespace: '.metadata.namespace', name: '.metadata.name' };
 export const READY_FIELD = '.status.conditions[?(@.type=="Ready")].status';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 
-/** Container specs and annotations can hold secrets, so they stay on the server. */
+const SPEC_FIELDS = {
+  volumes: '.volumes',
+  nodeSelector: '.nodeSelector',
+  nodeAffinity: `.affinity.nodeAffinity.${REQUIRED}.nodeSelectorTerms`,
+  antiAffinity: `.affinity.podAntiAffinity.${REQUIRED}`,
+  tolerations: '.tolerations',
+  priorityClass: '.priorityClassName',
+  cpu: '.containers[*].resources.requests.cpu',
+  memory: '.containers[*].resources.requests.memory',
+};
+
+type PlaceableCells = Readonly<Record<keyof typeof SPEC_FIELDS | keyof typeof NAME_FIELDS, string>>;
+
+/** `spec` is the path of a pod spec. Container specs and annotations can hold secrets, so they stay on the server. */
+function placeableFields(spec: string): PlaceableCells {
+  const fields = Object.entries(SPEC_FIELDS).map(([name, path]) => [name, spec + path]);
+  return { ...NAME_FIELDS, ...Object.fromEntries(fields) };
+}
+
+function placeableOf(cells: PlaceableCells): Placeable {
+  return {
+    namespace: cells.namespace,
+    name: cells.name,
+    claims: json<readonly PodVolume[]>(cells.volumes, []).flatMap(
+      (each) => each.persistentVolumeClaim?.claimName ?? [],
+    ),
+    nodeSelector: json(cells.nodeSelector, {}),
+    nodeAffinity: json(cells.nodeAffinity, null),
+    antiAffinity: json(cells.antiAffinity, []),
+    tolerations: json(cells.tolerations, []),
+    requests: resourcesOf(cells.cpu, cells.memory),
+    isCritical: cells.priorityClass.startsWith('system-'),
+  };
+}
+
 const POD_FIELDS = {
-  ...NAME_FIELDS,
+  ...placeableFields('.spec'),
   uid: '.metadata.uid',
   labels: '.metadata.labels',
   owners: '.metadata.ownerReferences',
   deletionTimestamp: '.metadata.deletionTimestamp',
   finalizers: '.metadata.finalizers',
   node: '.spec.nodeName',
-  volumes: '.spec.volumes',
-  nodeSelector: '.spec.nodeSelector',
-  nodeAffinity: `.spec.affinity.nodeAffinity.${REQUIRED}.nodeSelectorTerms`,
-  antiAffinity: `.spec.affinity.podAntiAffinity.${REQUIRED}`,
-  tolerations: '.spec.tolerations',
-  cpu: '.spec.containers[*].resources.requests.cpu',
-  memory: '.spec.containers[*].resources.requests.memory',
   phase: '.status.phase',
   ready: READY_FIELD,
+  waiting: '.status.containerStatuses[*].state.waiting.reason',
   scheduled: '.status.conditions[?(@.type=="PodScheduled")]',
 };
 
-interface OwnerReference {
-  readonly kind: string;
-  readonly name: string;
-  readonly controller?: boolean;
+/** `owners` is the cell of `.metadata.ownerReferences`. */
+export function controllerOf(owners: string): Controller | null {
+  const references = json<readonly (Controller & { readonly controller?: boolean })[]>(owners, []);
+  return references.find(({ controller }) => controller) ?? null;
 }
 
 interface PodVolume {
@@ -53,29 +85,25 @@ interface PodVolume {
 
 /** `filters` are kubectl's selector options. */
 export function podQuery(...filters: readonly string[]): Query<Pod> {
-  return query(
-    ['pods', '--all-namespaces', ...filters],
-    POD_FIELDS,
-    ({ owners, volumes, cpu, memory, scheduled, ...cells }): Pod => {
-      const mounted = json<readonly PodVolume[]>(volumes, []);
-      return {
-        ...cells,
-        ready: cells.ready === 'True',
-        labels: json(cells.labels, {}),
-        controller: json<readonly OwnerReference[]>(owners, []).find(({ controller }) => controller) ?? null,
-        finalizers: json(cells.finalizers, []),
-        claims: mounted.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []),
-        ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
-        hostPaths: mounted.flatMap(({ hostPath }) => hostPath?.path ?? []),
-        nodeSelector: json(cells.nodeSelector, {}),
-        nodeAffinity: json(cells.nodeAffinity, null),
-        antiAffinity: json(cells.antiAffinity, []),
-        tolerations: json(cells.tolerations, []),
-        requests: resourcesOf(cpu, memory),
-        schedulingError: json<{ message?: string }>(scheduled, {}).message ?? '',
-      };
-    },
-  );
+  return query(['pods', '--all-namespaces', ...filters], POD_FIELDS, (cells): Pod => {
+    const { uid, node, phase, deletionTimestamp } = cells;
+    const mounted = json<readonly PodVolume[]>(cells.volumes, []);
+    return {
+      ...placeableOf(cells),
+      uid,
+      node,
+      phase,
+      deletionTimestamp,
+      ready: cells.ready === 'True',
+      labels: json(cells.labels, {}),
+      controller: controllerOf(cells.owners),
+      finalizers: json(cells.finalizers, []),
+      ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
+      hostPaths: mounted.flatMap(({ hostPath }) => hostPath?.path ?? []),
+      waitingReason: cells.waiting.split(' ')[0] ?? '',
+      schedulingError: json<{ message?: string }>(cells.scheduled, {}).message ?? '',
+    };
+  });
 }
 
 /** Lists the pods that match runner-selector, as `namespace/name`. */
@@ -94,19 +122,17 @@ const BUDGET_STATUS = {
   allowed: '.status.disruptionsAllowed',
   expected: '.status.expectedPods',
   desired: '.status.desiredHealthy',
-  healthy: '.status.currentHealthy',
 };
 
 export const BUDGETS: Query<DisruptionBudget> = query(
   ['poddisruptionbudgets.policy', '--all-namespaces'],
   { ...NAME_FIELDS, selector: '.spec.selector', owners: '.metadata.ownerReferences', ...BUDGET_STATUS },
-  ({ namespace, name, selector, owners, allowed, expected, desired, healthy }) => ({
+  ({ namespace, name, selector, owners, allowed, expected, desired }) => ({
     namespace,
     name,
     selector: json(selector, null),
     disruptionsAllowed: Number(allowed),
     slack: Number.parseInt(expected, 10) - Number.parseInt(desired, 10),
-    unhealthy: Number.parseInt(expected, 10) - Number.parseInt(healthy, 10),
     hasOwner: owners !== '',
   }),
 );
@@ -170,17 +196,41 @@ function parseQuantity(quantity: string): number {
   return Number(number) * factor;
 }
 
+const SCALE_SETS = query(
+  ['autoscalingrunnersets.actions.github.com', '--all-namespaces'],
+  placeableFields('.spec.template.spec'),
+  placeableOf,
+);
+
+const DNS_DEPLOYMENTS = query(
+  ['deployments.apps', `--namespace=${SYSTEM_NAMESPACE}`, `--selector=${DNS_SELECTOR}`],
+  NAME_FIELDS,
+  keyOf,
+);
+
+/** Without a DNS pod, only the Deployment tells an outage from a cluster that has CoreDNS disabled. */
+async function hasDns(kubectl: Kubectl, pods: Known<readonly Pod[]>): Promise<Known<boolean>> {
+  if (pods.kind === 'unknown') return pods;
+  if (pods.value.some(isDnsPod)) return known(true);
+  const deployments = await runQuery(kubectl, DNS_DEPLOYMENTS);
+  return deployments.kind === 'unknown' ? deployments : known(deployments.value.length > 0);
+}
+
 const OBSERVE_SECONDS = 90;
 
-/** Reads the evidence for the workload checks in one remote command. */
+/** Reads the evidence for the workload checks. */
 export async function observeWorkloads(kubectl: Kubectl, selector: string): Promise<Workloads> {
   const [all, selected] = [podQuery(), runnerQuery(selector)];
   const lists = combine({ Pod: all, Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: VOLUMES });
-  const [listed, runners] = await kubectl.run([lists, selected], OBSERVE_SECONDS);
+  const [listed, runners, sets] = await kubectl.run([lists, selected, SCALE_SETS], OBSERVE_SECONDS);
+  const pods = all.parse(lists.resultFor('Pod', listed));
+  const lacksController = sets?.kind === 'refused' && sets.why.includes("doesn't have a resource type");
   const why = selectorError(runners);
   return {
     runners: why === null ? selected.parse(runners) : { kind: 'invalid', why },
-    pods: all.parse(lists.resultFor('Pod', listed)),
+    pods,
+    scaleSets: lacksController ? known([]) : SCALE_SETS.parse(sets),
+    hasDns: await hasDns(kubectl, pods),
     nodes: NODES.parse(lists.resultFor('Node', listed)),
     budgets: BUDGETS.parse(lists.resultFor('PodDisruptionBudget', listed)),
     volumes: VOLUMES.parse(lists.resultFor('PersistentVolume', listed)),

@@ -103,6 +103,7 @@ export const NOTE_CODES = [
   'join-url',
   'maintenance-pending',
   'workloads-not-ready',
+  'pods-stranded',
   'leftover-keys',
   'secrets-remain',
 ] as const;
@@ -125,6 +126,7 @@ export const STATUS_CODES = [
   'not-running',
   'not-ready',
   'role-differs',
+  'dns-down',
   'etcd-alarm',
   'database-size',
   'no-recent-snapshot',

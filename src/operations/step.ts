@@ -81,11 +81,20 @@ export type ClusterAction =
       readonly stopsApi?: true;
       /** Nothing is evicted, because the pods outlive the restart and have no other node. */
       readonly keepsPods?: true;
+      /** The node's DNS pods are neither handed over nor evicted. */
+      readonly keepsDns?: true;
+      /** The node gets a server's baseline, although it is still an agent. */
+      readonly becomesServer?: true;
     }
   /** Unless it `precedesWait` for the node's workloads, it also discards their baseline. */
   | { readonly action: 'uncordon'; readonly precedesWait?: true }
   /** Waits until the node's workloads are as ready as their baseline says. `skips` only discards the baseline. */
-  | { readonly action: 'await-workloads'; readonly ifUnready: 'fails' | 'warns' | 'skips' }
+  | {
+      readonly action: 'await-workloads';
+      readonly ifUnready: 'fails' | 'warns' | 'skips';
+      /** Pods that the node does not admit are not awaited, as with `warns`. */
+      readonly acceptsStranded?: true;
+    }
   | { readonly action: 'cancel-removal' | 'delete-node' }
   /** Waits until the other healthy voters, or else the host itself, have been continuously healthy for `seconds`. */
   | { readonly action: 'settle'; readonly seconds: number }

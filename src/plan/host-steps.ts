@@ -9,6 +9,7 @@ import type { ReachedHost } from '../state/observation.js';
 import { isDriftCheck } from '../state/run.js';
 import { agentRepairReason, needsAgentRollout, planAgentRollout, restartAgent } from './agent-restarts.js';
 import { type HostPlan, NO_STEPS, proceed, step } from './host-plan.js';
+import { drainForRestart } from './restart-drain.js';
 import { nextTaintAction } from './role-taints.js';
 import { checkMemberJoin, checkMemberRemoval, checkServerRestart, checkWaitingJoin } from './rules/membership.js';
 import { planTlsSans } from './tls-sans.js';
@@ -325,7 +326,7 @@ function planServerRollout(facts: Facts, host: HostFacts): HostPlan {
   const why = `A restart activates the ${host.service('server')?.guarded ? `new ${host.staleSettings.join(' and ')}` : 'guards'}.`;
   const refused = checkServerRestart(facts, host);
   if (refused !== null) return { steps: [], refused };
-  if (!host.isDrained) return proceed([step(host, host.drainAction, why)]);
+  if (!host.isDrained) return proceed([step(host, drainForRestart(facts, host), why)]);
   return proceed([
     step(host, { action: 'restart-service', role: 'server', isRollout: true }, why),
     step(host, { action: 'await-ready', role: 'server' }, why),

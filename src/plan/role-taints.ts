@@ -15,7 +15,8 @@ export function nextTaintAction(facts: Facts, host: HostFacts): ClusterAction | 
   // Servers are drained one at a time.
   const first =
     facts.hosts.find((other) => other.isCordonedByUs) ?? facts.hosts.find((other) => needsDrain(facts, other));
-  return first === host || host.isCordonedByUs ? { action: 'drain', waits: host.drainAction.waits } : null;
+  const { waits, keepsDns } = host.drainAction;
+  return first === host || host.isCordonedByUs ? { action: 'drain', waits, ...(keepsDns && { keepsDns }) } : null;
 }
 
 /** A server needs its configured taints. A new one also inherits those that all other servers were given by hand. */

@@ -21,6 +21,6 @@ export function endTurn({ state: { intent } }: Facts, host: HostFacts): readonly
   if (isDriftCheck(intent)) return [{ action: 'uncordon' }];
   return [
     ...(host.isCordonedByUs ? [{ action: 'uncordon', precedesWait: true } as const] : []),
-    { action: 'await-workloads', ifUnready },
+    { action: 'await-workloads', ifUnready, ...(ignores(intent, 'pod-placement') && { acceptsStranded: true }) },
   ];
 }

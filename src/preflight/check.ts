@@ -25,7 +25,8 @@ export const CHECKS = {
   'disruption-budgets': { title: 'PodDisruptionBudgets', level: 'blocking' },
   'bare-pods': { title: 'Pods without a controller', level: 'advisory' },
   jobs: { title: 'Kubernetes Jobs', level: 'advisory' },
-  'pod-placement': { title: 'Pods with no other node', level: 'advisory' },
+  'pod-placement': { title: 'Pods with no other node', level: 'blocking' },
+  'cluster-dns': { title: 'Cluster DNS', level: 'advisory' },
   'local-volumes': { title: 'Local volumes', level: 'blocking' },
   'client-endpoints': { title: 'Kubeconfigs and load balancers', level: 'advisory' },
 } as const satisfies Record<string, { title: string; level: 'mandatory' | 'blocking' | 'advisory' }>;

@@ -12,6 +12,7 @@ import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isBareServer } from '../state/host-facts.js';
 import { maintenanceOf } from '../state/maintenance.js';
+import type { NodeChange } from '../state/node-changes.js';
 import type { ClusterState } from '../state/state.js';
 import type { DisruptedNode } from '../state/workloads.js';
 
@@ -63,7 +64,25 @@ export class Scope {
     return this.facts.hosts.find(({ name }) => name === step.like)?.host ?? null;
   }
 
+  /** In the order of the steps. */
+  get nodeChanges(): readonly NodeChange[] {
+    return this.steps.flatMap((step) => this.#changeOf(step) ?? []);
+  }
+
+  #changeOf(step: Step): NodeChange | null {
+    if (step.action !== 'sync-taints' && step.action !== 'start-service') return null;
+    const host = this.facts.hosts.find(({ name }) => name === step.host);
+    const node = host?.host.nodeName ?? step.host;
+    if (step.action === 'sync-taints') return { node, add: step.add, remove: step.remove };
+    return host?.node?.hasServerMetadata === (step.role === 'server') ? null : { node, role: step.role };
+  }
+
   get disruptedNodes(): readonly DisruptedNode[] {
+    const changesAt = this.steps.flatMap((step, index) => (this.#changeOf(step) === null ? [] : index));
+    const countEarlierChanges = ({ name }: HostFacts): number => {
+      const turn = this.steps.findIndex((step) => step.host === name && displacesPods(step));
+      return changesAt.filter((index) => index < turn).length;
+    };
     return this.changing
       .filter((host) => host.node !== null && this.has(host, displacesPods))
       .map((host) => ({
@@ -71,6 +90,11 @@ export class Scope {
         node: host.host.nodeName ?? host.name,
         isDrained: this.has(host, 'drain'),
         keepsPods: this.stepsOf(host).some((step) => 'keepsPods' in step),
+        keepsDns: this.stepsOf(host).some((step) => 'keepsDns' in step),
+        podsSurvive:
+          host.runsUnderSystemd && !this.has(host, 'run-command', 'delete-node', (step) => 'stopsPods' in step),
+        upgradesServer: host.desiredRole === 'server' && this.stepsOf(host).some((step) => 'version' in step),
+        earlierChanges: countEarlierChanges(host),
         isRemoved: this.has(host, 'delete-node'),
       }));
   }

@@ -13,12 +13,11 @@ const BATCH_SIZE = 4;
 /** Runs the preflight checks for the promotion of each agent. Nothing is written. */
 export async function checkCandidates(facts: Facts, clients: Clients): Promise<readonly Candidate[]> {
   const agents = agentsToCheck(facts);
-  const shared = withSharedQueries(clients, facts);
   const size = Math.min(BATCH_SIZE, clients.parallelism ?? BATCH_SIZE);
   const checked = new Map<string, Candidate>();
   for (let start = 0; start < agents.length; start += size) {
     const batch = new Map(agents.slice(start, start + size).map((agent) => [agent.name, planPromotion(facts, agent)]));
-    const batchClients = withSharedProbes(shared, facts, [...batch.values()]);
+    const batchClients = withSharedProbes(clients, facts, [...batch.values()]);
     await Promise.all(
       [...batch].map(async ([name, scope]) => {
         checked.set(
@@ -31,8 +30,8 @@ export async function checkCandidates(facts: Facts, clients: Clients): Promise<r
   return agentsOf(facts).map(({ name }) => checked.get(name) ?? { host: name, verdict: 'unknown', findings: [] });
 }
 
-/** Both queries cover the whole cluster, so one response serves every candidate. The status has listed the Nodes. */
-function withSharedQueries(clients: Clients, { members: { nodes } }: Facts): Clients {
+/** Both queries cover the whole cluster, so one response serves the status and every candidate. */
+export function withSharedQueries(clients: Clients, { members: { nodes } }: Facts): Clients {
   const { cluster } = clients;
   const addresses = [...(nodes ?? [])].flatMap(([name, { address }]) => (address ? [[name, address] as const] : []));
   const probe = once((through: readonly Host[]) =>

@@ -38,6 +38,7 @@ import { runPreflight } from './preflight.js';
 import { PreflightGate } from './preflight-gate.js';
 import { DIVERGENCE_ADVICE, verifyReplication } from './replication.js';
 import { RUN_POLICIES, type RunPolicy } from './run-policy.js';
+import { strandedNotes } from './stranded.js';
 
 export interface ApplyOptions extends Clients {
   /** Once aborted, no new step starts. */
@@ -156,7 +157,10 @@ class ClusterRun {
     if (this.#cleanup.uncordons) await this.#uncordonAbandoned();
     if (this.#policy.recordsOutcome) await this.#recordOutcome();
     if (this.#policy.describesNodes && this.#ending !== 'finished') this.#noteNodeStates();
-    if (this.#ending === 'finished') this.#notes.push(...demotionNotes(this.#facts(), this.#steps));
+    if (this.#ending === 'finished') {
+      this.#notes.push(...demotionNotes(this.#facts(), this.#steps));
+      this.#notes.push(...(await strandedNotes(this.#facts(), this.#gate.latest, this.#options)));
+    }
     return this.#result(this.#refused);
   }
 

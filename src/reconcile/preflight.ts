@@ -101,8 +101,8 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
 async function checkPods(scope: Scope, { cluster }: Clients): Promise<readonly CheckResult[]> {
   const { disruptedNodes, facts } = scope;
   if (disruptedNodes.length === 0) return [];
-  const evidence = await cluster.observeWorkloads(facts.members.apiServers, disruptedNodes);
-  return checkWorkloads(evidence, disruptedNodes, facts.state.intent.drain);
+  const evidence = await cluster.observeWorkloads(facts.members.apiServers);
+  return checkWorkloads(evidence, disruptedNodes, facts.state.intent.drain, scope.nodeChanges);
 }
 
 async function probeHosts(scope: Scope, routes: readonly Route[], clients: Clients): Promise<HostProbes> {

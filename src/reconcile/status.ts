@@ -7,7 +7,7 @@ import { evaluateStatus, statusFacts } from '../status/evaluate.js';
 import { isOnlyAgent } from '../status/leftover-keys.js';
 import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
-import { checkCandidates } from './candidates.js';
+import { checkCandidates, withSharedQueries } from './candidates.js';
 import { LEADERLESS, probeAfterElection } from './leaderless.js';
 import { type Clients, hostLimit } from './observe.js';
 
@@ -34,15 +34,18 @@ export async function readHealth(
   const datastores = new Map<string, DatastoreEvidence>();
   const { input, intent, observed } = await assess(withDatastoreProbes(clients, datastores));
   const facts = statusFacts({ desired: input.desired, intent, observed });
-  const [lockAndTime, versions, keys, candidates] = await Promise.all([
+  const shared = withSharedQueries(clients, facts);
+  const { identity, apiServers } = facts.members;
+  const [lockAndTime, versions, keys, candidates, workloads] = await Promise.all([
     // The Lease's expiry is judged at the time of reading, however long the other probes take.
     clients.cluster.lockState(facts.members.apiServers).then((lock) => ({ lock, now: clients.clock() })),
     readVersions(facts, clients),
     readKeys(facts, clients),
-    findCandidates(facts, clients),
+    findCandidates(facts, shared),
+    identity === null || apiServers.length === 0 ? null : shared.cluster.observeWorkloads(apiServers),
   ]);
   const enabled = input.desired.cluster.isEnabled === true && !input.preview;
-  const evidence = { datastores, versions, keys, ...lockAndTime };
+  const evidence = { datastores, versions, keys, workloads, ...lockAndTime };
   return { facts, evidence, status: evaluateStatus(facts, evidence, candidates, enabled) };
 }
 

@@ -19,7 +19,10 @@ export function isHostNote({ code }: Note): boolean {
 
 /** A note that is shown as a warning. */
 export function isWarningNote(note: Note): boolean {
-  return isHostNote(note) || ['readable-secret', 'secrets-remain', 'workloads-not-ready'].includes(note.code);
+  return (
+    isHostNote(note) ||
+    ['readable-secret', 'secrets-remain', 'workloads-not-ready', 'pods-stranded'].includes(note.code)
+  );
 }
 
 /** Everything that is reported as a warning. The most urgent come first, because a summary shows only one. */

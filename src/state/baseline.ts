@@ -1,14 +1,16 @@
-import { placementObstacle } from './scheduling.js';
+import { placementObstacle, settled } from './scheduling.js';
 import {
+  type Controller,
+  describeUnready,
   hasRunnerOwner,
+  isCurrent,
   isEvictable,
-  isFinished,
-  isReplica,
-  isTerminating,
   isWorkflowPod,
   keyOf,
+  type NamespacedName,
   type Pod,
   type SchedulingNode,
+  SYSTEM_NAMESPACE,
 } from './workloads.js';
 
 // A Ready Node does not mean that what ran on it works again. Before a node is taken out of service, its baseline counts
@@ -16,80 +18,154 @@ import {
 //
 // For example, a Deployment has two ready replicas, one of them on n1. The baseline of n1 is 2, so n2 is not drained
 // while the evicted replica is still starting. Had the replica on n2 been unready all along, the baseline would be 1.
+//
+// A starting server applies k3s's manifests, which can replace pods on any node. Its baseline therefore includes all of
+// kube-system.
 
-/** The number of ready pods by `KIND NAMESPACE/NAME` of their controller. Pods that are tied to the node count only there. */
+/**
+ * The number of ready pods by `KIND NAMESPACE/NAME` of their workload. A custom resource's kind ends with its API group.
+ * A DaemonSet's pods count only on the node itself, and those on other nodes have a key with the suffix `ELSEWHERE`.
+ */
 export type Baseline = Readonly<Record<string, number>>;
 
-function workloadOf({ controller, namespace }: Pod): string {
-  return `${controller?.kind} ${namespace}/${controller?.name}`;
+const ELSEWHERE = ' on other nodes';
+const KEY = new RegExp(`^([A-Za-z][-.\\w]*) ([^/]+)/(\\S+)(${ELSEWHERE})?$`);
+
+export interface Workload extends NamespacedName {
+  readonly kind: string;
 }
 
-/** The pods that count for the baseline of `node`, by workload. */
-function podsByWorkload(pods: readonly Pod[], node: string): ReadonlyMap<string, readonly Pod[]> {
-  const current = pods.filter((pod) => !isFinished(pod) && !isTerminating(pod));
-  return Map.groupBy(
-    current.filter((pod) => isEvictable(pod) || pod.node === node),
-    workloadOf,
-  );
+/** Null if the key is malformed. */
+export function parseWorkload(key: string): Workload | null {
+  const [, kind, namespace = '', name = ''] = KEY.exec(key) ?? [];
+  return kind === undefined ? null : { kind, namespace, name };
+}
+
+function workloadKey(namespace: string, { apiVersion = '', kind, name }: Controller): string {
+  const [group = ''] = apiVersion.split('/');
+  return `${group.includes('.') ? `${kind}.${group}` : kind} ${namespace}/${name}`;
+}
+
+export interface ReplicaSet extends NamespacedName {
+  readonly controller: Controller | null;
+  readonly replicas: number;
+}
+
+/** Each list covers the whole cluster. */
+export interface Census {
+  readonly pods: readonly Pod[];
+  readonly replicaSets: readonly ReplicaSet[];
+  readonly nodes: readonly SchedulingNode[];
+}
+
+/** The pods that count for the baseline of `node`, by workload. A Deployment has those of all its ReplicaSets. */
+function podsByWorkload({ pods, replicaSets }: Census, node: string): ReadonlyMap<string, readonly Pod[]> {
+  const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${keyOf(set)}`, set]));
+  return Map.groupBy(pods.filter(isCurrent), (pod) => {
+    if (pod.controller === null) return '';
+    const own = workloadKey(pod.namespace, pod.controller);
+    if (!isEvictable(pod)) return pod.node === node ? own : own + ELSEWHERE;
+    const set = sets.get(own);
+    // A rollout has scaled the ReplicaSet down, so its pod is about to be deleted although it is still ready.
+    if (set?.replicas === 0) return '';
+    return set?.controller ? workloadKey(pod.namespace, set.controller) : own;
+  });
 }
 
 const readyAmong = (pods: readonly Pod[] = []): number => pods.filter(({ ready }) => ready).length;
 
-/**
- * `pods` are those of the whole cluster, and `runners` the keys of those that match runner-selector. A second drain finds
- * some pods already evicted, so it never lowers an `earlier` count.
- */
-export function baselineOf(
-  pods: readonly Pod[],
-  runners: readonly string[],
-  node: string,
-  earlier: Baseline,
-): Baseline {
-  // Jobs and runners end by themselves, and nothing replaces a pod without a controller.
+export interface Turn {
+  readonly node: string;
+  readonly startsServer: boolean;
+  /** The keys of the pods that match runner-selector. */
+  readonly runners: readonly string[];
+}
+
+/** A second drain finds some pods already evicted, so it never lowers an `earlier` count. */
+export function baselineOf(census: Census, { node, startsServer, runners }: Turn, earlier: Baseline): Baseline {
+  // Jobs and runners end by themselves.
   const endures = (pod: Pod): boolean =>
-    pod.controller !== null &&
-    pod.controller.kind !== 'Job' &&
-    !(hasRunnerOwner(pod) || isWorkflowPod(pod) || runners.includes(keyOf(pod)));
-  const counts = [...podsByWorkload(pods, node)]
-    .filter(([, group]) => group.some((pod) => pod.node === node && pod.ready && endures(pod)))
-    .map(([workload, group]) => [workload, Math.max(readyAmong(group), earlier[workload] ?? 0)] as const);
+    pod.controller?.kind !== 'Job' && !(hasRunnerOwner(pod) || isWorkflowPod(pod) || runners.includes(keyOf(pod)));
+  const isAffected = (pod: Pod): boolean =>
+    pod.node === node || (startsServer && pod.namespace === SYSTEM_NAMESPACE && pod.controller?.kind !== 'Node');
+  const counts = [...podsByWorkload(census, node)]
+    .filter(([key, group]) => key !== '' && group.some((pod) => isAffected(pod) && pod.ready && endures(pod)))
+    .map(([key, group]) => [key, Math.max(readyAmong(group), earlier[key] ?? 0)] as const);
   return { ...earlier, ...Object.fromEntries(counts) };
 }
 
-export interface Recovery {
+/** A workload with fewer ready pods than in the baseline. Only its own object says whether it still wants them. */
+export interface Shortfall extends Workload {
+  readonly key: string;
+  readonly before: number;
   readonly pods: readonly Pod[];
-  /** The declared replicas of every ReplicaSet and StatefulSet, by workload. */
-  readonly replicas: ReadonlyMap<string, number>;
-  /** The node, if it has changed its role. A pod that it no longer admits has to wait for a later step. */
-  readonly changed: SchedulingNode | undefined;
 }
 
-/** Each workload that is less ready than before, such as `ReplicaSet apps/web (1 of 2 pods ready: web-1 is Pending)`. */
-export function unreadyWorkloads(baseline: Baseline, node: string, recovery: Recovery): readonly string[] {
-  const { pods, replicas, changed } = recovery;
-  const groups = podsByWorkload(pods, node);
-  return Object.entries(baseline).flatMap(([workload, before]) => {
-    const group = groups.get(workload) ?? [];
-    // The workload may have been scaled down or replaced since. Only a declared number also shows a pod that its
-    // controller has failed to create.
-    const [kind = ''] = workload.split(' ');
-    const wanted = isReplica({ controller: { kind, name: '' } }) ? (replicas.get(workload) ?? 0) : group.length;
-    const waiting = group.filter((pod) => changed !== undefined && isShutOut(pod, changed));
-    const [ready, needed] = [readyAmong(group), Math.min(before, wanted - waiting.length)];
-    if (ready >= needed) return [];
-    const example = group.find((pod) => !pod.ready && !waiting.includes(pod));
-    return `${workload} (${ready} of ${needed} pods ready${example === undefined ? '' : `: ${describe(example)}`})`;
+export function shortfallsOf(baseline: Baseline, node: string, census: Census): readonly Shortfall[] {
+  const groups = podsByWorkload(census, node);
+  return Object.entries(baseline).flatMap(([stored, before]) => {
+    const key = successorOf(stored, census);
+    const [workload, pods = []] = [parseWorkload(key), groups.get(key)];
+    return workload === null || readyAmong(pods) >= before ? [] : { ...workload, key, before, pods };
   });
 }
 
-/** The taints with which Kubernetes marks a cordoned or unready node linger for some seconds, and do not count. */
-function isShutOut(pod: Pod, node: SchedulingNode): boolean {
-  const taints = node.taints.filter(({ key }) => !key.startsWith('node.kubernetes.io/'));
-  const settled = { ...node, taints, ready: true, unschedulable: false };
-  return pod.node === '' && pod.schedulingError !== '' && placementObstacle(pod, settled, []) !== null;
+/** Earlier releases stored a Deployment's ReplicaSet. If a rollout has deleted that, its name still shows the Deployment. */
+function successorOf(key: string, { replicaSets }: Census): string {
+  const stemOf = (text: string): string => text.replace(/-\w+$/, '');
+  const set =
+    replicaSets.find((each) => key === `ReplicaSet ${keyOf(each)}`) ??
+    replicaSets.find((each) => stemOf(key) === `ReplicaSet ${each.namespace}/${each.controller?.name}`);
+  return set?.controller ? workloadKey(set.namespace, set.controller) : key;
 }
 
-function describe({ name, node, phase }: Pod): string {
-  if (node === '') return `${name} is not scheduled`;
-  return `${name} on ${node} is ${phase === 'Running' ? 'not ready' : phase}`;
+/** What a workload's own object says. */
+export interface Demand {
+  /** Null if it declares no number, as for most operators. */
+  readonly replicas: number | null;
+  /** For a DaemonSet: the number of nodes that should have a pod. */
+  readonly daemons: number | null;
+  /** It is being deleted, or has run to completion like a Job. */
+  readonly isOver: boolean;
+}
+
+export interface Recovery extends Census {
+  readonly node: string;
+  /** Whether to disregard a pod that the node no longer admits. It has to wait for a later step, or is stranded. */
+  readonly skipsShutOut: boolean;
+}
+
+/**
+ * Such as `Deployment apps/web (1 of 2 pods ready: web-1 is not scheduled)`; null if the workload has all the pods that
+ * it still wants. `demand` is null if its object is gone.
+ */
+export function describeShortfall(shortfall: Shortfall, demand: Demand | null, recovery: Recovery): string | null {
+  const { key, before, pods } = shortfall;
+  const excused = pods.filter((pod) => !pod.ready && isExcused(pod, recovery));
+  const [ready, needed] = [readyAmong(pods), Math.min(before, wantedBy(shortfall, demand, recovery) - excused.length)];
+  if (ready >= needed) return null;
+  const example = pods.find((pod) => !pod.ready && !excused.includes(pod));
+  const cause = example === undefined ? 'a pod has not been created' : describeUnready(example);
+  return `${key} (${ready} of ${needed} pods ready: ${cause})`;
+}
+
+function wantedBy({ kind, namespace, name, before, pods }: Shortfall, demand: Demand | null, census: Census): number {
+  if (demand?.isOver) return 0;
+  // The API does not show whether a static pod's file is still on the node.
+  if (demand === null || kind === 'Node') return pods.length;
+  if (demand.daemons === null) return demand.replicas ?? Math.max(before, pods.length);
+  // A DaemonSet may no longer select a node that has changed its role, so only its total shows a missing pod.
+  const existing = census.pods.filter(
+    (pod) =>
+      isCurrent(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name,
+  );
+  return pods.length + Math.max(0, demand.daemons - existing.length);
+}
+
+function isExcused(pod: Pod, { node, nodes, skipsShutOut }: Recovery): boolean {
+  // Another node may have gone to sleep, and nothing replaces its DaemonSet pods.
+  if (!isEvictable(pod)) return nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
+  const own = nodes.find(({ name }) => name === node);
+  const isRejected = pod.node === '' && pod.schedulingError !== '';
+  return skipsShutOut && isRejected && own !== undefined && placementObstacle(pod, settled(own)) !== null;
 }

@@ -14,6 +14,7 @@ import {
 import { recoveryFilesOf } from './recovery-history.js';
 import { rejoinTarget } from './run.js';
 import type { ClusterState, DesiredHost } from './state.js';
+import { ignores } from './turn-checks.js';
 
 const stepsByHost = memoize((done: ClusterState['observed']['done']) => Map.groupBy(done, ({ host }) => host));
 
@@ -278,6 +279,8 @@ export class HostFacts {
       waits,
       ...(waits && this.isApiReady && { stopsApi: true }),
       ...(endsRegrading && { takesCordon: true }),
+      ...(ignores(this.#state.intent, 'cluster-dns') && { keepsDns: true }),
+      ...(this.desiredRole === 'server' && this.node?.hasServerMetadata === false && { becomesServer: true }),
     };
   }
 

@@ -1,15 +1,18 @@
 // Kubernetes' selectors, and the scheduler's most common filters.
 
+import { listNames } from '../problem.js';
+import type { Taint } from './taint.js';
 import type {
   DisruptionBudget,
   LabelSelector,
   Labels,
   NodeSelectorTerm,
+  Placeable,
   Pod,
   Requirement,
   SchedulingNode,
-  Taint,
   Toleration,
+  Volume,
 } from './workloads.js';
 
 function satisfies(labels: Labels, { key, operator, values = [] }: Requirement): boolean {
@@ -64,8 +67,22 @@ export function budgetsOf(pod: Pod, budgets: readonly DisruptionBudget[]): reado
   return budgets.filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels));
 }
 
-/** Why a replacement of `pod` cannot run on `node` beside `residents`; null if no reason is known. */
-export function placementObstacle(pod: Pod, node: SchedulingNode, residents: readonly Pod[]): string | null {
+/** The node once it is Ready and uncordoned, and Kubernetes has removed the taints for such conditions. */
+export function settled(node: SchedulingNode): SchedulingNode {
+  const taints = node.taints.filter(({ key }) => !key.startsWith('node.kubernetes.io/'));
+  return { ...node, taints, ready: true, unschedulable: false };
+}
+
+const NO_VOLUME = 'without its volume';
+
+/** Why a new `pod` with these `volumes` cannot run on `node` beside `residents`; null if no reason is known. */
+export function placementObstacle(
+  pod: Placeable,
+  node: SchedulingNode,
+  residents: readonly Pod[] = [],
+  volumes: readonly Volume[] = [],
+): string | null {
+  if (volumes.some(({ nodeAffinity }) => nodeAffinity !== null && !matchesNode(nodeAffinity, node))) return NO_VOLUME;
   if (!node.ready) return 'not Ready';
   if (node.unschedulable) return 'cordoned';
   if (!selects({ matchLabels: pod.nodeSelector }, node.labels)) return 'excluded by nodeSelector';
@@ -78,10 +95,66 @@ export function placementObstacle(pod: Pod, node: SchedulingNode, residents: rea
       residents.some((other) => namespaces.includes(other.namespace) && selects(labelSelector, other.labels)),
   );
   if (isRepelled) return 'excluded by pod anti-affinity';
+  if (pod.isCritical) return null;
   const scarce = (['cpu', 'memory'] as const).find(
     (name) =>
       pod.requests[name] > 0 &&
       residents.reduce((sum, other) => sum + other.requests[name], pod.requests[name]) > node.allocatable[name],
   );
   return scarce === undefined ? null : `short of ${scarce}`;
+}
+
+const NAMED_NODES = 3;
+
+/** Finds nodes for pods in one state of a cluster, such as during a drain or after a plan. */
+export class Placement {
+  readonly nodes: readonly SchedulingNode[];
+  readonly #residents: Map<string, readonly Pod[]>;
+  readonly #volumes: readonly Volume[];
+
+  constructor(nodes: readonly SchedulingNode[], pods: readonly Pod[], volumes: readonly Volume[]) {
+    this.nodes = nodes;
+    this.#residents = Map.groupBy(pods, ({ node }) => node);
+    this.#volumes = volumes;
+  }
+
+  /** The first node that admits the pod. */
+  nodeFor(pod: Placeable): string | undefined {
+    const obstacleOn = this.#judge(pod);
+    return this.nodes.find((node) => obstacleOn(node) === null)?.name;
+  }
+
+  admits(pod: Placeable): boolean {
+    return this.nodeFor(pod) !== undefined;
+  }
+
+  /** Later pods must fit beside this one. */
+  assign(pod: Pod, node: string): void {
+    this.#residents.set(node, [...(this.#residents.get(node) ?? []), pod]);
+  }
+
+  /** Whether none of the nodes can reach the pod's volumes. */
+  lacksVolumeOf(pod: Placeable): boolean {
+    return this.nodes.length > 0 && this.nodes.map(this.#judge(pod)).every((obstacle) => obstacle === NO_VOLUME);
+  }
+
+  /** Why no node admits the pod, such as `n4 is tainted with role:NoSchedule; no other node has its volume`. */
+  explain(pod: Placeable): string {
+    if (this.nodes.length === 0) return 'no other node remains';
+    if (this.lacksVolumeOf(pod)) return 'no available node has its volume';
+    const byObstacle = Map.groupBy(this.nodes, this.#judge(pod));
+    const ofVolume = byObstacle.delete(NO_VOLUME) ? ['no other node has its volume'] : [];
+    const causes = [...byObstacle].map(([obstacle, nodes]) => {
+      const names = [...new Set(nodes.map(({ name }) => name))];
+      return `${listNames(names, NAMED_NODES)} ${names.length === 1 ? 'is' : 'are'} ${obstacle}`;
+    });
+    return [...causes, ...ofVolume].join('; ');
+  }
+
+  #judge(pod: Placeable): (node: SchedulingNode) => string | null {
+    const volumes = this.#volumes.filter(
+      ({ claim }) => claim?.namespace === pod.namespace && pod.claims.includes(claim.name),
+    );
+    return (node) => placementObstacle(pod, node, this.#residents.get(node.name), volumes);
+  }
 }

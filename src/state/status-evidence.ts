@@ -1,6 +1,7 @@
 import type { LeftoverKeys } from './leftover-keys.js';
 import { type Known, valueOr } from './observation.js';
 import type { EtcdHealth } from './preflight-evidence.js';
+import type { Workloads } from './workloads.js';
 
 /** What an etcd member reports about itself. It needs neither quorum nor the Kubernetes API. */
 export interface EtcdMetrics {
@@ -39,6 +40,8 @@ export interface StatusEvidence {
   /** For each host that is only an agent. */
   readonly keys: ReadonlyMap<string, Known<LeftoverKeys>>;
   readonly lock: Known<{ readonly holder: string | null; readonly expiresAt: number }>;
+  /** Null while the API is down. */
+  readonly workloads: Workloads | null;
   /** Milliseconds since 1970. */
   readonly now: number;
 }

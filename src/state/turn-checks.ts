@@ -6,12 +6,14 @@ export const TURN_CHECKS = ['cordoned-server', 'node-address', 'workloads'] as c
 
 export type TurnCheck = (typeof TURN_CHECKS)[number];
 
-/** A restart checks `version-skew` both before the first step and after each node. */
-export function ignores({ ignorePreflight }: Intent, check: TurnCheck | 'version-skew'): boolean {
+/** Some preflight checks apply again at each node's turn. */
+type Check = TurnCheck | 'version-skew' | 'cluster-dns' | 'pod-placement';
+
+export function ignores({ ignorePreflight }: Intent, check: Check): boolean {
   return ignorePreflight?.includes(check) === true;
 }
 
 /** What the user adds to lift the check. */
-export function overrideOf(check: TurnCheck | 'version-skew'): string {
+export function overrideOf(check: Check): string {
   return optionValue('ignore-preflight', check);
 }

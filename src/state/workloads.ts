@@ -1,5 +1,6 @@
 import { listNames } from '../problem.js';
 import { type Known, known } from './observation.js';
+import type { Taint } from './taint.js';
 // The parts of Kubernetes objects that drains and workload checks read.
 
 export type Labels = Readonly<Record<string, string>>;
@@ -26,12 +27,6 @@ export interface PodAffinityTerm {
   readonly namespaces?: readonly string[];
 }
 
-export interface Taint {
-  readonly key: string;
-  readonly value?: string;
-  readonly effect: string;
-}
-
 export interface Toleration extends Partial<Taint> {
   readonly operator?: string;
 }
@@ -44,7 +39,27 @@ export interface NamespacedName {
   readonly name: string;
 }
 
-export interface Pod extends NamespacedName {
+/** What decides where a pod can run. A runner scale set has it in its pod template. */
+export interface Placeable extends NamespacedName {
+  /** The PersistentVolumeClaims that outlive the pod. */
+  readonly claims: readonly string[];
+  readonly nodeSelector: Labels;
+  /** Required terms only. */
+  readonly nodeAffinity: readonly NodeSelectorTerm[] | null;
+  readonly antiAffinity: readonly PodAffinityTerm[];
+  readonly tolerations: readonly Toleration[];
+  readonly requests: Resources;
+  /** It has one of Kubernetes' critical priority classes, so the scheduler preempts other pods for it. */
+  readonly isCritical: boolean;
+}
+
+export interface Controller {
+  readonly apiVersion?: string;
+  readonly kind: string;
+  readonly name: string;
+}
+
+export interface Pod extends Placeable {
   readonly uid: string;
   readonly labels: Labels;
   /** Empty until the pod is scheduled. */
@@ -52,21 +67,16 @@ export interface Pod extends NamespacedName {
   readonly phase: string;
   /** The Ready condition. */
   readonly ready: boolean;
-  readonly controller: { readonly kind: string; readonly name: string } | null;
+  readonly controller: Controller | null;
   /** When the grace period of a terminating pod ends; empty for any other pod. */
   readonly deletionTimestamp: string;
   readonly finalizers: readonly string[];
-  /** PersistentVolumeClaims that outlive the pod, and those that are deleted with it. */
-  readonly claims: readonly string[];
+  /** The PersistentVolumeClaims that are deleted with the pod. */
   readonly ephemeralClaims: readonly string[];
   /** The paths of its `hostPath` volumes. */
   readonly hostPaths: readonly string[];
-  readonly nodeSelector: Labels;
-  /** Required terms only. */
-  readonly nodeAffinity: readonly NodeSelectorTerm[] | null;
-  readonly antiAffinity: readonly PodAffinityTerm[];
-  readonly tolerations: readonly Toleration[];
-  readonly requests: Resources;
+  /** Why a container does not run, such as ImagePullBackOff; empty if none is waiting. */
+  readonly waitingReason: string;
   /** Why the scheduler cannot place the pod; empty if it has not said so. */
   readonly schedulingError: string;
 }
@@ -83,9 +93,8 @@ export interface SchedulingNode {
 export interface DisruptionBudget extends NamespacedName {
   readonly selector: LabelSelector | null;
   readonly disruptionsAllowed: number;
-  /** How many more pods it covers than it requires, and how many of them are not healthy. NaN without a status. */
+  /** How many more pods it covers than it requires. NaN without a status. */
   readonly slack: number;
-  readonly unhealthy: number;
   /** An operator owns the budget, and may relax it after a cordon. */
   readonly hasOwner: boolean;
 }
@@ -103,6 +112,8 @@ export interface Volume {
 /** Actions Runner Controller's container hooks set this label to the name of the runner pod. */
 export const WORKFLOW_LABEL = 'runner-pod';
 
+export const SYSTEM_NAMESPACE = 'kube-system';
+
 export function keyOf({ namespace, name }: NamespacedName): string {
   return `${namespace}/${name}`;
 }
@@ -113,6 +124,25 @@ export function isFinished({ phase }: Pod): boolean {
 
 export function isTerminating(pod: Pod): boolean {
   return pod.deletionTimestamp !== '';
+}
+
+export function isCurrent(pod: Pod): boolean {
+  return !isFinished(pod) && !isTerminating(pod);
+}
+
+export function describeUnready({ name, node, phase, waitingReason }: Pod): string {
+  if (node === '') return `${name} is not scheduled`;
+  if (waitingReason !== '') return `${name} on ${node} is in ${waitingReason}`;
+  return `${name} on ${node} is ${phase === 'Running' ? 'not ready' : phase}`;
+}
+
+/**
+ * A pod of k3s's Helm controller that is at work. An interruption can leave its chart in `pending-upgrade`. A chart that
+ * fails is retried for days, so a pod that waits for its next attempt does not count.
+ */
+export function isRunningHelm(pod: Pod): boolean {
+  const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
+  return isHelm && isCurrent(pod) && !/BackOff|Err/.test(pod.waitingReason);
 }
 
 /** DaemonSet pods and static pods, which their Node owns, are never evicted. */
@@ -149,6 +179,10 @@ export interface Workloads {
   readonly nodes: Known<readonly SchedulingNode[]>;
   readonly budgets: Known<readonly DisruptionBudget[]>;
   readonly volumes: Known<readonly Volume[]>;
+  /** The pod templates of Actions Runner Controller's scale sets. An idle one may have no pod. */
+  readonly scaleSets: Known<readonly Placeable[]>;
+  /** Whether the cluster has a DNS pod or Deployment. */
+  readonly hasDns: Known<boolean>;
 }
 
 export const NO_WORKLOADS: Workloads = {
@@ -157,6 +191,8 @@ export const NO_WORKLOADS: Workloads = {
   nodes: known([]),
   budgets: known([]),
   volumes: known([]),
+  scaleSets: known([]),
+  hasDns: known(false),
 };
 
 /** A node whose pods a plan evicts or stops. */
@@ -168,6 +204,14 @@ export interface DisruptedNode {
   readonly isDrained: boolean;
   /** The drain only waits for runner jobs. */
   readonly keepsPods?: boolean;
+  /** The drain leaves the DNS pods in place. */
+  readonly keepsDns?: boolean;
+  /** The pods that are not evicted keep running, as when only a systemd unit is restarted. */
+  readonly podsSurvive?: boolean;
+  /** It is a server that starts with a new release. */
+  readonly upgradesServer?: boolean;
+  /** How many of the plan's Node changes precede its drain. */
+  readonly earlierChanges?: number;
   /** The plan deletes the Node. */
   readonly isRemoved: boolean;
 }

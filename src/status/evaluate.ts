@@ -8,6 +8,7 @@ import { hostProblem } from './host-problems.js';
 import { leftoverKeyWarnings } from './leftover-keys.js';
 import { clusterReadings, hostReadings } from './readings.js';
 import { type Candidate, type ClusterStatus, inventoryError, type StatusProblem } from './status.js';
+import { workloadProblems } from './workload-problems.js';
 
 /** The planner's view of a cluster, without the options of an apply and its limits on the commit and the runner. */
 export function statusFacts({ desired, observed, intent }: ClusterState): Facts {
@@ -36,6 +37,7 @@ export function evaluateStatus(
   const faults = [
     ...(cluster.valid ? clusterProblems(facts, readings, evidence) : cluster.problems.map(inventoryError)),
     ...judged.flatMap((host) => hostProblem(facts, readings, host) ?? []),
+    ...workloadProblems(evidence.workloads),
   ];
   const healthy = readings.quorum === true && !faults.some(({ severity }) => severity === 'error');
   const problems = [...faults, ...leftoverKeyWarnings(facts, evidence, healthy)].map((problem) =>

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { failed, OK } from '../../src/operations/step-result.js';
 import { FakeCluster, N1, until } from './fake-cluster.js';
-import { type PodOptions, putPod } from './objects.js';
+import { type PodOptions, putDnsDeployment, putDnsPod, putPod, READY, waiting } from './objects.js';
 
 let cluster: FakeCluster;
 beforeEach(() => {
@@ -13,7 +13,6 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const READY = { conditions: [{ type: 'Ready', status: 'True' }] };
 const UNSCHEDULABLE = {
   phase: 'Pending',
   conditions: [{ type: 'PodScheduled', message: '1 node(s) were unschedulable' }],
@@ -67,7 +66,7 @@ describe('after the drain of one of two replicas', () => {
   });
 
   it('a replacement that is never created fails it, and a second drain does not lower the count', async () => {
-    expect(await wait()).toEqual(timedOut('ReplicaSet apps/web (1 of 2 pods ready)'));
+    expect(await wait()).toEqual(timedOut('ReplicaSet apps/web (1 of 2 pods ready: a pod has not been created)'));
     ready('web-2');
     await drain();
     expect(baseline()).toEqual({ 'ReplicaSet apps/web': 2 });
@@ -93,6 +92,13 @@ describe('after the drain of one of two replicas', () => {
     cluster.put('nodes', { ...cluster.get('nodes', 'mini'), spec: { taints: [{ key, effect: 'NoSchedule' }] } });
     putPod(cluster, 'web-3', { spec: { nodeName: undefined }, status: UNSCHEDULABLE });
     expect(await wait('warns')).toEqual(result);
+  });
+
+  it('a restart waits for such a pod unless the operator has accepted its loss', async () => {
+    cluster.put('nodes', { ...cluster.get('nodes', 'mini'), spec: { taints: [{ key: 'a', effect: 'NoSchedule' }] } });
+    putPod(cluster, 'web-3', { spec: { nodeName: undefined }, status: UNSCHEDULABLE });
+    expect(await wait()).toEqual(timedOut('web-3 is not scheduled'));
+    expect(await execute({ action: 'await-workloads', ifUnready: 'fails', acceptsStranded: true })).toEqual(OK);
   });
 
   it('pods that cannot be listed are not taken for ready', async () => {
@@ -147,4 +153,117 @@ it.each([
     command.endsWith('/nodes/mini/proxy/healthz') && Date.now() < until ? { kind: 'refused', why: 'x509' } : null;
   const step = { action: 'await-ready', role: 'agent', reachesKubelet: true };
   expect(await execute(step, () => cluster.heartbeat('mini'))).toEqual(result);
+});
+
+describe("k3s's workloads on another node", () => {
+  const SERVER = { labels: { 'node-role.kubernetes.io/control-plane': 'true' } };
+  const DOWN = timedOut('Deployment kube-system/coredns (0 of 1 pods ready');
+  beforeEach(() => {
+    cluster.node('mini', SERVER);
+    putDnsDeployment(cluster, { old: 1 });
+    putDnsPod(cluster, 'coredns-old-1', 'n1');
+  });
+
+  it('count for a server and for a promotion, but not for an agent', async () => {
+    await drain();
+    expect(baseline()).toEqual({ 'Deployment kube-system/coredns': 1 });
+    cluster.node('mini');
+    ready('web-1');
+    await drain();
+    expect(baseline()).toEqual({ 'ReplicaSet apps/web': 1 });
+    await drain({ becomesServer: true });
+    expect(baseline()).toHaveProperty(['Deployment kube-system/coredns'], 1);
+  });
+
+  it('are followed through a new ReplicaSet, even while none wants a pod', async () => {
+    await drain();
+    putDnsDeployment(cluster, { old: 0 });
+    expect(await wait()).toEqual(DOWN);
+    putDnsDeployment(cluster, { new: 1 });
+    putDnsPod(cluster, 'coredns-new-1', 'n1', waiting('ImagePullBackOff'));
+    expect(await wait()).toEqual(timedOut('coredns-new-1 on n1 is in ImagePullBackOff'));
+    putDnsPod(cluster, 'coredns-new-1', 'n1');
+    expect(await wait()).toEqual(OK);
+  });
+
+  it.each(['old', 'deleted'])('are found from the %s ReplicaSet in the baseline of release 550d7f7', async (hash) => {
+    cluster.node('mini', {
+      annotations: { 'fleet-role/ready-before': `{"ReplicaSet kube-system/coredns-${hash}":1}` },
+    });
+    putDnsDeployment(cluster, { old: 0, new: 1 });
+    expect(await wait()).toEqual(DOWN);
+    putDnsPod(cluster, 'coredns-new-1', 'n1');
+    expect(await wait()).toEqual(OK);
+  });
+
+  it('are not awaited once they have been disabled', async () => {
+    await drain();
+    cluster.delete('deployments.apps', 'coredns', 'kube-system');
+    cluster.delete('pods', 'coredns-old-1', 'kube-system');
+    expect(await wait()).toEqual(OK);
+  });
+
+  it("include a DaemonSet's pods, unless their node goes to sleep", async () => {
+    const daemon = { owner: 'DaemonSet', metadata: { namespace: 'kube-system' } };
+    ready('svclb-1', 'n1', daemon);
+    await drain();
+    ready('svclb-1', 'n1', { ...daemon, status: {} });
+    expect(await wait()).toEqual(timedOut('DaemonSet kube-system/svclb on other nodes (0 of 1'));
+    cluster.put('nodes', { metadata: { name: 'n1' } });
+    expect(await wait()).toEqual(OK);
+  });
+});
+
+it.each([
+  [2, timedOut('a pod has not been created')],
+  [1, OK],
+])("a DaemonSet's pod has gone, and it wants %i in all", async (desiredNumberScheduled, result) => {
+  for (const node of ['mini', 'n1']) ready(`vip-${node.length}`, node, { owner: 'DaemonSet' });
+  await drain();
+  cluster.delete('pods', 'vip-4', 'apps');
+  cluster.put('daemonsets.apps', { metadata: { name: 'vip', namespace: 'apps' }, status: { desiredNumberScheduled } });
+  expect(await wait()).toEqual(result);
+});
+
+describe("an operator's evicted pod", () => {
+  const KIND = 'AutoscalingListener.actions.github.com';
+  const metadata = { name: 'linux', namespace: 'apps' };
+  const owner = {
+    apiVersion: 'actions.github.com/v1alpha1',
+    kind: 'AutoscalingListener',
+    name: 'linux',
+    controller: true,
+  };
+  const listener = () => ready('listener', 'mini', { metadata: { ownerReferences: [owner] } });
+  beforeEach(async () => {
+    listener();
+    await drain();
+  });
+
+  it('is awaited while its owner exists', async () => {
+    cluster.put(KIND, { metadata });
+    expect(await wait()).toEqual(timedOut(`${KIND} apps/linux (0 of 1 pods ready`));
+    expect(await wait('fails', (second) => second === 30 && listener())).toEqual(OK);
+  });
+
+  it('is awaited while its owner cannot be read', async () => {
+    cluster.intercept = (command) => (command.startsWith(`get ${KIND}`) ? { kind: 'refused', why: 'denied' } : null);
+    expect(await wait()).toEqual(timedOut('its owner could not be read: denied'));
+  });
+
+  it.each([
+    ['is gone', { metadata: { ...metadata, namespace: 'other' } }],
+    ['is being deleted', { metadata: { ...metadata, deletionTimestamp: 'now' } }],
+    ['was scaled down', { metadata, spec: { replicas: 0 } }],
+    ['has completed', { metadata, status: { completionTime: 'now' } }],
+  ])('is not awaited if its owner %s', async (_, object) => {
+    cluster.put(KIND, object);
+    expect(await wait()).toEqual(OK);
+  });
+});
+
+it('a baseline that was edited into an option never reaches kubectl', async () => {
+  cluster.node('mini', { annotations: { 'fleet-role/ready-before': '{"--watch a/b":1}' } });
+  expect(await wait()).toEqual(OK);
+  expect(cluster.calls.join()).not.toContain('--watch');
 });

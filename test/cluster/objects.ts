@@ -35,3 +35,24 @@ export function putBudget(
     status: { disruptionsAllowed },
   });
 }
+
+export const READY = { conditions: [{ type: 'Ready', status: 'True' }] };
+export const waiting = (reason: string) => ({ containerStatuses: [{ state: { waiting: { reason } } }] });
+
+/** A pod of k3s's CoreDNS Deployment. `name` is `coredns-HASH-DIGIT`. */
+export function putDnsPod(cluster: MemoryCluster, name: string, nodeName: string, status: object = READY): void {
+  const labels = { 'k8s-app': 'kube-dns', 'pod-template-hash': name.split('-')[1] };
+  putPod(cluster, name, { metadata: { namespace: 'kube-system', labels }, spec: { nodeName }, status });
+}
+
+/** The Deployment, and its ReplicaSets with their replicas by hash. */
+export function putDnsDeployment(cluster: MemoryCluster, sets: Record<string, number>, replicas = 1): void {
+  const metadata = { name: 'coredns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } };
+  cluster.put('deployments.apps', { metadata, spec: { replicas } });
+  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'Deployment', name: 'coredns', controller: true }];
+  for (const [hash, replicas] of Object.entries(sets))
+    cluster.put('replicasets.apps', {
+      metadata: { ...metadata, name: `coredns-${hash}`, ownerReferences },
+      spec: { replicas },
+    });
+}

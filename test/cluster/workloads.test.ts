@@ -3,7 +3,7 @@ import type { CheckCode } from '../../src/preflight/check.js';
 import { checkWorkloads } from '../../src/preflight/workloads.js';
 import type { DisruptedNode } from '../../src/state/workloads.js';
 import { FakeCluster, N1 } from './fake-cluster.js';
-import { putBudget, putPod } from './objects.js';
+import { putBudget, putDnsPod, putPod, READY } from './objects.js';
 
 let cluster: FakeCluster;
 const otherNode = (spec: object = {}, ready = 'True'): void =>
@@ -14,7 +14,10 @@ const otherNode = (spec: object = {}, ready = 'True'): void =>
   });
 beforeEach(() => {
   cluster = new FakeCluster(1);
-  cluster.node('mini', { labels: { host: 'mini', zone: 'a' } });
+  cluster.put('nodes', {
+    metadata: { name: 'mini', labels: { host: 'mini', zone: 'a', cores: '12', gpu: 'no' } },
+    status: { conditions: [{ type: 'Ready', status: 'True' }], allocatable: { cpu: '12', memory: '8Gi' } },
+  });
   otherNode();
 });
 
@@ -22,8 +25,7 @@ const DRAINED: DisruptedNode = { host: 'mini.example', node: 'mini', isDrained: 
 const REMOVED = { ...DRAINED, isRemoved: true };
 const BOTH_REMOVED = [REMOVED, { ...REMOVED, host: 'n1', node: 'n1' }];
 const RUNNER = { labels: { 'actions-ephemeral-runner': 'True' } };
-const results = async (nodes = [DRAINED]) =>
-  checkWorkloads(await cluster.api().observeWorkloads([N1], nodes), nodes, 'wait');
+const results = async (nodes = [DRAINED]) => checkWorkloads(await cluster.api().observeWorkloads([N1]), nodes, 'wait');
 const check = async (code: CheckCode, nodes = [DRAINED]): Promise<string> =>
   (await results(nodes))
     .flatMap((result) => (result.code === code ? `${result.status}: ${result.evidence}` : []))
@@ -32,16 +34,16 @@ const terms = (key: string, operator: string, ...values: string[]) => ({
   nodeSelectorTerms: [{ matchExpressions: [{ key, operator, values }] }],
 });
 
-it('passes in one remote command with two kubectl processes if no pod is at risk', async () => {
+it('passes in one remote command with three kubectl processes if no pod is at risk', async () => {
+  putDnsPod(cluster, 'coredns-a-1', 'mini');
   putPod(cluster, 'daemon', { owner: 'DaemonSet' });
   putPod(cluster, 'static', { owner: 'Node' });
   putPod(cluster, 'finished', { owner: 'Job', status: { phase: 'Succeeded' } });
   putPod(cluster, 'elsewhere', { owner: null, spec: { nodeName: 'n1' } });
   putPod(cluster, 'runner', { owner: 'EphemeralRunner', metadata: RUNNER });
   putPod(cluster, 'runner-workflow', { owner: null, metadata: { labels: { 'runner-pod': 'runner' } } });
-  expect(await results([])).toEqual([]);
-  expect((await results()).map(({ status }) => status)).toEqual(Array(6).fill('pass'));
-  expect([cluster.commands, cluster.calls.length]).toEqual([1, 2]);
+  expect((await results()).map(({ status }) => status)).toEqual(Array(7).fill('pass'));
+  expect([cluster.commands, cluster.calls.length]).toEqual([1, 3]);
 });
 
 it('passes nothing without evidence, but does not block the repair of an undrained node', async () => {
@@ -58,7 +60,7 @@ it('treats malformed output as unknown', async () => {
 });
 
 it('rejects an invalid runner-selector only if the drain uses it', async () => {
-  const workloads = await cluster.api({ runnerSelector: 'app: runner' }).observeWorkloads([N1], [DRAINED]);
+  const workloads = await cluster.api({ runnerSelector: 'app: runner' }).observeWorkloads([N1]);
   const failures = (drain: 'wait' | 'evict') =>
     checkWorkloads(workloads, [DRAINED], drain).filter(({ status }) => status !== 'pass');
   expect(failures('wait')).toMatchObject([{ code: 'runner-selector', status: 'failure' }]);
@@ -94,7 +96,6 @@ it('names exhausted and overlapping budgets in the namespace of the pod', async 
 });
 
 describe('a budget that allows no disruption', () => {
-  const READY = { conditions: [{ type: 'Ready', status: 'True' }] };
   const ELSEWHERE = { nodeSelector: { host: 'mini' } };
   const budget = (expectedPods: number, desiredHealthy: number, currentHealthy: number, metadata = {}) =>
     cluster.put('poddisruptionbudgets.policy', {
@@ -187,9 +188,9 @@ describe('pod placement', () => {
     expect(await check('pod-placement')).toMatch(/^warning: .*no replica.*apps\/dns/);
     expect(await check('pod-placement', BOTH_REMOVED)).toContain('no other node remains');
     otherNode({ unschedulable: true });
-    expect(await check('pod-placement')).toContain('other nodes are cordoned');
+    expect(await check('pod-placement')).toContain('n1 is cordoned');
     otherNode({}, 'Unknown');
-    expect(await check('pod-placement')).toContain('other nodes are not Ready');
+    expect(await check('pod-placement')).toContain('n1 is not Ready');
   });
 });
 

@@ -190,3 +190,15 @@ test.each([
   expect(run).toMatchObject(APPLIED);
   expect(run.steps.filter(({ action }) => action === 'drain').map((step) => step.keepsPods)).toEqual([keepsPods]);
 });
+
+test.each([
+  ['the only server, under systemd', ['SS', 'AA'], true, {}, ['n1']],
+  ['no node, with a command', ['SS', 'AA'], true, { command: playbook }, []],
+  ['no node, under Compose', ['SS', 'AA'], false, {}, []],
+  ['none of three servers', ['SS', 'SS', 'SS'], true, {}, []],
+  ['any node, with the override', ['SS', 'AA'], false, ignoring('api-outage', 'cluster-dns'), ['n1', 'n2']],
+])('a restart leaves the DNS pod on %s', async (_, hosts, systemd, options, keepers) => {
+  const run = await new MaintainedFleet(hosts, systemd).run('restart', { ...ignoring('api-outage'), ...options });
+  expect(run).toMatchObject(APPLIED);
+  expect(run.steps.filter((step) => step.keepsDns).map(({ host }) => host)).toEqual(keepers);
+});

@@ -10,6 +10,7 @@ import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { ignores } from '../../state/turn-checks.js';
 import { type NextSteps, SETTLE_AFTER_START } from '../host-steps.js';
+import { drainForRestart } from '../restart-drain.js';
 import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
 import { endTurn } from '../workload-waits.js';
 import {
@@ -135,10 +136,9 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   return batch(host.name, reasonFor(host, request), action);
 }
 
-/** Pods outlive a restart of the systemd unit. On the only node, an eviction would stop them for nothing. */
-function drainOf({ members }: Facts, host: HostFacts, { usesCommand }: MaintenanceRequest): StepAction {
-  const keepsPods = members.nodes?.size === 1 && host.runsUnderSystemd && !usesCommand;
-  return { ...host.drainAction, ...(keepsPods && { keepsPods }) };
+/** A command may reboot the host, which no pod outlives. */
+function drainOf(facts: Facts, host: HostFacts, { usesCommand }: MaintenanceRequest): StepAction {
+  return usesCommand ? host.drainAction : drainForRestart(facts, host);
 }
 
 function serviceOf(host: HostFacts, { mode }: MaintenanceRequest): { readonly role: Role; readonly version?: string } {

@@ -1,0 +1,18 @@
+import type { Note } from '../operations/refusal.js';
+import type { Preflight } from '../preflight/check.js';
+import type { Facts } from '../state/facts.js';
+import { describeStranded } from '../state/stranded.js';
+import type { Clients } from './observe.js';
+
+/**
+ * The wait for a node's workloads skips the pods that the node no longer admits, because a later step may make room for
+ * them. This names those that still have no node at the end of the run.
+ */
+export async function strandedNotes(facts: Facts, { results }: Preflight, clients: Clients): Promise<readonly Note[]> {
+  const mayHaveStranded =
+    results.some(({ code, effect }) => code === 'pod-placement' && effect !== 'none') ||
+    facts.hosts.some((host) => host.did('sync-taints') || host.did('clean-node') || host.did('delete-node'));
+  if (!mayHaveStranded) return [];
+  const message = describeStranded(await clients.cluster.observeWorkloads(facts.members.apiServers));
+  return message === null ? [] : [{ code: 'pods-stranded', message, hosts: [] }];
+}

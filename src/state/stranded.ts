@@ -1,0 +1,49 @@
+import { valueOr } from './observation.js';
+import { Placement, settled } from './scheduling.js';
+import {
+  abbreviate,
+  hasRunnerOwner,
+  isCurrent,
+  isEvictable,
+  isWorkflowPod,
+  keyOf,
+  type Placeable,
+  type Pod,
+  type Workloads,
+} from './workloads.js';
+
+// A pod or a runner scale set is stranded if no node would admit it, even with every node Ready and uncordoned.
+
+export function nameOf(placeable: Placeable): string {
+  return 'uid' in placeable ? keyOf(placeable) : `runner scale set ${keyOf(placeable)}`;
+}
+
+/** The pods that occupy a node for good. Those of jobs make room when they end. */
+export function lastingPods({ pods }: Workloads): readonly Pod[] {
+  return valueOr(pods, []).filter(
+    (pod) => isCurrent(pod) && !hasRunnerOwner(pod) && !isWorkflowPod(pod) && pod.controller?.kind !== 'Job',
+  );
+}
+
+/** The pods that get a replacement, which needs a node. A scale set stands for its runners. */
+export function replaceablePods({ pods, scaleSets }: Workloads): readonly Pod[] {
+  const hasScaleSet = ({ namespace, controller }: Pod): boolean =>
+    controller?.kind === 'EphemeralRunner' && valueOr(scaleSets, []).some((set) => set.namespace === namespace);
+  return valueOr(pods, []).filter(
+    (pod) => isCurrent(pod) && isEvictable(pod) && pod.controller !== null && !isWorkflowPod(pod) && !hasScaleSet(pod),
+  );
+}
+
+export const STRANDED_FIX =
+  'Give each a toleration for the taint, relax its other constraints, or add a node that can run it.';
+
+/** Names what is stranded now, with the fix; null if nothing is known to be. */
+export function describeStranded(workloads: Workloads): string | null {
+  const { nodes, volumes, scaleSets } = workloads;
+  if (nodes.kind === 'unknown') return null;
+  const placement = new Placement(nodes.value.map(settled), lastingPods(workloads), valueOr(volumes, []));
+  const stranded = [...replaceablePods(workloads).filter(({ node }) => node === ''), ...valueOr(scaleSets, [])]
+    .filter((each) => !placement.admits(each))
+    .map((each) => `${nameOf(each)} (${placement.explain(each)})`);
+  return stranded.length === 0 ? null : `No node can run these pods: ${abbreviate(stranded)}. ${STRANDED_FIX}`;
+}

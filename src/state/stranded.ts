@@ -34,16 +34,19 @@ export function replaceablePods({ pods, scaleSets }: Workloads): readonly Pod[] 
   );
 }
 
-export const STRANDED_FIX =
-  'Give each a toleration for the taint, relax its other constraints, or add a node that can run it.';
+export const STRANDED_FIX = 'Edit the pod template so that a node fits, for example with a toleration.';
 
 /** Names what is stranded now, with the fix; null if nothing is known to be. */
 export function describeStranded(workloads: Workloads): string | null {
   const { nodes, volumes, scaleSets } = workloads;
   if (nodes.kind === 'unknown') return null;
   const placement = new Placement(nodes.value.map(settled), lastingPods(workloads), valueOr(volumes, []));
-  const stranded = [...replaceablePods(workloads).filter(({ node }) => node === ''), ...valueOr(scaleSets, [])]
-    .filter((each) => !placement.admits(each))
-    .map((each) => `${nameOf(each)} (${placement.explain(each)})`);
-  return stranded.length === 0 ? null : `No node can run these pods: ${abbreviate(stranded)}. ${STRANDED_FIX}`;
+  const unscheduled = replaceablePods(workloads).filter((pod) => pod.node === '' && !placement.admits(pod));
+  const stranded = [...unscheduled, ...valueOr(scaleSets, []).filter((set) => !placement.admits(set))].map(
+    (each) => `${nameOf(each)} (${placement.explain(each)})`,
+  );
+  // A StatefulSet applies a new template to a pod only once that pod is ready.
+  const isStateful = unscheduled.some(({ controller }) => controller?.kind === 'StatefulSet');
+  const hint = isStateful ? ' After editing a StatefulSet, delete its Pending pod.' : '';
+  return stranded.length === 0 ? null : `No node can run these pods: ${abbreviate(stranded)}. ${STRANDED_FIX}${hint}`;
 }

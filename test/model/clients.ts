@@ -11,7 +11,7 @@ import { NO_LEFTOVER_KEYS } from '../../src/state/leftover-keys.js';
 import type { ServerObservation } from '../../src/state/observation.js';
 import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/state/observation.js';
 import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/preflight-evidence.js';
-import { NO_WORKLOADS } from '../../src/state/workloads.js';
+import { NO_WORKLOADS, type Workloads } from '../../src/state/workloads.js';
 import {
   hasQuorum,
   identityOf,
@@ -32,6 +32,8 @@ import { applyStep, authorityOf, observeFleet, observeHost, observeServer, UNRES
 
 /** The ways in which a test interferes with a run. */
 export interface Hooks {
+  /** The model has no pods of its own. */
+  readonly workloads?: (state: State) => Promise<Workloads>;
   /** Changes the fleet each time that the run waits between steps. */
   readonly onWait?: (state: State) => State;
   /** Changes what the run observes, given the number of steps done. Wait steps see the true state. */
@@ -276,7 +278,7 @@ export class Simulation implements Backend {
       },
       lockState: async (through) =>
         through.length > 0 ? known({ holder: null, expiresAt: 0 }) : unknown('no server responds'),
-      observeWorkloads: async () => NO_WORKLOADS,
+      observeWorkloads: async () => this.#hooks.workloads?.(this.state) ?? NO_WORKLOADS,
       recordBaseline: async () => OK,
       reachesKubelet: async () => false,
       ownNodes: async () => known([]),

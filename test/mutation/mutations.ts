@@ -439,6 +439,37 @@ const RECOVERY: readonly Mutation[] = [
 const MANDATE = 'src/reconcile/mandate.ts';
 const mandateTest = (name: string) => ({ file: 'test/reconcile/mandate.test.ts', name });
 
+const WORKLOADS: readonly Mutation[] = [
+  {
+    name: 'workloads: DNS is evicted before its replacement is ready',
+    file: 'src/cluster/drain.ts',
+    from: 'recorded.ok && hasDns ?',
+    to: 'false ?',
+    test: { file: 'test/cluster/system-pods.test.ts', name: 'only once its replacement' },
+  },
+  {
+    name: 'workloads: a Deployment is not followed',
+    file: 'src/state/baseline.ts',
+    from: 'set?.controller ? workloadKey(pod.namespace, set.controller) : own',
+    to: 'own',
+    test: { file: 'test/cluster/baseline.test.ts', name: 'followed through' },
+  },
+  {
+    name: 'workloads: a missing pod counts as recovered',
+    file: 'src/state/baseline.ts',
+    from: 'Math.max(before, pods.length)',
+    to: 'pods.length',
+    test: { file: 'test/cluster/baseline.test.ts', name: 'while its owner exists' },
+  },
+  {
+    name: 'workloads: placement ignores volumes',
+    file: 'src/state/scheduling.ts',
+    from: 'this.#residents.get(node.name), volumes)',
+    to: 'this.#residents.get(node.name))',
+    test: { file: 'test/preflight/placement.test.ts', name: 'local volume' },
+  },
+];
+
 const TRUST: readonly Mutation[] = [
   {
     name: 'mandate: the executor ignores the check',
@@ -526,4 +557,11 @@ const TRUST: readonly Mutation[] = [
   },
 ];
 
-export const MUTATIONS: readonly Mutation[] = [...SCRIPT_ROWS, ...COMPOSE_ROWS, ...OTHER_GUARDS, ...RECOVERY, ...TRUST];
+export const MUTATIONS: readonly Mutation[] = [
+  ...SCRIPT_ROWS,
+  ...COMPOSE_ROWS,
+  ...OTHER_GUARDS,
+  ...RECOVERY,
+  ...TRUST,
+  ...WORKLOADS,
+];

@@ -1,8 +1,9 @@
 import { isDnsPod } from '../../state/dns.js';
 import type { NodeChange } from '../../state/node-changes.js';
 import { valueOr } from '../../state/observation.js';
-import { placementObstacle, settled } from '../../state/scheduling.js';
+import { matchesNode, placementObstacle, settled } from '../../state/scheduling.js';
 import { nameOf, STRANDED_FIX } from '../../state/stranded.js';
+import { parseTaint } from '../../state/taint.js';
 import { hasRunnerOwner, isTerminating, keyOf, type Placeable, type Pod } from '../../state/workloads.js';
 import type { Displaced } from './end-state.js';
 import { type Finding, fail, isEmptied, isSibling, type Subject, unread, warn } from './subject.js';
@@ -24,7 +25,11 @@ export function checkPlacement(
   const after = `After ${isRemoved ? 'the removal of' : 'the change of'} ${node}`;
   const isOpen = (each: Placeable): boolean => displaced.every(({ placeable }) => placeable !== each);
   return [
-    ...fail(`${after}, these pods would stay Pending for good`, withFate('stranded'), STRANDED_FIX),
+    ...fail(
+      `${after}, these pods would stay Pending for good`,
+      withFate('stranded'),
+      `${STRANDED_FIX} Or leave ${node} as it is.`,
+    ),
     ...warn(`${after}, these pods stay Pending`, withFate('abandoned'), 'Delete them, or move them and their data.'),
     ...warn(`${after}, no node can run a replacement of these pods`, withFate('unreplaceable'), STRANDED_FIX),
     ...warn(
@@ -32,9 +37,32 @@ export function checkPlacement(
       withFate('waiting'),
       'They stay Pending until that node is Ready and uncordoned.',
     ),
+    ...checkIdleClaims(subject, changes),
     ...(workloads.scaleSets.kind === 'unknown' ? unread('runner scale sets', workloads.scaleSets, need) : []),
     ...(isEmptied(subject) || isRemoved ? checkDrain(subject, isOpen) : []),
   ];
+}
+
+/** A CronJob between two runs, or a workload that is scaled to zero, has no pod whose tolerations could be read. */
+function checkIdleClaims({ workloads, node, active }: Subject, changes: readonly NodeChange[]): readonly Finding[] {
+  const taint = changes
+    .flatMap((change) => (change.node === node && 'add' in change ? change.add : []))
+    .find((each) => parseTaint(each).effect !== 'PreferNoSchedule');
+  if (taint === undefined) return [];
+  const used = new Set(
+    active.flatMap((pod) => [...pod.claims, ...pod.ephemeralClaims].map((name) => keyOf({ ...pod, name }))),
+  );
+  const idle = valueOr(workloads.volumes, []).flatMap(({ claim, nodeAffinity }) => {
+    const holders = valueOr(workloads.nodes, []).filter((each) => matchesNode(nodeAffinity ?? [], each));
+    return claim !== null && !used.has(keyOf(claim)) && holders.length === 1 && holders[0]?.name === node
+      ? keyOf(claim)
+      : [];
+  });
+  return warn(
+    `${node} gets the taint ${taint}, and has the volumes of these claims, which no pod uses now`,
+    idle,
+    'Give their pods a toleration for it, or they will stay Pending.',
+  );
 }
 
 /** `isOpen` excludes what has no node in the end state either, and is reported for that. */

@@ -1,0 +1,47 @@
+import { beforeEach, expect, test } from 'vitest';
+import { observeWorkloads } from '../../src/cluster/workloads.js';
+import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
+import { putDnsDeployment, putDnsPod, putPod, waiting } from '../cluster/objects.js';
+import { machineOf } from '../model/fleet.js';
+import { adopted, flat, MOVE } from './five-hosts.js';
+
+let cluster: FakeCluster;
+beforeEach(() => {
+  cluster = new FakeCluster(3);
+  for (const name of ['n4', 'n5']) cluster.node(name);
+});
+const read = () => observeWorkloads(cluster.kubectlOn(N1), 'app=runner');
+
+test('a move that strands a pod is refused, and with the override its result and status name the pod', async () => {
+  const nodeSelector = { 'node-role.kubernetes.io/etcd': 'true', disk: 'ssd' };
+  const workloads = (state) => {
+    const isServer = machineOf(state, 'n3').server === 'runs';
+    cluster.node('n3', { labels: isServer ? nodeSelector : { disk: 'ssd' } });
+    putPod(cluster, 'db-0', { spec: { nodeName: isServer ? 'n3' : undefined, nodeSelector } });
+    return read();
+  };
+  const session = await adopted();
+  session.edit(MOVE);
+  session.commit();
+  for (const command of ['apply --dry-run', 'apply'])
+    expect(flat(await session.run(command, { workloads, exitCode: 1 }))).toMatch(
+      /for good: apps\/db-0 .*--ignore-preflight pod-placement/,
+    );
+  const applied = flat(await session.run('apply --ignore-preflight pod-placement', { workloads }));
+  expect(applied).toMatch(/No node can run these pods: apps\/db-0 .*Applied/);
+  expect(flat(await session.run('status', { workloads }))).toContain('No node can run these pods: apps/db-0');
+});
+
+test('status fails while cluster DNS is down or cannot be read', async () => {
+  const session = await adopted();
+  const status = async (exitCode: number) => flat(await session.run('status', { workloads: read, exitCode }));
+  expect(await status(0)).not.toContain('DNS');
+  putDnsDeployment(cluster, { a: 1 });
+  expect(await status(1)).toMatch(/Cluster DNS is down.*has no pod.*kubectl describe deployment/);
+  putDnsPod(cluster, 'coredns-a-1', 'n2', waiting('ImagePullBackOff'));
+  expect(await status(1)).toMatch(/coredns-a-1 on n2 is in ImagePullBackOff.*kubectl describe pod/);
+  putDnsPod(cluster, 'coredns-a-1', 'n2');
+  expect(await status(0)).not.toContain('DNS');
+  cluster.down.add('n1');
+  expect(await status(1)).toContain('Cluster DNS could not be checked');
+});

@@ -8,7 +8,15 @@ import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { failed, OK } from '../../src/operations/step-result.js';
 import { checkWorkloads } from '../../src/preflight/workloads.js';
 import type { Fleet } from '../test-fleet/fleet.js';
-import { busyRunner, DEFINITIONS, PODS, RUNNER_DEFINITION, RUNNERS, WORKLOAD_IMAGE } from '../test-fleet/workloads.js';
+import {
+  busyRunner,
+  CLAIM_SPEC,
+  DEFINITIONS,
+  PODS,
+  RUNNER_DEFINITION,
+  RUNNERS,
+  WORKLOAD_IMAGE,
+} from '../test-fleet/workloads.js';
 import { ManagedFleet } from './managed-fleet.js';
 
 // Workload checks and drains of the agent mini-2, with a real scheduler, kubelet and pods.
@@ -95,28 +103,11 @@ async function startProtectedDeployment(name: string): Promise<void> {
   await kubectl(`wait pdb/${name} --for=jsonpath={.status.currentHealthy}=1`);
 }
 
-/** The test fleet has no volume controller, so the claim is bound here. */
+/** The annotation is the scheduler's. With it, the claim gets a volume without a pod. */
 async function createLocalClaim(name: string): Promise<void> {
-  const accessModes = ['ReadWriteOnce'];
-  const capacity = { storage: '1Mi' };
-  const claims = '/api/v1/namespaces/default/persistentvolumeclaims';
-  await fleet.create(claims, {
-    metadata: { name },
-    spec: { accessModes, resources: { requests: capacity }, volumeName: name },
-  });
-  const claim = await fleet.get<{ metadata: { uid: string } }>(`${claims}/${name}`);
-  const nodeSelectorTerms = [{ matchExpressions: [{ key: HOSTNAME, operator: 'In', values: [NODE] }] }];
-  await fleet.create('/api/v1/persistentvolumes', {
-    metadata: { name },
-    spec: {
-      accessModes,
-      capacity,
-      hostPath: { path: '/srv' },
-      claimRef: { namespace: 'default', name, uid: claim?.metadata.uid },
-      nodeAffinity: { required: { nodeSelectorTerms } },
-    },
-  });
-  await kubectl(`patch pv,pvc ${name} --subresource=status --type=merge -p '{"status":{"phase":"Bound"}}'`);
+  const metadata = { name, annotations: { 'volume.kubernetes.io/selected-node': NODE } };
+  await fleet.create('/api/v1/namespaces/default/persistentvolumeclaims', { metadata, spec: CLAIM_SPEC });
+  await kubectl(`wait pvc/${name} --for=jsonpath={.status.phase}=Bound --timeout=90s`);
 }
 
 it('each workload check names its cause, and passes once the cause is removed', async () => {
@@ -141,7 +132,7 @@ it('each workload check names its cause, and passes once the cause is removed', 
       /^bare-pods warning: .*: default\/bare\.$/,
       /^jobs warning: .*default\/backup-1 \(Job backup\)/,
       /^pod-placement warning: .*default\/web-\S+ \(other nodes are tainted with dedicated/,
-      /^local-volumes failure: .*data \(claim default\/data, pod default\/bare\)/,
+      /^local-volumes failure: .*pvc-\S+ \(claim default\/data, pod default\/bare\)/,
     ].map((pattern) => expect.stringMatching(pattern)),
   );
 
@@ -154,7 +145,8 @@ it('each workload check names its cause, and passes once the cause is removed', 
   await kubectl(`cordon ${NODE}`);
   await kubectl('scale deployment web --replicas=2');
   await kubectl('delete pod bare backup-1');
-  await kubectl(`patch pv data --subresource=status --type=merge -p '{"status":{"phase":"Released"}}'`);
+  await kubectl('delete pvc data');
+  await kubectl('wait pv --all --for=jsonpath={.status.phase}=Released --timeout=90s');
   await kubectl('wait pdb/web --for=jsonpath={.status.disruptionsAllowed}=1 --timeout=90s');
   expect(await check(true)).toEqual(Array(6).fill(expect.stringMatching(/^\S+ pass/)));
 });

@@ -5,10 +5,11 @@ import type { AddressInfo } from 'node:net';
 
 const BINARIES = { amd64: 'k3s', arm64: 'k3s-arm64', arm: 'k3s-armhf' };
 
-/** The k3s stand-in as another release. */
-export function standInRelease(version: string): string {
+/** The k3s stand-in as another release. With `dnsImage`, its DNS pod does not start until the node has that image. */
+export function standInRelease(version: string, dnsImage?: string): string {
   const launcher = readFileSync(new URL('../test-fleet/k3s/k3s', import.meta.url), 'utf8');
-  return launcher.replace('\n', `\nexport STAND_IN_VERSION=${version}\n`);
+  const image = dnsImage === undefined ? '' : ` STAND_IN_DNS_IMAGE=${dnsImage}`;
+  return launcher.replace('\n', `\nexport STAND_IN_VERSION=${version}${image}\n`);
 }
 
 /** Serves k3s releases on loopback. As on GitHub, each file's URL redirects to its content. */

@@ -168,6 +168,12 @@ export class Fleet {
         .join(' ')}`;
       await this.until(`k3s is active on ${name}`, async () => (await this.machine(name).try(isActive)).code === 0);
     }
+    if (this.#options.workloads) await this.until('the DNS pod is ready', () => this.#isDnsReadyOrDisabled());
+  }
+
+  async #isDnsReadyOrDisabled(): Promise<boolean> {
+    const deployment = JSON.parse(await this.#requestAny('GET', workloads.DNS_DEPLOYMENT, undefined, 404));
+    return deployment.reason === 'NotFound' || deployment.status.readyReplicas > 0;
   }
 
   async #loadCredentials(): Promise<boolean> {

@@ -15,6 +15,9 @@ export const FINISHED_JOBS = '/run/finished-jobs';
 
 export const PODS = '/api/v1/namespaces/default/pods';
 export const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
+export const STATEFUL_SETS = '/apis/apps/v1/namespaces/default/statefulsets';
+export const DNS_DEPLOYMENT = '/apis/apps/v1/namespaces/kube-system/deployments/coredns';
+export const DNS_PODS = '/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app=kube-dns';
 export const RUNNERS = '/apis/actions.github.com/v1alpha1/namespaces/default/ephemeralrunners';
 export const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 
@@ -29,7 +32,10 @@ export interface Pod {
 export interface PodObject {
   readonly metadata: { readonly name: string; readonly uid: string; readonly deletionTimestamp?: string };
   readonly spec: { readonly nodeName?: string };
-  readonly status: { readonly phase: string };
+  readonly status: {
+    readonly phase: string;
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
+  };
 }
 
 export function podOf({ metadata: { name, uid, deletionTimestamp }, spec, status }: PodObject): Pod {
@@ -50,6 +56,7 @@ export async function saveWorkloadImage(archive: string): Promise<void> {
   await docker(['save', '-o', archive, WORKLOAD_IMAGE]);
 }
 
+export const CLAIM_SPEC = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Mi' } } };
 const CONTAINER = { name: 'main', image: WORKLOAD_IMAGE, imagePullPolicy: 'Never' };
 const POD_SPEC = {
   automountServiceAccountToken: false,
@@ -122,4 +129,12 @@ export function slowDeployment(name: string, initialDelaySeconds: number): objec
     timeoutSeconds: 30,
   };
   return { metadata: { name }, spec: { replicas: 2, ...podTemplate(name, { readinessProbe }, { affinity }) } };
+}
+
+/** A StatefulSet with one pod, which appends a line to the file `starts` in its volume of the default class. */
+export function statefulSet(name: string, spec: object = {}): object {
+  const script = 'trap exit TERM; echo started >>/data/starts; /busybox sleep 86400 & wait';
+  const container = { command: ['/busybox', 'sh', '-c', script], volumeMounts: [{ name: 'data', mountPath: '/data' }] };
+  const volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: CLAIM_SPEC }];
+  return { metadata: { name }, spec: { ...podTemplate(name, container, spec), volumeClaimTemplates } };
 }

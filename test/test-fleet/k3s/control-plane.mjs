@@ -22,17 +22,28 @@ const UNUSED_GROUPS = [
 /** Admission plugins that need a disabled API group or a controller that does not run. */
 const UNUSED_PLUGINS = [
   'ServiceAccount',
-  'DefaultStorageClass',
   'PersistentVolumeClaimResize',
   'RuntimeClass',
   'MutatingAdmissionPolicy',
   'MutatingAdmissionWebhook',
   'ValidatingAdmissionPolicy',
   'ValidatingAdmissionWebhook',
-  ...(HAS_WORKLOADS ? [] : ['TaintNodesByCondition']),
+  ...(HAS_WORKLOADS ? [] : ['DefaultStorageClass', 'TaintNodesByCondition']),
 ];
 
-const CONTROLLERS = 'deployment,replicaset,daemonset,disruption,nodelifecycle,taint-eviction-controller,podgc';
+const CONTROLLERS = [
+  'deployment',
+  'replicaset',
+  'statefulset',
+  'daemonset',
+  'disruption',
+  'nodelifecycle',
+  'taint-eviction-controller',
+  'podgc',
+  'persistentvolume-binder',
+  'pvc-protection',
+  'pv-protection',
+];
 
 /** Resolves once the API server is ready. */
 export async function startControlPlane(datastoreUrl, apiToken) {

@@ -4,13 +4,15 @@ import { execFile, execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { COMPONENT_KUBECONFIG } from './kubernetes.mjs';
-import { retry } from './loops.mjs';
+import { provisionVolumes } from './local-path.mjs';
+import { every, retry } from './loops.mjs';
 import { superviseProgram } from './processes.mjs';
-import { ADDRESS, DATA, HOME, NODE, optionList, WORKLOAD_IMAGE } from './settings.mjs';
+import { ADDRESS, DATA, HOME, NODE, optionList, TIMES, WORKLOAD_IMAGE } from './settings.mjs';
 
 const run = promisify(execFile);
 const SOCKET = '/run/k3s/containerd/containerd.sock';
 const CONFIG = `${HOME}/k3s/config`;
+const KUBELET_PATH = `${HOME}/k3s/kubelet-bin:${process.env.PATH}`;
 
 /** A kubelet accepts another version to report only if it differs in the suffix, such as the k3s revision. */
 export function kubeletVersion() {
@@ -37,5 +39,6 @@ export async function startKubelet() {
     'register-with-taints': optionList('node-taint'),
   };
   // In its rootless mode the kubelet needs neither the kernel log nor writable kernel settings.
-  superviseProgram('kubelet', flags, ['unshare', '--user', '--map-root-user']);
+  superviseProgram('kubelet', flags, ['unshare', '--user', '--map-root-user', 'env', `PATH=${KUBELET_PATH}`]);
+  every(TIMES.controllerTick, provisionVolumes);
 }

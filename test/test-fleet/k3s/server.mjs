@@ -16,8 +16,9 @@ import { checkMembership, exitWithoutQuorum, memberName } from './etcd-member.mj
 import { useApiToken, writeKubeconfig } from './kubernetes.mjs';
 import { every, retry } from './loops.mjs';
 import { deletePassword, nodePassword, verifyPassword } from './node-password.mjs';
+import { applyPackagedManifests } from './packaged.mjs';
 import { checkResetOptions, clearResetFlag, resetCluster } from './reset.mjs';
-import { API_DOWN, IS_RESET, isOn, log, NODE, option, PORT, SERVER, TIMES, token } from './settings.mjs';
+import { API_DOWN, HAS_WORKLOADS, IS_RESET, isOn, log, NODE, option, PORT, SERVER, TIMES, token } from './settings.mjs';
 import { KINE_URL } from './sqlite.mjs';
 import { startSupervisor } from './supervisor.mjs';
 
@@ -63,6 +64,7 @@ export async function runServer(startNode) {
   const isVerified = await retry('the node password', () => verifyPassword(NODE, nodePassword()));
   if (!isVerified) log('event NodePasswordValidationFailed', 'warning');
   await startNode();
+  if (HAS_WORKLOADS) await retry('the packaged manifests', applyPackagedManifests);
   await startControllers(hasEtcd ? memberName() : null);
   if (hasEtcd) every(TIMES.conditionTick, updateVoterConditions);
 }

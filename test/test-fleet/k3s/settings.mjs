@@ -86,7 +86,7 @@ export const TIMES = {
   conditionTick: 3000,
   /** How long a learner may make no progress before it is removed (5 min). */
   learnerStall: 60_000,
-  /** How often the controllers list the Nodes (k3s watches them). */
+  /** How often the controllers list the Nodes and claims (k3s watches them). */
   controllerTick: 2000,
   /** The duration of the controllers' Lease (45 s). */
   lease: 12_000,

@@ -3,9 +3,11 @@ import { afterAll, beforeAll, expect, inject } from 'vitest';
 import { command } from '../helpers/command.js';
 import { plainEvent } from '../helpers/events.js';
 import { Mirror, standInRelease } from '../helpers/mirror.js';
+import { validStatus } from '../helpers/status-schema.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { DEPLOYMENTS, slowDeployment } from '../test-fleet/workloads.js';
 import { nodeStates, whileWriting } from './api-writer.js';
+import { dnsDeployment, dnsPods, provideDnsImage, whileWatchingDns } from './cluster-dns.js';
 import { instances, restartedSince } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { fewestReady, readyPods } from './ready-pods.js';
@@ -13,6 +15,11 @@ import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
 
 const tool = inject('tool');
 const stage = stages();
+const real = process.env.FLEET_ROLE_K3S_NEXT_BINARY;
+
+/** The stand-in's next release needs this image, which no node has at first. */
+const DNS_IMAGE = 'localhost/fleet-role-dns:2';
+const DNS_WORKLOAD = 'Deployment kube-system/coredns';
 
 /** The hosts have no Python, so the task is raw. */
 const PLAYBOOK = `- hosts: k3s_cluster
@@ -33,17 +40,16 @@ beforeAll(async () => {
   mirror = await Mirror.start();
   managed = await ManagedFleet.start({ tool, servers: 3, agents: 1, workloads: true });
   ({ fleet } = managed);
-  await fleet.create(DEPLOYMENTS, slowDeployment('web', 20));
-  const real = process.env.FLEET_ROLE_K3S_NEXT_BINARY;
   oldVersion = (await nodeStates(fleet))[0].version;
   version = real ? (await command(real, ['--version'])).split(' ')[2] : oldVersion.replace('+k3s1', '+k3s2');
-  mirror.publish(version, real ? await readFile(real) : standInRelease(version));
+  mirror.publish(version, real ? await readFile(real) : standInRelease(version, DNS_IMAGE));
 });
 afterAll(() => Promise.all([managed?.close(), mirror?.close()]));
 
 const dispatch = async (inputs: Record<string, string>, options = {}) =>
   managed.run(plainEvent('workflow_dispatch', await managed.commit()), { inputs, ...options });
-const upgrade = (options = {}) => dispatch({ mode: 'upgrade', 'k3s-mirror': mirror.url }, options);
+const upgrade = (options = {}) =>
+  dispatch({ mode: 'upgrade', 'k3s-mirror': mirror.url, 'step-timeout': '5m' }, options);
 const onAll = (script: string) => Promise.all([...fleet.machines.values()].map((machine) => machine.run(script)));
 
 stage('a merge of the new version upgrades nothing', async () => {
@@ -53,26 +59,85 @@ stage('a merge of the new version upgrades nothing', async () => {
   expect([await instances(fleet, tool), mirror.requests]).toEqual([before, []]);
 });
 
-stage('an upgrade keeps a replica ready, lets a job finish, and continues after it is killed', async () => {
+stage('a DNS pod is ready throughout a full restart that is killed during the DNS handover', async () => {
+  const deployment = await dnsDeployment(fleet);
+  await whileWatchingDns(fleet, async () => {
+    const killWhen = (log: string) => log.includes('Waiting for a DNS pod on another node');
+    const killed = await dispatch({ mode: 'restart' }, { killWhen });
+    expect(killed.exitCode, describeRun(killed)).toBeNull();
+    expect(await dnsDeployment(fleet)).toEqual(deployment);
+    await fleet.until('the handover has left two DNS pods', async () => (await dnsPods(fleet)).length === 2);
+    expectResult(await dispatch({ mode: 'restart' }), 'applied');
+  });
+  expect(await restartedSince(fleet, tool, before)).toHaveLength(4);
+  expect(await dnsDeployment(fleet)).toEqual(deployment);
+  expect(await dnsPods(fleet)).toMatchObject([{ isReady: true, hasOwner: true }]);
+});
+
+/** A run that ignores DNS gets this far, and would then wait for the job until the test times out. */
+const hasReachedJob = (log: string): boolean => log.includes('default/job (running a job)');
+
+/** The shortest `step-timeout` is five minutes, so this cancels the run once DNS alone has held it for ten seconds. */
+async function expectUpgradeToWaitForDns(): Promise<void> {
+  const awaitsOnlyDns = (line: string) => line.includes(`Waiting for ${DNS_WORKLOAD}`) && !line.includes('default/web');
+  let deadline: number | undefined;
+  const killWhen = (log: string) => {
+    if (log.split('\n').some(awaitsOnlyDns)) deadline ??= Date.now() + 10_000;
+    return hasReachedJob(log) || (deadline !== undefined && Date.now() > deadline);
+  };
+  const run = await upgrade({ killWhen, signal: 'SIGINT' });
+  expect(run.log.split('::group::').at(-1), describeRun(run)).toContain(`Waiting for ${DNS_WORKLOAD}`);
+  expect(run.exitCode).not.toBe(0);
+}
+
+async function expectUpgradeToFailOnDns(): Promise<void> {
+  const run = await upgrade({ killWhen: hasReachedJob });
+  expect([run.exitCode, run.outputs['failure-reason']], describeRun(run)).toEqual([
+    1,
+    expect.stringContaining(DNS_WORKLOAD),
+  ]);
+}
+
+async function expectStopAfterFirstServer(): Promise<void> {
+  const running = await instances(fleet, tool);
+  await (inject('isFullSuite') ? expectUpgradeToFailOnDns() : expectUpgradeToWaitForDns());
+  const { outputs } = await dispatch({ mode: 'status' });
+  expect(outputs.result).toBe('unhealthy');
+  expect(validStatus(outputs.status).clusters[0].problems.map(({ code }) => code)).toContain('dns-down');
+  await expectUpgradeToWaitForDns();
+  expect(await restartedSince(fleet, tool, running)).toEqual([expect.stringMatching(/mini-[123]/)]);
+  expect((await nodeStates(fleet)).filter(({ cordoned }) => cordoned)).toEqual([]);
+}
+
+stage('an upgrade stops while DNS is down, keeps a replica ready, lets a job finish, and survives a kill', async () => {
+  await fleet.create(DEPLOYMENTS, slowDeployment('web', 20));
   await fleet.startRunner('job', 'mini-4');
   await fleet.until('both replicas are ready', async () => (await readyPods(fleet, 'web')) === 2);
   let job: Promise<void> | undefined;
   const onOutput = (text: string) => {
-    if (text.includes('default/job (running a job)')) job ??= fleet.finishRunner('job');
+    if (hasReachedJob(text)) job ??= fleet.finishRunner('job');
   };
   const fewest = await fewestReady(fleet, 'web', () =>
     whileWriting(fleet, async () => {
+      if (!real) {
+        await expectStopAfterFirstServer();
+        await provideDnsImage(fleet, DNS_IMAGE);
+      }
+      const remaining = real ? 3 : 2;
       const killed = await upgrade({ killWhen: (log: string) => /^::group::.*Wait for the k3s server/m.test(log) });
       expect(killed.exitCode, describeRun(killed)).toBeNull();
-      expect((await onAll('ls -A /usr/local/bin')).filter((names) => names.includes('.k3s.staged'))).toHaveLength(3);
+      expect((await onAll('ls -A /usr/local/bin')).filter((names) => names.includes('.k3s.staged'))).toHaveLength(
+        remaining,
+      );
       const halfWay = await instances(fleet, tool);
       const resumed = await upgrade({ onOutput });
       expectResult(resumed, 'applied');
       expect(resumed.leftInTemp).toEqual([]);
-      expect(await restartedSince(fleet, tool, halfWay)).toHaveLength(3);
+      expect(await restartedSince(fleet, tool, halfWay)).toHaveLength(remaining);
     }),
   );
   expect(fewest).toBe(1);
+  expect(await dnsPods(fleet)).toMatchObject([{ isReady: true, hasOwner: true }]);
   await expect(job).resolves.toBeUndefined();
   expect(await nodeStates(fleet)).toEqual(Array(4).fill({ version, cordoned: false }));
   expect(mirror.requests.filter((path) => !path.endsWith('.txt'))).toHaveLength(1);

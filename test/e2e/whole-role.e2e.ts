@@ -2,9 +2,10 @@ import { afterAll, beforeAll, expect } from 'vitest';
 import { stringify } from 'yaml';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { file } from '../test-fleet/tools/tool.js';
-import { WORKLOAD_IMAGE } from '../test-fleet/workloads.js';
+import { STATEFUL_SETS, statefulSet, WORKLOAD_IMAGE } from '../test-fleet/workloads.js';
 import { ManagedFleet } from './managed-fleet.js';
-import { expectResult, stages, stepsOf } from './scenario.js';
+import { readyPods } from './ready-pods.js';
+import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 
 // What moves with the server role besides k3s itself, on a fleet with tainted servers and real pods.
 
@@ -46,6 +47,22 @@ async function passwordSecret(name: string): Promise<string | undefined> {
   return (await fleet.get<{ metadata: { uid: string } }>(path))?.metadata.uid;
 }
 
+stage('a promotion is refused if its taint would keep a pod from its local-path volume', async () => {
+  await fleet.create(STATEFUL_SETS, statefulSet('db', { tolerations: [] }));
+  expectResult(await managed.dispatch({}), 'applied');
+  await fleet.until('db-0 is ready', async () => (await readyPods(fleet, 'db')) === 1);
+  const volume = `cd ${DATA}/storage/pvc-*_default_data-db-0 && stat -c %a .. . && cat starts`;
+  expect(await fleet.machine('mini-3').run(volume)).toBe('700\n777\nstarted\n');
+  const before = await fleet.pods('db');
+
+  const run = await managed.dispatch(MOVED);
+
+  expectRefusal(run, 'preflight', [fleet.calls('mini-3')]);
+  for (const text of ['pod-placement', 'default/db-0', TAINT]) expect(run.outputs['failure-reason']).toContain(text);
+  expect(await fleet.pods('db')).toEqual(before);
+  await fleet.machine('mini-1').run('k3s kubectl delete statefulset/db pod/db-0 pvc/data-db-0');
+});
+
 stage('taints, manifests, static pods and named files move with the role', async () => {
   const [demoted, promoted] = [fleet.machine('mini-2'), fleet.machine('mini-3')];
   const siteFiles = (text: string) => ({
@@ -64,7 +81,6 @@ stage('taints, manifests, static pods and named files move with the role', async
     });
   }
   await fleet.kubectl('taint node mini-3 disk=slow:PreferNoSchedule');
-  expectResult(await managed.dispatch({}), 'applied');
   await Promise.all([untilRunning('mini-2', 'kube-vip'), untilRunning('mini-2', 'logger')]);
   await demoted.run(`ip addr add ${VIRTUAL_ADDRESS}/32 dev eth0`);
   const secrets = () => Promise.all(['mini-2', 'mini-3'].map(passwordSecret));

@@ -20,6 +20,8 @@ const real = process.env.FLEET_ROLE_K3S_NEXT_BINARY;
 /** The stand-in's next release needs this image, which no node has at first. */
 const DNS_IMAGE = 'localhost/fleet-role-dns:2';
 const DNS_WORKLOAD = 'Deployment kube-system/coredns';
+/** A continued upgrade first checks the previous server again, so the wait alone does not show a restart. */
+const AFTER_SERVER_RESTART = /^::group::.*Restart the k3s server[\s\S]*^::group::.*Wait for the k3s server/m;
 
 /** The hosts have no Python, so the task is raw. */
 const PLAYBOOK = `- hosts: k3s_cluster
@@ -124,7 +126,7 @@ stage('an upgrade stops while DNS is down, keeps a replica ready, lets a job fin
         await provideDnsImage(fleet, DNS_IMAGE);
       }
       const remaining = real ? 3 : 2;
-      const killed = await upgrade({ killWhen: (log: string) => /^::group::.*Wait for the k3s server/m.test(log) });
+      const killed = await upgrade({ killWhen: (log: string) => AFTER_SERVER_RESTART.test(log) });
       expect(killed.exitCode, describeRun(killed)).toBeNull();
       expect((await onAll('ls -A /usr/local/bin')).filter((names) => names.includes('.k3s.staged'))).toHaveLength(
         remaining,

@@ -31,6 +31,10 @@ let fleet: Fleet;
 beforeAll(async () => {
   managed = await ManagedFleet.start({ tool: 'k3s-ansible', servers: 1, agents: 1, workloads: true });
   fleet = managed.fleet;
+  // The DNS pod starts on either node, and the checks would differ.
+  await kubectl(`drain ${NODE}`);
+  await kubectl('rollout status deployment coredns --namespace=kube-system');
+  await kubectl(`uncordon ${NODE}`);
 });
 afterEach(async () => {
   await kubectl('delete deployments,replicasets,pdb,pods --all --force --wait=false');
@@ -131,7 +135,8 @@ it('each workload check names its cause, and passes once the cause is removed', 
       /^disruption-budgets failure: .*default\/web-\S+ \(default\/web requires every replica/,
       /^bare-pods warning: .*: default\/bare\.$/,
       /^jobs warning: .*default\/backup-1 \(Job backup\)/,
-      /^pod-placement warning: .*default\/web-\S+ \(other nodes are tainted with dedicated/,
+      /^pod-placement failure: .*Pending for good: .*default\/web-\S+ .*tainted with dedicated/,
+      /^cluster-dns pass/,
       /^local-volumes failure: .*pvc-\S+ \(claim default\/data, pod default\/bare\)/,
     ].map((pattern) => expect.stringMatching(pattern)),
   );
@@ -139,6 +144,7 @@ it('each workload check names its cause, and passes once the cause is removed', 
   await kubectl('taint node mini-1 dedicated-');
   expect((await check(false)).slice(4)).toEqual([
     expect.stringMatching(/^pod-placement warning: .*no replica.*default\/web/),
+    expect.stringMatching(/^cluster-dns pass/),
     expect.stringMatching(/^local-volumes warning/),
   ]);
 
@@ -148,7 +154,7 @@ it('each workload check names its cause, and passes once the cause is removed', 
   await kubectl('delete pvc data');
   await kubectl('wait pv --all --for=jsonpath={.status.phase}=Released --timeout=90s');
   await kubectl('wait pdb/web --for=jsonpath={.status.disruptionsAllowed}=1 --timeout=90s');
-  expect(await check(true)).toEqual(Array(6).fill(expect.stringMatching(/^\S+ pass/)));
+  expect(await check(true)).toEqual(Array(7).fill(expect.stringMatching(/^\S+ pass/)));
 });
 
 it('a blocked drain names the budget, can be cancelled, and finishes once the budget is gone', async () => {

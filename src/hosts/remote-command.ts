@@ -15,10 +15,10 @@ export function describeFailure(result: Exclude<Result, { kind: 'done' }>): stri
     case 'timed-out':
       return `the command timed out after ${result.seconds} seconds`;
     case 'exited': {
-      // The error usually follows the progress output.
+      // The error usually follows the progress output. Docker adds a pointer to its help.
       const lines = redactSecrets(result.stderr)
         .split('\n')
-        .filter((line) => line.trim() !== '');
+        .filter((line) => line.trim() !== '' && !/^(?:Run|See) 'docker \w+ --help'/.test(line));
       return firstLine(lines.at(-1) ?? '') || `the command exited with status ${result.code}`;
     }
   }

@@ -105,6 +105,7 @@ export const NOTE_CODES = [
   'workloads-not-ready',
   'pods-stranded',
   'leftover-keys',
+  'leftover-volumes',
   'secrets-remain',
 ] as const;
 

@@ -69,6 +69,7 @@ export interface HostCommand {
     | 'start-services'
     | 'set-hostname'
     | 'delete-node'
+    | 'move-volumes'
     | 'remove-files'
     | 'remove-guards';
   readonly host: string;

@@ -36,6 +36,7 @@ const STEP_PROPERTIES: { readonly [A in Action]: StepProperties<A> } = {
   'stop-service': { runsOn: 'host', phase: 'change', disrupts: 'service', membership: null, service: 'stops' },
   'restart-service': { runsOn: 'host', phase: 'change', disrupts: 'service', membership: null, service: 'restarts' },
   'set-datastore-aside': { runsOn: 'host', phase: 'change', disrupts: null, membership: 'discards', service: null },
+  'carry-volumes': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
   'purge-keys': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
   'remove-guards': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },
   'mark-recovery': { runsOn: 'host', phase: 'change', disrupts: null, membership: null, service: null },

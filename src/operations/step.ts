@@ -36,6 +36,8 @@ export type HostAction =
       /** The Node is already a server's, so the host's static pods are not those of an agent. */
       readonly wasServer?: true;
     }
+  /** Copies the local-path volumes of a fenced and stopped Compose host to the data directory of this role. */
+  | { readonly action: 'carry-volumes'; readonly role: Role }
   /** Removes a server's settings and units from an agent, without a restart. `like` is another agent. */
   | { readonly action: 'clean-agent'; readonly like: string | null }
   /** Removes the group and other permissions from the host's `readableSecrets`, without a restart. */

@@ -66,6 +66,7 @@ function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
     // The host's unmet end state, or another step, explains these.
     case 'prepare-service':
     case 'start-service':
+    case 'carry-volumes':
     case 'set-datastore-aside':
     case 'purge-keys':
     case 'remove-guards':

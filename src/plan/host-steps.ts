@@ -5,6 +5,7 @@ import { byAgreement } from '../state/agent-commands.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isSetUpAsAgent } from '../state/host-signs.js';
+import { needsCarrying } from '../state/node-storage.js';
 import type { ReachedHost } from '../state/observation.js';
 import { isDriftCheck } from '../state/run.js';
 import { agentRepairReason, needsAgentRollout, planAgentRollout, restartAgent } from './agent-restarts.js';
@@ -17,7 +18,8 @@ import { awaitsWorkloads, endTurn } from './workload-waits.js';
 
 // Derives one host's next steps from what was observed on it. Every change is a part of one sequence:
 //
-//   drain, fence, remove the etcd member, stop k3s, set the datastore aside, configure the role, start k3s, uncordon
+//   drain, fence, remove the etcd member, stop k3s, set the datastore aside, configure the role, copy the volumes,
+//   start k3s, uncordon
 //
 // A promotion has no member to remove, a removal ends before the configuration, and a rejoin uses all of it. No progress
 // is stored. Each call returns the steps up to the next observation, so any run can resume an interrupted one.
@@ -206,7 +208,7 @@ function checkServerPeer(facts: Facts, host: HostFacts): Refusal | null {
 /** Configures the role as the host's provisioning tool would, and starts k3s. */
 function startSteps(facts: Facts, host: HostFacts): readonly Step[] {
   const role = host.desiredRole as Role;
-  const { roleFile } = host.current as ReachedHost;
+  const { roleFile, storage } = host.current as ReachedHost;
   // A stopped service is still configured; a fenced one may be half configured.
   const isConfigured = host.service(role)?.state !== 'absent' && (roleFile === role || roleFile === null);
   // A joining server needs a token and current manifests, even if it was a member before.
@@ -218,6 +220,7 @@ function startSteps(facts: Facts, host: HostFacts): readonly Step[] {
   const prepared = { action: 'prepare-service', role, like: like?.name ?? null, joinUrl, tlsSans } as const;
   return [
     ...(isConfigured && !joins ? [] : [step(host, { ...prepared, ...wasServer })]),
+    ...(needsCarrying(storage, role) ? [step(host, { action: 'carry-volumes', role })] : []),
     step(host, { action: 'write-role', role }),
     step(host, { action: 'start-service', role }),
     ...(role === 'agent' ? [step(host, { action: 'await-ready', role })] : []),

@@ -160,6 +160,8 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       return { servers: updateServers(recorded(undefined)) };
     case 'await-deadline':
       return { time: step.deadline };
+    case 'carry-volumes':
+      return { onHost: { storage: { holder: step.role, isSeparate: true, phase: null } } };
     case 'set-datastore-aside':
       return { onHost: { datastore: known('none'), tombstone: known(false) } };
     case 'stop-service': {

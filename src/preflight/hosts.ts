@@ -15,7 +15,7 @@ const RECOMMENDED_BYTES = 2048 * MIB;
 /** Enough to write configuration files and certificates. */
 const MINIMUM_BYTES = 16 * MIB;
 
-function formatBytes(bytes: number): string {
+export function formatBytes(bytes: number): string {
   return bytes < 1024 * MIB ? `${Math.floor(bytes / MIB)} MiB` : `${(bytes / 1024 / MIB).toFixed(1)} GiB`;
 }
 

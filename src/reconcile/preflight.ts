@@ -15,6 +15,7 @@ import {
 } from '../preflight/hosts.js';
 import { checkCgroups, hostsLosingCgroupV1 } from '../preflight/known-issues.js';
 import { checkMaintenance } from '../preflight/maintenance.js';
+import { containerChanges } from '../preflight/node-storage.js';
 import { checkPorts, type Route, routesOf } from '../preflight/ports.js';
 import { canProbe, Scope } from '../preflight/scope.js';
 import { checkImages, checkTokens, type Start } from '../preflight/starts.js';
@@ -22,8 +23,10 @@ import { checkWorkloads } from '../preflight/workloads.js';
 import { valueOr } from '../state/observation.js';
 import type { HostProbes } from '../state/preflight-evidence.js';
 import { isDriftCheck } from '../state/run.js';
+import { NO_WORKLOADS } from '../state/workloads.js';
 import type { Assessment } from './assess.js';
 import { checkNewJoinUrls } from './join-url-checks.js';
+import { withStorageChecks } from './node-storage.js';
 import { type Clients, hostLimit } from './observe.js';
 
 /** Plans an observed cluster and checks the plan, without the lock. Drift mode proposes no change, so it has no checks. */
@@ -54,14 +57,11 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
   const ofMaintenance = checkMaintenance(scope);
   // An upgrade's build replaces the image in use, which the next playbook run would start.
   const mayBuild = builds && !isBlocked({ ran: true, results: evaluate(scope, ofMaintenance) });
-  const probed =
-    scope.changing.length === 0
-      ? []
-      : await Promise.all([checkHosts(scope, clients, mayBuild), checkPods(scope, clients)]);
+  const probed = scope.changing.length === 0 ? [] : await checkNodes(scope, clients, mayBuild);
   const results = evaluate(scope, [
     ...checkMembership(scope),
     ...ofMaintenance,
-    ...probed.flat(),
+    ...probed,
     ...(await checkNewJoinUrls(scope, clients)),
     ...checkClientEndpoints(scope),
   ]);
@@ -98,11 +98,15 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
   ];
 }
 
-async function checkPods(scope: Scope, { cluster }: Clients): Promise<readonly CheckResult[]> {
+async function checkNodes(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {
   const { disruptedNodes, facts } = scope;
-  if (disruptedNodes.length === 0) return [];
-  const evidence = await cluster.observeWorkloads(facts.members.apiServers);
-  return checkWorkloads(evidence, disruptedNodes, facts.state.intent.drain, scope.nodeChanges);
+  const affectsPods = disruptedNodes.length + containerChanges(scope).length > 0;
+  const [ofHosts, workloads] = await Promise.all([
+    checkHosts(scope, clients, builds),
+    affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : NO_WORKLOADS,
+  ]);
+  const ofPods = checkWorkloads(workloads, disruptedNodes, facts.state.intent.drain, scope.nodeChanges);
+  return withStorageChecks([...ofHosts, ...ofPods], scope, workloads, clients);
 }
 
 async function probeHosts(scope: Scope, routes: readonly Route[], clients: Clients): Promise<HostProbes> {

@@ -9,6 +9,7 @@ import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates, withSharedQueries } from './candidates.js';
 import { LEADERLESS, probeAfterElection } from './leaderless.js';
+import { readLeftoverVolumes } from './node-storage.js';
 import { type Clients, hostLimit } from './observe.js';
 
 /** Observes one cluster through `assess` and evaluates its health. It writes nothing and never waits for the lock. */
@@ -36,16 +37,17 @@ export async function readHealth(
   const facts = statusFacts({ desired: input.desired, intent, observed });
   const shared = withSharedQueries(clients, facts);
   const { identity, apiServers } = facts.members;
-  const [lockAndTime, versions, keys, candidates, workloads] = await Promise.all([
+  const [lockAndTime, versions, keys, volumes, candidates, workloads] = await Promise.all([
     // The Lease's expiry is judged at the time of reading, however long the other probes take.
     clients.cluster.lockState(facts.members.apiServers).then((lock) => ({ lock, now: clients.clock() })),
     readVersions(facts, clients),
     readKeys(facts, clients),
+    readLeftoverVolumes(facts, clients),
     findCandidates(facts, shared),
     identity === null || apiServers.length === 0 ? null : shared.cluster.observeWorkloads(apiServers),
   ]);
   const enabled = input.desired.cluster.isEnabled === true && !input.preview;
-  const evidence = { datastores, versions, keys, workloads, ...lockAndTime };
+  const evidence = { datastores, versions, keys, volumes, workloads, ...lockAndTime };
   return { facts, evidence, status: evaluateStatus(facts, evidence, candidates, enabled) };
 }
 

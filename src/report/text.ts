@@ -93,6 +93,10 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
   },
   'end-maintenance': { describe: () => 'Record the end of the maintenance', seconds: 1 },
   'set-datastore-aside': { describe: ({ host }) => `Move the datastore on ${host} to server/db.demoted`, seconds: 2 },
+  'carry-volumes': {
+    describe: ({ host, role }) => `Copy the local-path volumes on ${host} to the ${role}`,
+    seconds: 5,
+  },
   'remove-guards': { describe: ({ host }) => `Remove fleet-role's files from ${host}`, seconds: 2 },
   'mark-recovery': { describe: ({ host }) => `Mark the recovery as in progress on ${host}`, seconds: 1 },
   'unmark-recovery': { describe: ({ host }) => `Remove the recovery marker from ${host}`, seconds: 1 },

@@ -2,6 +2,7 @@ import type { Role } from '../fleet/fleet.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from '../operations/host-files.js';
 import type { MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { Action } from '../operations/step.js';
+import type { NodeStorage } from './node-storage.js';
 
 /** A value that could not be observed. It never counts as healthy, absent or equal. */
 export interface Unknown {
@@ -199,6 +200,8 @@ export interface ReachedHost {
   readonly nodeName: string | null;
   /** Under systemd, `nodeName` is the hostname, because the configuration has no `node-name`. */
   readonly isNamedByHostname?: boolean;
+  /** Undefined under systemd, and for a Compose host whose containers are missing or unknown. */
+  readonly storage?: NodeStorage | undefined;
   /** The configured k3s data directory. */
   readonly dataDir: string;
   /** `none` only if every possible location was inspected. */

@@ -1,4 +1,5 @@
 import type { LeftoverKeys } from './leftover-keys.js';
+import type { LeftoverVolumes } from './node-storage.js';
 import { type Known, valueOr } from './observation.js';
 import type { EtcdHealth } from './preflight-evidence.js';
 import type { Workloads } from './workloads.js';
@@ -39,6 +40,8 @@ export interface StatusEvidence {
   readonly versions: ReadonlyMap<string, string | null>;
   /** For each host that is only an agent. */
   readonly keys: ReadonlyMap<string, Known<LeftoverKeys>>;
+  /** For each Compose host whose roles have separate local-path volumes. */
+  readonly volumes: ReadonlyMap<string, Known<readonly LeftoverVolumes[]>>;
   readonly lock: Known<{ readonly holder: string | null; readonly expiresAt: number }>;
   /** Null while the API is down. */
   readonly workloads: Workloads | null;

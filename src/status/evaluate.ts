@@ -6,6 +6,7 @@ import type { StatusEvidence } from '../state/status-evidence.js';
 import { clusterProblems } from './cluster-problems.js';
 import { hostProblem } from './host-problems.js';
 import { leftoverKeyWarnings } from './leftover-keys.js';
+import { leftoverVolumeWarnings } from './leftover-volumes.js';
 import { clusterReadings, hostReadings } from './readings.js';
 import { type Candidate, type ClusterStatus, inventoryError, type StatusProblem } from './status.js';
 import { workloadProblems } from './workload-problems.js';
@@ -40,9 +41,11 @@ export function evaluateStatus(
     ...workloadProblems(evidence.workloads),
   ];
   const healthy = readings.quorum === true && !faults.some(({ severity }) => severity === 'error');
-  const problems = [...faults, ...leftoverKeyWarnings(facts, evidence, healthy)].map((problem) =>
-    enabled ? problem : afterEnabling(problem),
-  );
+  const problems = [
+    ...faults,
+    ...leftoverVolumeWarnings(facts, evidence),
+    ...leftoverKeyWarnings(facts, evidence, healthy),
+  ].map((problem) => (enabled ? problem : afterEnabling(problem)));
   const { error: errors = [], warning: warnings = [] } = Object.groupBy(problems, ({ severity }) => severity);
   return {
     name: cluster.name,

@@ -20,6 +20,7 @@ import {
   roleFile,
   runInNode,
 } from './host-state.js';
+import { killDuringCopy, readVolume, writeVolume } from './local-volumes.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { rerunLimits } from './playbook-advice.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
@@ -32,6 +33,7 @@ const isCollection = tool.startsWith('collection-');
 const buildsImages = isCollection && !isNative(tool);
 /** The agent that is promoted is the collection's standby: it has the server's volume, but no image or container. */
 const eligible = tool === 'collection-mac' ? ['mini-4'] : [];
+const hasVolumes = tool === 'collection-mac';
 const stage = stages();
 
 const HOSTS = ['mini-1', 'mini-2', 'mini-3', 'mini-4', 'mini-5'];
@@ -144,6 +146,13 @@ if (tool === 'k3s-ansible' || buildsImages) {
   });
 }
 
+if (hasVolumes) {
+  stage('an application writes to a local-path volume on each host that moves', async () => {
+    await writeVolume(fleet.machine('mini-1'), 'server', 'first on mini-1');
+    await writeVolume(fleet.machine('mini-4'), 'agent', 'first on mini-4');
+  });
+}
+
 stage('a pull request gets a check run with the plan and changes no host', async () => {
   const before = await fileTimes(fleet);
   const baseSha = await managed.git('rev-parse', 'HEAD');
@@ -185,6 +194,7 @@ stage(
     const before = await managed.git('rev-parse', 'HEAD');
     await managed.git('merge', '--no-ff', '--no-edit', 'move');
     const after = await managed.git('rev-parse', 'HEAD');
+    if (hasVolumes) await killDuringCopy(managed, 'mini-4', await managed.git('rev-parse', 'move'));
     const running = managed.run(pushEvent({ before, after }));
     if (workloads) await expectDrainToWait(running);
     move = await running;
@@ -197,12 +207,24 @@ stage(
   },
 );
 
+if (hasVolumes) {
+  stage('the volumes survive that move, whose first run was killed while it copied one', async () => {
+    for (const [name, role] of Object.entries(MOVED)) {
+      expect(await readVolume(fleet.machine(name), role)).toBe(`701 0:0\n640 999:998\nfirst on ${name}\n`);
+      expect(await fleet.machine(name).run('docker ps --all --quiet --filter name=fleet-role')).toBe('');
+      await writeVolume(fleet.machine(name), role, `second on ${name}`);
+    }
+  });
+}
+
 stage('the snapshot is on a server that stays, and the log says where', async () => {
   const steps = stepsOf(move);
   const host = ['mini-2', 'mini-3'].find((name) => steps.includes(`snapshot ${fleet.calls(name)}`));
   expect.soft(host, steps.join('\n')).toBeDefined();
   if (host === undefined) return;
-  const script = "find /var/lib/rancher/k3s/server -type f -name 'fleet-role*' -size +0";
+  // The killed run has saved one too.
+  const newest = hasVolumes ? ' | sort | tail -n 1' : '';
+  const script = `find /var/lib/rancher/k3s/server -type f -name 'fleet-role*' -size +0${newest}`;
   const path = (await runInNode(fleet.machine(host), tool, 'server', script)).trim();
   expect.soft(path).toMatch(/^\S+\/snapshots\/\S+$/);
   expect.soft(move.log).toContain(dirname(path));
@@ -272,7 +294,7 @@ stage('the command that status advises leaves no CA key or admin credential on t
   };
   const warnings = async () => {
     const [{ problems }] = JSON.parse((await managed.dispatch(MOVED, { mode: 'status' })).outputs.status).clusters;
-    return problems.filter(({ code }) => code === 'leftover-keys');
+    return problems.filter(({ code }) => code.startsWith('leftover-'));
   };
   const found = await scan();
   for (const name of [/server-ca\.key/, /snap\/db/, /\.yaml/]) expect(found).toMatch(name);
@@ -399,6 +421,15 @@ stage('the move can be reverted, although the keys of the former server were pur
   expect(await fleet.ready('mini-1')).toEqual(HOSTS);
   expect(await clusterId('mini-1')).toBe(id);
 });
+
+if (hasVolumes) {
+  stage('the revert brings the changed files back, and no earlier copy was deleted', async () => {
+    for (const { name, role } of fleet.declared({}).nodes.filter((node) => node.name in MOVED)) {
+      expect(await readVolume(fleet.machine(name), role)).toBe(`701 0:0\n640 999:998\nsecond on ${name}\n`);
+      expect(await readVolume(fleet.machine(name), role, 'storage.retired')).toContain(`first on ${name}`);
+    }
+  });
+}
 
 stage('no file that was written since the last playbook run shows the token to other users', async () => {
   expect.soft(await readableTokens(fleet, provisionedAt)).toEqual([]);

@@ -8,6 +8,7 @@ import type { Action, Step } from '../../src/operations/step.js';
 import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
 import type { Clients } from '../../src/reconcile/observe.js';
 import { NO_LEFTOVER_KEYS } from '../../src/state/leftover-keys.js';
+import { UNAFFECTED_STORAGE } from '../../src/state/node-storage.js';
 import type { ServerObservation } from '../../src/state/observation.js';
 import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/state/observation.js';
 import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/preflight-evidence.js';
@@ -156,6 +157,8 @@ export class Simulation implements Backend {
           clockOffset: known({ min: -500, max: 500 }),
           etcd: known(this.#hasLeader(this.#at(host)) ? 'healthy' : 'unhealthy'),
         }),
+      inspectStorage: async () => known(UNAFFECTED_STORAGE),
+      listLeftoverVolumes: async () => known([]),
       listKeys: async (host) => {
         const names =
           machineOf(this.state, this.#at(host)).demoted === true

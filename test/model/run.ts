@@ -440,6 +440,10 @@ export function applyStep(state: State, step: Step): Outcome {
       if (machine.systemd && !machine.guarded && step.role === 'server')
         return applyStep(state, { ...step, action: 'install-guards' });
       return onHost(() => start(withMachine(state, name, { [step.role]: 'off', guarded: true }), name, step.role));
+    case 'carry-volumes':
+      return machine.server === 'runs' || machine.agent === 'runs'
+        ? { failed: 'k3s is still running' }
+        : onHost(() => state);
     case 'set-datastore-aside':
       if (machine.server === 'runs' || (machine.systemd && machine.agent === 'runs'))
         return { failed: 'k3s is still running' };

@@ -557,6 +557,30 @@ const TRUST: readonly Mutation[] = [
   },
 ];
 
+const VOLUMES: readonly Mutation[] = [
+  {
+    name: 'volumes: an older copy is served if there is nothing to copy',
+    file: 'src/hosts/compose/storage.sh',
+    from: 'mkdir -p "$to" && retire "$to"',
+    to: 'mkdir -p "$to"',
+    test: { file: 'test/hosts/compose/storage.test.ts', name: 'an older copy is set aside' },
+  },
+  {
+    name: 'volumes: the holder file counts after the new role has started',
+    file: 'src/hosts/compose/storage-holder.ts',
+    from: "files.get('role') === ''",
+    to: 'true',
+    test: { file: 'test/hosts/compose/storage.test.ts', name: 'only behind the fence' },
+  },
+  {
+    name: "volumes: a claim's only data is set aside",
+    file: 'src/preflight/node-storage.ts',
+    from: 'isDuplicate || claimed.length === 0',
+    to: 'true',
+    test: { file: 'test/reconcile/node-storage.test.ts', name: 'the only copy' },
+  },
+];
+
 export const MUTATIONS: readonly Mutation[] = [
   ...SCRIPT_ROWS,
   ...COMPOSE_ROWS,
@@ -564,4 +588,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...RECOVERY,
   ...TRUST,
   ...WORKLOADS,
+  ...VOLUMES,
 ];

@@ -90,6 +90,7 @@ async function statusOf(scenario: Scenario = {}) {
       ]);
       return { ...host, services: known(Object.fromEntries(units)), ...patch(scenario.hosts, name) };
     },
+    listLeftoverVolumes: async () => known([]),
     listKeys: async () => known(NO_LEFTOVER_KEYS),
     async probeDatastore({ name }: Host) {
       const [runs, hasLeader] = [machineOf(state, name).server === 'runs', servedBy(state, name) !== null];

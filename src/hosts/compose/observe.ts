@@ -30,17 +30,17 @@ import {
   DATA,
   inspectScript,
   isMounted,
+  otherRole,
   type Project,
   parseProject,
   projectPreamble,
 } from './project.js';
 import { missingPeerAddress, staleServerSettings } from './server-settings.js';
+import { storageOf } from './storage-holder.js';
 
 const OBSERVE_SECONDS = 60;
 /** A container in a crash loop can exit between its inspection and its probe. */
 const ATTEMPTS = 3;
-
-export const otherRole = (role: Role): Role => (role === 'server' ? 'agent' : 'server');
 
 export async function inspectProject({ connection, host }: Peer): Promise<Project | Unreachable> {
   const result = await confirmingTimeouts(connection).run(inspectScript(host), '', OBSERVE_SECONDS);
@@ -195,6 +195,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     token:
       all.length === 0 ? unknown('the host has no k3s container to inspect') : known(all.some((each) => each.token)),
     nodePasswords: all.length > 0 && passwords.length === all.length ? passwords.filter(Boolean) : undefined,
+    storage: whyUnknown === null && all.length > 0 ? storageOf(project, services) : undefined,
     dataDir: DATA,
     obstacle:
       composeError !== null

@@ -13,6 +13,8 @@ import { ENV_NAMES, type EnvVariable, isEnvName } from './env.js';
 /** The mount point of the role directory in both services. */
 export const ROLE_MOUNT = '/etc/github-runner';
 export const DATA = '/var/lib/rancher/k3s';
+/** On a fenced host, names the role that has the node's local-path volumes. */
+export const HOLDER_FILE = 'volumes';
 /** The state files in the role directory, fleet-role.d. */
 export const ROLE_FILES: readonly string[] = [
   'role',
@@ -20,8 +22,11 @@ export const ROLE_FILES: readonly string[] = [
   'applied-role',
   'servers',
   'cluster',
+  HOLDER_FILE,
   ...RECOVERY_FILES,
 ];
+
+export const otherRole = (role: Role): Role => (role === 'server' ? 'agent' : 'server');
 
 /** A k3s container. */
 export interface Container {
@@ -43,7 +48,12 @@ export interface Container {
   readonly tlsSans: string | null;
   readonly token: boolean;
   readonly hostsHeadscale: boolean;
-  readonly mounts: readonly { readonly Source: string; readonly Destination: string }[];
+  readonly mounts: readonly {
+    readonly Type?: string;
+    readonly Name?: string;
+    readonly Source: string;
+    readonly Destination: string;
+  }[];
   /** The absolute paths of the Compose files that the container was created from. */
   readonly files: readonly string[];
 }
@@ -52,7 +62,12 @@ export interface Container {
 export interface Definition {
   readonly service: string;
   readonly entrypoint: string;
-  readonly volumes: readonly { readonly source?: string; readonly target?: string }[];
+  readonly volumes: readonly {
+    readonly type?: string;
+    readonly source?: string;
+    readonly target?: string;
+    readonly volume?: { readonly subpath?: string };
+  }[];
   readonly profiles: readonly string[];
 }
 

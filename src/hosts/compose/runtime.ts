@@ -11,6 +11,7 @@ import { describeFailure, quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { HostStep, Runtime } from '../runtime.js';
 import { SET_DATASTORE_ASIDE } from '../set-aside.js';
+import { carryVolumes } from './carry-volumes.js';
 import {
   type EnvVariable,
   editsForJoinUrl,
@@ -21,12 +22,22 @@ import {
 } from './env.js';
 import { editEnvScript, installOverrideScript, removeManagedFilesScript, writeRoleFilesScript } from './files.js';
 import { BUILD_SECONDS, inspectStart } from './image.js';
+import { inspectStorage, listLeftoverVolumes } from './inspect-storage.js';
 import { listKeys, purgeKeys } from './leftover-keys.js';
 import { checkProject, moveManifests } from './manifests.js';
-import { currentContainer, inspectProject, instanceOf, isUp, observe, otherRole } from './observe.js';
-import { type Container, DATA, type Project, projectDirectory, projectPreamble } from './project.js';
+import { currentContainer, inspectProject, instanceOf, isUp, observe } from './observe.js';
+import {
+  type Container,
+  DATA,
+  HOLDER_FILE,
+  otherRole,
+  type Project,
+  projectDirectory,
+  projectPreamble,
+} from './project.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
 import { editsForServerSettings, serverUrlInEnv } from './server-settings.js';
+import { recordHolderScript } from './storage-holder.js';
 
 /** k3s stops etcd first and the rest five seconds later. Pods on a busy node can take longer. */
 const STOP = 'docker stop -t 60';
@@ -38,6 +49,10 @@ export const compose: Runtime = {
   inspectStart,
 
   listKeys,
+
+  inspectStorage,
+
+  listLeftoverVolumes,
 
   checkConfig: (connection, host, step, template) => checkProject({ connection, host }, step, template),
 
@@ -57,8 +72,15 @@ export const compose: Runtime = {
         // The servers to probe before a first bootstrap, for projects without K3S_TLS_SAN_LIST.
         const servers = role === null ? null : host.tlsSans.join(' ');
         const write = writeRoleFilesScript({ servers, 'applied-role': host.eligible === true ? role : null, role });
-        return run(write + readBackScript(role, observed), 120);
+        if (role === '') return run(recordHolderScript(observed) + write + readBackScript(role, observed), 120);
+        // Whichever plan lifts a fence, a reboot can start the role from then on, so its volumes must be in place.
+        const liftsFence = role !== null && observed.roleFile === 'nobody' && observed.storage?.holder !== null;
+        const carried = liftsFence ? await carryVolumes({ connection, host }, role, observed) : OK;
+        if (!carried.ok) return carried;
+        return run(write + writeRoleFilesScript({ [HOLDER_FILE]: null }) + readBackScript(role, observed), 120);
       }
+      case 'carry-volumes':
+        return carryVolumes({ connection, host }, step.role, observed);
       case 'write-identity':
         // A role file that the collection wrote needs no `write-role`, so the servers may not be recorded yet.
         return run(
@@ -129,7 +151,7 @@ const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
 
 function workFor(
   host: Host,
-  step: Exclude<HostStep, RecoveryFileAction | DatastoreAction | { readonly action: 'purge-keys' }>,
+  step: Exclude<HostStep, RecoveryFileAction | DatastoreAction | { readonly action: 'purge-keys' | 'carry-volumes' }>,
   observed: ReachedHost,
   project: Project,
   peer: readonly EnvVariable[],
@@ -224,7 +246,9 @@ function workFor(
         };
       }
       const stop = container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
-      if (step.action === 'stop-service') return stop === '' ? { result: OK } : { script: stop, seconds: 120 };
+      const record =
+        project.files.get('role') === '' && !project.files.has(HOLDER_FILE) ? recordHolderScript(observed) : '';
+      if (step.action === 'stop-service') return stop === '' ? { result: OK } : { script: record + stop, seconds: 120 };
       const edits =
         step.role === 'server' ? editEnvScript(editsForServerSettings(host, project)) + recordServersScript(host) : '';
       return { script: `${edits}${make(step.role, stop)}${startScript(step.role)}`, seconds: BUILD_SECONDS };

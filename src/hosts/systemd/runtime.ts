@@ -4,6 +4,7 @@ import type { Host, Role } from '../../fleet/fleet.js';
 import type { HostAction, Step } from '../../operations/step.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { ConfigProblem } from '../../state/config-problem.js';
+import { UNAFFECTED_STORAGE } from '../../state/node-storage.js';
 import { type HostObservation, type Known, known, type ReachedHost, unknown } from '../../state/observation.js';
 import type { StartEvidence } from '../../state/preflight-evidence.js';
 import type { SourceEvidence } from '../../state/recovery-request.js';
@@ -107,6 +108,10 @@ export const systemd = {
   },
 
   listKeys,
+
+  // Both roles use the machine's own file system.
+  inspectStorage: async () => known(UNAFFECTED_STORAGE),
+  listLeftoverVolumes: async () => known([]),
 
   execPrefix: (): readonly string[] => [],
 };
@@ -215,6 +220,8 @@ async function executeAction(
     case 'stop-service':
       await stopService(machine, step.role, observed);
       return step.stopsPods ? stopPods(machine) : undefined;
+    case 'carry-volumes':
+      return;
     case 'set-datastore-aside':
       return setDatastoreAside(machine);
     case 'mark-recovery':

@@ -1,0 +1,146 @@
+import type { Role } from '../../fleet/fleet.js';
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import { type ReachedHost, valueOr } from '../../state/observation.js';
+import { describeFailure, quote } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
+import type { Peer } from '../runtime.js';
+import { BUILD_SECONDS } from './image.js';
+import { readLayout, readStorage } from './inspect-storage.js';
+import { observe } from './observe.js';
+import { HOLDER_FILE, otherRole, projectPreamble } from './project.js';
+import { NO_SPACE, reclaimCommand, runArguments, type StorageContainer } from './storage-container.js';
+import { writeHolderScript } from './storage-holder.js';
+
+// Copies a node's local-path volumes to the data directory of its next role. That happens behind the fence, so neither
+// a reboot nor a playbook starts k3s meanwhile. The holder file tells a later run where to continue. In a promotion:
+//
+//   agent           The agent has the data.
+//   agent copying   The server's older `storage` is set aside, and the agent's is copied to `storage.partial`.
+//   server copied   The copy is complete. It becomes `storage`, and the agent's is set aside.
+//   server          The server has the data.
+//
+// A run that finds `copying` copies again, or discards the partial copy if the host stays an agent. A run that finds
+// `copied` finishes the renames first, whichever role it wants.
+
+/** The size of the volumes has no limit. SSH notices a host that is lost. */
+const COPY_SECONDS = 24 * 3600;
+const JOB_FUNCTIONS = remoteScript('hosts/compose/storage-job.sh');
+const ROLES: readonly Role[] = ['server', 'agent'];
+
+const notCopied = (why: string): StepResult => failed(`The local-path volumes could not be copied: ${why}.`);
+
+/** Leaves the node's current local-path volumes with `role`. Does nothing if they are there. */
+export async function carryVolumes(peer: Peer, role: Role, observed: ReachedHost): Promise<StepResult> {
+  const { storage, services, roleFile } = observed;
+  if (services.kind === 'unknown') return notCopied(services.why);
+  if (!storage?.isSeparate || (storage.holder === role && storage.phase === null)) return OK;
+  if (roleFile !== 'nobody') return notCopied('the host is no longer fenced. Run this again');
+  const { holder, phase } = storage;
+  if (holder === null) return carryFromUnknown(peer, role, observed);
+  if (holder === role && phase === 'copying')
+    return withContainer(peer, otherRole(role), (container) =>
+      run(peer, container, job(container, 'discard') + writeHolderScript(role, null)),
+    );
+  const target = phase === 'copied' ? holder : role;
+  if (ROLES.some((each) => mayWrite(observed, each))) return refuseRunning(peer, target);
+  if (phase !== 'copied') return copy(peer, role, observed);
+  const published = await withContainer(peer, holder, (container) => publish(peer, holder, container));
+  return published.ok && holder !== role ? copy(peer, role, observed) : published;
+}
+
+async function copy(peer: Peer, role: Role, before: ReachedHost): Promise<StepResult> {
+  return withContainer(peer, role, async (container) => {
+    const staged = await run(peer, container, writeHolderScript(otherRole(role), 'copying') + job(container, 'stage'));
+    if (!staged.ok) return staged;
+    const after = await observe(peer.connection, peer.host);
+    if (after.kind !== 'reached') return failed(after.message);
+    if (after.services.kind === 'unknown') return notCopied(after.services.why);
+    if (after.roleFile !== 'nobody' || ROLES.some((each) => mayWrite(after, each) || mayHaveRun(before, after, each)))
+      return notCopied('k3s was started meanwhile. Run this again');
+    return publish(peer, role, container);
+  });
+}
+
+function publish(peer: Peer, role: Role, container: StorageContainer): Promise<StepResult> {
+  const script = writeHolderScript(role, 'copied') + job(container, 'publish') + writeHolderScript(role, null);
+  return run(peer, container, script);
+}
+
+/** Pods end with their container, and a container that its guards hold has none. */
+function mayWrite({ services }: ReachedHost, role: Role): boolean {
+  return services.kind === 'unknown' || ['running', 'starting'].includes(services.value[role].state);
+}
+
+/** A container that predates the guards ignores the fence. */
+function mayHaveRun(before: ReachedHost, after: ReachedHost, role: Role): boolean {
+  const [first, last] = [before, after].map(({ services }) => valueOr(services, null)?.[role]);
+  return last?.guarded === false && first?.instance !== '' && first?.instance !== last.instance;
+}
+
+/** Something has started k3s despite the fence. Its pods may have written data that is newer than the holder's. */
+function refuseRunning(peer: Peer, role: Role): Promise<StepResult> {
+  return withContainer(peer, role, async (container) => {
+    const stored = await readStorage(peer, container, 'list');
+    if (stored.kind === 'unknown') return notCopied(stored.why);
+    if (stored.value('from-volume').length === 0) return OK;
+    return notCopied(
+      `k3s was started despite the fence. Delete ${holderPath(peer)} on the host and run this again. "fleet-role status" then shows how to restore what is left in ${container.from.source}`,
+    );
+  });
+}
+
+/** An earlier release has fenced and stopped the host. Only the data itself can show which role has it. */
+function carryFromUnknown(peer: Peer, role: Role, observed: ReachedHost): Promise<StepResult> {
+  return withContainer(peer, role, async (container) => {
+    const stored = await readStorage(peer, container, 'list');
+    if (stored.kind === 'unknown') return notCopied(stored.why);
+    if (stored.value('from-volume').length === 0) return OK;
+    if (stored.value('to-volume').length === 0)
+      return carryVolumes(peer, role, {
+        ...observed,
+        storage: { holder: otherRole(role), isSeparate: true, phase: null },
+      });
+    return notCopied(
+      `${container.from.source} and ${container.to.source} both have some, and nothing shows which are newer. Write the role that last ran pods, server or agent, to ${holderPath(peer)} on the host, then run this again`,
+    );
+  });
+}
+
+const holderPath = ({ host }: Peer): string => `${host.directory}/fleet-role.d/${HOLDER_FILE}`;
+
+/** Calls `work` with the mounts for a change to `role`. Compose creates that role's volume if it is missing. */
+async function withContainer(
+  peer: Peer,
+  role: Role,
+  work: (container: StorageContainer) => Promise<StepResult>,
+  mayCreate = true,
+): Promise<StepResult> {
+  const layout = await readLayout(peer, role);
+  if (layout.kind === 'unknown') return notCopied(layout.why);
+  const { container, project } = layout.value;
+  if (container === null) return OK;
+  if (container.to.state === 'known') return work(container);
+  if (!mayCreate) return notCopied(`Compose did not create the volume ${container.to.source}`);
+  const create = `compose up --no-start --no-deps ${quote(project.definitions[role]?.service ?? '')}`;
+  const created = await run(peer, container, create, BUILD_SECONDS);
+  return created.ok ? withContainer(peer, role, work, false) : created;
+}
+
+function job(container: StorageContainer, operation: 'stage' | 'publish' | 'discard'): string {
+  return `${JOB_FUNCTIONS}run_job ${runArguments(container, operation)}\n`;
+}
+
+async function run(
+  { connection, host }: Peer,
+  container: StorageContainer,
+  script: string,
+  seconds = COPY_SECONDS,
+): Promise<StepResult> {
+  const result = await connection.run(projectPreamble(host) + script, '', seconds);
+  if (result.kind === 'done') return OK;
+  const fix =
+    result.kind === 'exited' && result.code === NO_SPACE
+      ? `Free some space, then run this again. To delete the copies that were set aside, run "${reclaimCommand(host, container)}" there`
+      : 'Fix that, then run this again';
+  return notCopied(`${describeFailure(result)}. ${fix}`);
+}

@@ -1,0 +1,138 @@
+import type { Host, Role } from '../../fleet/fleet.js';
+import type { LeftoverVolumes, StorageCopy, StorageEvidence } from '../../state/node-storage.js';
+import { type Known, known, unknown } from '../../state/observation.js';
+import { describeFailure, quote } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
+import type { Peer } from '../runtime.js';
+import { composeCommand } from './advice.js';
+import { type MountChange, mountChange, storagePlaces, survives } from './mounts.js';
+import { inspectProject } from './observe.js';
+import { DATA, otherRole, type Project, projectPreamble } from './project.js';
+import { leftoverCommand, reclaimCommand, runArguments, type StorageContainer } from './storage-container.js';
+
+// Reads what the two roles of a host have stored. Nothing here writes, or creates a volume.
+
+/** Measuring visits every file. */
+const SECONDS = { list: 60, measure: 900 };
+const PROBE_PATHS = remoteScript('hosts/compose/probe-paths.sh');
+
+/** The values that a script has printed under a key. */
+type Records = (key: string) => readonly string[];
+const NO_RECORDS = known<Records>(() => []);
+
+interface Layout {
+  readonly project: Project;
+  readonly change: MountChange;
+  /** Null if the local-path volumes are not copied. */
+  readonly container: StorageContainer | null;
+}
+
+/** The host's mounts for a change to `role`. */
+export async function readLayout(peer: Peer, role: Role): Promise<Known<Layout>> {
+  const project = await inspectProject(peer);
+  if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
+  const error = project.dockerError ?? project.composeError;
+  const node = project.containers[otherRole(role)] ?? project.containers[role];
+  if (error !== null || node === null) return unknown(error ?? 'the host has no k3s container');
+  const change = mountChange(project, role);
+  const places = storagePlaces(change);
+  if (places?.from.state === 'variable') {
+    const service = project.definitions[otherRole(role)]?.service ?? '';
+    const create = composeCommand(peer.host, project, 'up', '--no-start', service);
+    return unknown(`the volume ${places.from.source} cannot be found without a container. Run "${create}" there`);
+  }
+  return known({ project, change, container: places && { ...places, image: node.image, imageName: node.imageName } });
+}
+
+async function readRecords({ connection, host }: Peer, script: string, seconds: number): Promise<Known<Records>> {
+  const result = await connection.run(projectPreamble(host) + script, '', seconds);
+  if (result.kind !== 'done') return unknown(describeFailure(result));
+  const records = result.stdout.split('\0');
+  if (!records.includes('end ')) return unknown('the listing is incomplete');
+  return known((key) => records.flatMap((each) => (each.startsWith(`${key} `) ? each.slice(key.length + 1) : [])));
+}
+
+export async function readStorage(
+  peer: Peer,
+  container: StorageContainer,
+  operation: keyof typeof SECONDS,
+): Promise<Known<Records>> {
+  const { to } = container;
+  const found = await readRecords(peer, `docker run --rm ${runArguments(container, operation)}`, SECONDS[operation]);
+  if (found.kind === 'known' || to.state !== 'known' || !to.source.startsWith('/')) return found;
+  // Docker creates the directory of a bind mount when the role first starts.
+  const directory = await peer.connection.run(`test ! -e ${quote(to.source)}`, '', SECONDS.list);
+  if (directory.kind !== 'done') return found;
+  return readStorage(peer, { ...container, to: { ...to, state: 'missing' } }, operation);
+}
+
+/** The local-path volumes that are in the other role's mount, on a host that runs `role`. */
+export async function listLeftoverVolumes(peer: Peer, role: Role): Promise<Known<readonly LeftoverVolumes[]>> {
+  const layout = await readLayout(peer, otherRole(role));
+  if (layout.kind === 'unknown') return layout;
+  const { container } = layout.value;
+  if (container?.to.state !== 'known') return known([]);
+  const stored = await readStorage(peer, container, 'list');
+  return stored.kind === 'unknown' ? stored : known(leftoversOf(peer.host, container, stored.value));
+}
+
+function leftoversOf(host: Host, container: StorageContainer, stored: Records): readonly LeftoverVolumes[] {
+  const back = { ...container, from: container.to, to: container.from };
+  const served = new Set(stored('from-volume'));
+  return [...Map.groupBy(stored('to-volume'), (name) => served.has(name))].map(([isDuplicate, names]) => ({
+    source: container.to.source,
+    names,
+    isDuplicate,
+    command: leftoverCommand(host, back, names, !isDuplicate),
+  }));
+}
+
+/** What a change to `role` does to the local-path volumes, to the files under `paths` and to imported images. */
+export async function inspectStorage(
+  peer: Peer,
+  role: Role,
+  paths: readonly string[],
+): Promise<Known<StorageEvidence>> {
+  const layout = await readLayout(peer, role);
+  if (layout.kind === 'unknown') return layout;
+  const { project, change, container } = layout.value;
+  const node = project.containers[otherRole(role)];
+  const probe = `docker exec ${node?.id} /bin/sh -c ${[PROBE_PATHS, 'sh', ...paths].map(quote).join(' ')}`;
+  const [stored, probed] = await Promise.all([
+    container === null ? NO_RECORDS : readStorage(peer, container, 'measure'),
+    node?.state === 'running' ? readRecords(peer, probe, SECONDS.list) : NO_RECORDS,
+  ]);
+  if (stored.kind === 'unknown') return stored;
+  if (probed.kind === 'unknown') return probed;
+  const [targets, states] = [probed.value('target'), probed.value('state')];
+  return known({
+    copy: container && copyOf(peer.host, container, stored.value),
+    leftovers: container === null ? [] : leftoversOf(peer.host, container, stored.value),
+    // A symbolic link is copied as a link, so what it leads to must survive as well.
+    lostPaths: paths.flatMap((path, index) =>
+      survives(change, path) && survives(change, targets[index] || path)
+        ? []
+        : { path, isEmpty: states[index] === 'empty' },
+    ),
+    lostImages: lostImages(change, stored.value, probed.value('image')),
+  });
+}
+
+function copyOf(host: Host, container: StorageContainer, stored: Records): StorageCopy | null {
+  if (stored('from-volume').length === 0) return null;
+  const sizes = stored('space').flatMap((text) => text.split(' '));
+  const [bytes = 0, freeBytes = 0, totalBytes = 0] = sizes.map((kibibytes) => Number(kibibytes) * 1024);
+  const hasRetired = stored('retired').length > 0;
+  return { bytes, freeBytes, totalBytes, hasRetired, reclaimCommand: reclaimCommand(host, container) };
+}
+
+function lostImages(change: MountChange, stored: Records, references: readonly string[]): readonly string[] {
+  // k3s imports the archives in agent/images at every start, and their images cannot be told from other imports.
+  if (survives(change, `${DATA}/agent/containerd`) || survives(change, `${DATA}/agent/images`)) return [];
+  const archives = stored('from-archive');
+  if (archives.length > 0)
+    return archives.filter((name) => !stored('to-archive').includes(name)).map((name) => `agent/images/${name}`);
+  // An image that the kubelet has pulled also has a reference by digest.
+  const pulled = new Set(references.flatMap((each) => /^(.*)@/.exec(each)?.[1] ?? []));
+  return references.filter((each) => !/@|^sha256:/.test(each) && !pulled.has(each.replace(/:[^:/]*$/, '')));
+}

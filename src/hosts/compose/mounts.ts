@@ -1,0 +1,109 @@
+import { posix } from 'node:path';
+import type { Role } from '../../fleet/fleet.js';
+import { isWithin, STORAGE } from '../../state/node-storage.js';
+import { otherRole, type Project } from './project.js';
+
+// Compares what the two services mount. The old role's data is where its container has it. The new role's container
+// is created anew, so the Compose files decide for that one.
+
+export interface Mount {
+  readonly target: string;
+  /** A Docker volume or a directory of the host. Unless it is `known`, the text of the Compose files. */
+  readonly source: string;
+  readonly subpath: string;
+  /** A `missing` volume is created with the container. Only a container shows the value of a `variable`. */
+  readonly state: 'known' | 'missing' | 'variable' | 'temporary';
+}
+
+export type MountChange = Readonly<Record<'from' | 'to', readonly Mount[]>>;
+
+/** A directory, by the mount that contains it and its path in that mount's source. */
+export interface Place extends Mount {
+  readonly path: string;
+}
+
+export type StoragePlaces = Readonly<Record<'from' | 'to', Place>>;
+
+/** The mounts before and after a change to `role`. */
+export function mountChange(project: Project, role: Role): MountChange {
+  const old = otherRole(role);
+  return {
+    from: project.containers[old] === null ? declaredMounts(project, old) : containerMounts(project, old),
+    to: declaredMounts(project, role),
+  };
+}
+
+const declarationOf = ({ definitions }: Project, role: Role, target: string) =>
+  definitions[role]?.volumes.find((each) => each.target !== undefined && posix.resolve('/', each.target) === target);
+
+function containerMounts(project: Project, role: Role): readonly Mount[] {
+  return (project.containers[role]?.mounts ?? []).map(({ Type, Name, Source, Destination }) => ({
+    target: Destination,
+    // Docker Desktop reports a Mac's directory by its path in the virtual machine.
+    source: Name ?? Source.replace(/^\/host_mnt(?=\/)/, ''),
+    subpath: declarationOf(project, role, Destination)?.volume?.subpath ?? '',
+    state: Type === 'tmpfs' ? 'temporary' : 'known',
+  }));
+}
+
+function declaredMounts(project: Project, role: Role): readonly Mount[] {
+  const declared = (project.definitions[role]?.volumes ?? []).flatMap(({ type, source, volume, ...each }): Mount[] => {
+    if (each.target === undefined) return [];
+    const target = posix.resolve('/', each.target);
+    const mount = { target, source: source ?? role, subpath: volume?.subpath ?? '' };
+    const existing = (of: Role) => containerMounts(project, of).find((other) => other.target === target);
+    if (type === 'tmpfs') return [{ ...mount, state: 'temporary' }];
+    if (source === undefined) return [existing(role) ?? { ...mount, state: 'missing' }];
+    const name = /[/$]/.test(source) ? source : project.volumes.get(source);
+    if (name !== undefined && !name.includes('$')) return [{ ...mount, source: name, state: 'known' }];
+    const isSame = declarationOf(project, otherRole(role), target)?.source === source;
+    const resolved = (isSame ? existing(otherRole(role)) : undefined) ?? existing(role);
+    return [
+      { ...(resolved ?? { ...mount, state: name === undefined ? 'missing' : 'variable' }), subpath: mount.subpath },
+    ];
+  });
+  // Compose hands the anonymous volumes of the image on to the next container of the service.
+  const anonymous = containerMounts(project, role).filter(
+    ({ source, target }) => /^[0-9a-f]{64}$/.test(source) && !declared.some((each) => each.target === target),
+  );
+  return [...declared, ...anonymous];
+}
+
+/** Null for a path that ends with its container. */
+export function placeOf(mounts: readonly Mount[], path: string): Place | null {
+  const [mount] = mounts
+    .filter(({ target }) => isWithin(path, target))
+    .toSorted((a, b) => b.target.length - a.target.length);
+  if (mount === undefined || mount.state === 'temporary') return null;
+  return { ...mount, path: posix.join(mount.subpath, posix.relative(mount.target, path)) };
+}
+
+function isShared(change: MountChange, path: string): boolean {
+  const [from, to] = [placeOf(change.from, path), placeOf(change.to, path)];
+  return (
+    from !== null && to !== null && posix.join(from.source, from.path, '/') === posix.join(to.source, to.path, '/')
+  );
+}
+
+/**
+ * The two data directories between which `storage` is copied. Null if both roles have the same one, or if it cannot be
+ * replaced by a rename, because it is a mount point or part of a container.
+ */
+export function storagePlaces(change: MountChange): StoragePlaces | null {
+  const [from, to] = [change.from, change.to].map((mounts) =>
+    mounts.some(({ target }) => target === STORAGE) ? null : placeOf(mounts, posix.dirname(STORAGE)),
+  );
+  return from && to && !isShared(change, STORAGE) ? { from, to } : null;
+}
+
+/** Whether the new role finds all files under `path` that the old role had there. */
+export function survives(change: MountChange, path: string): boolean {
+  const targets = [...change.from, ...change.to].map(({ target }) => target);
+  const isCopied = (each: string): boolean =>
+    isWithin(each, STORAGE) &&
+    storagePlaces(change) !== null &&
+    !targets.some((target) => isWithin(target, STORAGE) && isWithin(each, target));
+  const root = posix.resolve('/', path);
+  const parts = [root, ...targets.filter((target) => isWithin(target, root))];
+  return parts.every((each) => isShared(change, each) || isCopied(each));
+}

@@ -1,0 +1,42 @@
+import type { Role } from '../../fleet/fleet.js';
+import type { NodeStorage } from '../../state/node-storage.js';
+import type { ReachedHost, ServiceObservation } from '../../state/observation.js';
+import { writeRoleFilesScript } from './files.js';
+import { mountChange, storagePlaces } from './mounts.js';
+import { HOLDER_FILE, otherRole, type Project } from './project.js';
+
+// A node's current data is with the role that it runs. A fenced and stopped host no longer shows which role that was,
+// so the fence records it in the holder file. That file counts only for as long as the fence stands.
+
+const ROLES: readonly Role[] = ['server', 'agent'];
+
+export function storageOf(project: Project, services: Readonly<Record<Role, ServiceObservation>>): NodeStorage {
+  const { files, containers } = project;
+  const [recorded, phase] = files.get('role') === '' ? (files.get(HOLDER_FILE)?.split(' ') ?? []) : [];
+  const only = (test: (role: Role) => boolean) => ROLES.find((role) => test(role) && !test(otherRole(role)));
+  const mayHaveData = (role: Role): boolean =>
+    containers[role] !== null || storagePlaces(mountChange(project, role))?.to.state !== 'missing';
+  const holder =
+    only((role) => role === recorded) ??
+    only((role) => services[role].state === 'running') ??
+    only((role) => role === files.get('role')) ??
+    only(mayHaveData) ??
+    null;
+  return {
+    holder,
+    isSeparate: storagePlaces(mountChange(project, otherRole(holder ?? 'server'))) !== null,
+    phase: holder === recorded && (phase === 'copying' || phase === 'copied') ? phase : null,
+  };
+}
+
+/** The next write depends on this one, so it must survive a power cut. */
+export function writeHolderScript(holder: Role, phase: NodeStorage['phase']): string {
+  const write = writeRoleFilesScript({ [HOLDER_FILE]: phase === null ? holder : `${holder} ${phase}` });
+  return `${write}sync fleet-role.d fleet-role.d/${HOLDER_FILE} || exit 1\n`;
+}
+
+/** Precedes a fence, and a stop behind a fence that an earlier release or the operator wrote. */
+export function recordHolderScript({ storage, roleFile }: ReachedHost): string {
+  if (storage?.isSeparate && storage.holder !== null) return writeHolderScript(storage.holder, storage.phase);
+  return roleFile === 'nobody' ? '' : writeRoleFilesScript({ [HOLDER_FILE]: null });
+}

@@ -1,0 +1,159 @@
+import type { Role } from '../fleet/fleet.js';
+import { quoteCommands, STATUS } from '../operations/remedy.js';
+import { optionValue } from '../options.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { isWithin, RETIRED_STORAGE, STORAGE, type StorageCopy, type StorageEvidence } from '../state/node-storage.js';
+import { type Known, valueOr } from '../state/observation.js';
+import { matchesNode } from '../state/scheduling.js';
+import { abbreviate, isFinished, keyOf, type Workloads } from '../state/workloads.js';
+import { type CheckResult, resultsOf } from './check.js';
+import { formatBytes } from './hosts.js';
+import type { Scope } from './scope.js';
+
+// Under Compose, a role change replaces the node's container. The local-path volumes are copied, and a mount that both
+// services have stays. These checks name all other data that Kubernetes expects to find on the node afterwards.
+
+/** Left free for the start of the new role. */
+const RESERVE_BYTES = 512 * 2 ** 20;
+/** k3s evicts pods when less than this part of the disk is free. */
+const EVICTION_THRESHOLD = 0.05;
+/** From this size, the operator should know about the time and the space that the copy takes. */
+const LARGE_BYTES = 2 ** 30;
+
+/** Pods mount these to reach the node itself, and each container has or recreates its own. */
+const SYSTEM_PATH =
+  /^\/(?:(?:var|var\/lib)?\/?$|(?:proc|sys|dev|run|tmp|etc|boot|usr|s?bin|lib(?:64)?|opt\/cni|var\/(?:run|log)|var\/lib\/(?:kubelet|cni|calico|containerd|docker|rancher\/k3s\/(?:agent|data|server)))(?:\/|$))/;
+
+export interface ContainerChange {
+  readonly host: HostFacts;
+  readonly role: Role;
+}
+
+/** A path on the node that a PersistentVolume or a pod names. */
+interface PathUse {
+  readonly path: string;
+  readonly name: string;
+  readonly isClaimed: boolean;
+  /** Kubernetes shows that the data is on this node. Otherwise only the files do. */
+  readonly isCertain: boolean;
+}
+
+/** The hosts on which the plan starts another container than the one that has the node's data. */
+export function containerChanges(scope: Scope): readonly ContainerChange[] {
+  return scope.changing.flatMap((host) => {
+    const role = scope.stepsOf(host).findLast((step) => step.action === 'start-service')?.role;
+    const holder = host.current?.storage?.holder ?? role;
+    return role === undefined || holder === role ? [] : { host, role };
+  });
+}
+
+export function pathUses(workloads: Workloads, { host }: HostFacts): readonly PathUse[] {
+  const node = host.nodeName ?? host.name;
+  const pods = valueOr(workloads.pods, []).filter((pod) => pod.node === node);
+  const claimsOf = (field: 'claims' | 'ephemeralClaims'): readonly string[] =>
+    pods.flatMap((pod) => pod[field].map((name) => keyOf({ ...pod, name })));
+  const [used, ephemeral] = [claimsOf('claims'), claimsOf('ephemeralClaims')];
+  const volumes = valueOr(workloads.volumes, []).flatMap(({ name, path, claim, nodeAffinity }) => {
+    const key = claim === null ? '' : keyOf(claim);
+    const nodes = nodeAffinity && valueOr(workloads.nodes, []).filter((each) => matchesNode(nodeAffinity, each));
+    if (path === '' || ephemeral.includes(key) || nodes?.every((each) => each.name !== node)) return [];
+    const isCertain = claim !== null && (nodes?.length === 1 || used.includes(key));
+    return { path, name: claim === null ? name : `${name} (claim ${key})`, isClaimed: claim !== null, isCertain };
+  });
+  const hostPaths = pods.flatMap((pod) =>
+    pod.hostPaths
+      .filter((path) => !SYSTEM_PATH.test(path))
+      .map((path) => ({ path, name: `pod ${keyOf(pod)}`, isClaimed: false, isCertain: !isFinished(pod) })),
+  );
+  return [...volumes, ...hostPaths];
+}
+
+export function checkNodeStorage(
+  change: ContainerChange,
+  workloads: Workloads,
+  evidence: Known<StorageEvidence>,
+): readonly CheckResult[] {
+  const { name } = change.host;
+  const unread = [evidence, workloads.volumes, workloads.nodes, workloads.pods].find((each) => each.kind === 'unknown');
+  if (unread !== undefined || evidence.kind === 'unknown') {
+    const text = `The volumes on ${name} could not be checked: ${unread?.why}.`;
+    return [resultsOf('local-volumes')('unknown', [name], text, 'Fix that, then run this again.')];
+  }
+  const uses = pathUses(workloads, change.host);
+  const { copy } = evidence.value;
+  return [
+    ...(copy === null ? [] : [checkSpace(change, copy)]),
+    ...checkLosses(change, uses, evidence.value),
+    ...checkLeftovers(change, uses, evidence.value),
+  ];
+}
+
+const abandon = (): string => `To abandon the data, set ${optionValue('ignore-preflight', 'local-volumes')}.`;
+
+function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy): CheckResult {
+  const result = resultsOf('disk-space');
+  const { bytes, freeBytes, totalBytes, reclaimCommand } = copy;
+  const needed = bytes + RESERVE_BYTES;
+  const evidence = `${name} has ${formatBytes(freeBytes)} free, and needs ${formatBytes(needed)} to copy its local-path volumes and start the ${role}.`;
+  const reclaim = copy.hasRetired ? ` To delete the copies that were set aside, run "${reclaimCommand}" there.` : '';
+  const fix = `Free some space, or enlarge Docker's disk.${reclaim}`;
+  if (freeBytes < needed) return result('failure', [name], evidence, fix);
+  if (freeBytes - bytes < totalBytes * EVICTION_THRESHOLD)
+    return result('warning', [name], `${evidence} The node would then be under disk pressure.`, fix);
+  if (role === 'server' && freeBytes < needed + bytes)
+    return result('warning', [name], `${evidence} A rollback would lack the space to copy them back.`, fix);
+  if (bytes < LARGE_BYTES) return result('pass', [name], evidence);
+  return result(
+    'warning',
+    [name],
+    `${name} is down while ${formatBytes(bytes)} of local-path volumes are copied. The originals stay in ${RETIRED_STORAGE}.`,
+    `To reclaim that space afterwards, run "${reclaimCommand}" there.`,
+  );
+}
+
+function checkLosses(
+  { host: { name }, role }: ContainerChange,
+  uses: readonly PathUse[],
+  { lostPaths, lostImages }: StorageEvidence,
+): readonly CheckResult[] {
+  const lost = uses.filter((use) =>
+    lostPaths.some(({ path, isEmpty }) => path === use.path && (use.isCertain || !isEmpty)),
+  );
+  const named = (isClaimed: boolean): readonly string[] =>
+    lost.filter((use) => use.isClaimed === isClaimed).map((use) => `${use.path} of ${use.name}`);
+  const share = 'Move the data to a mount that both Compose services have at that path, and recreate the container.';
+  const findings = [
+    ['failure', 'these volumes', named(true), `${share} ${abandon()}`],
+    ['warning', 'these files', named(false), share],
+    ['warning', 'these imported images', lostImages, 'Import them again afterwards, or push them to a registry.'],
+  ] as const;
+  return findings.flatMap(([status, what, items, fix]) => {
+    const evidence = `The ${role} container on ${name} will not have ${what}: ${abbreviate(items)}.`;
+    return items.length === 0 ? [] : resultsOf('local-volumes')(status, [name], evidence, fix);
+  });
+}
+
+/** The change sets aside what the new role's mount has. After a move by an earlier release, that can be a claim's only data. */
+function checkLeftovers(
+  { host: { name } }: ContainerChange,
+  uses: readonly PathUse[],
+  { leftovers }: StorageEvidence,
+): readonly CheckResult[] {
+  const result = resultsOf('local-volumes');
+  return leftovers.map(({ source, names, isDuplicate }) => {
+    const claimed = uses.filter(
+      (use) => use.isClaimed && names.some((each) => isWithin(use.path, `${STORAGE}/${each}`)),
+    );
+    if (isDuplicate || claimed.length === 0) {
+      const evidence = `Older data in ${source} on ${name} is moved to ${RETIRED_STORAGE} and not served: ${abbreviate(names)}.`;
+      return result('warning', [name], evidence, 'Copy what you still need from there.');
+    }
+    const evidence = `An earlier role change on ${name} left the only data of these volumes in ${source}, where this one would set it aside: ${abbreviate(claimed.map((use) => use.name))}.`;
+    return result(
+      'failure',
+      [name],
+      evidence,
+      `Restore it first, with the command that ${quoteCommands(STATUS)} prints. ${abandon()}`,
+    );
+  });
+}

@@ -1,0 +1,24 @@
+import type { Facts } from '../state/facts.js';
+import type { StatusEvidence } from '../state/status-evidence.js';
+import { abbreviate } from '../state/workloads.js';
+import { type StatusProblem, warning } from './status.js';
+
+/** Warns about local-path volumes that an earlier release, or the collection's controller, left with a former role. */
+export function leftoverVolumeWarnings({ hosts }: Facts, { volumes }: StatusEvidence): readonly StatusProblem[] {
+  return hosts.flatMap(({ name, host, runningRole }) => {
+    const found = volumes.get(name);
+    if (found?.kind === 'unknown') {
+      const message = `${name} could not be checked for volumes that a role change left behind: ${found.why}. Fix that, then run this again.`;
+      return warning('leftover-volumes', [name], message);
+    }
+    return (found?.value ?? []).map(({ source, names, isDuplicate, command }) => {
+      const place = `${source.startsWith('/') ? '' : 'the Docker volume '}${source}`;
+      const cause = `A role change on ${name} left data behind in ${place}: ${abbreviate(names.map((each) => `storage/${each}`))}.`;
+      const fix = isDuplicate
+        ? 'The node has other data there now. Copy what you still need. To set the old data aside, run:'
+        : 'Its pods need a restart once it is restored. To restore it, run:';
+      const action = { kind: 'move-volumes', host: name, role: runningRole ?? host.role, command } as const;
+      return warning('leftover-volumes', [name], `${cause} ${fix}`, action);
+    });
+  });
+}

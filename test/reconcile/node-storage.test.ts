@@ -1,0 +1,114 @@
+import { expect, test } from 'vitest';
+import { applyCluster } from '../../src/reconcile/execute.js';
+import { observe } from '../../src/reconcile/observe.js';
+import { planWithPreflight } from '../../src/reconcile/preflight.js';
+import { readStatus } from '../../src/reconcile/status.js';
+import { STORAGE, UNAFFECTED_STORAGE } from '../../src/state/node-storage.js';
+import { known, unknown } from '../../src/state/observation.js';
+import { NO_WORKLOADS } from '../../src/state/workloads.js';
+import { Simulation } from '../model/clients.js';
+import { INTENT } from '../model/explore.js';
+import { desiredOf, fleetOf } from '../model/run.js';
+
+const MOVE = ['SS', 'SA', 'SS', 'AS'];
+const GIB = 2 ** 30;
+const NODES = ['n1', 'n4'].map((name) => ({ name, labels: { name }, taints: [], ready: true }));
+const on = (name: string) => [{ matchExpressions: [{ key: 'name', operator: 'In', values: [name] }] }];
+const volume = (more = {}) => ({
+  volumes: known([{ name: 'pv', claim: { namespace: 'a', name: 'db' }, nodeAffinity: on('n4'), path: '/d', ...more }]),
+});
+const DAEMON = { namespace: 'a', name: 'p', node: 'n4', labels: {}, controller: { kind: 'DaemonSet', name: 'p' } };
+const daemon = (path: string) => ({ pods: known([{ ...DAEMON, claims: [], ephemeralClaims: [], hostPaths: [path] }]) });
+const lost = (path = '/d', isEmpty = false) => ({ lostPaths: [{ path, isEmpty }] });
+const space = (used: number, free: number, total = 20) => ({
+  copy: { bytes: used * GIB, freeBytes: free * GIB, totalBytes: total * GIB, reclaimCommand: 'reclaim' },
+});
+const left = (isDuplicate: boolean) => ({
+  leftovers: [{ source: 'old', names: ['pv'], isDuplicate, command: 'move' }],
+});
+
+/** A fleet whose roles have separate volumes. `evidence` is that of n4. */
+function setUp({ roles = MOVE, evidence = {}, workloads = {}, intent = {}, hooks = {} }) {
+  const simulation = new Simulation(fleetOf(roles), hooks);
+  const { hosts, cluster, ...rest } = simulation.clients();
+  const holderOf = (name: string) =>
+    simulation.trace.findLast(({ step }) => step.host === name && step.action === 'carry-volumes')?.step.role ??
+    (name === 'n4' ? 'agent' : 'server');
+  const evidenceOf = ({ name }) => ({ ...UNAFFECTED_STORAGE, ...(name === 'n4' && evidence) });
+  const clients = {
+    ...rest,
+    cluster: { ...cluster, observeWorkloads: async () => ({ ...NO_WORKLOADS, nodes: known(NODES), ...workloads }) },
+    hosts: {
+      ...hosts,
+      observe: async (host) => ({
+        ...(await hosts.observe(host)),
+        storage: { holder: holderOf(host.name), isSeparate: true, phase: null },
+      }),
+      inspectStorage: async (host) => known(evidenceOf(host)),
+      listLeftoverVolumes: async (host) => known(evidenceOf(host).leftovers),
+    },
+  };
+  const desired = desiredOf(roles);
+  const input = { desired, preview: false, baseCommit: 'base', changes: [], notes: [] };
+  const assess = async () => ({ input, intent: { ...INTENT, ...intent }, observed: await observe(desired, clients) });
+  const options = { ...clients, assess, signal: simulation.signal, retryTimeoutSeconds: 20, progress() {} };
+  return { clients, assess, simulation, apply: async () => applyCluster(await assess(), options) };
+}
+
+test.each([
+  ['small volumes', space(0.1, 9), volume({ path: `${STORAGE}/pv` }), null],
+  ['too little space', space(2, 2), {}, /^disk-space blocks/],
+  ['no space for a rollback', space(3, 5), {}, /^disk-space none.*rollback/],
+  ['a nearly full disk', space(1, 5, 100), {}, /^disk-space none.*pressure/],
+  ['large volumes', space(2, 9), {}, /^disk-space none.*"reclaim"/],
+  ['an unused claim that stays behind', lost(), volume(), /^local-volumes blocks.*\/d of pv \(claim a\/db\)/],
+  ["another node's claim", lost(), volume({ nodeAffinity: on('n1') }), null],
+  ['a claim for any node, with files here', lost(), volume({ nodeAffinity: null }), /^local-volumes blocks/],
+  ['a claim for any node, without files here', lost('/d', true), volume({ nodeAffinity: null }), null],
+  ['a released volume', lost(), volume({ claim: null }), /^local-volumes none/],
+  ["a pod's own directory", lost(), daemon('/d'), /^local-volumes none.*pod a\/p/],
+  ["the node's logs", lost('/var/log/pods'), daemon('/var/log/pods'), null],
+  ['an imported image', { lostImages: ['app:1'] }, {}, /^local-volumes none.*app:1/],
+  ['an older copy', left(true), volume({ path: `${STORAGE}/pv` }), /^local-volumes none.*not served/],
+  ['the only copy', left(false), volume({ path: `${STORAGE}/pv` }), /^local-volumes blocks.*"fleet-role status"/],
+  ['unreadable volumes', {}, { volumes: unknown('timeout') }, /^local-volumes blocks.*timeout/m],
+])('a dry run with %s', async (_, evidence, workloads, expected) => {
+  const { assess, clients } = setUp({ evidence, workloads });
+  const findings = (await planWithPreflight(await assess(), clients)).preflight.results
+    .filter(({ code, status }) => status !== 'pass' && ['disk-space', 'local-volumes'].includes(code))
+    .map(({ code, effect, evidence, fix }) => `${code} ${effect} ${evidence} ${fix}`);
+  expect(findings.join('\n')).toMatch(expected ?? /^$/);
+});
+
+test.each([[[]], [['local-volumes']]])(
+  'a volume that stays behind, with ignore-preflight %j',
+  async (ignorePreflight) => {
+    const { apply, simulation } = setUp({ evidence: lost(), workloads: volume(), intent: { ignorePreflight } });
+    await apply();
+    expect(simulation.log.includes('drain n4')).toBe(ignorePreflight.length > 0);
+  },
+);
+
+test.each([
+  [undefined, ['n4 server', 'n2 agent']],
+  ['start-service', ['n4 server', 'n4 agent']],
+])('the volumes are copied right before each fence is lifted, with %s failing', async (failing, expected) => {
+  const { apply, simulation } = setUp({ hooks: { failing } });
+  await apply();
+  const steps = simulation.trace.map(({ step }) => step);
+  const copies = steps.filter(({ action }) => action === 'carry-volumes');
+  expect(copies.map(({ host, role }) => `${host} ${role}`)).toEqual(expected);
+  for (const copy of copies) expect(steps[steps.indexOf(copy) + 1]).toMatchObject({ ...copy, action: 'write-role' });
+});
+
+test('status says where a role change left data', async () => {
+  const { assess, clients } = setUp({ roles: ['SS', 'SS', 'SS', 'AA'], evidence: left(false) });
+  const { problems } = await readStatus(assess, clients);
+  expect(problems.filter(({ code }) => code === 'leftover-volumes')).toMatchObject([
+    {
+      severity: 'warning',
+      message: expect.stringContaining('the Docker volume old: storage/pv'),
+      remedy: { actions: [{ host: 'n4', command: 'move' }] },
+    },
+  ]);
+});

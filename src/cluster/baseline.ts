@@ -129,7 +129,7 @@ async function readUnready(
   return known(
     demands.flatMap(([shortfall, demand]) =>
       demand.kind === 'unknown'
-        ? `${shortfall.key} (a pod is missing or not ready, and its owner could not be read: ${demand.why})`
+        ? `${shortfall.key} (it could not be read: ${demand.why})`
         : (describeShortfall(shortfall, demand.value, recovery) ?? []),
     ),
   );

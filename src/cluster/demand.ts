@@ -17,6 +17,9 @@ const RESOURCES: ReadonlyMap<string, string> = new Map([
 const FIELDS = {
   ...NAME_FIELDS,
   deleted: '.metadata.deletionTimestamp',
+  generation: '.metadata.generation',
+  observed: '.status.observedGeneration',
+  ready: '.status.readyReplicas',
   replicas: '.spec.replicas',
   daemons: '.status.desiredNumberScheduled',
   completed: '.status.completionTime',
@@ -28,11 +31,14 @@ const countOf = (cell: string): number | null => (/^\d+$/.test(cell) ? Number(ce
 
 /** kubectl also finds a resource by `KIND.GROUP`. */
 function demandQuery(kind: string): Query<Demand & NamespacedName> {
+  const hasStatus = ({ observed }: typeof FIELDS): boolean => kind === 'Deployment' && observed !== '';
   return query([RESOURCES.get(kind) ?? kind, '--all-namespaces'], FIELDS, (cells) => ({
     namespace: cells.namespace,
     name: cells.name,
     replicas: countOf(cells.replicas),
     daemons: countOf(cells.daemons),
+    isEditPending: hasStatus(cells) && cells.observed !== cells.generation,
+    ready: hasStatus(cells) ? Number(cells.ready) : null,
     isOver: Boolean(cells.deleted || cells.completed || cells.finished) || cells.phase === 'Succeeded',
   }));
 }

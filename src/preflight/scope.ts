@@ -1,4 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
+import { versionsDiffer } from '../fleet/k3s-version.js';
 import type { Refusal } from '../operations/refusal.js';
 import { type Step, stopsIdleService } from '../operations/step.js';
 import {
@@ -83,6 +84,8 @@ export class Scope {
       const turn = this.steps.findIndex((step) => step.host === name && displacesPods(step));
       return changesAt.filter((index) => index < turn).length;
     };
+    const isNewRelease = (step: Step): boolean =>
+      'version' in step && this.servers.every(({ node }) => versionsDiffer(node?.version ?? '', step.version ?? ''));
     return this.changing
       .filter((host) => host.node !== null && this.has(host, displacesPods))
       .map((host) => ({
@@ -93,7 +96,7 @@ export class Scope {
         keepsDns: this.stepsOf(host).some((step) => 'keepsDns' in step),
         podsSurvive:
           host.runsUnderSystemd && !this.has(host, 'run-command', 'delete-node', (step) => 'stopsPods' in step),
-        upgradesServer: host.desiredRole === 'server' && this.stepsOf(host).some((step) => 'version' in step),
+        upgradesServer: host.desiredRole === 'server' && this.stepsOf(host).some(isNewRelease),
         earlierChanges: countEarlierChanges(host),
         isRemoved: this.has(host, 'delete-node'),
       }));

@@ -4,6 +4,7 @@ import type { Step } from '../operations/step.js';
 import { endsK3s } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { NextSteps } from '../plan/host-steps.js';
+import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
 import { makePlan } from '../plan/make-plan.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';
 import { nodeStateNote } from '../plan/node-state.js';
@@ -265,6 +266,11 @@ class ClusterRun {
       (host) => this.#failedHosts.includes(host.name) || host.isCordonedByUs || host.did('drain'),
     );
     this.#notes.unshift(...affected.map((host) => nodeStateNote(facts, host)));
+    // The remaining plan predates those steps too, and may say that a node is still cordoned.
+    const notes = this.#remaining.notes.flatMap((note) =>
+      note.code === 'maintenance-pending' ? maintenanceNotes(facts) : note,
+    );
+    this.#remaining = { ...this.#remaining, notes };
   }
 
   get #failedHosts(): readonly string[] {

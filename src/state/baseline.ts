@@ -94,7 +94,10 @@ export function baselineOf(census: Census, { node, startsServer, runners }: Turn
   return { ...earlier, ...Object.fromEntries(counts) };
 }
 
-/** A workload with fewer ready pods than in the baseline. Only its own object says whether it still wants them. */
+/**
+ * A workload whose own object must be read. It has fewer ready pods than in the baseline, and may no longer want them.
+ * Or it is a Deployment that a starting server may have edited, whose pods do not show that yet.
+ */
 export interface Shortfall extends Workload {
   readonly key: string;
   readonly before: number;
@@ -106,7 +109,8 @@ export function shortfallsOf(baseline: Baseline, node: string, census: Census): 
   return Object.entries(baseline).flatMap(([stored, before]) => {
     const key = successorOf(stored, census);
     const [workload, pods = []] = [parseWorkload(key), groups.get(key)];
-    return workload === null || readyAmong(pods) >= before ? [] : { ...workload, key, before, pods };
+    const mayBeEdited = workload?.kind === 'Deployment' && workload.namespace === SYSTEM_NAMESPACE;
+    return workload === null || (readyAmong(pods) >= before && !mayBeEdited) ? [] : { ...workload, key, before, pods };
   });
 }
 
@@ -125,6 +129,10 @@ export interface Demand {
   readonly replicas: number | null;
   /** For a DaemonSet: the number of nodes that should have a pod. */
   readonly daemons: number | null;
+  /** For a Deployment: its controller has not acted on the last edit, as while a new controller manager is elected. */
+  readonly isEditPending: boolean;
+  /** For a Deployment: the ready pods by its own status, which is read after the pods. */
+  readonly ready: number | null;
   /** It is being deleted, or has run to completion like a Job. */
   readonly isOver: boolean;
 }
@@ -142,11 +150,12 @@ export interface Recovery extends Census {
 export function describeShortfall(shortfall: Shortfall, demand: Demand | null, recovery: Recovery): string | null {
   const { key, before, pods } = shortfall;
   const excused = pods.filter((pod) => !pod.ready && isExcused(pod, recovery));
-  const [ready, needed] = [readyAmong(pods), Math.min(before, wantedBy(shortfall, demand, recovery) - excused.length)];
+  const ready = Math.min(readyAmong(pods), demand?.ready ?? Number.POSITIVE_INFINITY);
+  const needed = Math.min(before, wantedBy(shortfall, demand, recovery) - excused.length);
+  if (needed > 0 && demand?.isEditPending) return `${key} (its rollout has not begun)`;
   if (ready >= needed) return null;
   const example = pods.find((pod) => !pod.ready && !excused.includes(pod));
-  const cause = example === undefined ? 'a pod has not been created' : describeUnready(example);
-  return `${key} (${ready} of ${needed} pods ready: ${cause})`;
+  return `${key} (${ready} of ${needed} pods ready${example === undefined ? '' : `: ${describeUnready(example)}`})`;
 }
 
 function wantedBy({ kind, namespace, name, before, pods }: Shortfall, demand: Demand | null, census: Census): number {

@@ -208,7 +208,7 @@ export interface DisruptedNode {
   readonly keepsDns?: boolean;
   /** The pods that are not evicted keep running, as when only a systemd unit is restarted. */
   readonly podsSurvive?: boolean;
-  /** It is a server that starts with a new release. */
+  /** It is a server that starts with a release that no server runs yet. */
   readonly upgradesServer?: boolean;
   /** How many of the plan's Node changes precede its drain. */
   readonly earlierChanges?: number;

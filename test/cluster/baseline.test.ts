@@ -66,7 +66,7 @@ describe('after the drain of one of two replicas', () => {
   });
 
   it('a replacement that is never created fails it, and a second drain does not lower the count', async () => {
-    expect(await wait()).toEqual(timedOut('ReplicaSet apps/web (1 of 2 pods ready: a pod has not been created)'));
+    expect(await wait()).toEqual(timedOut('ReplicaSet apps/web (1 of 2 pods ready)'));
     ready('web-2');
     await drain();
     expect(baseline()).toEqual({ 'ReplicaSet apps/web': 2 });
@@ -196,6 +196,17 @@ describe("k3s's workloads on another node", () => {
     expect(await wait()).toEqual(OK);
   });
 
+  it.each([
+    [{ observedGeneration: 1, readyReplicas: 1 }, timedOut('its rollout has not begun')],
+    [{ observedGeneration: 2 }, DOWN],
+    [{ observedGeneration: 2, readyReplicas: 1 }, OK],
+  ])('are not judged by the old pod after an edit, with the status %j', async (status, result) => {
+    await drain();
+    const { metadata, spec } = cluster.get('deployments.apps', 'coredns', 'kube-system');
+    cluster.put('deployments.apps', { metadata: { ...metadata, generation: 2 }, spec, status });
+    expect(await wait()).toEqual(result);
+  });
+
   it('are not awaited once they have been disabled', async () => {
     await drain();
     cluster.delete('deployments.apps', 'coredns', 'kube-system');
@@ -215,7 +226,7 @@ describe("k3s's workloads on another node", () => {
 });
 
 it.each([
-  [2, timedOut('a pod has not been created')],
+  [2, timedOut('DaemonSet apps/vip (0 of 1 pods ready)')],
   [1, OK],
 ])("a DaemonSet's pod has gone, and it wants %i in all", async (desiredNumberScheduled, result) => {
   for (const node of ['mini', 'n1']) ready(`vip-${node.length}`, node, { owner: 'DaemonSet' });
@@ -248,7 +259,7 @@ describe("an operator's evicted pod", () => {
 
   it('is awaited while its owner cannot be read', async () => {
     cluster.intercept = (command) => (command.startsWith(`get ${KIND}`) ? { kind: 'refused', why: 'denied' } : null);
-    expect(await wait()).toEqual(timedOut('its owner could not be read: denied'));
+    expect(await wait()).toEqual(timedOut('it could not be read: denied'));
   });
 
   it.each([

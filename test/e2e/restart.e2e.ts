@@ -87,7 +87,7 @@ describe('two nodes', () => {
     const before = await instances(fleet, tool);
     const script = `[ "$0" != mini-1 ] || touch /run/probe/broken; systemctl restart $(systemctl list-units --plain --no-legend "k3s*" | cut -d " " -f 1)`;
     const command = `docker exec ${containerOf('$FLEET_ROLE_HOST')} sh -c '${script}' "$FLEET_ROLE_HOST"`;
-    const killWhen = (log: string) => log.includes('Waiting for DaemonSet default/storage (0 of 1 pods ready');
+    const killWhen = (log: string) => /Waiting for .*DaemonSet default\/storage \(0 of 1 pods ready/.test(log);
     const cancelled = await restart({ command }, { killWhen, signal: 'SIGINT' });
     expect(cancelled.log).toSatisfy(killWhen);
     expect(await restartedSince(fleet, tool, before)).toEqual(['mini-1']);

@@ -4,6 +4,7 @@ import {
   baselineOf,
   type Census,
   describeShortfall,
+  isSystemDeployment,
   type ReplicaSet,
   shortfallsOf,
 } from '../state/baseline.js';
@@ -14,7 +15,7 @@ import { patchNode } from './cordon.js';
 import { readDemands } from './demand.js';
 import type { KubectlResult } from './kubectl.js';
 import { BASELINE } from './observe.js';
-import type { ClusterOptions, ClusterStep } from './options.js';
+import type { ClusterStep, StepOptions } from './options.js';
 import { despiteOutage } from './outage.js';
 import { poll } from './poll.js';
 import { combine, type Query, query, runQuery } from './query.js';
@@ -70,7 +71,7 @@ function store(servers: Servers, node: string, baseline: Baseline | null): Promi
 export async function recordBaseline(
   servers: Servers,
   node: string,
-  options: ClusterOptions,
+  options: StepOptions,
   becomesServer = false,
 ): Promise<StepResult> {
   const [stored, selected] = [baselineQuery(node), runnerQuery(options.runnerSelector)];
@@ -83,7 +84,8 @@ export async function recordBaseline(
       becomesServer || census.value.nodes.some(({ name, labels }) => name === node && hasServerLabel(labels));
     // Only a drain that waits for runners requires a valid selector.
     const runners = valueOr(selected.parse(results[2]), []);
-    const baseline = baselineOf(census.value, { node, startsServer, runners }, earlier.value[0] ?? {});
+    const floor = { ...Object.fromEntries(options.recovered), ...earlier.value[0] };
+    const baseline = baselineOf(census.value, { node, startsServer, runners }, floor);
     return Object.keys(baseline).length === 0 ? OK : store(servers, node, baseline);
   });
   return result.ok ? OK : failed(`Could not record which workloads of ${node} are ready: ${result.reason}.`);
@@ -94,7 +96,7 @@ export async function awaitWorkloads(
   servers: Servers,
   node: string,
   { ifUnready, acceptsStranded }: ClusterStep & { readonly action: 'await-workloads' },
-  options: ClusterOptions,
+  options: StepOptions,
 ): Promise<StepResult> {
   let baseline: Baseline | null | undefined;
   const result = await poll(options.stepTimeoutSeconds, options, async () => {
@@ -110,6 +112,11 @@ export async function awaitWorkloads(
     options.progress(`Waiting for ${abbreviate(unready.value)}.`);
     return failed(`These workloads are less ready than before ${node} was changed: ${abbreviate(unready.value)}`);
   });
+  options.recovered.clear();
+  if (result.ok && ifUnready === 'fails') {
+    for (const [key, count] of Object.entries(baseline ?? {}))
+      if (isSystemDeployment(key)) options.recovered.set(key, count);
+  }
   const isOver = result.ok || (ifUnready === 'warns' && result.hasTimedOut);
   if (!baseline || !isOver) return result;
   const removed = await despiteOutage(options, () => store(servers, node, null));

@@ -67,19 +67,23 @@ export interface ClusterApi {
 export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: ClusterOptions): ClusterApi {
   const lockLoss = new AbortController();
   const watches = new Watches(options.clock);
+  const stepOptions = { ...options, recovered: new Map<string, number>() };
   const serversOf = (hosts: readonly Host[]): Servers => new Servers(() => hosts.map(kubectlOf));
   return {
     observe: (server, depth) => observeServer(kubectlOf(server), depth),
     snapshot: (server, node) => saveSnapshot(kubectlOf(server), node, options.stepTimeoutSeconds),
     executeStep(through, step, node, voters) {
       const servers = { through: through.map(kubectlOf), voters: voters.map(kubectlOf) };
-      return executeStep({ ...servers, step, node, watch: watches.takeFor(step), lockLoss: lockLoss.signal }, options);
+      return executeStep(
+        { ...servers, step, node, watch: watches.takeFor(step), lockLoss: lockLoss.signal },
+        stepOptions,
+      );
     },
     beginWatch: (through, host, node, voters) => watches.begin(host, serversOf(through), node, voters.map(kubectlOf)),
     record: (through, isManaged, pending) => record(serversOf(through), isManaged, options, pending),
     recordPending: (through, pending) => recordPending(serversOf(through), pending, options),
     recordMaintenance: (through, maintenance) => recordMaintenance(serversOf(through), maintenance, options),
-    recordBaseline: (through, node) => recordBaseline(serversOf(through), node, options),
+    recordBaseline: (through, node) => recordBaseline(serversOf(through), node, stepOptions),
     reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
     lockLoss: lockLoss.signal,
     acquire: (through) =>

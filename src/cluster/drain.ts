@@ -19,7 +19,7 @@ import { admitPods, findCordonedOut } from './cordoned-out.js';
 import { DNS_PODS, DnsHandover, endHandover } from './dns.js';
 import { Eviction, type Obstacle } from './eviction.js';
 import { minutes } from './lock.js';
-import type { ClusterOptions } from './options.js';
+import type { StepOptions } from './options.js';
 import { runQuery } from './query.js';
 import { deleteIdleRunners, describeRunner, observeRunners, type Runner } from './runners.js';
 import type { Servers } from './servers.js';
@@ -47,7 +47,7 @@ export async function drain(
   servers: Servers,
   node: string,
   waits: boolean,
-  options: ClusterOptions,
+  options: StepOptions,
   { takesCordon = false, stopsApi = false, keepsPods = false, keepsDns = false, becomesServer = false } = {},
 ): Promise<StepResult> {
   const { signal, runnerSelector } = options;
@@ -117,7 +117,7 @@ class NodeDrain {
   readonly #node: string;
   readonly #mode: DrainMode;
   readonly #dns: DnsHandover;
-  readonly #options: ClusterOptions;
+  readonly #options: StepOptions;
   readonly #startedAt: number;
   #eviction: Eviction | null = null;
   /** When the baseline was recorded and DNS handed over. */
@@ -125,7 +125,7 @@ class NodeDrain {
   #lastReport = '';
   #notReadySince: number | null = null;
 
-  constructor(servers: Servers, node: string, mode: DrainMode, options: ClusterOptions) {
+  constructor(servers: Servers, node: string, mode: DrainMode, options: StepOptions) {
     this.#servers = servers;
     this.#node = node;
     this.#mode = mode;
@@ -252,7 +252,8 @@ class NodeDrain {
   /** Most runner nodes have nothing to count. */
   async #recordBaseline(pods: readonly Pod[], { isServer }: NodeState): Promise<StepResult> {
     const { becomesServer } = this.#mode;
-    const isNeeded = isServer || becomesServer || pods.some((pod) => pod.ready && pod.controller !== null);
+    const countsOtherNodes = isServer || becomesServer || this.#options.recovered.size > 0;
+    const isNeeded = countsOtherNodes || pods.some((pod) => pod.ready && pod.controller !== null);
     return isNeeded ? recordBaseline(this.#servers, this.#node, this.#options, becomesServer) : OK;
   }
 

@@ -16,3 +16,11 @@ export interface ClusterOptions extends LockOptions {
   readonly drainTimeoutSeconds: number;
   readonly stepTimeoutSeconds: number;
 }
+
+export interface StepOptions extends ClusterOptions {
+  /**
+   * The kube-system Deployments in the baseline of this run's last successful wait. k3s applies its manifests in the
+   * background, so one can fail just after that wait. The next node's baseline would then no longer count it.
+   */
+  readonly recovered: Map<string, number>;
+}

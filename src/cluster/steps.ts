@@ -10,7 +10,7 @@ import { settle } from './health-watch.js';
 import type { Kubectl } from './kubectl.js';
 import { passwordSecretOf } from './node-password.js';
 import { MEMBER_ADDRESS, MEMBER_NAME, queryServer, REMOVE, REMOVED, SERVER_ANNOTATIONS } from './observe.js';
-import type { ClusterOptions, ClusterStep } from './options.js';
+import type { ClusterOptions, ClusterStep, StepOptions } from './options.js';
 import { POLL_SECONDS, poll } from './poll.js';
 import { Servers } from './servers.js';
 import { syncTaints } from './taints.js';
@@ -40,7 +40,7 @@ export interface StepContext {
 }
 
 /** Steps are idempotent: one that is already complete succeeds. */
-export async function executeStep(context: StepContext, options: ClusterOptions): Promise<StepResult> {
+export async function executeStep(context: StepContext, options: StepOptions): Promise<StepResult> {
   const { through, step, node, voters } = context;
   const servers = new Servers(() => through);
   if (step.action === 'settle') return settle(voters, step.seconds, context.watch.health, options);

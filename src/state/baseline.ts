@@ -41,6 +41,10 @@ export function parseWorkload(key: string): Workload | null {
   return kind === undefined ? null : { kind, namespace, name };
 }
 
+export function isSystemDeployment(key: string): boolean {
+  return key.startsWith(`Deployment ${SYSTEM_NAMESPACE}/`);
+}
+
 function workloadKey(namespace: string, { apiVersion = '', kind, name }: Controller): string {
   const [group = ''] = apiVersion.split('/');
   return `${group.includes('.') ? `${kind}.${group}` : kind} ${namespace}/${name}`;
@@ -109,8 +113,9 @@ export function shortfallsOf(baseline: Baseline, node: string, census: Census): 
   return Object.entries(baseline).flatMap(([stored, before]) => {
     const key = successorOf(stored, census);
     const [workload, pods = []] = [parseWorkload(key), groups.get(key)];
-    const mayBeEdited = workload?.kind === 'Deployment' && workload.namespace === SYSTEM_NAMESPACE;
-    return workload === null || (readyAmong(pods) >= before && !mayBeEdited) ? [] : { ...workload, key, before, pods };
+    return workload === null || (readyAmong(pods) >= before && !isSystemDeployment(key))
+      ? []
+      : { ...workload, key, before, pods };
   });
 }
 

@@ -207,6 +207,18 @@ describe("k3s's workloads on another node", () => {
     expect(await wait()).toEqual(result);
   });
 
+  it("stop the next node's turn if they fail only after the server's", async () => {
+    const api = cluster.api();
+    const turn = async (host: string) => {
+      await until(api.executeStep([N1], { host, action: 'drain', waits: false }, host, []));
+      return until(api.executeStep([N1], { host, action: 'await-workloads', ifUnready: 'fails' }, host, []));
+    };
+    cluster.node('agent');
+    expect(await turn('mini')).toEqual(OK);
+    putDnsDeployment(cluster, { old: 0, new: 1 });
+    expect(await turn('agent')).toEqual(DOWN);
+  });
+
   it('are not awaited once they have been disabled', async () => {
     await drain();
     cluster.delete('deployments.apps', 'coredns', 'kube-system');

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { failed } from '../../src/operations/step-result.js';
 import { known } from '../../src/state/observation.js';
+import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
+import { putDnsPod } from '../cluster/objects.js';
 import { reconnect, stop } from './events.js';
 import { machineOf, reboot, type State, withMachine, withNode } from './fleet.js';
 import { type Command, MaintainedFleet, NEW, OLD, playbook } from './maintenance.js';
@@ -201,4 +203,16 @@ test.each([
   const run = await new MaintainedFleet(hosts, systemd).run('restart', { ...ignoring('api-outage'), ...options });
   expect(run).toMatchObject(APPLIED);
   expect(run.steps.filter((step) => step.keepsDns).map(({ host }) => host)).toEqual(keepers);
+});
+
+test('an upgrade that is cancelled in the wait for workloads reports no cordon, and warns about DNS only once', async () => {
+  const cluster = new FakeCluster(4);
+  putDnsPod(cluster, 'coredns-a-1', 'n1');
+  const workloads = () => cluster.api().observeWorkloads([N1]);
+  const dnsCheck = ({ preflight }) => preflight.results.find(({ code }) => code === 'cluster-dns').status;
+  const fleet = new MaintainedFleet();
+  const killedAt = ({ nodes }: State) => nodes.n2.hasBaseline === true && !nodes.n2.cordoned;
+  const first = await fleet.run('upgrade', { workloads, killedAt });
+  expect(first.notes.find(({ code }) => code === 'maintenance-pending').message).not.toContain('cordoned');
+  expect([dnsCheck(first), dnsCheck(await fleet.run('upgrade', { workloads }))]).toEqual(['warning', 'pass']);
 });

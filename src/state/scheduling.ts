@@ -141,7 +141,7 @@ export class Placement {
   /** Why no node admits the pod, such as `n4 is tainted with role:NoSchedule; no other node has its volume`. */
   explain(pod: Placeable): string {
     if (this.nodes.length === 0) return 'no other node remains';
-    if (this.lacksVolumeOf(pod)) return 'no available node has its volume';
+    if (this.lacksVolumeOf(pod)) return 'no other node has the volume';
     const byObstacle = Map.groupBy(this.nodes, this.#judge(pod));
     const ofVolume = byObstacle.delete(NO_VOLUME) ? ['no other node has its volume'] : [];
     const causes = [...byObstacle].map(([obstacle, nodes]) => {

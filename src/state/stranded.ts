@@ -15,7 +15,7 @@ import {
 // A pod or a runner scale set is stranded if no node would admit it, even with every node Ready and uncordoned.
 
 export function nameOf(placeable: Placeable): string {
-  return 'uid' in placeable ? keyOf(placeable) : `runner scale set ${keyOf(placeable)}`;
+  return 'uid' in placeable ? keyOf(placeable) : `those of the runner scale set ${keyOf(placeable)}`;
 }
 
 /** The pods that occupy a node for good. Those of jobs make room when they end. */
@@ -34,7 +34,7 @@ export function replaceablePods({ pods, scaleSets }: Workloads): readonly Pod[] 
   );
 }
 
-export const STRANDED_FIX = 'Edit the pod template so that a node fits, for example with a toleration.';
+export const STRANDED_FIX = 'Add the toleration, label or capacity that is missing.';
 
 /** Names what is stranded now, with the fix; null if nothing is known to be. */
 export function describeStranded(workloads: Workloads): string | null {

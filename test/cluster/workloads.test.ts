@@ -135,7 +135,7 @@ describe('a budget that allows no disruption', () => {
         budget(2, 1, 2);
         for (const name of ['db-1', 'db-2']) putPod(cluster, name, { spec: ELSEWHERE, status: READY });
       },
-      /^failure: .*fits no other node/,
+      /^failure: .*2 fit no other node/,
     ],
   ])('and %s', async (_, arrange, expected) => {
     putPod(cluster, 'db-1', { status: READY });

@@ -75,9 +75,10 @@ const REMOVED = [{ ...N4, isRemoved: true }];
 describe('a move', () => {
   test('is refused if the taint shuts a pod out from its local volume, until the pod tolerates it', async () => {
     pod('db-0', volume('db'));
-    expect(await move()).toBe(
+    expect((await move()).split('\n')).toEqual([
       `pod-placement failure: After the change of n4, these pods would stay Pending for good: apps/db-0 (n4 is tainted with ${ROLE}:NoSchedule; no other node has its volume).`,
-    );
+      expect.stringMatching(/^local-volumes warning: .*until it admits them again/),
+    ]);
     pod('db-0', { ...volume('db'), ...TOLERATES });
     expect(await move()).toMatch(/^local-volumes warning: .*until it is uncordoned.*$/);
   });
@@ -105,7 +106,9 @@ describe('a move', () => {
     scaleSet(ARM);
     expect(await move()).toMatch(/^pod-placement failure: .*runner scale set apps\/arm .*n4 is tainted/);
     node('n3', ARM.nodeSelector);
-    expect(await move()).toMatch(/^pod-placement warning: .*while it is cordoned: runner scale set apps\/arm.*$/);
+    expect(await move()).toMatch(
+      /^pod-placement warning: .*while it is cordoned: those of the runner scale set apps\/arm.*$/,
+    );
   });
 
   test('judges a runner without a scale set by its pod', async () => {
@@ -174,7 +177,9 @@ describe('a budget for three replicas, two of them with a local volume on the dr
 
   test('is refused until it lets both be down', async () => {
     budget(2, 1);
-    expect(await findings([N4])).toMatch(/^disruption-budgets failure: .*kv-1 .*replacement of kv-0.*its volume/);
+    expect(await findings([N4])).toMatch(
+      /^disruption-budgets failure: .*: apps\/kv-0, apps\/kv-1 \(apps\/kv lets 1 be down, but 2 fit no other node: no other node has the volume\)/,
+    );
     budget(1, 2);
     expect(await findings([N4])).not.toContain('disruption-budgets');
   });

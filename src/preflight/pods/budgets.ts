@@ -1,6 +1,6 @@
 import { bareOption, optionValue } from '../../options.js';
 import { budgetsOf } from '../../state/scheduling.js';
-import { type DisruptionBudget, isReplica, keyOf, type Pod } from '../../state/workloads.js';
+import { abbreviate, type DisruptionBudget, isReplica, keyOf, type Pod } from '../../state/workloads.js';
 import { type Finding, fail, isSibling, type Subject, unread, warn } from './subject.js';
 
 export function checkBudgets(subject: Subject): readonly Finding[] {
@@ -8,14 +8,15 @@ export function checkBudgets(subject: Subject): readonly Finding[] {
   const { budgets } = workloads;
   if (workloads.pods.kind === 'unknown') return unread('pods', workloads.pods, { isRequired: false });
   if (budgets.kind === 'unknown') return unread('PodDisruptionBudgets', budgets, { isRequired: false });
-  const [never, blocked]: [string[], string[]] = [[], []];
+  const never: { readonly pod: string; readonly cause: string }[] = [];
+  const blocked: string[] = [];
   for (const pod of pods) {
     const [budget, ...others] = budgetsOf(pod, budgets.value);
     if (budget === undefined) continue;
     const names = [budget, ...others].map(keyOf).join(' and ');
     // The Eviction API rejects a pod with several budgets, whatever they allow.
     const cause = others.length > 0 ? 'overlap' : permanentBlock(pod, budget, subject);
-    if (cause !== null) never.push(`${keyOf(pod)} (${names} ${cause})`);
+    if (cause !== null) never.push({ pod: keyOf(pod), cause: `${names} ${cause}` });
     else if (budget.disruptionsAllowed === 0) blocked.push(`${keyOf(pod)} (${names} allows no disruption)`);
   }
   const undrained = isRemoved
@@ -24,7 +25,9 @@ export function checkBudgets(subject: Subject): readonly Finding[] {
   return [
     ...fail(
       `PodDisruptionBudgets can never allow the eviction of these pods from ${node}`,
-      never,
+      [...Map.groupBy(never, ({ cause }) => cause)].map(
+        ([cause, own]) => `${abbreviate(own.map(({ pod }) => pod))} (${cause})`,
+      ),
       `Relax the budget until all of them can be down at once, or add replicas on other nodes if it sets minAvailable. Or set ${optionValue('drain', 'none')}, which ${undrained}.`,
     ),
     ...warn(
@@ -51,9 +54,9 @@ function permanentBlock(pod: Pod, budget: DisruptionBudget, subject: Subject): s
   // Each replica without another node stays down until the uncordon, and so does one that an earlier drain left Pending.
   // Once they have used up the budget, no further pod can leave.
   const down = [...new Set([...leaving, ...siblings.filter((each) => each.node === '' || each.node === node)])];
-  const stuck = down.filter((each) => each !== pod && !elsewhere.admits(each));
+  const stuck = down.filter((each) => !elsewhere.admits(each));
   const [first] = stuck;
-  return first !== undefined && stuck.length >= budget.slack
-    ? `first needs a replacement of ${first.name}, which fits no other node: ${elsewhere.explain(first)}`
-    : null;
+  if (first === undefined || stuck.filter((each) => each !== pod).length < budget.slack) return null;
+  const count = `${stuck.length} ${stuck.length === 1 ? 'fits' : 'fit'}`;
+  return `lets ${budget.slack} be down, but ${count} no other node: ${elsewhere.explain(first)}`;
 }

@@ -25,11 +25,7 @@ export function checkPlacement(
   const after = `After ${isRemoved ? 'the removal of' : 'the change of'} ${node}`;
   const isOpen = (each: Placeable): boolean => displaced.every(({ placeable }) => placeable !== each);
   return [
-    ...fail(
-      `${after}, these pods would stay Pending for good`,
-      withFate('stranded'),
-      `${STRANDED_FIX} Or leave ${node} as it is.`,
-    ),
+    ...fail(`${after}, these pods would stay Pending for good`, withFate('stranded'), STRANDED_FIX),
     ...warn(`${after}, these pods stay Pending`, withFate('abandoned'), 'Delete them, or move them and their data.'),
     ...warn(`${after}, no node can run a replacement of these pods`, withFate('unreplaceable'), STRANDED_FIX),
     ...warn(
@@ -86,7 +82,7 @@ function checkDrain(subject: Subject, isOpen: (each: Placeable) => boolean): rea
     ...warn(
       `These pods on ${node} have no replica on another node, so they are unavailable until their replacements start`,
       serving.filter((pod) => elsewhere.admits(pod) && !hasReplicaElsewhere(pod, active)).map(keyOf),
-      'Run a second replica if a short outage is not acceptable.',
+      'If a short outage is not acceptable, run a second replica where that is possible.',
     ),
   ];
 }

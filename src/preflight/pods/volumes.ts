@@ -24,15 +24,15 @@ export function checkVolumes(
   const local = volumes.value.flatMap(({ name, claim, nodeAffinity, isHostPath }) => {
     if (claim === null || ephemeral.has(keyOf(claim))) return [];
     const users = pods.filter((pod) => pod.namespace === claim.namespace && pod.claims.includes(claim.name));
-    // A pod that the uncordon does not bring back is reported by `pod-placement`.
-    if (!isRemoved && users.every((pod) => displaced.some(({ placeable }) => placeable === pod))) return [];
+    if (!isRemoved && users.length === 0) return [];
     // Without node affinity, only its pods show where a hostPath volume has its data.
     if (!(nodeAffinity === null ? isHostPath && users.length > 0 : isConfined(nodeAffinity))) return [];
     return `${name} (${[`claim ${keyOf(claim)}`, ...users.map((pod) => `pod ${keyOf(pod)}`)].join(', ')})`;
   });
   if (!isRemoved) {
+    const isShutOut = displaced.some((each) => each.node === node && each.placeable.claims.length > 0);
     return warn(
-      `These volumes exist only on ${node}, so their pods cannot use them until it is uncordoned`,
+      `These volumes exist only on ${node}, so their pods cannot use them until it ${isShutOut ? 'admits them again' : 'is uncordoned'}`,
       local,
       'Plan for the downtime, or move the data to replicated storage.',
     );

@@ -1,6 +1,7 @@
 import type { Problem, SourceLocation, Warning } from '../problem.js';
 
 export type Role = 'server' | 'agent';
+export const ROLES: readonly Role[] = ['server', 'agent'];
 
 /** `a server` or `an agent`. */
 export function withArticle(role: Role): string {

@@ -1,4 +1,4 @@
-import type { Host, Role } from '../fleet/fleet.js';
+import { type Host, ROLES, type Role } from '../fleet/fleet.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { ConfigProblem } from '../state/config-problem.js';
 import type { LeftoverKeys } from '../state/leftover-keys.js';
@@ -146,7 +146,7 @@ export function createHosts(
       ),
     probe(host, request) {
       const [role = 'server'] = ['running', 'held', 'starting', 'stopped'].flatMap((state) =>
-        (['server', 'agent'] as const).filter((each) => serviceOf(host, each)?.state === state),
+        ROLES.filter((each) => serviceOf(host, each)?.state === state),
       );
       const { dataDir } = withDetected(host);
       const program = serviceOf(host, role)?.program ?? 'k3s';

@@ -1,4 +1,4 @@
-import type { Role } from '../fleet/fleet.js';
+import { ROLES, type Role } from '../fleet/fleet.js';
 import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { byAgreement } from '../state/agent-commands.js';
@@ -36,7 +36,6 @@ export interface NextSteps {
   readonly refused: readonly Refusal[];
 }
 
-const ROLES: readonly Role[] = ['server', 'agent'];
 /** etcd rejects a membership change until its voters have been connected for five seconds. */
 export const SETTLE_AFTER_START = { action: 'settle', seconds: 5 } as const;
 /** A server that restarts within ten seconds of a removal may miss it (k3s issue 12908). */

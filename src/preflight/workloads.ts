@@ -11,12 +11,13 @@ import { checkPlacement } from './pods/placement.js';
 import { type Finding, isEmptied, type Subject, subjectsOf, unread, warn } from './pods/subject.js';
 import { checkVolumes } from './pods/volumes.js';
 
-/** Reports what the plan does to the pods and volumes on `nodes`. */
+/** Reports what the plan does to the pods and volumes on `nodes`, including what was found in the hosts' storage. */
 export function checkWorkloads(
   workloads: Workloads,
   nodes: readonly DisruptedNode[],
   drain: Intent['drain'],
   changes: readonly NodeChange[] = [],
+  ofStorage: readonly CheckResult[] = [],
 ): readonly CheckResult[] {
   const subjects = subjectsOf(workloads, nodes, changes);
   const drained = subjects.filter(isEmptied);
@@ -33,7 +34,7 @@ export function checkWorkloads(
     const results = targets.flatMap((subject) =>
       check(subject).map((finding) => ({ ...finding, code, hosts: [subject.host] })),
     );
-    if (results.length > 0 || targets.length === 0) return results;
+    if ([...results, ...ofStorage].some((each) => each.code === code) || targets.length === 0) return results;
     return [{ code, status: 'pass', hosts: targets.map(({ host }) => host), evidence: passed, fix: null }];
   };
   return [
@@ -59,6 +60,7 @@ export function checkWorkloads(
       'The plan does not interrupt DNS for other nodes.',
     ),
     ...run('local-volumes', emptied, (each) => checkVolumes(each, displaced), 'No claimed local volume is affected.'),
+    ...ofStorage,
   ];
 }
 

@@ -6,16 +6,13 @@ import type { StatusEvidence } from '../state/status-evidence.js';
 import type { Workloads } from '../state/workloads.js';
 import { type Clients, hostLimit } from './observe.js';
 
-/** Adds the checks of the data on the Compose hosts that change their role. */
-export async function withStorageChecks(
-  others: readonly CheckResult[],
+/** Checks the data on the Compose hosts whose container the plan can replace. */
+export async function checkStorage(
   scope: Scope,
   workloads: Workloads,
   clients: Clients,
 ): Promise<readonly CheckResult[]> {
-  const changes = containerChanges(scope);
-  if (changes.length === 0) return others;
-  const checked = await hostLimit(clients).map(changes, async (change) => {
+  const checked = await hostLimit(clients).map(containerChanges(scope), async (change) => {
     const paths = [...new Set(pathUses(workloads, change.host).map(({ path }) => path))];
     return checkNodeStorage(
       change,
@@ -23,11 +20,7 @@ export async function withStorageChecks(
       await clients.hosts.inspectStorage(change.host.host, change.role, paths),
     );
   });
-  const results = checked.flat();
-  // The workload check passes if no pod uses a volume, and would contradict these findings.
-  const hasFindings = results.some(({ code }) => code === 'local-volumes');
-  const kept = others.filter(({ code, status }) => !(hasFindings && code === 'local-volumes' && status === 'pass'));
-  return [...kept, ...results];
+  return checked.flat();
 }
 
 /** A fenced host is left out, because the apply that finishes its change also copies its volumes. */

@@ -26,7 +26,7 @@ import { isDriftCheck } from '../state/run.js';
 import { NO_WORKLOADS } from '../state/workloads.js';
 import type { Assessment } from './assess.js';
 import { checkNewJoinUrls } from './join-url-checks.js';
-import { withStorageChecks } from './node-storage.js';
+import { checkStorage } from './node-storage.js';
 import { type Clients, hostLimit } from './observe.js';
 
 /** Plans an observed cluster and checks the plan, without the lock. Drift mode proposes no change, so it has no checks. */
@@ -105,8 +105,11 @@ async function checkNodes(scope: Scope, clients: Clients, builds: boolean): Prom
     checkHosts(scope, clients, builds),
     affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : NO_WORKLOADS,
   ]);
-  const ofPods = checkWorkloads(workloads, disruptedNodes, facts.state.intent.drain, scope.nodeChanges);
-  return withStorageChecks([...ofHosts, ...ofPods], scope, workloads, clients);
+  const ofStorage = await checkStorage(scope, workloads, clients);
+  return [
+    ...ofHosts,
+    ...checkWorkloads(workloads, disruptedNodes, facts.state.intent.drain, scope.nodeChanges, ofStorage),
+  ];
 }
 
 async function probeHosts(scope: Scope, routes: readonly Route[], clients: Clients): Promise<HostProbes> {

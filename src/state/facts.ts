@@ -1,4 +1,4 @@
-import type { Host } from '../fleet/fleet.js';
+import { type Host, ROLES } from '../fleet/fleet.js';
 import type { Refusal } from '../operations/refusal.js';
 import { HostFacts } from './host-facts.js';
 import { hostsNamed } from './host-index.js';
@@ -95,8 +95,6 @@ const clusterOf = memoize((state: ClusterState): Pick<Facts, 'ties' | 'state' | 
   const isAsClaimed = [...ties.names].every(([host, name]) => claimed.get(host) === name);
   return { ties, ...(isAsClaimed ? found : under(ties.names)) };
 });
-
-const ROLES = ['server', 'agent'] as const;
 
 const findSqliteServer = memoize((hosts: readonly HostFacts[]) =>
   hosts.find((host) => host.isOnSqlite && host.isUp('server')),

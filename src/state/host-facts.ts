@@ -1,4 +1,4 @@
-import { type Host, type Role, withArticle } from '../fleet/fleet.js';
+import { type Host, ROLES, type Role, withArticle } from '../fleet/fleet.js';
 import type { Action, ClusterAction } from '../operations/step.js';
 import { startsService } from '../operations/step-properties.js';
 import type { MemberState, Members } from './members.js';
@@ -64,7 +64,7 @@ export class HostFacts {
   get runsUnderSystemd(): boolean {
     const isObserved = this.#state.observed.isLive && this.service('server') !== null && this.isProvisioned;
     if (!isObserved) return this.host.runtime === 'native';
-    return (['server', 'agent'] as const).some((role) => this.service(role)?.program !== undefined);
+    return ROLES.some((role) => this.service(role)?.program !== undefined);
   }
 
   /** Whether k3s is running or starting in this role. */
@@ -87,7 +87,7 @@ export class HostFacts {
   /** Whether a k3s service is installed. Unknown services count as installed. */
   get isProvisioned(): boolean {
     if (this.current?.services.kind === 'unknown') return true;
-    return (['server', 'agent'] as const).some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
+    return ROLES.some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
   }
 
   get isMember(): boolean {

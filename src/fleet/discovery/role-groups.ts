@@ -1,5 +1,5 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Role } from '../fleet.js';
+import { ROLES, type Role } from '../fleet.js';
 import { isGlobal } from '../variables.js';
 
 /** The k3s role that a group name implies. */
@@ -37,7 +37,7 @@ export function roleName(group: string): RoleName | null {
   const mentionsK3s = words.some((word) => CLUSTER.test(word));
   // Reduce `k3smasters` and `master1` to their role word.
   const rest = words.map((word) => word.replace(CLUSTER, '').replace(/\d+$/, '')).filter((word) => word !== '');
-  const named = (['server', 'agent'] as const).find((one) => rest.some((word) => WORDS[one].test(word)));
+  const named = ROLES.find((one) => rest.some((word) => WORDS[one].test(word)));
   const hasExplicitRole = rest.some(
     (word) => WORDS.server.test(word) || (WORDS.agent.test(word) && !/^nodes?$/.test(word)),
   );

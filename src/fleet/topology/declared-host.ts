@@ -2,7 +2,15 @@ import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { COMPOSE_FILES, isOverride } from '../collection-override.js';
 import { readRenamed } from '../deprecated.js';
 import type { Member } from '../discovery/discovered-cluster.js';
-import type { ClusterSettings, DeclaredVersion, Host, Role, Source, ToolName } from '../fleet.js';
+import {
+  type ClusterSettings,
+  type DeclaredVersion,
+  type Host,
+  ROLES,
+  type Role,
+  type Source,
+  type ToolName,
+} from '../fleet.js';
 import { isJoinable, parseJoinUrl } from '../join-url.js';
 import { parseK3sVersion } from '../k3s-version.js';
 import { readToken } from '../tools/token.js';
@@ -113,7 +121,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
     name,
     location,
     collectionController,
-    nodeRole: reader.choice(prefixed('node_role'), ['server', 'agent'], 'unknown-role') ?? member.role,
+    nodeRole: reader.choice(prefixed('node_role'), ROLES, 'unknown-role') ?? member.role,
     declaredBootstrap: reader.boolean(prefixed('bootstrap'), null),
     serverUrl: reader.matching(
       prefixed('server_url'),

@@ -1,4 +1,4 @@
-import type { Role } from '../../fleet/fleet.js';
+import { ROLES, type Role } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type ReachedHost, valueOr } from '../../state/observation.js';
 import { describeFailure, quote } from '../remote-command.js';
@@ -25,7 +25,6 @@ import { writeHolderScript } from './storage-holder.js';
 /** The size of the volumes has no limit. SSH notices a host that is lost. */
 const COPY_SECONDS = 24 * 3600;
 const JOB_FUNCTIONS = remoteScript('hosts/compose/storage-job.sh');
-const ROLES: readonly Role[] = ['server', 'agent'];
 
 const notCopied = (why: string): StepResult => failed(`The local-path volumes could not be copied: ${why}.`);
 

@@ -1,4 +1,4 @@
-import type { Role } from '../../fleet/fleet.js';
+import { ROLES, type Role } from '../../fleet/fleet.js';
 import type { NodeStorage } from '../../state/node-storage.js';
 import type { ReachedHost, ServiceObservation } from '../../state/observation.js';
 import { writeRoleFilesScript } from './files.js';
@@ -7,8 +7,6 @@ import { HOLDER_FILE, otherRole, type Project } from './project.js';
 
 // A node's current data is with the role that it runs. A fenced and stopped host no longer shows which role that was,
 // so the fence records it in the holder file. That file counts only for as long as the fence stands.
-
-const ROLES: readonly Role[] = ['server', 'agent'];
 
 export function storageOf(project: Project, services: Readonly<Record<Role, ServiceObservation>>): NodeStorage {
   const { files, containers } = project;

@@ -1,3 +1,4 @@
+import { ROLES } from '../../fleet/fleet.js';
 import { parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
@@ -27,7 +28,7 @@ export function needsMaintenance(host: HostFacts, request: MaintenanceRequest): 
 
 function serversFirst(hosts: readonly HostFacts[], only: string | null): readonly HostFacts[] {
   const named = hosts.filter(({ name }) => name === (only ?? name));
-  return ['server', 'agent'].flatMap((role) => named.filter(({ desiredRole }) => desiredRole === role));
+  return ROLES.flatMap((role) => named.filter(({ desiredRole }) => desiredRole === role));
 }
 
 /**

@@ -9,6 +9,8 @@ import { BUDGETS } from './workloads.js';
 
 /** A pod that is this far past its grace period before the eviction starts is not waited for. */
 const STUCK_SECONDS = 60;
+/** When the grace period ends, the kubelet still has to kill the containers and remove the pod. */
+const CLEANUP_SECONDS = 15;
 /** Evictions per remote command. It bounds what is still evicted after a cancellation. */
 const BATCH_SIZE = 4;
 
@@ -112,7 +114,7 @@ function terminationObstacle(pod: Pod, isNodeReady: boolean, now: number): Obsta
     const fix = `Bring the node back, or set ${optionValue('drain', 'none')} for this run, which interrupts anything still running on it.`;
     return { pod, cause: 'cannot terminate because the Node is not Ready', fix };
   }
-  if (!isTerminating(pod) || Date.parse(pod.deletionTimestamp) > now) {
+  if (!isTerminating(pod) || Date.parse(pod.deletionTimestamp) + CLEANUP_SECONDS * 1000 > now) {
     const cause = isTerminating(pod)
       ? `terminating, with a grace period until ${pod.deletionTimestamp}`
       : 'terminating';

@@ -207,6 +207,7 @@ describe('an eviction', () => {
     [/grace period until .*Set step-timeout/, 900, [], 'True'],
     [/finalizer example.org\/hold/, 1, ['example.org/hold'], 'True'],
     [/after its grace period/, 1, [], 'True'],
+    [/grace period until .*Set step-timeout/, 85, [], 'True'],
     [/Node is not Ready.*drain: none/, 1, [], 'Unknown'],
   ])('explains a pod that does not terminate: %s', async (cause, terminationGracePeriodSeconds, finalizers, status) => {
     putPod(cluster, 'web', { metadata: { finalizers }, spec: { terminationGracePeriodSeconds } });

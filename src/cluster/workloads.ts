@@ -204,16 +204,18 @@ const SCALE_SETS = query(
 
 const DNS_DEPLOYMENTS = query(
   ['deployments.apps', `--namespace=${SYSTEM_NAMESPACE}`, `--selector=${DNS_SELECTOR}`],
-  NAME_FIELDS,
-  keyOf,
+  { ...NAME_FIELDS, replicas: '.spec.replicas' },
+  ({ replicas }) => replicas,
 );
 
 /** Without a DNS pod, only the Deployment tells an outage from a cluster that has CoreDNS disabled. */
-async function hasDns(kubectl: Kubectl, pods: Known<readonly Pod[]>): Promise<Known<boolean>> {
+async function observeDns(kubectl: Kubectl, pods: Known<readonly Pod[]>): Promise<Workloads['dns']> {
   if (pods.kind === 'unknown') return pods;
-  if (pods.value.some(isDnsPod)) return known(true);
+  if (pods.value.some(isDnsPod)) return known('enabled');
   const deployments = await runQuery(kubectl, DNS_DEPLOYMENTS);
-  return deployments.kind === 'unknown' ? deployments : known(deployments.value.length > 0);
+  if (deployments.kind === 'unknown') return deployments;
+  if (deployments.value.length === 0) return known('disabled');
+  return known(deployments.value.every((replicas) => replicas === '0') ? 'scaled-to-zero' : 'enabled');
 }
 
 const OBSERVE_SECONDS = 90;
@@ -230,7 +232,7 @@ export async function observeWorkloads(kubectl: Kubectl, selector: string): Prom
     runners: why === null ? selected.parse(runners) : { kind: 'invalid', why },
     pods,
     scaleSets: lacksController ? known([]) : SCALE_SETS.parse(sets),
-    hasDns: await hasDns(kubectl, pods),
+    dns: await observeDns(kubectl, pods),
     nodes: NODES.parse(lists.resultFor('Node', listed)),
     budgets: BUDGETS.parse(lists.resultFor('PodDisruptionBudget', listed)),
     volumes: VOLUMES.parse(lists.resultFor('PersistentVolume', listed)),

@@ -55,7 +55,7 @@ export function checkWorkloads(
     ),
     ...run(
       'cluster-dns',
-      valueOr(workloads.hasDns, false) ? subjects : [],
+      valueOr(workloads.dns, null) === 'enabled' ? subjects : [],
       (each) => checkDns(each, each === upgraded),
       'The plan does not interrupt DNS for other nodes.',
     ),

@@ -1,4 +1,5 @@
 import type { Note } from '../operations/refusal.js';
+import { quoteCommands, STATUS } from '../operations/remedy.js';
 import type { Preflight } from '../preflight/check.js';
 import type { Facts } from '../state/facts.js';
 import { describeStranded } from '../state/stranded.js';
@@ -13,6 +14,13 @@ export async function strandedNotes(facts: Facts, { results }: Preflight, client
     results.some(({ code, effect }) => code === 'pod-placement' && effect !== 'none') ||
     facts.hosts.some((host) => host.did('sync-taints') || host.did('clean-node') || host.did('delete-node'));
   if (!mayHaveStranded) return [];
-  const message = describeStranded(await clients.cluster.observeWorkloads(facts.members.apiServers));
+  const workloads = await clients.cluster.observeWorkloads(facts.members.apiServers);
+  const unread = [workloads.pods, workloads.nodes, workloads.volumes, workloads.scaleSets].find(
+    (each) => each.kind === 'unknown',
+  );
+  const message =
+    unread === undefined
+      ? describeStranded(workloads)
+      : `Whether every pod has a node could not be checked: ${unread.why}. Run ${quoteCommands(STATUS)}.`;
   return message === null ? [] : [{ code: 'pods-stranded', message, hosts: [] }];
 }

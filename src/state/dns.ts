@@ -19,3 +19,7 @@ export function readyDnsPods(pods: readonly Pod[], nodes: readonly SchedulingNod
     (pod) => isDnsPod(pod) && pod.ready && nodes.some(({ name, ready }) => name === pod.node && ready),
   );
 }
+
+export function scaleDnsCommand(replicas: number): string {
+  return `kubectl scale deployment -n ${SYSTEM_NAMESPACE} -l ${DNS_SELECTOR} --replicas=${replicas}`;
+}

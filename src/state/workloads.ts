@@ -181,8 +181,8 @@ export interface Workloads {
   readonly volumes: Known<readonly Volume[]>;
   /** The pod templates of Actions Runner Controller's scale sets. An idle one may have no pod. */
   readonly scaleSets: Known<readonly Placeable[]>;
-  /** Whether the cluster has a DNS pod or Deployment. */
-  readonly hasDns: Known<boolean>;
+  /** `disabled`: the cluster has neither a DNS pod nor its Deployment. */
+  readonly dns: Known<'enabled' | 'disabled' | 'scaled-to-zero'>;
 }
 
 export const NO_WORKLOADS: Workloads = {
@@ -192,7 +192,7 @@ export const NO_WORKLOADS: Workloads = {
   budgets: known([]),
   volumes: known([]),
   scaleSets: known([]),
-  hasDns: known(false),
+  dns: known('disabled'),
 };
 
 /** A node whose pods a plan evicts or stops. */

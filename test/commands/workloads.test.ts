@@ -36,6 +36,8 @@ test('status fails while cluster DNS is down or cannot be read', async () => {
   const session = await adopted();
   const status = async (exitCode: number) => flat(await session.run('status', { workloads: read, exitCode }));
   expect(await status(0)).not.toContain('DNS');
+  putDnsDeployment(cluster, { a: 0 }, 0);
+  expect(await status(1)).toMatch(/scaled to 0.*kubectl scale deployment .* --replicas=1/);
   putDnsDeployment(cluster, { a: 1 });
   expect(await status(1)).toMatch(/Cluster DNS is down.*has no pod.*kubectl describe deployment/);
   putDnsPod(cluster, 'coredns-a-1', 'n2', waiting('ImagePullBackOff'));
@@ -44,4 +46,17 @@ test('status fails while cluster DNS is down or cannot be read', async () => {
   expect(await status(0)).not.toContain('DNS');
   cluster.down.add('n1');
   expect(await status(1)).toContain('Cluster DNS could not be checked');
+});
+
+test('a move whose pods cannot be listed at the end says that it has not checked them', async () => {
+  const workloads = (state) => {
+    if (machineOf(state, 'n3').server !== 'runs') cluster.down.add('n1');
+    return read();
+  };
+  const session = await adopted();
+  session.edit(MOVE);
+  session.commit();
+  expect(flat(await session.run('apply', { workloads }))).toMatch(
+    /every pod has a node could not be checked: .*fleet-role status/,
+  );
 });

@@ -1,8 +1,8 @@
-import { DNS_SELECTOR, isDnsPod } from '../../state/dns.js';
-import { keyOf, SYSTEM_NAMESPACE } from '../../state/workloads.js';
+import { isDnsPod, scaleDnsCommand } from '../../state/dns.js';
+import { keyOf } from '../../state/workloads.js';
 import { type Finding, type Subject, warn } from './subject.js';
 
-const SCALE = `Run a second DNS pod first: "kubectl scale deployment -n ${SYSTEM_NAMESPACE} -l ${DNS_SELECTOR} --replicas=2".`;
+const SCALE = `Run a second DNS pod first: "${scaleDnsCommand(2)}".`;
 const EFFECT = 'jobs on other nodes cannot resolve names';
 
 /** Warns where no drain can keep cluster DNS available. `bringsRelease`: this server is the first to be upgraded. */

@@ -2,7 +2,7 @@ import { type Host, ROLES, type Role } from '../fleet/fleet.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { ConfigProblem } from '../state/config-problem.js';
 import type { LeftoverKeys } from '../state/leftover-keys.js';
-import type { LeftoverVolumes, StorageEvidence } from '../state/node-storage.js';
+import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/node-storage.js';
 import {
   type HostObservation,
   type Known,
@@ -61,8 +61,8 @@ export interface Hosts {
   inspectDatastore(host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
   /** Lists what a former server has left on an observed agent. Writes nothing. */
   listKeys(host: Host): Promise<Known<LeftoverKeys>>;
-  /** What a change to `role` does to the local-path volumes, the files under `paths` and the images. Writes nothing. */
-  inspectStorage(host: Host, role: Role, paths: readonly string[]): Promise<Known<StorageEvidence>>;
+  /** What a new container does to the local-path volumes, the requested paths and the images. Writes nothing. */
+  inspectStorage(host: Host, request: StorageRequest): Promise<Known<StorageEvidence>>;
   /** Lists the local-path volumes that the other role has kept, on a host that runs `role`. Writes nothing. */
   listLeftoverVolumes(host: Host, role: Role): Promise<Known<readonly LeftoverVolumes[]>>;
   /** The hash of the cluster CA that a running agent trusts; null if it cannot be read. */
@@ -176,8 +176,8 @@ export function createHosts(
     log: (host, service) => readLog(connection(host), withDetected(host), service),
     inspectDatastore: (host, query) => runtimeOf(host).inspectDatastore(connection(host), withDetected(host), query),
     listKeys: (host) => runtimeOf(host).listKeys({ host: withDetected(host), connection: connection(host) }),
-    inspectStorage: (host, role, paths) =>
-      runtimeOf(host).inspectStorage({ host: withDetected(host), connection: connection(host) }, role, paths),
+    inspectStorage: (host, request) =>
+      runtimeOf(host).inspectStorage({ host: withDetected(host), connection: connection(host) }, request),
     listLeftoverVolumes: (host, role) =>
       runtimeOf(host).listLeftoverVolumes({ host: withDetected(host), connection: connection(host) }, role),
     authority: (host) => readAuthority(connection(host), execPrefixOf(host, 'agent'), withDetected(host).dataDir),

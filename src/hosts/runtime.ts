@@ -3,7 +3,7 @@ import type { HostAction, Step } from '../operations/step.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { ConfigProblem } from '../state/config-problem.js';
 import type { LeftoverKeys } from '../state/leftover-keys.js';
-import type { LeftoverVolumes, StorageEvidence } from '../state/node-storage.js';
+import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/node-storage.js';
 import type { HostObservation, Known, ReachedHost } from '../state/observation.js';
 import type { StartEvidence } from '../state/preflight-evidence.js';
 import type { SourceEvidence } from '../state/recovery-request.js';
@@ -52,8 +52,8 @@ export interface Runtime {
   inspectDatastore(connection: Connection, host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
   /** Lists what a former server has left on an agent. Changes nothing. */
   listKeys(own: Peer): Promise<Known<LeftoverKeys>>;
-  /** What a change to `role` does to the node's files. Changes nothing, and works while the old role runs. */
-  inspectStorage(own: Peer, role: Role, paths: readonly string[]): Promise<Known<StorageEvidence>>;
+  /** What a new container does to the node's files. Changes nothing, and works while the old role runs. */
+  inspectStorage(own: Peer, request: StorageRequest): Promise<Known<StorageEvidence>>;
   /** Lists the local-path volumes that the other role has kept, on a host that runs `role`. Changes nothing. */
   listLeftoverVolumes(own: Peer, role: Role): Promise<Known<readonly LeftoverVolumes[]>>;
   /** The arguments that run a command in the service's container. Empty if the service runs directly on the host. */

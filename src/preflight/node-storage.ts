@@ -8,10 +8,11 @@ import { matchesNode } from '../state/scheduling.js';
 import { abbreviate, isFinished, keyOf, type Workloads } from '../state/workloads.js';
 import { type CheckResult, resultsOf } from './check.js';
 import { formatBytes } from './hosts.js';
-import type { Scope } from './scope.js';
+import { isRunning, type Scope } from './scope.js';
 
 // Under Compose, a role change replaces the node's container. The local-path volumes are copied, and a mount that both
 // services have stays. These checks name all other data that Kubernetes expects to find on the node afterwards.
+// A restart also replaces the container if its image or settings have changed, which deletes what is in no mount.
 
 /** Left free for the start of the new role. */
 const RESERVE_BYTES = 512 * 2 ** 20;
@@ -27,6 +28,7 @@ const SYSTEM_PATH =
 export interface ContainerChange {
   readonly host: HostFacts;
   readonly role: Role;
+  readonly isRestart: boolean;
 }
 
 /** A path on the node that a PersistentVolume or a pod names. */
@@ -38,12 +40,17 @@ interface PathUse {
   readonly isCertain: boolean;
 }
 
-/** The hosts on which the plan starts another container than the one that has the node's data. */
+/** The hosts on which the plan can start another container than the one that has the node's data. */
 export function containerChanges(scope: Scope): readonly ContainerChange[] {
   return scope.changing.flatMap((host) => {
-    const role = scope.stepsOf(host).findLast((step) => step.action === 'start-service')?.role;
-    const holder = host.current?.storage?.holder ?? role;
-    return role === undefined || holder === role ? [] : { host, role };
+    const start = scope
+      .stepsOf(host)
+      .findLast((step) => step.action === 'start-service' || step.action === 'restart-service');
+    const holder = host.current?.storage?.holder ?? null;
+    if (start === undefined || holder === null) return [];
+    const isRestart = holder === start.role;
+    // A node that is down has to start in any case, and may have no container to look into.
+    return isRestart && !isRunning(host, holder) ? [] : { host, role: start.role, isRestart };
   });
 }
 
@@ -90,8 +97,15 @@ export function checkNodeStorage(
 
 const abandon = (): string => `To abandon the data, set ${optionValue('ignore-preflight', 'local-volumes')}.`;
 
-function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy): CheckResult {
+function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy | 'unmeasured'): CheckResult {
   const result = resultsOf('disk-space');
+  if (copy === 'unmeasured')
+    return result(
+      'unknown',
+      [name],
+      `The local-path volumes on ${name} take too long to measure here.`,
+      'A dry run of its promotion measures them.',
+    );
   const { bytes, freeBytes, totalBytes, reclaimCommand } = copy;
   const needed = bytes + RESERVE_BYTES;
   const evidence = `${name} has ${formatBytes(freeBytes)} free, and needs ${formatBytes(needed)} to copy its local-path volumes and start the ${role}.`;
@@ -112,7 +126,7 @@ function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy
 }
 
 function checkLosses(
-  { host: { name }, role }: ContainerChange,
+  { host: { name }, role, isRestart }: ContainerChange,
   uses: readonly PathUse[],
   { lostPaths, lostImages }: StorageEvidence,
 ): readonly CheckResult[] {
@@ -121,14 +135,19 @@ function checkLosses(
   );
   const named = (isClaimed: boolean): readonly string[] =>
     lost.filter((use) => use.isClaimed === isClaimed).map((use) => `${use.path} of ${use.name}`);
-  const share = 'Move the data to a mount that both Compose services have at that path, and recreate the container.';
+  // The collection's playbook overwrites the Compose file, so a mount that was added by hand would not last there.
+  const claim = lost.some(({ path }) => isWithin(path, STORAGE)) ? '' : 'a local-path volume, or to ';
+  const share = `Move the data to ${claim}a mount that the node's container and both Compose services have at that path.`;
+  const loss = isRestart
+    ? `A restart can recreate the ${role} container on ${name}, which deletes`
+    : `The ${role} container on ${name} will not have`;
   const findings = [
     ['failure', 'these volumes', named(true), `${share} ${abandon()}`],
     ['warning', 'these files', named(false), share],
     ['warning', 'these imported images', lostImages, 'Import them again afterwards, or push them to a registry.'],
   ] as const;
   return findings.flatMap(([status, what, items, fix]) => {
-    const evidence = `The ${role} container on ${name} will not have ${what}: ${abbreviate(items)}.`;
+    const evidence = `${loss} ${what}: ${abbreviate(items)}.`;
     return items.length === 0 ? [] : resultsOf('local-volumes')(status, [name], evidence, fix);
   });
 }

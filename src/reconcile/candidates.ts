@@ -17,7 +17,7 @@ export async function checkCandidates(facts: Facts, clients: Clients): Promise<r
   const checked = new Map<string, Candidate>();
   for (let start = 0; start < agents.length; start += size) {
     const batch = new Map(agents.slice(start, start + size).map((agent) => [agent.name, planPromotion(facts, agent)]));
-    const batchClients = withSharedProbes(clients, facts, [...batch.values()]);
+    const batchClients = withSharedProbes(withBriefMeasuring(clients), facts, [...batch.values()]);
     await Promise.all(
       [...batch].map(async ([name, scope]) => {
         checked.set(
@@ -38,6 +38,13 @@ export function withSharedQueries(clients: Clients, { members: { nodes } }: Fact
     cluster.probe(through, nodes === null ? undefined : new Map(addresses)),
   );
   return { ...clients, cluster: { ...cluster, probe, observeWorkloads: once(cluster.observeWorkloads) } };
+}
+
+/** Measuring a volume visits every file, which takes minutes in a large cache. */
+function withBriefMeasuring({ hosts, ...clients }: Clients): Clients {
+  const inspectStorage: typeof hosts.inspectStorage = (host, request) =>
+    hosts.inspectStorage(host, { ...request, isBrief: true });
+  return { ...clients, hosts: { ...hosts, inspectStorage } };
 }
 
 /** Probes each host once for all plans. Concurrent probes on one host would disturb each other's ICMP counts. */

@@ -2,6 +2,8 @@ import type { CheckResult } from '../preflight/check.js';
 import { checkNodeStorage, containerChanges, pathUses } from '../preflight/node-storage.js';
 import type { Scope } from '../preflight/scope.js';
 import type { Facts } from '../state/facts.js';
+import { UNAFFECTED_STORAGE } from '../state/node-storage.js';
+import { known } from '../state/observation.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import type { Workloads } from '../state/workloads.js';
 import { type Clients, hostLimit } from './observe.js';
@@ -14,11 +16,12 @@ export async function checkStorage(
 ): Promise<readonly CheckResult[]> {
   const checked = await hostLimit(clients).map(containerChanges(scope), async (change) => {
     const paths = [...new Set(pathUses(workloads, change.host).map(({ path }) => path))];
-    return checkNodeStorage(
-      change,
-      workloads,
-      await clients.hosts.inspectStorage(change.host.host, change.role, paths),
-    );
+    const request = { role: change.role, isRestart: change.isRestart, paths };
+    const evidence =
+      change.isRestart && paths.length === 0
+        ? known(UNAFFECTED_STORAGE)
+        : await clients.hosts.inspectStorage(change.host.host, request);
+    return checkNodeStorage(change, workloads, evidence);
   });
   return checked.flat();
 }

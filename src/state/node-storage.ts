@@ -42,12 +42,22 @@ export interface StorageCopy {
   readonly hasRetired: boolean;
 }
 
-/** What a role change does to the files of a node. */
+export interface StorageRequest {
+  /** The role of the node's next container. */
+  readonly role: Role;
+  /** The current container has that role too. */
+  readonly isRestart: boolean;
+  readonly paths: readonly string[];
+  /** Gives up measuring the volumes after a few seconds. */
+  readonly isBrief?: true;
+}
+
+/** What a new container does to the files of a node. */
 export interface StorageEvidence {
   /** Null if there is nothing to copy. */
-  readonly copy: StorageCopy | null;
+  readonly copy: StorageCopy | 'unmeasured' | null;
   readonly leftovers: readonly LeftoverVolumes[];
-  /** Those of the requested paths whose files the new role will not have. `isEmpty` is false if that is unknown. */
+  /** Those of the requested paths whose files the new container will not have. `isEmpty` is false if that is unknown. */
   readonly lostPaths: readonly { readonly path: string; readonly isEmpty: boolean }[];
   /** The imported images and image archives that the new role will not have. */
   readonly lostImages: readonly string[];

@@ -94,9 +94,23 @@ async function agent({ serverData = 'server', serverVolume = {} } = {}) {
 
 test('a rollback gets the newest data, and a repeated step copies nothing over it', async () => {
   const node = await agent({ serverData: './server data' });
-  await node.inside('agent', 'ln -s /opt storage/link && mkdir -p agent/images && touch agent/images/app.tar');
+  await node.inside('agent', 'ln -s /opt storage/link');
   const paths = [`${DATA}/storage/db`, `${DATA}/storage/link/db`, '/both/db', '/bin'];
-  const { value } = await runtime.inspectStorage(node.peer, 'server', paths);
+  const inspect = (request) => runtime.inspectStorage(node.peer, { paths, ...request });
+  expect((await inspect({ role: 'agent', isRestart: true, paths: [...paths, `${DATA}/other`] })).value).toMatchObject({
+    copy: null,
+    lostPaths: [{ path: paths[1] }, { path: '/bin' }],
+    lostImages: [],
+  });
+  expect((await inspect({ role: 'server', isBrief: true })).value.copy.bytes).toBeGreaterThan(0);
+  // containerd lists a pulled image by digest as well.
+  await node.inside(
+    'agent',
+    `echo 'printf "%s\\n" a/own:1 a/pulled:1 a/pulled@sha256:1 sha256:2' >/bin/ctr; chmod +x /bin/ctr`,
+  );
+  expect((await inspect({ role: 'server' })).value.lostImages).toEqual(['a/own:1']);
+  await node.inside('agent', 'mkdir -p agent/images && touch agent/images/app.tar');
+  const { value } = await inspect({ role: 'server' });
   expect(value).toMatchObject({
     lostPaths: [
       { path: paths[1], isEmpty: true },

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { planWithPreflight } from '../../src/reconcile/preflight.js';
@@ -11,6 +11,7 @@ import { INTENT } from '../model/explore.js';
 import { desiredOf, fleetOf } from '../model/run.js';
 
 const MOVE = ['SS', 'SA', 'SS', 'AS'];
+const STEADY = ['SS', 'SS', 'SS', 'AA'];
 const GIB = 2 ** 30;
 const NODES = ['n1', 'n4'].map((name) => ({ name, labels: { name }, taints: [], ready: true }));
 const on = (name: string) => [{ matchExpressions: [{ key: 'name', operator: 'In', values: [name] }] }];
@@ -44,7 +45,7 @@ function setUp({ roles = MOVE, evidence = {}, workloads = {}, intent = {}, hooks
         ...(await hosts.observe(host)),
         storage: { holder: holderOf(host.name), isSeparate: true, phase: null },
       }),
-      inspectStorage: async (host) => known(evidenceOf(host)),
+      inspectStorage: vi.fn(async (host) => known(evidenceOf(host))),
       listLeftoverVolumes: async (host) => known(evidenceOf(host).leftovers),
     },
   };
@@ -61,6 +62,7 @@ test.each([
   ['no space for a rollback', space(3, 5), {}, /^disk-space none.*rollback/],
   ['a nearly full disk', space(1, 5, 100), {}, /^disk-space none.*pressure/],
   ['large volumes', space(2, 9), {}, /^disk-space none.*"reclaim"/],
+  ['volumes that were not measured', { copy: 'unmeasured' }, {}, /^disk-space blocks.*too long/],
   ['an unused claim that stays behind', lost(), volume(), /^local-volumes blocks.*\/d of pv \(claim a\/db\)/],
   ["another node's claim", lost(), volume({ nodeAffinity: on('n1') }), null],
   ['a claim for any node, with files here', lost(), volume({ nodeAffinity: null }), /^local-volumes blocks/],
@@ -102,7 +104,7 @@ test.each([
 });
 
 test('status says where a role change left data', async () => {
-  const { assess, clients } = setUp({ roles: ['SS', 'SS', 'SS', 'AA'], evidence: left(false) });
+  const { assess, clients } = setUp({ roles: STEADY, evidence: left(false) });
   const { problems } = await readStatus(assess, clients);
   expect(problems.filter(({ code }) => code === 'leftover-volumes')).toMatchObject([
     {
@@ -110,5 +112,29 @@ test('status says where a role change left data', async () => {
       message: expect.stringContaining('the Docker volume old: storage/pv'),
       remedy: { actions: [{ host: 'n4', command: 'move' }] },
     },
+  ]);
+});
+
+test('only status limits the time for measuring volumes', async () => {
+  const [status, move] = [setUp({ roles: STEADY }), setUp({})];
+  await readStatus(status.assess, status.clients);
+  await move.apply();
+  expect([status, move].map(({ clients }) => clients.hosts.inspectStorage.mock.calls[0][1].isBrief)).toEqual([
+    true,
+    undefined,
+  ]);
+});
+
+test.each([
+  ['a claim', volume(), [], 'blocks'],
+  ['an abandoned claim', volume(), ['local-volumes'], 'ignored'],
+  ["a pod's own directory", daemon('/d'), [], 'none'],
+])("a restart names %s in the container's layer", async (_, workloads, ignorePreflight, effect) => {
+  const request = { mode: 'restart', host: 'n4', clusters: [], ansibleRun: null };
+  const intent = { ignorePreflight, mode: 'restart', host: 'n4', maintenance: request };
+  const { assess, clients } = setUp({ roles: STEADY, evidence: lost(), workloads, intent });
+  const { results } = (await planWithPreflight(await assess(), clients)).preflight;
+  expect(results.filter(({ code }) => code === 'local-volumes')).toMatchObject([
+    { effect, evidence: expect.stringMatching(/can recreate the agent container on n4, which deletes .*\/d of/) },
   ]);
 });

@@ -1,11 +1,11 @@
 import type { Host, Role } from '../../fleet/fleet.js';
-import type { LeftoverVolumes, StorageCopy, StorageEvidence } from '../../state/node-storage.js';
+import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../../state/node-storage.js';
 import { type Known, known, unknown } from '../../state/observation.js';
 import { describeFailure, quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { Peer } from '../runtime.js';
 import { composeCommand } from './advice.js';
-import { type MountChange, mountChange, storagePlaces, survives } from './mounts.js';
+import { type MountChange, mountChange, storagePlaces, survives, unchangedMounts } from './mounts.js';
 import { inspectProject } from './observe.js';
 import { DATA, otherRole, type Project, projectPreamble } from './project.js';
 import { leftoverCommand, reclaimCommand, runArguments, type StorageContainer } from './storage-container.js';
@@ -13,7 +13,7 @@ import { leftoverCommand, reclaimCommand, runArguments, type StorageContainer } 
 // Reads what the two roles of a host have stored. Nothing here writes, or creates a volume.
 
 /** Measuring visits every file. */
-const SECONDS = { list: 60, measure: 900 };
+const SECONDS = { list: 60, 'measure-briefly': 60, measure: 900 };
 const PROBE_PATHS = remoteScript('hosts/compose/probe-paths.sh');
 
 /** The values that a script has printed under a key. */
@@ -27,14 +27,14 @@ interface Layout {
   readonly container: StorageContainer | null;
 }
 
-/** The host's mounts for a change to `role`. */
-export async function readLayout(peer: Peer, role: Role): Promise<Known<Layout>> {
+/** The host's mounts for a change to `role`, or for a restart in it. */
+export async function readLayout(peer: Peer, role: Role, isRestart = false): Promise<Known<Layout>> {
   const project = await inspectProject(peer);
   if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
   const error = project.dockerError ?? project.composeError;
   const node = project.containers[otherRole(role)] ?? project.containers[role];
   if (error !== null || node === null) return unknown(error ?? 'the host has no k3s container');
-  const change = mountChange(project, role);
+  const change = isRestart ? unchangedMounts(project, role) : mountChange(project, role);
   const places = storagePlaces(change);
   if (places?.from.state === 'variable') {
     const service = project.definitions[otherRole(role)]?.service ?? '';
@@ -87,19 +87,18 @@ function leftoversOf(host: Host, container: StorageContainer, stored: Records): 
   }));
 }
 
-/** What a change to `role` does to the local-path volumes, to the files under `paths` and to imported images. */
+/** What a new container does to the local-path volumes, to the files under `paths` and to imported images. */
 export async function inspectStorage(
   peer: Peer,
-  role: Role,
-  paths: readonly string[],
+  { role, isRestart, paths, isBrief }: StorageRequest,
 ): Promise<Known<StorageEvidence>> {
-  const layout = await readLayout(peer, role);
+  const layout = await readLayout(peer, role, isRestart);
   if (layout.kind === 'unknown') return layout;
   const { project, change, container } = layout.value;
-  const node = project.containers[otherRole(role)];
+  const node = project.containers[isRestart ? role : otherRole(role)];
   const probe = `docker exec ${node?.id} /bin/sh -c ${[PROBE_PATHS, 'sh', ...paths].map(quote).join(' ')}`;
   const [stored, probed] = await Promise.all([
-    container === null ? NO_RECORDS : readStorage(peer, container, 'measure'),
+    container === null ? NO_RECORDS : readStorage(peer, container, isBrief ? 'measure-briefly' : 'measure'),
     node?.state === 'running' ? readRecords(peer, probe, SECONDS.list) : NO_RECORDS,
   ]);
   if (stored.kind === 'unknown') return stored;
@@ -118,8 +117,9 @@ export async function inspectStorage(
   });
 }
 
-function copyOf(host: Host, container: StorageContainer, stored: Records): StorageCopy | null {
+function copyOf(host: Host, container: StorageContainer, stored: Records): StorageEvidence['copy'] {
   if (stored('from-volume').length === 0) return null;
+  if (stored('space').length === 0) return 'unmeasured';
   const sizes = stored('space').flatMap((text) => text.split(' '));
   const [bytes = 0, freeBytes = 0, totalBytes = 0] = sizes.map((kibibytes) => Number(kibibytes) * 1024);
   const hasRetired = stored('retired').length > 0;

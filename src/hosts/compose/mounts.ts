@@ -33,6 +33,12 @@ export function mountChange(project: Project, role: Role): MountChange {
   };
 }
 
+/** A container that is recreated for the same role loses what was in none of its mounts. */
+export function unchangedMounts(project: Project, role: Role): MountChange {
+  const { from } = mountChange(project, otherRole(role));
+  return { from, to: from };
+}
+
 const declarationOf = ({ definitions }: Project, role: Role, target: string) =>
   definitions[role]?.volumes.find((each) => each.target !== undefined && posix.resolve('/', each.target) === target);
 

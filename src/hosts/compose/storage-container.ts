@@ -32,9 +32,9 @@ const mountedSides = (places: StoragePlaces) => SIDES.filter((side) => places[si
 /** The arguments of `docker run` for an operation of storage.sh. */
 export function runArguments(
   container: StorageContainer,
-  operation: 'list' | 'measure' | 'stage' | 'publish' | 'discard',
+  operation: 'list' | 'measure' | 'measure-briefly' | 'stage' | 'publish' | 'discard',
 ): string {
-  const isReading = operation === 'list' || operation === 'measure';
+  const isReading = operation === 'list' || operation.startsWith('measure');
   const mounts = mountedSides(container).map((side) => {
     const { source } = container[side];
     // Unlike --volume, --mount does not create a missing directory.

@@ -21,12 +21,12 @@ retire() {
   fi
 }
 
-# Sets `used`, `free` and `total`, in KiB. Docker creates a missing volume next to the others.
+# Sets `used`, `free` and `total`, in KiB. Any arguments precede du. Docker creates a missing volume next to the others.
 measure() {
   used=0 free=0 total=0
   has_data "$from/storage" || return 0
   # du fails if a running pod deletes a file, but still prints the sum.
-  used=$(du -sk "$from/storage" | cut -f 1)
+  used=$("$@" du -sk "$from/storage" | cut -f 1)
   if [ -d "$to" ]; then space=$(df -Pk "$to"); else space=$(df -Pk "$from"); fi || return 1
   # shellcheck disable=SC2046 # Splits the line into its fields.
   set -- $(printf '%s\n' "$space" | sed -n 's/.* \([0-9][0-9]*\)  *[0-9][0-9]*  *\([0-9][0-9]*\)  *[0-9]*%.*/\1 \2/p')
@@ -47,10 +47,13 @@ list() {
 }
 
 case $operation in
-  list | measure)
+  list | measure | measure-briefly)
     list from "$from"
     list to "$to"
-    [ "$operation" = list ] || { measure && record space "$used $free $total"; } || exit 1
+    case $operation in
+      measure) measure && record space "$used $free $total" || exit 1 ;;
+      measure-briefly) measure timeout 3 && record space "$used $free $total" ;;
+    esac
     record end ''
     ;;
   stage)

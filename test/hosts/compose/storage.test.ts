@@ -54,6 +54,18 @@ test.each([
   expect(files()).toEqual(['from/storage/f:new']);
 });
 
+test.each([
+  ['', true],
+  ['timeout() { return 124; }', false],
+])('a brief measurement still lists the volumes after "%s"', async (fault, isMeasured) => {
+  const { sh, run } = await directories('put from/storage/db rows');
+  expect(run('measure-briefly', `exec >out; ${fault}`)).toBe(0);
+  const keys = sh('cat out')
+    .split('\0')
+    .map((record) => record.split(' ')[0]);
+  expect(keys).toEqual(['from-volume', ...(isMeasured ? ['space'] : []), 'end', '']);
+});
+
 /** An agent with a container and a server without one. Mounts are `{ target: source }`. */
 function projectOf(agent: object, server: object, files = {}) {
   const definition = (mounts) => ({ volumes: Object.entries(mounts).map(([target, source]) => ({ target, source })) });

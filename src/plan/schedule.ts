@@ -81,6 +81,8 @@ function mustRunSerially(facts: Facts, host: HostFacts): boolean {
   )
     return true;
   if (host.desiredRole === 'server') return !host.isHealthyVoter || host.needsServerRollout || host.isCordonedByUs;
+  // A run that ended late in a demotion has set the datastore aside. The node is still down, so it keeps its turn.
+  if (host.desiredRole === 'agent' && host.hasFenceFile && host.isCordonedByUs && !host.isUp('agent')) return true;
   return host.hasServerData && host.isFenceEnforced && !host.isUp(host.desiredRole === 'agent' ? 'agent' : 'server');
 }
 

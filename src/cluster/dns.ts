@@ -47,7 +47,7 @@ export class DnsHandover {
     const result = await this.#untilReadyElsewhere((dns) => this.#startReplacement(dns));
     if (result.ok || !result.hasTimedOut) return result;
     return failed(
-      `${result.reason} No pod was evicted. Fix the cause, or add ${overrideOf('cluster-dns')} to leave the DNS pod on ${this.#node}, which may interrupt DNS for the jobs on all nodes.`,
+      `${result.reason} No pod was evicted. Fix the cause, or add ${overrideOf('cluster-dns')} to leave the DNS pod on ${this.#node}. It outlives a restart of the systemd unit, but any other stop interrupts DNS for the jobs on all nodes.`,
     );
   }
 
@@ -78,7 +78,7 @@ export class DnsHandover {
   #wait({ pods }: Dns): StepResult {
     const starting = pods.find(({ ready }) => !ready);
     const cause = starting === undefined ? '' : `: ${describeUnready(starting)}`;
-    this.#options.progress(`Waiting for a DNS pod on another node than ${this.#node}${cause}.`);
+    this.#options.progress(`Waiting for a DNS pod on a node other than ${this.#node}${cause}.`);
     return failed(`${this.#node} has the only ready DNS pod, and none became ready on another node${cause}`);
   }
 

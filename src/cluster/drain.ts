@@ -220,7 +220,7 @@ class NodeDrain {
         `${this.#node} still had ${count} after ${minutes(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase ${bareOption('drain-timeout')}.`,
       );
     }
-    this.#report(`Waiting for ${count} on ${this.#node} (${minutes(waited)}): ${details}`);
+    this.#report(`Waiting for ${count} on ${this.#node} (${minutes(waited)}): ${details}`, drainTimeoutSeconds);
     await deleteIdleRunners(this.#servers, runners);
     if (state.cordon === 'ours' && !signal.aborted) await admitPods(this.#servers, this.#node, pending);
     await sleep(RUNNER_POLL_SECONDS * 1000);
@@ -263,7 +263,7 @@ class NodeDrain {
     const names = abbreviate(pods.map(keyOf));
     if (this.#since(since) >= stepTimeoutSeconds) {
       return failed(
-        `Helm was still running on ${this.#node} after ${stepTimeoutSeconds} seconds (${bareOption('step-timeout')}): ${names}. An interruption could leave its chart half installed. Retry when it has finished; "kubectl logs" shows what it waits for.`,
+        `Helm was still running on ${this.#node} after ${stepTimeoutSeconds} seconds (${bareOption('step-timeout')}): ${names}. An interruption could leave its chart half installed. Retry when it has finished. "kubectl logs -n ${pods[0]?.namespace} ${pods[0]?.name}" shows what it waits for.`,
       );
     }
     this.#report(`Waiting for Helm to finish on ${this.#node}: ${names}.`);
@@ -295,8 +295,8 @@ class NodeDrain {
     return (this.#options.clock() - time) / 1000;
   }
 
-  #report(text: string): void {
-    if (text !== this.#lastReport && !this.#options.signal.aborted) this.#options.progress(text);
+  #report(text: string, limitSeconds?: number): void {
+    if (text !== this.#lastReport && !this.#options.signal.aborted) this.#options.progress(text, limitSeconds);
     this.#lastReport = text;
   }
 }

@@ -32,7 +32,7 @@ export interface LockOptions extends WaitOptions {
   /** How long to wait for another holder to release the lock. */
   readonly lockTimeoutSeconds: number;
   /** Receives a sentence that describes the current wait. */
-  readonly progress: (text: string) => void;
+  readonly progress: (text: string, limitSeconds?: number) => void;
   /** Called as soon as a renewal finds that another client has taken or released the lock. */
   readonly onLost?: (reason: string) => void;
 }

@@ -76,7 +76,7 @@ export async function reconcileFleet(
     const proceeds = !settings.dryRun && !refused && !isBlocked && (await confirmPlans(context, assessments, plans));
     // Clusters are changed in sequence, so a bad edit becomes visible before it reaches all of them.
     for (const [index, assessment] of proceeds ? assessments.entries() : []) {
-      const clients = access.clients((waitsFor) => io.progress({ ...report(), waitsFor }));
+      const clients = access.clients((waitsFor, waitLimit) => io.progress({ ...report(), waitsFor, waitLimit }));
       const applied = await io.during('Checking the cluster', () =>
         applyCluster(assessment, {
           ...clients,

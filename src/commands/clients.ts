@@ -19,7 +19,7 @@ import type { CommandContext } from './context.js';
 /** Access to the fleet's hosts and clusters. All clients share one set of connections. */
 export interface FleetAccess {
   /** `onWait` receives a description whenever the cluster client is waiting. It defaults to the debug log. */
-  clients(onWait?: (text: string) => void): Clients;
+  clients(onWait?: (text: string, limitSeconds?: number) => void): Clients;
   assess(input: PlanInput, clients: Clients): Promise<Assessment>;
   assessAll(): Promise<readonly Assessment[]>;
 }
@@ -53,7 +53,7 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
   const clock = Date.now;
   const sleep = (milliseconds: number): Promise<void> =>
     setTimeout(milliseconds, undefined, { signal: io.signal }).catch(() => {});
-  const clusterApi = (progress: (text: string) => void): ClusterApi =>
+  const clusterApi = (progress: (text: string, limitSeconds?: number) => void): ClusterApi =>
     createClusterApi((host) => kubectlOn(host.name, hosts.connection(host), hosts.commands(host)), {
       clock,
       sleep,

@@ -25,17 +25,16 @@ export interface Activity {
 
 /** In seconds. */
 interface Timeouts {
-  readonly drainTimeout: number;
   readonly stepTimeout: number;
 }
 
 const TICK_MILLISECONDS = 250;
+/** A drain is a series of waits, each with a time limit of its own. */
 const BOUND_BY_STEP_TIMEOUT: readonly Action[] = [
   'await-ready',
   'await-voter',
   'await-workloads',
   'confirm-removed',
-  'drain',
   'run-command',
   'settle',
   'snapshot',
@@ -51,7 +50,7 @@ export class Progress {
   readonly #running = new Map<string, { readonly step: PlannedStep; readonly since: number }>();
   readonly #seen = new Set<string>();
   readonly #totals = new Map<string, number>();
-  #wait: { readonly text: string; readonly since: number } | null = null;
+  #wait: { readonly text: string; readonly since: number; readonly limit: number | undefined } | null = null;
   #phaseStart = Date.now();
   #lastStepEnd = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -89,8 +88,8 @@ export class Progress {
         else if (this.#isNew(key)) this.#start(key, step, cluster.name, steps.length, report);
       }
     }
-    const { waitsFor: text } = report;
-    this.#wait = text === null ? null : { text, since: this.#wait?.since ?? Date.now() };
+    const { waitsFor: text, waitLimit: limit } = report;
+    this.#wait = text === null ? null : { text, limit, since: this.#wait?.since ?? Date.now() };
     if (text !== null && this.#isNew(text)) this.#view.wait?.(text);
   }
 
@@ -138,7 +137,7 @@ export class Progress {
   }
 
   #limitOf(step: Step): number | null {
-    if (step.action === 'drain' && step.waits) return this.#timeouts.drainTimeout;
+    if (this.#wait?.limit !== undefined) return this.#wait.limit;
     return BOUND_BY_STEP_TIMEOUT.includes(step.action) ? this.#timeouts.stepTimeout : null;
   }
 }

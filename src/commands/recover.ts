@@ -33,7 +33,9 @@ export async function recover(context: CommandContext): Promise<RunReport> {
     const recovery = { host: settings.host ?? '', snapshot, abandons };
     const reportOf = (current: ClusterPlan): RunReport => ({ ...createReport(context, [current]), recovery });
     const preview = (current: ClusterPlan): RunReport => ({ ...reportOf(current), dryRun: true, isFinished: true });
-    const clients = skipLeaderless(access.clients((waitsFor) => io.progress({ ...reportOf(plan), waitsFor })));
+    const clients = skipLeaderless(
+      access.clients((waitsFor, waitLimit) => io.progress({ ...reportOf(plan), waitsFor, waitLimit })),
+    );
 
     const observe = async (): Promise<RecoveryAssessment> =>
       assessRecovery(await access.assess(declared, clients), options, clients);

@@ -13,6 +13,8 @@ export interface RunReport {
   readonly isFinished: boolean;
   /** A whole sentence that describes what the apply is waiting for. */
   readonly waitsFor: string | null;
+  /** The seconds from the start of its step at which that wait ends, if the step has several waits. */
+  readonly waitLimit?: number | undefined;
   /** The first failure is reported as the cause. */
   readonly failures: readonly Failure[];
   /** The run was cancelled by a signal. */

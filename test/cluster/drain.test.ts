@@ -79,6 +79,7 @@ describe('a drain', () => {
       'Waiting for 1 runner pod on mini (3 min)',
     ]);
     expect(cluster.progress[0]).toMatch(/arc\/busy \(running a job\).*arc\/idle \(idle/);
+    expect(cluster.waitLimits[0]).toBe(3600);
     expect(cluster.progress[1]).toContain('arc/idle (deregistering');
   });
 

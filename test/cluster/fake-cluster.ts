@@ -25,6 +25,7 @@ export class FakeCluster extends MemoryCluster {
   readonly calls: string[] = [];
   commands = 0;
   readonly progress: string[] = [];
+  readonly waitLimits: (number | undefined)[] = [];
   /** Hosts that refuse connections, whose API is down, and whose /readyz fails. */
   readonly unreachable = new Set<string>();
   readonly down = new Set<string>();
@@ -102,7 +103,10 @@ export class FakeCluster extends MemoryCluster {
       clock: Date.now,
       sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
       signal: this.abort.signal,
-      progress: (text) => this.progress.push(text),
+      progress: (text, limit) => {
+        this.progress.push(text);
+        this.waitLimits.push(limit);
+      },
       ...more,
     });
   }

@@ -116,7 +116,11 @@ describe('a helm-install Job', () => {
 
   it.each([{}, { keepsPods: true }])('that does not finish fails the drain %j, and keeps running', async (step) => {
     helm(READY);
-    expect(await drain(undefined, step)).toEqual(failed(expect.stringMatching(/Helm was still running.*uncordoned/)));
+    expect(await drain(undefined, step)).toEqual(
+      failed(
+        expect.stringMatching(/Helm was still running.*"kubectl logs -n apps helm-install-traefik-1".*uncordoned/),
+      ),
+    );
     expect(exists('helm-install-traefik-1')).toBe(true);
   });
 

@@ -93,9 +93,12 @@ describe('during a wait', () => {
     const ticks: (Activity | null)[] = [];
     const progress = new Progress({ tick: (activity) => void ticks.push(activity) }, TIMEOUTS);
     await progress.during('Checking the cluster', async () => {
-      progress.update(reportOf(planWith('running'), 'Waiting for 1 runner job.'));
+      progress.update({ ...reportOf(planWith('running'), 'Waiting for 1 runner job.'), waitLimit: 3600 });
       await wait(180);
       expect(ticks.at(-1)).toEqual({ text: 'Waiting for 1 runner job.', time: '3m of 60m' });
+      progress.update(reportOf(planWith('running'), 'Waiting for Helm.'));
+      await wait(60);
+      expect(ticks.at(-1)).toEqual({ text: 'Waiting for Helm.', time: '4m' });
       progress.update(reportOf(planWith('done')));
       progress.update(reportOf({ ...planWith(''), steps: [{ ...start, state: 'running' }] }));
       await wait(10);

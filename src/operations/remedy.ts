@@ -70,6 +70,7 @@ export interface HostCommand {
     | 'set-hostname'
     | 'delete-node'
     | 'move-volumes'
+    | 'scale-dns'
     | 'remove-files'
     | 'remove-guards';
   readonly host: string;

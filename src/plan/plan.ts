@@ -147,9 +147,10 @@ export function withPreflight(plan: ClusterPlan, preflight: Preflight): ClusterP
     .filter(({ effect, code }) => effect === 'blocks' && code !== 'membership')
     .map(({ code, status, hosts, evidence, fix }): Refusal => {
       const verdict = status === 'failure' ? 'failed' : 'is inconclusive';
-      const override = IGNORABLE_CHECKS.includes(code)
-        ? ` To proceed anyway, set ${optionValue('ignore-preflight', code)}.`
-        : '';
+      const option = optionValue('ignore-preflight', code);
+      // A fix names the override itself if that costs data.
+      const override =
+        IGNORABLE_CHECKS.includes(code) && !fix?.includes(option) ? ` To proceed anyway, set ${option}.` : '';
       const message = `The preflight check ${code} ${verdict}. ${evidence} ${fix}${override}`;
       return { code: 'preflight', message, hosts };
     });

@@ -40,6 +40,8 @@ interface PathUse {
   readonly isCertain: boolean;
 }
 
+const describeUse = ({ path, name }: PathUse): string => `${path} (${name})`;
+
 /** The hosts on which the plan can start another container than the one that has the node's data. */
 export function containerChanges(scope: Scope): readonly ContainerChange[] {
   return scope.changing.flatMap((host) => {
@@ -65,7 +67,12 @@ export function pathUses(workloads: Workloads, { host }: HostFacts): readonly Pa
     const nodes = nodeAffinity && valueOr(workloads.nodes, []).filter((each) => matchesNode(nodeAffinity, each));
     if (path === '' || ephemeral.includes(key) || nodes?.every((each) => each.name !== node)) return [];
     const isCertain = claim !== null && (nodes?.length === 1 || used.includes(key));
-    return { path, name: claim === null ? name : `${name} (claim ${key})`, isClaimed: claim !== null, isCertain };
+    return {
+      path,
+      name: `volume ${name}${claim === null ? '' : `, claim ${key}`}`,
+      isClaimed: claim !== null,
+      isCertain,
+    };
   });
   const hostPaths = pods.flatMap((pod) =>
     pod.hostPaths
@@ -134,16 +141,19 @@ function checkLosses(
     lostPaths.some(({ path, isEmpty }) => path === use.path && (use.isCertain || !isEmpty)),
   );
   const named = (isClaimed: boolean): readonly string[] =>
-    lost.filter((use) => use.isClaimed === isClaimed).map((use) => `${use.path} of ${use.name}`);
+    lost.filter((use) => use.isClaimed === isClaimed).map(describeUse);
   // The collection's playbook overwrites the Compose file, so a mount that was added by hand would not last there.
-  const claim = lost.some(({ path }) => isWithin(path, STORAGE)) ? '' : 'a local-path volume, or to ';
-  const share = `Move the data to ${claim}a mount that the node's container and both Compose services have at that path.`;
+  const needsMount = lost.some(({ path }) => isWithin(path, STORAGE));
+  const move = needsMount
+    ? 'Move the data to a mount that both Compose services have at that path, and recreate the container.'
+    : 'Move the data to a local-path volume.';
+  const release = needsMount ? '' : ' Then delete the old claim and its PersistentVolume.';
   const loss = isRestart
     ? `A restart can recreate the ${role} container on ${name}, which deletes`
     : `The ${role} container on ${name} will not have`;
   const findings = [
-    ['failure', 'these volumes', named(true), `${share} ${abandon()}`],
-    ['warning', 'these files', named(false), share],
+    ['failure', 'these volumes', named(true), `${move}${release} ${abandon()}`],
+    ['warning', 'these files', named(false), move],
     ['warning', 'these imported images', lostImages, 'Import them again afterwards, or push them to a registry.'],
   ] as const;
   return findings.flatMap(([status, what, items, fix]) => {
@@ -167,7 +177,7 @@ function checkLeftovers(
       const evidence = `Older data in ${source} on ${name} is moved to ${RETIRED_STORAGE} and not served: ${abbreviate(names)}.`;
       return result('warning', [name], evidence, 'Copy what you still need from there.');
     }
-    const evidence = `An earlier role change on ${name} left the only data of these volumes in ${source}, where this one would set it aside: ${abbreviate(claimed.map((use) => use.name))}.`;
+    const evidence = `An earlier role change on ${name} left the only data of these volumes in ${source}, where this one would set it aside: ${abbreviate(claimed.map(describeUse))}.`;
     return result(
       'failure',
       [name],

@@ -2,10 +2,10 @@ import { bareOption } from '../options.js';
 import type { NodeChange } from '../state/node-changes.js';
 import { valueOr } from '../state/observation.js';
 import type { Intent } from '../state/state.js';
-import { type DisruptedNode, hasRunnerOwner, isRunningHelm, keyOf, type Workloads } from '../state/workloads.js';
+import { type DisruptedNode, hasRunnerOwner, keyOf, type Workloads } from '../state/workloads.js';
 import type { CheckCode, CheckResult } from './check.js';
 import { checkBudgets } from './pods/budgets.js';
-import { checkDns } from './pods/dns.js';
+import { checkDns, checkDnsIsUp } from './pods/dns.js';
 import { displacedBy } from './pods/end-state.js';
 import { checkPlacement } from './pods/placement.js';
 import { type Finding, isEmptied, type Subject, subjectsOf, unread, warn } from './pods/subject.js';
@@ -55,8 +55,8 @@ export function checkWorkloads(
     ),
     ...run(
       'cluster-dns',
-      valueOr(workloads.dns, null) === 'enabled' ? subjects : [],
-      (each) => checkDns(each, each === upgraded),
+      valueOr(workloads.dns, 'disabled') === 'disabled' ? [] : subjects,
+      (each) => [...(each === subjects[0] ? checkDnsIsUp(each) : []), ...checkDns(each, each === upgraded)],
       'The plan does not interrupt DNS for other nodes.',
     ),
     ...run('local-volumes', emptied, (each) => checkVolumes(each, displaced), 'No claimed local volume is affected.'),
@@ -96,13 +96,11 @@ function checkBarePods({ workloads, node, pods }: Subject): readonly Finding[] {
   );
 }
 
-function checkJobs({ workloads, node, isDrained, pods }: Subject): readonly Finding[] {
+function checkJobs({ workloads, node, pods }: Subject): readonly Finding[] {
   if (workloads.pods.kind === 'unknown') return unread('pods', workloads.pods);
   return warn(
     `These pods of Kubernetes Jobs on ${node} are interrupted`,
-    pods
-      .filter((pod) => !(isDrained && isRunningHelm(pod)))
-      .flatMap((pod) => (pod.controller?.kind === 'Job' ? `${keyOf(pod)} (Job ${pod.controller.name})` : [])),
+    pods.flatMap((pod) => (pod.controller?.kind === 'Job' ? `${keyOf(pod)} (Job ${pod.controller.name})` : [])),
     'Let the Jobs finish first. An interrupted Job starts again, or fails if it has reached its backoffLimit.',
   );
 }

@@ -20,6 +20,7 @@ export function readyDnsPods(pods: readonly Pod[], nodes: readonly SchedulingNod
   );
 }
 
-export function scaleDnsCommand(replicas: number): string {
-  return `kubectl scale deployment -n ${SYSTEM_NAMESPACE} -l ${DNS_SELECTOR} --replicas=${replicas}`;
+/** The arguments of kubectl. */
+export function scaleDnsArguments(replicas: number): readonly string[] {
+  return ['scale', 'deployment', '-n', SYSTEM_NAMESPACE, '-l', DNS_SELECTOR, `--replicas=${replicas}`];
 }

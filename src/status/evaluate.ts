@@ -38,7 +38,7 @@ export function evaluateStatus(
   const faults = [
     ...(cluster.valid ? clusterProblems(facts, readings, evidence) : cluster.problems.map(inventoryError)),
     ...judged.flatMap((host) => hostProblem(facts, readings, host) ?? []),
-    ...workloadProblems(evidence.workloads),
+    ...workloadProblems(facts, evidence.workloads),
   ];
   const healthy = readings.quorum === true && !faults.some(({ severity }) => severity === 'error');
   const problems = [

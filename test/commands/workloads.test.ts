@@ -37,7 +37,7 @@ test('status fails while cluster DNS is down or cannot be read', async () => {
   const status = async (exitCode: number) => flat(await session.run('status', { workloads: read, exitCode }));
   expect(await status(0)).not.toContain('DNS');
   putDnsDeployment(cluster, { a: 0 }, 0);
-  expect(await status(1)).toMatch(/scaled to 0.*kubectl scale deployment .* --replicas=1/);
+  expect(await status(1)).toMatch(/scaled to 0.*# on n1 .*kubectl scale deployment .* --replicas=1/);
   putDnsDeployment(cluster, { a: 1 });
   expect(await status(1)).toMatch(/Cluster DNS is down.*has no pod.*kubectl describe deployment/);
   putDnsPod(cluster, 'coredns-a-1', 'n2', waiting('ImagePullBackOff'));

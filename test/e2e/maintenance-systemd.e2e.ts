@@ -64,7 +64,7 @@ stage('a merge of the new version upgrades nothing', async () => {
 stage('a DNS pod is ready throughout a full restart that is killed during the DNS handover', async () => {
   const deployment = await dnsDeployment(fleet);
   await whileWatchingDns(fleet, async () => {
-    const killWhen = (log: string) => log.includes('Waiting for a DNS pod on another node');
+    const killWhen = (log: string) => log.includes('Waiting for a DNS pod on a node other than');
     const killed = await dispatch({ mode: 'restart' }, { killWhen });
     expect(killed.exitCode, describeRun(killed)).toBeNull();
     expect(await dnsDeployment(fleet)).toEqual(deployment);
@@ -74,6 +74,21 @@ stage('a DNS pod is ready throughout a full restart that is killed during the DN
   expect(await restartedSince(fleet, tool, before)).toHaveLength(4);
   expect(await dnsDeployment(fleet)).toEqual(deployment);
   expect(await dnsPods(fleet)).toMatchObject([{ isReady: true, hasOwner: true }]);
+});
+
+/** Runs the command that status prints for a DNS outage, and returns its output. */
+async function followDnsAdvice(): Promise<string> {
+  const { outputs } = await dispatch({ mode: 'status' });
+  expect(outputs.result).toBe('unhealthy');
+  const [advised] = validStatus(outputs.status).clusters[0].problems.find(({ code }) => code === 'dns-down').commands;
+  return fleet.machine(advised.host).run(advised.command);
+}
+
+stage('the command that status prints restores DNS that was scaled to 0', async () => {
+  await fleet.machine('mini-1').run('k3s kubectl scale deployment -n kube-system coredns --replicas=0');
+  await fleet.until('no DNS pod is ready', async () => !(await dnsPods(fleet)).some(({ isReady }) => isReady));
+  await followDnsAdvice();
+  await fleet.until('a DNS pod is ready', async () => (await dnsPods(fleet)).some(({ isReady }) => isReady));
 });
 
 /** A run that ignores DNS gets this far, and would then wait for the job until the test times out. */
@@ -103,9 +118,7 @@ async function expectUpgradeToFailOnDns(): Promise<void> {
 async function expectStopAfterFirstServer(): Promise<void> {
   const running = await instances(fleet, tool);
   await (inject('isFullSuite') ? expectUpgradeToFailOnDns() : expectUpgradeToWaitForDns());
-  const { outputs } = await dispatch({ mode: 'status' });
-  expect(outputs.result).toBe('unhealthy');
-  expect(validStatus(outputs.status).clusters[0].problems.map(({ code }) => code)).toContain('dns-down');
+  expect(await followDnsAdvice()).toContain(DNS_IMAGE);
   await expectUpgradeToWaitForDns();
   expect(await restartedSince(fleet, tool, running)).toEqual([expect.stringMatching(/mini-[123]/)]);
   expect((await nodeStates(fleet)).filter(({ cordoned }) => cordoned)).toEqual([]);

@@ -4,7 +4,7 @@ import { Scope } from '../../src/preflight/scope.js';
 import { checkWorkloads } from '../../src/preflight/workloads.js';
 import { known } from '../../src/state/observation.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
-import { putDnsPod, putPod, READY } from '../cluster/objects.js';
+import { putDnsPod, putPod, READY, waiting } from '../cluster/objects.js';
 import { INTENT } from '../model/explore.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
@@ -207,4 +207,16 @@ test.each([
   expect(await findings([{ ...N4, ...turn }])).toMatch(expected);
   putDnsPod(cluster, 'coredns-a-2', 'n1');
   expect(await findings([{ ...N4, ...turn }])).not.toContain('cluster-dns');
+});
+
+test('DNS that is down already is named once', async () => {
+  putDnsPod(cluster, 'coredns-a-1', 'n1', waiting('ImagePullBackOff'));
+  expect(await findings([N4, { ...N4, host: 'n5', node: 'n5' }])).toMatch(
+    /^cluster-dns warning: Cluster DNS is down.*$/,
+  );
+});
+
+test('a Helm Job needs no other node, because the drain waits for it', async () => {
+  pod('helm-install-traefik-1', ARM, 'Job');
+  expect(await findings([N4])).toBe('');
 });

@@ -63,7 +63,12 @@ test.each([
   ['a nearly full disk', space(1, 5, 100), {}, /^disk-space none.*pressure/],
   ['large volumes', space(2, 9), {}, /^disk-space none.*"reclaim"/],
   ['volumes that were not measured', { copy: 'unmeasured' }, {}, /^disk-space blocks.*too long/],
-  ['an unused claim that stays behind', lost(), volume(), /^local-volumes blocks.*\/d of pv \(claim a\/db\)/],
+  [
+    'an unused claim that stays behind',
+    lost(),
+    volume(),
+    /^local-volumes blocks.*\/d \(volume pv, claim a\/db\).*delete the old claim/,
+  ],
   ["another node's claim", lost(), volume({ nodeAffinity: on('n1') }), null],
   ['a claim for any node, with files here', lost(), volume({ nodeAffinity: null }), /^local-volumes blocks/],
   ['a claim for any node, without files here', lost('/d', true), volume({ nodeAffinity: null }), null],
@@ -86,8 +91,11 @@ test.each([[[]], [['local-volumes']]])(
   'a volume that stays behind, with ignore-preflight %j',
   async (ignorePreflight) => {
     const { apply, simulation } = setUp({ evidence: lost(), workloads: volume(), intent: { ignorePreflight } });
-    await apply();
+    const { plan } = await apply();
     expect(simulation.log.includes('drain n4')).toBe(ignorePreflight.length > 0);
+    expect(plan.refusals.flatMap(({ message }) => message.match(/ignore-preflight/g))).toHaveLength(
+      1 - ignorePreflight.length,
+    );
   },
 );
 
@@ -135,6 +143,20 @@ test.each([
   const { assess, clients } = setUp({ roles: STEADY, evidence: lost(), workloads, intent });
   const { results } = (await planWithPreflight(await assess(), clients)).preflight;
   expect(results.filter(({ code }) => code === 'local-volumes')).toMatchObject([
-    { effect, evidence: expect.stringMatching(/can recreate the agent container on n4, which deletes .*\/d of/) },
+    { effect, evidence: expect.stringMatching(/can recreate the agent container on n4, which deletes .*\/d \(/) },
+  ]);
+});
+
+test('a demotion that ended during its copy is finished before the next server is drained', async () => {
+  const hooks = { failing: 'carry-volumes' };
+  const { apply, simulation } = setUp({ roles: ['SS', 'SA', 'SA'], hooks });
+  await apply();
+  hooks.failing = undefined;
+  await apply();
+  expect(simulation.log.filter((line) => /^(drain|await-ready)/.test(line))).toEqual([
+    'drain n2',
+    'await-ready n2',
+    'drain n3',
+    'await-ready n3',
   ]);
 });

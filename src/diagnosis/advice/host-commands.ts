@@ -106,16 +106,20 @@ export function saveSnapshot(host: HostFacts, declaredPort = 6443): HostCommand 
   }));
 }
 
+/** The operator may have no kubeconfig, or that of another cluster. */
+export function kubectlOn(kind: HostCommand['kind'], server: HostFacts, args: readonly string[]): HostCommand {
+  return onService(kind, server, 'server', (name) => ({
+    unit: [server.service('server')?.program ?? 'k3s', 'kubectl', ...args],
+    container: ['exec', name, 'kubectl', ...args],
+  }));
+}
+
 /**
  * k3s removes the member that a deleted Node names, unless the Node has lost its etcd label. This is one command, so that
  * nothing is deleted if the label could not be removed.
  */
 export function deleteNode(server: HostFacts, node: string, hasEtcdLabel: boolean): HostCommand {
-  const kubectl = (...args: readonly string[]): HostCommand =>
-    onService('delete-node', server, 'server', (name) => ({
-      unit: [server.service('server')?.program ?? 'k3s', 'kubectl', ...args],
-      container: ['exec', name, 'kubectl', ...args],
-    }));
+  const kubectl = (...args: readonly string[]): HostCommand => kubectlOn('delete-node', server, args);
   const deletion = kubectl('delete', 'node', node);
   const unlabel = kubectl('label', 'node', node, 'node-role.kubernetes.io/etcd-');
   return hasEtcdLabel ? { ...deletion, command: `${unlabel.command} && ${deletion.command}` } : deletion;

@@ -7,6 +7,7 @@ import {
   type DisruptedNode,
   isEvictable,
   isFinished,
+  isRunningHelm,
   isTerminating,
   isWorkflowPod,
   keyOf,
@@ -52,7 +53,8 @@ export function subjectsOf(
     const moves = (pod: Pod): boolean => isEmptied(target) && !target.keepsDns && elsewhere.admits(pod);
     const keptDns = dns.every((pod) => pod.node === target.node && !moves(pod)) ? dns : [];
     const local = active.filter((pod) => pod.node === target.node && isEvictable(pod) && !isTerminating(pod));
-    const pods = local.filter((pod) => !isRunner(pod) && !isReleased(pod) && !keptDns.includes(pod));
+    const isAwaited = (pod: Pod): boolean => isRunner(pod) || (target.isDrained && isRunningHelm(pod));
+    const pods = local.filter((pod) => !isAwaited(pod) && !isReleased(pod) && !keptDns.includes(pod));
     return { ...target, workloads, removed, active, runners: local.filter(isRunner), pods, elsewhere, keptDns };
   });
 }

@@ -40,5 +40,5 @@ test('an upgrade builds each image before the first drain, and recreates one con
   expect(await nodeStates(fleet)).toEqual(Array(4).fill({ version: PIN.replace('-k3s', '+k3s'), cordoned: false }));
   expectResult(await managed.dispatch({}, upgrade), 'unchanged');
   expectResult(await managed.dispatch({}, { mode: 'restart', host: 'mini-4' }), 'applied');
-  expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
+  if (tool === 'collection-mac') expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
 });

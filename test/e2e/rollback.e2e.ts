@@ -64,7 +64,7 @@ async function failAt(step: string): Promise<void> {
   expect(
     [verdict.exitCode, report.failures.map(({ reason }) => reason)],
     JSON.stringify(report.plan.clusters[0]?.refusals),
-  ).toEqual([1, ['Injected failure.']]);
+  ).toEqual([1, [expect.stringMatching(/: Injected failure\.$/)]]);
 }
 
 const BEFORE_JOIN = [
@@ -73,6 +73,7 @@ const BEFORE_JOIN = [
   'write-role nobody',
   'stop-service agent',
   'prepare-service server',
+  ...(isNative(tool) ? [] : ['carry-volumes server']),
   'write-role server',
   'start-service server',
 ];

@@ -146,7 +146,7 @@ function checkLosses(
   const needsMount = lost.some(({ path }) => isWithin(path, STORAGE));
   const move = needsMount
     ? 'Move the data to a mount that both Compose services have at that path, and recreate the container.'
-    : 'Move the data to a local-path volume.';
+    : `Move the data to a local-path volume in ${STORAGE}.`;
   const release = needsMount ? '' : ' Then delete the old claim and its PersistentVolume.';
   const loss = isRestart
     ? `A restart can recreate the ${role} container on ${name}, which deletes`

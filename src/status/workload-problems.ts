@@ -9,8 +9,8 @@ import { describeUnready, SYSTEM_NAMESPACE, type Workloads } from '../state/work
 import { error, type StatusProblem, warning } from './status.js';
 
 /** `workloads` is null while the API is down, which is a problem of its own. */
-export function workloadProblems({ hosts, members }: Facts, workloads: Workloads | null): readonly StatusProblem[] {
-  const server = hosts.find(({ name }) => name === members.apiServers[0]?.name);
+export function workloadProblems(facts: Facts, workloads: Workloads | null): readonly StatusProblem[] {
+  const server = facts.host(facts.members.apiServers[0]?.name ?? '');
   if (workloads === null || server === undefined) return [];
   const stranded = describeStranded(workloads);
   return [...checkDns(server, workloads), ...(stranded === null ? [] : [warning('pods-stranded', [], stranded)])];

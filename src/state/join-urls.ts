@@ -4,6 +4,7 @@ import { hasNewSshAddress, isAddressAssumed } from '../fleet/ssh-address.js';
 import { apiPortOf } from './api-port.js';
 import { Endpoints } from './endpoints.js';
 import type { HostFacts } from './host-facts.js';
+import { chooseJoinUrl } from './join-url-rules.js';
 import type { Members } from './members.js';
 import type { ClusterState } from './state.js';
 
@@ -174,62 +175,15 @@ export class JoinUrls {
     return this.#hosts.filter((other) => other !== host && this.#joinTarget(other) === host);
   }
 
-  /**
-   * The join URL that a host should have now. In order of preference, it points to a shared endpoint, to the declared
-   * server if that is a voter, to the current target if that remains a server, or to another remaining server. It is
-   * empty for the only etcd member.
-   */
+  /** The join URL that a host should have now. It is empty for the only etcd member. */
   desiredFor(host: HostFacts): string {
     const declared = this.undeclaredFor(host) ?? this.#declaredFor(host);
     const written = host.current?.joinUrl ?? '';
     const [declaredTarget, currentTarget] = [this.#hostAt(declared), this.#joinTarget(host)];
-    // An explicit server URL or a shared endpoint is used as declared.
-    const isFixed = host.host.serverUrl !== null || (declared !== '' && declaredTarget === undefined);
-    // During a recovery, such a URL may lead to a lost server or to the old cluster.
-    const isSuspect =
-      this.#members.recoveries.pending.length > 0 &&
-      (declaredTarget === undefined ? host.desiredRole === 'server' && !host.isMember : !declaredTarget.isMember);
-    // A URL is reached before it is written, so a server that is down or not yet promoted has to wait.
-    const isDown = (server: HostFacts | undefined): boolean =>
-      this.#isObserved &&
-      server !== undefined &&
-      server !== currentTarget &&
-      !this.#members.isSqlite &&
-      !server.isHealthyVoter;
-    if (isFixed && !isSuspect && !(declaredTarget?.desiredRole === 'server' && isDown(declaredTarget))) return declared;
-    // The server's address may be the setting that could not be read.
-    if (declaredTarget?.current === null && declaredTarget.host.connectionProblem !== null && written !== '')
-      return written;
+    const cluster = { hosts: this.#hosts, members: this.#members, isObserved: this.#isObserved };
+    const choice = chooseJoinUrl({ ...cluster, host, declared, written, declaredTarget, currentTarget });
+    if (typeof choice === 'string') return choice;
     // Keep the provisioning tool's spelling of a URL that already points to the right server.
-    const urlFor = (server: HostFacts): string => (server === currentTarget ? written : this.#urlOf(server.host));
-    // A SQLite server cannot move, regardless of the inventory.
-    if (this.#members.isSqlite) {
-      if (declaredTarget === undefined) return '';
-      // Any other server that runs has not joined, or has a cluster of its own.
-      return declaredTarget.isUp('server') && declaredTarget.isOnSqlite ? urlFor(declaredTarget) : written;
-    }
-    // A join URL is only replaced or cleared on positive evidence from the member list.
-    if (currentTarget?.member === 'unknown' || declaredTarget?.member === 'unknown') return written;
-    if (declared === '' && host.member === 'voter' && host.desiredRole === 'server' && this.#members.all.length === 1)
-      return '';
-    const stays = (other: HostFacts | undefined): boolean =>
-      other !== undefined &&
-      other !== host &&
-      other.member === 'voter' &&
-      other.desiredRole === 'server' &&
-      !other.needsRejoin &&
-      !isDown(other);
-    if (declaredTarget !== undefined && stays(declaredTarget)) return urlFor(declaredTarget);
-    // A voter with a datastore does not use its join URL, so the update can wait.
-    if (stays(currentTarget) || (host.member === 'voter' && host.hasEtcdDatastore && !host.needsMemberRemoval))
-      return written;
-    // When every voter is being replaced, no server that stays can be joined yet. The current target then remains in use
-    // until it is removed, unless it is unhealthy: such a member is removed before any host can join.
-    const leavesFirst = currentTarget?.needsMemberRemoval === true && !currentTarget.isHealthyVoter;
-    const next =
-      this.#hosts.find(stays) ??
-      (currentTarget !== host && currentTarget?.member === 'voter' && !leavesFirst ? currentTarget : undefined) ??
-      this.#hosts.find((other) => other !== host && other.isHealthyVoter);
-    return next === undefined ? written : urlFor(next);
+    return choice === currentTarget ? written : this.#urlOf(choice.host);
   }
 }

@@ -1,0 +1,93 @@
+import type { HostFacts } from './host-facts.js';
+import type { Members } from './members.js';
+
+/** What the choice of one host's join URL depends on. */
+interface Situation {
+  readonly hosts: readonly HostFacts[];
+  readonly members: Members;
+  readonly isObserved: boolean;
+  readonly host: HostFacts;
+  /** The URL that the inventory asks for, and the one that the host has. */
+  readonly declared: string;
+  readonly written: string;
+  /** The hosts that those URLs name; undefined for an empty URL and for a shared endpoint. */
+  readonly declaredTarget: HostFacts | undefined;
+  readonly currentTarget: HostFacts | undefined;
+}
+
+/** A URL, or the server to join. */
+type Choice = string | HostFacts;
+
+/** The first rule that applies decides. */
+export function chooseJoinUrl(situation: Situation): Choice {
+  const { host, members, declared, written, declaredTarget, currentTarget } = situation;
+  if (hasUsableFixedUrl(situation)) return declared;
+  if (isDeclaredAddressUnreadable(situation)) return written;
+  if (members.isSqlite) return chooseOnSqlite(situation);
+  if (isMembershipUnknown(situation)) return written;
+  if (isOnlyMember(situation)) return '';
+  if (declaredTarget !== undefined && staysJoinable(situation, declaredTarget)) return declaredTarget;
+  if (currentTarget !== undefined && staysJoinable(situation, currentTarget)) return written;
+  if (startsFromDatastore(host)) return written;
+  return interimServer(situation) ?? written;
+}
+
+/** The inventory gives an explicit server URL or a shared endpoint, and nothing speaks against it. */
+function hasUsableFixedUrl(situation: Situation): boolean {
+  const { host, members, declared, declaredTarget: target } = situation;
+  const isFixed = host.host.serverUrl !== null || (declared !== '' && target === undefined);
+  // During a recovery, such a URL may lead to a lost server or to the old cluster.
+  const isSuspect =
+    members.recoveries.pending.length > 0 &&
+    (target === undefined ? host.desiredRole === 'server' && !host.isMember : !target.isMember);
+  return isFixed && !isSuspect && !(target?.desiredRole === 'server' && isDown(situation, target));
+}
+
+/** A connection setting of the declared server could not be read, and it may be its address. */
+function isDeclaredAddressUnreadable({ declaredTarget: target, written }: Situation): boolean {
+  return target?.current === null && target.host.connectionProblem !== null && written !== '';
+}
+
+/** A SQLite server cannot move. Any other server that runs has not joined, or has a cluster of its own. */
+function chooseOnSqlite({ declaredTarget: target, written }: Situation): Choice {
+  if (target === undefined) return '';
+  return target.isUp('server') && target.isOnSqlite ? target : written;
+}
+
+/** A join URL is only replaced or cleared on positive evidence from the member list. */
+function isMembershipUnknown({ currentTarget, declaredTarget }: Situation): boolean {
+  return currentTarget?.member === 'unknown' || declaredTarget?.member === 'unknown';
+}
+
+function isOnlyMember({ host, members, declared }: Situation): boolean {
+  return declared === '' && host.member === 'voter' && host.desiredRole === 'server' && members.all.length === 1;
+}
+
+function staysJoinable(situation: Situation, server: HostFacts): boolean {
+  const staysVoter = server.member === 'voter' && server.desiredRole === 'server' && !server.needsRejoin;
+  return server !== situation.host && staysVoter && !isDown(situation, server);
+}
+
+/** A new URL is reached before it is written, so a server that is down or not yet promoted has to wait. */
+function isDown({ isObserved, members, currentTarget }: Situation, server: HostFacts): boolean {
+  return isObserved && server !== currentTarget && !members.isSqlite && !server.isHealthyVoter;
+}
+
+/** Such a voter does not use its join URL, so the update can wait for the declared server. */
+function startsFromDatastore(host: HostFacts): boolean {
+  return host.member === 'voter' && host.hasEtcdDatastore && !host.needsMemberRemoval;
+}
+
+/**
+ * Any server that stays. When every voter is being replaced, there is none yet. The current target then remains in use
+ * until it is removed, unless it is unhealthy: such a member is removed before any host can join.
+ */
+function interimServer(situation: Situation): HostFacts | undefined {
+  const { hosts, host, currentTarget: target } = situation;
+  const leavesFirst = target?.needsMemberRemoval === true && !target.isHealthyVoter;
+  return (
+    hosts.find((other) => staysJoinable(situation, other)) ??
+    (target !== host && target?.member === 'voter' && !leavesFirst ? target : undefined) ??
+    hosts.find((other) => other !== host && other.isHealthyVoter)
+  );
+}

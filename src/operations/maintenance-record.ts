@@ -21,7 +21,7 @@ export interface MaintenanceRecord {
 }
 
 /** The host whose restart has begun, as it was beforehand. */
-export interface ActiveHost {
+export interface ActiveHost extends NodeBeforeRestart {
   readonly host: string;
   readonly instance: string;
   readonly member: string | null;
@@ -32,7 +32,10 @@ export interface ActiveHost {
   readonly failed: boolean;
   /** The node was not back in time. It is only verified if it has come back since. */
   readonly isLate?: boolean;
-  /** The Node's kubelet version and first InternalIP, and whether the API could reach its kubelet. */
+}
+
+/** The Node's kubelet version and first InternalIP, and whether the API could reach its kubelet. */
+export interface NodeBeforeRestart {
   readonly version?: string | undefined;
   readonly address?: string | undefined;
   readonly reachesKubelet?: boolean;

@@ -5,7 +5,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import { memoize } from '../state/memoize.js';
 import { trustsForeignCa } from '../state/trust.js';
 import { type HostPlan, proceed, step } from './host-plan.js';
-import { endTurn } from './workload-waits.js';
+import { endTurn } from './turn/end.js';
 
 // Restarts of agents that keep their role: rollouts and repairs.
 

@@ -9,12 +9,12 @@ import { needsCarrying } from '../state/node-storage.js';
 import type { ReachedHost } from '../state/observation.js';
 import { isDriftCheck } from '../state/run.js';
 import { agentRepairReason, needsAgentRollout, planAgentRollout, restartAgent } from './agent-restarts.js';
-import { type HostPlan, NO_STEPS, proceed, step } from './host-plan.js';
-import { drainForRestart } from './restart-drain.js';
+import { type HostPlan, NO_STEPS, proceed, SETTLE_AFTER_START, step } from './host-plan.js';
 import { nextTaintAction } from './role-taints.js';
 import { checkMemberJoin, checkMemberRemoval, checkServerRestart, checkWaitingJoin } from './rules/membership.js';
 import { planTlsSans } from './tls-sans.js';
-import { awaitsWorkloads, endTurn } from './workload-waits.js';
+import { drainForRestart } from './turn/drain.js';
+import { awaitsWorkloads, endTurn } from './turn/end.js';
 
 // Derives one host's next steps from what was observed on it. Every change is a part of one sequence:
 //
@@ -29,15 +29,6 @@ import { awaitsWorkloads, endTurn } from './workload-waits.js';
 
 export { step } from './host-plan.js';
 
-/** The steps that can run now, and the refused changes. Both are empty if the cluster matches the inventory. */
-export interface NextSteps {
-  /** Steps for one host run in this order. Steps for different hosts are independent. */
-  readonly steps: readonly Step[];
-  readonly refused: readonly Refusal[];
-}
-
-/** etcd rejects a membership change until its voters have been connected for five seconds. */
-export const SETTLE_AFTER_START = { action: 'settle', seconds: 5 } as const;
 /** A server that restarts within ten seconds of a removal may miss it (k3s issue 12908). */
 const SETTLE_AFTER_REMOVAL = { action: 'settle', seconds: 10 } as const;
 

@@ -2,7 +2,7 @@ import { Facts, type SafetyRules } from '../state/facts.js';
 import { runOf } from '../state/run.js';
 import { type ClusterState, hostsToContact } from '../state/state.js';
 import { planApply, planDrift, planRejoin, planRollback } from './converge.js';
-import type { NextSteps } from './host-steps.js';
+import type { NextSteps } from './host-plan.js';
 import { planMaintenance } from './maintenance/steps.js';
 import { checkDeadline } from './maintenance/unfinished.js';
 import { planRecovery } from './recovery/steps.js';

@@ -4,10 +4,10 @@ import { interruptsJobs } from '../operations/step-properties.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { agentRepairReason, needsAgentRollout } from './agent-restarts.js';
-import type { HostPlan } from './host-plan.js';
-import { type NextSteps, needsEtcdMigration, needsVerification, planJoinPause } from './host-steps.js';
+import type { HostPlan, NextSteps } from './host-plan.js';
+import { needsEtcdMigration, needsVerification, planJoinPause } from './host-steps.js';
 import { accessBlocker, disruptionBlocker, identityBlocker } from './rules/host-blockers.js';
-import { awaitsWorkloads } from './workload-waits.js';
+import { awaitsWorkloads } from './turn/end.js';
 
 interface PendingHost {
   readonly host: HostFacts;

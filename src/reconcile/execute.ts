@@ -3,7 +3,7 @@ import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { endsK3s } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
-import type { NextSteps } from '../plan/host-steps.js';
+import type { NextSteps } from '../plan/host-plan.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
 import { makePlan } from '../plan/make-plan.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';

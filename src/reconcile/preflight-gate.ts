@@ -1,7 +1,7 @@
 import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { isPrerequisite } from '../operations/step-properties.js';
-import type { NextSteps } from '../plan/host-steps.js';
+import type { NextSteps } from '../plan/host-plan.js';
 import { isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
 import type { Scope } from '../preflight/scope.js';
 

@@ -1,5 +1,5 @@
 import { ROLES } from '../../fleet/fleet.js';
-import { parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
+import { parseK3sVersion } from '../../fleet/k3s-version.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Facts } from '../../state/facts.js';
@@ -7,6 +7,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { isSleepingAgent } from '../../state/sleeping-agents.js';
+import { runsVersion } from '../turn/checks.js';
 
 // Which hosts a restart or an upgrade covers, and in which order.
 
@@ -15,11 +16,8 @@ export function targetOf({ host }: HostFacts): string | null {
   return parseK3sVersion(host.k3sVersion?.text ?? '')?.text ?? null;
 }
 
-/** An unknown version is never the target. */
 export function needsUpgrade(host: HostFacts, { mode }: MaintenanceRequest): boolean {
-  if (!COMMANDS[mode].upgrades) return false;
-  const [target, running] = [targetOf(host), parseK3sVersion(host.node?.version ?? '')];
-  return target === null || running === null || versionsDiffer(target, running.text);
+  return COMMANDS[mode].upgrades && !runsVersion(host, targetOf(host));
 }
 
 export function needsMaintenance(host: HostFacts, request: MaintenanceRequest): boolean {

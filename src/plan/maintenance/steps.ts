@@ -1,30 +1,17 @@
 import { checkEndState } from '../../diagnosis/views/end-state.js';
-import type { Role } from '../../fleet/fleet.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { ActiveHost, MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Refusal } from '../../operations/refusal.js';
-import type { Step, StepAction } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
-import { ignores } from '../../state/turn-checks.js';
-import { type NextSteps, SETTLE_AFTER_START } from '../host-steps.js';
-import { drainForRestart } from '../restart-drain.js';
+import { batch, type NextSteps } from '../host-plan.js';
 import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
-import { endTurn } from '../workload-waits.js';
-import {
-  checkAdopted,
-  checkConverged,
-  checkHealth,
-  checkQueue,
-  checkResult,
-  checkTurn,
-  checkUncordoned,
-  isUnchanged,
-  refuseUnchanged,
-  refuseVersion,
-} from './checks.js';
+import { checkHealth, checkUncordoned, refuseVersion } from '../turn/checks.js';
+import { endTurn } from '../turn/end.js';
+import { beginTurn, type Turn, verifyTurn } from '../turn/turn.js';
+import { checkAdopted, checkConverged, checkPreserved, checkQueue, isUnchanged, refuseUnchanged } from './checks.js';
 import {
   continuesRecord,
   invocationOf,
@@ -38,8 +25,8 @@ import {
 import { describeDeferred, describeUnfinished } from './unfinished.js';
 
 /**
- * Takes one node at a time through a drain, a restart, a check of the result and an uncordon. The record in the cluster
- * says whose turn it is, so the same invocation continues an interrupted run.
+ * Gives each selected node its turn. The record in the cluster says whose turn it is, so the same invocation continues
+ * an interrupted run.
  */
 export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], request: MaintenanceRequest): NextSteps {
   const record = maintenanceOf(facts);
@@ -62,11 +49,6 @@ function blockersOf(facts: Facts): readonly Refusal[] {
 
 function refuse(refused: readonly Refusal[]): NextSteps {
   return { steps: [], refused };
-}
-
-/** One batch. The cluster is observed again after it. */
-function batch(host: string, why: string, ...actions: readonly (StepAction | false)[]): NextSteps {
-  return { steps: actions.flatMap((each): readonly Step[] => (each ? [{ ...each, host, why }] : [])), refused: [] };
 }
 
 /** The host of the steps that concern the whole cluster. */
@@ -129,29 +111,20 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   const isEarly = facts.hosts.filter((each) => each.wasStarted).length <= 1;
   const found = isEarly ? checkQueue(facts, request, queue) : [];
   const ahead = found.filter(({ hosts }) => host.isInService || hosts.includes(host.name));
-  const refused = ahead.length > 0 ? ahead : checkTurn(facts, host);
-  if (refused.length > 0) return refuse(refused);
-  // Without a kubelet, evicted pods would never terminate.
-  const action = host.isSteady && !host.isDrained ? drainOf(facts, host, request) : restartOf(host, request);
-  return batch(host.name, reasonFor(host, request), action);
+  return ahead.length > 0 ? refuse(ahead) : beginTurn(facts, turnOf(host, request));
 }
 
-/** A command may reboot the host, which no pod outlives. */
-function drainOf(facts: Facts, host: HostFacts, { usesCommand }: MaintenanceRequest): StepAction {
-  return usesCommand ? host.drainAction : drainForRestart(facts, host);
-}
-
-function serviceOf(host: HostFacts, { mode }: MaintenanceRequest): { readonly role: Role; readonly version?: string } {
+function turnOf(host: HostFacts, request: MaintenanceRequest): Turn {
+  const { mode, usesCommand, timeoutSeconds } = request;
   const version = COMMANDS[mode].upgrades ? targetOf(host) : null;
-  return { role: host.host.role, ...(version !== null && { version }) };
-}
-
-function restartOf(host: HostFacts, request: MaintenanceRequest): StepAction {
-  const { usesCommand, timeoutSeconds } = request;
-  const service = serviceOf(host, request);
-  return usesCommand
-    ? { action: 'run-command', ...service, timeoutSeconds }
-    : { action: 'restart-service', ...service };
+  const service = { role: host.host.role, ...(version !== null && { version }) };
+  return {
+    host,
+    why: reasonFor(host, request),
+    restart: usesCommand
+      ? { action: 'run-command', ...service, timeoutSeconds }
+      : { action: 'restart-service', ...service },
+  };
 }
 
 /** Whether an earlier run's attempt fell short. A run makes one attempt for each host. */
@@ -172,16 +145,9 @@ function planVerification(
 ): NextSteps {
   // This comes before the wait, or the heartbeat could be that of the old process.
   if (isUnchanged(host, record.active)) return refuse(refuseUnchanged(host));
-  const { name, role } = host.host;
-  const reachesKubelet = record.active.reachesKubelet === true && !ignores(facts.state.intent, 'node-address');
-  if (!host.did('await-ready', restartOf(host, request).action))
-    return batch(
-      name,
-      reasonFor(host, request),
-      { action: 'await-ready', ...serviceOf(host, request), ...(reachesKubelet && { reachesKubelet }) },
-      role === 'server' && SETTLE_AFTER_START,
-    );
-  const refused = checkResult(facts, request, host, record);
+  const unverified = verifyTurn(facts, turnOf(host, request), record.active);
+  if (unverified !== null) return unverified;
+  const refused = checkPreserved(facts, host, record);
   return refused.length > 0 ? refuse(refused) : planCompletion(facts, request, host, record);
 }
 
@@ -214,7 +180,7 @@ function checkFinished(facts: Facts, request: MaintenanceRequest): readonly Refu
     return [{ code: 'not-verified', message, hosts: [] }];
   }
   const outdated = selectHosts(facts, request).filter((host) => needsUpgrade(host, request));
-  return [...checkEndState(facts), ...outdated.flatMap(refuseVersion)];
+  return [...checkEndState(facts), ...outdated.flatMap((host) => refuseVersion(host, targetOf(host)))];
 }
 
 /** A node that is down, or that a command may still be changing, stays cordoned until an apply has seen it work. */

@@ -5,7 +5,8 @@ import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { datastoreAction, type RecoveryRequest } from '../../state/recovery-request.js';
-import { type NextSteps, step } from '../host-steps.js';
+import type { NextSteps } from '../host-plan.js';
+import { step } from '../host-steps.js';
 import { checkAccess, movedSurvivor } from './checks.js';
 import { isWritable, refusePending, unmark } from './superseded.js';
 

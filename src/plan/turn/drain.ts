@@ -1,6 +1,6 @@
-import type { ClusterAction } from '../operations/step.js';
-import type { Facts } from '../state/facts.js';
-import type { HostFacts } from '../state/host-facts.js';
+import type { ClusterAction } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
 
 /**
  * The drain before a `restart-service`. Pods outlive a restart of the systemd unit, so on the only node an eviction would

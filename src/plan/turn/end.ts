@@ -1,8 +1,8 @@
-import type { ClusterAction } from '../operations/step.js';
-import type { Facts } from '../state/facts.js';
-import type { HostFacts } from '../state/host-facts.js';
-import { isDriftCheck } from '../state/run.js';
-import { ignores } from '../state/turn-checks.js';
+import type { ClusterAction } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { isDriftCheck } from '../../state/run.js';
+import { ignores } from '../../state/turn-checks.js';
 
 /** The node is back, but its workloads have not been seen to recover. That is no difference from the inventory. */
 export function awaitsWorkloads({ state }: Facts, host: HostFacts): boolean {

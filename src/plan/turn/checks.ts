@@ -1,0 +1,119 @@
+import { checkEndState, checkHosts, refuseUnmet, unmetEndState } from '../../diagnosis/views/end-state.js';
+import { OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
+import { toolOf } from '../../fleet/tools/tools.js';
+import type { NodeBeforeRestart } from '../../operations/maintenance-record.js';
+import type { Refusal, RefusalCode } from '../../operations/refusal.js';
+import { APPLY, MANUAL, quoteCommands, remedyOf } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { namesOf } from '../../state/host-names.js';
+import { maintenanceOf } from '../../state/maintenance.js';
+import { ignores, overrideOf } from '../../state/turn-checks.js';
+import { abbreviate } from '../../state/workloads.js';
+import { disruptionBlocker, hostBlocker } from '../rules/host-blockers.js';
+import { checkVoterRestart } from '../rules/membership.js';
+
+export function refuse(code: RefusalCode, { name }: HostFacts, message: string, remedy = MANUAL): readonly Refusal[] {
+  return [{ code, message, hosts: [name], remedy }];
+}
+
+/** Checked before the drain and again after it. */
+export function checkTurn(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const others = facts.hosts.filter((other) => other !== host);
+  // Two cordoned nodes may leave no room for the pods. A node that is already out of service waits for no other.
+  const cordons = host.isInService && !host.isCordonedByUs ? checkUncordoned(others) : [];
+  const refusals = [...checkHost(facts, host), ...checkHealth(facts, others), ...cordons];
+  return refusals.length > 0 || !host.isHealthyVoter ? refusals : [checkVoterRestart(facts, host) ?? []].flat();
+}
+
+/**
+ * As in an apply, a Node that is not Ready does not stop the run. But if a node fails after this maintenance has
+ * restarted it, the same would probably happen to the next one, so the run stops.
+ */
+export function checkHealth(facts: Facts, hosts = facts.hosts): readonly Refusal[] {
+  const refused = checkEndState(facts, hosts);
+  if (refused.length > 0) return refused;
+  const finished = new Set(maintenanceOf(facts)?.finished);
+  return hosts.flatMap((host) => {
+    const unmet = finished.has(host.name) && host.current !== null ? unmetEndState(facts, host) : null;
+    return unmet === null ? [] : refuseUnmet(facts, host, unmet);
+  });
+}
+
+export function checkHost(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const { name, desiredRole: role } = host;
+  const blocker = hostBlocker(facts, host) ?? disruptionBlocker(facts, host);
+  if (blocker?.code === 'old-k3s') {
+    const message = `${name} runs k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. Upgrade it without fleet-role, one drained node at a time: see ${toolOf(host.host).guide}.`;
+    return [{ ...blocker, message }];
+  }
+  if (blocker !== null) return [blocker];
+  if (!host.isProvisioned) return checkHosts(facts, [host]);
+  const roles = [host.runningRole, host.current?.roleFile, host.isMember || host.isOnSqlite ? 'server' : 'agent'];
+  if (roles.some((each) => (each ?? role) !== role)) return [unapplied([name])];
+  return role === 'server' && !ignores(facts.state.intent, 'cordoned-server') ? checkCordons(facts, host) : [];
+}
+
+/** kured and system-upgrade-controller ignore the lock, but cordon a node before they restart it. */
+function checkCordons({ hosts }: Facts, host: HostFacts): readonly Refusal[] {
+  const other = hosts.find(
+    (each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs,
+  );
+  if (other === undefined) return [];
+  const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, then run this again. If you keep it cordoned on purpose, add ${overrideOf('cordoned-server')}: the cordon stays.`;
+  return refuse('cordoned-server', host, message);
+}
+
+/** An apply may have been killed during its drain while the maintenance was interrupted. */
+export function checkUncordoned(hosts: readonly HostFacts[]): readonly Refusal[] {
+  const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);
+  return cordoned.length === 0 ? [] : [unapplied(namesOf(cordoned))];
+}
+
+export function unapplied(hosts: readonly string[]): Refusal {
+  const message = `An apply has work to do on ${abbreviate(hosts)}. Run ${quoteCommands(APPLY)}, then run this again.`;
+  return { code: 'pending-change', message, hosts, remedy: remedyOf(APPLY) };
+}
+
+/** Why a host that has restarted may not be uncordoned. Its health includes the cluster identity. */
+export function checkReturn(
+  facts: Facts,
+  host: HostFacts,
+  before: NodeBeforeRestart,
+  target: string | undefined,
+): readonly Refusal[] {
+  const unhealthy = checkHosts(facts, [host]);
+  // SSH and Docker can be slower to return from a reboot than k3s is.
+  if (unhealthy.length > 0) return unhealthy.map((each) => ({ ...each, retryable: true }));
+  if (target !== undefined && !runsVersion(host, target)) return refuseVersion(host, target);
+  return checkSameNode(facts, host, before, target !== undefined);
+}
+
+/** An unknown version is never the target. */
+export function runsVersion({ node }: HostFacts, target: string | null): boolean {
+  const running = parseK3sVersion(node?.version ?? '');
+  return target !== null && running !== null && !versionsDiffer(target, running.text);
+}
+
+export function refuseVersion(host: HostFacts, target: string | null): readonly Refusal[] {
+  const message = `${host.name} runs k3s ${host.node?.version ?? 'of an unknown version'} instead of ${target}. Make sure that the command or the image provides that release, then run this again.`;
+  return refuse('not-verified', host, message);
+}
+
+/** A change that the restart was not asked for would spread to every node. */
+function checkSameNode(
+  { state: { intent } }: Facts,
+  host: HostFacts,
+  before: NodeBeforeRestart,
+  isUpgrade: boolean,
+): readonly Refusal[] {
+  const { name, node } = host;
+  const keepsVersion = !isUpgrade && !ignores(intent, 'version-skew');
+  if (keepsVersion && versionsDiffer(before.version ?? '', node?.version ?? '')) {
+    const message = `The restart has changed k3s on ${name} from ${before.version} to ${node?.version}. To change versions, use "fleet-role upgrade", which checks the path and the order. To accept this one and continue, add ${overrideOf('version-skew')}.`;
+    return refuse('not-verified', host, message);
+  }
+  if (before.address === undefined || before.address === node?.address || ignores(intent, 'node-address')) return [];
+  const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${overrideOf('node-address')}.`;
+  return refuse('not-verified', host, message);
+}

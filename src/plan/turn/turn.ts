@@ -1,0 +1,54 @@
+import type { NodeBeforeRestart } from '../../operations/maintenance-record.js';
+import type { StepAction } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { ignores } from '../../state/turn-checks.js';
+import { batch, type NextSteps, SETTLE_AFTER_START } from '../host-plan.js';
+import { checkReturn, checkTurn } from './checks.js';
+import { drainForRestart } from './drain.js';
+
+// A turn restarts a node in the role that it has:
+//
+//   beginTurn    check, drain, check, restart
+//   verifyTurn   wait for the node, compare it with what it was
+//   endTurn      uncordon, wait for its workloads
+//
+// Each call returns the steps up to the next observation. The caller selects the node, and knows whether it has restarted.
+
+export interface Turn {
+  readonly host: HostFacts;
+  readonly why: string;
+  /** Without a `version`, the node must keep the one that it has. */
+  readonly restart: StepAction & { readonly action: 'restart-service' | 'run-command' };
+}
+
+export function beginTurn(facts: Facts, { host, why, restart }: Turn): NextSteps {
+  const refused = checkTurn(facts, host);
+  if (refused.length > 0) return { steps: [], refused };
+  // A command may reboot the host, which no pod outlives.
+  const drain = restart.action === 'run-command' ? host.drainAction : drainForRestart(facts, host);
+  // Without a kubelet, evicted pods would never terminate.
+  return batch(host.name, why, host.isSteady && !host.isDrained ? drain : restart);
+}
+
+/** Null once the node is back as expected. */
+export function verifyTurn(facts: Facts, turn: Turn, before: NodeBeforeRestart): NextSteps | null {
+  const { host, why, restart } = turn;
+  if (!host.did('await-ready', restart.action)) return batch(host.name, why, ...awaitReturn(facts, turn, before));
+  const refused = checkReturn(facts, host, before, restart.version);
+  return refused.length > 0 ? { steps: [], refused } : null;
+}
+
+function awaitReturn({ state }: Facts, { restart }: Turn, before: NodeBeforeRestart): readonly StepAction[] {
+  const { role, version } = restart;
+  const reachesKubelet = before.reachesKubelet === true && !ignores(state.intent, 'node-address');
+  return [
+    {
+      action: 'await-ready',
+      role,
+      ...(version !== undefined && { version }),
+      ...(reachesKubelet && { reachesKubelet }),
+    },
+    ...(role === 'server' ? [SETTLE_AFTER_START] : []),
+  ];
+}

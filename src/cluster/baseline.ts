@@ -11,7 +11,8 @@ import {
 import { hasServerLabel } from '../state/node-changes.js';
 import { type Known, known, valueOr } from '../state/observation.js';
 import { abbreviate } from '../state/workloads.js';
-import { patchNode } from './cordon.js';
+import { BEFORE_RESTART } from './before-restart.js';
+import { END_OF_TURN, patchNode } from './cordon.js';
 import { readDemands } from './demand.js';
 import type { KubectlResult } from './kubectl.js';
 import { BASELINE } from './observe.js';
@@ -46,10 +47,18 @@ function parseCensus(result: KubectlResult | undefined): Known<Census> {
   return known({ pods: pods.value, replicaSets: replicaSets.value, nodes: nodes.value });
 }
 
-/** Null for a Node without the annotation. */
+/** Null unless the node's turn is open. A node without workloads has an empty baseline then. */
 function baselineQuery(node: string): Query<Baseline | null> {
-  const fields = { name: '.metadata.name', baseline: `.metadata.annotations.${BASELINE}` };
-  return query(['nodes', `--field-selector=metadata.name=${node}`], fields, ({ baseline }) => parseBaseline(baseline));
+  const fields = {
+    name: '.metadata.name',
+    baseline: `.metadata.annotations.${BASELINE}`,
+    before: `.metadata.annotations.${BEFORE_RESTART}`,
+  };
+  return query(
+    ['nodes', `--field-selector=metadata.name=${node}`],
+    fields,
+    ({ baseline, before }) => parseBaseline(baseline) ?? (before === '' ? null : {}),
+  );
 }
 
 /** An annotation that was edited into something else counts as empty, so that the wait removes it. */
@@ -64,7 +73,8 @@ function parseBaseline(text: string): Baseline | null {
 }
 
 function store(servers: Servers, node: string, baseline: Baseline | null): Promise<StepResult> {
-  return patchNode(servers, node, { metadata: { annotations: { [BASELINE]: baseline && JSON.stringify(baseline) } } });
+  const annotations = baseline === null ? END_OF_TURN : { [BASELINE]: JSON.stringify(baseline) };
+  return patchNode(servers, node, { metadata: { annotations } });
 }
 
 /** Stores how ready the node's workloads are, unless it has none. */

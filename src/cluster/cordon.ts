@@ -1,5 +1,6 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { hasServerLabel } from '../state/node-changes.js';
+import { BEFORE_RESTART } from './before-restart.js';
 import { DNS_PODS, endHandover } from './dns.js';
 import { BASELINE, CORDON } from './observe.js';
 import { json, type Query, query } from './query.js';
@@ -7,6 +8,9 @@ import type { Servers } from './servers.js';
 import { READY_FIELD } from './workloads.js';
 
 const FIELD_MANAGER = 'fleet-role';
+
+/** Deletes the annotations that keep a node's turn open. */
+export const END_OF_TURN = { [BASELINE]: null, [BEFORE_RESTART]: null };
 
 export interface NodeState {
   readonly ready: boolean;
@@ -77,7 +81,7 @@ export async function uncordon(servers: Servers, node: string, keepsBaseline: bo
   const [state] = observed.value;
   if (!state?.isAnnotated) return OK;
   const spec = state.cordon === 'ours' ? { unschedulable: null } : {};
-  const annotations = { [CORDON]: null, ...(!keepsBaseline && { [BASELINE]: null }) };
+  const annotations = { [CORDON]: null, ...(!keepsBaseline && END_OF_TURN) };
   return patchNode(servers, node, { metadata: { annotations }, spec });
 }
 

@@ -10,6 +10,7 @@ import {
   valueOr,
 } from '../state/observation.js';
 import { formatTaint, hasRoleKey } from '../state/taint.js';
+import { BEFORE_RESTART, parseBeforeRestart } from './before-restart.js';
 import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
 import { passwordSecretOf, passwordVerifier } from './node-password.js';
 import { parseRecord } from './record.js';
@@ -62,6 +63,7 @@ const NODE_FIELDS = [
   ADDRESSES,
   INTERNAL_IPS,
   annotation(BASELINE),
+  annotation(BEFORE_RESTART),
   NODE_ARGS,
   NODE_ENV,
   ...SERVER_FIELDS,
@@ -166,6 +168,7 @@ function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly
     addresses: text(ADDRESSES)?.split(' '),
     address: text(INTERNAL_IPS)?.split(' ')[0],
     hasBaseline: text(annotation(BASELINE)) !== null || undefined,
+    beforeRestart: parseBeforeRestart(text(annotation(BEFORE_RESTART))),
     vpn: vpnOf(`${text(NODE_ARGS)} ${text(NODE_ENV)}`),
     version: text('.status.nodeInfo.kubeletVersion'),
   };

@@ -4,6 +4,7 @@ import { ETCD_LABEL, SERVER_LABELS } from '../state/node-changes.js';
 import { type NodeObservation, type ServerObservation, valueOr } from '../state/observation.js';
 import { overrideOf } from '../state/turn-checks.js';
 import { awaitWorkloads } from './baseline.js';
+import { BEFORE_RESTART } from './before-restart.js';
 import { patchNode } from './cordon.js';
 import { drain } from './drain.js';
 import { settle } from './health-watch.js';
@@ -52,6 +53,10 @@ export async function executeStep(context: StepContext, options: StepOptions): P
       const signal = lockLoss === undefined ? options.signal : AbortSignal.any([options.signal, lockLoss]);
       const result = await drain(servers, node, step.waits, { ...options, signal }, step);
       return lockLoss?.aborted ? failed(String(lockLoss.reason)) : result;
+    }
+    case 'record-node': {
+      const before = { ...step.before, reachesKubelet: (await reachKubelet(servers, node)).ok };
+      return patchNode(servers, node, { metadata: { annotations: { [BEFORE_RESTART]: JSON.stringify(before) } } });
     }
     case 'uncordon':
       return returnToService(servers, node, options, step.precedesWait);

@@ -24,7 +24,7 @@ export async function maintain(mode: MaintenanceMode, context: CommandContext): 
   const ansibleRun = command === null ? null : await inspectCommand(command, context);
   const clusters = inputs.map(({ desired }) => desired.cluster.name);
   const maintenance = { mode, host, clusters, usesCommand: command !== null, abandons, timeoutSeconds, ansibleRun };
-  const intent = { ...context.intent, maintenance, rollout: false, rolloutAgents: false, forceUnreachable: false };
+  const intent = { ...context.intent, maintenance, skipsRollout: true, forceUnreachable: false };
   const needsOtherOptions = clusters.length > 1 && !COMMANDS[mode].upgrades;
   let run: FleetRun = {
     advice: needsOtherOptions ? adviceForClusters() : ADVICE,

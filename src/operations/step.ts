@@ -1,6 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from './host-files.js';
-import type { MaintenanceRecord } from './maintenance-record.js';
+import type { MaintenanceRecord, NodeBeforeRestart } from './maintenance-record.js';
 
 /** One action for one host, executed on the host, through the Kubernetes API or by the run itself. */
 export type Step = StepBase & StepAction;
@@ -88,6 +88,8 @@ export type ClusterAction =
       /** The node gets a server's baseline, although it is still an agent. */
       readonly becomesServer?: true;
     }
+  /** Stores what the node is compared with after its restart. That record is discarded with the baseline. */
+  | { readonly action: 'record-node'; readonly before: NodeBeforeRestart }
   /** Unless it `precedesWait` for the node's workloads, it also discards their baseline. */
   | { readonly action: 'uncordon'; readonly precedesWait?: true }
   /** Waits until the node's workloads are as ready as their baseline says. `skips` only discards the baseline. */

@@ -86,6 +86,7 @@ function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
     case 'clean-node':
     case 'run-command':
     case 'await-deadline':
+    case 'record-node':
     case 'record-maintenance':
     case 'end-maintenance':
       return [];

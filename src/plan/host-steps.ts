@@ -8,12 +8,13 @@ import { isSetUpAsAgent } from '../state/host-signs.js';
 import { needsCarrying } from '../state/node-storage.js';
 import type { ReachedHost } from '../state/observation.js';
 import { isDriftCheck } from '../state/run.js';
-import { agentRepairReason, needsAgentRollout, planAgentRollout, restartAgent } from './agent-restarts.js';
+import { agentRepairReason } from './agent-repairs.js';
 import { type HostPlan, NO_STEPS, proceed, SETTLE_AFTER_START, step } from './host-plan.js';
 import { nextTaintAction } from './role-taints.js';
+import { checkActivated, isRolloutDue, planRepair, planRollout, verifyRollout } from './rollout.js';
 import { checkMemberJoin, checkMemberRemoval, checkServerRestart, checkWaitingJoin } from './rules/membership.js';
+import { snapshotFirst } from './snapshot.js';
 import { planTlsSans } from './tls-sans.js';
-import { drainForRestart } from './turn/drain.js';
 import { awaitsWorkloads, endTurn } from './turn/end.js';
 
 // Derives one host's next steps from what was observed on it. Every change is a part of one sequence:
@@ -290,7 +291,9 @@ function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   steps.push(...planTlsSans(facts, host));
   if (steps.length > 0) return proceed(steps);
   const repair = agentRepairReason(facts, host);
-  if (repair !== null) return restartAgent(facts, host, repair);
+  if (repair !== null) return planRepair(facts, host, repair);
+  const unverified = isRolloutDue(facts, host) ? null : verifyRollout(facts, host);
+  if (unverified !== null) return unverified;
   if (needsVerification(facts, host))
     return proceed([
       step(
@@ -301,30 +304,17 @@ function planCompletion(facts: Facts, host: HostFacts): HostPlan {
     ]);
   const taintAction = nextTaintAction(facts, host);
   if (taintAction !== null) return proceed([step(host, taintAction, "The Node's taints must match its role.")]);
-  if (host.needsServerRollout) return planServerRollout(facts, host);
-  if (needsAgentRollout(facts, host)) return planAgentRollout(facts, host);
+  if (isRolloutDue(facts, host)) return planRollout(facts, host);
   const isTurnOpen = (host.isCordonedByUs && host.isInService) || awaitsWorkloads(facts, host);
   return isTurnOpen
     ? proceed(endTurn(facts, host).map((each) => step(host, each, 'The node can run pods again.')))
-    : NO_STEPS;
+    : checkActivated(host);
 }
 
 /** A Node stays Ready for a while after its kubelet has stopped, so a resumed change waits for a new heartbeat. */
 export function needsVerification({ state: { intent } }: Facts, host: HostFacts): boolean {
   if (host.wasStarted || host.did('await-ready') || intent.recovery !== undefined || isDriftCheck(intent)) return false;
   return host.isUnverified || (host.isAffected && !host.isInService);
-}
-
-function planServerRollout(facts: Facts, host: HostFacts): HostPlan {
-  const why = `A restart activates the ${host.service('server')?.guarded ? `new ${host.staleSettings.join(' and ')}` : 'guards'}.`;
-  const refused = checkServerRestart(facts, host);
-  if (refused !== null) return { steps: [], refused };
-  if (!host.isDrained) return proceed([step(host, drainForRestart(facts, host), why)]);
-  return proceed([
-    step(host, { action: 'restart-service', role: 'server', isRollout: true }, why),
-    step(host, { action: 'await-ready', role: 'server' }, why),
-    step(host, SETTLE_AFTER_START, why),
-  ]);
 }
 
 /** Updates the guards, file modes and the join URL. These steps restart nothing, and precede every other change. */
@@ -374,19 +364,6 @@ export function planFiles(facts: Facts, host: HostFacts): readonly Step[] {
     steps.push(step(host, { action: 'write-join-url', url, like: peer?.name ?? null }, why));
   }
   return steps;
-}
-
-/**
- * A run saves one snapshot before its first membership change, on a healthy server that stays. If every server is being
- * replaced, it saves one on a current server, and another on the first new server.
- */
-function snapshotFirst({ hosts }: Facts): readonly Step[] {
-  const healthy = hosts.filter((host) => host.isHealthyVoter);
-  const server = healthy.find(({ desiredRole }) => desiredRole === 'server') ?? healthy[0];
-  const isSaved = hosts.some((host) => host.did('snapshot') && (host === server || host.desiredRole === 'server'));
-  return server === undefined || isSaved
-    ? []
-    : [step(server, { action: 'snapshot' }, 'The etcd membership is about to change.')];
 }
 
 /** Lets `restoreQuorum` start the server of an unfinished promotion again, should quorum come to depend on it. */

@@ -227,10 +227,14 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
           node(host.node?.unschedulable && !step.takesCordon ? {} : { unschedulable: true, cordonedBy: 'this run' }),
         ),
       };
+    case 'record-node':
+      return { servers: updateServers(node({ beforeRestart: step.before })) };
     case 'uncordon':
       return { servers: updateServers(node({ unschedulable: false, cordonedBy: null })) };
     case 'await-workloads':
-      return host.node?.hasBaseline ? { servers: updateServers(node({ hasBaseline: false })) } : {};
+      return host.node === null
+        ? {}
+        : { servers: updateServers(node({ hasBaseline: false, beforeRestart: undefined })) };
     case 'clean-node': {
       const metadata = step.of === 'server' && { hasServerMetadata: false, isVoter: null };
       return { servers: updateServers(node({ removalRequested: false, previouslyRemoved: false, ...metadata })) };

@@ -28,11 +28,14 @@ export function abandonedDrains(
 ): readonly HostFacts[] {
   // A drain that failed may have left its cordon behind. A cancelled one has lifted it.
   const effective = executed.filter(({ state, action }) => state === 'done' || (action === 'drain' && !isCancelled));
-  // Only its verification uncordons a node whose maintenance has begun. A cancelled run has not read the record again.
-  const restarts = executed.filter((step) => stopsService(step) && (step.state === 'done' || isCancelled));
-  const unverified = facts.state.intent.maintenance && [maintenanceOf(facts)?.active, ...restarts];
+  // Only its verification uncordons a node whose restart has begun. A cancelled run has not read the record again.
+  const isMaintenance = facts.state.intent.maintenance !== undefined;
+  const restarts = executed
+    .filter((step) => (isMaintenance ? stopsService(step) : 'isRollout' in step))
+    .filter((step) => step.state === 'done' || isCancelled);
+  const unverified = [...restarts, isMaintenance ? maintenanceOf(facts)?.active : null];
   return facts.hosts.filter(({ name, isSteady, node, hasFenceFile, isCordonedByUs }) => {
-    if (unverified?.some((each) => each?.host === name)) return false;
+    if (unverified.some((each) => each?.host === name)) return false;
     const last = effective.findLast(
       ({ host, action }) => host === name && ['drain', 'uncordon', 'delete-node'].includes(action),
     );
@@ -81,6 +84,6 @@ export function withRollback(state: ClusterState, names: readonly string[]): Clu
   return {
     ...state,
     desired: { ...state.desired, hosts },
-    intent: { ...intent, rollout: false, rolloutAgents: false, rollsBack: names },
+    intent: { ...intent, skipsRollout: true, rollsBack: names },
   };
 }

@@ -3,9 +3,9 @@ import type { Step } from '../operations/step.js';
 import { interruptsJobs } from '../operations/step-properties.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { agentRepairReason, needsAgentRollout } from './agent-restarts.js';
+import { agentRepairReason } from './agent-repairs.js';
 import type { HostPlan, NextSteps } from './host-plan.js';
-import { needsEtcdMigration, needsVerification, planJoinPause } from './host-steps.js';
+import { needsEtcdMigration, planJoinPause } from './host-steps.js';
 import { accessBlocker, disruptionBlocker, identityBlocker } from './rules/host-blockers.js';
 import { awaitsWorkloads } from './turn/end.js';
 
@@ -19,7 +19,7 @@ export function schedule(facts: Facts, pending: readonly PendingHost[]): NextSte
   const needsAgentRepair = ({ host }: PendingHost): boolean => agentRepairReason(facts, host) !== null;
   const changes = pending.filter((each) => !needsAgentRepair(each));
   const queue = changes.filter(({ host }) => mustRunSerially(facts, host));
-  const [active] = queue.toSorted((a, b) => rank(facts, a.host) - rank(facts, b.host));
+  const [active] = queue.toSorted((a, b) => rank(facts, a) - rank(facts, b));
   const joiners = active?.host.needsMemberRemoval && !active.host.isHealthyVoter ? waitingJoiners(facts) : [];
   if (joiners.length > 0)
     return merge(
@@ -73,14 +73,14 @@ function checkDisruption(facts: Facts, host: HostFacts, steps: readonly Step[]):
 function mustRunSerially(facts: Facts, host: HostFacts): boolean {
   if (awaitsWorkloads(facts, host)) return true;
   // Agent restarts are serial too, so that a rollout never drains all agents at once.
-  if (needsAgentRollout(facts, host) || (facts.state.intent.rollout && needsVerification(facts, host))) return true;
+  if (host.pendingActivation !== null || host.node?.beforeRestart !== undefined) return true;
   if (
     host.needsMemberRemoval ||
     needsEtcdMigration(facts, host) ||
     host.isUp('server') !== (host.desiredRole === 'server')
   )
     return true;
-  if (host.desiredRole === 'server') return !host.isHealthyVoter || host.needsServerRollout || host.isCordonedByUs;
+  if (host.desiredRole === 'server') return !host.isHealthyVoter || host.isCordonedByUs;
   // A run that ended late in a demotion has set the datastore aside. The node is still down, so it keeps its turn.
   if (host.desiredRole === 'agent' && host.hasFenceFile && host.isCordonedByUs && !host.isUp('agent')) return true;
   return host.hasServerData && host.isFenceEnforced && !host.isUp(host.desiredRole === 'agent' ? 'agent' : 'server');
@@ -88,9 +88,10 @@ function mustRunSerially(facts: Facts, host: HostFacts): boolean {
 
 /**
  * Lower ranks run first. A stopped voter, a migration or a pending join comes first. The removal of an unhealthy member
- * is next, because that member blocks joins. Interrupted changes follow, and then promotions before demotions.
+ * is next, because that member blocks joins. Interrupted changes follow, and then promotions before demotions. A
+ * rollout comes last, because each of those can change the settings that it activates.
  */
-function rank(facts: Facts, host: HostFacts): number {
+function rank(facts: Facts, { host, next }: PendingHost): number {
   if (host.isStoppedVoter || needsEtcdMigration(facts, host)) return 0;
   if (host.desiredRole === 'server' && host.isLearner) return 1;
   if (host.needsMemberRemoval && !host.isHealthyVoter) return 2;
@@ -104,7 +105,11 @@ function rank(facts: Facts, host: HostFacts): number {
     !host.node?.removalRequested &&
     facts.hosts.some((other) => other.desiredRole === 'server' && !other.isMember);
   if (awaitsReplacement) return 6;
-  if (host.isCordonedByUs || host.isUnverified || host.hasFenceFile || awaitsWorkloads(facts, host)) return 4;
+  // An open turn of a rollout may be refused because of another node, whose own change must not wait for it.
+  if (host.isCordonedByUs || host.isUnverified || host.hasFenceFile || awaitsWorkloads(facts, host))
+    return host.pendingActivation !== null && next.refused !== null ? 8 : 4;
   if (host.desiredRole === 'server' && !host.isMember) return 5;
-  return host.needsMemberRemoval ? 6 : 7;
+  if (host.needsMemberRemoval) return 6;
+  if (host.pendingActivation === null) return 7;
+  return host.desiredRole === 'server' ? 9 : 10;
 }

@@ -25,17 +25,18 @@ export function checkBinaries(scope: Scope, starts: readonly Start[], probes: Ho
 /** A playbook can replace the binary without a restart. A server that starts a newer one cannot go back. */
 function checkSameVersion(
   scope: Scope,
-  { name, node, desiredRole }: HostFacts,
+  host: HostFacts,
   { path, installed }: BinaryEvidence,
   probes: HostProbes,
 ): readonly CheckResult[] {
+  const { name, node, desiredRole } = host;
   const result = resultsOf('version-skew');
   if (installed.kind === 'unknown')
     return [result('unknown', [name], `${path} on ${name} reports no k3s version: ${installed.why}.`, 'Reinstall it.')];
   if (!versionsDiffer(installed.value, node?.version ?? '')) return [];
   const subject = `${path} on ${name}`;
   const fix = `Put back the binary of ${node?.version}. Or declare ${installed.value} in the inventory and run "fleet-role upgrade", which checks the path and the order.`;
-  if (scope.facts.state.intent.maintenance === undefined) {
+  if (!scope.keepsVersion(host)) {
     const maxLag = desiredRole === 'agent' ? MAX_KUBELET_SKEW : 0;
     return [compareWithServers(scope, probes, { name, subject, installed: installed.value, maxLag, fix })];
   }

@@ -6,6 +6,7 @@ import {
   displacesPods,
   isPrerequisite,
   matchesAny,
+  restartsService,
   type StepSelector,
   startsService,
 } from '../operations/step-properties.js';
@@ -50,6 +51,11 @@ export class Scope {
   /** Whether the plan has any such step for the host. */
   has(host: HostFacts, ...selectors: readonly StepSelector[]): boolean {
     return this.stepsOf(host).some((step) => matchesAny(step, selectors) && !stopsIdleService(step));
+  }
+
+  /** A restart must not upgrade a node in passing. An apply's repair starts any version that suits the servers. */
+  keepsVersion(host: HostFacts): boolean {
+    return this.facts.state.intent.maintenance !== undefined || (host.isInService && this.has(host, restartsService));
   }
 
   /**

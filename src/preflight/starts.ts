@@ -78,8 +78,7 @@ function checkImageVersion(
   if (image.state === 'missing' || (image.state === 'stale' && image.error === null)) {
     return null;
   }
-  // A restart must not upgrade a node in passing.
-  const wanted = scope.facts.state.intent.maintenance && (version ?? host.node?.version);
+  const wanted = version ?? (role === (host.runningRole ?? role) && scope.keepsVersion(host) && host.node?.version);
   const fix = `Pin ${wanted ? `k3s ${wanted} in .env` : "the servers' k3s version"} on ${host.name}, and run "${image.command}" there.`;
   if (image.version.kind === 'unknown')
     return result('unknown', [host.name], `${subject} reports no k3s version: ${image.version.why}.`, fix);

@@ -18,6 +18,9 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
   const recorded = await recordBaselineOfUndrained(step, host, context);
   if (!recorded.ok) return recorded;
+  // A drain can take hours, so the checks before the restart need a new observation of every host.
+  const isTurn = context.facts.state.intent.maintenance !== undefined || host.pendingActivation !== null;
+  if (step.action === 'drain' && isTurn) context.observations.clear();
   return withCheckpoints(step, host, context, async () => {
     const { clock, debug } = context.clients;
     const startedAt = clock();

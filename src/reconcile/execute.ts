@@ -130,7 +130,7 @@ class ClusterRun {
   get #state(): ClusterState {
     const { input, intent, observed } = this.#assessment;
     // Whatever broke one node would probably break the next, so a rollout ends at the first failure.
-    const halt = this.#failures.length > 0 && { rollout: false, rolloutAgents: false };
+    const halt = this.#failures.length > 0 && { skipsRollout: true };
     const state = { desired: input.desired, intent: { ...intent, ...halt }, observed };
     return this.#rollback === null ? state : withRollback(state, this.#rollback);
   }

@@ -43,9 +43,9 @@ export async function withCheckpoints(
   const { facts, clients } = context;
   const record = maintenanceOf(facts);
   if (facts.state.intent.maintenance === undefined || record === null) return execute();
-  // The checks after a drain and at the end need a new observation of every host. The next node may have fallen asleep.
+  // The checks at the end need a new observation of every host. The next node may have fallen asleep.
   const next = step.action === 'record-maintenance' ? step.record.pending[0] : null;
-  if (step.action === 'drain' || next === undefined) context.observations.clear();
+  if (next === undefined) context.observations.clear();
   else if (next !== null) context.observations.delete(next);
   if (!expectsRunningService(step)) return execute();
   const checkpoint = (active: ActiveHost | null): Promise<StepResult> => store({ ...record, active }, host, context);

@@ -43,7 +43,7 @@ export async function assessRecovery(
   return {
     ...assessment,
     request,
-    intent: { ...intent, recovery: request, drain: 'none', rollout: false, rolloutAgents: false },
+    intent: { ...intent, recovery: request, drain: 'none', skipsRollout: true },
   };
 }
 

@@ -87,6 +87,7 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
     describe: ({ deadline }) => `Wait for the interrupted step's time limit, ${new Date(deadline).toISOString()}`,
     seconds: 300,
   },
+  'record-node': { describe: ({ host }) => `Record the version and address of ${host}`, seconds: 1 },
   'record-maintenance': {
     describe: ({ record: { mode, pending } }) => `Record that the ${mode} has ${count(pending.length, 'node')} to go`,
     seconds: 1,

@@ -12,6 +12,7 @@ import {
   valueOr,
 } from './observation.js';
 import { recoveryFilesOf } from './recovery-history.js';
+import { pendingActivation } from './rollout.js';
 import { rejoinTarget } from './run.js';
 import type { ClusterState, DesiredHost } from './state.js';
 import { ignores } from './turn-checks.js';
@@ -249,10 +250,10 @@ export class HostFacts {
     return (this.desiredRole === 'server' && this.current?.staleSettings) || [];
   }
 
-  /** This run restarts the server to activate its guards or its new settings. */
-  get needsServerRollout(): boolean {
-    const isOutdated = this.service('server')?.guarded === false || this.staleSettings.length > 0;
-    return this.#state.intent.rollout && this.desiredRole === 'server' && isOutdated;
+  /** What this run's rollout restarts the node for; null if it does not. */
+  get pendingActivation(): string | null {
+    const role = this.desiredRole;
+    return role !== 'nobody' && this.isUp(role) ? pendingActivation(this.#state, role, this.current) : null;
   }
 
   /** The node was cordoned by this or an earlier run of fleet-role. */

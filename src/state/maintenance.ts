@@ -1,4 +1,4 @@
-import type { ActiveHost, MaintenanceRecord } from '../operations/maintenance-record.js';
+import type { ActiveHost, MaintenanceRecord, NodeBeforeRestart } from '../operations/maintenance-record.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 
@@ -24,12 +24,16 @@ export function stateBeforeRestart(facts: Facts, host: HostFacts): ActiveHost {
     host: host.name,
     member: facts.members.memberOf(host.host)?.name ?? null,
     guarded: hasActiveGuards(host),
-    version: host.node?.version ?? undefined,
-    address: host.node?.address,
+    ...nodeBeforeRestart(host),
     ...(earlier?.host === host.name && earlier),
     instance: host.service(host.host.role)?.instance ?? '',
     deadline: null,
     failed: false,
     isLate: false,
   };
+}
+
+/** If a rollout has left the node's turn open, a restart must restore what that rollout found. */
+export function nodeBeforeRestart({ node }: HostFacts): NodeBeforeRestart {
+  return node?.beforeRestart ?? { version: node?.version ?? undefined, address: node?.address };
 }

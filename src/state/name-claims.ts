@@ -4,6 +4,7 @@ import { holdsServerData } from './host-signs.js';
 import { isNamedLike, NodeEvidence, type NodeLists, WEIGHT } from './node-evidence.js';
 import { type Member, type NameConflict, type NodeTies, type ReachedHost, valueOr } from './observation.js';
 import { recoveryFilesOf } from './recovery-history.js';
+import { pendingActivation } from './rollout.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
 // When the node name that a host reports may be believed. node-names.ts has the overview.
@@ -288,7 +289,8 @@ export class Claims {
     const service = valueOr(this.#observed(entry)?.services ?? UNOBSERVED, null)?.[host.role];
     const works = service?.state === 'running' && this.#cluster.nodes?.get(node)?.ready === true;
     const hasRole = this.#isMember(node) === (host.role === 'server');
-    const restarts = intent.rollout || (intent.maintenance !== undefined && (intent.host ?? host.name) === host.name);
+    const isRolledOut = intent.rollout || pendingActivation(this.#state, host.role, this.#observed(entry)) !== null;
+    const restarts = isRolledOut || (intent.maintenance !== undefined && (intent.host ?? host.name) === host.name);
     return leaving || restarts || !works || !hasRole;
   }
 }

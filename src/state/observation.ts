@@ -1,6 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from '../operations/host-files.js';
-import type { MaintenanceRecord } from '../operations/maintenance-record.js';
+import type { MaintenanceRecord, NodeBeforeRestart } from '../operations/maintenance-record.js';
 import type { Action } from '../operations/step.js';
 import type { NodeStorage } from './node-storage.js';
 
@@ -276,6 +276,8 @@ export interface NodeObservation {
   readonly address?: string | undefined;
   /** A run has taken the node out of service, and has not seen its workloads recover. */
   readonly hasBaseline?: boolean | undefined;
+  /** Set while the node's turn in a rollout is open. */
+  readonly beforeRestart?: NodeBeforeRestart | undefined;
   /** Set if k3s was started with `vpn-auth`. */
   readonly vpn?: { readonly hasNodeIp: boolean } | undefined;
 }

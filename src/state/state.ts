@@ -40,6 +40,8 @@ export interface Intent {
   readonly rollout: boolean;
   /** Also restart agents whose guards are not active. */
   readonly rolloutAgents?: boolean;
+  /** Roll out nothing, whatever else asks for it. */
+  readonly skipsRollout?: boolean;
   /** Never install guards. */
   readonly skipGuards?: boolean;
   /** When set, only the role and membership changes that it includes are allowed. */

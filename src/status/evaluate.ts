@@ -17,8 +17,7 @@ export function statusFacts({ desired, observed, intent }: ClusterState): Facts 
     allowRollback: true,
     forceUnreachable: false,
     skipGuards: false,
-    rollout: false,
-    rolloutAgents: false,
+    skipsRollout: true,
   };
   return new Facts({ desired, observed, intent: { ...intent, ...neutral, runsOn: [], runnerUnknown: undefined } });
 }

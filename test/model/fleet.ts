@@ -82,6 +82,7 @@ export interface ModelNode {
   /** Where workloads are modelled: they are `ready`, or `starting` or `broken` since the node was taken out of service. */
   readonly workloads?: 'ready' | 'starting' | 'broken';
   readonly hasBaseline?: boolean;
+  readonly beforeRestart?: object | undefined;
   readonly address?: string;
 }
 

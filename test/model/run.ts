@@ -243,7 +243,8 @@ function observeNode(state: State, name: string): ReachedHost {
       instance: machine.k3s && isActive(machine[role]) ? `${name} ${machine.k3s.starts}` : '',
       ...(machine[role] === 'loops' && { restarts: 40, isCrashLooping: true }),
     };
-    if (!machine.systemd) return { ...common, name: role, guarded: role === 'agent' || machine.guarded };
+    if (!machine.systemd)
+      return { ...common, name: role, guarded: machine.guarded || (role === 'agent' && !isActive(machine.agent)) };
     if (machine[role] === 'absent') return { ...common, name: '', guarded: machine.guarded };
     // A server's unit signals readiness only once it has joined.
     const isJoining = role === 'server' && machine.server === 'runs' && machine.data === null;
@@ -335,6 +336,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
         hasServerMetadata: node.hasServerMetadata,
         version: k3s?.running ?? null,
         hasBaseline: node.hasBaseline,
+        beforeRestart: node.beforeRestart,
         address: node.address,
         ...(showsPassword(state, name, ready) && { acceptsPassword: (password) => password === name }),
       },
@@ -474,11 +476,14 @@ export function applyStep(state: State, step: Step): Outcome {
         const evicted = node?.workloads === 'ready' && ({ workloads: 'starting', hasBaseline: true } as const);
         return node === undefined ? state : withNode(state, name, { cordoned: true, ...evicted });
       });
+    case 'record-node':
+      return byApi(() => withNode(state, name, { beforeRestart: step.before }));
     case 'uncordon':
       return byApi(() =>
         withNode(state, name, {
           cordoned: false,
           ...(node?.hasBaseline && { hasBaseline: step.precedesWait === true }),
+          ...(node?.beforeRestart && !step.precedesWait && { beforeRestart: undefined }),
         }),
       );
     case 'remove-member':
@@ -508,10 +513,15 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'settle':
       return byApi(() => (votersOf(state, 0).every((voter) => isHealthy(state, 0, voter)) ? state : 'waits'));
     case 'await-workloads':
-      if (!node?.hasBaseline) return byApi(() => state);
+      if (!node?.hasBaseline)
+        return byApi(() => (node?.beforeRestart ? withNode(state, name, { beforeRestart: undefined }) : state));
       if (node.workloads === 'broken' && step.ifUnready === 'fails') return { failed: 'the workloads are not ready' };
       return byApi(() =>
-        withNode(state, name, { hasBaseline: false, ...(node.workloads === 'starting' && { workloads: 'ready' }) }),
+        withNode(state, name, {
+          hasBaseline: false,
+          beforeRestart: undefined,
+          ...(node.workloads === 'starting' && { workloads: 'ready' }),
+        }),
       );
     case 'snapshot':
     case 'sync-taints':

@@ -82,6 +82,7 @@ test('an agent container with an old join URL is reported, and recreated only by
   });
   expect(stepsOf(planOf(fleet(ON), fleet(ON), observed, { rollout: true }))).toEqual([
     'drain n4',
+    'record-node n4',
     'restart-service n4',
     'await-ready n4',
     'uncordon n4',

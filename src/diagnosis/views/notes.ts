@@ -1,6 +1,7 @@
 import type { Note, NoteCode } from '../../operations/refusal.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { rolloutOf } from '../../state/rollout.js';
 import { listsWholeCluster } from '../cluster/unlisted.js';
 import type { ClusterRow, ClusterView } from '../conditions.js';
 import { allInCluster, firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
@@ -64,7 +65,10 @@ const CLUSTER_NOTES: ClusterView<ClusterRow & { readonly code: NoteCode }> = {
     applies: (facts) => isEnabled(facts) && facts.members.identity !== null,
   },
   // The plan of a rollout has the restarts themselves.
-  'pending-rollout': { code: 'restart-pending', applies: (facts) => !(isEnabled(facts) && facts.state.intent.rollout) },
+  'pending-rollout': {
+    code: 'restart-pending',
+    applies: (facts) => !(isEnabled(facts) && rolloutOf(facts.state) !== 'none'),
+  },
   'ghost-member': { code: 'ghost-member' },
   'unlisted-node': { code: 'unlisted-node', applies: (facts) => isEnabled(facts) && listsWholeCluster(facts) },
   'certificates-expiring': { code: 'certificate-expiring', applies: ({ state }) => !state.intent.maintenance },

@@ -7,6 +7,7 @@ import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
 import { valueOr } from '../../state/observation.js';
+import { rolloutOf } from '../../state/rollout.js';
 import { isObserved } from '../../state/voters.js';
 
 // The rules that keep etcd available during membership changes. They are checked immediately before each change.
@@ -180,7 +181,7 @@ export function checkVoterRestart(facts: Facts, host: HostFacts): Refusal | null
 export function checkServerRestart(facts: Facts, host: HostFacts): Refusal | null {
   const { length } = facts.members.voters;
   if (!host.isHealthyVoter) return null;
-  if (length > 2 || facts.state.intent.rollout) return checkVoterRestart(facts, host);
+  if (length > 2 || rolloutOf(facts.state) !== 'none') return checkVoterRestart(facts, host);
   const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${length === 1 ? 'one server' : 'two servers'}. Run this once with ${optionValue('rollout', true)} when a short outage is acceptable.`;
   return refuse('guards', host, message, ROLLOUT);
 }

@@ -23,7 +23,11 @@ export function checkTurn(facts: Facts, host: HostFacts): readonly Refusal[] {
   // Two cordoned nodes may leave no room for the pods. A node that is already out of service waits for no other.
   const cordons = host.isInService && !host.isCordonedByUs ? checkUncordoned(others) : [];
   const refusals = [...checkHost(facts, host), ...checkHealth(facts, others), ...cordons];
-  return refusals.length > 0 || !host.isHealthyVoter ? refusals : [checkVoterRestart(facts, host) ?? []].flat();
+  return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
+}
+
+export function checkQuorumKept(facts: Facts, host: HostFacts): readonly Refusal[] {
+  return host.isHealthyVoter ? [checkVoterRestart(facts, host) ?? []].flat() : [];
 }
 
 /**
@@ -51,11 +55,12 @@ export function checkHost(facts: Facts, host: HostFacts): readonly Refusal[] {
   if (!host.isProvisioned) return checkHosts(facts, [host]);
   const roles = [host.runningRole, host.current?.roleFile, host.isMember || host.isOnSqlite ? 'server' : 'agent'];
   if (roles.some((each) => (each ?? role) !== role)) return [unapplied([name])];
-  return role === 'server' && !ignores(facts.state.intent, 'cordoned-server') ? checkCordons(facts, host) : [];
+  return checkCordons(facts, host);
 }
 
 /** kured and system-upgrade-controller ignore the lock, but cordon a node before they restart it. */
-function checkCordons({ hosts }: Facts, host: HostFacts): readonly Refusal[] {
+export function checkCordons({ hosts, state }: Facts, host: HostFacts): readonly Refusal[] {
+  if (host.desiredRole !== 'server' || ignores(state.intent, 'cordoned-server')) return [];
   const other = hosts.find(
     (each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs,
   );

@@ -4,7 +4,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { ignores } from '../../state/turn-checks.js';
 import { batch, type NextSteps, SETTLE_AFTER_START } from '../host-plan.js';
-import { checkReturn, checkTurn } from './checks.js';
+import { checkQuorumKept, checkReturn, checkTurn } from './checks.js';
 import { drainForRestart } from './drain.js';
 
 // A turn restarts a node in the role that it has:
@@ -20,15 +20,29 @@ export interface Turn {
   readonly why: string;
   /** Without a `version`, the node must keep the one that it has. */
   readonly restart: StepAction & { readonly action: 'restart-service' | 'run-command' };
+  /** The node is broken, so it does not wait for the others to be healthy. */
+  readonly isRepair?: boolean;
+  /** What has yet to happen between the drain and the restart. */
+  readonly preparation?: readonly StepAction[];
+  /** No observation separates the restart from the wait: an apply would take the only server's restart for an outage. */
+  readonly awaitsAtOnce?: boolean;
 }
 
-export function beginTurn(facts: Facts, { host, why, restart }: Turn): NextSteps {
-  const refused = checkTurn(facts, host);
+export function beginTurn(facts: Facts, turn: Turn): NextSteps {
+  const { host, why, restart, isRepair, preparation = [], awaitsAtOnce } = turn;
+  const refused = isRepair ? checkQuorumKept(facts, host) : checkTurn(facts, host);
   if (refused.length > 0) return { steps: [], refused };
   // A command may reboot the host, which no pod outlives.
   const drain = restart.action === 'run-command' ? host.drainAction : drainForRestart(facts, host);
   // Without a kubelet, evicted pods would never terminate.
-  return batch(host.name, why, host.isSteady && !host.isDrained ? drain : restart);
+  const first = batch(host.name, why, host.isSteady && !host.isDrained && drain, ...preparation);
+  if (first.steps.length > 0) return first;
+  return batch(
+    host.name,
+    why,
+    restart,
+    ...(awaitsAtOnce ? awaitReturn(facts, turn, host.node?.beforeRestart ?? {}) : []),
+  );
 }
 
 /** Null once the node is back as expected. */

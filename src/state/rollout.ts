@@ -1,0 +1,22 @@
+import type { Role } from '../fleet/fleet.js';
+import { type ReachedHost, valueOr } from './observation.js';
+import type { ClusterState } from './state.js';
+
+type Run = Pick<ClusterState, 'desired' | 'intent'>;
+
+/** Whether the run restarts outdated nodes. `servers` leaves out the agents that only lack active guards. */
+export function rolloutOf({ intent }: Run): 'none' | 'servers' | 'all' {
+  if (intent.skipsRollout) return 'none';
+  return intent.rolloutAgents ? 'all' : intent.rollout ? 'servers' : 'none';
+}
+
+/** What this run's rollout has to activate on a node that keeps its role, such as `guards`; null if nothing. */
+export function pendingActivation(run: Run, role: Role, host: ReachedHost | null): string | null {
+  const rollout = rolloutOf(run);
+  if (rollout === 'none' || host === null) return null;
+  const lacksGuards = valueOr(host.services, null)?.[role].guarded === false;
+  if (role === 'agent')
+    return host.hasStaleJoinUrl ? 'new join URL' : lacksGuards && rollout === 'all' ? 'guards' : null;
+  if (lacksGuards) return 'guards';
+  return host.staleSettings?.length ? `new ${host.staleSettings.join(' and ')}` : null;
+}

@@ -88,7 +88,7 @@ inputs:
     description: "Keep one comment with the plan up to date on a pull request that affects a cluster. Requires pull-requests: write."
     default: "false"
   rollout:
-    description: "Restart servers with inactive guards or outdated settings, and agents with a stale join URL, one at a time. Set to all to also restart agents with inactive guards."
+    description: "Restart servers with inactive guards or outdated settings, and agents with a stale join URL, one at a time. Set to all to also restart agents with inactive guards, or to none to override fleet_role_rollout."
     default: "false"
   drain:
     description: "How to drain a node before stopping it: wait (let runner jobs finish), evict (interrupt them) or none."

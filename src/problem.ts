@@ -69,6 +69,8 @@ export interface Problem extends SourceLocation {
 
 /** Something that a reviewer should see although the cluster is valid. */
 export interface Warning extends SourceLocation {
+  /** The rollout that makes the warning void. */
+  readonly rollout?: 'servers' | 'all';
   readonly code: string;
   readonly message: string;
   readonly hosts: readonly string[];

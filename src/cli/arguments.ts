@@ -66,7 +66,7 @@ function normalize(args: readonly string[], { options }: Command): Normalized {
         throw new UserError('The option -i was given twice. To merge inventories, pass their directory.');
       }
       words.push(word, ...rest.splice(0, 1));
-    } else if (flag === '--rollout' && /^(?:all|servers|changed)$/.test(value)) {
+    } else if (flag === '--rollout' && /^(?:all|none|servers|changed)$/.test(value)) {
       rollout = value;
       if (inline === undefined) rest.shift();
     } else if (flag.startsWith('--') && find(`--no-${flag.slice(2)}`) && /^(?:true|false)$/.test(value)) {

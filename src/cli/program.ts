@@ -151,7 +151,7 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
   const listing = (common: string, others: string): Partial<Help> => ({
     subcommandTerm: (command) => `${command.name()} ${command.usage().replace('[options]', '').trim()}`.trim(),
     // `readCommandLine` takes the optional value before the parser sees it.
-    optionTerm: ({ flags }) => (flags === '--rollout' ? '--rollout [all]' : flags),
+    optionTerm: ({ flags }) => (flags === '--rollout' ? '--rollout [all|none]' : flags),
     formatHelp(command, helper) {
       // Only the listing is filtered. Suggestions for typos still draw on all options.
       const all = new Help().visibleOptions(program);

@@ -42,8 +42,9 @@ export async function createContext(
   const skipGuards = settings.installGuards === 'never';
   const intent: Intent = {
     skipGuards,
-    rollout: settings.rollout !== 'none' && !skipGuards,
+    rollout: ['servers', 'all'].includes(settings.rollout) && !skipGuards,
     rolloutAgents: settings.rollout === 'all' && !skipGuards,
+    skipsRollout: settings.rollout === 'none' || skipGuards,
     mode: event.mode,
     host: settings.host,
     drain: settings.drain,

@@ -93,6 +93,8 @@ export type DeclaredToken =
 
 export interface ClusterSettings {
   readonly isEnabled: boolean;
+  /** `fleet_role_rollout`. */
+  readonly rollsOut: boolean;
   readonly maxServers: number;
   readonly apiPort: number;
   readonly datastore: Datastore;
@@ -126,6 +128,8 @@ export interface Host {
   /** The host's own `server_url`. */
   readonly serverUrl: string | null;
   readonly tlsSans: readonly string[];
+  /** The addresses of the cluster's servers and standbys, which are the default of `tlsSans`. */
+  readonly serverAddresses: readonly string[];
   readonly eligible: boolean | null;
   readonly pinned: boolean;
   /** The collection's own role controller is on, whether or not fleet-role is enabled. */

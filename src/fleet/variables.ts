@@ -12,6 +12,9 @@ export const K3S_SHA256 = `${PREFIX}native_k3s_sha256`;
 /** fleet-role's own switch. It defaults to the switch of the collection's role controller. */
 export const ENABLED = 'fleet_role_enabled';
 
+/** Makes every apply end with the rollout that it needs. */
+export const ROLLOUT = 'fleet_role_rollout';
+
 /** Pins each cluster's groups. Discovery then only checks edits. */
 export const PINS = 'fleet_role_clusters';
 
@@ -90,6 +93,7 @@ export const VERSION_VARIABLES = [
 const READ = new Set([
   PINS,
   ENABLED,
+  ROLLOUT,
   PREVIOUS_NAME,
   ...COLLECTION_VARIABLES.map((short) => PREFIX + short),
   ...CONNECTION_VARIABLES,

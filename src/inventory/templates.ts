@@ -26,8 +26,8 @@ export function isTemplate(text: string): boolean {
 
 /**
  * Renders a template for a host. Supports variables, `groups`, `hostvars`, indexing, attributes, literals, `default`,
- * the filters in `CONVERSIONS`, `+` for lists and `A if CONDITION else B`. A single expression keeps its type. Other Jinja syntax throws `Unresolved`, because
- * templates from a pull request must never run code.
+ * the filters in `CONVERSIONS`, `+` for lists, `~` for text and `A if CONDITION else B`. A single expression keeps its
+ * type. Other Jinja syntax throws `Unresolved`, because templates from a pull request must never run code.
  */
 export function resolveTemplate(text: string, host: string, scope: TemplateScope): Value {
   if (text.length > MAX_LENGTH) throw new Unresolved(TOO_LONG);
@@ -78,7 +78,7 @@ function defined(result: Result): Value {
   return result;
 }
 
-const TOKEN = /\s*(?:([A-Za-z_]\w*)|(-?\d+)|'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|([[\]().|,{}+]))/y;
+const TOKEN = /\s*(?:([A-Za-z_]\w*)|(-?\d+)|'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|([[\]().|,{}+~]))/y;
 
 /** Parses and evaluates one `{{ … }}` expression in a single pass. */
 class Expression {
@@ -140,14 +140,29 @@ class Expression {
   }
 
   #concatenated(): Result {
-    let result = this.#filtered();
+    let result = this.#joined();
     while (this.#accept('+')) {
-      const [left, right] = [defined(result), defined(this.#filtered())];
+      const [left, right] = [defined(result), defined(this.#joined())];
       if (!Array.isArray(left) || !Array.isArray(right))
         throw new Unresolved('applies + to something other than lists');
       result = [...left, ...right];
     }
     return result;
+  }
+
+  /** An undefined operand is an error only if the result is used, because both branches of a condition are evaluated. */
+  #joined(): Result {
+    const operands = [this.#filtered()];
+    while (this.#accept('~')) operands.push(this.#filtered());
+    if (operands.length === 1) return operands[0] as Result;
+    const missing = operands.find((each) => each instanceof Missing);
+    if (missing !== undefined) return missing;
+    const values = operands.map(defined);
+    if (values.some((each) => typeof each === 'object' && each !== null))
+      throw new Unresolved('applies ~ to a list or a mapping');
+    const text = values.map((each) => (each === null ? 'None' : stringify(each))).join('');
+    if (text.length > MAX_LENGTH) throw new Unresolved(TOO_LONG);
+    return text;
   }
 
   #filtered(): Result {
@@ -187,7 +202,7 @@ class Expression {
       const index = keyword === undefined ? results.length : names.indexOf(keyword);
       if (names[index] === undefined) throw this.#unsupported();
       this.#position += prefix.length;
-      results[index] = this.#filtered();
+      results[index] = this.#joined();
     }
     return results;
   }
@@ -197,7 +212,7 @@ class Expression {
     const results: Result[] = [];
     while (!this.#accept(end)) {
       if (results.length > 0) this.#expect(',');
-      results.push(this.#filtered());
+      results.push(this.#joined());
     }
     return results;
   }

@@ -1,11 +1,13 @@
 import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
+import { withoutRolloutAdvice } from '../fleet/diff/playbook-effects.js';
 import { NOT_RUN } from '../preflight/check.js';
 import { checkClientEndpoints } from '../preflight/clients.js';
 import { evaluate } from '../preflight/evaluate.js';
 import { Scope } from '../preflight/scope.js';
 import { Facts } from '../state/facts.js';
 import type { Observation } from '../state/observation.js';
+import { rolloutOf } from '../state/rollout.js';
 import { rejoinTarget } from '../state/run.js';
 import type { Intent } from '../state/state.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
@@ -23,7 +25,8 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   // A preview is planned as enabled, but reports the declared setting.
   const cluster = input.preview ? { ...desired.cluster, isEnabled: false } : desired.cluster;
   if (!cluster.valid) return { ...emptyPlan(cluster), base, notes: input.notes };
-  const state = { desired, intent, observed: observed ?? assumeBase(desired) };
+  const rollout = rolloutOf({ desired, intent });
+  const state = { desired, intent, observed: observed ?? assumeBase(desired, rollout !== 'none') };
   // Without a base commit or an observation, the current state is unknown.
   const isStateUnknown = observed === null && desired.base === null;
   const renames = observed === null ? serverRenameRefusals(state) : [];
@@ -40,7 +43,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;
   const declared = [...input.changes, ...rejoinOf(input, intent)];
   return {
-    cluster: withRunningVersions(cluster, scope.facts),
+    cluster: withRunningVersions(withoutRolloutAdvice(cluster, rollout), scope.facts),
     preview: input.preview && steps.length > 0,
     mayAdopt: observed === null && isNewlyPinned && cluster.isEnabled === true,
     base,

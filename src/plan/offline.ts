@@ -1,3 +1,4 @@
+import { isOverrideListedByPlaybook } from '../fleet/collection-override.js';
 import { keepsNodeName } from '../fleet/diff/host-pairs.js';
 import type { Role } from '../fleet/fleet.js';
 import type { Refusal } from '../operations/refusal.js';
@@ -15,6 +16,7 @@ import {
   unknown,
 } from '../state/observation.js';
 import type { ClusterState, Desired, DesiredHost } from '../state/state.js';
+import { assumedSettings } from './container-settings.js';
 import { renameBlocker } from './rules/host-blockers.js';
 
 /** A placeholder for values that only the servers can provide. Reports never show it. */
@@ -22,9 +24,9 @@ const ASSUMED = 'the cluster';
 
 /**
  * The state that an offline plan assumes: the base commit was applied, every host is reachable and runs its role with
- * active guards, and every server is a healthy member.
+ * active guards, and every server is a healthy member. For a run that `rollsOut`, it also tells which containers are outdated.
  */
-export function assumeBase({ base, hosts }: Desired): Observation {
+export function assumeBase({ base, hosts }: Desired, rollsOut = false): Observation {
   // Keep the base commit's order, but use the plan's host names.
   const all = new Map(hosts.map(({ before }) => [before?.connection, before]));
   const baseHosts = (base?.hosts ?? []).flatMap((host) => all.get(host.connection) ?? []);
@@ -44,7 +46,9 @@ export function assumeBase({ base, hosts }: Desired): Observation {
   };
   return {
     isLive: false,
-    hosts: new Map(hosts.map((entry) => [entry.host.name, assumeHost(entry, isEtcd, base?.isEnabled === true)])),
+    hosts: new Map(
+      hosts.map((entry) => [entry.host.name, assumeHost(entry, isEtcd, base?.isEnabled === true, rollsOut)]),
+    ),
     servers: new Map(
       hosts.flatMap(({ host, before }) => (before?.role === 'server' ? [[host.name, response] as const] : [])),
     ),
@@ -72,13 +76,22 @@ function nodeOf(role: Role): NodeObservation {
   return role === 'server' ? { ...PLAIN_NODE, isVoter: true, hasServerMetadata: true } : PLAIN_NODE;
 }
 
-function assumeHost({ host, before }: DesiredHost, isEtcd: boolean, isManaged: boolean): ReachedHost {
+function assumeHost(
+  { host, before }: DesiredHost,
+  isEtcd: boolean,
+  isManaged: boolean,
+  rollsOut: boolean,
+): ReachedHost {
   const runningRole = before?.role ?? null;
+  const container = rollsOut && before?.runtime === 'compose' ? before : null;
+  const lacksGuards =
+    container !== null && !isOverrideListedByPlaybook(container) && (!isManaged || host.declaresOverride);
+  const joinUrl = before?.joinUrlFile ?? before?.joinUrl ?? '';
   const service = (role: Role): ServiceObservation => ({
     // An added host is assumed to be provisioned but stopped.
     state: runningRole === role ? 'running' : runningRole === null && role === host.role ? 'stopped' : 'absent',
     name: role === 'server' ? 'k3s' : 'k3s-agent',
-    guarded: true,
+    guarded: !(lacksGuards && role === runningRole),
     restarts: 0,
     instance: '',
   });
@@ -90,7 +103,7 @@ function assumeHost({ host, before }: DesiredHost, isEtcd: boolean, isManaged: b
     managedFiles: isManaged ? 'own' : 'none',
     // The collection installs the server configuration on eligible hosts in advance.
     needsServerPeer: host.runtime === 'native' && runningRole === 'agent' && host.eligible !== true,
-    joinUrl: before?.joinUrlFile ?? before?.joinUrl ?? '',
+    ...(container === null ? { joinUrl } : assumedSettings(host, container, joinUrl)),
     clusterId: runningRole === 'server' ? ASSUMED : null,
     nodeName: null,
     datastore: known(runningRole !== 'server' ? 'none' : isEtcd ? 'etcd' : 'sqlite'),

@@ -18,6 +18,7 @@ import {
   valueOr,
 } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
+import { urlForContainer, withStaleUrl } from './container-settings.js';
 
 /** The state that will be observed after a step succeeds. */
 export function predict(step: Step, state: ClusterState): ClusterState {
@@ -72,6 +73,19 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     const same = { identity: known(members.identity ?? ''), ready: known(true), record: peer?.record ?? known(null) };
     return new Map(updateServers(response)).set(host.name, { ...same, ...response });
   };
+  /** A new container has the declared settings, and the join URL that .env has at that moment. */
+  const recreated = (
+    role: Role,
+    joinUrl: string,
+    inEnv = urlForContainer(host.host, role, joinUrl),
+  ): Partial<ReachedHost> => {
+    const containerJoinUrl = current?.containerJoinUrl === undefined ? undefined : inEnv;
+    return {
+      hasStaleJoinUrl: false,
+      staleSettings: [],
+      ...withStaleUrl(host.host, role, { joinUrl, containerJoinUrl }),
+    };
+  };
   const joined = (learner: boolean): Member => ({ name: `${nodeName}-new`, nodeName, addresses: [], learner });
   const recorded = (maintenance: MaintenanceRecord | undefined): Pick<ServerObservation, 'record'> => ({
     record: known(members.record && { ...members.record, maintenance }),
@@ -104,7 +118,9 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'write-role':
       return { onHost: { roleFile: step.role, containerAllowsServer: false, appliedRole: step.role ?? undefined } };
     case 'write-join-url':
-      return { onHost: { joinUrl: step.url, tlsSans: undefined } };
+      return {
+        onHost: { ...withStaleUrl(host.host, host.runningRole, { ...current, joinUrl: step.url }), tlsSans: undefined },
+      };
     case 'write-tls-sans':
       return { onHost: { tlsSans: undefined } };
     case 'clean-agent':
@@ -116,14 +132,14 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'write-identity':
       return { onHost: { clusterId: step.identity, hasAgentBackup: false } };
     case 'prepare-service': {
-      if (step.toEtcd) return {};
+      if (step.toEtcd) return { onHost: { staleSettings: [] } };
       const peer = facts.hosts.find(({ name }) => name === step.like);
       const taints = host.service(step.role)?.taints ?? peer?.service(step.role)?.taints ?? [];
       return {
         onHost: {
           ...service(step.role, { state: 'stopped', guarded: true, taints }),
           agentCommands: host.current?.agentCommands ?? peer?.current?.agentCommands,
-          joinUrl: step.joinUrl,
+          ...recreated(step.role, step.joinUrl, step.joinUrl),
           tlsSans: undefined,
           serverLeftovers: [],
         },
@@ -140,9 +156,8 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       const instance = `${host.name} after step ${state.observed.done.length}`;
       const onHost = {
         ...service(step.role, { state: host.hasFenceFile ? 'held' : 'running', guarded: true, instance }),
-        hasStaleJoinUrl: false,
+        ...recreated(step.role, current?.joinUrl ?? ''),
         trustedCa: undefined,
-        staleSettings: [],
       };
       const maintenance = state.intent.maintenance && maintenanceOf(facts);
       // Under systemd, a server's guards become active without a restart.
@@ -179,7 +194,10 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
         serverCa: undefined,
       };
       if (step.role === 'agent')
-        return { onHost: { ...started, hasStaleJoinUrl: false }, servers: updateServers(node({ ready: true })) };
+        return {
+          onHost: { ...started, ...recreated('agent', current?.joinUrl ?? '') },
+          servers: updateServers(node({ ready: true })),
+        };
       if (isOnlyRecoveredServer(facts, host))
         return { onHost: started, servers: new Map([[host.name, afterReset(facts, joined(false))]]) };
       const datastore = known<DatastoreObservation>(host.isOnSqlite && !isPrepared ? 'sqlite' : 'etcd');

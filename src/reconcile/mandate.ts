@@ -73,6 +73,13 @@ function workingServer({ observed, entry }: Subject): ServerObservation | null {
   return server !== undefined && valueOr(server.ready, false) ? server : null;
 }
 
+function isOutdatedServer(subject: Subject): boolean {
+  const host = observedOn(subject, subject.entry);
+  return (
+    host !== null && (valueOr(host.services, null)?.server.guarded === false || Boolean(host.staleSettings?.length))
+  );
+}
+
 function objectToStop(step: Step, subject: Subject): string | null {
   const { entry, intent, desired, node } = subject;
   const server = workingServer(subject);
@@ -80,7 +87,8 @@ function objectToStop(step: Step, subject: Subject): string | null {
   const member = valueOr(server.members, []).find(({ nodeName }) => nodeName === node);
   const { name } = entry.host;
   const restarts = step.action === 'restart-service' || step.action === 'run-command';
-  const isRestartRequested = intent.maintenance === undefined ? intent.rollout : (intent.host ?? name) === name;
+  const rollsOut = intent.rollout || (desired.cluster.settings?.rollsOut === true && isOutdatedServer(subject));
+  const isRestartRequested = intent.maintenance === undefined ? rollsOut : (intent.host ?? name) === name;
   const migrates =
     isOnSqlite(subject, entry.host) && step.action === 'stop-service' && desired.hosts.filter(staysServer).length > 1;
   const isCalledFor =

@@ -44,7 +44,8 @@ export interface Settings {
   readonly checkRun: boolean;
   readonly checkName: string | null;
   readonly comment: boolean;
-  readonly rollout: 'none' | 'servers' | 'all';
+  /** `declared` leaves it to the inventory. */
+  readonly rollout: 'declared' | 'none' | 'servers' | 'all';
   readonly installGuards: 'auto' | 'always' | 'never';
   readonly drain: 'wait' | 'evict' | 'none';
   readonly runnerSelector: string;
@@ -120,7 +121,9 @@ export function readSettings(readInput: (name: string) => string): Settings {
     checkRun: boolean('check-run', true),
     checkName: line('check-name'),
     comment: boolean('comment', false),
-    rollout: text('rollout') === 'all' ? 'all' : boolean('rollout', false, 'true, false or all') ? 'servers' : 'none',
+    rollout:
+      (['all', 'none'] as const).find((each) => each === text('rollout')) ??
+      (boolean('rollout', false, 'true, false, all or none') ? 'servers' : 'declared'),
     installGuards: choice('install-guards', ['auto', 'always', 'never'], 'auto'),
     drain: choice('drain', ['wait', 'evict', 'none'], 'wait'),
     runnerSelector: line('runner-selector') ?? 'actions-ephemeral-runner=True',

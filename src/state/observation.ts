@@ -144,6 +144,8 @@ export interface ReachedHost {
   readonly managedFiles: 'own' | 'shared' | 'none';
   /** The collection needs the role file, so `remove-guards` leaves it in place. */
   readonly keepsRoleFile?: boolean;
+  /** The URL that the container was created with, if a new `joinUrl` would leave it outdated. */
+  readonly containerJoinUrl?: string | undefined;
   /** The running agent container has an older URL than `joinUrl`, and uses it until it is recreated. */
   readonly hasStaleJoinUrl?: boolean;
   /** The variables of the running server container that a rollout, or the collection's playbook, would change. */

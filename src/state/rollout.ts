@@ -1,13 +1,15 @@
 import type { Role } from '../fleet/fleet.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import { type ReachedHost, valueOr } from './observation.js';
 import type { ClusterState } from './state.js';
 
 type Run = Pick<ClusterState, 'desired' | 'intent'>;
 
 /** Whether the run restarts outdated nodes. `servers` leaves out the agents that only lack active guards. */
-export function rolloutOf({ intent }: Run): 'none' | 'servers' | 'all' {
+export function rolloutOf({ desired, intent }: Run): 'none' | 'servers' | 'all' {
   if (intent.skipsRollout) return 'none';
-  return intent.rolloutAgents ? 'all' : intent.rollout ? 'servers' : 'none';
+  const isDeclared = desired.cluster.settings?.rollsOut === true && COMMANDS[intent.mode].run === 'apply';
+  return isDeclared || intent.rolloutAgents ? 'all' : intent.rollout ? 'servers' : 'none';
 }
 
 /** What this run's rollout has to activate on a node that keeps its role, such as `guards`; null if nothing. */

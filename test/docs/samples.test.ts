@@ -68,12 +68,9 @@ async function onMacs(session: Session): Promise<Record<string, string>> {
   await session.run('init --no-workflow --no-observe');
   session.commit();
   await session.run('apply');
-  expect(await session.run('apply --rollout all')).toMatch(/Applied: Finish adopting \w+\. Roll\s+out\s+the\s+pending/);
   session.edit(macMove);
   session.commit();
-  expect(await session.run('apply')).toMatch(
-    /"fleet-role apply --rollout"[\s\S]*Applied: Demote mini3 .* mini4 to server/,
-  );
+  expect(await session.run('apply')).toMatch(/Applied: Demote mini3 .* mini4 to server/);
   session.state = hangEngine(session.state, 'mini2');
   return { 'hung-docker': omit(await session.run('status', { exitCode: 1 }), 'HOST') };
 }

@@ -9,7 +9,7 @@ import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { CONTAINERS, OVERRIDE, overrideEntries } from './host-state.js';
 import { INVENTORY, NewUser } from './new-user.js';
-import { describeRun, expectResult, stages } from './scenario.js';
+import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
 
 // The collection's own shape of fleet, with its controller off: Docker on Macs, and Linux agents under systemd. The user
 // follows what fleet-role prints, and runs the playbook in between.
@@ -19,14 +19,14 @@ const DOCKER = ['mini-1', 'mini-2', 'mini-3', 'mini-6'];
 /** mini-4 is a standby, so the playbook has written a server's configuration there. */
 const NATIVE = ['mini-4', 'mini-5'];
 const HOSTS = [...DOCKER, ...NATIVE].sort();
+const SWAPPED: Roles = { 'mini-3': 'agent', 'mini-6': 'server' };
 /** The first server becomes an agent, so every other host gets a new join URL. */
-const MOVED: Roles = { 'mini-1': 'agent', 'mini-4': 'server' };
+const MOVED: Roles = { ...SWAPPED, 'mini-1': 'agent', 'mini-4': 'server' };
 const VARIABLES = 'ansible/group_vars/all.yml';
 
 let newUser: NewUser;
 let fleet: Fleet;
 let user: Workstation;
-let afterMerge: string;
 let move: ActionResult;
 beforeAll(async () => {
   const shape = { servers: 3, agents: 3, native: NATIVE, eligible: ['mini-4'], hasController: false };
@@ -80,12 +80,6 @@ async function merge({ baseSha, headSha }: { baseSha: string; headSha: string })
   return run(pushEvent({ before: baseSha, after: headSha }));
 }
 
-/** Runs the rollout that a run has advised, if any. */
-async function followRolloutAdvice({ log }: ActionResult): Promise<void> {
-  const advice = /fleet-role apply --rollout( all)?/.exec(unwrapped(log));
-  if (advice !== null) expectResult(await dispatch({ mode: 'apply', rollout: advice[1]?.trim() ?? 'true' }), 'applied');
-}
-
 async function followPurgeAdvice({ log, outputs }: ActionResult): Promise<void> {
   const [, host] = /"fleet-role purge-keys (\S+)"/.exec(unwrapped(log));
   const confirm = JSON.parse(outputs.plan).clusters[0].name;
@@ -111,45 +105,52 @@ stage('init and its commands open the pull request that adopts the cluster', asy
   expect(code, stdout + stderr).toBe(0);
   const printed = stdout.slice(stdout.indexOf('Next steps'));
   const merging = printed.search(/^\d+\. Merge/m);
-  afterMerge = printed.slice(merging);
+  expect(printed).not.toContain('rollout');
   await newUser.paste(printed.slice(0, merging));
 });
 
-stage('the merge adopts it without a restart', async () => {
+stage('the merge adopts it through the generated workflow, and recreates the Docker nodes', async () => {
   const before = await nodeInstances();
   const [baseSha = '', headSha = ''] = (await newUser.stored('pull-request')).split('\n');
-  const adoption = await merge({ baseSha, headSha });
-  expectResult(adoption, 'applied');
-  await expectRestarts(before, []);
-  expect.soft(adoption.log).toContain('fleet-role apply --rollout all');
-});
-
-stage("init's last step recreates the Docker nodes through the generated workflow", async () => {
-  const before = await nodeInstances();
-  await user.git('fetch', '--quiet', 'origin');
-  await newUser.paste(afterMerge);
-  const { event, inputs } = await newUser.dispatched();
-  const log = await newUser.workflow(event, inputs);
+  await newUser.origin.repository.setBranch('main', headSha);
+  const log = await newUser.workflow(pushEvent({ before: baseSha, after: headSha }));
   await expectRestarts(before, DOCKER);
   for (const name of DOCKER) expect.soft(log).toContain(`Cordon ${name}, wait for its runner jobs and drain it`);
+  expect.soft(log).not.toContain('--rollout');
+  expect(await fleet.kubectl('get nodes -o yaml')).not.toContain('fleet-role/before-restart:');
 });
 
 stage('the playbook restarts no node and removes no guard', expectHarmlessPlaybookRun);
 
-stage('a pull request gets a check run, and its merge moves a server from Docker to systemd', async () => {
-  const pullRequest = await propose({ [INVENTORY]: fleet.inventory(MOVED) });
-  expectResult(await run(pullRequestEvent(pullRequest)), 'planned');
-  const checkRun = newUser.origin.github.checkRuns.at(-1);
-  expect(checkRun).toMatchObject({ name: 'fleet-role plan', headSha: pullRequest.headSha, conclusion: 'success' });
-  expect.soft(unwrapped(checkRun?.summary ?? '')).toMatch(/Demote `mini-1`.*promote `mini-4`.*--rollout/);
-  move = await merge(pullRequest);
-  expectResult(move, 'applied');
-  expect(await fleet.voters('mini-3')).toEqual(['mini-2', 'mini-3', 'mini-4']);
-  expect(await fleet.ready('mini-3')).toEqual(HOSTS);
+stage('one merge moves a server between two Macs, and neither it nor the playbook restarts a third node', async () => {
+  const before = await nodeInstances();
+  const applied = await merge(await propose({ [INVENTORY]: fleet.inventory(SWAPPED) }));
+  expectResult(applied, 'applied');
+  expect(await fleet.voters('mini-2')).toEqual(['mini-1', 'mini-2', 'mini-6']);
+  await expectRestarts(before, ['mini-3', 'mini-6']);
+  await followPurgeAdvice(applied);
+  await expectHarmlessPlaybookRun();
 });
 
-stage('after the advised rollout and purge, the playbook again restarts no node and removes no guard', async () => {
-  await followRolloutAdvice(move);
+stage('a pull request gets a check run, and its merge moves a server from Docker to systemd', async () => {
+  const pullRequest = await propose({ [INVENTORY]: fleet.inventory(MOVED) });
+  const planned = await run(pullRequestEvent(pullRequest));
+  expectResult(planned, 'planned');
+  const checkRun = newUser.origin.github.checkRuns.at(-1);
+  expect(checkRun).toMatchObject({ name: 'fleet-role plan', headSha: pullRequest.headSha, conclusion: 'success' });
+  expect.soft(unwrapped(checkRun?.summary ?? '')).toMatch(/Demote `mini-1`.*promote `mini-4`/);
+  expect.soft(checkRun?.summary).not.toContain('--rollout');
+  const before = await nodeInstances();
+  move = await merge(pullRequest);
+  expectResult(move, 'applied');
+  await expectRestarts(before, [...DOCKER, 'mini-4'].sort());
+  const drains = (result: ActionResult) => stepsOf(result).filter((step) => step.startsWith('drain'));
+  expect.soft(drains(move)).toEqual(drains(planned));
+  expect(await fleet.voters('mini-2')).toEqual(['mini-2', 'mini-4', 'mini-6']);
+  expect(await fleet.ready('mini-2')).toEqual(HOSTS);
+});
+
+stage('after the advised purge, the playbook again restarts no node and removes no guard', async () => {
   await followPurgeAdvice(move);
   await expectHarmlessPlaybookRun();
 });
@@ -157,18 +158,18 @@ stage('after the advised rollout and purge, the playbook again restarts no node 
 stage('a dispatched rejoin returns the systemd server to the same cluster', async () => {
   const identity = async (name: string) => (await fleet.get('/api/v1/namespaces/kube-system', name)).metadata.uid;
   const password = () => fleet.machine('mini-4').run('grep . /etc/rancher/node/password');
-  const before = [await identity('mini-3'), await password()];
+  const before = [await identity('mini-2'), await password()];
   await fleet.loseDatastore('mini-4');
   expectResult(await dispatch({ mode: 'rejoin', host: 'mini-4' }), 'applied');
-  expect(await fleet.voters('mini-4')).toEqual(['mini-2', 'mini-3', 'mini-4']);
+  expect(await fleet.voters('mini-4')).toEqual(['mini-2', 'mini-4', 'mini-6']);
   expect([await identity('mini-4'), await password()]).toEqual(before);
 });
 
 if (inject('isFullSuite')) {
   const moves: Record<string, Roles> = {
-    'a systemd agent that is no standby replaces a Docker server': { ...MOVED, 'mini-3': 'agent', 'mini-5': 'server' },
+    'a systemd agent that is no standby replaces a Docker server': { ...MOVED, 'mini-6': 'agent', 'mini-5': 'server' },
     'a Docker agent replaces a systemd server, with no systemd agent to copy from': MOVED,
-    'the first move is reverted': {},
+    'the move of the first server is reverted': SWAPPED,
   };
   for (const [title, roles] of Object.entries(moves)) {
     stage(`${title}, and the playbook restarts no node`, async () => {
@@ -176,7 +177,6 @@ if (inject('isFullSuite')) {
       expectResult(applied, 'applied');
       const servers = fleet.declared(roles).nodes.flatMap(({ name, role }) => (role === 'server' ? name : []));
       expect(await fleet.voters('mini-2')).toEqual(servers);
-      await followRolloutAdvice(applied);
       await followPurgeAdvice(applied);
       await expectHarmlessPlaybookRun();
     });
@@ -198,9 +198,9 @@ stage('one edit turns fleet-role off, removes the override and recreates nothing
 
 stage('a playbook run for one host then recreates only that node, without the override', async () => {
   const before = await nodeInstances();
-  await runCollectionPlaybook(fleet, join(user.repository, INVENTORY), ['mini-6']);
-  await expectRestarts(before, ['mini-6']);
-  expect(await overrideEntries(fleet.machine('mini-6'))).toEqual([]);
+  await runCollectionPlaybook(fleet, join(user.repository, INVENTORY), ['mini-3']);
+  await expectRestarts(before, ['mini-3']);
+  expect(await overrideEntries(fleet.machine('mini-3'))).toEqual([]);
 });
 
 stage('no script used an option that macOS lacks', async () => {

@@ -31,6 +31,7 @@ export class ComposeHost {
       containers: { k3s: CONTAINERS.server, 'k3s-agent': CONTAINERS.agent },
       dockerContext,
       tlsSans: [],
+      serverAddresses: [],
       connection: { type: 'ssh', host: address, port: 22, user: null, become: false, keyFile: null, options: [] },
     };
     this.#host = host as Host;

@@ -13,6 +13,7 @@ import type { ServerObservation } from '../../src/state/observation.js';
 import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/state/observation.js';
 import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/preflight-evidence.js';
 import { NO_WORKLOADS, type Workloads } from '../../src/state/workloads.js';
+import { observeContainer, recreateContainer } from './containers.js';
 import {
   hasQuorum,
   identityOf,
@@ -130,8 +131,17 @@ export class Simulation implements Backend {
   #hosts(): Hosts {
     return {
       observe: async (host) =>
-        this.#distorted()?.hosts.get(host.name) ?? observeHost(this.state, this.#at(host), host.role),
-      executeStep: (host, step) => this.#execute(step, this.#at(host)),
+        this.#distorted()?.hosts.get(host.name) ??
+        observeContainer(
+          observeHost(this.state, this.#at(host), host.role),
+          machineOf(this.state, this.#at(host)),
+          host,
+        ),
+      executeStep: async (host, step) => {
+        const result = await this.#execute(step, this.#at(host));
+        if (result.ok) this.state = recreateContainer(this.state, this.#at(host), host, step);
+        return result;
+      },
       inspectStart: async (host, { step, builds }) => {
         const name = this.#at(host);
         const { systemd, k3s } = machineOf(this.state, name);

@@ -32,6 +32,8 @@ export interface Machine {
   readonly isTakenDown?: boolean;
   /** The other services of the Compose project have no containers. */
   readonly lacksServices?: boolean;
+  /** The TLS SANs and the join URL among the container's variables. */
+  readonly container?: { readonly sans: string; readonly url: string };
   /** The guard scripts are not installed. */
   readonly lacksGuards?: boolean;
   /** `join.env` under systemd. Its token permits one start without a datastore. */

@@ -66,6 +66,7 @@ function hostOf(name: string, role: Role, servers: readonly string[]): Host {
     bootstrap: name === first,
     declaredBootstrap: null,
     tlsSans: servers,
+    serverAddresses: servers,
     eligible: null,
     pinned: false,
     collectionController: false,

@@ -18,6 +18,7 @@ export function hostOf(name: string, role: Role = 'agent', overrides: Partial<Ho
     declaredBootstrap: null,
     joinUrl,
     serverUrl: null,
+    serverAddresses: ['node1.example.ts.net'],
     tlsSans: ['node1.example.ts.net'],
     eligible: null,
     pinned: false,

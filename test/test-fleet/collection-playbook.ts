@@ -10,12 +10,13 @@ import type { Cluster, Node } from './tools/tool.js';
 // that only fleet-role understands does not pass.
 
 const flag = (name: string): string => `github_runner_cluster_${name} | default(false) | bool`;
-/** The role concatenates `compose_files` with other lists, which fails for a string. */
+/** The role concatenates `compose_files` with other lists, which fails for a string. It reads `tls_sans` from `hostvars`. */
 const SETTINGS = `{
   'role': github_runner_cluster_node_role,
   'hasController': ${flag('role_controller')},
   'isEligible': ${flag('voter_eligible')},
   'isPinned': ${flag('voter_pinned')},
+  'tlsSans': hostvars[inventory_hostname].github_runner_cluster_tls_sans | default([]) | list,
   'composeFiles': [] + github_runner_cluster_compose_files | default([]) }`;
 
 async function readCluster(fleet: Fleet, inventory: string): Promise<Cluster> {

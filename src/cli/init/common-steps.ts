@@ -1,11 +1,12 @@
 import { join, quote } from 'shlex';
 import { COMPOSE_FILES, overrideEdits, takesPartInController } from '../../fleet/collection-override.js';
+import type { Cluster } from '../../fleet/fleet.js';
 import { filesToRead, normalizePath } from '../../inventory/paths.js';
 import type { Block } from '../../report/block.js';
 import { formatList, locationOf } from '../../report/text.js';
 import { plainTokenWarnings } from './ignored-files.js';
 import type { Project } from './project.js';
-import { disablingVariables } from './variables.js';
+import { disablingVariables, willRollOut } from './variables.js';
 
 // The steps after init that are the same with and without a workflow.
 
@@ -80,16 +81,31 @@ export function describeSwitches(project: Project): string | null {
  * A running container gets the guards only when it is recreated, which the playbook would do without a drain. `when`
  * starts the sentence.
  */
-export function rolloutSteps({ fleet }: Project, when: string, command: string): readonly Step[] {
-  const affected = fleet.clusters.filter(({ hosts }) =>
-    hosts.some((host) => host.runtime === 'compose' && !takesPartInController(host)),
+export function rolloutSteps(project: Project, when: string, command: string): readonly Step[] {
+  const affected = project.fleet.clusters.filter(
+    (cluster) =>
+      !willRollOut(project, cluster) &&
+      cluster.hosts.some((host) => host.runtime === 'compose' && !takesPartInController(host)),
   );
   if (affected.length === 0) return [];
-  const outage = affected.some(({ servers }) => servers.length < 3) ? ' Restarting a server interrupts the API.' : '';
   return [
     [
-      `${when} your next playbook run, activate the guards. This drains and recreates one k3s container at a time.${outage}`,
+      `${when} your next playbook run, activate the guards. This drains and recreates one k3s container at a time.${outageIn(affected)}`,
       command,
     ],
   ];
+}
+
+/** What the first apply does to running nodes, as sentences that follow another; empty if it restarts none. */
+export function adoptionRestarts(project: Project): string {
+  const affected = project.fleet.clusters.filter(
+    (cluster) => willRollOut(project, cluster) && cluster.hosts.some(({ runtime }) => runtime === 'compose'),
+  );
+  return affected.length === 0
+    ? ''
+    : ` It drains and recreates the outdated k3s containers, one at a time.${outageIn(affected)}`;
+}
+
+function outageIn(clusters: readonly Cluster[]): string {
+  return clusters.some(({ servers }) => servers.length < 3) ? ' Restarting a server interrupts the API.' : '';
 }

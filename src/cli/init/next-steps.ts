@@ -5,6 +5,7 @@ import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
 import type { Options } from '../arguments.js';
 import {
+  adoptionRestarts,
   composeFileSteps,
   describeSwitches,
   directorySteps,
@@ -122,7 +123,9 @@ function mergeSteps(
   if (leftOff.length > 0)
     steps.push([`Merge. To adopt ${formatList(leftOff)} too, set ${ENABLED} to true for those hosts.`]);
   if (switches === null && leftOff.length === 0 && head !== branch)
-    steps.push(['Merge the pull request. Its apply adopts the cluster with its current roles.']);
+    steps.push([
+      `Merge the pull request. Its apply adopts the cluster with its current roles.${adoptionRestarts(project)}`,
+    ]);
   return steps;
 }
 

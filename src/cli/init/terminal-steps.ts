@@ -5,6 +5,7 @@ import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
 import type { Options } from '../arguments.js';
 import {
+  adoptionRestarts,
   composeFileSteps,
   describeSwitches,
   directorySteps,
@@ -37,9 +38,13 @@ export function terminalSteps(project: Project, paths: readonly string[], option
   if (leftOff.length > 0)
     steps.push([`To adopt ${formatList(leftOff)} too, set ${ENABLED} to true for those hosts, and commit that.`]);
   const apply = join(['fleet-role', 'apply', ...optionsOf(project, options)]);
+  const restarts = adoptionRestarts(project);
   return numbered([
     ...steps,
-    ['Adopt the cluster with its current roles. This asks first, and restarts nothing:', apply],
+    [
+      `Adopt the cluster with its current roles. This asks first${restarts === '' ? ', and restarts nothing:' : `.${restarts}`}`,
+      apply,
+    ],
     ...rolloutSteps(project, 'Before', `${apply} --rollout all`),
   ]);
 }

@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { UserError } from '../../errors.js';
 import { COMPOSE_FILES, composeFilesTemplate, losesOverride } from '../../fleet/collection-override.js';
+import { OWN_ADDRESS, TLS_SANS, wouldOwnSansHelp } from '../../fleet/collection-settings.js';
 import { DEPRECATED_NAMES, usesDeprecatedController } from '../../fleet/deprecated.js';
 import { proposePins } from '../../fleet/discovery/propose-pins.js';
-import type { Host } from '../../fleet/fleet.js';
+import type { Cluster, Host } from '../../fleet/fleet.js';
 import { readFleet } from '../../fleet/read-fleet.js';
-import { ENABLED, PINS } from '../../fleet/variables.js';
+import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
 import { isEncrypted } from '../../inventory/commit-reader.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { folderOf, isExample, joinPath } from '../../inventory/paths.js';
@@ -15,7 +16,7 @@ import { insertIntoIni, insertIntoYaml, type NewVariables } from './insert-varia
 import { type Project, topologyOf } from './project.js';
 
 /**
- * The edit that pins the groups, enables fleet-role and makes the collection's playbook keep the override; null if all
+ * The edit that pins the groups, enables fleet-role and keeps a playbook from recreating containers; null if all
  * of that is set. Each possible place is tried in memory, and the first that changes nothing else is used.
  * The pin omits `leftOut`, which `project` must not have either.
  * @throws UserError if there is no such place.
@@ -33,6 +34,7 @@ export async function planVariables(project: Project, leftOut: readonly string[]
     ...(!hasSwitch && { [ENABLED]: true }),
     ...(pins.kind === 'proposed' && { [PINS]: pins.value }),
     ...(unlisted !== undefined && { [COMPOSE_FILES]: composeFilesTemplate(unlisted) }),
+    ...rolloutVariables(project),
   };
   if (Object.keys(variables).length === 0) return null;
   for (const path of await candidateFiles(project)) {
@@ -42,6 +44,31 @@ export async function planVariables(project: Project, leftOut: readonly string[]
   throw new UserError(
     `Neither ${source.path} nor its group_vars can be edited safely, so nothing was written. Set these variables for the group all, and run init again:\n${insertIntoYaml('', [], variables)}`,
   );
+}
+
+/** With these, one apply finishes a move on Compose hosts, and restarts as few of them as possible. */
+function rolloutVariables(project: Project): NewVariables {
+  const hosts = hostsOf(project);
+  if (
+    !hosts.some(({ runtime }) => runtime === 'compose') ||
+    !project.fleet.clusters.every((each) => willRollOut(project, each))
+  )
+    return {};
+  // In a cluster that stays disabled, only the playbook would act on new SANs, and without a drain.
+  const isManaged = clustersLeftOff(project).length + disablingVariables(project).length === 0;
+  return {
+    ...(!declaresRollout(project) && { [ROLLOUT]: true }),
+    ...(isManaged && wouldOwnSansHelp(hosts) && { [TLS_SANS]: [OWN_ADDRESS] }),
+  };
+}
+
+function declaresRollout(project: Project): boolean {
+  return hostsOf(project).some(({ sources }) => sources.has(ROLLOUT));
+}
+
+/** Whether applies roll out this cluster's containers once init's variables are committed. */
+export function willRollOut(project: Project, { settings }: Cluster): boolean {
+  return settings?.rollsOut === true || !declaresRollout(project);
 }
 
 function hostsOf({ fleet }: Project): readonly Host[] {

@@ -23,7 +23,10 @@ function isUnguardedServer(host: HostFacts): boolean {
 }
 
 export const inactiveGuards: ClusterDetector = (facts) => {
-  const hosts = facts.hosts.filter((host) => isUnguardedServer(host) || isUnguardedAgentContainer(host));
+  // The plan of a rollout has the restarts themselves.
+  const hosts = facts.hosts.filter(
+    (host) => (isUnguardedServer(host) || isUnguardedAgentContainer(host)) && host.pendingActivation === null,
+  );
   if (hosts.length === 0) return [];
   const fix = hosts.every((host) => host.runsUnderSystemd)
     ? 'To activate them, which may restart one server at a time, run:'
@@ -46,6 +49,9 @@ export const pendingRollout: ClusterDetector = ({ hosts, state }) => {
   const variables = [...new Set(servers.flatMap((host) => host.staleSettings))].join(' and ');
   return [
     ...on(agents, `The agents on ${listOf(agents)} keep their old join URL until they restart with the new one.`),
-    ...on(servers, `The server containers on ${listOf(servers)} must be recreated to update ${variables}.`),
+    ...on(
+      servers,
+      `The server ${servers.length === 1 ? 'container' : 'containers'} on ${listOf(servers)} must be recreated to update ${variables}.`,
+    ),
   ];
 };

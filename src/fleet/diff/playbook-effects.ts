@@ -1,6 +1,7 @@
 import { listNames, type Warning } from '../../problem.js';
 import { isCollectionComposeHost, losesOverride, takesPartInController } from '../collection-override.js';
-import type { Host } from '../fleet.js';
+import type { Cluster, Host } from '../fleet.js';
+import { ROLLOUT } from '../variables.js';
 import type { Edit } from './edit.js';
 
 // What the next run of the exadev.github_runner playbook would do after an edit.
@@ -21,8 +22,11 @@ export function recreatedContainers({ before, after, kept }: Edit): readonly War
     const unmounted = before.isEnabled === true ? staying.filter(({ host }) => losesOverride(host)) : [];
     return warn(unmounted, 'to remove the guards', byHand);
   }
-  const rollout = (command: string): string =>
-    `After the apply and before that run, use "${command}" to drain and recreate one node at a time.`;
+  const isUndecided = !after.hosts.some(({ sources }) => sources.has(ROLLOUT));
+  const advise = (affected: Edit['kept'], cause: string, rollout: 'servers' | 'all'): readonly Warning[] => {
+    const fix = `After the apply and before that run, use "fleet-role apply --rollout${rollout === 'all' ? ' all' : ''}" to drain and recreate one node at a time.`;
+    return warn(affected, cause, fix).map((each) => ({ ...each, rollout }));
+  };
   const mounted = staying.filter(({ old, host }) => losesOverride(old) && host.declaresOverride);
   // The rollout that activates a host's guards also brings its other changes.
   const changed = staying.filter(
@@ -31,11 +35,23 @@ export function recreatedContainers({ before, after, kept }: Edit): readonly War
       (old.joinUrl !== host.joinUrl || (host.role === 'server' && old.tlsSans.join() !== host.tlsSans.join())),
   );
   const relabelled = kept.filter(({ old, host }) => isCollectionComposeHost(host) && labelsOf(old) !== labelsOf(host));
+  const rollouts = [
+    ...advise(mounted, 'to activate the guards', 'all'),
+    ...advise(changed, 'because the TLS SANs or the join URL change', 'servers'),
+  ];
+  const offer = `To have every apply do that itself, run "fleet-role init" once, which sets ${ROLLOUT}.`;
   return [
-    ...warn(mounted, 'to activate the guards', rollout('fleet-role apply --rollout all')),
-    ...warn(changed, 'because the TLS SANs or the join URL change', rollout('fleet-role apply --rollout')),
+    ...rollouts.map((each, index) =>
+      isUndecided && index === 0 ? { ...each, message: `${each.message} ${offer}` } : each,
+    ),
     ...warn(relabelled, "to update the Node labels of the collection's controller", byHand),
   ];
+}
+
+/** A run does not advise the rollout that it carries out. */
+export function withoutRolloutAdvice(cluster: Cluster, done: 'none' | 'servers' | 'all'): Cluster {
+  const remains = ({ rollout }: Warning): boolean => rollout === undefined || (done !== 'all' && done !== rollout);
+  return cluster.warnings.every(remains) ? cluster : { ...cluster, warnings: cluster.warnings.filter(remains) };
 }
 
 /** The values of the labels that the collection passes to k3s; empty if it passes none. */

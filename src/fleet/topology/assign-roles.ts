@@ -86,6 +86,7 @@ export function declareCluster(
       joinPortVariable: ownUrl ?? apiPort.variable,
       // The collection treats an empty list as unset.
       tlsSans: read.tlsSans?.length ? read.tlsSans : tlsSans,
+      serverAddresses: tlsSans,
       joinUrlFile: null,
     };
   });

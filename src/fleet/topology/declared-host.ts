@@ -23,6 +23,7 @@ import {
   PREFIX,
   PREVIOUS_NAME,
   ROLE_SOURCE,
+  ROLLOUT,
   sourceOf,
   VERSION_VARIABLES,
 } from '../variables.js';
@@ -165,6 +166,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
         isEnabled: readRenamed(reader, ENABLED, (variable) =>
           reader.boolean(variable, flag('role_controller') ?? false),
         ),
+        rollsOut: reader.boolean(ROLLOUT, false),
         maxServers: reader.integer(prefixed('max_servers'), DEFAULT_MAX_SERVERS, 1, 99),
         apiPort: reader.integer(reader.nameOf(prefixed('api_port'), 'api_port'), DEFAULT_API_PORT, 1, 65_535),
         datastore: datastore ?? 'etcd',

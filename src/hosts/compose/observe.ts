@@ -117,14 +117,20 @@ function joinUrlOf(
   { files, env }: Project,
   container: Container,
   { isOwnEntrypoint }: Probe,
-): Pick<ReachedHost, 'joinUrl' | 'hasStaleJoinUrl'> {
+): Pick<ReachedHost, 'joinUrl' | 'hasStaleJoinUrl' | 'containerJoinUrl'> {
   const fromFile = container.role === 'server' || isOwnEntrypoint ? files.get('join-url') : undefined;
-  if (fromFile) return { joinUrl: fromFile };
   const variable = joinUrlIn(env, container.role);
+  const followsEnv = variable !== undefined && isLiteral(variable) && (container.role === 'server' || !isOwnEntrypoint);
+  const created = followsEnv && { containerJoinUrl: container.joinUrl };
+  if (fromFile) return { joinUrl: fromFile, ...created };
   const joinUrl = withoutSwallowedText(
     variable !== undefined && isLiteral(variable) ? variable.value : container.joinUrl,
   );
-  return { joinUrl, hasStaleJoinUrl: container.role === 'agent' && isUp(container) && joinUrl !== container.joinUrl };
+  return {
+    joinUrl,
+    ...created,
+    hasStaleJoinUrl: container.role === 'agent' && isUp(container) && joinUrl !== container.joinUrl,
+  };
 }
 
 function toObservation(host: Host, project: Project, text: string, replacesEntrypoint: boolean): ReachedHost {

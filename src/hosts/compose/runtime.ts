@@ -1,5 +1,6 @@
 import { asset } from '../../assets.js';
 import { assertNever } from '../../errors.js';
+import { serverUrlInEnv } from '../../fleet/collection-settings.js';
 import { dockerCommand, type Host, type Role } from '../../fleet/fleet.js';
 import type { DatastoreAction, RecoveryFileAction } from '../../operations/step.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
@@ -36,7 +37,7 @@ import {
   projectPreamble,
 } from './project.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
-import { editsForServerSettings, serverUrlInEnv } from './server-settings.js';
+import { declaredNames, editsForServerSettings } from './server-settings.js';
 import { recordHolderScript } from './storage-holder.js';
 
 /** k3s stops etcd first and the rest five seconds later. Pods on a busy node can take longer. */
@@ -70,7 +71,7 @@ export const compose: Runtime = {
       case 'write-role': {
         const role = step.role === 'nobody' ? '' : step.role;
         // The servers to probe before a first bootstrap, for projects without K3S_TLS_SAN_LIST.
-        const servers = role === null ? null : host.tlsSans.join(' ');
+        const servers = role === null ? null : declaredNames(host).join(' ');
         const write = writeRoleFilesScript({ servers, 'applied-role': host.eligible === true ? role : null, role });
         if (role === '') return run(recordHolderScript(observed) + write + readBackScript(role, observed), 120);
         // Whichever plan lifts a fence, a reboot can start the role from then on, so its volumes must be in place.
@@ -127,7 +128,7 @@ export const compose: Runtime = {
 
 /** Tells a later run which names of the SAN list came from the inventory. */
 function recordServersScript(host: Host): string {
-  return writeRoleFilesScript({ servers: host.tlsSans.join(' ') });
+  return writeRoleFilesScript({ servers: declaredNames(host).join(' ') });
 }
 
 /** Waits until the container that the role file concerns reads its new content. A fence concerns the server. */

@@ -1,3 +1,4 @@
+import { serverUrlInEnv } from '../../fleet/collection-settings.js';
 import type { Host } from '../../fleet/fleet.js';
 import { type EnvEdit, type EnvVariable, isLiteral, joinUrlIn, peerAddressOf, variableIn } from './env.js';
 import type { Project } from './project.js';
@@ -35,15 +36,16 @@ function settingsOf(host: Host, { env, files, containers: { server } }: Project)
  * False for a SAN list from outside the inventory: one without the host itself, or a complete one with further names
  * that were not among the `recorded` servers.
  */
-function isDerivedList({ address, tlsSans }: Host, names: readonly string[], recorded = ''): boolean {
-  const servers = [...tlsSans, ...recorded.split(' ')];
-  const isExtended = tlsSans.every((name) => names.includes(name)) && names.some((name) => !servers.includes(name));
-  return names.includes(address) && !isExtended;
+function isDerivedList(host: Host, names: readonly string[], recorded = ''): boolean {
+  const declared = declaredNames(host);
+  const servers = [...declared, ...recorded.split(' ')];
+  const isExtended = declared.every((name) => names.includes(name)) && names.some((name) => !servers.includes(name));
+  return names.includes(host.address) && !isExtended;
 }
 
-/** The collection gives its bootstrap server no URL in .env unless one is declared. The join-url file applies there. */
-export function serverUrlInEnv(host: Host, url: string): string {
-  return host.bootstrap && !host.serverUrl ? '' : url;
+/** The names at which the inventory expects the cluster. A host's own SANs need not have the other servers. */
+export function declaredNames({ serverAddresses, tlsSans }: Host): readonly string[] {
+  return [...new Set([...serverAddresses, ...tlsSans])];
 }
 
 /** The variables whose value in the server container is outdated. */

@@ -82,7 +82,9 @@ test.each([
 ])('with the servers a and b, the SAN list "$list" makes $stale outdated', ({ list, stale }) => {
   const container = JSON.stringify({ ...CONTAINER, environment: { K3S_TLS_SAN_LIST: list } });
   const project = parseProject({ stdout: `servers a old\nenv 1:K3S_TLS_SAN_LIST=${list}\ncontainer ${container}` });
-  expect(staleServerSettings({ role: 'server', address: 'a', tlsSans: ['a', 'b'] }, project)).toEqual(stale);
+  expect(
+    staleServerSettings({ role: 'server', address: 'a', tlsSans: ['a', 'b'], serverAddresses: ['a', 'b'] }, project),
+  ).toEqual(stale);
 });
 
 test("the observation has the certificates that the container's probe found", async () => {

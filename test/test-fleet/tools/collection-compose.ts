@@ -56,7 +56,7 @@ function environment(cluster: Cluster, node: Node): string {
     K3S_VERSION: K3S_PIN,
     K3S_API_PORT: '6443',
     K3S_TOKEN: cluster.token,
-    K3S_TLS_SAN_LIST: tlsSans(cluster).join(' '),
+    K3S_TLS_SAN_LIST: tlsSans(cluster, node).join(' '),
     // Edits of the file must preserve characters that are special to sed.
     K3S_VPN_AUTH_JOIN_KEY: 'a|secret&more',
     K3S_NODE_NAME: node.name,

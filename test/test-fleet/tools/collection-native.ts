@@ -74,7 +74,7 @@ function left(cluster: Cluster, node: Node, isNew: boolean): Left {
     disable: ['traefik'],
     'disable-network-policy': true,
     'write-kubeconfig-mode': '0600',
-    'tls-san': tlsSans(cluster),
+    'tls-san': tlsSans(cluster, node),
     'resolv-conf': resolver('server'),
   };
   // A host that was a member joins, the first one too; only a new cluster is begun.

@@ -7,8 +7,9 @@ export function takesPartInController({ hasController = true }: Cluster, node: N
   return hasController || node.isEligible === true || node.isPinned === true;
 }
 
-/** Every server, and every host that may become one. */
-export function tlsSans({ nodes }: Cluster): readonly string[] {
+/** Every server, and every host that may become one, unless the host has a list of its own. */
+export function tlsSans({ nodes }: Cluster, node: Node): readonly string[] {
+  if (node.tlsSans?.length) return node.tlsSans;
   return nodes.filter(({ role, isEligible }) => role === 'server' || isEligible).map(({ name }) => `${name}.${DOMAIN}`);
 }
 

@@ -15,6 +15,7 @@ export interface Node {
   /** The collection's `voter_pinned` and `compose_files`. */
   readonly isPinned?: boolean;
   readonly composeFiles?: readonly string[];
+  readonly tlsSans?: readonly string[];
 }
 
 /** A cluster as its inventory declares it: all nodes in inventory order. */

@@ -1,26 +1,24 @@
 import { listNames, type Warning } from '../../../problem.js';
-import { PREFIX } from '../../variables.js';
+import { TLS_SANS } from '../../collection-settings.js';
 import { assignment, type CheckedHost, lineOf, rejectHosts, rejection, textOf } from './rejection.js';
-
-const SANS = `${PREFIX}tls_sans`;
 
 /** The collection's tasks/main.yml looks for a Docker server's node name anywhere in the text of its SAN list. */
 export function checkTlsSans(hosts: readonly CheckedHost[]): readonly Warning[] {
   const servers = hosts.filter(({ role, runtime }) => role === 'server' && runtime === 'compose');
   const omitted = servers.filter((host) => !host.tlsSans.some((san) => san.includes(nodeNameOf(host))));
   const { declared = [], derived = [] } = Object.groupBy(omitted, ({ reader }) =>
-    reader.texts(SANS)?.length ? 'declared' : 'derived',
+    reader.texts(TLS_SANS)?.length ? 'declared' : 'derived',
   );
   const reason = (names: readonly string[]): string => `the TLS SANs omit the node name of ${listNames(names)}`;
-  const additions = [...Map.groupBy(declared, (host) => lineOf(host, SANS)).values()].flatMap((group) => {
+  const additions = [...Map.groupBy(declared, (host) => lineOf(host, TLS_SANS)).values()].flatMap((group) => {
     const names = group.map(({ name }) => name);
-    const fix = `Add ${group.flatMap(missingSans).join(', ')} to ${SANS}`;
-    return group.slice(0, 1).map(({ reader }) => rejection(reader.location(SANS), names, reason(names), fix));
+    const fix = `Add ${group.flatMap(missingSans).join(', ')} to ${TLS_SANS}`;
+    return group.slice(0, 1).map(({ reader }) => rejection(reader.location(TLS_SANS), names, reason(names), fix));
   });
   // A derived list has addresses, so it omits the name of a host with an IP address. If that is true of every server,
   // the playbook has never accepted this cluster, and something else provisions it.
   const overrides = (derived.length === servers.length ? [] : derived).map((host) => {
-    const fix = `Set ${assignment(host.location, SANS, [...host.tlsSans, ...missingSans(host)])} for ${host.name}`;
+    const fix = `Set ${assignment(host.location, TLS_SANS, [...host.tlsSans, ...missingSans(host)])} for ${host.name}`;
     return rejection(host.location, [host.name], reason([host.name]), fix);
   });
   return [...additions, ...overrides];

@@ -1,0 +1,46 @@
+import type { Host, Role } from '../../src/fleet/fleet.js';
+import type { Step } from '../../src/operations/step.js';
+import type { HostObservation } from '../../src/state/observation.js';
+import { isActive, type Machine, machineOf, type State, withMachine } from './fleet.js';
+
+// The variables with which the collection's containers were created. Only `withContainers` makes a fleet have them.
+
+const urlOf = (host: string): string => (host === '' ? '' : `https://${host}:6443`);
+
+/** As after a playbook run without `tls_sans`. */
+export function withContainers(state: State, servers: readonly string[]): State {
+  return Object.keys(state.machines).reduce(
+    (next, name) =>
+      withMachine(next, name, {
+        container: { sans: String(servers), url: urlOf(name === servers[0] ? '' : servers[0]) },
+      }),
+    state,
+  );
+}
+
+function wanted({ bootstrap, tlsSans }: Host, role: Role, { join }: Machine) {
+  return { sans: String(tlsSans), url: role === 'server' && bootstrap ? '' : urlOf(join) };
+}
+
+export function observeContainer(observed: HostObservation, machine: Machine, host: Host): HostObservation {
+  const { container } = machine;
+  if (container === undefined || observed.kind !== 'reached') return observed;
+  const { sans, url } = wanted(host, 'server', machine);
+  const stale = [container.sans !== sans && 'K3S_TLS_SAN_LIST', container.url !== url && 'K3S_JOIN_SERVER_URL'];
+  return {
+    ...observed,
+    containerJoinUrl: container.url,
+    hasStaleJoinUrl: isActive(machine.agent) && container.url !== observed.joinUrl,
+    staleSettings: machine.server === 'runs' && host.role === 'server' ? stale.filter(Boolean) : [],
+  };
+}
+
+/** A server that joins has its URL in .env, even if it is to be the bootstrap server. */
+export function recreateContainer(state: State, name: string, host: Host, step: Step): State {
+  const machine = machineOf(state, name);
+  if (machine.container === undefined) return state;
+  if (step.action === 'prepare-service')
+    return withMachine(state, name, { container: { sans: String(step.tlsSans), url: step.joinUrl } });
+  const recreates = step.action === 'restart-service' || (step.action === 'start-service' && step.role === 'agent');
+  return recreates ? withMachine(state, name, { container: wanted(host, step.role, machine) }) : state;
+}

@@ -14,6 +14,9 @@
  * are loaded before the choice, so a message with an option must be built in a function, and not in a constant.
  */
 
+import { join } from 'shlex';
+import { quoteCommand } from './own-commands.js';
+
 /** The inputs in action.yml that default to true or false. Their flags need no value. */
 export const SWITCH_NAMES = [
   'abandon',
@@ -81,10 +84,19 @@ const FLAGS: { readonly [N in OptionName]?: string } = {
 type FrontEndName = 'action' | 'cli';
 
 let frontEnd: FrontEndName = 'action';
+let givenOptions: ((command: string) => string) | undefined;
 
-/** Only the entry point calls this. */
-export function setFrontEnd(name: FrontEndName): void {
+/** Only the entry point calls this. `optionsFor` returns the operator's options that a printed command repeats. */
+export function setFrontEnd(name: FrontEndName, optionsFor?: (command: string) => string): void {
   frontEnd = name;
+  givenOptions = optionsFor;
+}
+
+/** Completes a `fleet-role` command for this terminal. JSON and Markdown are read elsewhere, and keep the bare one. */
+export function withGivenOptions(command: string): string {
+  const [program, name = ''] = command.split(' ');
+  const options = program === 'fleet-role' && givenOptions?.(name);
+  return options ? `${command} ${options}` : command;
 }
 
 /** Chooses between texts that differ in more than the name of an option. */
@@ -132,6 +144,6 @@ export function inputHint<N extends OptionName>(name: N, value: ValueOf<N>): str
 export function commandFor(mode: string, host?: string): string {
   return byFrontEnd({
     action: host === undefined ? `mode: ${mode}` : `mode: ${mode} and host: ${host}`,
-    cli: host === undefined ? `"fleet-role ${mode}"` : `"fleet-role ${mode} ${host}"`,
+    cli: quoteCommand(join(['fleet-role', mode, ...(host === undefined ? [] : [host])])),
   });
 }

@@ -8,7 +8,7 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
 /** The top-level modules of src/. Each may import only from those listed before it. */
 const MODULES =
-  'errors log remove-directory assets options problem inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
+  'errors log remove-directory assets own-commands options problem inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
     ' ',
   );
 const PURE = [

@@ -1,8 +1,8 @@
 import ora, { type Ora } from 'ora';
 import { type Activity, type ProgressView, plainWaits } from '../commands/progress.js';
 import type { Logger } from '../log.js';
+import { wrap } from '../report/paragraph.js';
 import { formatDuration } from '../report/phases.js';
-import { wrap } from '../report/terminal.js';
 
 const MAX_COLUMNS = 72;
 /** A wait can name twenty pods. The report has them all if it fails. */

@@ -8,6 +8,7 @@ import { planToJson } from '../report/plan-json.js';
 import { readAnsibleConfig } from './ansible-config.js';
 import { type Options, readCommandLine } from './arguments.js';
 import { runDemo } from './demo.js';
+import { givenOptions } from './given-options.js';
 import { runInit } from './init/init.js';
 import { unsupportedNode } from './node-version.js';
 import { createOutput, type Output, reserveStdout } from './output.js';
@@ -24,12 +25,14 @@ export async function runCli(args: readonly string[]): Promise<number> {
     if (options === null) return 0;
     const unsupported = unsupportedNode();
     if (unsupported !== null) throw new UserError(unsupported);
+    const usesShortOption = args.some((arg) => arg.startsWith('-i'));
+    const given = givenOptions(options, usesShortOption);
+    setFrontEnd('cli', given.forCommand);
     const finish = createFinish(options);
     const { confirm, terminal } = createOutput(options, logger);
     if (options.mode === 'demo') {
       return await runDemo((inputs) => invoke({ readInput: (name) => inputs[name] ?? '', finish, terminal }), logger);
     }
-    const usesShortOption = args.some((arg) => arg.startsWith('-i'));
     const frontEnd = await prepare(options, usesShortOption, confirm, logger);
     if (options.mode !== 'init') return await invoke({ ...frontEnd, finish, terminal });
     await runInit(options, frontEnd, logger);

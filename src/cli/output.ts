@@ -6,8 +6,9 @@ import type { Block } from '../report/block.js';
 import { briefOf } from '../report/brief.js';
 import { documentOf } from '../report/document.js';
 import { visible } from '../report/escape.js';
+import { paragraph } from '../report/paragraph.js';
 import type { RunReport } from '../report/run.js';
-import { toTerminal, wrap } from '../report/terminal.js';
+import { toTerminal } from '../report/terminal.js';
 import type { Options } from './arguments.js';
 import { phaseView } from './live-progress.js';
 import { ask } from './prompt.js';
@@ -43,7 +44,7 @@ export function createOutput(options: Options, logger: Logger): Output {
   };
   const confirm: Output['confirm'] = async (report, question, signal, phrase) => {
     process.stderr.write(preludeOf(report));
-    const lines = wrap(question, terminalOptions().columns, '');
+    const lines = paragraph(question, terminalOptions().columns, '');
     const answer = await ask(`\n${lines.join('\n')}\nType ${visible(phrase ?? 'yes')} to continue: `, { signal });
     return phrase === undefined ? answer?.trim().toLowerCase() === 'yes' : answer?.trim() === phrase;
   };

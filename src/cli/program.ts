@@ -3,7 +3,7 @@ import { asset } from '../assets.js';
 import { type CommandProperties, commandNamed, type Mode } from '../operations/command-properties.js';
 import { declaredInputs, isSwitch } from './inputs.js';
 
-const GROUPS = {
+export const GROUPS = {
   Inventory:
     'inventory repository ref base-ref branch playbook-dir cluster-groups server-groups agent-groups vault-password-file ask-vault-pass',
   Connection: 'ssh-config ssh-user ssh-private-key ssh-known-hosts ask-become-pass become-password-file parallelism',
@@ -178,6 +178,15 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
   }
   program.command('auto', { hidden: true }).action(run);
   return program.configureHelp(listing('version', ''));
+}
+
+/** The options that the help of a command lists; none for an unknown command. */
+export function optionsOf(command: string): readonly string[] {
+  return Object.entries(HELP).flatMap(([name, [, ...lists]]) => (name === command ? lists.join(' ').split(' ') : []));
+}
+
+export function switchNames(): readonly string[] {
+  return allOptions().flatMap((option) => (option.required ? [] : option.name()));
 }
 
 function allOptions(): readonly Option[] {

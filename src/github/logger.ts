@@ -1,6 +1,7 @@
 import * as core from '@actions/core';
 import type { Logger, LogLocation } from '../log.js';
 import { logText } from '../report/escape.js';
+import { unwrapped } from '../report/paragraph.js';
 import type { TerminalOptions } from '../report/terminal.js';
 
 /** Logs with workflow commands. Messages are escaped so that they cannot inject commands. */
@@ -35,7 +36,7 @@ export const terminalLogger: Logger = {
 function writeDiagnostic(level: string, message: string, at?: LogLocation): void {
   const location = at === undefined ? '' : `${oneLine(at.file)}${at.line === null ? '' : `:${at.line}`}: `;
   const title = at?.title === undefined ? '' : `${oneLine(at.title)}: `;
-  process.stderr.write(`${location}${level}: ${title}${logText(message)}\n`);
+  process.stderr.write(`${location}${level}: ${title}${unwrapped(message, terminalOptions().columns)}\n`);
 }
 
 function propertiesOf(at: LogLocation | undefined): core.AnnotationProperties {
@@ -67,5 +68,9 @@ export function maskSecret(secret: string): void {
 
 export function terminalOptions(): TerminalOptions {
   const { columns, isTTY } = process.stdout;
-  return { columns: Math.min(columns || 120, 120), colours: isTTY === true && !process.env.NO_COLOR };
+  // With --json or tee, standard output is a pipe, but the text still ends up on the terminal.
+  return {
+    columns: Math.min(columns || process.stderr.columns || 120, 120),
+    colours: isTTY === true && !process.env.NO_COLOR,
+  };
 }

@@ -13,6 +13,8 @@ export type Block =
       readonly kind: 'preformatted';
       readonly lines: readonly string[];
       readonly isDiff?: boolean;
+      /** Each line is a complete command, which a terminal may continue on further lines. */
+      readonly isCommand?: boolean;
       readonly title?: string;
     }
   | { readonly kind: 'list'; readonly title: string; readonly items: readonly Item[] }
@@ -42,6 +44,24 @@ export function commandHeading(commands: readonly FixCommand[], index: number): 
   const host = commands[index]?.host ?? null;
   if (host !== null) return [`# on ${host}`];
   return (commands[index - 1]?.host ?? null) === null ? [] : ['# in the fleet repository'];
+}
+
+/** The options with which a failed or cancelled run continues. */
+export interface Retry {
+  /** Quoted for a shell. */
+  readonly options: string;
+  /** The flags that are left out, because their values may be secret. */
+  readonly withheld: readonly string[];
+}
+
+/** `lead` starts the sentence, such as `To continue,`. */
+export function retryBlock(
+  lead: string,
+  command: string,
+  { options, withheld }: Retry = { options: '', withheld: [] },
+): Block {
+  const title = `${lead} run${withheld.length === 0 ? '' : ` this with your ${withheld.join(' and ')}`}:`;
+  return { kind: 'preformatted', isCommand: true, title, lines: [`${command} ${options}`.trimEnd()] };
 }
 
 export interface ItemLocation extends SourceLocation {

@@ -1,6 +1,9 @@
+import { withGivenOptions } from '../options.js';
 import { type Block, commandHeading, type Item, lineText } from './block.js';
+import { commandLines } from './command-lines.js';
 import { logText, visible } from './escape.js';
-import { type TerminalOptions, UNBREAKABLE, wrap } from './terminal.js';
+import { paragraph, UNBREAKABLE } from './paragraph.js';
+import type { TerminalOptions } from './terminal.js';
 
 const MAX_COLUMNS = 80;
 const MIN_COLUMNS = 20;
@@ -24,7 +27,7 @@ function linesOf(block: Block, columns: number): readonly string[] {
       return [block.text];
     case 'text':
     case 'preformatted':
-      return block.lines.flatMap((line) => wrap(lineText(line), columns, '  '));
+      return block.lines.flatMap((line) => paragraph(lineText(line), columns, '  '));
     case 'list':
       return [block.title, ...block.items.flatMap((item) => itemLines(item, columns))];
     case 'table':
@@ -43,33 +46,12 @@ function split(line: string, columns: number): readonly string[] {
 
 function itemLines({ code, text, commands = [] }: Item, columns: number): readonly string[] {
   return [
-    ...wrap(`- ${code === null ? '' : `[${code}] `}${text}`, columns, '  '),
+    ...paragraph(`- ${code === null ? '' : `[${code}] `}${text}`, columns, '  '),
     ...commands.flatMap(({ command }, index) => [
       ...commandHeading(commands, index).map((heading) => COMMAND_INDENT + visible(heading)),
-      ...commandLines(visible(command), columns),
+      ...commandLines(withGivenOptions(command), columns, COMMAND_INDENT),
     ]),
   ];
-}
-
-/** Breaks a command with line continuations, so that it can be pasted into a shell. */
-function commandLines(command: string, columns: number): readonly string[] {
-  const lines: string[] = [];
-  let line = COMMAND_INDENT;
-  for (const word of command.match(/(?:\\.|[^ ])+ ?/gu) ?? []) {
-    if (line !== COMMAND_INDENT && line.length + word.length >= columns) {
-      lines.push(`${line}\\`);
-      line = COMMAND_INDENT;
-    }
-    for (const character of word.match(/\\?./gu) ?? []) {
-      if (line.length + character.length >= columns) {
-        lines.push(`${line}\\`);
-        // Indentation would split the word.
-        line = '';
-      }
-      line += character;
-    }
-  }
-  return [...lines, line];
 }
 
 /** A first cell that does not fit gets a line of its own above the rest of its row. */

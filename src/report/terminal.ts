@@ -1,5 +1,7 @@
 import { type Block, lineText } from './block.js';
+import { commandLines } from './command-lines.js';
 import { logText } from './escape.js';
+import { paragraph, unwrapped, WORDS, wrap } from './paragraph.js';
 
 export interface TerminalOptions {
   readonly columns: number;
@@ -15,16 +17,20 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
       case 'heading':
         return [bold(logText(block.text))];
       case 'text': {
-        const [first = [], ...others] = block.lines.map((line) => wrap(lineText(line), columns, ''));
+        const [first = [], ...others] = block.lines.map((line) => paragraph(lineText(line), columns, ''));
         return [...(isFirst ? first.map(bold) : first), ...others.flat()];
       }
       case 'preformatted':
         return [
-          ...(block.title === undefined ? [] : wrap(block.title, columns, '')),
-          ...block.lines.map((line) => `  ${block.isDiff && colours ? colourDiffLine(logText(line)) : logText(line)}`),
+          ...(block.title === undefined ? [] : paragraph(block.title, columns, '')),
+          ...block.lines.flatMap((line) =>
+            block.isCommand
+              ? commandLines(line, columns, '  ')
+              : `  ${block.isDiff && colours ? colourDiffLine(logText(line)) : logText(line)}`,
+          ),
         ];
       case 'list': {
-        const items = block.items.flatMap((item) => wrap(`- ${lineText(item)}`, columns, '  '));
+        const items = block.items.flatMap((item) => paragraph(`- ${lineText(item)}`, columns, '  '));
         return [bold(block.title), ...items];
       }
       case 'table': {
@@ -39,7 +45,8 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
         const hasLongWord = block.rows.some((row) =>
           row[widest]?.match(WORDS)?.some(({ length }) => length > (widths[widest] ?? 0)),
         );
-        if (width > columns || hasLongWord)
+        const hasLongCommand = block.rows.flat().some((cell) => unwrapped(cell, columns) !== logText(cell));
+        if (width > columns || hasLongWord || hasLongCommand)
           return [bold(block.title), ...block.rows.flatMap((row) => stackedRow(block.head, row, columns))];
         return [
           bold(block.title),
@@ -52,14 +59,6 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
   };
   return blocks.map((block, index) => lines(block, index === 0).join('\n')).join('\n\n');
 }
-
-const PROGRAMS = 'cd|docker|fleet-role|hostnamectl|journalctl|k3s|kubectl|mkdir|systemctl';
-
-/** A quoted command, or a setting with a template. Neither could be pasted with a line break in it. */
-export const UNBREAKABLE = new RegExp(
-  String.raw`\(?"(?:[\w./~-]*/)?(?:${PROGRAMS}) [^"\n]*"\S*|\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*`,
-);
-const WORDS = new RegExp(String.raw`${UNBREAKABLE.source}|\S+`, 'g');
 
 const DIFF_COLOURS: Readonly<Record<string, number>> = { '-': 31, '+': 32, '!': 33, '@': 36 };
 
@@ -75,9 +74,9 @@ function stackedRow(
   columns: number,
 ): readonly string[] {
   const details = cells.flatMap((cell, index) =>
-    cell === '' ? [] : wrap(`${head[index + 1]}: ${cell}`, columns - 2, '  '),
+    cell === '' ? [] : paragraph(`${head[index + 1]}: ${cell}`, columns, '  ', '  '),
   );
-  return [...wrap(first, columns, ''), ...details.map((line) => `  ${line}`)];
+  return [...wrap(first, columns, ''), ...details];
 }
 
 function tableRow(cells: readonly string[], widths: readonly number[]): readonly string[] {
@@ -89,19 +88,4 @@ function tableRow(cells: readonly string[], widths: readonly number[]): readonly
       .join('  ')
       .trimEnd(),
   );
-}
-
-/** Wraps text between words at `columns` characters. Continuation lines start with `indent`. */
-export function wrap(text: string, columns: number, indent: string): string[] {
-  const lines: string[] = [];
-  let line = '';
-  for (const word of logText(text).match(WORDS) ?? []) {
-    if (line.trim() !== '' && line.length + 1 + word.length > columns) {
-      lines.push(line);
-      line = indent + word;
-    } else {
-      line = line === '' ? word : `${line} ${word}`;
-    }
-  }
-  return [...lines, line];
 }

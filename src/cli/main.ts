@@ -29,7 +29,7 @@ export async function runCli(args: readonly string[]): Promise<number> {
     const given = givenOptions(options, usesShortOption);
     setFrontEnd('cli', given.forCommand);
     const finish = createFinish(options);
-    const { confirm, terminal } = createOutput(options, logger);
+    const { confirm, terminal } = createOutput(options, logger, given.retry);
     if (options.mode === 'demo') {
       return await runDemo((inputs) => invoke({ readInput: (name) => inputs[name] ?? '', finish, terminal }), logger);
     }

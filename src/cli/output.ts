@@ -2,7 +2,7 @@ import type { FrontEnd } from '../commands/invoke.js';
 import type { Operator } from '../commands/io.js';
 import { isOnRunner, terminalOptions } from '../github/logger.js';
 import type { Logger } from '../log.js';
-import type { Block } from '../report/block.js';
+import type { Block, Retry } from '../report/block.js';
 import { briefOf } from '../report/brief.js';
 import { documentOf } from '../report/document.js';
 import { visible } from '../report/escape.js';
@@ -32,10 +32,10 @@ export interface Output extends Pick<FrontEnd, 'terminal'> {
 }
 
 /** A workflow's log has everything, as with --verbose. So does a run that was asked to measure the hosts. */
-export function createOutput(options: Options, logger: Logger): Output {
+export function createOutput(options: Options, logger: Logger, retry: Retry): Output {
   const isVerbose = options.verbose === 'true' || options.measure === 'true' || isOnRunner();
   const shown = new Set<string>();
-  const brief = { host: options.host ?? null, wasShown: (text: string) => shown.size === shown.add(text).size };
+  const brief = { host: options.host ?? null, retry, wasShown: (text: string) => shown.size === shown.add(text).size };
   let hasPrelude = false;
   const preludeOf = (report: RunReport): string => {
     hasPrelude = true;

@@ -2,7 +2,7 @@ import { COMMANDS } from '../operations/command-properties.js';
 import type { Note } from '../operations/refusal.js';
 import { shellWords } from '../operations/remedy.js';
 import type { ClusterPlan } from '../plan/plan.js';
-import type { Block, Item, Line } from './block.js';
+import { type Block, type Item, type Line, type Retry, retryBlock } from './block.js';
 import { causes, describeMovedBase, documentOf, isUnchanged } from './document.js';
 import { groupFindings } from './findings.js';
 import { minutesOf } from './impact.js';
@@ -22,6 +22,7 @@ import { isWarningNote, warningsOf } from './warnings.js';
 export interface BriefOptions {
   /** The HOST argument. */
   readonly host: string | null;
+  readonly retry?: Retry;
   /** Whether an item has been shown before, as at the prompt. Asking marks it as shown. */
   readonly wasShown: (text: string) => boolean;
   /** A prompt or the run's steps follow. */
@@ -144,7 +145,7 @@ function leftOutOfService({ notes }: ClusterPlan): readonly string[] {
 }
 
 /** The plan is not printed again. */
-function interruptionOf(report: RunReport, { host }: BriefOptions): readonly Block[] {
+function interruptionOf(report: RunReport, { host, retry }: BriefOptions): readonly Block[] {
   if (!isInterrupted(report)) return [];
   const { plan, failures, cancelled } = report;
   const steps = plan.clusters.flatMap((each) => each.steps).filter(({ isRollback }) => !isRollback);
@@ -165,9 +166,6 @@ function interruptionOf(report: RunReport, { host }: BriefOptions): readonly Blo
     lines.push('If the new release is at fault, see docs/maintenance.md#go-back.');
   const special = cancelled ? undefined : failures.find(({ isFinal }) => isFinal);
   if (special !== undefined) return text([...lines, special.advice ?? []].flat());
-  const lead = cancelled
-    ? 'To continue, run this with the same options:'
-    : 'Fix the cause, then run this with the same options:';
   const command = shellWords(['fleet-role', plan.mode, ...(host === null ? [] : [host])]);
-  return [...text(lines), { kind: 'preformatted', title: lead, lines: [command] }];
+  return [...text(lines), retryBlock(cancelled ? 'To continue,' : 'Fix the cause, then', command, retry)];
 }

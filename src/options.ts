@@ -14,8 +14,7 @@
  * are loaded before the choice, so a message with an option must be built in a function, and not in a constant.
  */
 
-import { join } from 'shlex';
-import { quoteCommand } from './own-commands.js';
+import { quoteWords } from './own-commands.js';
 
 /** The inputs in action.yml that default to true or false. Their flags need no value. */
 export const SWITCH_NAMES = [
@@ -144,6 +143,6 @@ export function inputHint<N extends OptionName>(name: N, value: ValueOf<N>): str
 export function commandFor(mode: string, host?: string): string {
   return byFrontEnd({
     action: host === undefined ? `mode: ${mode}` : `mode: ${mode} and host: ${host}`,
-    cli: quoteCommand(join(['fleet-role', mode, ...(host === undefined ? [] : [host])])),
+    cli: quoteWords('fleet-role', mode, ...(host === undefined ? [] : [host])),
   });
 }

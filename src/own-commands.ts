@@ -3,6 +3,8 @@
 // can say `Run "docker volume rm data"` too. Therefore a command is ours only if this process has composed it, letter for
 // letter, or if it has nothing but the fixed words below.
 
+import { join } from 'shlex';
+
 const FIXED =
   /^fleet-role (?:init|plan|apply|status|drift|restart|upgrade|(?:explain|rejoin|restart|upgrade) HOST)(?: --(?:dry-run|observe|verbose|rollout(?: all)?))*$/;
 
@@ -12,6 +14,11 @@ const composed = new Set<string>();
 export function quoteCommand(command: string): string {
   composed.add(command);
   return `"${command}"`;
+}
+
+/** Like `quoteCommand`, for a command whose arguments are not quoted yet. */
+export function quoteWords(...words: readonly string[]): string {
+  return quoteCommand(join(words));
 }
 
 export function isOwnCommand(text: string): boolean {

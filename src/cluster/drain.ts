@@ -1,6 +1,7 @@
 import { addAbortListener } from 'node:events';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
+import { quoteWords } from '../own-commands.js';
 import { isDnsPod } from '../state/dns.js';
 import { type Known, known } from '../state/observation.js';
 import {
@@ -82,7 +83,7 @@ export async function drain(
   const uncordoned = await returnToService(servers, node, options);
   const status = uncordoned.ok
     ? 'The node was uncordoned.'
-    : `The node may still be cordoned (${uncordoned.reason}). Run "kubectl uncordon ${node}".`;
+    : `The node may still be cordoned (${uncordoned.reason}). Run ${quoteWords('kubectl', 'uncordon', node)}.`;
   return failed(`${drained.reason} ${status}`);
 }
 
@@ -263,7 +264,7 @@ class NodeDrain {
     const names = abbreviate(pods.map(keyOf));
     if (this.#since(since) >= stepTimeoutSeconds) {
       return failed(
-        `Helm was still running on ${this.#node} after ${stepTimeoutSeconds} seconds (${bareOption('step-timeout')}): ${names}. An interruption could leave its chart half installed. Retry when it has finished. "kubectl logs -n ${pods[0]?.namespace} ${pods[0]?.name}" shows what it waits for.`,
+        `Helm was still running on ${this.#node} after ${stepTimeoutSeconds} seconds (${bareOption('step-timeout')}): ${names}. An interruption could leave its chart half installed. Retry when it has finished. ${quoteWords('kubectl', 'logs', '-n', pods[0]?.namespace ?? '', pods[0]?.name ?? '')} shows what it waits for.`,
       );
     }
     this.#report(`Waiting for Helm to finish on ${this.#node}: ${names}.`);

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
+import { quoteWords } from '../own-commands.js';
 import { type Known, known, unknown, valueOr } from '../state/observation.js';
 import { create, DEFAULT_TIMEOUT_SECONDS, type KubectlCall } from './kubectl.js';
 import { API_OUTAGE_SECONDS, despiteOutage, POLL_SECONDS, type WaitOptions } from './outage.js';
@@ -104,7 +105,7 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
     if (other !== undefined) {
       const owner = `${runOf(other.holder)} (Lease kube-system/${other.name})`;
       if (waited >= options.lockTimeoutSeconds) {
-        const message = `The cluster is locked by ${owner}. This run waited ${minutes(waited)}. Retry when the lock is released, or increase ${bareOption('lock-timeout')}. If its holder is no longer running, run "kubectl --namespace kube-system delete lease ${other.name}".`;
+        const message = `The cluster is locked by ${owner}. This run waited ${minutes(waited)}. Retry when the lock is released, or increase ${bareOption('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
         return { kind: 'busy', message };
       }
       const report = `Waiting for ${owner} to release the lock (${minutes(waited)}).`;

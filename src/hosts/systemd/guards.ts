@@ -1,4 +1,5 @@
 import { asset } from '../../assets.js';
+import { quoteWords } from '../../own-commands.js';
 import { isReleased } from '../format-migration/released.js';
 import { needsUpgrade, upgrade } from '../format-migration/systemd.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
@@ -81,7 +82,7 @@ export async function installGuards(found: Machine): Promise<void> {
   const unit = units.find((each) => !isGuarded(each))?.unit;
   if (unit !== undefined)
     throw new HostError(
-      `The guards of ${unit} are not active. Run "systemctl cat ${unit}" and look for a drop-in that resets ExecCondition.`,
+      `The guards of ${unit} are not active. Run ${quoteWords('systemctl', 'cat', unit)} and look for a drop-in that resets ExecCondition.`,
     );
 }
 

@@ -1,6 +1,7 @@
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import type { HostAction } from '../../operations/step.js';
+import { quoteWords } from '../../own-commands.js';
 import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
 import { memoize } from '../../state/memoize.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
@@ -52,7 +53,9 @@ export async function prepare(inspected: Machine, step: PrepareAction, peer: Mac
   if (step.toEtcd) return ensureFiles(inspected, [{ path: JOIN_FILE, mode: '600', text: 'K3S_CLUSTER_INIT=true\n' }]);
   const running = inspected.units.find(({ runs }) => runs !== null);
   if (running !== undefined)
-    throw new HostError(`${running.unit} is still running. Stop it with "systemctl stop ${running.unit}", then retry.`);
+    throw new HostError(
+      `${running.unit} is still running. Stop it with ${quoteWords('systemctl', 'stop', running.unit)}, then retry.`,
+    );
   if (restoresAgent(inspected, step)) {
     await setManifestsAside(dataDirectoryOf(inspected), null);
     return restoreAgentBackup(inspected);

@@ -1,6 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
+import { quoteWords } from '../../own-commands.js';
 import type { ReachedHost } from '../../state/observation.js';
 import { firstLine } from '../output.js';
 import { releaseVirtualAddressScript, stopPodsScript } from '../pod-processes.js';
@@ -101,7 +102,7 @@ async function startError({ connection }: Machine, unit: string, problem: string
     .findLast((each) => /fleet-role: |level=(fatal|error)|^(Error|FATA|flag|Incorrect)/.test(each));
   const output = firstLine(line ?? '');
   return new HostError(
-    `${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run "journalctl -u ${unit}" for details.`,
+    `${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run ${quoteWords('journalctl', '-u', unit)} for details.`,
   );
 }
 

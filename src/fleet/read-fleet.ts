@@ -97,7 +97,7 @@ function checkPlaybookDir({ entries }: CommitFiles, { playbookDir }: FindInputs)
 async function readNamed(files: CommitFiles, inputs: FindInputs): Promise<Candidate | NotFound> {
   const location = inventoryAt(files.entries, inputs.inventory ?? '');
   if (location === null) {
-    const message = `The inventory ${inputs.inventory} is not in this commit. Correct the ${option('inventory')}, or add the file (with git add --force if .gitignore excludes it).`;
+    const message = `The inventory ${inputs.inventory} is not in this commit. Correct the ${option('inventory')}, or add the file (with "git add --force" if .gitignore excludes it).`;
     return { code: 'no-inventory', message, file: null };
   }
   const { found, broken, unclear, paths } = await scan(files, inputs, [location]);
@@ -211,7 +211,7 @@ async function select(
     if (unclear !== null && counts(unclear)) return noClusterProblem(unclear.location.path, unclear);
   }
   if (missing[0] !== undefined) {
-    const message = `ansible.cfg refers to the inventory ${missing[0]}, which is not in this commit. Add the file (with git add --force if it is ignored), or set the ${option('inventory')}.`;
+    const message = `ansible.cfg refers to the inventory ${missing[0]}, which is not in this commit. Add the file (with "git add --force" if it is ignored), or set the ${option('inventory')}.`;
     return { code: 'no-inventory', message, file: null };
   }
   if (example !== undefined) return examples.length > 1 ? ambiguousInventories(examples) : withExampleWarning(example);
@@ -241,14 +241,14 @@ async function withStaticAlternatives(
   );
   if (usable.length === 0) return selected;
   const choices = usable.map(({ location }) => `"${optionValue('inventory', location.path)}"`).join(' or ');
-  const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the ${optionNoun()} ${choices}. Otherwise commit the output of ansible-inventory --list.`;
+  const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the ${optionNoun()} ${choices}. Otherwise commit the output of "ansible-inventory --list".`;
   return { code: 'not-read', message, file: dynamic.file, paths: usable.flatMap(({ paths }) => paths) };
 }
 
 /** Several provisioning tools ship an example inventory and list the real one in .gitignore. */
 function withExampleWarning(found: Candidate): Candidate {
   const file = found.location.path;
-  const message = `${file} looks like an example, but it is the only inventory in this commit. If git ignores your inventory, add it with git add --force.`;
+  const message = `${file} looks like an example, but it is the only inventory in this commit. If git ignores your inventory, add it with "git add --force".`;
   const warning: Warning = { code: 'example-inventory', message, file, line: null, hosts: [] };
   return { ...found, clusters: found.clusters.map((each) => ({ ...each, warnings: [warning, ...each.warnings] })) };
 }

@@ -38,7 +38,7 @@ export function addInventoryFile(file: InventoryFile): void {
   if (text.startsWith('#!')) {
     throw new InventoryParseError(
       'not-read',
-      'inventory scripts are not supported, because repository code is never run. Use the output of ansible-inventory --list as the inventory',
+      'inventory scripts are not supported, because repository code is never run. Use the output of "ansible-inventory --list" as the inventory',
       1,
     );
   }
@@ -82,7 +82,7 @@ class YamlInventory {
     const plugin = pairs.find(({ key }) => key === 'plugin');
     if (plugin !== undefined) {
       const message =
-        'inventory plugins are not supported. Use the output of ansible-inventory --list as the inventory';
+        'inventory plugins are not supported. Use the output of "ansible-inventory --list" as the inventory';
       throw new InventoryParseError('not-read', message, plugin.line);
     }
     if (pairs.some(({ key, node }) => key === 'sops' && hasCiphertext(this.#yaml.value(node)))) {

@@ -31,4 +31,4 @@ export async function verifyReplication(servers: readonly Host[], { cluster, sle
 }
 
 export const DIVERGENCE_ADVICE =
-  'Run fleet-role status. If the data differs, restore a snapshot of the survivor: see docs/recovery.md#if-the-servers-disagree-afterwards.';
+  'Run "fleet-role status". If the data differs, restore a snapshot of the survivor: see docs/recovery.md#if-the-servers-disagree-afterwards.';

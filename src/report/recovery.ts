@@ -36,7 +36,7 @@ export function recoverySummary(
   if (!executesSteps(report)) return [...refusals, action, EXPERIMENTAL, ...risks, ...servers];
   if (isRefused) return [...refusals, `Unfinished: ${action}`];
   const next = request.abandons
-    ? 'Run fleet-role status for the next step.'
-    : `Next, replace any lost server in the inventory, and run fleet-role apply. ${holdPlaybook(cluster.hosts[0])}`;
+    ? 'Run "fleet-role status" for the next step.'
+    : `Next, replace any lost server in the inventory, and run "fleet-role apply". ${holdPlaybook(cluster.hosts[0])}`;
   return [`Done: ${action}`, ...servers, ...risks, next];
 }

@@ -1,4 +1,5 @@
-import { optionNamed } from '../../options.js';
+import { byFrontEnd, optionNamed } from '../../options.js';
+import { quoteWords } from '../../own-commands.js';
 import type { Host } from '../fleet.js';
 import { inlineTokenFault, SET_TOKEN } from './token.js';
 import { GUIDE, TOOLS, toolOf, UPGRADE_PLAYBOOK } from './tools.js';
@@ -43,7 +44,10 @@ export function upgradeOneHost(host: Host): string {
   if (upgradeCommand === null)
     return `Set the ${optionNamed('command')} to one that only replaces the k3s binary on $FLEET_ROLE_HOST and restarts k3s. Read ${GUIDE} before you use a playbook for that.`;
   const lead = upgradeCommand.includes(UPGRADE_PLAYBOOK) ? `Commit ${UPGRADE_PLAYBOOK} from ${guide}, and set` : 'Set';
-  return `${lead} the ${optionNamed('command')} to: ${upgradeCommand}`;
+  return byFrontEnd({
+    action: `${lead} the ${optionNamed('command')} to: ${upgradeCommand}`,
+    cli: `${lead} the option ${quoteWords('--command', upgradeCommand)}.`,
+  });
 }
 
 /** How to declare the release that an upgrade installs. */

@@ -277,7 +277,7 @@ const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
     if (snapshot !== null)
       return refuseAs(
         'unusable-snapshot',
-        `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. fleet-role status shows the newest snapshot.`,
+        `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. "fleet-role status" shows the newest snapshot.`,
       );
     const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${optionValue('snapshot', 'FILE')}.`;
     return source === 'intact'

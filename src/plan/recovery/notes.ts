@@ -25,7 +25,7 @@ export function supersededNotes(facts: Facts): readonly Note[] {
   return noteOn(
     'superseded',
     hosts,
-    `${cause} To fence such servers and set their datastores aside, run fleet-role apply.`,
+    `${cause} To fence such servers and set their datastores aside, run "fleet-role apply".`,
   ).map((note) => ({ ...note, remedy: remedyOf(APPLY) }));
 }
 
@@ -51,14 +51,14 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
     ...noteOn(
       'unfenced',
       lost,
-      `${listOf(lost)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run fleet-role apply right after they boot.`,
+      `${listOf(lost)} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off until you can run "fleet-role apply" right after they boot.`,
     ),
     ...skipped.flatMap((host) => {
       const cause = checkAccess(facts, host)[0]?.message ?? 'k3s is not installed there.';
       return noteOn(
         'unreachable',
         [host],
-        `The recovery leaves out ${host.name}. ${cause} Afterwards, run fleet-role status.`,
+        `The recovery leaves out ${host.name}. ${cause} Afterwards, run "fleet-role status".`,
       );
     }),
     ...noteOn(

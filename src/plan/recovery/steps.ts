@@ -131,7 +131,7 @@ function checkOwnership({ hosts }: Facts, { run }: RecoveryRequest): readonly Re
     (host) => isWritable(host) && host.did('mark-recovery', 'unmark-recovery') && host.recovery.marker?.run !== run,
   );
   if (lost.length === 0) return [];
-  const message = `Another run has taken over or abandoned the recovery on ${listOf(lost)}. Let it finish, then run fleet-role status.`;
+  const message = `Another run has taken over or abandoned the recovery on ${listOf(lost)}. Let it finish, then run "fleet-role status".`;
   return [{ code: 'recovery-pending', message, hosts: [], remedy: remedyOf({ kind: 'wait' }, STATUS) }];
 }
 

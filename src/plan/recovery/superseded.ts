@@ -5,8 +5,8 @@ import {
   type Advice,
   APPLY,
   advise,
-  commandsOf,
   type FleetRoleCommand,
+  inline,
   quoteCommands,
   type RemedyAction,
   remedyOf,
@@ -68,8 +68,7 @@ export function advisePending(facts: Facts, marker: RecoveryMarker): Advice {
 }
 
 export function refusePending(facts: Facts, marker: RecoveryMarker): Refusal {
-  const { text, remedy, shown } = advisePending(facts, marker);
-  const message = [text, ...commandsOf(shown).map(({ command }) => command)].join(' ');
+  const { message, remedy } = inline(advisePending(facts, marker));
   return { code: 'recovery-pending', message, hosts: [marker.host], remedy };
 }
 

@@ -56,7 +56,7 @@ export function givenOptions({ mode, ...options }: Options, usesShortOption: boo
   };
 }
 
-function isRepeatable(name: string, value: string): boolean {
+export function isRepeatable(name: string, value: string): boolean {
   const hasCredentials = /^https?:\/\/(?:[^/]*@|.*\?)|:\/\/[^/]*:[^/]*@/i.test(value.trim());
   if (SECRETS.includes(name) || hasCredentials || visible(value) !== value) return false;
   if (!FILES.includes(name) || (name === 'ssh-config' && value === 'none')) return true;

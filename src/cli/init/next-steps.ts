@@ -21,6 +21,7 @@ import { networkSteps } from './network-steps.js';
 import { PLACEHOLDER_ACTION } from './own-action.js';
 import type { Project } from './project.js';
 import { pinSteps, protectionSteps } from './security-steps.js';
+import { applyCommand } from './terminal-steps.js';
 import { clustersLeftOff } from './variables.js';
 import { PASSWORD_SECRETS, type WorkflowSpec } from './workflow.js';
 
@@ -62,7 +63,11 @@ export function nextSteps(
     const next = steps.length + connecting.length + 2;
     steps.push([`The workflow is on ${spec.branch} already. If it reaches the hosts, go on to step ${next}.`]);
   }
-  const rollout = rolloutSteps(project, "After the merge's apply and before", rolloutCommand(project, spec, names));
+  const rollout = rolloutSteps(
+    project,
+    "After the merge's apply and before",
+    rolloutCommand(project, spec, names, applyCommand(project, options)),
+  );
   steps.push(...connecting, ...merging, ...rollout, ...protectionSteps(workflow, spec.branch));
   return numbered(steps.map(([text, ...lines]) => [text, ...lines.map((line) => forRepository(line, repository))]));
 }
@@ -129,12 +134,12 @@ function mergeSteps(
   return steps;
 }
 
-function rolloutCommand({ checkout }: Project, { branch }: WorkflowSpec, names: Names): string {
+function rolloutCommand({ checkout }: Project, { branch }: WorkflowSpec, names: Names, apply: string): string {
   // A workflow from an earlier release, or the user's own, may roll out only the servers.
   const coversAgents = checkout.read(names.path)?.includes("inputs.rollout && 'all'") === true;
   return coversAgents
     ? `gh workflow run ${basename(names.path)} --ref ${quote(branch)} -f mode=apply -f rollout=true`
-    : `git switch ${quote(branch)} && git pull && fleet-role apply --rollout all`;
+    : `git switch ${quote(branch)} && git pull && ${apply} --rollout all`;
 }
 
 function unusedBranch({ checkout }: Project): string {

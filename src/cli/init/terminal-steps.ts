@@ -4,6 +4,7 @@ import { ENABLED } from '../../fleet/variables.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
 import type { Options } from '../arguments.js';
+import { isRepeatable } from '../given-options.js';
 import {
   adoptionRestarts,
   composeFileSteps,
@@ -37,8 +38,8 @@ export function terminalSteps(project: Project, paths: readonly string[], option
   if (switches !== null) steps.push([`Set ${switches} to true, and commit that.`]);
   if (leftOff.length > 0)
     steps.push([`To adopt ${formatList(leftOff)} too, set ${ENABLED} to true for those hosts, and commit that.`]);
-  const apply = join(['fleet-role', 'apply', ...optionsOf(project, options)]);
   const restarts = adoptionRestarts(project);
+  const apply = applyCommand(project, options);
   return numbered([
     ...steps,
     [
@@ -47,6 +48,10 @@ export function terminalSteps(project: Project, paths: readonly string[], option
     ],
     ...rolloutSteps(project, 'Before', `${apply} --rollout all`),
   ]);
+}
+
+export function applyCommand(project: Project, options: Options): string {
+  return join(['fleet-role', 'apply', ...optionsOf(project, options)]);
 }
 
 function optionsOf({ inputs, checkout }: Project, options: Options): readonly string[] {
@@ -58,7 +63,12 @@ function optionsOf({ inputs, checkout }: Project, options: Options): readonly st
     'playbook-dir': inputs.playbookDir,
     'cluster-groups': inputs.clusterGroups.join(),
     'ssh-user': options['ssh-user'],
-    ...Object.fromEntries(PATH_OPTIONS.map((name) => [name, pathOf(options[name])])),
+    ...Object.fromEntries(
+      PATH_OPTIONS.filter((name) => isRepeatable(name, options[name] ?? '')).map((name) => [
+        name,
+        pathOf(options[name]),
+      ]),
+    ),
   };
   return [
     ...Object.entries(values).flatMap(([name, value]) => (value ? [`--${name}`, value] : [])),

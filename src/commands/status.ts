@@ -1,4 +1,5 @@
 import { UserError } from '../errors.js';
+import type { Assessment } from '../reconcile/assess.js';
 import { readStatus } from '../reconcile/status.js';
 import type { RunReport } from '../report/run.js';
 import type { ClusterStatus } from '../status/status.js';
@@ -6,14 +7,18 @@ import { withClients } from './clients.js';
 import { type CommandContext, createReport } from './context.js';
 
 /** Reports the health of every cluster, whether or not fleet-role manages it. */
-export function status(context: CommandContext): Promise<RunReport> {
+export function status(context: CommandContext, onAssessed?: (assessment: Assessment) => void): Promise<RunReport> {
   const { inputs, fleets, io } = context;
   return withClients(context, async (access) => {
     const clients = access.clients();
     const observedAt = new Date(clients.clock()).toISOString();
     const clusters: ClusterStatus[] = [];
     for (const input of inputs) {
-      const reading = readStatus((probing) => access.assess(input, probing), clients);
+      const reading = readStatus(async (probing) => {
+        const assessment = await access.assess(input, probing);
+        onAssessed?.(assessment);
+        return assessment;
+      }, clients);
       clusters.push(
         await io.during(`Observing ${input.desired.cluster.name}`, () => unlessCancelled(reading, io.signal)),
       );

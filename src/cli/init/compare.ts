@@ -1,13 +1,16 @@
-import { withClients } from '../../commands/clients.js';
 import { withConfidentialOutput } from '../../commands/confidential-output.js';
 import type { CommandContext } from '../../commands/context.js';
+import type { Io } from '../../commands/io.js';
+import { Progress } from '../../commands/progress.js';
 import { status } from '../../commands/status.js';
 import { UserError } from '../../errors.js';
 import { terminalOptions } from '../../github/logger.js';
+import type { Assessment } from '../../reconcile/assess.js';
 import { documentOf } from '../../report/document.js';
 import { statusToTerminal } from '../../report/status-terminal.js';
 import { formatList } from '../../report/text.js';
 import { joinUrlsOf } from '../../report/topology.js';
+import { phaseView } from '../live-progress.js';
 import { print, show } from './display.js';
 
 /**
@@ -15,7 +18,12 @@ import { print, show } from './display.js';
  * @throws UserError unless every host is healthy in its declared role.
  */
 export async function compareWithCluster(context: CommandContext): Promise<void> {
-  const report = await withConfidentialOutput(context, status);
+  const progress = new Progress(phaseView(context.io.logger), context.settings);
+  const io: Io = { ...context.io, during: (...args) => progress.during(...args) };
+  const assessments: Assessment[] = [];
+  const report = await withConfidentialOutput({ ...context, io }, (hiding) =>
+    status(hiding, (each) => assessments.push(each)),
+  );
   print(statusToTerminal(documentOf(report), terminalOptions()));
   if (report.status?.healthy !== true) {
     throw new UserError(
@@ -23,7 +31,7 @@ export async function compareWithCluster(context: CommandContext): Promise<void>
     );
   }
   const lines = ['SSH and any required sudo work on every host, and each runs in its declared role.'];
-  for (const { input, observed } of await withClients(context, (access) => access.assessAll())) {
+  for (const { input, observed } of assessments) {
     const { cluster } = input.desired;
     const datastore = report.status.clusters.find(({ name }) => name === cluster.name)?.datastore;
     if (datastore && datastore !== cluster.datastore) {

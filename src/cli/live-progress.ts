@@ -11,7 +11,7 @@ const MAX_LIVE_LINES = 3;
 /** One line for each finished phase. On a terminal, a live line below them shows what is in progress. */
 export function phaseView(logger: Logger, stream: NodeJS.WriteStream = process.stderr): ProgressView {
   const isLive = stream.isTTY && stream.columns > 0 && process.env.TERM !== 'dumb' && !process.env.CI;
-  const { print, ...waits } = plainWaits(logger);
+  const { print, ...waits } = plainWaits(logger, stream.columns);
   // The spinner leaves standard input alone, so that Ctrl-C reaches fleet-role as a signal.
   let spinner: Ora | undefined;
   const start = (): Ora =>
@@ -36,7 +36,6 @@ export function phaseView(logger: Logger, stream: NodeJS.WriteStream = process.s
 
 /** What follows the spinner. A terminal would break a long line in the middle of a word, or of the time. */
 export function liveText({ text, time }: Activity, columns: number): string {
-  const lines = wrap(text, columns - `⠋   ${time} `.length, '  ');
-  const [first, ...others] = lines.slice(0, MAX_LIVE_LINES);
-  return [`${first}  ${time}`, ...others].join('\n') + (lines.length > MAX_LIVE_LINES ? ' …' : '');
+  const lines = wrap(text, columns - `⠋  …  ${time} `.length, '  ');
+  return `${lines.slice(0, MAX_LIVE_LINES).join('\n')}${lines.length > MAX_LIVE_LINES ? ' …' : ''}  ${time}`;
 }

@@ -63,7 +63,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     if (changesHosts(event.mode) && !settings.dryRun) {
       await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
     }
-    const progress = new Progress(terminal?.progress ?? stepLog(logger), settings);
+    const progress = new Progress(terminal?.progress ?? stepLog(logger, process.stderr.columns), settings);
     const report = await run(settings, event, {
       ...operator,
       env: process.env,

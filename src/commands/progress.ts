@@ -1,6 +1,7 @@
 import type { Logger } from '../log.js';
 import type { Action, Step } from '../operations/step.js';
 import type { PlannedStep } from '../plan/plan.js';
+import { wrap } from '../report/paragraph.js';
 import { formatDuration, phaseEndedBy } from '../report/phases.js';
 import type { RunReport } from '../report/run.js';
 import { describeStep } from '../report/text.js';
@@ -129,7 +130,7 @@ export class Progress {
     const elapsed = (Date.now() - since) / 1000;
     const limit = running
       ? this.#limitOf(running.step)
-      : this.#wait && this.#totals.size > 0 && this.#timeouts.stepTimeout;
+      : this.#wait && (this.#wait.limit ?? (this.#totals.size > 0 && this.#timeouts.stepTimeout));
     return {
       text,
       time: `${formatDuration(elapsed)}${limit && elapsed < limit ? ` of ${formatDuration(limit)}` : ''}`,
@@ -144,30 +145,36 @@ export class Progress {
 
 /** The longest that a log stays silent while something is in progress. */
 const SILENCE_MILLISECONDS = 25_000;
+const WAIT_INDENT = '      ';
 
 /** Plain lines for what is awaited, repeated during a long silence. `print` is for the view's other lines. */
 export function plainWaits(
   logger: Logger,
+  columns?: number,
 ): Required<Pick<ProgressView, 'wait' | 'tick'>> & { print(write: () => void): void } {
   let lastLine: number | null = null;
   const print = (write: () => void): void => {
     lastLine = Date.now();
     write();
   };
+  const say = (text: string): void => {
+    for (const line of columns ? wrap(text, columns - WAIT_INDENT.length, '') : [text])
+      print(() => logger.info(WAIT_INDENT + line));
+  };
   return {
     print,
-    wait: (text) => print(() => logger.info(`      ${text}`)),
+    wait: say,
     tick(activity) {
       lastLine = activity === null ? null : (lastLine ?? Date.now());
       if (activity !== null && Date.now() - (lastLine ?? 0) >= SILENCE_MILLISECONDS)
-        print(() => logger.info(`      [${activity.time}] ${activity.text}`));
+        say(`[${activity.time}] ${activity.text}`);
     },
   };
 }
 
 /** Every step, for the Action's log and for --verbose. */
-export function stepLog(logger: Logger): ProgressView {
-  const { print, ...waits } = plainWaits(logger);
+export function stepLog(logger: Logger, columns?: number): ProgressView {
+  const { print, ...waits } = plainWaits(logger, columns);
   return {
     ...waits,
     step: (step, total) =>

@@ -44,19 +44,16 @@ test('a phase leaves one line with its duration, and only the failed step leaves
   expect(phases).toEqual(expect.arrayContaining(['✔ Drained n4', '✔ Rollback: The k3s agent on n4 is ready']));
 });
 
-test.each([40, 80])(
-  'the live text breaks between words within %i columns, and keeps the time on its first line',
-  (columns) => {
-    const text = `Verify that all servers stay healthy for 5 seconds after changing ${'mini-1 '.repeat(40)}`;
-    const lines = `⠋ ${liveText({ text, time: '2s of 10m' }, columns)}`.split('\n');
-    expect(lines).toEqual([
-      expect.stringMatching(/\w {2}2s of 10m$/),
-      expect.any(String),
-      expect.stringMatching(/ …$/),
-    ]);
-    expect(Math.max(...lines.map((line) => line.length))).toBeLessThan(columns);
-  },
-);
+test.each([40, 80])('the live text breaks between words within %i columns, and ends with the time', (columns) => {
+  const text = `Verify that all servers stay healthy for 5 seconds after changing ${'mini-1 '.repeat(40)}`;
+  const lines = `⠋ ${liveText({ text, time: '2s of 10m' }, columns)}`.split('\n');
+  expect(lines).toEqual([
+    expect.stringMatching(/^⠋ Verify(?!.*10m)/),
+    expect.any(String),
+    expect.stringMatching(/ … {2}2s of 10m$/),
+  ]);
+  expect(Math.max(...lines.map((line) => line.length))).toBeLessThan(columns);
+});
 
 test('the wait for the servers is a phase of its own, so the next one does not seem slow', async () => {
   const { lines, logger } = recorder();

@@ -108,8 +108,8 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
         const message = `The cluster is locked by ${owner}. This run waited ${minutes(waited)}. Retry when the lock is released, or increase ${bareOption('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
         return { kind: 'busy', message };
       }
-      const report = `Waiting for ${owner} to release the lock (${minutes(waited)}).`;
-      if (report !== lastReport) options.progress(report);
+      const report = `Waiting for ${owner} to release the lock.`;
+      if (report !== lastReport) options.progress(report, options.lockTimeoutSeconds);
       lastReport = report;
     } else if (leases.kind === 'known') {
       const takenAt = momentOf(clock);

@@ -65,7 +65,7 @@ describe('the cluster lock', () => {
     await seconds(900);
     expect(isAcquired).toBe(false);
     expect(cluster.progress.at(-1)).toMatch(
-      /^Waiting for run 1 \(Lease kube-system\/fleet-role\) to release the lock \(1[45] min\)\.$/,
+      /^Waiting for run 1 \(Lease kube-system\/fleet-role\) to release the lock\.$/,
     );
     expect(await first.verify()).toEqual(OK);
     expect(await first.release()).toEqual(OK);
@@ -216,7 +216,7 @@ describe("the collection's Lease", () => {
       kind: 'busy',
       message: expect.stringContaining('delete lease fleet-regrade'),
     });
-    expect(cluster.progress).toHaveLength(2);
+    expect(cluster.progress).toHaveLength(1);
     regrade('n2', 3600, hoursAgo(26));
     expect(await until(acquire('run 1', { lockTimeoutSeconds: 50 }))).toMatchObject({ kind: 'busy' });
     expect(await until(acquire('run 1', { lockTimeoutSeconds: 90 }))).toMatchObject({ kind: 'held' });
@@ -227,7 +227,7 @@ describe("the collection's Lease", () => {
     const startedAt = Date.now();
     await take('run 1');
     expect(Date.now() - startedAt).toBeGreaterThanOrEqual(600_000);
-    expect(cluster.progress[0]).toBe('Waiting for n2 (Lease kube-system/fleet-regrade) to release the lock (0 min).');
+    expect(cluster.progress[0]).toBe('Waiting for n2 (Lease kube-system/fleet-regrade) to release the lock.');
   });
 });
 

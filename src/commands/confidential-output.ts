@@ -23,6 +23,7 @@ export async function withConfidentialOutput(
     ...io,
     logger,
     during: (text, work, done) => io.during(hide(text), work, hide(done)),
+    wait: (text, limit) => io.wait?.(hide(text), limit),
     progress: (report) => io.progress(hide(report)),
     ...(confirm && { confirm: (report, question, ...rest) => confirm(hide(report), hide(question), ...rest) }),
   };

@@ -26,14 +26,19 @@ async function assessBetweenApplies(
     sleep: clients.sleep,
     signal: io.signal,
     lockTimeoutSeconds: settings.lockTimeout,
-    onWait: io.logger.info,
+    onWait: (text: string) => io.wait?.(text, settings.lockTimeout),
   };
   const assessments: Assessment[] = [];
   for (const input of inputs) {
     const observe = (): Promise<Assessment> => access.assess(input, clients);
-    const first = await observe();
+    const phase = `Observing ${input.desired.cluster.name}`;
+    const first = await io.during(phase, observe);
     const { steps, refusals } = makePlan(first.input, first.intent, first.observed);
-    assessments.push(steps.length + refusals.length === 0 ? first : await confirmDrift(first, { ...options, observe }));
+    assessments.push(
+      steps.length + refusals.length === 0
+        ? first
+        : await io.during(phase, () => confirmDrift(first, { ...options, observe })),
+    );
   }
   return assessments;
 }

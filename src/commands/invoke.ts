@@ -74,6 +74,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
       ...(workflow !== null && event.isOwnRepository && { findReview: workflow.findReview }),
       onSecretFiles,
       during: (...args) => progress.during(...args),
+      wait: (...args) => progress.wait(...args),
       progress(current) {
         progress.update(current);
         checkRun?.progress(() => checkRunOutput(current, docsUrl()));

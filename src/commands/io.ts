@@ -30,6 +30,8 @@ export interface Io extends Operator {
   readonly findReview?: (commit: string, inventory: string | null) => Promise<Review>;
   /** Shows `text` while `work` runs. `done` is the line that remains afterwards. */
   readonly during: <T>(text: string, work: () => Promise<T>, done?: string) => Promise<T>;
+  /** Shows what the work of `during` is waiting for, in a command that has no report yet. */
+  readonly wait?: (text: string, limitSeconds?: number) => void;
   /** Called whenever an apply makes progress. */
   readonly progress: (report: RunReport) => void;
 }

@@ -89,7 +89,11 @@ export class Progress {
         else if (this.#isNew(key)) this.#start(key, step, cluster.name, steps.length, report);
       }
     }
-    const { waitsFor: text, waitLimit: limit } = report;
+    this.wait(report.waitsFor, report.waitLimit);
+  }
+
+  /** A null `text` ends the wait. `limit` is in seconds. */
+  wait(text: string | null, limit?: number): void {
     this.#wait = text === null ? null : { text, limit, since: this.#wait?.since ?? Date.now() };
     if (text !== null && this.#isNew(text)) this.#view.wait?.(text);
   }

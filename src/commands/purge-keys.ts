@@ -26,7 +26,7 @@ export async function purgeKeys(context: CommandContext): Promise<RunReport> {
     const reportOf = (plan: ClusterPlan): RunReport => ({ ...createReport(context, [plan]), purge: { host } });
     const preview = (plan: ClusterPlan): RunReport => ({ ...reportOf(plan), dryRun: true, isFinished: true });
     const options: PurgeOptions = {
-      ...access.clients(io.logger.info),
+      ...access.clients(io.wait),
       host,
       signal: io.signal,
       assess: (clients) => access.assess(input, clients),

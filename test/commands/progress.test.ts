@@ -109,3 +109,21 @@ describe('during a wait', () => {
     expect(ticks.at(-1)).toBeNull();
   });
 });
+
+test('a wait before the first step is wrapped, and shows its own limit', async () => {
+  vi.useFakeTimers();
+  const { lines, logger } = recorder();
+  const progress = new Progress(stepLog(logger, 40), TIMEOUTS);
+  await progress.during('Checking the cluster', async () => {
+    progress.wait('Waiting for a run outside GitHub to release the lock.', 1800);
+    vi.advanceTimersByTime(26_000);
+  });
+  vi.useRealTimers();
+  expect(lines.map((line) => line.trim())).toEqual([
+    'Waiting for a run outside GitHub',
+    'to release the lock.',
+    '[25s of 30m] Waiting for a run',
+    'outside GitHub to release the',
+    'lock.',
+  ]);
+});

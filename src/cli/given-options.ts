@@ -12,7 +12,9 @@ import { GROUPS, optionsOf, switchNames } from './program.js';
 /** They select or decrypt the inventory too, but no help lists them. */
 const UNLISTED = ['layout', 'server-group', 'agent-group', 'vault-password', 'token'];
 /** Without the selector, a drain would not wait for this cluster's jobs. A base belongs to one comparison. */
-const SELECTING = `${GROUPS.Inventory.replace(' base-ref', '')} ${GROUPS.Connection} runner-selector`.split(' ');
+const SELECTING = [GROUPS.Inventory, GROUPS.Connection, 'runner-selector']
+  .flatMap((names) => names.split(' '))
+  .filter((name) => name !== 'base-ref');
 
 const FILES = ['ssh-config', 'ssh-private-key', 'ssh-known-hosts', 'vault-password-file', 'become-password-file'];
 /** The operator's shell command may contain a secret too. */

@@ -85,6 +85,10 @@ export class Session {
     writeFileSync(path, inventory.replace(before, after));
   }
 
+  pathOf(file: string): string {
+    return join(this.#clone, file);
+  }
+
   commit(): void {
     this.#git('add', '.');
     this.#git('commit', '--quiet', '--message=Edit the inventory');
@@ -99,10 +103,14 @@ export class Session {
   }
 
   /** Runs `fleet-role WORDS`, and answers every question, by default with yes. Throws if the exit code is not the expected one. */
-  async run(words: string, { exitCode = 0, answer = () => 'yes', ...hooks }: RunOptions = {}): Promise<string> {
+  async run(
+    words: string | readonly string[],
+    { exitCode = 0, answer = () => 'yes', ...hooks }: RunOptions = {},
+  ): Promise<string> {
     const simulation = new Simulation(this.state, { onWait: advance, ...hooks });
     simulation.configMap = this.#record;
-    let screen = `$ fleet-role ${words}\n`;
+    const args = typeof words === 'string' ? words.split(' ') : words;
+    let screen = `$ fleet-role ${args.join(' ')}\n`;
     const print = (text: string | Uint8Array): boolean => {
       screen += String(text);
       return true;
@@ -111,7 +119,7 @@ export class Session {
     try {
       simulateHosts(simulation, this.#git('rev-parse', 'HEAD'));
       simulateTerminal(print, () => answer(simulation));
-      const code = await runCli(words.split(' '));
+      const code = await runCli(args);
       if (code !== exitCode) throw new Error(`The exit code is ${code}:\n${screen}`);
     } finally {
       restore();

@@ -86,7 +86,7 @@ test.each([
   ['two-identities', /responds on n2/, outage(), observes('n2', { identity: known('cluster 7') }, 'servers')],
   [
     'recovery-pending',
-    /recover n2 --abandon.*recover n2 --force-unreachable$/,
+    /recover n2 --abandon.*recover n2 --force-unreachable"\.$/,
     interrupted,
     { intent: { host: 'n3' } },
   ],

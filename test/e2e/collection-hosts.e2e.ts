@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent } from '../helpers/events.js';
+import { commandBlocks } from '../helpers/paste.js';
 import { unwrapped } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { DIRECTORY, K3S_PIN, lanAddress, publishBaseImage } from '../test-fleet/tools/collection-compose.js';
@@ -76,7 +77,7 @@ stage('a failed build, another k3s version and a wrong token each stop the move 
   expect(await instances(fleet, TOOL)).toEqual(before);
 
   await shell('mini-1', 'mv Dockerfile k3s/');
-  await shell('mini-1', /run "([^"]+ build k3s-agent)" on mini-1/.exec(run.log)?.[1] ?? 'false');
+  await shell('mini-1', commandBlocks(run.log, 'cd').find((each) => each.endsWith(' k3s-agent')) ?? 'false');
   // The server image of mini-4 stays stale.
   await setVariable('mini-4', 'K3S_VERSION', K3S_PIN);
   await setVariable('mini-4', 'K3S_TOKEN', fleet.cluster.token);
@@ -149,7 +150,8 @@ stage('after "compose down" on two servers, the printed command restores quorum'
   await Promise.all(down.map((name) => shell(name, "docker compose --profile '*' down")));
   const { log } = await managed.dispatch(MOVE, { mode: 'status' });
   expect(unwrapped(log)).not.toContain('fleet-role recover');
-  for (const name of down) await shell(name, /cd \S+ && docker [\w -]+ up --detach k3s/.exec(log)?.[0] ?? 'false');
+  for (const name of down)
+    await shell(name, commandBlocks(log, 'cd').find((each) => each.endsWith('--detach k3s')) ?? 'false');
   await fleet.until('status is healthy', async () => (await managed.dispatch(MOVE, { mode: 'status' })).exitCode === 0);
 });
 

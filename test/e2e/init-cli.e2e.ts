@@ -219,7 +219,7 @@ test('on a repository that is set up, init says which steps remain, and its roll
   const output = await init();
   const [, number] = /If it reaches the hosts, go on to step (\d+)\./.exec(output) ?? [];
   expect(output).toContain(`${number}. Open a pull request`);
-  expect(output).toMatch(/fleet-role apply --rollout all \d+\. Anyone with write access/);
+  expect(output).toMatch(/fleet-role apply --inventory hosts.ini --rollout all \d+\. Anyone with write access/);
 });
 
 test.each([

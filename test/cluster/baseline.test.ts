@@ -290,3 +290,33 @@ it('a baseline that was edited into an option never reaches kubectl', async () =
   expect(await wait()).toEqual(OK);
   expect(cluster.calls.join()).not.toContain('--watch');
 });
+
+describe("the record of a rollout's turn", () => {
+  const before = { version: 'v1.34.1+k3s1', address: '192.0.2.1' };
+  const recorded = async () => (await until(cluster.api().observe(N1))).nodes.value.get('mini').beforeRestart;
+
+  it('outlasts the uncordon, and ends with the wait, also on a node without workloads', async () => {
+    await drain();
+    await execute({ action: 'record-node', before });
+    await execute({ action: 'uncordon', precedesWait: true });
+    expect(await recorded()).toEqual({ ...before, reachesKubelet: true });
+    await wait();
+    expect(await recorded()).toBeUndefined();
+  });
+
+  it('ends with a drain that is abandoned', async () => {
+    await drain();
+    await execute({ action: 'record-node', before });
+    await execute({ action: 'uncordon' });
+    expect(await recorded()).toBeUndefined();
+  });
+
+  it.each(['null', '{', '{"address":"run this","version":1}'])(
+    'has no values if it was edited into %s',
+    async (text) => {
+      cluster.node('mini', { annotations: { 'fleet-role/before-restart': text } });
+      const { version, address } = await recorded();
+      expect([version, address]).toEqual([undefined, undefined]);
+    },
+  );
+});

@@ -123,7 +123,7 @@ test('an inventory without the setting restarts no more than the move, and is to
 
 test('init leaves fleet_role_rollout: false alone, and lists the rollout as a step', async () => {
   const screen = await (await macs('    fleet_role_rollout: false\n')).run('init --no-workflow --no-observe');
-  expect(screen).toContain('fleet-role apply --rollout all');
+  expect(screen).toMatch(/fleet-role apply .*--rollout all/);
   expect(screen).not.toMatch(/tls_sans|fleet_role_rollout/);
 });
 

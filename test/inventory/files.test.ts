@@ -128,6 +128,8 @@ const VALUES: readonly (readonly [path: string, text: string, value: unknown])[]
   ['i', '[a]\nh\n[a:vars]\nx = a b # no comment', 'a b # no comment'],
   ['i', "[a]\nh\n[a:vars]\nx=['a', 'b']", ['a', 'b']],
   ['i', `h on=no x="{{ ['a'] + (['b'] if on | bool else ['c']) }}"`, ['a', 'c']],
+  ['i', `h x="{{ 'a' ~ 1 ~ 'b' | upper ~ true ~ none }}"`, 'a1BTrueNone'],
+  ['i', `h x="{{ unset | default('a' ~ ('.' ~ unset if unset | default('') else '')) }}"`, 'a'],
   ['i', `h on=no x="{{ ['a'] + ['b'] if on else unset }}"`, ['a', 'b']],
   ['i', 'h x="{{ 1 if false else 2 if [] else 3 }}"', 3],
 ];

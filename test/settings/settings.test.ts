@@ -11,7 +11,7 @@ describe('errors name the invalid input and its accepted values', () => {
     ['an invalid duration', { 'step-timeout': '10 minutes' }, /step-timeout is "10 minutes"\. Use a duration/],
     ['a duration that is too short', { 'step-timeout': '30s' }, /at least 300s/],
     ['zero parallelism', { parallelism: '0' }, /parallelism is "0"\. Use a whole number from 1 to 200/],
-    ['an unknown rollout', { rollout: 'agents' }, /rollout is "agents"\. Use true, false or all/],
+    ['an unknown rollout', { rollout: 'agents' }, /rollout is "agents"\. Use true, false, all or none/],
     ['a mistyped preflight code', { 'ignore-preflight': 'jobs, bare-pod' }, /lists "bare-pod".*bare-pods/],
     ['a sudo password with a line break', { 'become-password': 'a\nb' }, /has several lines/],
     ['rejoin without a host', { mode: 'rejoin' }, /rejoin command requires a host/],

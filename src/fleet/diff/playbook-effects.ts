@@ -24,7 +24,8 @@ export function recreatedContainers({ before, after, kept }: Edit): readonly War
   }
   const isUndecided = !after.hosts.some(({ sources }) => sources.has(ROLLOUT));
   const advise = (affected: Edit['kept'], cause: string, rollout: 'servers' | 'all'): readonly Warning[] => {
-    const fix = `After the apply and before that run, use "fleet-role apply --rollout${rollout === 'all' ? ' all' : ''}" to drain and recreate one node at a time.`;
+    const command = rollout === 'all' ? '"fleet-role apply --rollout all"' : '"fleet-role apply --rollout"';
+    const fix = `After the apply and before that run, use ${command} to drain and recreate one node at a time.`;
     return warn(affected, cause, fix).map((each) => ({ ...each, rollout }));
   };
   const mounted = staying.filter(({ old, host }) => losesOverride(old) && host.declaresOverride);

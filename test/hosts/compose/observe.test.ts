@@ -183,3 +183,14 @@ test('the commands that recreate a container name its service, which activates i
     agent: `${up} k3s-agent`,
   });
 });
+
+test.each([
+  { list: 'a b', stale: ['K3S_TLS_SAN_LIST'] },
+  { list: 'a', stale: [] },
+  { list: 'a b virtual', stale: [] },
+])('before adoption, a server that declares only its own name finds $stale outdated in "$list"', ({ list, stale }) => {
+  const container = JSON.stringify({ ...CONTAINER, environment: { K3S_TLS_SAN_LIST: list } });
+  const project = parseProject({ stdout: `env 1:K3S_TLS_SAN_LIST=${list}\ncontainer ${container}` });
+  const host = { role: 'server', address: 'a', tlsSans: ['a'], serverAddresses: ['a', 'b'] };
+  expect(staleServerSettings(host, project)).toEqual(stale);
+});

@@ -136,3 +136,9 @@ test.each([
     value: { image: { state } },
   });
 });
+
+test('a server whose only TLS SAN is its own name still probes the other servers before a bootstrap', async () => {
+  const { execute, read } = await server('return 1', { tls_sans: ['n1'] });
+  await execute({ action: 'write-identity', identity: 'id' });
+  expect(read('servers')).toBe('n1 n2 n3\n');
+});

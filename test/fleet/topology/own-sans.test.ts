@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { OWN_ADDRESS, TLS_SANS } from '../../../src/fleet/collection-settings.js';
+import { read } from '../../docs/markdown.js';
+import { inventoryText } from '../../helpers/inventory.js';
+import { planEdit } from '../plan-edit.js';
+
+const SETTING = `${TLS_SANS}: ["${OWN_ADDRESS}"]\n`;
+
+// ansible-core 2.14 gives these values through hostvars, where the collection reads them.
+test.each([
+  [{}, 'a'],
+  [{ tailnet_domain: 't.net' }, 'a.t.net'],
+  [{ tailnet_domain: 't.net', node_name: 'cc' }, 'cc.t.net'],
+  [{ tailnet_domain: 't.net', node_address: 'a.lan' }, 'a.lan'],
+  [{ tailnet_domain: '', node_address: '', node_name: '' }, 'a'],
+  [{ tailnet_domain: null, node_name: null }, 'a'],
+])("with %j, init's template gives the host's address %s", async (a, address) => {
+  const files = { 'inventory.yml': inventoryText({ hosts: { a, b: {}, c: {} } }), 'group_vars/all.yml': SETTING };
+  expect((await planEdit(files, files)).cluster.hosts[0]).toMatchObject({ address, tlsSans: [address] });
+});
+
+test('the manual has that template', () => {
+  expect(read('docs/collection.md')).toContain(SETTING);
+});

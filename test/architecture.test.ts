@@ -8,7 +8,7 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
 /** The top-level modules of src/. Each may import only from those listed before it. */
 const MODULES =
-  'errors log remove-directory assets own-commands options problem inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
+  'errors log wait remove-directory assets own-commands options problem inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
     ' ',
   );
 const PURE = [
@@ -63,7 +63,7 @@ it.each(PURE)('%s is pure: no GitHub package, Node.js module, clock or randomnes
     (path) =>
       moduleOf(path) === name &&
       (effects.test(codeOf(path)) ||
-        dependenciesOf(path).some((each) => ['hosts', 'cluster'].includes(moduleOf(each))) ||
+        dependenciesOf(path).some((each) => ['hosts', 'cluster', 'wait'].includes(moduleOf(each))) ||
         importsOf(path).some((each) => /^(?:@actions|@octokit|node:)/.test(each))),
   );
   expect(impure).toEqual([]);

@@ -14,6 +14,7 @@ import {
   type Pod,
   WORKFLOW_LABEL,
 } from '../state/workloads.js';
+import { waitFor } from '../wait.js';
 import { recordBaseline } from './baseline.js';
 import { cordon, type NodeState, nodeQuery, takeCordon } from './cordon.js';
 import { admitPods, findCordonedOut } from './cordoned-out.js';
@@ -21,6 +22,7 @@ import { DNS_PODS, DnsHandover, endHandover } from './dns.js';
 import { Eviction, type Obstacle } from './eviction.js';
 import { minutes } from './lock.js';
 import type { StepOptions } from './options.js';
+import { API_RETRY_SECONDS, DRAIN_OUTAGE_SECONDS } from './outage.js';
 import { runQuery } from './query.js';
 import { deleteIdleRunners, describeRunner, observeRunners, type Runner } from './runners.js';
 import type { Servers } from './servers.js';
@@ -30,8 +32,6 @@ import { podQuery, runnerQuery, selectorError } from './workloads.js';
 
 const RUNNER_POLL_SECONDS = 5;
 const EVICTION_POLL_SECONDS = 2;
-/** A short API outage, such as a leader election, must not abort a long wait for jobs. */
-const API_OUTAGE_SECONDS = 60;
 /** A runner that stays unregistered this long is evicted. It cannot have a job. */
 const REGISTER_SECONDS = 60;
 /** Without a kubelet, no job is seen to end and no pod terminates. A reboot or a network glitch takes less time. */
@@ -112,6 +112,12 @@ interface Occupants {
   readonly runners: readonly Runner[];
 }
 
+/** A round ends the drain, or asks for another after a pause. */
+type Round = StepResult | { readonly pauseSeconds: number };
+
+const isFinal = (round: Round): round is StepResult => 'ok' in round;
+const pauseAfter = (round: Round): number => (isFinal(round) ? 0 : round.pauseSeconds);
+
 /** Empties a cordoned node. Every round looks for runners again, because one may be scheduled just before the cordon. */
 class NodeDrain {
   readonly #servers: Servers;
@@ -138,22 +144,22 @@ class NodeDrain {
 
   async run(): Promise<StepResult> {
     const { clock, signal, sleep } = this.#options;
-    let lastResponse = clock();
-    while (!signal.aborted) {
-      const observed = await this.#observe();
-      if (signal.aborted) break;
+    let responseDueAt = clock();
+    const round = async (): Promise<Round> => {
+      const observed = signal.aborted ? null : await this.#observe();
+      if (observed === null || signal.aborted) return CANCELLED;
       if (observed.kind === 'known') {
         const result = await this.#advance(observed.value);
-        if (result !== null) return result;
-        lastResponse = clock();
-        continue;
+        responseDueAt = clock() + pauseAfter(result) * 1000;
+        return result;
       }
       const reason = `Could not list the pods on ${this.#node}: ${observed.why}.`;
-      if (this.#since(lastResponse) >= API_OUTAGE_SECONDS) return failed(reason);
+      if (this.#since(responseDueAt) >= DRAIN_OUTAGE_SECONDS) return failed(reason);
       this.#report(`${reason} Retrying.`);
-      await sleep(RUNNER_POLL_SECONDS * 1000);
-    }
-    return CANCELLED;
+      return { pauseSeconds: API_RETRY_SECONDS };
+    };
+    const last = await waitFor(round, { sleep, signal, pauseSeconds: pauseAfter, until: isFinal });
+    return isFinal(last) ? last : CANCELLED;
   }
 
   async #observe(): Promise<Known<Occupants>> {
@@ -174,8 +180,7 @@ class NodeDrain {
     return known({ state: states.value[0], pods: pods.value, runners: await observeRunners(this.#servers, awaited) });
   }
 
-  /** Runs one round. Returns null if another is needed. */
-  async #advance({ state, pods, runners }: Occupants): Promise<StepResult | null> {
+  async #advance({ state, pods, runners }: Occupants): Promise<Round> {
     if (state === undefined) return OK;
     if (state.cordon === 'none') {
       return failed(
@@ -196,8 +201,8 @@ class NodeDrain {
     return this.#awaitRunners(awaited, state);
   }
 
-  async #awaitRunners(runners: readonly Runner[], state: NodeState): Promise<StepResult | null> {
-    const { drainTimeoutSeconds, signal, sleep } = this.#options;
+  async #awaitRunners(runners: readonly Runner[], state: NodeState): Promise<Round> {
+    const { drainTimeoutSeconds, signal } = this.#options;
     const waited = this.#since(this.#startedAt);
     const names = new Set(runners.map(({ pod }) => keyOf(pod)));
     const pending = (await findCordonedOut(this.#servers)).filter(({ namespace, labels }) =>
@@ -224,11 +229,10 @@ class NodeDrain {
     this.#report(`Waiting for ${count} on ${this.#node} (${minutes(waited)}): ${details}`, drainTimeoutSeconds);
     await deleteIdleRunners(this.#servers, runners);
     if (state.cordon === 'ours' && !signal.aborted) await admitPods(this.#servers, this.#node, pending);
-    await sleep(RUNNER_POLL_SECONDS * 1000);
-    return null;
+    return { pauseSeconds: RUNNER_POLL_SECONDS };
   }
 
-  async #empty(pods: readonly Pod[], state: NodeState): Promise<StepResult | null> {
+  async #empty(pods: readonly Pod[], state: NodeState): Promise<Round> {
     if (this.#preparedAt === null) {
       // The wait for jobs can take an hour, so the baseline is taken only now.
       const recorded = await this.#recordBaseline(pods, state);
@@ -237,7 +241,7 @@ class NodeDrain {
       if (!prepared.ok) return prepared;
       this.#preparedAt = this.#options.clock();
       // A handover can take minutes, after which `pods` is outdated.
-      if (hasDns) return null;
+      if (hasDns) return { pauseSeconds: 0 };
     }
     const charts = pods.filter(isRunningHelm);
     if (charts.length > 0) return this.#awaitHelm(charts, this.#preparedAt);
@@ -246,7 +250,7 @@ class NodeDrain {
       pods.filter((pod) => !(this.#dns.keepsPods && isDnsPod(pod))),
       state,
     );
-    if (result?.ok) await this.#dns.afterEviction();
+    if (isFinal(result) && result.ok) await this.#dns.afterEviction();
     return result;
   }
 
@@ -259,8 +263,8 @@ class NodeDrain {
   }
 
   /** A chart may need other pods of the node, such as a webhook, so none is evicted meanwhile. */
-  async #awaitHelm(pods: readonly Pod[], since: number): Promise<StepResult | null> {
-    const { sleep, stepTimeoutSeconds } = this.#options;
+  async #awaitHelm(pods: readonly Pod[], since: number): Promise<Round> {
+    const { stepTimeoutSeconds } = this.#options;
     const names = abbreviate(pods.map(keyOf));
     if (this.#since(since) >= stepTimeoutSeconds) {
       return failed(
@@ -268,12 +272,11 @@ class NodeDrain {
       );
     }
     this.#report(`Waiting for Helm to finish on ${this.#node}: ${names}.`);
-    await sleep(EVICTION_POLL_SECONDS * 1000);
-    return null;
+    return { pauseSeconds: EVICTION_POLL_SECONDS };
   }
 
-  async #evict(pods: readonly Pod[], { ready }: NodeState): Promise<StepResult | null> {
-    const { clock, signal, sleep, stepTimeoutSeconds } = this.#options;
+  async #evict(pods: readonly Pod[], { ready }: NodeState): Promise<Round> {
+    const { clock, signal, stepTimeoutSeconds } = this.#options;
     this.#eviction ??= new Eviction(this.#servers, pods, clock());
     const eviction = this.#eviction;
     const remaining = eviction.remaining(pods);
@@ -286,10 +289,9 @@ class NodeDrain {
       return failed([`${summary}: ${causes()}.`, ...fixes].join(' '));
     }
     const report = (): void => this.#report(`Waiting for pods to leave ${this.#node}: ${causes()}.`);
-    if (await eviction.evict(remaining, signal, report)) return null;
+    if (await eviction.evict(remaining, signal, report)) return { pauseSeconds: 0 };
     report();
-    await sleep(EVICTION_POLL_SECONDS * 1000);
-    return null;
+    return { pauseSeconds: EVICTION_POLL_SECONDS };
   }
 
   #since(time: number): number {

@@ -3,8 +3,9 @@ import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
 import { quoteWords } from '../own-commands.js';
 import { type Known, known, unknown, valueOr } from '../state/observation.js';
+import { type WaitOptions, waitFor } from '../wait.js';
 import { create, DEFAULT_TIMEOUT_SECONDS, type KubectlCall } from './kubectl.js';
-import { API_OUTAGE_SECONDS, despiteOutage, POLL_SECONDS, type WaitOptions } from './outage.js';
+import { API_OUTAGE_SECONDS, despiteOutage } from './outage.js';
 import type { Servers } from './servers.js';
 import { list, type Row } from './table.js';
 
@@ -53,6 +54,7 @@ const COLLECTION_NAMESPACE = 'github-runner-platform';
 /** A Lease expires this long after its last update. */
 const LEASE_SECONDS = 60;
 const RENEW_SECONDS = 15;
+export const LOCK_POLL_SECONDS = 5;
 /** A run pauses during an API outage, and gives up after this long. */
 const LOST_SECONDS = 300;
 /** Shorter than the renewal interval, so that one hung server cannot make the lock expire. */
@@ -84,13 +86,13 @@ interface Lease {
  * by adding up this run's own waits, so clock skew and clock adjustments of up to a day have no effect.
  */
 export async function acquireLock(servers: Servers, options: LockOptions): Promise<AcquireResult> {
-  const { clock, signal } = options;
+  const { clock, sleep, signal } = options;
   const holder = `${options.run} ${randomUUID()}`;
   const firstSeen = new Map<string, number>();
-  let waited = 0;
   let lastReport = '';
   let failingSince: number | null = null;
-  for (;;) {
+  const tryToAcquire = async (attempt: number): Promise<AcquireResult | null> => {
+    const waited = (attempt - 1) * LOCK_POLL_SECONDS;
     const leases = await readLeases(servers);
     if (signal.aborted) return { kind: 'cancelled' };
     let request = leases.kind === 'unknown' ? failed(leases.why) : OK;
@@ -125,9 +127,9 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
       const message = `Could not acquire the cluster lock (Lease kube-system/${OWN_LEASE}): ${request.reason}. Check that the Kubernetes API responds on at least one server, then retry.`;
       return { kind: 'no-lock', message };
     }
-    await options.sleep(POLL_SECONDS * 1000);
-    waited += POLL_SECONDS;
-  }
+    return null;
+  };
+  return (await waitFor(tryToAcquire, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS })) ?? { kind: 'cancelled' };
 }
 
 /** A point in time on both of this machine's clocks, in milliseconds. */
@@ -195,18 +197,19 @@ function hold(
   // Renewal continues after a cancellation, until the lock is released.
   const timer = setInterval(() => {
     if (isRenewalDue(renewedAt, momentOf(clock))) void confirm();
-  }, POLL_SECONDS * 1000).unref();
+  }, LOCK_POLL_SECONDS * 1000).unref();
 
   return {
     async verify(nodes) {
       wantedNodes = nodes?.join() ?? wantedNodes;
-      for (;;) {
-        if ((await confirm()) && isAnnotated()) return OK;
-        if (lostReason !== null) return failed(lostReason);
-        if (signal.aborted) return failed('The run was cancelled.');
-        // The API may be unavailable during a leader election or a restart.
-        await sleep(POLL_SECONDS * 1000);
-      }
+      // The API may be unavailable during a leader election or a restart.
+      const isHeld = await waitFor(async () => (await confirm()) && isAnnotated(), {
+        sleep,
+        signal,
+        pauseSeconds: LOCK_POLL_SECONDS,
+        until: (isConfirmed) => isConfirmed || lostReason !== null,
+      });
+      return isHeld ? OK : failed(lostReason ?? 'The run was cancelled.');
     },
     async release() {
       clearInterval(timer);

@@ -1,16 +1,11 @@
 import type { StepResult } from '../operations/step-result.js';
-
-export interface WaitOptions {
-  /** Milliseconds since 1970. */
-  readonly clock: () => number;
-  /** Returns early when `signal` is aborted. */
-  readonly sleep: (milliseconds: number) => Promise<void>;
-  readonly signal: AbortSignal;
-}
+import { type WaitOptions, waitFor } from '../wait.js';
 
 /** How long a run tolerates API errors. An etcd leader election takes less time. */
 export const API_OUTAGE_SECONDS = 30;
-export const POLL_SECONDS = 5;
+/** A drain tolerates them for longer, because a failure would waste a long wait for jobs. */
+export const DRAIN_OUTAGE_SECONDS = 60;
+export const API_RETRY_SECONDS = 5;
 
 /**
  * Repeats an idempotent request during a brief API outage. A leader election or one slow server would otherwise fail a
@@ -20,11 +15,10 @@ export async function despiteOutage(
   { clock, sleep, signal }: WaitOptions,
   request: () => Promise<StepResult>,
 ): Promise<StepResult> {
-  let result = await request();
-  const failedAt = clock();
-  while (!result.ok && !signal.aborted && clock() - failedAt < API_OUTAGE_SECONDS * 1000) {
-    await sleep(POLL_SECONDS * 1000);
-    result = await request();
-  }
-  return result;
+  let deadline: number | undefined;
+  const until = ({ ok }: StepResult): boolean => {
+    deadline ??= clock() + API_OUTAGE_SECONDS * 1000;
+    return ok || clock() >= deadline;
+  };
+  return waitFor(request, { sleep, signal, pauseSeconds: API_RETRY_SECONDS, until });
 }

@@ -1,6 +1,6 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
-import type { WaitOptions } from './outage.js';
+import { type WaitOptions, waitFor } from '../wait.js';
 
 export const POLL_SECONDS = 2.5;
 
@@ -11,15 +11,15 @@ export async function poll(
   check: () => Promise<StepResult>,
   pause: () => number = () => POLL_SECONDS,
 ): Promise<StepResult> {
-  const startedAt = clock();
-  for (;;) {
-    const result = await check();
-    if (result.ok) return OK;
-    if (signal.aborted) return failed('The run was cancelled while waiting.');
-    if (clock() - startedAt >= seconds * 1000) {
-      const reason = `${result.reason}. The step timed out after ${seconds} seconds (${bareOption('step-timeout')}).`;
-      return { ok: false, reason, hasTimedOut: true };
-    }
-    await sleep(pause() * 1000);
-  }
+  const deadline = clock() + seconds * 1000;
+  const result = await waitFor(check, {
+    sleep,
+    signal,
+    pauseSeconds: pause,
+    until: ({ ok }) => ok || clock() >= deadline,
+  });
+  if (result.ok) return OK;
+  if (signal.aborted) return failed('The run was cancelled while waiting.');
+  const reason = `${result.reason}. The step timed out after ${seconds} seconds (${bareOption('step-timeout')}).`;
+  return { ok: false, reason, hasTimedOut: true };
 }

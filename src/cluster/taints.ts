@@ -5,7 +5,7 @@ import { list } from './table.js';
 
 export const TAINTS = '.spec.taints';
 const VERSION = '.metadata.resourceVersion';
-const ATTEMPTS = 5;
+const PATCH_ATTEMPTS = 5;
 
 /** Parses the `TAINTS` field, which kubectl prints as JSON. Returns null if it is malformed. */
 export function parseTaints(text: string | undefined): readonly Taint[] | null {
@@ -36,6 +36,6 @@ export async function syncTaints(
       spec: { taints: [...kept, ...add.map(parseTaint)] },
     };
     const result = await servers.execute(['patch', 'node', node, '--type=merge', `--patch=${JSON.stringify(patch)}`]);
-    if (result.ok || attempt === ATTEMPTS || !result.reason.includes('(Conflict)')) return result;
+    if (result.ok || attempt === PATCH_ATTEMPTS || !result.reason.includes('(Conflict)')) return result;
   }
 }

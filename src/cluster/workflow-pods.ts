@@ -2,14 +2,15 @@ import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
 import { type Known, known } from '../state/observation.js';
 import { abbreviate, isFinished, keyOf, type Pod, WORKFLOW_LABEL } from '../state/workloads.js';
+import { waitFor } from '../wait.js';
 import { minutes } from './lock.js';
 import type { ClusterOptions } from './options.js';
+import { DRAIN_OUTAGE_SECONDS } from './outage.js';
 import { query, runQuery } from './query.js';
 import type { Servers } from './servers.js';
 import { NAME_FIELDS, podQuery, READY_FIELD } from './workloads.js';
 
-const POLL_SECONDS = 5;
-const API_OUTAGE_SECONDS = 60;
+const WORKFLOW_POLL_SECONDS = 5;
 const PODS = podQuery(`--selector=${WORKFLOW_LABEL}`);
 const RUNNING = query(['pods', '--all-namespaces', '--field-selector=status.phase=Running'], NAME_FIELDS, keyOf);
 const NODES = query(['nodes'], { name: '.metadata.name', ready: READY_FIELD }, (cells) => cells);
@@ -23,10 +24,11 @@ export async function awaitWorkflowPods(servers: Servers, node: string, options:
   const startedAt = clock();
   let lastResponse = startedAt;
   let first: readonly string[] | undefined;
-  for (; !signal.aborted; await sleep(POLL_SECONDS * 1000)) {
+  const check = async (): Promise<StepResult | null> => {
+    if (signal.aborted) return null;
     const pods = await listWorkflowPods(servers, options.runner);
     if (pods.kind === 'unknown') {
-      if (clock() - lastResponse < API_OUTAGE_SECONDS * 1000) continue;
+      if (clock() - lastResponse < DRAIN_OUTAGE_SECONDS * 1000) return null;
       return failed(`Could not list the cluster's workflow pods: ${pods.why}.`);
     }
     if (pods.value.length === 0) return OK;
@@ -46,8 +48,10 @@ export async function awaitWorkflowPods(servers: Servers, node: string, options:
       );
       return OK;
     }
-  }
-  return failed('The run was cancelled during the drain.');
+    return null;
+  };
+  const result = await waitFor(check, { sleep, signal, pauseSeconds: WORKFLOW_POLL_SECONDS });
+  return result ?? failed('The run was cancelled during the drain.');
 }
 
 /** Leaves out this run's own job, the pods of lost nodes and those whose runner is gone, because none would end. */

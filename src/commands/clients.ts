@@ -1,4 +1,3 @@
-import { setTimeout } from 'node:timers/promises';
 import { type ClusterApi, createClusterApi } from '../cluster/cluster.js';
 import { kubectlOn } from '../cluster/kubectl.js';
 import { UserError } from '../errors.js';
@@ -14,6 +13,7 @@ import { type Assessment, assess } from '../reconcile/assess.js';
 import type { Clients } from '../reconcile/observe.js';
 import { count } from '../report/text.js';
 import { hostsToContact } from '../state/state.js';
+import { realSleep } from '../wait.js';
 import type { CommandContext } from './context.js';
 
 /** Access to the fleet's hosts and clusters. All clients share one set of connections. */
@@ -51,8 +51,7 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
   });
   const { parallelism } = settings;
   const clock = Date.now;
-  const sleep = (milliseconds: number): Promise<void> =>
-    setTimeout(milliseconds, undefined, { signal: io.signal }).catch(() => {});
+  const sleep = realSleep(io.signal);
   const clusterApi = (progress: (text: string, limitSeconds?: number) => void): ClusterApi =>
     createClusterApi((host) => kubectlOn(host.name, hosts.connection(host), hosts.commands(host)), {
       clock,
@@ -76,6 +75,7 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
       debug: (text) => io.logger.debug(text),
       clock,
       sleep,
+      signal: io.signal,
       parallelism,
     }),
     assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),

@@ -1,9 +1,9 @@
 import { addAbortListener } from 'node:events';
-import { setTimeout as delay } from 'node:timers/promises';
 import { getProxyUrl } from '@actions/http-client/lib/proxy';
 import { Agent, type Dispatcher, Pool, ProxyAgent, request } from 'undici';
 import { messageOf } from '../errors.js';
 import { type Known, known, unknown } from '../state/observation.js';
+import { realSleep, type Sleep, waitFor } from '../wait.js';
 
 // An upgrade downloads while it holds the cluster lock, so every wait and every size has a limit.
 //
@@ -18,7 +18,7 @@ export interface DownloadOptions {
   readonly idleSeconds?: number;
   /** Covers all attempts, so that a trickle ends too. */
   readonly totalSeconds?: number;
-  readonly sleep?: (milliseconds: number) => Promise<void>;
+  readonly sleep?: Sleep;
 }
 
 const ATTEMPTS = 3;
@@ -40,14 +40,17 @@ export async function download(url: string, options: DownloadOptions): Promise<K
   const { totalSeconds = TOTAL_SECONDS } = options;
   const deadline = AbortSignal.timeout(totalSeconds * 1000);
   const signal = options.signal === undefined ? deadline : AbortSignal.any([deadline, options.signal]);
-  const { sleep = (milliseconds) => delay(milliseconds, undefined, { signal }).catch(() => {}) } = options;
-  for (let attempt = 1; !signal.aborted; attempt++) {
-    const result = await followRedirects(new URL(url), options, signal);
-    if (Buffer.isBuffer(result)) return known(result);
-    if (signal.aborted) break;
-    if (!result.isTransient || attempt === ATTEMPTS) return unknown(`${url} ${result.why}`);
-    await sleep(pauseAfter(attempt, result));
-  }
+  const attempt = async (): Promise<Buffer | Failure> =>
+    signal.aborted ? { why: 'was not requested' } : followRedirects(new URL(url), options, signal);
+  const result = await waitFor(attempt, {
+    sleep: options.sleep ?? realSleep(signal),
+    signal,
+    attempts: ATTEMPTS,
+    pauseSeconds: (last, count) => (Buffer.isBuffer(last) ? 0 : pauseAfter(count, last) / 1000),
+    until: (last) => Buffer.isBuffer(last) || !last.isTransient,
+  });
+  if (Buffer.isBuffer(result)) return known(result);
+  if (!signal.aborted) return unknown(`${url} ${result.why}`);
   const cause = deadline.aborted ? `it took more than ${totalSeconds} seconds` : 'the run was cancelled';
   return unknown(`${url} could not be downloaded: ${cause}`);
 }

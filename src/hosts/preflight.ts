@@ -32,7 +32,7 @@ export interface ProbeTarget {
   readonly dataDir: string;
 }
 
-const PROBE_SECONDS = 90;
+const PREFLIGHT_SECONDS = 90;
 /** The errors of `docker exec`. */
 const CONTAINER_DOWN = /is restarting|is not running/;
 
@@ -67,7 +67,7 @@ export async function probeHost(target: ProbeTarget, request: ProbeRequest): Pro
   const program = request.skipsVersion ? '' : target.program;
   const command = [...target.execPrefix, 'sh', '-c', scriptFor(request), 'sh', target.dataDir, program];
   const sent = request.clock();
-  const result = await target.connection.run(command.map(quote).join(' '), '', PROBE_SECONDS);
+  const result = await target.connection.run(command.map(quote).join(' '), '', PREFLIGHT_SECONDS);
   const received = request.clock();
   if (result.kind === 'exited' && CONTAINER_DOWN.test(result.stderr)) return notRunning(describeFailure(result));
   if (result.kind !== 'done') return unknown(describeFailure(result));

@@ -11,7 +11,7 @@ import type { Connection } from './ssh/connection.js';
 import { run } from './systemd/commands.js';
 
 /** Listing the directory of a stopped container streams its content. */
-const LIST_SECONDS = 120;
+const SNAPSHOT_LIST_SECONDS = 120;
 
 /** k3s names a snapshot NAME-NODE-UNIXTIME. An unfinished one ends in `.part`. */
 const SNAPSHOT_NAME = /^(?:\.\/)?([^/\p{Cc}]+-(\d{10})(?:\.zip)?)$/u;
@@ -61,7 +61,7 @@ export async function listSnapshotFiles(
     ? context + remoteScript('hosts/compose/snapshots.sh', { MISSING, CONTAINER: server?.name ?? '' })
     : '';
   const read = async (script: string): Promise<Known<string>> => {
-    const result = await connection.run(preamble + script, '', LIST_SECONDS);
+    const result = await connection.run(preamble + script, '', SNAPSHOT_LIST_SECONDS);
     return result.kind === 'done' ? known(result.stdout) : unknown(describeFailure(result));
   };
   const configured = isCompose ? parseDirectory(await read('find_snapshot_dir')) : known(server?.snapshotDir);

@@ -1,15 +1,12 @@
-import type { LockState } from '../cluster/lock.js';
+import { LOCK_POLL_SECONDS, type LockState } from '../cluster/lock.js';
 import { UserError } from '../errors.js';
 import { bareOption } from '../options.js';
+import { type WaitOptions, waitFor } from '../wait.js';
 
-const POLL_SECONDS = 5;
-
-export interface ConfirmOptions<T> {
+export interface ConfirmOptions<T> extends Pick<WaitOptions, 'sleep' | 'signal'> {
   /** Reads the lock through the servers that responded in an observation. Null if the API is unavailable. */
   readonly readLock: (observation: T) => Promise<LockState | null>;
   readonly observe: () => Promise<T>;
-  readonly sleep: (milliseconds: number) => Promise<void>;
-  readonly signal: AbortSignal;
   readonly lockTimeoutSeconds: number;
   readonly onWait: (text: string) => void;
 }
@@ -24,10 +21,12 @@ export async function confirmDrift<T>(first: T, options: ConfirmOptions<T>): Pro
   let observation = first;
   let previous: LockState | null = null;
   let renewedAt = 0;
-  for (let waited = 0; !signal.aborted; waited += POLL_SECONDS) {
+  const isOver = async (attempt: number): Promise<boolean> => {
+    if (signal.aborted) return true;
+    const waited = (attempt - 1) * LOCK_POLL_SECONDS;
     const lock = await readLock(observation);
     // The API was never available, which the report has to show.
-    if (lock === null && waited === 0) break;
+    if (lock === null && waited === 0) return true;
     if (lock !== null && lock.version !== previous?.version) renewedAt = waited;
     if (lock?.holder && lock.holder !== previous?.holder) onWait(`Waiting for ${lock.holder} to release the lock.`);
     // An apply can interrupt the API, so the last known holder counts until its Lease would expire.
@@ -35,14 +34,15 @@ export async function confirmDrift<T>(first: T, options: ConfirmOptions<T>): Pro
     const holder = previous !== null && waited - renewedAt < previous.seconds ? previous.holder : null;
     if (holder === null) {
       observation = await observe();
-      if ((await readLock(observation))?.version === lock?.version) break;
+      if ((await readLock(observation))?.version === lock?.version) return true;
     }
     if (waited >= lockTimeoutSeconds) {
       throw new UserError(
         `Cannot check drift while ${holder ?? 'another run'} is changing the cluster. Retry when it has finished, or increase ${bareOption('lock-timeout')}.`,
       );
     }
-    await sleep(POLL_SECONDS * 1000);
-  }
+    return false;
+  };
+  await waitFor(isOver, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS, until: Boolean });
   return observation;
 }

@@ -4,10 +4,11 @@ import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type Observation, type UrlProbe, unknown, valueOr } from '../state/observation.js';
 import type { Desired, Intent } from '../state/state.js';
+import { type Sleep, waitFor } from '../wait.js';
 
 const MAX_ORIGINS = 3;
-const RETRIES = 2;
-const RETRY_MILLISECONDS = 10_000;
+const ENDPOINT_ATTEMPTS = 3;
+const ENDPOINT_RETRY_SECONDS = 10;
 /** The intent has no bearing on which host a URL names. */
 const OBSERVING: Intent = {
   mode: 'drift',
@@ -30,7 +31,7 @@ export async function observeEndpoints(
   desired: Desired,
   observed: Observation,
   hosts: Hosts,
-  sleep?: (milliseconds: number) => Promise<void>,
+  sleep: Sleep,
 ): Promise<Observation['endpoints']> {
   if (hosts.reach === undefined) return undefined;
   const facts = new Facts({ desired, observed, intent: OBSERVING });
@@ -39,15 +40,13 @@ export async function observeEndpoints(
     ([url]) => url !== '' && !probes.has(url) && facts.joinUrls.targetOf(url) === undefined,
   );
   // A replaced URL never comes back, so a brief outage must not count. Without the API, no URL is replaced.
-  const retries = facts.members.identity === null ? 0 : RETRIES;
+  const attempts = facts.members.identity === null ? 1 : ENDPOINT_ATTEMPTS;
+  const until = ({ answers }: UrlProbe): boolean => valueOr(answers, true);
   await Promise.all(
     pending.map(async ([url, users]) => {
-      let probe = await probeUrl(facts, users, url, hosts);
-      for (let retry = 0; retry < retries && !valueOr(probe.answers, true); retry += 1) {
-        await sleep?.(RETRY_MILLISECONDS);
-        probe = await probeUrl(facts, users.slice(0, 1), url, hosts);
-      }
-      probes.set(url, probe);
+      const probe = (attempt: number): Promise<UrlProbe> =>
+        probeUrl(facts, attempt === 1 ? users : users.slice(0, 1), url, hosts);
+      probes.set(url, await waitFor(probe, { sleep, attempts, pauseSeconds: ENDPOINT_RETRY_SECONDS, until }));
     }),
   );
   firstProbes.set(hosts, probes);

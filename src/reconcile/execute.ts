@@ -62,7 +62,7 @@ export interface ApplyResult {
   readonly failures: readonly RunFailure[];
 }
 
-const POLL_MILLISECONDS = 5000;
+const REFUSAL_POLL_MILLISECONDS = 5000;
 /** Ends the loop when a step keeps succeeding without having any effect. */
 const MAX_REPEATS = 10;
 
@@ -215,7 +215,7 @@ class ClusterRun {
         retryable ? `${code} on ${abbreviate(hosts)}` : [],
       );
       this.#options.onWait?.(`Checking again until this clears: ${awaited.join('; ')}.`);
-      await sleep(POLL_MILLISECONDS);
+      await sleep(REFUSAL_POLL_MILLISECONDS);
       await this.#observe(new Map());
     }
     return next.refused;

@@ -6,13 +6,13 @@ import type { Scope } from '../preflight/scope.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { valueOr } from '../state/observation.js';
+import { waitFor } from '../wait.js';
 import { probeUrl } from './endpoints.js';
 import { type Clients, hostLimit } from './observe.js';
 
 // A wrong join URL shows only at the node's next start, so each new one is reached before it is written.
 
-const ATTEMPTS = 4;
-const RETRY_MILLISECONDS = 5000;
+const NEW_URL_PROBES = { attempts: 4, pauseSeconds: 5 };
 
 interface NewUrl {
   readonly host: HostFacts;
@@ -43,12 +43,12 @@ export async function reachBeforeWriting(facts: Facts, step: Step, clients: Clie
   const written = newUrlOf(facts, step);
   if (written === null || clients.hosts.reach === undefined) return OK;
   if (recovery !== undefined || rollsBack !== undefined || ignorePreflight?.includes('ports')) return OK;
-  for (let attempt = 1; ; attempt += 1) {
-    const problem = await check(facts, written, clients);
-    if (problem === null) return OK;
-    if (attempt === ATTEMPTS) return failed(`${problem.evidence} It was not written. ${problem.fix}`);
-    await clients.sleep(RETRY_MILLISECONDS);
-  }
+  const problem = await waitFor(() => check(facts, written, clients), {
+    ...NEW_URL_PROBES,
+    sleep: clients.sleep,
+    until: (found) => found === null,
+  });
+  return problem === null ? OK : failed(`${problem.evidence} It was not written. ${problem.fix}`);
 }
 
 function newUrlOf(facts: Facts, step: Step): NewUrl | null {

@@ -6,6 +6,7 @@ import type { StepResult } from '../operations/step-result.js';
 import type { DoneStep, HostObservation, LastAppliedRecord, Observation } from '../state/observation.js';
 import { valueOr } from '../state/observation.js';
 import { type Desired, hostsToContact } from '../state/state.js';
+import type { WaitOptions } from '../wait.js';
 import { observeSettled } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
 import { observeServers } from './observe-servers.js';
@@ -22,7 +23,7 @@ export interface CommandRequest {
 }
 
 /** A run's access to the hosts, the cluster and the clock. */
-export interface Clients {
+export interface Clients extends WaitOptions {
   readonly hosts: Hosts;
   readonly cluster: ClusterApi;
   readonly runCommand?: ((request: CommandRequest) => Promise<StepResult>) | undefined;
@@ -31,10 +32,6 @@ export interface Clients {
   /** Receives a description of slow work. */
   readonly onWait?: (text: string) => void;
   readonly debug?: (text: string) => void;
-  /** Milliseconds since 1970. */
-  readonly clock: () => number;
-  /** Returns early when the run is cancelled. */
-  readonly sleep: (milliseconds: number) => Promise<void>;
 }
 
 /** Runs tasks on at most `parallelism` hosts at a time. */

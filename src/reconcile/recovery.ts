@@ -13,12 +13,13 @@ import {
   type SourceEvidence,
 } from '../state/recovery-request.js';
 import { runningMajority } from '../state/voters.js';
+import { waitFor } from '../wait.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit } from './observe.js';
 
 /** A majority that is only starting, as after a power cut, gets a minute to form a quorum. */
 const START_ATTEMPTS = 7;
-const PROBE_INTERVAL_MILLISECONDS = 10_000;
+const QUORUM_POLL_SECONDS = 10;
 
 /** `id` is set once the run has chosen its recovery. */
 export type RecoveryOptions = Omit<RecoveryRequest, 'id' | 'evidence'> & { readonly id?: number };
@@ -73,10 +74,10 @@ async function gatherEvidence(facts: Facts, options: RecoveryOptions, clients: C
 }
 
 async function probeEtcd(host: Host, attempts: number, { hosts, clock, sleep }: Clients): Promise<Known<EtcdHealth>> {
-  for (let attempt = 1; ; attempt += 1) {
+  const read = async (): Promise<Known<EtcdHealth>> => {
     const probe = await hosts.probe(host, { endpoints: [], etcd: true, clock });
-    const health = probe.kind === 'known' ? probe.value.etcd : probe;
-    if (attempt >= attempts || valueOr(health, 'unhealthy') !== 'unhealthy') return health;
-    await sleep(PROBE_INTERVAL_MILLISECONDS);
-  }
+    return probe.kind === 'known' ? probe.value.etcd : probe;
+  };
+  const until = (health: Known<EtcdHealth>): boolean => valueOr(health, 'unhealthy') !== 'unhealthy';
+  return waitFor(read, { sleep, attempts, pauseSeconds: QUORUM_POLL_SECONDS, until });
 }

@@ -95,6 +95,7 @@ export class Simulation implements Backend {
     return {
       hosts: this.#hosts(),
       cluster: this.#cluster(target),
+      signal: this.signal,
       clock: () => this.now,
       sleep: async (milliseconds) => {
         this.now += milliseconds;

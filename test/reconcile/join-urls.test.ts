@@ -70,7 +70,7 @@ async function situation({
   const hosts = {
     reach: async () => ({ answers: answers === null ? unknown('no client') : known(answers), addresses }),
   } as unknown as Hosts;
-  const observed = { ...found, endpoints: await observeEndpoints(input.desired, found, hosts) };
+  const observed = { ...found, endpoints: await observeEndpoints(input.desired, found, hosts, async () => {}) };
   const plan = makePlan(input, INTENT, observed);
   const finalUrl = (name: string): string =>
     plan.steps
@@ -140,7 +140,7 @@ test('a failover during the run does not cost the virtual address', async () => 
   const { state, hosts } = await situation({ url: VIRTUAL });
   hosts.reach = async () => ({ answers: known(false), addresses: [] });
   const later = { ...state.observed, done: [{ action: 'drain', host: 'n1' } as const] };
-  const observed = { ...later, endpoints: await observeEndpoints(state.desired, later, hosts) };
+  const observed = { ...later, endpoints: await observeEndpoints(state.desired, later, hosts, async () => {}) };
   const facts = new Facts({ ...state, observed }, SAFETY_RULES);
   expect(facts.hosts.slice(1).map((host) => facts.joinUrls.desiredFor(host))).toEqual(Array(4).fill(VIRTUAL));
 });

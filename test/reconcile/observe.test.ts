@@ -49,22 +49,32 @@ test('an unreachable agent is matched with the Node that has its address', () =>
 test.each([
   { name: 'exits again', lifetime: 30, isCrashLooping: true, seconds: 15 },
   { name: 'keeps running', lifetime: Infinity, isCrashLooping: false, seconds: 45 },
-])('a service that has crashed lately is watched: it $name', async ({ lifetime, isCrashLooping, seconds }) => {
-  let now = 0;
-  const agent = () => {
-    const elapsed = 15 + now / 1000;
-    const history = { state: 'running', restarts: 2 + Math.floor(elapsed / lifetime), ageSeconds: elapsed % lifetime };
-    return { ...history, ...stabilityOf({ ...history, awaitsRestart: false }) };
-  };
-  const clients = {
-    clock: () => now,
-    sleep: async (milliseconds) => {
-      now += milliseconds;
-    },
-    hosts: {
-      observe: async () => ({ kind: 'reached', services: known({ server: { state: 'absent' }, agent: agent() }) }),
-    },
-  };
-  const observed = await observeSettled(desiredOf(['AA']).hosts[0].host, clients);
-  expect({ ...observed.services.value.agent, seconds: now / 1000 }).toMatchObject({ isCrashLooping, seconds });
-});
+  { name: 'outlasts a cancelled run', lifetime: 30, cancelsAt: 15_000, isCrashLooping: false, seconds: 15 },
+])(
+  'a service that has crashed lately is watched: it $name',
+  async ({ lifetime, cancelsAt, isCrashLooping, seconds }) => {
+    let now = 0;
+    const cancel = new AbortController();
+    const agent = () => {
+      const elapsed = 15 + now / 1000;
+      const history = {
+        state: 'running',
+        restarts: 2 + Math.floor(elapsed / lifetime),
+        ageSeconds: elapsed % lifetime,
+      };
+      return { ...history, ...stabilityOf({ ...history, awaitsRestart: false }) };
+    };
+    const clients = {
+      signal: cancel.signal,
+      sleep: async (milliseconds) => {
+        now += milliseconds;
+        if (now === cancelsAt) cancel.abort();
+      },
+      hosts: {
+        observe: async () => ({ kind: 'reached', services: known({ server: { state: 'absent' }, agent: agent() }) }),
+      },
+    };
+    const observed = await observeSettled(desiredOf(['AA']).hosts[0].host, clients);
+    expect({ ...observed.services.value.agent, seconds: now / 1000 }).toMatchObject({ isCrashLooping, seconds });
+  },
+);

@@ -39,12 +39,12 @@ import {
 import { missingPeerAddress, staleServerSettings } from './server-settings.js';
 import { storageOf } from './storage-holder.js';
 
-const OBSERVE_SECONDS = 60;
+const PROJECT_SECONDS = 60;
 /** A container in a crash loop can exit between its inspection and its probe. */
 const ATTEMPTS = 3;
 
 export async function inspectProject({ connection, host }: Peer): Promise<Project | Unreachable> {
-  const result = await confirmingTimeouts(connection).run(inspectScript(host), '', OBSERVE_SECONDS);
+  const result = await confirmingTimeouts(connection).run(inspectScript(host), '', PROJECT_SECONDS);
   return result.kind === 'done' ? parseProject(result) : unreachable(host, result);
 }
 
@@ -79,7 +79,7 @@ export async function observe(
   const result = await confirmingTimeouts(connection).run(
     `${projectPreamble(host, ':')}${probeScript(containers)}${volumeProbe}`,
     '',
-    OBSERVE_SECONDS,
+    PROJECT_SECONDS,
   );
   if (result.kind !== 'done') return unreachable(host, result);
   const hasExited = containers.some((each) => isUnprobed(each, parseProbe(each.role, result.stdout)));

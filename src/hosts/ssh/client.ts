@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { UserError } from '../../errors.js';
 import type { HostConnection } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { Unreachable } from '../../state/observation.js';
+import { realSleep, waitFor } from '../../wait.js';
 import { sshConfig } from './config.js';
 import { hostKeyFailure, isNotFound, loginFailure } from './failures.js';
 import type { ConnectorOptions } from './options.js';
@@ -60,7 +60,7 @@ export function sshArguments(name: string, connection: HostConnection, options: 
 
 /** Allows for jump hosts and for a login that needs manual approval. */
 const LOGIN_SECONDS = 60;
-const RETRY_MILLISECONDS = 3000;
+const LOGIN_RETRY_SECONDS = 3;
 
 /** One login to a host, which all commands share. */
 export interface SshLogin {
@@ -100,12 +100,19 @@ export function sshLogin(
   };
   let isFirst = true;
   const logIn = async (): Promise<Unreachable | null> => {
-    let result = await ssh(['-vfNM'], signal);
-    while (isFirst && !result.ok && isNotFound(result.reason) && Date.now() + RETRY_MILLISECONDS < retriesUntil) {
-      const isAborted = await setTimeout(RETRY_MILLISECONDS, false, { signal }).catch(() => true);
-      if (isAborted) break;
-      result = await ssh(['-vfNM'], signal);
-    }
+    let last: StepResult | undefined;
+    const attempt = async (): Promise<StepResult> => {
+      if (last === undefined || !signal.aborted) last = await ssh(['-vfNM'], signal);
+      return last;
+    };
+    const until = (each: StepResult): boolean =>
+      each.ok || !isFirst || !isNotFound(each.reason) || Date.now() + LOGIN_RETRY_SECONDS * 1000 >= retriesUntil;
+    const result = await waitFor(attempt, {
+      sleep: realSleep(signal),
+      signal,
+      pauseSeconds: LOGIN_RETRY_SECONDS,
+      until,
+    });
     isFirst = false;
     if (result.ok) return null;
     const log = result.reason;

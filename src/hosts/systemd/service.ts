@@ -1,8 +1,8 @@
-import { setTimeout } from 'node:timers/promises';
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { quoteWords } from '../../own-commands.js';
 import type { ReachedHost } from '../../state/observation.js';
+import { realSleep, waitFor } from '../../wait.js';
 import { firstLine } from '../output.js';
 import { releaseVirtualAddressScript, stopPodsScript } from '../pod-processes.js';
 import { SET_DATASTORE_ASIDE } from '../set-aside.js';
@@ -58,11 +58,11 @@ export async function restartService(machine: Machine, role: Role, { roleFile }:
 async function restartUnit(machine: Machine, { unit, properties }: Unit): Promise<void> {
   await systemctl(machine, 'reset-failed', unit);
   await systemctl(machine, 'restart --no-block', unit);
-  for (let second = 0; second < STOP_SECONDS; second += 1) {
-    await setTimeout(1000);
+  const hasRestarted = await watchUnit(STOP_SECONDS, async () => {
     const invocation = await systemctl(machine, 'show --value -p InvocationID', unit);
-    if (invocation.trim() !== properties.get('InvocationID')) return watchStart(machine, unit);
-  }
+    return invocation.trim() !== properties.get('InvocationID');
+  });
+  if (hasRestarted) return watchStart(machine, unit);
   throw await startError(machine, unit, `did not restart within ${STOP_SECONDS} seconds`);
 }
 
@@ -82,14 +82,21 @@ async function launch(machine: Machine, unit: string): Promise<void> {
 
 async function watchStart(machine: Machine, unit: string): Promise<void> {
   let steady = 0;
-  for (let second = 0; second < START_SECONDS && steady < STEADY_SECONDS; second += 1) {
-    await setTimeout(1000);
+  await watchUnit(START_SECONDS, async () => {
     const output = (await systemctl(machine, 'show -p ActiveState -p Result -p NRestarts', unit)).split('\n');
     if (output.includes('Result=exec-condition')) throw await startError(machine, unit, 'was blocked by its guards');
     if (output.includes('ActiveState=failed') || !output.includes('NRestarts=0'))
       throw await startError(machine, unit, 'exited immediately after starting');
     steady = output.includes('ActiveState=active') ? steady + 1 : 0;
-  }
+    return steady >= STEADY_SECONDS;
+  });
+}
+
+/** Checks after each second until `check` holds. systemd finishes its job regardless, so a cancelled run waits too. */
+async function watchUnit(seconds: number, check: () => Promise<boolean>): Promise<boolean> {
+  const sleep = realSleep();
+  await sleep(1000);
+  return waitFor(check, { sleep, pauseSeconds: 1, attempts: seconds, until: Boolean });
 }
 
 /** Builds an error from the journal's last error line, with k3s tokens redacted. */

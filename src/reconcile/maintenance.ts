@@ -7,6 +7,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import { maintenanceOf, stateBeforeRestart } from '../state/maintenance.js';
 import { valueOr } from '../state/observation.js';
 import { abbreviate } from '../state/workloads.js';
+import { waitFor } from '../wait.js';
 import { hostLimit } from './observe.js';
 import type { StepContext } from './step-context.js';
 
@@ -14,7 +15,7 @@ import type { StepContext } from './step-context.js';
 
 /** fleet-role's own restart allows k3s two minutes to stop. */
 const RESTART_SECONDS = 180;
-const POLL_MILLISECONDS = 5000;
+const DEADLINE_POLL_SECONDS = 5;
 
 export function executeRunnerStep(
   step: Step & RunnerAction,
@@ -122,7 +123,8 @@ function interruptionOf({ signal, clients }: StepContext): AbortSignal {
 async function awaitDeadline(deadline: number, context: StepContext): Promise<StepResult> {
   const { clock, sleep } = context.clients;
   const interruption = interruptionOf(context);
-  while (clock() < deadline && !interruption.aborted) await sleep(POLL_MILLISECONDS);
+  const hasPassed = async (): Promise<boolean> => clock() >= deadline;
+  await waitFor(hasPassed, { sleep, signal: interruption, pauseSeconds: DEADLINE_POLL_SECONDS, until: Boolean });
   context.observations.clear();
   return interruption.aborted ? failed('The run was cancelled, or lost the cluster lock, while waiting.') : OK;
 }

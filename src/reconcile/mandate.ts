@@ -5,6 +5,7 @@ import { stopsService } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { type Member, type ReachedHost, type ServerObservation, valueOr } from '../state/observation.js';
 import type { ClusterState, DesiredHost } from '../state/state.js';
+import { waitFor } from '../wait.js';
 import type { Clients } from './observe.js';
 
 // The last check before a step that can cost a server: does the edit or the operator's command call for it on that
@@ -25,8 +26,7 @@ interface Subject extends Target, ClusterState {
   readonly entry: DesiredHost;
 }
 
-const ATTEMPTS = 4;
-const RETRY_MILLISECONDS = 5000;
+const LIST_READS = { attempts: 4, pauseSeconds: 5 };
 
 export function needsMandate(step: Step): boolean {
   return ['remove-member', 'delete-node', 'set-datastore-aside'].includes(step.action) || takesServerDown(step);
@@ -181,13 +181,13 @@ interface Lists {
 /** Asks the other servers now, because earlier steps of the batch may have taken minutes. */
 async function readLists(subject: Subject, { cluster, sleep }: Clients): Promise<Lists | null> {
   const { through, entry } = subject;
-  for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
+  const read = async (): Promise<Lists | null> => {
     for (const server of through.filter(({ name }) => name !== entry.host.name)) {
       const { members, nodes } = await cluster.observe(server, 'nodes');
       if (nodes.kind === 'known' && (members.kind === 'known' || isOnSqlite(subject, server)))
         return { members: valueOr(members, []), nodes: nodes.value };
     }
-    if (attempt < ATTEMPTS) await sleep(RETRY_MILLISECONDS);
-  }
-  return null;
+    return null;
+  };
+  return waitFor(read, { ...LIST_READS, sleep });
 }

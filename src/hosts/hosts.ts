@@ -17,6 +17,7 @@ import type { DatastoreEvidence } from '../state/status-evidence.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
 import { readEtcdStatus } from './etcd-status.js';
+import { Inspections } from './inspections.js';
 import { readLog } from './logs.js';
 import { readMetrics } from './metrics.js';
 import { type ProbeRequest, probeHost } from './preflight.js';
@@ -26,7 +27,7 @@ import { openReleases, type Releases } from './releases.js';
 import type { HostStep, Peer, PrepareStep, Runtime, StartRequest } from './runtime.js';
 import { listSnapshotFiles } from './snapshot-files.js';
 import type { Connection, Connector } from './ssh/connection.js';
-import { systemd, systemdForStatus } from './systemd/runtime.js';
+import { systemd } from './systemd/runtime.js';
 
 /** Operations on hosts. Connections open on first use. Remote failures are returned, never thrown. */
 export interface Hosts {
@@ -84,6 +85,8 @@ export interface HostsOptions {
   readonly releases?: Releases;
 }
 
+type Contact = Required<Omit<Peer, 'host'>>;
+
 /** Keeps one connection per host. Closing the result also closes `connector`. */
 export function createHosts(
   connector: Connector,
@@ -91,16 +94,20 @@ export function createHosts(
 ): Hosts {
   const runtimes = {
     compose: replaceEntrypoint ? composeWithEntrypoint : compose,
-    native: isStatus ? systemdForStatus : systemd,
+    native: systemd,
   };
-  const connections = new Map<string, Connection>();
+  const contacts = new Map<string, Contact>();
   // The inventory is read several times, so different Host objects can describe the same machine.
   const keyOf = (host: Host): string => JSON.stringify([host.name, host.connection]);
-  const connection = (host: Host): Connection => {
-    const cached = connections.get(keyOf(host)) ?? connector.connect(host.name, host.connection);
-    connections.set(keyOf(host), cached);
-    return cached;
+  const contactOf = (host: Host): Contact => {
+    const contact = contacts.get(keyOf(host)) ?? {
+      connection: connector.connect(host.name, host.connection),
+      inspections: new Inspections({ isStatus }),
+    };
+    contacts.set(keyOf(host), contact);
+    return contact;
   };
+  const connection = (host: Host): Connection => contactOf(host).connection;
   // The runtime and the data directory are detected, because the inventory may omit them.
   const detected = new Map<string, { readonly runtime: Host['runtime']; readonly observed: HostObservation }>();
   const withDetected = (host: Host): Host => {
@@ -114,18 +121,18 @@ export function createHosts(
   };
   const execPrefixOf = (host: Host, role: Role): readonly string[] =>
     runtimeOf(host).execPrefix(host, serviceOf(host, role)?.name ?? '');
-  const peerOf = (host: Host | null): Peer | null =>
-    host === null ? null : { host: withDetected(host), connection: connection(host) };
+  const peerOf = (host: Host): Peer => ({ host: withDetected(host), ...contactOf(host) });
   return {
     connection,
     async observe(host) {
       const { connectionProblem } = host;
       // The inventory's connection settings are unusable, or could reach the wrong machine.
       if (connectionProblem !== null) return { kind: 'unreachable', message: connectionProblem.message };
+      const { inspections } = contactOf(host);
       let { runtime } = withDetected(host);
-      let observed = await runtimes[runtime].observe(connection(host), withDetected(host));
+      let observed = await runtimes[runtime].observe(connection(host), withDetected(host), inspections);
       if (runtime === 'native' && runsK3s(observed) === false) {
-        const other = await runtimes.compose.observe(connection(host), host);
+        const other = await runtimes.compose.observe(connection(host), host, inspections);
         // A project with fleet-role's files has had a node, even if Docker shows none now.
         const wasAdopted = other.kind === 'reached' && other.managedFiles !== 'none';
         if (runsK3s(other) === true || wasAdopted) [runtime, observed] = ['compose', other];
@@ -134,16 +141,18 @@ export function createHosts(
       return observed;
     },
     executeStep(host, step, observed, template) {
-      return runtimeOf(host).executeStep(connection(host), withDetected(host), step, observed, peerOf(template));
+      return runtimeOf(host).executeStep(
+        connection(host),
+        withDetected(host),
+        step,
+        observed,
+        template && peerOf(template),
+      );
     },
     checkConfig: (host, step, template) =>
-      runtimeOf(host).checkConfig(connection(host), withDetected(host), step, peerOf(template)),
+      runtimeOf(host).checkConfig(peerOf(host), step, template && peerOf(template)),
     inspectStart: (host, request, template) =>
-      runtimeOf(host).inspectStart(
-        { host: withDetected(host), connection: connection(host) },
-        { ...request, releases },
-        peerOf(template),
-      ),
+      runtimeOf(host).inspectStart(peerOf(host), { ...request, releases }, template && peerOf(template)),
     probe(host, request) {
       const [role = 'server'] = ['running', 'held', 'starting', 'stopped'].flatMap((state) =>
         ROLES.filter((each) => serviceOf(host, each)?.state === state),
@@ -175,11 +184,9 @@ export function createHosts(
       readMetrics(connection(host), withDetected(host), execPrefixOf(host, role), runDiskTest),
     log: (host, service) => readLog(connection(host), withDetected(host), service),
     inspectDatastore: (host, query) => runtimeOf(host).inspectDatastore(connection(host), withDetected(host), query),
-    listKeys: (host) => runtimeOf(host).listKeys({ host: withDetected(host), connection: connection(host) }),
-    inspectStorage: (host, request) =>
-      runtimeOf(host).inspectStorage({ host: withDetected(host), connection: connection(host) }, request),
-    listLeftoverVolumes: (host, role) =>
-      runtimeOf(host).listLeftoverVolumes({ host: withDetected(host), connection: connection(host) }, role),
+    listKeys: (host) => runtimeOf(host).listKeys(peerOf(host)),
+    inspectStorage: (host, request) => runtimeOf(host).inspectStorage(peerOf(host), request),
+    listLeftoverVolumes: (host, role) => runtimeOf(host).listLeftoverVolumes(peerOf(host), role),
     authority: (host) => readAuthority(connection(host), execPrefixOf(host, 'agent'), withDetected(host).dataDir),
     close: () => connector.close(),
   };

@@ -7,6 +7,7 @@ import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/
 import type { HostObservation, Known, ReachedHost } from '../state/observation.js';
 import type { StartEvidence } from '../state/preflight-evidence.js';
 import type { SourceEvidence } from '../state/recovery-request.js';
+import type { Inspections } from './inspections.js';
 import type { DatastoreQuery } from './recovery/datastore.js';
 import type { Releases } from './releases.js';
 import type { Connection } from './ssh/connection.js';
@@ -27,11 +28,14 @@ export interface StartRequest {
 export interface Peer {
   readonly host: Host;
   readonly connection: Connection;
+  /** Without them, every operation inspects the host. */
+  readonly inspections?: Inspections;
 }
 
 /** A way of running k3s: systemd or Docker Compose. */
 export interface Runtime {
-  observe(connection: Connection, host: Host): Promise<HostObservation>;
+  /** Always inspects the host, and records the result in `inspections`. */
+  observe(connection: Connection, host: Host, inspections?: Inspections): Promise<HostObservation>;
   executeStep(
     connection: Connection,
     host: Host,
@@ -40,12 +44,7 @@ export interface Runtime {
     template: Peer | null,
   ): Promise<StepResult>;
   /** Finds what would go wrong in a `prepare-service` step. Changes nothing, and works while the old role runs. */
-  checkConfig(
-    connection: Connection,
-    host: Host,
-    step: PrepareStep,
-    template: Peer | null,
-  ): Promise<Known<readonly ConfigProblem[]>>;
+  checkConfig(own: Peer, step: PrepareStep, template: Peer | null): Promise<Known<readonly ConfigProblem[]>>;
   /** Reads what the service will start with after the step. Works while the old role runs. */
   inspectStart(own: Peer, request: StartRequest, template: Peer | null): Promise<Known<StartEvidence>>;
   /** Checks the data that a recovery would start from. Changes nothing, and works while the server is stopped. */

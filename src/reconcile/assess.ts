@@ -70,7 +70,7 @@ async function observeIfOther(
     return input !== earlier && keyOf(input) !== keyOf(earlier);
   };
   if (differsIn(({ host, listedAt }) => [host.name, host.role, listedAt]))
-    return observe(input.desired, clients, [], observed.hosts);
+    return observe(input.desired, clients, { done: [] }, observed.hosts);
   // A host's former address decides only whether a join URL names that host, and so which URLs are probed.
   if (!differsIn(({ before }) => [before?.address])) return observed;
   return { ...observed, endpoints: await observeEndpoints(input.desired, observed, clients.hosts, clients.sleep) };

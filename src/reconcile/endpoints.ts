@@ -23,10 +23,10 @@ const OBSERVING: Intent = {
   runsOn: [],
 };
 
-/** A run keeps its first results, because its own steps can make a virtual address fail over. */
-const firstProbes = new WeakMap<Hosts, ReadonlyMap<string, UrlProbe>>();
-
-/** Probes each join URL that does not name a server's API port. */
+/**
+ * Probes each join URL that does not name a server's API port. After its first step, a run keeps the results in
+ * `observed`, because its own steps can make a virtual address fail over.
+ */
 export async function observeEndpoints(
   desired: Desired,
   observed: Observation,
@@ -35,7 +35,7 @@ export async function observeEndpoints(
 ): Promise<Observation['endpoints']> {
   if (hosts.reach === undefined) return undefined;
   const facts = new Facts({ desired, observed, intent: OBSERVING });
-  const probes = new Map(observed.done.length === 0 ? [] : firstProbes.get(hosts));
+  const probes = new Map(observed.done.length === 0 ? [] : observed.endpoints);
   const pending = [...Map.groupBy(facts.hosts, ({ current }) => current?.joinUrl ?? '')].filter(
     ([url]) => url !== '' && !probes.has(url) && facts.joinUrls.targetOf(url) === undefined,
   );
@@ -49,7 +49,6 @@ export async function observeEndpoints(
       probes.set(url, await waitFor(probe, { sleep, attempts, pauseSeconds: ENDPOINT_RETRY_SECONDS, until }));
     }),
   );
-  firstProbes.set(hosts, probes);
   return probes;
 }
 

@@ -87,7 +87,7 @@ function reportUnready(
 async function observeCause(names: readonly string[], { facts, clients }: StepContext): Promise<string> {
   const { desired, intent, observed } = facts.state;
   const others = new Map([...observed.hosts].filter(([name]) => !names.includes(name)));
-  const now = new Facts({ desired, intent, observed: await observe(desired, clients, observed.done, others) });
+  const now = new Facts({ desired, intent, observed: await observe(desired, clients, observed, others) });
   return explainTimeout(now, facts, names);
 }
 

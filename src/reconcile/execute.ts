@@ -395,8 +395,8 @@ class ClusterRun {
 
   async #observe(known: ReadonlyMap<string, HostObservation>, more: readonly DoneStep[] = []): Promise<void> {
     const { input, observed } = this.#assessment;
-    const done = [...observed.done, ...more];
-    this.#replan({ ...this.#assessment, observed: await observe(input.desired, this.#options, done, known) });
+    const earlier = { ...observed, done: [...observed.done, ...more] };
+    this.#replan({ ...this.#assessment, observed: await observe(input.desired, this.#options, earlier, known) });
     if (this.#lacksBase && this.#facts().members.identity !== null) await this.#assessAfterOutage();
   }
 

@@ -3,7 +3,7 @@ import type { ClusterApi } from '../cluster/cluster.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
 import type { StepResult } from '../operations/step-result.js';
-import type { DoneStep, HostObservation, LastAppliedRecord, Observation } from '../state/observation.js';
+import type { HostObservation, LastAppliedRecord, Observation } from '../state/observation.js';
 import { valueOr } from '../state/observation.js';
 import { type Desired, hostsToContact } from '../state/state.js';
 import type { WaitOptions } from '../wait.js';
@@ -46,7 +46,7 @@ const PROPAGATION_MILLISECONDS = 3000;
 export async function observe(
   desired: Desired,
   clients: Clients,
-  done: readonly DoneStep[] = [],
+  { done, endpoints }: Pick<Observation, 'done' | 'endpoints'> = { done: [] },
   known: ReadonlyMap<string, HostObservation> = new Map(),
 ): Promise<Observation> {
   const time = clients.clock();
@@ -82,7 +82,7 @@ export async function observe(
     servers = await queryServers();
   }
   const inspected = await withOnlyMembers(entries, { hosts, servers }, clients.hosts);
-  const observed = { isLive: true, time, hosts: inspected, servers, done };
+  const observed = { isLive: true, time, hosts: inspected, servers, done, endpoints };
   return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts, clients.sleep) };
 }
 

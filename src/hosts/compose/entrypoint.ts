@@ -15,7 +15,7 @@ const ENTRYPOINT = `${ROLE_MOUNT}/${SCRIPT}`;
 export const composeWithEntrypoint: Runtime = {
   ...compose,
 
-  observe: (connection, host) => observe(connection, host, ENTRYPOINT),
+  observe: (connection, host, inspections) => observe(connection, host, inspections, ENTRYPOINT),
 
   async executeStep(connection, host, step, observed, template) {
     const result = await compose.executeStep(connection, host, step, observed, template);

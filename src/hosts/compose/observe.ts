@@ -14,6 +14,7 @@ import {
   valueOr,
 } from '../../state/observation.js';
 import { stabilityOf } from '../crash-loop.js';
+import type { Inspections } from '../inspections.js';
 import { DATASTORE_PATHS } from '../paths.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { withoutSwallowedText } from '../redact.js';
@@ -64,11 +65,13 @@ function unreachable(host: Host, result: Exclude<Result, { kind: 'done' }>): Unr
 export async function observe(
   connection: Connection,
   host: Host,
+  inspections?: Inspections,
   entrypoint?: string,
   attempts = ATTEMPTS,
 ): Promise<HostObservation> {
   const project = await inspectProject({ connection, host });
   if ('kind' in project) return project;
+  inspections?.recordProject(project);
   if (project.dockerError !== null) return toObservation(host, project, '', entrypoint !== undefined);
   const containers = Object.values(project.containers).filter((each) => each !== null);
   const location = datastoreLocation(project);
@@ -83,7 +86,7 @@ export async function observe(
   );
   if (result.kind !== 'done') return unreachable(host, result);
   const hasExited = containers.some((each) => isUnprobed(each, parseProbe(each.role, result.stdout)));
-  if (hasExited && attempts > 1) return observe(connection, host, entrypoint, attempts - 1);
+  if (hasExited && attempts > 1) return observe(connection, host, inspections, entrypoint, attempts - 1);
   const observed = toObservation(host, project, result.stdout, entrypoint !== undefined);
   if (entrypoint === undefined) return observed;
   // An entrypoint that has guards of its own also has settings that ours lacks, so it is never replaced.

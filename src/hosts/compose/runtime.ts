@@ -55,7 +55,7 @@ export const compose: Runtime = {
 
   listLeftoverVolumes,
 
-  checkConfig: (connection, host, step, template) => checkProject({ connection, host }, step, template),
+  checkConfig: checkProject,
 
   inspectDatastore: (connection, host, query) => inspectDatastore({ connection, host }, query),
 

@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { HostAction, Step } from '../../operations/step.js';
@@ -9,6 +8,7 @@ import { type HostObservation, type Known, known, type ReachedHost, unknown } fr
 import type { StartEvidence } from '../../state/preflight-evidence.js';
 import type { SourceEvidence } from '../../state/recovery-request.js';
 import { protectSecrets, readableSecrets, secretsCheckedFile } from '../format-migration/readable-secrets.js';
+import type { Inspections } from '../inspections.js';
 import type { DatastoreQuery } from '../recovery/datastore.js';
 import { recoveryFileOf } from '../recovery/files.js';
 import type { Peer, PrepareStep, StartRequest } from '../runtime.js';
@@ -39,12 +39,9 @@ import { cleanAgent } from './server-leftovers.js';
 import { restartService, setDatastoreAside, startService, stopPods, stopService } from './service.js';
 import { agentCommands } from './unit-commands.js';
 
-/** Each host's last observed configuration per role, so that it can serve as a template after its role changes. */
-const templates = new WeakMap<Connection, Map<Role, Machine>>();
-
 /** The runtime for hosts where systemd runs k3s, regardless of the provisioning tool. */
 export const systemd = {
-  observe: (connection: Connection, host: Host): Promise<HostObservation> => observe(connection, host, false),
+  observe,
 
   async executeStep(
     connection: Connection,
@@ -63,18 +60,14 @@ export const systemd = {
     }
   },
 
-  async inspectStart(
-    { connection, host }: Peer,
-    request: StartRequest,
-    peer: Peer | null,
-  ): Promise<Known<StartEvidence>> {
+  async inspectStart(own: Peer, request: StartRequest, peer: Peer | null): Promise<Known<StartEvidence>> {
     const { step } = request;
     try {
       if (step.action !== 'prepare-service') {
-        const installation = installationOf(await inspectMachine(connection, host), step.role);
+        const installation = installationOf(await inspectMachine(own.connection, own.host), step.role);
         return known({ image: null, token: null, binary: await inspectBinary(installation, request) });
       }
-      const [machine, template] = await Promise.all([inspectTogether(connection, host), templateOf(peer, step.role)]);
+      const [machine, template] = await Promise.all([inspectForChecks(own), templateOf(peer, step.role)]);
       const token = await preparedToken(machine, step, template);
       return known({ image: null, token: token === null ? null : digestOfToken(token) });
     } catch (error) {
@@ -83,14 +76,9 @@ export const systemd = {
     }
   },
 
-  async checkConfig(
-    connection: Connection,
-    host: Host,
-    step: PrepareStep,
-    peer: Peer | null,
-  ): Promise<Known<readonly ConfigProblem[]>> {
+  async checkConfig(own: Peer, step: PrepareStep, peer: Peer | null): Promise<Known<readonly ConfigProblem[]>> {
     try {
-      const [machine, template] = await Promise.all([inspectTogether(connection, host), templateOf(peer, step.role)]);
+      const [machine, template] = await Promise.all([inspectForChecks(own), templateOf(peer, step.role)]);
       return known(await checkPreparation(machine, step, template));
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
@@ -116,18 +104,10 @@ export const systemd = {
   execPrefix: (): readonly string[] => [],
 };
 
-/** A status changes nothing and describes one moment, so its preflight checks use the inspection that it has observed. */
-export const systemdForStatus: typeof systemd = {
-  ...systemd,
-  observe: (connection, host) => observe(connection, host, true),
-};
-
-async function observe(connection: Connection, host: Host, servesPreflight: boolean): Promise<HostObservation> {
+async function observe(connection: Connection, host: Host, inspections?: Inspections): Promise<HostObservation> {
   try {
     const machine = await inspectMachine(connection, host);
-    const roles = machine.units.map(({ role }) => [role, machine] as const);
-    templates.set(connection, new Map([...(templates.get(connection) ?? []), ...roles]));
-    if (servesPreflight) observedByStatus.set(connection, machine);
+    inspections?.recordMachine(machine);
     return {
       ...observationOf(machine),
       agentCommands: agentCommands(machine),
@@ -139,22 +119,9 @@ async function observe(connection: Connection, host: Host, servesPreflight: bool
   }
 }
 
-const observedByStatus = new WeakMap<Connection, Machine>();
-const inspections = new WeakMap<Connection, Promise<Machine>>();
-
-/** Preflight checks that run at the same time share one inspection. Only a status reuses an earlier one. */
-function inspectTogether(connection: Connection, host: Host): Promise<Machine> {
-  const inspect = async (): Promise<Machine> => {
-    const observed = observedByStatus.get(connection);
-    if (observed === undefined) return inspectMachine(connection, host);
-    // The other checks get their turn, as they would during a remote command.
-    await setImmediate();
-    // A status asks about another role than the one with which the host was observed.
-    return { ...observed, host };
-  };
-  const running = inspections.get(connection) ?? inspect().finally(() => inspections.delete(connection));
-  inspections.set(connection, running);
-  return running;
+function inspectForChecks({ connection, host, inspections }: Peer): Promise<Machine> {
+  const inspect = (): Promise<Machine> => inspectMachine(connection, host);
+  return inspections?.machineForChecks(host, inspect) ?? inspect();
 }
 
 function installationOf(machine: Machine, role: Role): Installation {
@@ -165,7 +132,7 @@ function installationOf(machine: Machine, role: Role): Installation {
 
 async function templateOf(peer: Peer | null, role: Role): Promise<Machine | null> {
   if (peer?.host.runtime !== 'native') return null;
-  return templates.get(peer.connection)?.get(role) ?? inspectMachine(peer.connection, peer.host);
+  return peer.inspections?.template(role) ?? inspectMachine(peer.connection, peer.host);
 }
 
 async function executeAction(

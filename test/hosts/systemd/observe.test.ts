@@ -1,9 +1,10 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import { isReleased } from '../../../src/hosts/format-migration/released.js';
+import { createHosts } from '../../../src/hosts/hosts.js';
 import { INSPECT_SCRIPT, inspectMachine } from '../../../src/hosts/systemd/inspect.js';
 import { observationOf } from '../../../src/hosts/systemd/observe.js';
-import { systemd, systemdForStatus } from '../../../src/hosts/systemd/runtime.js';
+import { systemd } from '../../../src/hosts/systemd/runtime.js';
 import { cleanAgent } from '../../../src/hosts/systemd/server-leftovers.js';
 import { valueOr } from '../../../src/state/observation.js';
 import { CONFIG, DATA, machineOf, UNITS } from './machine.js';
@@ -124,13 +125,15 @@ test.each([
 });
 
 test.each([
-  ['an apply inspects the host again', systemd, 2],
-  ['a status uses its observation', systemdForStatus, 1],
-])('for the preflight checks, %s', async (_title, runtime, inspections) => {
+  ['an apply inspects the host again', false, 2],
+  ['a status uses its observation', true, 1],
+])('for the preflight checks, %s', async (_title, isStatus, inspections) => {
   const { connection, host } = await machineOf(4, 'agent');
   const run = vi.spyOn(connection, 'run');
   const step = { action: 'prepare-service', host: 'n4', role: 'server', joinUrl: '', tlsSans: [] } as const;
-  await runtime.observe(connection, host);
-  await runtime.checkConfig(connection, host, step, null);
+  const hosts = createHosts({ connect: () => connection }, { isStatus });
+  const native = { ...host, runtime: 'native', connectionProblem: null } as const;
+  await hosts.observe(native);
+  await Promise.all([hosts.checkConfig(native, step, null), hosts.inspectStart(native, { step }, null)]);
   expect(run.mock.calls.filter(([script]) => script.includes(INSPECT_SCRIPT))).toHaveLength(inspections);
 });

@@ -15,7 +15,7 @@ test.each([`--config ${CONFIG}`, '--token-file /token'])(
     const run = vi.spyOn(agent.connection, 'run');
 
     const start = await systemd.inspectStart(agent, { step } as StartRequest, peer);
-    expect(await systemd.checkConfig(agent.connection, agent.host, step, peer)).toMatchObject({ value: [] });
+    expect(await systemd.checkConfig(agent, step, peer)).toMatchObject({ value: [] });
     expect(run.mock.calls.join().match(/hush-\d|server-token|base64 -d/g)).toBeNull();
     expect(start).toMatchObject({ value: { token: { kind: 'known' } } });
   },

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, inject, test } from 'vitest';
 import type { Host, Role } from '../../src/fleet/fleet.js';
+import { Inspections } from '../../src/hosts/inspections.js';
 import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import type { HostAction } from '../../src/operations/step.js';
@@ -15,6 +16,7 @@ const tool = inject('tool');
 interface Reached {
   readonly host: Host;
   readonly connection: Connection;
+  readonly inspections: Inspections;
 }
 
 let fleet: Fleet | undefined;
@@ -46,14 +48,14 @@ async function reach(testFleet: Fleet): Promise<(name: string) => Reached> {
         dataDir: '/var/lib/rancher/k3s',
         eligible: null,
       } as unknown as Host;
-      return [name, { host, connection: made.connect(name, connection) }] as const;
+      return [name, { host, connection: made.connect(name, connection), inspections: new Inspections() }] as const;
     }),
   );
   return (name) => hosts.get(name) as Reached;
 }
 
-async function observe({ connection, host }: Reached): Promise<ReachedHost> {
-  const seen = await systemd.observe(connection, host);
+async function observe({ connection, host, inspections }: Reached): Promise<ReachedHost> {
+  const seen = await systemd.observe(connection, host, inspections);
   if (seen.kind !== 'reached') throw new Error(seen.message);
   return seen;
 }

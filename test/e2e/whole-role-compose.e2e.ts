@@ -113,9 +113,11 @@ stage('a demotion releases the virtual address and sets the manifests aside', as
 
 stage("the check reports a static pod that names the peer, and a promotion copies the peer's manifests", async () => {
   const { connection, host: own } = host.peer;
-  expect(await compose.checkConfig(connection, own, PREPARE, peer)).toMatchObject(known([{ reason: 'peer-identity' }]));
+  expect(await compose.checkConfig({ connection, host: own }, PREPARE, peer)).toMatchObject(
+    known([{ reason: 'peer-identity' }]),
+  );
   await host.machine.run('rm /opt/peer/data/agent/pod-manifests/router.yaml');
-  expect(await compose.checkConfig(connection, own, PREPARE, peer)).toEqual(known([]));
+  expect(await compose.checkConfig({ connection, host: own }, PREPARE, peer)).toEqual(known([]));
   expect(await compose.executeStep(connection, own, PREPARE, await host.observe(), peer)).toEqual({ ok: true });
   expect((await manifests()).filter((path) => !path.includes('.demoted'))).toEqual([
     'agent/pod-manifests/kube-vip.yaml',

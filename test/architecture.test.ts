@@ -86,3 +86,30 @@ it('only the table of commands tells modes apart', () => {
   const comparison = new RegExp(`\\bmode [=!]== '(?:${MODES.join('|')})'`);
   expect(files.filter((path) => comparison.test(codeOf(path)))).toEqual([]);
 });
+
+const clientFiles = files.filter((path) => ['hosts', 'cluster', 'reconcile'].includes(moduleOf(path)));
+
+it('hosts and clusters are polled only through waitFor', () => {
+  // A loop is its first line and the lines that are indented further.
+  const loops = /^( *)(?:for|while|do) .*(?:\n(?:\1[ )].*)?$)*/gm;
+  const polling = clientFiles.flatMap((path) =>
+    (codeOf(path).match(loops) ?? []).filter((loop) => /sleep|setTimeout|delay\(/i.test(loop)).map(() => path),
+  );
+  // The executor's loop plans and executes steps, and pauses only when none is permitted.
+  expect(polling).toEqual(['reconcile/execute.ts']);
+});
+
+it('the name of an interval or a limit has one value', () => {
+  const constants = clientFiles.flatMap((path) => codeOf(path).match(/(?<=const )\w*(?:SECONDS|ATTEMPTS) = .*/g) ?? []);
+  const byName = Map.groupBy(new Set(constants), (each) => each.split(' ')[0]);
+  expect([...byName.values()].filter((values) => values.length > 1)).toEqual([]);
+});
+
+it('no module variable holds the state of a host or cluster', () => {
+  const state = /\bWeak(?:Map|Set)\b|^(?:export )?(?:let |const \w+(?:: .*)? = new (?:Map|Set)(?:<.*>)?\(\))/m;
+  // The first memoizes scrypt, and the second lists the secrets to mask in any output.
+  expect(clientFiles.filter((path) => state.test(codeOf(path))).sort()).toEqual([
+    'cluster/node-password.ts',
+    'hosts/redact.ts',
+  ]);
+});

@@ -44,7 +44,8 @@ const PROJECT_SECONDS = 60;
 /** A container in a crash loop can exit between its inspection and its probe. */
 const ATTEMPTS = 3;
 
-export async function inspectProject({ connection, host }: Peer): Promise<Project | Unreachable> {
+export async function inspectProject({ connection, host, inspections }: Peer): Promise<Project | Unreachable> {
+  if (inspections?.project !== undefined) return inspections.project;
   const result = await confirmingTimeouts(connection).run(inspectScript(host), '', PROJECT_SECONDS);
   return result.kind === 'done' ? parseProject(result) : unreachable(host, result);
 }

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { observe } from '../../../src/hosts/compose/observe.js';
-import { parseProject } from '../../../src/hosts/compose/project.js';
+import { inspectScript, parseProject } from '../../../src/hosts/compose/project.js';
 import { staleServerSettings } from '../../../src/hosts/compose/server-settings.js';
+import { createHosts } from '../../../src/hosts/hosts.js';
 import { issue } from '../../helpers/certificates.js';
 import { factsFor } from '../../helpers/node-facts.js';
 import { desiredOf } from '../../model/run.js';
@@ -193,4 +194,28 @@ test.each([
   const project = parseProject({ stdout: `env 1:K3S_TLS_SAN_LIST=${list}\ncontainer ${container}` });
   const host = { role: 'server', address: 'a', tlsSans: ['a'], serverAddresses: ['a', 'b'] };
   expect(staleServerSettings(host, project)).toEqual(stale);
+});
+
+test.each([
+  ['a status uses its observation', true, 1],
+  ['an apply inspects the project again', false, 6],
+])('for the checks of a Compose host, %s', async (_, isStatus, inspections) => {
+  const host = { ...desiredOf(['SS']).hosts[0].host, runtime: 'compose' } as const;
+  let count = 0;
+  const run = async (script: string) => {
+    if (script !== inspectScript(host)) return { kind: 'done', stdout: PROBED };
+    count += 1;
+    return { kind: 'done', stdout: `container ${JSON.stringify(CONTAINER)}\n` };
+  };
+  const hosts = createHosts({ connect: () => ({ run }) }, { isStatus });
+  const step = { action: 'prepare-service', role: 'agent' } as const;
+  await hosts.observe(host);
+  await hosts.listKeys(host);
+  await hosts.listLeftoverVolumes(host, 'server');
+  await hosts.checkConfig(host, step, null);
+  await hosts.inspectStart(host, { step }, null);
+  await hosts.inspectStorage(host, { role: 'agent', paths: [] });
+  expect(count).toBe(inspections);
+  await hosts.observe(host);
+  expect(count).toBe(inspections + 1);
 });

@@ -121,3 +121,10 @@ export type StepSelector = Action | StepTest;
 export function matchesAny(step: Step, selectors: readonly StepSelector[]): boolean {
   return selectors.some((each) => (typeof each === 'string' ? each === step.action : each(step)));
 }
+
+/** The hosts of these actions. Stopping an idle service does not count, because it interrupts nothing. */
+export function hostsOf(steps: readonly Step[], selectors: readonly StepSelector[]): readonly string[] {
+  return [
+    ...new Set(steps.filter((step) => matchesAny(step, selectors) && !stopsIdleService(step)).map(({ host }) => host)),
+  ];
+}

@@ -10,13 +10,15 @@ import type { Observation } from '../state/observation.js';
 import { rolloutOf } from '../state/rollout.js';
 import { rejoinTarget } from '../state/run.js';
 import type { Intent } from '../state/state.js';
+import { impactOf } from './impact.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
 import { demotionNotes, notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
 import { assumeBase, serverRenameRefusals } from './offline.js';
 import { pendingNotes } from './pending-notes.js';
-import { type ClusterPlan, emptyPlan, planSteps } from './plan.js';
+import { type ClusterPlan, emptyPlan, type PlannedStep, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
+import { purposeOf } from './purpose.js';
 import { withRunningVersions } from './running-versions.js';
 
 /** Plans one cluster. If `observed` is null, the plan is offline and assumes that the hosts match the base commit. */
@@ -42,23 +44,32 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   ];
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;
   const declared = [...input.changes, ...rejoinOf(input, intent)];
+  const changes =
+    (intent.recovery ?? intent.maintenance) !== undefined
+      ? []
+      : observed === null
+        ? declared
+        : observedChanges(declared, scope);
   return {
     cluster: withRunningVersions(withoutRolloutAdvice(cluster, rollout), scope.facts),
     preview: input.preview && steps.length > 0,
     mayAdopt: observed === null && isNewlyPinned && cluster.isEnabled === true,
     base,
-    changes:
-      (intent.recovery ?? intent.maintenance) !== undefined
-        ? []
-        : observed === null
-          ? declared
-          : observedChanges(declared, scope),
-    steps,
+    ...outlineOf(scope.facts, changes, steps),
     refusals: refused,
     // A condition that refuses the run needs no note as well.
     notes: notes.filter((note) => !refused.some(({ message }) => message === note.message)),
     preflight: observed === null ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,
   };
+}
+
+/** The changes and steps, with the purpose and impact that they have in the state `start`. */
+export function outlineOf(
+  start: Facts,
+  changes: readonly Change[],
+  steps: readonly PlannedStep[],
+): Pick<ClusterPlan, 'purpose' | 'impact' | 'changes' | 'steps'> {
+  return { purpose: purposeOf(start, changes, steps), impact: impactOf(start, steps), changes, steps };
 }
 
 function rejoinOf({ desired }: PlanInput, intent: Intent): readonly Change[] {

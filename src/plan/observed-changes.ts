@@ -44,7 +44,7 @@ export function observedChanges(declared: readonly Change[], scope: Scope): read
   return [...pending, ...undeclared];
 }
 
-function observedRole(host: HostFacts): Role | null {
+export function observedRole(host: HostFacts): Role | null {
   return host.isMember ? 'server' : host.runningRole;
 }
 

@@ -9,8 +9,10 @@ import { Facts } from '../state/facts.js';
 import { quorumOf } from '../state/members.js';
 import { valueOr } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
+import { type Impact, NO_IMPACT } from './impact.js';
 import { nextSteps } from './next-steps.js';
 import { predict } from './predict.js';
+import type { Goal } from './purpose.js';
 
 /** The etcd voters before and after a step, by inventory name. A member outside the inventory has its node name. */
 export interface Voters {
@@ -46,6 +48,8 @@ export interface ClusterPlan {
   readonly base: string | null;
   /** The edit pins a cluster that was enabled before, as `init` does. Only the hosts show whether it is adopted. */
   readonly mayAdopt?: boolean;
+  readonly purpose: readonly Goal[];
+  readonly impact: Impact;
   readonly changes: readonly Change[];
   readonly steps: readonly PlannedStep[];
   readonly refusals: readonly Refusal[];
@@ -159,5 +163,16 @@ export function withPreflight(plan: ClusterPlan, preflight: Preflight): ClusterP
 
 /** A plan that changes and reports nothing. */
 export function emptyPlan(cluster: Cluster): ClusterPlan {
-  return { cluster, preview: false, base: null, changes: [], steps: [], refusals: [], notes: [], preflight: NOT_RUN };
+  return {
+    cluster,
+    preview: false,
+    base: null,
+    purpose: [],
+    impact: NO_IMPACT,
+    changes: [],
+    steps: [],
+    refusals: [],
+    notes: [],
+    preflight: NOT_RUN,
+  };
 }

@@ -1,8 +1,7 @@
 import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
-import { stopsIdleService } from '../operations/step.js';
-import { matchesAny, type StepSelector } from '../operations/step-properties.js';
-import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
+import { hostsOf } from '../operations/step-properties.js';
+import type { ClusterPlan } from '../plan/plan.js';
 import { formatList, sentence } from './text.js';
 
 /** Builds an imperative clause from a formatted list of hosts. */
@@ -89,11 +88,4 @@ function clauseOf({ kind, role }: Change): Clause | undefined {
 
 function imperative(clauses: readonly string[]): string {
   return `${formatList(clauses, clauses.length).replace(/^./, (letter) => letter.toUpperCase())}.`;
-}
-
-/** The hosts of these actions. Stopping an idle service does not count, because it interrupts nothing. */
-export function hostsOf(steps: readonly PlannedStep[], selectors: readonly StepSelector[]): readonly string[] {
-  return [
-    ...new Set(steps.filter((step) => matchesAny(step, selectors) && !stopsIdleService(step)).map(({ host }) => host)),
-  ];
 }

@@ -1,7 +1,7 @@
 import { stopsIdleService } from '../operations/step.js';
-import { startsService, stopsService } from '../operations/step-properties.js';
+import { hostsOf, startsService, stopsService } from '../operations/step-properties.js';
 import { type ClusterPlan, type PlannedStep, restoresApi, toleranceOf } from '../plan/plan.js';
-import { hostsOf, MINOR } from './changes.js';
+import { MINOR } from './changes.js';
 import { formatList, secondsOf } from './text.js';
 
 const PLANS_AGAIN = 'Once the API responds, any pending change follows, and may drain and restart nodes.';

@@ -1,9 +1,8 @@
 import { COMMANDS } from '../operations/command-properties.js';
-import { stopsService } from '../operations/step-properties.js';
+import { hostsOf, stopsService } from '../operations/step-properties.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import type { Line } from './block.js';
-import { hostsOf } from './changes.js';
 import { availability, disruption, minutesOf } from './impact.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';

@@ -2,6 +2,7 @@ import type { Change } from '../fleet/diff/change.js';
 import type { Host, Service } from '../fleet/fleet.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import { commandsOf, MANUAL } from '../operations/remedy.js';
+import type { Impact } from '../plan/impact.js';
 import { type ClusterPlan, type Plan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import type { CheckOutcome } from '../preflight/check.js';
 import type { Problem, Warning } from '../problem.js';
@@ -25,7 +26,7 @@ export function planToJson({ mode, base, head, inventory, observed, clusters }: 
 }
 
 function clusterToJson(
-  { cluster, preview, base, changes, steps, refusals, notes, preflight }: ClusterPlan,
+  { cluster, preview, base, purpose, impact, changes, steps, refusals, notes, preflight }: ClusterPlan,
   observed: boolean,
 ): object {
   const { name, valid, isEnabled, datastore, bootstrap, servers, problems, warnings, hosts } = cluster;
@@ -41,6 +42,8 @@ function clusterToJson(
     problems: problems.map(findingToJson),
     warnings: warnings.map(findingToJson),
     hosts: hosts.map((host) => hostToJson(host, isEnabled === true)),
+    purpose: purpose.map(({ kind, hosts, isResumed = false }) => ({ kind, hosts, resumed: isResumed })),
+    impact: impactToJson(impact),
     changes: changes.map(changeToJson),
     steps: steps.map((step) => stepToJson(step, observed)),
     refusals: refusals.map(refusalToJson),
@@ -51,6 +54,10 @@ function clusterToJson(
       waivedFor: preflight.waivedFor ?? [],
     },
   };
+}
+
+function impactToJson({ drained, restarted, stopped, started, interrupted, availability }: Impact): object {
+  return { drained, restarted, stopped, started, interrupted, lowestTolerance: availability?.lowestTolerance ?? null };
 }
 
 function findingToJson({ code, message, file, line, hosts }: Problem | Warning): object {

@@ -1,8 +1,7 @@
 import { COMMANDS } from '../operations/command-properties.js';
-import { isHostStep, restartsService, type StepSelector } from '../operations/step-properties.js';
+import { hostsOf, isHostStep, restartsService, type StepSelector } from '../operations/step-properties.js';
 import { type ClusterPlan, type PlannedStep, restoresApi } from '../plan/plan.js';
 import { isBlocked } from '../preflight/check.js';
-import { hostsOf } from './changes.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { formatList } from './text.js';

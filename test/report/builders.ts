@@ -1,6 +1,8 @@
 import type { Change } from '../../src/fleet/diff/change.js';
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
+import { NO_IMPACT } from '../../src/plan/impact.js';
 import type { ClusterPlan, Plan, PlannedStep } from '../../src/plan/plan.js';
+import { declaredGoals } from '../../src/plan/purpose.js';
 import type { RunReport } from '../../src/report/run.js';
 
 export const HEAD = 'c0ffee00c0ffee00c0ffee00c0ffee00c0ffee00';
@@ -85,6 +87,8 @@ export function clusterPlanOf(overrides: Partial<ClusterPlan> = {}): ClusterPlan
     cluster: clusterOf(),
     preview: false,
     base: BASE,
+    purpose: declaredGoals(overrides.changes ?? []),
+    impact: NO_IMPACT,
     changes: [],
     steps: [],
     refusals: [],

@@ -5,7 +5,7 @@ import { endsK3s } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { NextSteps } from '../plan/host-plan.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
-import { makePlan } from '../plan/make-plan.js';
+import { makePlan, outlineOf } from '../plan/make-plan.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';
 import { nodeStateNote } from '../plan/node-state.js';
 import { demotionNotes } from '../plan/notes.js';
@@ -84,8 +84,8 @@ class ClusterRun {
   #assessment: Assessment;
   /** The plan from the latest observation. A step moves to `#steps` when it starts. */
   #remaining: ClusterPlan;
-  /** The changes as observed before the first step. */
-  #changes: ClusterPlan['changes'];
+  /** The state and the changes as observed before the first step. */
+  #start: { readonly facts: Facts; readonly changes: ClusterPlan['changes'] };
   readonly #gate: PreflightGate;
   #lock: ClusterLock | null = null;
   #refused: readonly Refusal[] = [];
@@ -105,7 +105,7 @@ class ClusterRun {
   constructor(first: Assessment, options: ApplyOptions) {
     this.#assessment = first;
     this.#remaining = planOf(first);
-    this.#changes = this.#remaining.changes;
+    this.#start = { facts: this.#facts(), changes: this.#remaining.changes };
     this.#lacksBase = restoresApi(this.#remaining);
     this.#gate = new PreflightGate(options.preflight ?? ((scope) => runPreflight(scope, options, { builds: true })));
     this.#options = options;
@@ -115,7 +115,7 @@ class ClusterRun {
     this.#assessment = assessment;
     this.#observedSteps = this.#steps.length;
     this.#remaining = planOf(assessment);
-    if (this.#steps.length === 0) this.#changes = this.#remaining.changes;
+    if (this.#steps.length === 0) this.#start = { facts: this.#facts(), changes: this.#remaining.changes };
   }
 
   async release(): Promise<void> {
@@ -408,7 +408,7 @@ class ClusterRun {
     const { done } = this.#assessment.observed;
     const assessment = await this.#options.assess(this.#assessment.input);
     this.#replan({ ...assessment, observed: { ...assessment.observed, done } });
-    this.#changes = this.#remaining.changes;
+    this.#start = { facts: this.#facts(), changes: this.#remaining.changes };
     // An API that has only just come back may fail once more.
     this.#lacksBase = this.#facts().members.identity === null;
   }
@@ -486,7 +486,8 @@ class ClusterRun {
     const steps = [...this.#steps, ...this.#remaining.steps].map((step, index) => ({ ...step, number: index + 1 }));
     // A demotion that is still planned may never happen, so the result speaks only of those that did.
     const notes = [...this.#remaining.notes.filter(({ code }) => code !== 'leftover-keys'), ...this.#notes];
-    return withPreflight({ ...this.#remaining, changes: this.#changes, steps, refusals, notes }, this.#gate.latest);
+    const outline = outlineOf(this.#start.facts, this.#start.changes, steps);
+    return withPreflight({ ...this.#remaining, ...outline, refusals, notes }, this.#gate.latest);
   }
 
   #result(refused: readonly Refusal[]): ApplyResult {

@@ -14,7 +14,7 @@ import type { ClusterStatus } from './status.js';
 /** Plans `purge-keys` for a host that the inventory declares as an agent. */
 export function planPurge(name: string, facts: Facts, status: ClusterStatus, evidence: StatusEvidence): ClusterPlan {
   const { cluster } = facts.state.desired;
-  const empty = emptyPlan(cluster);
+  const empty: ClusterPlan = { ...emptyPlan(cluster), purpose: [{ kind: 'purge-keys', hosts: [name] }] };
   if (!cluster.valid) return empty;
   const refusal = refusalOf(name, facts, status);
   if (refusal !== null) return { ...empty, refusals: [refusal] };

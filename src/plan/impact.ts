@@ -3,7 +3,7 @@ import { startsService, stopsService } from '../operations/step-properties.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
-import type { PlannedStep } from './plan.js';
+import type { PlannedStep } from './planned-step.js';
 
 // What a plan costs. That depends on the state in which each step finds its host.
 //

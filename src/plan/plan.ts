@@ -11,33 +11,16 @@ import { valueOr } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
 import { type Impact, NO_IMPACT } from './impact.js';
 import { nextSteps } from './next-steps.js';
+import type { PlannedStep, Voters } from './planned-step.js';
 import { predict } from './predict.js';
 import type { Goal } from './purpose.js';
 
-/** The etcd voters before and after a step, by inventory name. A member outside the inventory has its node name. */
-export interface Voters {
-  readonly before: readonly string[];
-  readonly after: readonly string[];
-  /** The number of healthy voters after the step. */
-  readonly healthy: number;
-}
+export type { PlannedStep, StepState } from './planned-step.js';
 
 /** The number of further server failures that etcd tolerates; negative if quorum is lost. */
 export function toleranceOf({ after, healthy }: Voters): number {
   return healthy - quorumOf(after.length);
 }
-
-export type PlannedStep = Step & {
-  /** Starts at 1 in each cluster. */
-  readonly number: number;
-  /** Null if the voters are unknown, or if the cluster joins a server outside the inventory. */
-  readonly voters: Voters | null;
-  readonly state: StepState;
-  /** The step returns a node to service after its change has failed. */
-  readonly isRollback?: boolean;
-};
-
-export type StepState = 'done' | 'running' | 'to-come' | 'failed';
 
 export interface ClusterPlan {
   /** The cluster as declared at the head commit. */

@@ -5,7 +5,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import { runOf } from '../state/run.js';
 import { observedRole } from './observed-changes.js';
-import type { PlannedStep } from './plan.js';
+import type { PlannedStep } from './planned-step.js';
 
 // What a plan is for. Its steps alone do not show that: the same two steps start a server in an outage, in an adoption
 // and at the end of a promotion. A purpose is a list of goals, because one run can have several.

@@ -2,6 +2,7 @@ import type { FrontEnd } from '../commands/invoke.js';
 import type { Operator } from '../commands/io.js';
 import { isOnRunner, terminalOptions } from '../github/logger.js';
 import type { Logger } from '../log.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import type { Block, Retry } from '../report/block.js';
 import { briefOf } from '../report/brief.js';
 import { documentOf } from '../report/document.js';
@@ -62,7 +63,7 @@ export function createOutput(options: Options, logger: Logger, retry: Retry): Ou
         },
         begin(report) {
           // A recovery that is confirmed by an option prints its own plan.
-          if (hasPrelude || report.recovery !== undefined) return;
+          if (hasPrelude || COMMANDS[report.plan.mode].run === 'recovery') return;
           view.tick(null);
           process.stdout.write(`${preludeOf(report)}\n`);
         },

@@ -61,7 +61,7 @@ export async function createContext(
 
 /** Builds the report of a run in progress. Commands add their results to it. */
 export function createReport(
-  { event, fleets, settings, io, repository, intent }: CommandContext,
+  { event, fleets, settings, io, repository }: CommandContext,
   clusters: readonly ClusterPlan[],
 ): RunReport {
   const { commit: head, inventory, clusters: declared } = fleets.head;
@@ -83,7 +83,6 @@ export function createReport(
     sameInventory: fleets.sameInventory,
     movedBase: fleets.movedBase,
     explanation: null,
-    ...(intent.maintenance && { maintenance: intent.maintenance }),
     fitness: new Map(),
   };
 }

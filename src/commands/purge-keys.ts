@@ -23,7 +23,7 @@ export async function purgeKeys(context: CommandContext): Promise<RunReport> {
   requireManagedAndNamed(context, input);
   await checkSource(context);
   return withClients({ ...context, inputs: [input] }, async (access) => {
-    const reportOf = (plan: ClusterPlan): RunReport => ({ ...createReport(context, [plan]), purge: { host } });
+    const reportOf = (plan: ClusterPlan): RunReport => createReport(context, [plan]);
     const preview = (plan: ClusterPlan): RunReport => ({ ...reportOf(plan), dryRun: true, isFinished: true });
     const options: PurgeOptions = {
       ...access.clients(io.wait),

@@ -30,8 +30,7 @@ export async function recover(context: CommandContext): Promise<RunReport> {
   return withClients({ ...context, inputs: [declared] }, async (access) => {
     const { snapshot, abandon: abandons, stepTimeout: timeoutSeconds } = settings;
     const options = { run: randomUUID(), snapshot, abandons, timeoutSeconds };
-    const recovery = { host: settings.host ?? '', snapshot, abandons };
-    const reportOf = (current: ClusterPlan): RunReport => ({ ...createReport(context, [current]), recovery });
+    const reportOf = (current: ClusterPlan): RunReport => createReport(context, [current]);
     const preview = (current: ClusterPlan): RunReport => ({ ...reportOf(current), dryRun: true, isFinished: true });
     const clients = skipLeaderless(
       access.clients((waitsFor, waitLimit) => io.progress({ ...reportOf(plan), waitsFor, waitLimit })),

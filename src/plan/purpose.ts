@@ -46,6 +46,13 @@ export interface RecoveryGoal extends GoalOf<'recover' | 'abandon-recovery'> {
 
 export type PurgeGoal = GoalOf<'purge-keys'>;
 
+export function hasGoal(
+  { purpose }: { readonly purpose: readonly Goal[] },
+  ...kinds: readonly Goal['kind'][]
+): boolean {
+  return purpose.some(({ kind }) => kinds.includes(kind));
+}
+
 export function changesRoles({ kind }: Goal): boolean {
   return ROLE_GOALS.some((each) => each === kind);
 }

@@ -1,10 +1,11 @@
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
+import { declaredGoals } from '../plan/purpose.js';
 import type { SourceLocation } from '../problem.js';
-import { describeChanges } from './changes.js';
 import { plain, visible } from './escape.js';
 import { truncate } from './markdown.js';
+import { describePurpose } from './purpose.js';
 import { isWarningNote } from './warnings.js';
 
 /** A check annotation on a line at the head commit. The title and message are plain text. */
@@ -64,7 +65,7 @@ function changes(plan: Plan, { cluster, changes: all, base }: ClusterPlan): read
     return annotate(
       first.cause,
       'notice',
-      describeChanges({ cluster, base, changes: group, steps: [] }),
+      describePurpose({ cluster, purpose: declaredGoals(group), changes: group }),
       reasons.join('\n'),
     );
   });

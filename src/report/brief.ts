@@ -2,6 +2,7 @@ import { COMMANDS } from '../operations/command-properties.js';
 import type { Note } from '../operations/refusal.js';
 import { shellWords } from '../operations/remedy.js';
 import type { ClusterPlan } from '../plan/plan.js';
+import { hasGoal } from '../plan/purpose.js';
 import { type Block, type Item, type Line, type Retry, retryBlock } from './block.js';
 import { causes, describeMovedBase, documentOf, isUnchanged } from './document.js';
 import { groupFindings } from './findings.js';
@@ -95,7 +96,9 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
     ];
   }
   // A summary ends with what to do, except that of a recovery.
-  const [head, closing] = report.recovery === undefined ? [summary.slice(0, -1), summary.slice(-1)] : [summary, []];
+  const [head, closing] = hasGoal(plan, 'recover', 'abandon-recovery')
+    ? [summary, []]
+    : [summary.slice(0, -1), summary.slice(-1)];
   const chart = COMMANDS[report.plan.mode].report === 'proposal' ? timelineOf(plan) : [];
   const drifted = plan.changes.filter(({ kind }) => kind === 'repaired');
   const length = `${count(steps.length, 'step')}${options.isPrelude ? `, about ${minutesOf(steps)}` : ''}. --verbose lists them.`;

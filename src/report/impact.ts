@@ -1,76 +1,71 @@
-import { stopsIdleService } from '../operations/step.js';
-import { hostsOf, startsService, stopsService } from '../operations/step-properties.js';
-import { type ClusterPlan, type PlannedStep, restoresApi, toleranceOf } from '../plan/plan.js';
-import { MINOR } from './changes.js';
-import { formatList, secondsOf } from './text.js';
+import { hostsOf } from '../operations/step-properties.js';
+import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
+import { hasGoal } from '../plan/purpose.js';
+import { count, formatList, secondsOf } from './text.js';
 
 const PLANS_AGAIN = 'Once the API responds, any pending change follows, and may drain and restart nodes.';
 
+/** Describes what happens to the nodes and their jobs. */
 export function disruption(plan: ClusterPlan): string {
-  const { steps } = plan;
-  const stopping = hostsOf(steps, [stopsService]);
-  const restarting = hostsOf(steps, [startsService]).filter((host) => stopping.includes(host));
-  const drained = hostsOf(
-    steps.filter((step) => !('keepsPods' in step)),
-    ['drain'],
+  const { drained, restarted, stopped, started, interrupted } = plan.impact;
+  const affected = new Set([...drained, ...restarted, ...stopped]);
+  const ifAny = (hosts: readonly string[], describe: (list: string) => string): readonly string[] =>
+    hosts.length === 0 ? [] : [describe(formatList(hosts))];
+  const added = plan.purpose.flatMap(({ kind, hosts }) => (kind === 'add-agent' || kind === 'add-server' ? hosts : []));
+  const starts = ifAny(
+    started.filter((host) => !added.includes(host)),
+    (list) => `k3s is already stopped on ${list}, and starts again.`,
   );
-  const stopped = stopping.filter((host) => !restarting.includes(host));
-  const undrained = restarting.filter((host) => !drained.includes(host));
-  if (stopping.length + drained.length === 0)
-    return restoresApi(plan) ? PLANS_AGAIN : 'Nothing restarts, and no jobs are interrupted.';
-  const waits = steps.some((step) => step.action === 'drain' && step.waits);
+  if (affected.size === 0)
+    return hasGoal(plan, 'restore-quorum')
+      ? PLANS_AGAIN
+      : [...starts, 'Nothing restarts, and no jobs are interrupted.'].join(' ');
+  const undrained = restarted.filter((host) => !drained.includes(host));
+  const exceptions = interrupted.length === 0 ? '' : `, except on ${formatList(interrupted)}`;
   return [
-    ...(drained.length === 0 ? [] : [describeDrains(plan, drained, restarting)]),
-    ...(undrained.length === 0 ? [] : [`k3s restarts on ${formatList(undrained)} without a drain.`]),
-    waits ? 'Running GitHub Actions jobs finish first.' : 'Running GitHub Actions jobs may be interrupted.',
-    ...(stopped.length === 0 ? [] : [`k3s stops on ${formatList(stopped)}.`]),
+    ...ifAny(drained, () => describeDrains(plan)),
+    ...ifAny(undrained, (list) => `k3s restarts on ${list} without a drain.`),
+    `Running GitHub Actions jobs ${interrupted.length === affected.size ? 'may be interrupted' : `finish first${exceptions}`}.`,
+    ...ifAny(stopped, (list) => `k3s stops on ${list}.`),
+    ...starts,
   ].join(' ');
 }
 
-function describeDrains(
-  { changes, steps }: ClusterPlan,
-  drained: readonly string[],
-  restarting: readonly string[],
-): string {
+function describeDrains({ purpose, steps, impact: { drained, restarted } }: ClusterPlan): string {
   if (drained.length === 1) return `${formatList(drained)} is drained.`;
-  const named = new Set(changes.filter(({ kind }) => !MINOR.includes(kind)).map(({ host }) => host));
-  const isBoth = drained.length === 2 && named.size === 2 && drained.every((host) => named.has(host));
   // Agents that leave the cluster are drained concurrently.
-  const serial = [...restarting, ...hostsOf(steps, ['confirm-removed'])];
-  const order = drained.every((host) => serial.includes(host)) ? ', one at a time' : '';
-  return `${isBoth ? 'Both nodes' : formatList(drained)} are drained${order}.`;
+  const serial = new Set([...restarted, ...hostsOf(steps, ['confirm-removed'])]);
+  const order = drained.every((host) => serial.has(host)) ? ', one at a time' : '';
+  const named = new Set(purpose.flatMap(({ hosts }) => hosts));
+  if (drained.length === 2 && named.size === 2 && drained.every((host) => named.has(host)))
+    return `Both nodes are drained${order}.`;
+  return drained.join() === restarted.join()
+    ? `${count(drained.length, 'node')} are drained and restart${order}: ${formatList(drained)}.`
+    : `${formatList(drained)} are drained${order}${restarted.length > 1 ? `, and ${restarted.length} nodes restart` : ''}.`;
 }
 
-/** Describes API outages and fault tolerance, based on the voters at each step. */
-export function availability({ steps }: ClusterPlan): readonly string[] {
-  const counted = steps.flatMap((step) => (step.voters === null ? [] : [{ step, voters: step.voters }]));
-  const numbers = counted.flatMap(({ voters }) => [voters.before.length, voters.after.length]);
-  // With one or two servers, quorum requires all of them.
-  const outages = counted.filter(({ step, voters }) => {
-    const stops = stopsService(step) && !stopsIdleService(step);
-    return stops && voters.before.length <= 2 && voters.before.includes(step.host);
-  });
-  const names = [...new Set(outages.map(({ step }) => step.host))];
-  const restart = names.length === 1 ? 'restarts' : 'restart';
+/** Describes API outages and the fault tolerance, if a server joins, leaves or restarts. */
+export function availability({ steps, impact }: ClusterPlan): readonly string[] {
+  if (impact.availability === null) return [];
+  const { sizes, restartedVoters, outages, lowestTolerance, finalTolerance, stepsWithoutTolerance } =
+    impact.availability;
+  const restart = outages.length === 1 ? 'restarts' : 'restart';
   const migration = steps.some((step) => 'toEtcd' in step)
     ? ' Back up its SQLite datastore first: the migration to etcd cannot be undone.'
     : '';
   const outage =
-    names.length === 0
+    outages.length === 0
       ? []
-      : [`The API is unavailable for about a minute while ${formatList(names)} ${restart}.${migration}`];
-  const sizes = numbers.filter((number, index) => number !== numbers[index - 1]);
-  if (sizes.length < 2) return outage;
-  const withoutTolerance = counted.filter(({ voters }) => toleranceOf(voters) < 1).map(({ step }) => step);
-  const last = counted.at(-1);
-  const minimum = Math.min(...counted.map(({ voters }) => toleranceOf(voters)));
+      : [`The API is unavailable for about a minute while ${formatList(outages)} ${restart}.${migration}`];
+  const exposed = steps.filter(({ number }) => stepsWithoutTolerance.includes(number));
   const tolerance =
-    withoutTolerance.length === 0
-      ? `The cluster tolerates ${minimum === 1 ? 'one server failure' : `${minimum} server failures`} throughout.`
-      : last !== undefined && toleranceOf(last.voters) < 1
+    lowestTolerance > 0
+      ? `The cluster tolerates ${lowestTolerance === 1 ? 'one server failure' : `${lowestTolerance} server failures`} throughout.`
+      : finalTolerance < 1
         ? 'Afterwards, any server failure makes the API unavailable.'
-        : `For about ${minutesOf(withoutTolerance)}, any server failure makes the API unavailable.`;
-  return [...outage, `etcd members: ${sizes.join(' → ')}. ${tolerance}`];
+        : `For about ${minutesOf(exposed)}, any server failure makes the API unavailable.`;
+  if (sizes.length > 1) return [...outage, `etcd members: ${sizes.join(' → ')}. ${tolerance}`];
+  return restartedVoters.length > outages.length ? [...outage, tolerance] : outage;
 }
 
 /** The typical total duration, such as `a minute` or `5 minutes`. */

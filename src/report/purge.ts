@@ -1,14 +1,13 @@
 import type { ClusterPlan } from '../plan/plan.js';
+import type { PurgeGoal } from '../plan/purpose.js';
 import type { Block } from './block.js';
+import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 
-export function describePurge(host: string): string {
-  return `Delete the former server's CA keys, datastores and snapshots on ${host}.`;
-}
-
 /** The summary of a `purge-keys` run that has ended without a failure. */
-export function purgeSummary(report: RunReport, host: string, { steps, refusals }: ClusterPlan): readonly string[] {
+export function purgeSummary(report: RunReport, { hosts: [host] }: PurgeGoal, plan: ClusterPlan): readonly string[] {
+  const { steps, refusals } = plan;
   if (steps.length === 0)
     return [
       refusals.length > 0
@@ -18,7 +17,7 @@ export function purgeSummary(report: RunReport, host: string, { steps, refusals 
   if (executesSteps(report)) return [`Deleted the former server's CA keys, datastores and snapshots on ${host}.`];
   const server = steps.find(({ action }) => action === 'snapshot')?.host;
   return [
-    describePurge(host),
+    describePurpose(plan),
     `This cannot be undone. ${server === undefined ? '' : `A new snapshot is saved on ${server} first. `}Nothing restarts.`,
     'This run has changed nothing.',
   ];

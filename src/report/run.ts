@@ -2,7 +2,6 @@ import type { Fitness } from '../fitness/fitness.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Explanation } from '../fleet/explain.js';
 import type { Plan } from '../plan/plan.js';
-import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import type { FleetStatus } from '../status/status.js';
 
 /** The only input for the check run, job summary, terminal report and outputs. */
@@ -35,11 +34,6 @@ export interface RunReport {
   readonly fitness: ReadonlyMap<string, readonly Fitness[]>;
   /** The result of explain mode, which is shown instead of the plan. */
   readonly explanation: Explanation | null;
-  /** What a run in recover mode was asked to do. */
-  readonly recovery?: { readonly host: string; readonly snapshot: string | null; readonly abandons: boolean };
-  /** The agent on which a run in purge-keys mode deletes files. */
-  readonly purge?: { readonly host: string };
-  readonly maintenance?: MaintenanceRequest;
   /** The result of status mode, whose plan has no clusters. */
   readonly status?: FleetStatus;
 }

@@ -3,18 +3,19 @@ import type { Change } from '../fleet/diff/change.js';
 import { addAgents } from '../fleet/tools/advice.js';
 import { toolOf } from '../fleet/tools/tools.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import { hostsOf, startsService, stopsService } from '../operations/step-properties.js';
+import { hostsOf } from '../operations/step-properties.js';
 import { byFrontEnd, optionValue } from '../options.js';
-import { type ClusterPlan, restoresApi } from '../plan/plan.js';
+import type { ClusterPlan } from '../plan/plan.js';
+import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
 import { type Line, lineText } from './block.js';
-import { addsServer, describeChanges } from './changes.js';
 import { groupFindings } from './findings.js';
 import { availability, disruption, minutesOf } from './impact.js';
-import { describeMaintenance, maintenanceSummary } from './maintenance.js';
+import { maintenanceSummary } from './maintenance.js';
 import { preflightSummary } from './preflight.js';
-import { describePurge, purgeSummary } from './purge.js';
-import { describeRecovery, recoverySummary } from './recovery.js';
+import { purgeSummary } from './purge.js';
+import { describePurpose } from './purpose.js';
+import { recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { count, describeStep, formatList, sentence } from './text.js';
@@ -41,47 +42,55 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
   const failed = report.failures.length > 0 || report.cancelled;
   const warnings = withFindings ? warningOf(plan) : [];
   const checks = withFindings ? preflightSummary(plan.preflight) : [];
-  const { recovery, maintenance, purge } = report;
-  if (purge !== undefined) {
-    if (!report.isFinished || failed) return [describePurge(purge.host), ...progress(report, plan)];
-    return [...(refusals.length > 0 ? warnings : []), ...purgeSummary(report, purge.host, plan)];
+  const refused = refusals.length > 0 ? warnings : [];
+  const [goal] = plan.purpose;
+  const unfinished = !report.isFinished || failed ? [describePurpose(plan), ...progress(report, plan)] : null;
+  switch (goal?.kind) {
+    case 'purge-keys':
+      return unfinished ?? [...refused, ...purgeSummary(report, goal, plan)];
+    case 'restart':
+    case 'upgrade':
+    case 'abandon-maintenance':
+      return unfinished ?? maintenanceSummary(report, goal, plan, warnings, checks);
+    case 'recover':
+    case 'abandon-recovery':
+      return unfinished ?? recoverySummary(report, goal, plan, refused);
   }
-  if (maintenance !== undefined) {
-    if (!report.isFinished || failed) return [describeMaintenance(maintenance, plan), ...progress(report, plan)];
-    return maintenanceSummary(report, maintenance, plan, warnings, checks);
-  }
-  if (recovery !== undefined) {
-    if (!report.isFinished || failed) return [describeRecovery(recovery, plan), ...progress(report, plan)];
-    return recoverySummary(report, recovery, plan, refusals.length > 0 ? warnings : []);
-  }
-  if (isBlocked(plan.preflight) && report.isFinished && !failed) return [...warnings, describeBlocked(report, plan)];
+  if (isBlocked(plan.preflight) && unfinished === null) return [...warnings, describeBlocked(report, plan)];
+  const { drained, restarted, stopped, started } = plan.impact;
   const rest = withoutRefused(plan);
   // Show only the refusals, unless another change starts or restarts k3s. Without the API, no change is known yet.
-  const isIncomplete = !executesSteps(report) && restoresApi(plan);
-  if (refusals.length > 0 && (rest.changes.length === 0 || !steps.some(startsService) || isIncomplete)) {
+  const isIncomplete = !executesSteps(report) && hasGoal(plan, 'restore-quorum');
+  if (refusals.length > 0 && (rest.purpose.length === 0 || restarted.length + started.length === 0 || isIncomplete)) {
     return [...warnings, despiteRefusals(report, plan)].filter((line) => line !== '');
   }
   if (steps.length === 0) {
     const isUnmanaged = COMMANDS[report.plan.mode].report === 'proposal' && cluster.isEnabled === false;
     return [explainNoSteps(report, plan), ...warnings, ...(isUnmanaged ? describeUnmanaged(cluster) : [])];
   }
-  const isDisabling = plan.changes.some(({ kind }) => kind === 'controller-off');
   const preview = plan.preview ? [PREVIEW] : [];
-  if (!report.isFinished || failed) return [describeChanges(plan), ...progress(report, plan), ...warnings];
+  if (unfinished !== null) return [...unfinished, ...warnings];
   if (executesSteps(report)) {
-    const done = `Applied: ${describeChanges(rest)}`;
+    const done = `Applied: ${describePurpose(rest)}`;
     return refusals.length === 0 ? [done, ...warnings] : [...warnings, done];
   }
   if (refusals.length > 0)
-    return [...preview, ...warnings, describeChanges(rest), disruption(plan), next(report, plan)];
+    return [
+      ...preview,
+      ...warnings,
+      describePurpose(rest),
+      disruption(plan),
+      ...availability(plan),
+      next(report, plan),
+    ];
   return [
     ...preview,
-    describeChanges(plan),
+    describePurpose(plan),
     disruption(plan),
-    ...(isDisabling ? [] : availability(plan)),
+    ...availability(plan),
     ...warnings,
     ...checks,
-    ...(report.plan.observed || hostsOf(steps, ['drain', stopsService, startsService]).length === 0 ? [] : [OFFLINE]),
+    ...(report.plan.observed || [drained, restarted, stopped, started].flat().length === 0 ? [] : [OFFLINE]),
     next(report, plan),
   ];
 }
@@ -99,7 +108,7 @@ const OFFLINE =
   'Offline plan: preflight checks have not run, so the effect on pods is unknown. The apply runs them first.';
 
 function describeBlocked(report: RunReport, plan: ClusterPlan): string {
-  const blocked = `Blocked: ${describeChanges(plan)}`;
+  const blocked = `Blocked: ${describePurpose(plan)}`;
   if (!executesSteps(report)) return `${blocked} ${despiteRefusals(report, plan)}`.trimEnd();
   const done = plan.steps.filter(({ state }) => state === 'done').length;
   return done === 0
@@ -107,15 +116,20 @@ function describeBlocked(report: RunReport, plan: ClusterPlan): string {
     : `Completed ${done} of ${count(plan.steps.length, 'step')}. The others are blocked.`;
 }
 
-/** The plan without the changes to refused hosts. */
+/** The plan without the goals of refused hosts. */
 function withoutRefused(plan: ClusterPlan): ClusterPlan {
   const refused = new Set(plan.refusals.flatMap(({ hosts }) => hosts));
-  return { ...plan, changes: plan.changes.filter(({ host }) => !refused.has(host)) };
+  const purpose = plan.purpose.flatMap((goal) => {
+    const hosts = goal.hosts.filter((name) => !refused.has(name));
+    // A goal of the whole cluster is not reached while any host is refused.
+    return hosts.length === 0 && refused.size > 0 ? [] : { ...goal, hosts };
+  });
+  return { ...plan, purpose };
 }
 
 function explainNoSteps(
   { plan, sameInventory }: RunReport,
-  { cluster, base, changes, notes, mayAdopt }: ClusterPlan,
+  { cluster, base, purpose, changes, notes, mayAdopt }: ClusterPlan,
 ): string {
   const because = (why: string): string => `Nothing to do: ${why}. ${describeTopology(cluster)}`;
   if (COMMANDS[plan.mode].report === 'drift' && cluster.isEnabled !== true) {
@@ -150,7 +164,7 @@ function explainNoSteps(
   }
   if (base === null) return because('there is no base commit to compare with');
   if (changes.length === 0) return because('the edit does not change any host, role or address');
-  return `${describeChanges({ cluster, base, changes, steps: [] })} No steps are needed on the hosts.`;
+  return `${describePurpose({ cluster, purpose, changes })} No steps are needed on the hosts.`;
 }
 
 function warningOf(plan: ClusterPlan): readonly Line[] {
@@ -166,7 +180,7 @@ function warningOf(plan: ClusterPlan): readonly Line[] {
 }
 
 function progress(
-  { waitsFor, isFinished, failures, cancelled, recovery, maintenance, purge }: RunReport,
+  { waitsFor, isFinished, failures, cancelled, plan: { mode } }: RunReport,
   { steps }: ClusterPlan,
 ): readonly string[] {
   const done = steps.filter(({ state }) => state === 'done').length;
@@ -175,7 +189,10 @@ function progress(
   if (isFinished) {
     const [failure] = failures;
     const why = cancelled ? 'The run was cancelled' : `Failed: ${failure?.reason ?? ''}`;
-    const again = (recovery ?? maintenance ?? purge) === undefined ? 'Apply the same commit' : 'Run the same command';
+    const again =
+      COMMANDS[mode].run === 'apply' && !COMMANDS[mode].isDestructive
+        ? 'Apply the same commit'
+        : 'Run the same command';
     // Without its record, the same restart would begin anew.
     const hasEnded = steps.some(({ action, state }) => action === 'end-maintenance' && state === 'done');
     const advice = hasEnded
@@ -201,7 +218,7 @@ function next(report: RunReport, { cluster, steps, preview, refusals, changes }:
   const added = changes.filter(({ kind }) => kind === 'added');
   if (COMMANDS[mode].report === 'proposal' && !report.plan.observed && added.length > 0) {
     const names = (list: readonly Change[]): string => formatList(list.map(({ host }) => host));
-    const servers = added.filter(addsServer);
+    const servers = added.filter(({ role }) => role.to === 'server');
     // Even a limited run would give the new agent a join URL or a version that the cluster does not have yet.
     const isFullRun = toolOf(cluster.hosts[0]).addsWithFullRun;
     const affectsRun = ({ kind, role }: Change): boolean =>

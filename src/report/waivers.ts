@@ -1,7 +1,9 @@
 import { COMMANDS } from '../operations/command-properties.js';
 import { hostsOf, isHostStep, restartsService, type StepSelector } from '../operations/step-properties.js';
-import { type ClusterPlan, type PlannedStep, restoresApi } from '../plan/plan.js';
+import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
+import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
+import { availability } from './impact.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { formatList } from './text.js';
@@ -16,9 +18,10 @@ export function despiteRefusals(report: RunReport, plan: ClusterPlan): string {
   const effects = describeSteps(blocked ? steps.filter(({ host }) => preflight.waivedFor?.includes(host)) : steps);
   const sentences =
     effects === '' ? [] : [`${blocked ? `Waived for a repair: ${run.toLowerCase()}` : run} still ${effects}.`];
+  if (!blocked) sentences.push(...availability(plan));
   // Some reports list the refusals above this text and some below, so it names their codes.
   const codes = [...new Set(refusals.filter(({ retryable }) => retryable).map(({ code }) => `[${code}]`))];
-  if (codes.length === 0 && !blocked && restoresApi(plan))
+  if (codes.length === 0 && !blocked && hasGoal(plan, 'restore-quorum'))
     sentences.push('Once the API responds, it plans again and makes every change that is not refused.');
   if (codes.length === 0) return sentences.join(' ');
   const [noun, clears] = codes.length === 1 ? ['refusal', 'it does'] : ['refusals', 'they do'];

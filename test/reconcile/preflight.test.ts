@@ -6,7 +6,7 @@ import { IGNORABLE_CHECKS } from '../../src/preflight/check.js';
 import type { Scope } from '../../src/preflight/scope.js';
 import type { Clients } from '../../src/reconcile/observe.js';
 import { runPreflight } from '../../src/reconcile/preflight.js';
-import { describeChanges } from '../../src/report/changes.js';
+import { describePurpose } from '../../src/report/purpose.js';
 import type { ConfigProblem } from '../../src/state/config-problem.js';
 import { known, unknown } from '../../src/state/observation.js';
 import {
@@ -223,7 +223,7 @@ describe('headlines', () => {
   const HEADLINE = 'Demote n2 to agent and promote n4 to server.';
 
   test('a finished apply describes the change that it observed at its start', async () => {
-    expect(describeChanges((await apply({})).plan)).toBe(HEADLINE);
+    expect(describePurpose((await apply({})).plan)).toBe(HEADLINE);
   });
 
   test('a declared change that has already happened is left out', () => {
@@ -237,7 +237,7 @@ describe('headlines', () => {
       joinUrl: { from: null, to: null },
     } as const;
     const input = { desired, preview: false, baseCommit: 'base', changes: [stale], notes: [] };
-    expect(describeChanges(makePlan(input, INTENT, observed))).toBe(HEADLINE);
+    expect(describePurpose(makePlan(input, INTENT, observed))).toBe(HEADLINE);
   });
 });
 

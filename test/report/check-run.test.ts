@@ -1,13 +1,17 @@
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
 import { checkRunOutput } from '../../src/github/publish.js';
+import { outlineOf } from '../../src/plan/make-plan.js';
 import { annotationsOf } from '../../src/report/annotations.js';
 import { documentOf } from '../../src/report/document.js';
 import { toMarkdown } from '../../src/report/markdown.js';
 import { summaryOf } from '../../src/report/summary.js';
 import { toTerminal } from '../../src/report/terminal.js';
+import { Facts } from '../../src/state/facts.js';
 import { withEdit } from '../helpers/edits.js';
 import { runHere } from '../helpers/run-here.js';
+import { INTENT } from '../model/explore.js';
+import { clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 import { clusterPlanOf, planOf, reportOf, stepOf, unreadableOf } from './builders.js';
 import { HOSTILE } from './hostile.js';
 
@@ -95,10 +99,11 @@ test('an unreachable agent in a successful run is a warning, and is not said to 
 });
 
 test('newer guards are not drift, and stopping an idle service interrupts nothing', () => {
+  const facts = new Facts(clusterStateOf(fleetOf(['SS', 'AA']), desiredOf(['SS', 'AA']), INTENT, []));
   const summaryWith = (step: Parameters<typeof stepOf>[2]) =>
-    checkRunOutput(reportOf(planOf({ clusters: [clusterPlanOf({ steps: [stepOf(1, 'node3', step)] })] })), null)
+    checkRunOutput(reportOf(planOf({ clusters: [clusterPlanOf(outlineOf(facts, [], [stepOf(1, 'n2', step)]))] })), null)
       .summary;
-  expect(summaryWith({ action: 'install-guards' })).toMatch(/^Update the start-up guards on node3/);
+  expect(summaryWith({ action: 'install-guards' })).toMatch(/^Update the start-up guards on n2/);
   expect(summaryWith({ action: 'stop-service', role: 'server', isIdle: true })).toContain('no jobs are interrupted');
 });
 

@@ -1,0 +1,91 @@
+import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
+import type { ClusterPlan } from '../plan/plan.js';
+import { changesRoles, type Goal, type HostGoalKind, type MaintenanceGoal } from '../plan/purpose.js';
+import { formatList, sentence } from './text.js';
+
+type Described = Pick<ClusterPlan, 'cluster' | 'purpose' | 'changes'>;
+
+/** Builds an imperative clause from a formatted list of hosts. */
+type Clause = (hosts: string, goal: Goal) => string;
+
+/** These goals share one sentence. */
+const CLAUSES: Readonly<Record<HostGoalKind, Clause>> = {
+  promote: (hosts, { isResumed }) => `${isResumed ? 'finish promoting' : 'promote'} ${hosts} to server`,
+  demote: (hosts, { isResumed }) => `${isResumed ? 'finish demoting' : 'demote'} ${hosts} to agent`,
+  remove: (hosts, { isResumed }) => `${isResumed ? 'finish removing' : 'remove'} ${hosts} from the cluster`,
+  'add-server': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'servers' : 'a server'}`,
+  'add-agent': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'agents' : 'an agent'}`,
+  rejoin: (hosts) => `rejoin ${hosts} with an empty datastore`,
+  repair: (hosts) => `correct the drift on ${hosts}`,
+  verify: (hosts) => `verify the earlier change to ${hosts}`,
+  'update-guards': (hosts) => `update the start-up guards on ${hosts}`,
+  'update-join-url': (hosts) => `update the join URL on ${hosts}`,
+  'update-connection': (hosts) => `use new connection settings for ${hosts}`,
+};
+
+/** What the plan of one cluster is for, in one line. */
+export function describePurpose(plan: Described): string {
+  const renames = plan.changes.filter(({ kind }) => kind === 'renamed').map(({ cause }) => sentence(cause.reason));
+  const sentences = new Set(plan.purpose.map((goal) => describeGoal(goal, plan)));
+  return [...renames, ...sentences].join(' ') || 'No host changes.';
+}
+
+function describeGoal(goal: Goal, plan: Described): string {
+  const { name } = plan.cluster;
+  const hosts = formatList(goal.hosts);
+  switch (goal.kind) {
+    case 'restore-quorum':
+      return `Start k3s on ${hosts} to restore the API.`;
+    case 'adopt':
+      if (goal.isResumed) return `Finish adopting ${name}.`;
+      if (plan.changes.some(({ kind }) => kind === 'controller-on'))
+        return `Start managing ${name}. Inventory edits will change its roles, and guards on every host will prevent removed servers from restarting.`;
+      return `Adopt ${name}${plan.purpose.some(changesRoles) ? '' : ' with its current roles'}.`;
+    case 'stop-managing':
+      return `Stop managing ${name} and remove fleet-role's files from its hosts. k3s keeps running.`;
+    case 'roll-out':
+      return `Roll out the pending settings on ${hosts}.`;
+    case 'roll-back':
+      return `Roll back the failed change to ${hosts}.`;
+    case 'restart':
+    case 'upgrade':
+      return describeMaintenance(goal, name);
+    case 'abandon-maintenance':
+      return `Abandon the unfinished maintenance of ${name}.`;
+    case 'recover': {
+      const source = goal.snapshot === null ? 'the datastore' : `the snapshot ${goal.snapshot}`;
+      return `${goal.isResumed ? 'Continue the recovery of' : 'Recover'} ${name} from ${source} on ${hosts}.`;
+    }
+    case 'abandon-recovery':
+      return `Abandon the recovery of ${name} from ${hosts}.`;
+    case 'purge-keys':
+      return `Delete the former server's CA keys, datastores and snapshots on ${hosts}.`;
+    default:
+      goal.kind satisfies HostGoalKind;
+      return describeHostGoals(plan);
+  }
+}
+
+function describeMaintenance({ kind, hosts, versions, request }: MaintenanceGoal, cluster: string): string {
+  if (hosts.length === 0) return `Finish the ${kind} of ${cluster}.`;
+  const subject =
+    kind === 'upgrade'
+      ? `Upgrade ${formatList(hosts)} to k3s ${formatList(versions)}`
+      : `Restart k3s on ${formatList(hosts)}`;
+  return `${subject}${request.usesCommand ? ' with your command' : ''}${hosts.length > 1 ? ', in that order' : ''}.`;
+}
+
+function describeHostGoals({ cluster, purpose }: Described): string {
+  const addsServers = ({ kind }: Goal): boolean => kind === 'promote' || kind === 'add-server';
+  const clauses = purpose.flatMap((goal) => {
+    // The list of new servers is never shortened.
+    const hosts = formatList(goal.hosts, addsServers(goal) ? goal.hosts.length : undefined);
+    return goal.kind in CLAUSES ? CLAUSES[goal.kind as HostGoalKind](hosts, goal) : [];
+  });
+  const text = `${formatList(clauses, clauses.length).replace(/^./, (letter) => letter.toUpperCase())}.`;
+  const newServers = new Set(purpose.filter(addsServers).flatMap(({ hosts }) => hosts));
+  const byOrder = cluster.hosts.filter((host) => newServers.has(host.name) && roleReason(host) === BY_ORDER);
+  return byOrder.length === 0
+    ? text
+    : `${text} The order of hosts assigns the server role to ${formatList(byOrder.map(({ name }) => name))}.`;
+}

@@ -2,7 +2,7 @@ import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 
 export type RunFailure =
-  | { readonly kind: 'step'; readonly step: Step; readonly reason: string }
+  | { readonly kind: 'step'; readonly step: Step; readonly reason: string; readonly precedesCancellation?: boolean }
   | {
       readonly kind:
         | 'lock-unavailable'

@@ -341,7 +341,12 @@ class ClusterRun {
         this.#steps[index] = { ...entry, state: result.ok ? 'done' : 'failed' };
         this.#reportProgress();
         if (!result.ok) {
-          this.#failures.push({ kind: 'step', step, reason: result.reason });
+          this.#failures.push({
+            kind: 'step',
+            step,
+            reason: result.reason,
+            precedesCancellation: !this.#options.signal.aborted,
+          });
           this.#skipped.add(name);
           break;
         }

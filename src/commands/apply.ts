@@ -145,6 +145,11 @@ async function loadReview({ fleets: { head }, io }: CommandContext): Promise<Rev
 export function toFailure(failure: RunFailure, advice: string): Failure {
   if (failure.kind !== 'step')
     return { step: null, reason: failure.reason, advice, isFinal: failure.kind === 'diverged' };
-  const { step, reason } = failure;
-  return { step: `${step.action} ${step.host}`, reason: `${describeStep(step)}: ${reason}`, advice };
+  const { step, reason, precedesCancellation = false } = failure;
+  return {
+    step: `${step.action} ${step.host}`,
+    reason: `${describeStep(step)}: ${reason}`,
+    advice,
+    precedesCancellation,
+  };
 }

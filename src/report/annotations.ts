@@ -6,7 +6,7 @@ import type { SourceLocation } from '../problem.js';
 import { plain, visible } from './escape.js';
 import { truncate } from './markdown.js';
 import { describePurpose } from './purpose.js';
-import { isWarningNote } from './warnings.js';
+import { groupOf } from './selection.js';
 
 /** A check annotation on a line at the head commit. The title and message are plain text. */
 export interface Annotation {
@@ -47,7 +47,7 @@ function findings({ cluster, refusals, notes }: ClusterPlan): readonly Annotatio
   return [
     ...cluster.problems.flatMap((problem) => annotate(problem, 'failure', problem.code, problem.message)),
     ...refusals.flatMap((refusal) => atHost(refusal, 'failure')),
-    ...notes.filter(isWarningNote).flatMap((note) => atHost(note, 'warning')),
+    ...notes.filter((note) => groupOf(note) === 'warnings').flatMap((note) => atHost(note, 'warning')),
     ...cluster.warnings.flatMap((warning) => annotate(warning, 'warning', warning.code, warning.message)),
   ];
 }

@@ -1,21 +1,19 @@
 import { COMMANDS } from '../operations/command-properties.js';
-import type { Note } from '../operations/refusal.js';
 import { shellWords } from '../operations/remedy.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
-import { type Block, type Item, type Line, type Retry, retryBlock } from './block.js';
-import { causes, describeMovedBase, documentOf, isUnchanged } from './document.js';
-import { groupFindings } from './findings.js';
+import { type Block, type Item, type Line, lineText, type Retry, retryBlock } from './block.js';
+import { causes, describeMovedBase, documentOf } from './document.js';
 import { minutesOf } from './impact.js';
 import { nodeDiff } from './node-diff.js';
 import { preflightWarnings } from './preflight.js';
 import { purgedPaths } from './purge.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
+import { failuresOf, findingsOf, isUnchanged } from './selection.js';
 import { summaryOf } from './summary.js';
 import { count, formatList, sentence } from './text.js';
 import { timelineOf } from './timeline.js';
-import { isWarningNote, warningsOf } from './warnings.js';
 
 // The terminal's report. The check run is a document to review, and has everything. This one says what will happen or has
 // happened, and ends with what the operator has to do next.
@@ -52,40 +50,22 @@ export function briefOf(report: RunReport, options: BriefOptions): readonly Bloc
 const isInterrupted = ({ failures, cancelled }: RunReport): boolean => failures.length > 0 || cancelled;
 
 function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions): readonly Block[] {
-  const { cluster, refusals, notes, steps, preflight } = plan;
-  const summary = summaryOf(report, plan, false);
-  if (!cluster.valid)
-    return [...text(summary.slice(0, 1)), ...list('Errors', groupFindings(cluster.problems, cluster))];
+  const { cluster, steps, preflight } = plan;
+  const { errors, refusals, refusalLabel, warnings, risks, remedies, remarks, leftoverKeys } = findingsOf(plan);
+  const summary = isInterrupted(report) && cluster.valid ? [] : summaryOf(report, plan, false);
+  if (!cluster.valid) return [...text(summary.slice(0, 1)), ...list('Errors', errors)];
   const isNew = ({ text }: Item): boolean => !options.wasShown(text);
-  // The summary has the risks of a recovery.
-  const others = notes.filter(
-    (note) => !isWarningNote(note) && !['node-state', 'data-loss', 'unfenced', 'leftover-keys'].includes(note.code),
-  );
-  const { true: required = [], false: remarks = [] } = Object.groupBy(others, (note) => `${hasFix(note)}`);
-  const warnings = list(
-    'Warnings',
-    [...groupFindings(warningsOf(plan), cluster), ...preflightWarnings(preflight)].filter(isNew),
-  );
-  const details = [...warnings, ...list('Notes', groupFindings(remarks, cluster).filter(isNew))];
-  if (isInterrupted(report)) return details;
+  const otherRisks = risks.filter(isNew).filter((risk) => !summary.map(lineText).includes(lineText(risk)));
+  const details = [
+    ...list('Warnings', [...otherRisks, ...[...warnings, ...preflightWarnings(preflight)].filter(isNew)]),
+    ...list('Notes', remarks.filter(isNew)),
+  ];
   const hasRun = executesSteps(report);
+  const next = options.isPrelude ? [] : list(hasRun && !isInterrupted(report) ? 'Next' : 'To do', remedies);
+  const refused = list(refusalLabel, refusals);
+  if (isInterrupted(report)) return [...details, ...next, ...refused];
   // Every demotion has this note, so it is a line of the summary instead of a list of its own.
-  const keys = notes.flatMap(({ code, message }) =>
-    code === 'leftover-keys' && !options.wasShown(message) ? message : [],
-  );
-  const refused = list(
-    refusals.every(({ defers }) => defers) ? 'Pending' : 'Refused',
-    groupFindings(refusals, cluster),
-  );
-  const next = options.isPrelude
-    ? []
-    : list(
-        hasRun ? 'Next' : 'To do',
-        groupFindings(
-          required.filter(({ hosts }) => !isCovered(hosts, plan)),
-          cluster,
-        ),
-      );
+  const keys = leftoverKeys.filter(isNew).map(({ text }) => text);
   if (hasRun || steps.length === 0 || summary.length < 2) {
     const guessed = hasRun ? [] : guessesOf(report, plan);
     return [
@@ -124,15 +104,6 @@ function newJoinUrls({ steps }: ClusterPlan): readonly string[] {
   return urls.size === 0 ? [] : [`Join URLs change to ${formatList([...urls])}.`];
 }
 
-function hasFix({ remedy }: Note): boolean {
-  return remedy !== undefined;
-}
-
-/** A refusal that leaves these hosts pending already says how to continue. */
-function isCovered(hosts: readonly string[], { refusals }: ClusterPlan): boolean {
-  return refusals.some((refusal) => refusal.defers && hosts.every((name) => refusal.hosts.includes(name)));
-}
-
 /** Groups that were not pinned may have been guessed wrongly. */
 function guessesOf({ plan, outside }: RunReport, { cluster }: ClusterPlan): readonly string[] {
   if (COMMANDS[plan.mode].report !== 'proposal' || cluster.hasExplicitGroups) return [];
@@ -141,34 +112,34 @@ function guessesOf({ plan, outside }: RunReport, { cluster }: ClusterPlan): read
   ];
 }
 
-function leftOutOfService({ notes }: ClusterPlan): readonly string[] {
-  return notes.flatMap(({ code, brief, message }) =>
-    code === 'node-state' && brief !== null ? (brief ?? message) : [],
-  );
+function leftOutOfService(plan: ClusterPlan): readonly string[] {
+  return findingsOf(plan).nodeStates.flatMap(({ brief, message }) => (brief === null ? [] : (brief ?? message)));
 }
 
 /** The plan is not printed again. */
 function interruptionOf(report: RunReport, { host, retry }: BriefOptions): readonly Block[] {
   if (!isInterrupted(report)) return [];
-  const { plan, failures, cancelled } = report;
+  const { plan, cancelled } = report;
+  const failures = failuresOf(report);
   const steps = plan.clusters.flatMap((each) => each.steps).filter(({ isRollback }) => !isRollback);
   const done = steps.filter(({ state }) => state === 'done');
   // After a failure, the remaining steps are no longer those that were planned.
-  const extent = cancelled ? `${done.length} of ${count(steps.length, 'step')}` : count(done.length, 'step');
+  const extent =
+    failures.length === 0 ? `${done.length} of ${count(steps.length, 'step')}` : count(done.length, 'step');
   const progress = done.length === 0 || !executesSteps(report) ? '' : ` after ${extent}`;
   const lines = [
     `${cancelled ? 'Cancelled' : 'Failed'}${progress}.`,
-    ...(cancelled ? [] : failures.map(({ reason }) => sentence(reason))),
+    ...failures.map(({ reason }) => sentence(reason)),
     ...plan.clusters.flatMap(leftOutOfService),
   ];
   if (!executesSteps(report)) return text(lines);
   // Without its record, the same restart would begin anew.
   if (done.some(({ action }) => action === 'end-maintenance'))
     return text([...lines, 'Nothing is left to resume. Check the result with "fleet-role status".']);
-  if (!cancelled && COMMANDS[plan.mode].upgrades && plan.clusters.flatMap(leftOutOfService).length > 0)
+  if (failures.length > 0 && COMMANDS[plan.mode].upgrades && plan.clusters.flatMap(leftOutOfService).length > 0)
     lines.push('If the new release is at fault, see docs/maintenance.md#go-back.');
-  const special = cancelled ? undefined : failures.find(({ isFinal }) => isFinal);
+  const special = failures.find(({ isFinal }) => isFinal);
   if (special !== undefined) return text([...lines, special.advice ?? []].flat());
   const command = shellWords(['fleet-role', plan.mode, ...(host === null ? [] : [host])]);
-  return [...text(lines), retryBlock(cancelled ? 'To continue,' : 'Fix the cause, then', command, retry)];
+  return [...text(lines), retryBlock(failures.length === 0 ? 'To continue,' : 'Fix the cause, then', command, retry)];
 }

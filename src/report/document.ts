@@ -11,11 +11,11 @@ import { preflightBlocks } from './preflight.js';
 import { purgedPaths } from './purge.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
+import { failuresOf, findingsOf, isUnchanged } from './selection.js';
 import { statusBlocks, statusTitle } from './status.js';
 import { headlineOf, summaryOf } from './summary.js';
-import { count, describeStep, formatList, locationOf } from './text.js';
+import { count, describeStep, formatList, locationOf, sentence } from './text.js';
 import { timelineOf } from './timeline.js';
-import { isWarningNote, warningsOf } from './warnings.js';
 
 /** The whole report, with the summary first and the details last. */
 export function documentOf(report: RunReport): readonly Block[] {
@@ -40,7 +40,16 @@ export function documentOf(report: RunReport): readonly Block[] {
   footer.push(...found);
   if (found.length > 0 && outside.length > 0) footer.push(`Other hosts: ${formatList(outside)}.`);
   footer.push(comparedWith(report));
-  return [...blocks, { kind: 'text', lines: [...new Set(footer)] }];
+  return [...blocks, ...otherFailures(report, blocks), { kind: 'text', lines: [...new Set(footer)] }];
+}
+
+/** A summary has at most the first failure. */
+function otherFailures(report: RunReport, blocks: readonly Block[]): readonly Block[] {
+  const shown = blocks.flatMap((block) => (block.kind === 'text' ? block.lines.map(lineText) : [])).join('\n');
+  const items = failuresOf(report)
+    .filter(({ reason }) => !shown.includes(reason))
+    .map(({ reason }) => ({ code: null, text: sentence(reason) }));
+  return items.length === 0 ? [] : [{ kind: 'list', title: 'Failures', items }];
 }
 
 export function describeMovedBase({ movedBase }: RunReport): readonly string[] {
@@ -69,14 +78,10 @@ export function titleOf(report: RunReport): string {
     : summary;
 }
 
-/** Whether a cluster's report has nothing for a reviewer. */
-export function isUnchanged(plan: ClusterPlan): boolean {
-  const { cluster, steps, refusals, changes } = plan;
-  return cluster.valid && steps.length + refusals.length + changes.length + warningsOf(plan).length === 0;
-}
-
 function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
-  const { cluster, refusals, notes, steps } = plan;
+  const { cluster, steps } = plan;
+  const { errors, refusals, refusalLabel, warnings, risks, remedies, remarks, leftoverKeys, nodeStates } =
+    findingsOf(plan);
   const summary = summaryOf(report, plan);
   const summaryText = summary.map(lineText).join('\n');
   // Do not repeat a message that the summary already shows.
@@ -90,8 +95,8 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
     ...nodeDiff(plan),
     ...purgedPaths(plan),
     ...(picture.length === 0 ? [] : [{ kind: 'preformatted', lines: picture } as const]),
-    ...list('Inventory errors', groupFindings(cluster.problems, cluster)),
-    ...list('Refused', groupFindings(refusals, cluster)),
+    ...list('Inventory errors', errors),
+    ...list(refusalLabel, refusals),
     ...list(
       'Causes',
       cluster.valid && plan.base !== null
@@ -101,14 +106,8 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
           )
         : [],
     ),
-    ...list('Warnings', groupFindings(warningsOf(plan), cluster)),
-    ...list(
-      'Notes',
-      groupFindings(
-        notes.filter((note) => !isWarningNote(note)),
-        cluster,
-      ),
-    ),
+    ...list('Warnings', [...risks, ...warnings]),
+    ...list('Notes', [...groupFindings(nodeStates, cluster), ...remedies, ...remarks, ...leftoverKeys]),
     ...preflightBlocks(plan.preflight, summaryText),
     ...fitnessBlocks(plan, report.fitness.get(cluster.name) ?? []),
     ...(steps.length === 0 ? [] : [stepTable(report, steps)]),

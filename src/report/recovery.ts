@@ -5,6 +5,7 @@ import type { Line } from './block.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
+import { findingsOf } from './selection.js';
 import { formatList } from './text.js';
 
 export const EXPERIMENTAL = 'Recovery is experimental: it has not been run against real k3s.';
@@ -16,14 +17,12 @@ export function recoverySummary(
   plan: ClusterPlan,
   refusals: readonly Line[],
 ): readonly Line[] {
-  const { cluster, steps, notes } = plan;
+  const { cluster, steps } = plan;
   const abandons = goal.kind === 'abandon-recovery';
   const isRefused = plan.refusals.length > 0;
   if (steps.length === 0)
     return isRefused ? refusals : [`Nothing to do: no recovery of ${cluster.name} is in progress.`];
-  const risks = notes
-    .filter(({ code }) => code === 'data-loss' || code === 'unfenced')
-    .map(({ code, message }) => ({ code, text: message }));
+  const { risks } = findingsOf(plan);
   const voters = abandons ? undefined : steps.at(-1)?.voters?.after;
   const servers = voters === undefined ? [] : [`etcd members afterwards: ${formatList(voters)}.`];
   const action = describePurpose(plan);

@@ -47,4 +47,6 @@ export interface Failure {
   readonly advice: string | null;
   /** Running the command again is not the fix, or not all of it. */
   readonly isFinal?: boolean;
+  /** The run had not been cancelled, so the failure has a cause of its own. */
+  readonly precedesCancellation?: boolean;
 }

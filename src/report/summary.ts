@@ -9,7 +9,6 @@ import type { ClusterPlan } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
 import { type Line, lineText } from './block.js';
-import { groupFindings } from './findings.js';
 import { availability, disruption, minutesOf } from './impact.js';
 import { maintenanceSummary } from './maintenance.js';
 import { preflightSummary } from './preflight.js';
@@ -18,10 +17,10 @@ import { describePurpose } from './purpose.js';
 import { recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
+import { findingsOf, isHostNote } from './selection.js';
 import { count, describeStep, formatList, sentence } from './text.js';
 import { describeTopology, describeUnmanaged } from './topology.js';
 import { despiteRefusals } from './waivers.js';
-import { isHostNote, warningsOf } from './warnings.js';
 
 /**
  * The first lines of a cluster's report: the change, its effect on workloads and availability, the first warning, and
@@ -30,7 +29,7 @@ import { isHostNote, warningsOf } from './warnings.js';
 export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = true): readonly Line[] {
   const { cluster, refusals, steps } = plan;
   if (!cluster.valid) {
-    const [first, ...others] = groupFindings(cluster.problems, cluster);
+    const [first, ...others] = findingsOf(plan).errors;
     return [
       cluster.readable
         ? `Nothing can be applied because the inventory has ${others.length === 0 ? 'an error' : 'errors'}.`
@@ -56,6 +55,8 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
     case 'abandon-recovery':
       return unfinished ?? recoverySummary(report, goal, plan, refused);
   }
+  // A run that has begun reports its progress or its failure, whatever it has refused.
+  if (unfinished !== null && steps.some(({ state }) => state !== 'to-come')) return [...unfinished, ...warnings];
   if (isBlocked(plan.preflight) && unfinished === null) return [...warnings, describeBlocked(report, plan)];
   const { drained, restarted, stopped, started } = plan.impact;
   const rest = withoutRefused(plan);
@@ -168,11 +169,11 @@ function explainNoSteps(
 }
 
 function warningOf(plan: ClusterPlan): readonly Line[] {
-  const { cluster, refusals } = plan;
+  const { refusals, refusalLabel, warnings } = findingsOf(plan);
   const isRefused = refusals.length > 0;
-  const [first, ...others] = groupFindings(isRefused ? refusals : warningsOf(plan), cluster);
+  const [first, ...others] = isRefused ? refusals : warnings;
   if (first === undefined) return [];
-  const label = !isRefused ? 'Warning' : refusals.every(({ defers }) => defers) ? 'Pending' : 'Refused';
+  const label = isRefused ? refusalLabel : 'Warning';
   return [
     { ...first, text: `${label}: ${first.text}` },
     ...(others.length === 0 ? [] : [`See ${count(others.length, isRefused ? 'more refusal' : 'more warning')} below.`]),

@@ -2,6 +2,7 @@ import { COMMANDS } from '../operations/command-properties.js';
 import { shellWords } from '../operations/remedy.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
+import { isBlocked } from '../preflight/check.js';
 import { type Block, type Item, type Line, lineText, type Retry, retryBlock } from './block.js';
 import { causes, describeMovedBase, documentOf } from './document.js';
 import { minutesOf } from './impact.js';
@@ -67,10 +68,11 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
   // Every demotion has this note, so it is a line of the summary instead of a list of its own.
   const keys = leftoverKeys.filter(isNew).map(({ text }) => text);
   if (hasRun || steps.length === 0 || summary.length < 2) {
+    const extent = options.isPrelude && steps.length > 0 ? [describeExtent(plan, options)] : [];
     const guessed = hasRun ? [] : guessesOf(report, plan);
     return [
       ...details,
-      ...text([...guessed, ...(hasRun ? keys : []), ...summary, ...leftOutOfService(plan)]),
+      ...text([...guessed, ...(hasRun ? keys : []), ...summary, ...extent, ...leftOutOfService(plan)]),
       ...next,
       ...refused,
     ];
@@ -81,7 +83,6 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
     : [summary.slice(0, -1), summary.slice(-1)];
   const chart = COMMANDS[report.plan.mode].report === 'proposal' ? timelineOf(plan) : [];
   const drifted = plan.changes.filter(({ kind }) => kind === 'repaired');
-  const length = `${count(steps.length, 'step')}${options.isPrelude ? `, about ${minutesOf(steps)}` : ''}. --verbose lists them.`;
   return [
     ...text([...head, ...newJoinUrls(plan), ...keys]),
     ...nodeDiff(plan, false),
@@ -92,11 +93,25 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
     ...next,
     ...text([
       ...(options.isPrelude ? [] : guessesOf(report, plan)),
-      [...preflight.results.flatMap(({ notice }) => notice ?? []), length].join(' '),
+      [...preflight.results.flatMap(({ notice }) => notice ?? []), describeExtent(plan, options)].join(' '),
       ...(options.isPrelude ? [] : closing),
     ]),
     ...refused,
   ];
+}
+
+/** The operator confirms every step, so a prompt names each host that has one, however long the list. */
+function describeExtent({ cluster, steps, preflight }: ClusterPlan, { isPrelude }: BriefOptions): string {
+  const length = count(steps.length, 'step');
+  if (!isPrelude) return `${length}. --verbose lists them.`;
+  const hosts = new Set(steps.map(({ host }) => host));
+  const declared = cluster.hosts.flatMap(({ name }) => (hosts.has(name) ? name : []));
+  const isLongAndWhole =
+    hosts.size > 10 && [hosts.size, declared.length].every((size) => size === cluster.hosts.length);
+  const names = isLongAndWhole
+    ? `all ${hosts.size} hosts`
+    : formatList([...new Set([...declared, ...hosts])], hosts.size);
+  return `${isBlocked(preflight) ? 'The whole plan has ' : ''}${length} on ${names}, about ${minutesOf(steps)}. --verbose lists them.`;
 }
 
 function newJoinUrls({ steps }: ClusterPlan): readonly string[] {

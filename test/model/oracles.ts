@@ -1,5 +1,9 @@
+import type { Mode } from '../../src/operations/command-properties.js';
 import type { Step } from '../../src/operations/step.js';
 import { type ClusterPlan, restoresApi } from '../../src/plan/plan.js';
+import { briefOf } from '../../src/report/brief.js';
+import { toTerminal } from '../../src/report/terminal.js';
+import { planOf, reportOf } from '../report/builders.js';
 import type { Inventory } from './events.js';
 import {
   hasKubelet,
@@ -19,7 +23,14 @@ import type { Command } from './world.js';
 // Judgements from the model's own state. None of them asks fleet-role.
 
 export class Violation extends Error {
-  readonly kind: 'false success' | 'dead end' | 'second cluster' | 'harm' | 'unnamed harm' | 'unannounced step';
+  readonly kind:
+    | 'false success'
+    | 'dead end'
+    | 'second cluster'
+    | 'harm'
+    | 'unnamed harm'
+    | 'unannounced step'
+    | 'false report';
 
   constructor(kind: Violation['kind'], detail: string) {
     super(`${kind}: ${detail}`);
@@ -175,4 +186,23 @@ export function checkAnnounced(dryRun: ClusterPlan, effects: readonly Effect[]):
       'unannounced step',
       `${other.step.action} after a dry run that was ${isBlocked ? 'blocked' : 'refused'}`,
     );
+}
+
+/** What the terminal says about a plan, without the lists of findings, which may name a host for another reason. */
+function screenOf(mode: Mode, plan: ClusterPlan, isPrelude: boolean): string {
+  const report = reportOf(planOf({ mode, observed: true, clusters: [plan] }), { dryRun: isPrelude });
+  const blocks = briefOf(report, { host: null, wasShown: () => false, isPrelude });
+  return toTerminal(
+    blocks.filter(({ kind }) => kind !== 'list'),
+    { columns: 9999, colours: false },
+  );
+}
+
+/** Throws if the prompt omits a host that has a step, or if the prompt or the result adopts an adopted cluster. */
+export function checkReports(mode: Mode, planned: ClusterPlan, result: ClusterPlan, wasAdopted: boolean): void {
+  const prompt = screenOf(mode, planned, true);
+  const hidden = planned.steps.find(({ host }) => !prompt.split(/[\s,.]+/).includes(host));
+  if (hidden !== undefined) throw new Violation('false report', `the prompt omits the host of ${hidden.action}`);
+  if (wasAdopted && /Adopt |Finish adopting|Start managing/.test(prompt + screenOf(mode, result, false)))
+    throw new Violation('false report', 'an adopted cluster is adopted');
 }

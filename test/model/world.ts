@@ -1,5 +1,6 @@
 import type { Fleets } from '../../src/loading/read-fleets.js';
 import type { FleetRoleCommand } from '../../src/operations/remedy.js';
+import { makePlan } from '../../src/plan/make-plan.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { type Base, NO_BASE, type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
 import { assess } from '../../src/reconcile/assess.js';
@@ -22,6 +23,7 @@ import type { Backend } from './kubectl.js';
 import {
   checkAnnounced,
   checkNamed,
+  checkReports,
   checkStep,
   defectsOf,
   hasData,
@@ -126,6 +128,8 @@ export class World {
     };
     const settings = { assess: reassess, signal, retryTimeoutSeconds: 15, progress() {} };
     const start = this.state;
+    // Once the cluster's data is gone, a new cluster may rightly be adopted.
+    const wasAdopted = this.isAdopted && hasData(start);
     const first = await reassess(run.input);
     // A dry run says nothing about a fleet that is still changing, or about a run that meets trouble.
     const isComparable =
@@ -149,6 +153,7 @@ export class World {
       checkStep(effect, command.forceUnreachable === true);
       checkNamed(effect, start, this.inventory, command);
     }
+    checkReports(mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
     if (dryRun !== null) checkAnnounced(dryRun, trace);
     if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan));
     return { ...applied, succeeded: exitCode === 0 };

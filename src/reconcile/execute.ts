@@ -159,7 +159,7 @@ class ClusterRun {
     if (this.#policy.recordsOutcome) await this.#recordOutcome();
     if (this.#policy.describesNodes && this.#ending !== 'finished') this.#noteNodeStates();
     if (this.#ending === 'finished') {
-      this.#notes.push(...demotionNotes(this.#facts(), this.#steps));
+      this.#notes.push(...demotionNotes(this.#start.facts, this.#steps));
       this.#notes.push(...(await strandedNotes(this.#facts(), this.#gate.latest, this.#options)));
     }
     return this.#result(this.#refused);

@@ -72,11 +72,16 @@ export function notesOf(state: ClusterState): readonly Note[] {
   return notes;
 }
 
-/** A demotion deletes nothing, and the host then runs other people's jobs. */
+/** A demotion deletes nothing, and the host then runs other people's jobs. `facts` precedes the steps. */
 export function demotionNotes(facts: Facts, steps: readonly Step[]): readonly Note[] {
-  const hosts = [
-    ...new Set(steps.filter(({ action }) => action === 'set-datastore-aside').map(({ host }) => host)),
-  ].filter((name) => facts.host(name)?.desiredRole === 'agent');
+  // An interrupted run may have set the datastore aside already.
+  const isResumed = (host: HostFacts): boolean =>
+    host.entry.before?.role === 'server' && host.member === 'none' && (host.hasFenceFile || host.isUnverified);
+  const demoting = steps.filter(({ action, host: name }) => {
+    const host = facts.host(name);
+    return host?.desiredRole === 'agent' && (action === 'set-datastore-aside' || isResumed(host));
+  });
+  const hosts = [...new Set(demoting.map(({ host }) => host))];
   const [first, second] = hosts;
   if (first === undefined) return [];
   const command = quoteCommands(purgeKeys(second === undefined ? first : 'HOST'));

@@ -1,6 +1,7 @@
 import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import { type Role, withArticle } from '../fleet/fleet.js';
+import type { Step } from '../operations/step.js';
 import { isRoutine } from '../operations/step-properties.js';
 import type { Scope } from '../preflight/scope.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -51,7 +52,9 @@ export function observedRole(host: HostFacts): Role | null {
 /** An earlier run has completed the host's change. */
 function isSettled(host: HostFacts, scope: Scope): boolean {
   if (scope.facts.members.nodes === null) return false;
-  if (!scope.stepsOf(host).every(isRoutine)) return false;
+  // A run that was cancelled could not record which nodes it had seen working, so the next one checks them again.
+  const isRecheck = ({ action }: Step): boolean => action === 'await-ready' && host.isInService;
+  if (!scope.stepsOf(host).every((step) => isRoutine(step) || isRecheck(step))) return false;
   if (host.current === null) return host.entry.listedAt !== undefined && host.node === null && !host.isMember;
   if (host.unknownState !== null && host.runningRole !== 'agent') return false;
   if (host.desiredRole === 'nobody') return observedRole(host) === null && host.node === null;

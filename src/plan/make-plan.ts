@@ -19,6 +19,7 @@ import { pendingNotes } from './pending-notes.js';
 import { type ClusterPlan, emptyPlan, type PlannedStep, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
 import { purposeOf } from './purpose.js';
+import { endsOutage } from './restore-quorum.js';
 import { withRunningVersions } from './running-versions.js';
 
 /** Plans one cluster. If `observed` is null, the plan is offline and assumes that the hosts match the base commit. */
@@ -56,7 +57,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     mayAdopt: observed === null && isNewlyPinned && cluster.isEnabled === true,
     base,
     ...outlineOf(scope.facts, changes, steps),
-    refusals: refused,
+    refusals: endsOutage(scope.facts, steps, refused) ? [] : refused,
     // A condition that refuses the run needs no note as well.
     notes: notes.filter((note) => !refused.some(({ message }) => message === note.message)),
     preflight: observed === null ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,

@@ -1,7 +1,10 @@
+import { changesHosts } from '../operations/command-properties.js';
+import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isDisputed, membershipOf, votersToStart } from '../state/voters.js';
+import { quorumOf } from '../state/members.js';
+import { isDisputed, membershipOf, runningMajority, votersToStart } from '../state/voters.js';
 import { step } from './host-steps.js';
 
 /**
@@ -27,6 +30,22 @@ export function restoreQuorum(facts: Facts): readonly Step[] {
         step(host, { action: 'start-service', role: 'server', restoresApi: true }, why),
       ];
     });
+}
+
+/**
+ * Whether the outage is all that refuses the run, and its own steps should end it. A plan and a drift check start
+ * nothing, so for them the outage remains a refusal.
+ */
+export function endsOutage(facts: Facts, steps: readonly Step[], refused: readonly Refusal[]): boolean {
+  const started = steps.flatMap((each) => ('restoresApi' in each ? each.host : []));
+  if (started.length === 0 || !changesHosts(facts.state.intent.mode)) return false;
+  // If a majority runs already, the API is down for another reason.
+  if (refused.some(({ code }) => code !== 'no-majority') || runningMajority(facts).length > 0) return false;
+  const { certain, expected } = membershipOf(facts);
+  const isRunning = (host: HostFacts): boolean =>
+    host.isUp('server') && !host.service('server')?.isCrashLooping && !isDisputed(facts, host);
+  const voters = certain.filter((host) => started.includes(host.name) || isRunning(host));
+  return facts.members.isSqlite || voters.length >= quorumOf(expected.length);
 }
 
 /**

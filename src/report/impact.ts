@@ -3,7 +3,7 @@ import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
 import { count, formatList, secondsOf } from './text.js';
 
-const PLANS_AGAIN = 'Once the API responds, any pending change follows, and may drain and restart nodes.';
+const PLANS_AGAIN = 'Once the API responds, any pending change is planned, and may drain and restart nodes.';
 
 /** Describes what happens to the nodes and their jobs. */
 export function disruption(plan: ClusterPlan): string {

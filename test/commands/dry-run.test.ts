@@ -27,9 +27,11 @@ test('a blocked dry run names the repair for which the apply waives the check', 
 test('a dry run in an outage says that the apply starts the servers and goes on', async () => {
   const session = await adopted();
   session.state = stop(stop(session.state, 'n2'), 'n3');
-  const screen = flat(await session.run('apply --dry-run', { exitCode: 1 }));
-  expect(screen).toContain('An apply still starts k3s on n2 and n3. Once the API responds, it plans again');
-  expect(screen).toContain('Start n2, n3 to restore it');
+  const screen = flat(await session.run('apply --dry-run'));
+  expect(screen).toContain('Start k3s on n2 and n3 to restore the API. Once the API responds');
+  expect(screen).not.toMatch(/Refused|Adopt/);
+  for (const words of ['drift', 'plan --observe'])
+    expect(await session.run(words, { exitCode: 1 })).toContain('[no-majority]');
   expect(await session.run('apply')).toContain('Applied: Start k3s on n2 and n3 to restore the API.');
 });
 
@@ -39,6 +41,13 @@ test('a dry run that can only restore the API says that the apply then plans the
   expect(flat(await session.run('apply --dry-run', { exitCode: 1 }))).toContain(
     'An apply still starts k3s on n2 and n3. Once the API responds, it plans again',
   );
+});
+
+test('a dry run is refused if the servers that can start are too few for quorum', async () => {
+  const session = await adopted();
+  const lost = { data: null, server: 'held' } as const;
+  session.state = withMachine(withMachine(stop(session.state, 'n1'), 'n2', lost), 'n3', lost);
+  expect(await session.run('apply --dry-run', { exitCode: 1 })).toContain('[no-majority]');
 });
 
 async function editedInOutage(diff: string): Promise<Session> {
@@ -74,9 +83,9 @@ test('a dry run does not guess the Nodes of a stopped SQLite server', async () =
   onTestFinished(() => session.close());
   await session.run('apply');
   session.state = stop(session.state, 'n1');
-  const screen = flat(await session.run('apply --dry-run', { exitCode: 1 }));
-  expect(screen).toContain('An apply still starts k3s on n1.');
-  expect(screen.match(/\[[a-z-]+\]/g)).toEqual(['[no-majority]']);
+  const screen = flat(await session.run('apply --dry-run'));
+  expect(screen).toContain('Start k3s on n1 to restore the API.');
+  expect(screen.match(/\[[a-z-]+\]/g)).toBeNull();
 });
 
 test('a refused recovery does not say that there is nothing to do', async () => {

@@ -3,6 +3,7 @@ import { startsService, stopsService } from '../operations/step-properties.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
+import { mayKeepEndpoint } from './join-url-notes.js';
 import type { PlannedStep } from './planned-step.js';
 
 // What a plan costs. That depends on the state in which each step finds its host.
@@ -21,7 +22,7 @@ export interface Impact {
   readonly started: readonly string[];
   /** Jobs may be running there, and the plan does not wait for them. */
   readonly interrupted: readonly string[];
-  /** The existing nodes that end with another join URL. */
+  /** The existing nodes that are known to end with another join URL. */
   readonly joinUrls: readonly { readonly host: string; readonly url: string }[];
   /** Null if the voters are unknown. */
   readonly availability: Availability | null;
@@ -66,7 +67,7 @@ export function impactOf(facts: Facts, steps: readonly PlannedStep[]): Impact {
     stopped: where(({ stops, starts }) => stops && !starts),
     started: where(({ stops, starts }) => !stops && starts),
     interrupted: where(({ interrupts }) => interrupts),
-    joinUrls: byHost(steps, newJoinUrl).flat(),
+    joinUrls: byHost(steps, (host, own) => (mayKeepEndpoint(facts, host) ? [] : newJoinUrl(host, own))).flat(),
     availability: availabilityOf(facts, steps),
   };
 }

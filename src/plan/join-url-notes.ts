@@ -1,3 +1,4 @@
+import type { Host } from '../fleet/fleet.js';
 import { joinVariablesOf } from '../fleet/variables.js';
 import type { Note } from '../operations/refusal.js';
 import type { Facts } from '../state/facts.js';
@@ -11,7 +12,7 @@ export function joinUrlNotes(facts: Facts): readonly Note[] {
   const variable = joinVariablesOf(first).address;
   if (!observed.isLive) {
     const message = `Adoption can change join URLs. A working URL that names no inventory host is kept, unless ${variable} declares another. All others follow the inventory. A dry run lists each change.`;
-    return desired.base?.isEnabled === false ? [{ code: 'join-url', message, hosts: [] }] : [];
+    return desired.base?.isEnabled === false ? [{ code: 'join-url', message, hosts: [] }] : droppedEndpointNotes(facts);
   }
   const { joinUrls, members } = facts;
   if (members.identity === null) return [];
@@ -30,5 +31,25 @@ export function joinUrlNotes(facts: Facts): readonly Note[] {
     return outcome === null
       ? []
       : { code: 'join-url', message: `The join URL of ${hosts.join(', ')} ${outcome}`, hosts };
+  });
+}
+
+/**
+ * Whether an offline plan's edit stops declaring the host's load balancer or virtual address. The variable may only
+ * have moved to a file that git ignores. The steps assume that the address is gone, but an apply keeps it if it works.
+ */
+export function mayKeepEndpoint(facts: Facts, { host, entry: { before, leaving }, current }: HostFacts): boolean {
+  const declares = (each: Host): boolean => Boolean(each.joinAddressVariable) || each.serverUrl !== null;
+  if (facts.state.observed.isLive || leaving || before === null || !declares(before) || declares(host)) return false;
+  const url = current?.joinUrl ?? '';
+  return url !== '' && url !== host.joinUrlFile && facts.joinUrls.targetOf(url) === undefined;
+}
+
+function droppedEndpointNotes(facts: Facts): readonly Note[] {
+  const affected = facts.hosts.filter((host) => mayKeepEndpoint(facts, host));
+  return [...Map.groupBy(affected, ({ current }) => current?.joinUrl)].map(([url, group]) => {
+    const hosts = group.map(({ name }) => name);
+    const message = `The committed inventory no longer declares ${url}, and this plan assumes that it is gone. If it still answers, it is kept as the join URL of ${hosts.join(', ')}. A dry run shows which applies.`;
+    return { code: 'join-url', message, hosts };
   });
 }

@@ -12,7 +12,7 @@ import { purgedPaths } from './purge.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { failuresOf, findingsOf, isUnchanged } from './selection.js';
-import { summaryOf } from './summary.js';
+import { describeUnchanged, summaryOf } from './summary.js';
 import { count, formatList, sentence } from './text.js';
 import { timelineOf } from './timeline.js';
 
@@ -43,9 +43,11 @@ export function briefOf(report: RunReport, options: BriefOptions): readonly Bloc
       ...(clusters.length === 1 ? [] : [{ kind: 'heading', text: plan.cluster.name } as const]),
       ...sectionOf(report, plan, options),
     ]);
-  const idle =
-    unchanged.length === 0 ? [] : [`Nothing to do in ${formatList(unchanged.map(({ cluster }) => cluster.name))}.`];
-  return [...text([...idle, ...describeMovedBase(report)]), ...sections, ...interruptionOf(report, options)];
+  return [
+    ...text([...describeUnchanged(report, unchanged), ...describeMovedBase(report)]),
+    ...sections,
+    ...interruptionOf(report, options),
+  ];
 }
 
 const isInterrupted = ({ failures, cancelled }: RunReport): boolean => failures.length > 0 || cancelled;
@@ -114,9 +116,11 @@ function describeExtent({ cluster, steps, preflight }: ClusterPlan, { isPrelude 
   return `${isBlocked(preflight) ? 'The whole plan has ' : ''}${length} on ${names}, about ${minutesOf(steps)}. --verbose lists them.`;
 }
 
-function newJoinUrls({ steps }: ClusterPlan): readonly string[] {
-  const urls = new Set(steps.flatMap((step) => (step.action === 'write-join-url' && step.url) || []));
-  return urls.size === 0 ? [] : [`Join URLs change to ${formatList([...urls])}.`];
+function newJoinUrls({ impact }: ClusterPlan): readonly string[] {
+  const groups = [...Map.groupBy(impact.joinUrls, ({ url }) => url)].map(
+    ([url, group]) => `on ${formatList(group.map(({ host }) => host))} to ${url}`,
+  );
+  return groups.length === 0 ? [] : [`Join URLs change ${groups.join(', and ')}.`];
 }
 
 /** Groups that were not pinned may have been guessed wrongly. */

@@ -13,7 +13,7 @@ import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { failuresOf, findingsOf, isUnchanged } from './selection.js';
 import { statusBlocks, statusTitle } from './status.js';
-import { headlineOf, summaryOf } from './summary.js';
+import { describeUnchanged, headlineOf, summaryOf } from './summary.js';
 import { count, describeStep, formatList, locationOf, sentence } from './text.js';
 import { timelineOf } from './timeline.js';
 
@@ -30,10 +30,7 @@ export function documentOf(report: RunReport): readonly Block[] {
       ...(isSingleCluster ? [] : [{ kind: 'heading', text: cluster.cluster.name } as const]),
       ...sectionOf(report, cluster),
     ]);
-  const footer: string[] = [];
-  if (unchanged.length > 0)
-    footer.push(`Nothing to do in ${formatList(unchanged.map(({ cluster }) => cluster.name))}.`);
-  footer.push(...describeMovedBase(report));
+  const footer = [...describeUnchanged(report, unchanged), ...describeMovedBase(report)];
   const found = plan.clusters.flatMap(({ cluster }) =>
     cluster.discoverySummary === '' || !cluster.valid ? [] : [cluster.discoverySummary],
   );

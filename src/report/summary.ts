@@ -67,7 +67,12 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
   }
   if (steps.length === 0) {
     const isUnmanaged = COMMANDS[report.plan.mode].report === 'proposal' && cluster.isEnabled === false;
-    return [explainNoSteps(report, plan), ...warnings, ...(isUnmanaged ? describeUnmanaged(cluster) : [])];
+    return [
+      explainNoSteps(report, plan),
+      ...warnings,
+      ...(isUnmanaged ? describeUnmanaged(cluster) : []),
+      ...(comparesNothing(report, plan) ? [offerDryRun()] : []),
+    ];
   }
   const preview = plan.preview ? [PREVIEW] : [];
   if (unfinished !== null) return [...unfinished, ...warnings];
@@ -128,11 +133,37 @@ function withoutRefused(plan: ClusterPlan): ClusterPlan {
   return { ...plan, purpose };
 }
 
-function explainNoSteps(
-  { plan, sameInventory }: RunReport,
-  { cluster, base, purpose, changes, notes, mayAdopt }: ClusterPlan,
-): string {
-  const because = (why: string): string => `Nothing to do: ${why}. ${describeTopology(cluster)}`;
+/**
+ * An offline plan without an edit, as on a clean tree, cannot tell whether the last commit has been applied. A pull
+ * request that leaves the inventory alone asks only about its own edit.
+ */
+function comparesNothing({ plan, sameInventory, isPullRequest }: RunReport, { cluster, base }: ClusterPlan): boolean {
+  const isOffline = !plan.observed && COMMANDS[plan.mode].report === 'proposal';
+  return isOffline && cluster.isEnabled === true && isPullRequest !== true && (sameInventory || base === null);
+}
+
+function offerDryRun(): string {
+  const dryRun = byFrontEnd({
+    action: `an apply with ${optionValue('dry-run', true)}`,
+    cli: `"fleet-role apply ${optionValue('dry-run', true)}"`,
+  });
+  return `To see what an apply would change on the hosts, run ${dryRun}.`;
+}
+
+/** The line for the clusters that get no section of their own. */
+export function describeUnchanged(report: RunReport, plans: readonly ClusterPlan[]): readonly string[] {
+  if (plans.length === 0) return [];
+  const names = formatList(plans.map(({ cluster }) => cluster.name));
+  return plans.some((plan) => comparesNothing(report, plan))
+    ? [`No hosts were compared, and there is no edit to plan in ${names}.`, offerDryRun()]
+    : [`Nothing to do in ${names}.`];
+}
+
+function explainNoSteps(report: RunReport, own: ClusterPlan): string {
+  const { plan, sameInventory } = report;
+  const { cluster, base, purpose, changes, notes, mayAdopt } = own;
+  const lead = comparesNothing(report, own) ? 'No hosts were compared, and' : 'Nothing to do:';
+  const because = (why: string): string => `${lead} ${why}. ${describeTopology(cluster)}`;
   if (COMMANDS[plan.mode].report === 'drift' && cluster.isEnabled !== true) {
     return `Not checked: fleet_role_enabled is not true, so fleet-role does not manage ${cluster.name}.`;
   }

@@ -3,7 +3,7 @@ import { count, formatList } from './text.js';
 
 export function describeTopology({ name, servers, hosts }: Cluster): string {
   const agents = hosts.length - servers.length;
-  return `${name} has ${count(servers.length, 'server')} (${formatList(servers)}) and ${count(agents, 'agent')}.`;
+  return `${name} declares ${count(servers.length, 'server')} (${formatList(servers)}) and ${count(agents, 'agent')}.`;
 }
 
 export function agentsOf({ hosts }: Cluster): readonly string[] {

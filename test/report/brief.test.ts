@@ -64,5 +64,5 @@ test('a failed move gives the cause, and says nothing of a node that its rollbac
 
 test('a plan names the new join URL', async () => {
   const { lines } = await move({}, undefined, ['SA', 'SS', 'SS', 'AS']);
-  expect(lines.join(' ')).toMatch(/Join URLs change to https:\/\/n\d/);
+  expect(lines.join(' ')).toMatch(/Join URLs change on n\d.* to https:\/\/n\d/);
 });

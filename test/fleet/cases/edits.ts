@@ -91,6 +91,14 @@ export const EDITS: readonly Edit[] = [
     omits: ['https://vpn.invalid'],
   },
   {
+    name: 'an endpoint that moves to an ignored file may be kept',
+    base: { ...FLEET, 'group_vars/all.yml': 'fleet_role_enabled: true\napiserver_endpoint: 192.0.2.10\n' },
+    head: { ...ON, '.gitignore': 'group_vars/k3s_cluster.yml\n' },
+    exitCode: 0,
+    says: ['no longer declares https://192.0.2.10:6443', 'it is kept as the join URL of'],
+    omits: ['Join URLs change'],
+  },
+  {
     name: 'a new node address changes the join URLs',
     base: FLEET,
     head: { 'host_vars/a.yml': 'ansible_host: vpn.invalid\ngithub_runner_cluster_node_address: vpn.invalid\n' },

@@ -1,10 +1,10 @@
 import { context } from '@actions/github';
 import type { Logger } from '../log.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import { isUnchanged } from '../report/document.js';
 import { prose } from '../report/escape.js';
 import type { Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
+import { isUnchanged } from '../report/selection.js';
 import type { Settings } from '../settings/settings.js';
 import type { Review } from '../state/state.js';
 import { CheckRun, type OpenCheckRun } from './check-run.js';

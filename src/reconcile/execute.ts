@@ -86,6 +86,8 @@ class ClusterRun {
   #remaining: ClusterPlan;
   /** The state and the changes as observed before the first step. */
   #start: { readonly facts: Facts; readonly changes: ClusterPlan['changes'] };
+  /** Kept between observations, because progress is reported twice for every step. */
+  #outline: Pick<ClusterPlan, 'purpose' | 'impact' | 'changes'> | null = null;
   readonly #gate: PreflightGate;
   #lock: ClusterLock | null = null;
   #refused: readonly Refusal[] = [];
@@ -115,6 +117,7 @@ class ClusterRun {
     this.#assessment = assessment;
     this.#observedSteps = this.#steps.length;
     this.#remaining = planOf(assessment);
+    this.#outline = null;
     if (this.#steps.length === 0) this.#start = { facts: this.#facts(), changes: this.#remaining.changes };
   }
 
@@ -491,8 +494,8 @@ class ClusterRun {
     const steps = [...this.#steps, ...this.#remaining.steps].map((step, index) => ({ ...step, number: index + 1 }));
     // A demotion that is still planned may never happen, so the result speaks only of those that did.
     const notes = [...this.#remaining.notes.filter(({ code }) => code !== 'leftover-keys'), ...this.#notes];
-    const outline = outlineOf(this.#start.facts, this.#start.changes, steps);
-    return withPreflight({ ...this.#remaining, ...outline, refusals, notes }, this.#gate.latest);
+    this.#outline ??= outlineOf(this.#start.facts, this.#start.changes, steps);
+    return withPreflight({ ...this.#remaining, ...this.#outline, steps, refusals, notes }, this.#gate.latest);
   }
 
   #result(refused: readonly Refusal[]): ApplyResult {
@@ -500,6 +503,7 @@ class ClusterRun {
     const refusals = refused.filter(
       ({ hosts }) => hosts.length === 0 || !hosts.every((host) => this.#failedHosts.includes(host)),
     );
+    this.#outline = null;
     return { plan: this.#plan(refusals), failures: this.#failures };
   }
 }

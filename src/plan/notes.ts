@@ -22,7 +22,7 @@ function comparesKeysOnDisk(version: string): boolean {
 export function notesOf(state: ClusterState): readonly Note[] {
   const { cluster } = state.desired;
   if (!cluster.valid) return [];
-  if (!state.observed.isLive) return state.desired.base?.isEnabled === false ? joinUrlNotes(new Facts(state)) : [];
+  if (!state.observed.isLive) return joinUrlNotes(new Facts(state));
   const facts = new Facts(state);
   if (state.intent.recovery !== undefined) return recoveryNotes(facts, state.intent.recovery);
   const notes = [...supersededNotes(facts), ...joinUrlNotes(facts)];

@@ -6,6 +6,7 @@ import { runOf } from '../state/run.js';
 import { type HostPlan, type NextSteps, NO_STEPS, proceed } from './host-plan.js';
 import { snapshotFirst } from './snapshot.js';
 import { checkCordons, refuse } from './turn/checks.js';
+import { awaitsWorkloads } from './turn/end.js';
 import { beginTurn, type Turn, verifyTurn } from './turn/turn.js';
 
 // The turns of an apply. A rollout selects the nodes that run with outdated settings, and a repair the agents that are
@@ -25,11 +26,12 @@ function needsRolloutTurn(host: HostFacts): boolean {
  * A turn waits for the other servers to reach their roles. A node that is cordoned meanwhile, as after its own promotion,
  * returns to service first.
  */
-export function isRolloutDue({ hosts }: Facts, host: HostFacts): boolean {
+export function isRolloutDue(facts: Facts, host: HostFacts): boolean {
   if (!needsRolloutTurn(host)) return false;
   const changesMembership = (each: HostFacts): boolean =>
     each.needsMemberRemoval || (each.desiredRole === 'server' && !each.isMember && !each.isOnSqlite);
-  return !(host.isCordonedByUs && hosts.some(changesMembership));
+  const isTurnOpen = host.isCordonedByUs || awaitsWorkloads(facts, host);
+  return !(isTurnOpen && facts.hosts.some(changesMembership));
 }
 
 export function planRepair(facts: Facts, host: HostFacts, why: string): HostPlan {

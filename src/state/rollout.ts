@@ -8,7 +8,10 @@ type Run = Pick<ClusterState, 'desired' | 'intent'>;
 /** Whether the run restarts outdated nodes. `servers` leaves out the agents that only lack active guards. */
 export function rolloutOf({ desired, intent }: Run): 'none' | 'servers' | 'all' {
   if (intent.skipsRollout) return 'none';
-  const isDeclared = desired.cluster.settings?.rollsOut === true && COMMANDS[intent.mode].run === 'apply';
+  // The inventory's setting concerns an apply and its plan. A repair must not restart other nodes, or wait for that.
+  const { run, report } = COMMANDS[intent.mode];
+  const isDeclared =
+    desired.cluster.settings?.rollsOut === true && run === 'apply' && ['proposal', 'change'].includes(report);
   return isDeclared || intent.rolloutAgents ? 'all' : intent.rollout ? 'servers' : 'none';
 }
 

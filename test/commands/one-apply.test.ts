@@ -82,6 +82,8 @@ describe('after init', { timeout: 120_000 }, () => {
       restarted: minis(4, 1),
       screen: expect.stringContaining('must be recreated'),
     });
+    for (const words of ['purge-keys mini1 --confirm github_runner_cluster', 'rejoin mini2'])
+      expect((await restartsOf(session, words)).restarted).toEqual([]);
     session.state = powerOff(session.state, 'mini5');
     expect((await restartsOf(session, 'apply')).restarted).toEqual(minis(2, 3));
     session.state = reconnect(session.state, 'mini5');

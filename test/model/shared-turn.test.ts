@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { known } from '../../src/state/observation.js';
 import { Simulation } from './clients.js';
+import { withContainers } from './containers.js';
 import { powerOff, stop } from './events.js';
 import { machineOf, withMachine, withNode } from './fleet.js';
 import { MaintainedFleet, NEW, OLD } from './maintenance.js';
@@ -122,4 +123,27 @@ describe('a rollout', () => {
     expect(result).toBe('applied');
     expect(log.find((line) => /^(start|drain)/.test(line))).toBe(`start-service ${name}`);
   });
+});
+
+// n1 and n3 exchange roles, so every container is outdated afterwards, including that of the new bootstrap server.
+test.each([
+  ['continued', ['AS', 'SS', 'SA', 'SS', 'AA']],
+  ['reverted', ['AA', 'SS', 'SS', 'SS', 'AA']],
+])('a move with its rollout can be %s in one apply, wherever it was killed', { timeout: 120_000 }, async (_, next) => {
+  const intent = { rollout: true, rolloutAgents: true, ignorePreflight: ['version-skew'] };
+  for (let killedAt = 0; ; killedAt += 1) {
+    const fleet = new MaintainedFleet(['AS', 'SS', 'SA', 'SS', 'AA'], false);
+    fleet.state = withContainers(fleet.state, ['n2', 'n3', 'n4']);
+    if (!(await fleet.run('apply', { intent, killedAt })).cancelled) return expect(killedAt).toBeGreaterThan(50);
+    fleet.change = next;
+    const { refusals, failures, steps, predicted } = await fleet.run('apply', { intent });
+    const restarts = (list) => list.flatMap(({ isRollout, host }) => (isRollout ? host : []));
+    expect({ killedAt, refusals, failures, restarts: restarts(steps) }).toEqual({
+      killedAt,
+      refusals: [],
+      failures: [],
+      restarts: restarts(predicted),
+    });
+    expect(await fleet.run('apply', { intent })).toMatchObject({ result: 'unchanged' });
+  }
 });

@@ -581,6 +581,30 @@ const VOLUMES: readonly Mutation[] = [
   },
 ];
 
+const TURNS: readonly Mutation[] = [
+  {
+    name: 'turns: a rollout does not verify the node',
+    file: 'src/plan/rollout.ts',
+    from: 'next && asHostPlan(next)',
+    to: 'null',
+    test: { file: 'test/model/shared-turn.test.ts', name: 'returns with another address' },
+  },
+  {
+    name: 'turns: a rollout may change the version',
+    file: 'src/preflight/scope.ts',
+    from: 'this.has(host, restartsService)',
+    to: 'false',
+    test: { file: 'test/model/shared-turn.test.ts', name: 'the newer image' },
+  },
+  {
+    name: 'turns: a server probes only its own name before a bootstrap',
+    file: 'src/hosts/compose/server-settings.ts',
+    from: '...serverAddresses, ',
+    to: '',
+    test: { file: 'test/hosts/compose/runtime.test.ts', name: 'still probes the other servers' },
+  },
+];
+
 export const MUTATIONS: readonly Mutation[] = [
   ...SCRIPT_ROWS,
   ...COMPOSE_ROWS,
@@ -589,4 +613,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...TRUST,
   ...WORKLOADS,
   ...VOLUMES,
+  ...TURNS,
 ];

@@ -15,7 +15,7 @@ test.each([
   [{ tailnet_domain: '', node_address: '', node_name: '' }, 'a'],
   [{ tailnet_domain: null, node_name: null }, 'a'],
 ])("with %j, init's template gives the host's address %s", async (a, address) => {
-  const files = { 'inventory.yml': inventoryText({ hosts: { a, b: {}, c: {} } }), 'group_vars/all.yml': SETTING };
+  const files = { 'inventory.yml': inventoryText({ hosts: { a, b: {}, c: {} } }), 'group_vars/all/sans.yml': SETTING };
   expect((await planEdit(files, files)).cluster.hosts[0]).toMatchObject({ address, tlsSans: [address] });
 });
 

@@ -4,7 +4,8 @@ import { addAgents } from '../fleet/tools/advice.js';
 import { toolOf } from '../fleet/tools/tools.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { hostsOf } from '../operations/step-properties.js';
-import { byFrontEnd, optionValue } from '../options.js';
+import { byFrontEnd, flagOf, optionValue } from '../options.js';
+import { quoteWords } from '../own-commands.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
@@ -145,7 +146,7 @@ function comparesNothing({ plan, sameInventory, isPullRequest }: RunReport, { cl
 function offerDryRun(): string {
   const dryRun = byFrontEnd({
     action: `an apply with ${optionValue('dry-run', true)}`,
-    cli: `"fleet-role apply ${optionValue('dry-run', true)}"`,
+    cli: quoteWords('fleet-role', 'apply', flagOf('dry-run')),
   });
   return `To see what an apply would change on the hosts, run ${dryRun}.`;
 }

@@ -75,7 +75,7 @@ test('an adoption with a rollout gives the fault tolerance, and names the agents
   const session = await Session.start(INVENTORY, beforeAdoption(fleetOf(['SS', 'SS', 'SS', 'AA', 'AA']), roles));
   onTestFinished(() => session.close());
   const [prompt] = flat(await session.run('apply --rollout all')).split('Type yes');
-  expect(prompt).toContain('with its current roles. Roll out the pending settings on n1, n2 and n3. 3 nodes');
+  expect(prompt).toContain('with its current roles. Roll out the pending settings on n1, n2, n3, n4 and n5. 5 nodes');
   expect(prompt).toContain('any server failure');
   expect(prompt).toContain('steps on n1, n2, n3, n4 and n5');
 });

@@ -106,11 +106,7 @@ function planHosts(
     .map((host) => ({ host, next: planHost(facts, host) }))
     .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
   const { steps, refused } = schedule(facts, pending);
-  // A rollout that waits for a blocked host quotes its refusal.
-  const unquoted = [...blocked.values()].filter(
-    ({ message }) => !refused.some((each) => each.message.endsWith(` ${message}`)),
-  );
-  return { steps, refused: [...unquoted, ...refused] };
+  return { steps, refused: [...blocked.values(), ...refused] };
 }
 
 function entryOf(host: HostFacts, blocker: Refusal | null): readonly (readonly [string, Refusal])[] {

@@ -53,7 +53,7 @@ export function observedRole(host: HostFacts): Role | null {
 function isSettled(host: HostFacts, scope: Scope): boolean {
   if (scope.facts.members.nodes === null) return false;
   // A run that was cancelled could not record which nodes it had seen working, so the next one checks them again.
-  const isRecheck = ({ action }: Step): boolean => action === 'await-ready' && host.isInService;
+  const isRecheck = ({ action }: Step): boolean => ['await-ready', 'settle'].includes(action) && host.isInService;
   if (!scope.stepsOf(host).every((step) => isRoutine(step) || isRecheck(step))) return false;
   if (host.current === null) return host.entry.listedAt !== undefined && host.node === null && !host.isMember;
   if (host.unknownState !== null && host.runningRole !== 'agent') return false;

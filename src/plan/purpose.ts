@@ -185,7 +185,7 @@ function upkeepOf(steps: readonly PlannedStep[]): HostGoalKind {
     steps.every(({ action }) => actions.includes(action));
   if (areAll('install-guards')) return 'update-guards';
   if (areAll('write-join-url')) return 'update-join-url';
-  return areAll('await-ready', 'await-workloads') ? 'verify' : 'repair';
+  return areAll('await-ready', 'settle', 'await-workloads') ? 'verify' : 'repair';
 }
 
 /** Join URLs and connection settings follow most edits, so they are goals only where there is no other. */

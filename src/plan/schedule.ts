@@ -19,7 +19,8 @@ export function schedule(facts: Facts, pending: readonly PendingHost[]): NextSte
   const needsAgentRepair = ({ host }: PendingHost): boolean => agentRepairReason(facts, host) !== null;
   const changes = pending.filter((each) => !needsAgentRepair(each));
   const queue = changes.filter(({ host }) => mustRunSerially(facts, host));
-  const [active] = queue.toSorted((a, b) => rank(facts, a) - rank(facts, b));
+  const rank = (each: PendingHost): number => PRIORITIES.indexOf(priorityOf(facts, each));
+  const [active] = queue.toSorted((a, b) => rank(a) - rank(b));
   const joiners = active?.host.needsMemberRemoval && !active.host.isHealthyVoter ? waitingJoiners(facts) : [];
   if (joiners.length > 0)
     return merge(
@@ -86,30 +87,47 @@ function mustRunSerially(facts: Facts, host: HostFacts): boolean {
   return host.hasServerData && host.isFenceEnforced && !host.isUp(host.desiredRole === 'agent' ? 'agent' : 'server');
 }
 
-/**
- * Lower ranks run first. A stopped voter, a migration or a pending join comes first. The removal of an unhealthy member
- * is next, because that member blocks joins. Interrupted changes follow, and then promotions before demotions. A
- * rollout comes last, because each of those can change the settings that it activates.
- */
-function rank(facts: Facts, { host, next }: PendingHost): number {
-  if (host.isStoppedVoter || needsEtcdMigration(facts, host)) return 0;
-  if (host.desiredRole === 'server' && host.isLearner) return 1;
-  if (host.needsMemberRemoval && !host.isHealthyVoter) return 2;
+/** The order in which hosts get their turns. */
+const PRIORITIES = [
+  // A stopped voter, or the migration to etcd.
+  'quorum',
+  'learner',
+  'blocks-joins',
+  'joining',
+  // A node that is out of service returns before the next one is drained.
+  'interrupted',
+  'interrupted-drain',
+  'promotion',
+  'demotion',
+  'other',
+  // Everything above can change the settings that a rollout activates, or lift its refusal.
+  'refused-rollout',
+  'server-rollout',
+  'agent-rollout',
+] as const;
+
+function priorityOf(facts: Facts, { host, next }: PendingHost): (typeof PRIORITIES)[number] {
+  if (host.isStoppedVoter || needsEtcdMigration(facts, host)) return 'quorum';
+  if (host.desiredRole === 'server' && host.isLearner) return 'learner';
+  if (host.needsMemberRemoval && !host.isHealthyVoter) return 'blocks-joins';
   // A playbook can start an agent next to a server. If that server is unhealthy, it blocks joins until it is repaired.
-  if (host.member === 'voter' && !host.isHealthyVoter && host.isUp('agent')) return 2;
+  if (host.member === 'voter' && !host.isHealthyVoter && host.isUp('agent')) return 'blocks-joins';
   // A running server that is not listed blocks every join, so an unwanted one stops before the others are awaited.
-  if (host.desiredRole !== 'server' && host.isUp('server') && host.member === 'none') return 2;
-  if (host.desiredRole === 'server' && host.isUp('server') && !host.isMember) return 3;
+  if (host.desiredRole !== 'server' && host.isUp('server') && host.member === 'none') return 'blocks-joins';
+  if (host.desiredRole === 'server' && host.isUp('server') && !host.isMember) return 'joining';
   const awaitsReplacement =
     host.needsMemberRemoval &&
     !host.node?.removalRequested &&
     facts.hosts.some((other) => other.desiredRole === 'server' && !other.isMember);
-  if (awaitsReplacement) return 6;
-  // An open turn of a rollout may be refused because of another node, whose own change must not wait for it.
-  if (host.isCordonedByUs || host.isUnverified || host.hasFenceFile || awaitsWorkloads(facts, host))
-    return host.pendingActivation !== null && next.refused !== null ? 8 : 4;
-  if (host.desiredRole === 'server' && !host.isMember) return 5;
-  if (host.needsMemberRemoval) return 6;
-  if (host.pendingActivation === null) return 7;
-  return host.desiredRole === 'server' ? 9 : 10;
+  if (awaitsReplacement) return 'demotion';
+  const isOut = host.isCordonedByUs || host.hasFenceFile || awaitsWorkloads(facts, host);
+  if (isOut || host.isUnverified) {
+    if (host.pendingActivation !== null && next.refused !== null) return 'refused-rollout';
+    if (!next.steps.some(({ action }) => action === 'drain')) return 'interrupted';
+    if (isOut) return 'interrupted-drain';
+  }
+  if (host.desiredRole === 'server' && !host.isMember) return 'promotion';
+  if (host.needsMemberRemoval) return 'demotion';
+  if (host.pendingActivation === null) return 'other';
+  return host.desiredRole === 'server' ? 'server-rollout' : 'agent-rollout';
 }

@@ -130,7 +130,12 @@ export class MaintainedFleet {
     });
     for (const { step, before } of simulation.trace) {
       if (step.action === 'restart-service' && !invocation.isUndrained) expectSafeRestart(before, step.host);
-      const awaited = Object.keys(before.nodes).filter((name) => name !== step.host && before.nodes[name]?.hasBaseline);
+      // A server whose turn was interrupted, and that is now to be demoted, waits for its replacement.
+      const isLeaving = (name: string) =>
+        machineOf(before, name).server === 'runs' && !first.input.desired.cluster.servers.includes(name);
+      const awaited = Object.keys(before.nodes).filter(
+        (name) => name !== step.host && before.nodes[name]?.hasBaseline && !isLeaving(name),
+      );
       if (step.action === 'drain')
         expect(awaited, `workloads are still awaited at the drain of ${step.host}`).toEqual([]);
     }

@@ -169,12 +169,12 @@ test('a list of Compose files gets a line to paste, after which the playbook kee
   const { stdout } = await user.run(['init', '--yes', ...ACTION]);
   expect(unwrapped(stdout)).toContain(`edit github_runner_cluster_compose_files (${own}:1). Change the setting to:`);
   expect(unwrapped(stdout)).toMatch(
-    /git add -- [^&]*host_vars\/n2.yml.* interrupts the API.* -f mode=apply -f rollout=true/,
+    /git add -- [^&]*host_vars\/n2.yml.* Its apply adopts .* recreates .* interrupts the API/,
   );
   const warnings = async () => JSON.parse((await user.run(['plan', '--json'])).stdout).clusters[0].warnings;
   expect(await warnings()).toContainEqual(expect.objectContaining({ code: 'playbook-drops-guards', hosts: ['n2'] }));
   await user.write(own, /^ +(github_runner_cluster_compose_files: .*gpu.*)$/m.exec(stdout)?.[1] ?? '');
-  expect(await warnings()).toMatchObject([{ code: 'playbook-recreates', hosts: ['n1', 'n2'] }]);
+  expect(await warnings()).toEqual([]);
 });
 
 test('without a workflow, the printed commands commit the variables, and the cluster is adopted from the terminal', async () => {
@@ -184,7 +184,7 @@ test('without a workflow, the printed commands commit the variables, and the clu
   expect(code, stdout + stderr).toBe(0);
   expect(await changes()).toBe('M group_vars/all.yml');
   expect(unwrapped(stdout)).toMatch(
-    /Next steps .*1\. So that the playbook keeps the guards.* (fleet-role apply --inventory hosts.ini --ssh-user ops) \d\. .* \1 --rollout all $/,
+    /Next steps .*1\. So that the playbook keeps the guards.* recreates .* fleet-role apply --inventory hosts.ini --ssh-user ops $/,
   );
   expect(stdout).not.toMatch(/workflow|\bgh |ssh-keygen/);
   const commands = stdout.match(/^ +git .*$/gm)?.join('\n') ?? '';
@@ -209,8 +209,8 @@ test('init gives no line for a list that it cannot read', async () => {
 });
 
 test('on a repository that is set up, init says which steps remain, and its rollout covers the agents', async () => {
-  await user.commit({ 'hosts.ini': COLLECTION });
-  await init(...ACTION);
+  await user.commit({ 'hosts.ini': COLLECTION, 'group_vars/all.yml': 'fleet_role_rollout: false\n' });
+  expect(await init(...ACTION)).toContain('-f mode=apply -f rollout=true');
   const [workflow, variables] = [await read(WORKFLOW_PATH), await read('group_vars/all.yml')];
   await user.commit({
     [WORKFLOW_PATH]: workflow.replace("inputs.rollout && 'all'", 'inputs.rollout'),

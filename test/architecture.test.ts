@@ -8,7 +8,7 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
 /** The top-level modules of src/. Each may import only from those listed before it. */
 const MODULES =
-  'errors log wait remove-directory assets own-commands options problem inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
+  'errors log wait remove-directory assets quote-words options problem inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
     ' ',
   );
 const PURE = [
@@ -67,6 +67,21 @@ it.each(PURE)('%s is pure: no GitHub package, Node.js module, clock or randomnes
         importsOf(path).some((each) => /^(?:@actions|@octokit|node:)/.test(each))),
   );
   expect(impure).toEqual([]);
+});
+
+it('pure code and its imports have no mutable collection at module level', () => {
+  const reached = new Set(files.filter((path) => PURE.includes(moduleOf(path))));
+  for (const path of reached) for (const next of dependenciesOf(path)) reached.add(next);
+  const collections = /^(?:export )?(?:const|let) (\w+)(?:: .*?)? =\s+(?:new (?:Weak)?(?:Map|Set)\b|[[{])/gm;
+  const write = String.raw`\.(?:add|set|delete|clear|push|pop|shift|unshift|splice)\(|(?:\[.*\]|\.\w+) (?:\?\?|\+)?= `;
+  const mutable = [...reached].flatMap((path) => {
+    const code = codeOf(path);
+    return [...code.matchAll(collections)]
+      .filter(([, name]) => new RegExp(String.raw`\b${name}(?:${write})`).test(code))
+      .map(([, name]) => `${path}: ${name}`);
+  });
+  // This one memoizes a pure function of its key.
+  expect(mutable).toEqual(['fleet/discovery/role-groups.ts: rankedGroups']);
 });
 
 it('only the Action reads inputs through the Actions toolkit', () => {

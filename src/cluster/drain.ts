@@ -1,7 +1,7 @@
 import { addAbortListener } from 'node:events';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
-import { quoteWords } from '../own-commands.js';
+import { quoteWords } from '../quote-words.js';
 import { isDnsPod } from '../state/dns.js';
 import { type Known, known } from '../state/observation.js';
 import {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
-import { quoteWords } from '../own-commands.js';
+import { quoteWords } from '../quote-words.js';
 import { type Known, known, unknown, valueOr } from '../state/observation.js';
 import { type WaitOptions, waitFor } from '../wait.js';
 import { create, DEFAULT_TIMEOUT_SECONDS, type KubectlCall } from './kubectl.js';

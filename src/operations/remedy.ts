@@ -1,6 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
 import { shellWord } from '../fleet/shell-word.js';
-import { quoteCommand } from '../own-commands.js';
 import type { MaintenanceMode } from './maintenance-record.js';
 
 // These types are part of the plan and status JSON.
@@ -144,7 +143,7 @@ function isCommand(action: RemedyAction): action is FleetRoleCommand | HostComma
 /** The commands as part of a sentence, such as `"docker start k3s" on n2, then "fleet-role apply"`. */
 export function quoteCommands(...actions: readonly RemedyAction[]): string {
   return commandsOf(actions)
-    .map(({ host, command }) => `${quoteCommand(command)}${host === null ? '' : ` on ${host}`}`)
+    .map(({ host, command }) => `"${command}"${host === null ? '' : ` on ${host}`}`)
     .join(', then ');
 }
 

@@ -1,7 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
 import { quoteCommands, STATUS } from '../operations/remedy.js';
 import { optionValue } from '../options.js';
-import { quoteCommand } from '../own-commands.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isWithin, RETIRED_STORAGE, STORAGE, type StorageCopy, type StorageEvidence } from '../state/node-storage.js';
 import { type Known, valueOr } from '../state/observation.js';
@@ -117,9 +116,7 @@ function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy
   const { bytes, freeBytes, totalBytes, reclaimCommand } = copy;
   const needed = bytes + RESERVE_BYTES;
   const evidence = `${name} has ${formatBytes(freeBytes)} free, and needs ${formatBytes(needed)} to copy its local-path volumes and start the ${role}.`;
-  const reclaim = copy.hasRetired
-    ? ` To delete the copies that were set aside, run ${quoteCommand(reclaimCommand)} there.`
-    : '';
+  const reclaim = copy.hasRetired ? ` To delete the copies that were set aside, run "${reclaimCommand}" there.` : '';
   const fix = `Free some space, or enlarge Docker's disk.${reclaim}`;
   if (freeBytes < needed) return result('failure', [name], evidence, fix);
   if (freeBytes - bytes < totalBytes * EVICTION_THRESHOLD)
@@ -131,7 +128,7 @@ function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy
     'warning',
     [name],
     `${name} is down while ${formatBytes(bytes)} of local-path volumes are copied. The originals stay in ${RETIRED_STORAGE}.`,
-    `To reclaim that space afterwards, run ${quoteCommand(reclaimCommand)} there.`,
+    `To reclaim that space afterwards, run "${reclaimCommand}" there.`,
   );
 }
 

@@ -1,6 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
 import { versionsDiffer } from '../fleet/k3s-version.js';
-import { quoteCommand } from '../own-commands.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type Known, valueOr } from '../state/observation.js';
 import {
@@ -53,7 +52,7 @@ function checkImage({ host: { name }, role, version }: Start, image: ImageEviden
   const subject = `The ${role} image ${image.name} on ${name}`;
   if (image.state === 'ready') return result('pass', [name], `${subject} exists.`);
   const [done, does] = image.source === 'build' ? ['built', 'builds'] : ['pulled', 'pulls'];
-  const run = `run ${quoteCommand(image.command)} on ${name}`;
+  const run = `run "${image.command}" on ${name}`;
   if (image.error !== null) {
     // An existing image may still be close enough, which version-skew decides.
     const status = image.state === 'missing' ? 'failure' : 'warning';
@@ -80,7 +79,7 @@ function checkImageVersion(
     return null;
   }
   const wanted = version ?? (role === (host.runningRole ?? role) && scope.keepsVersion(host) && host.node?.version);
-  const fix = `Pin ${wanted ? `k3s ${wanted} in .env` : "the servers' k3s version"} on ${host.name}, and run ${quoteCommand(image.command)} there.`;
+  const fix = `Pin ${wanted ? `k3s ${wanted} in .env` : "the servers' k3s version"} on ${host.name}, and run "${image.command}" there.`;
   if (image.version.kind === 'unknown')
     return result('unknown', [host.name], `${subject} reports no k3s version: ${image.version.why}.`, fix);
   const installed = image.version.value;

@@ -1,3 +1,4 @@
+import type { Remedy } from '../operations/remedy.js';
 import type { SourceLocation } from '../problem.js';
 import type { FixCommand } from '../status/status.js';
 
@@ -35,6 +36,8 @@ export interface Item {
   readonly text: string;
   /** The commands that follow the text of a problem in a status. */
   readonly commands?: readonly FixCommand[];
+  /** Tells a terminal which of the commands that the text quotes are ours. */
+  readonly remedy?: Remedy;
   /** The places that the text names. */
   readonly locations?: readonly ItemLocation[];
 }

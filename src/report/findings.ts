@@ -1,4 +1,5 @@
 import type { Cluster } from '../fleet/fleet.js';
+import type { Remedy } from '../operations/remedy.js';
 import type { SourceLocation } from '../problem.js';
 import type { Item } from './block.js';
 import { formatList, locationOf, sentence, withLocation } from './text.js';
@@ -8,6 +9,7 @@ interface Finding extends Partial<SourceLocation> {
   readonly code: string;
   readonly message: string;
   readonly hosts: readonly string[];
+  readonly remedy?: Remedy;
 }
 
 const NO_LOCATION: SourceLocation = { file: null, line: null };
@@ -33,6 +35,7 @@ export function groupFindings(findings: readonly Finding[], cluster: Cluster): r
     const locations = group.flatMap(({ file = null, line = null }) => (file === null ? [] : [{ file, line }]));
     return {
       ...(locations.length > 0 && { locations }),
+      ...(first.remedy && { remedy: first.remedy }),
       code: first.code,
       text: others.length === 0 ? text : `${sentence(text)} The same applies to ${formatList(others, others.length)}.`,
     };

@@ -4,19 +4,22 @@
 //     fleet-role apply -i 'my fleet/hosts.yml' --ssh-user deploy \
 //     --ssh-private-key keys/deploy
 
+import type { Remedy } from '../operations/remedy.js';
 import { withGivenOptions } from '../options.js';
-import { isOwnCommand } from '../own-commands.js';
 import { commandLines } from './command-lines.js';
 import { logText } from './escape.js';
+import { findCommand } from './own-commands.js';
 
 const MAX_INLINE_LENGTH = 50;
 
 const PROGRAMS =
-  'ansible-[a-z]+|cd|colima|docker|etcdctl|fleet-regrade|fleet-role|git|hostnamectl|journalctl|k3s|kubectl|mkdir|ssh-[a-z]+|sudo|systemctl';
+  'ansible-[a-z]+|cd|colima|docker|etcdctl|fleet-regrade|fleet-role|git|headscale|hostnamectl|journalctl|k3s|kubectl|mkdir|ssh-[a-z]+|sudo|systemctl';
+/** An argument can have double quotes of its own, which do not end the command. */
+const ARGUMENTS = String.raw`(?:(?<=[ =])"[^"\n]*"|(?<![ =])"|[^"\n])*?`;
 
 /** What looks like a quoted command, or a setting with a template. Neither could be pasted with a line break in it. */
 export const UNBREAKABLE = new RegExp(
-  String.raw`\(?(["\x60])(?:[\w./~-]*/)?(?:${PROGRAMS}) [^\n]*?\1\S*|\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*`,
+  String.raw`\(?(["\x60])(?:[\w./~-]*/)?(?:${PROGRAMS}|--command) ${ARGUMENTS}(?<![ =])\1(?!')\S*|\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*`,
 );
 export const WORDS = new RegExp(String.raw`${UNBREAKABLE.source}|\S+`, 'g');
 
@@ -36,9 +39,15 @@ export function wrap(text: string, columns: number, indent: string): string[] {
 }
 
 /** Like `wrap`, with our commands ready to paste. Every line starts with `margin`. */
-export function paragraph(text: string, columns: number, indent: string, margin = ''): readonly string[] {
+export function paragraph(
+  text: string,
+  columns: number,
+  indent: string,
+  remedy?: Remedy,
+  margin = '',
+): readonly string[] {
   const inner = margin + indent;
-  return partsOf(text, columns - inner.length).flatMap((part, index) => {
+  return partsOf(text, columns - inner.length, remedy).flatMap((part, index) => {
     if (typeof part !== 'string') return commandLines(part.command, columns, `${inner}  `);
     const start = index === 0 ? margin : inner;
     return wrap(part, columns - start.length, index === 0 ? indent : '').map((line) => start + line);
@@ -55,11 +64,11 @@ export function unwrapped(text: string, columns: number): string {
 /** Prose, or a command that stands apart from it. */
 type Part = string | { readonly command: string };
 
-function partsOf(text: string, columns: number): readonly Part[] {
+function partsOf(text: string, columns: number, remedy?: Remedy): readonly Part[] {
   const parts: Part[] = [];
   let prose = '';
   let rest = text;
-  for (let found = findCommand(rest); found !== null; found = findCommand(rest)) {
+  for (let found = findCommand(rest, remedy); found !== null; found = findCommand(rest, remedy)) {
     const command = withGivenOptions(found.command);
     if (staysInSentence(command, columns)) {
       prose += `${found.before}"${command}"`;
@@ -79,20 +88,4 @@ function partsOf(text: string, columns: number): readonly Part[] {
 function staysInSentence(command: string, columns: number): boolean {
   const isShort = command.length <= Math.min(MAX_INLINE_LENGTH, columns - '("").'.length);
   return isShort && !command.includes('"') && UNBREAKABLE.test(`"${command}"`);
-}
-
-/** Bounds the search in a log that is full of quotes. */
-const MAX_INNER_QUOTES = 64;
-
-/** The first of our commands in `text`. A command can contain quotes itself, so the longest candidate wins. */
-function findCommand(text: string): Readonly<Record<'before' | 'command' | 'after', string>> | null {
-  const quotes = [...text.matchAll(/["`]/g)].map(({ index }) => index);
-  for (const [index, start] of quotes.entries()) {
-    const end = quotes
-      .slice(index + 1, index + 2 + MAX_INNER_QUOTES)
-      .findLast((each) => isOwnCommand(text.slice(start + 1, each)));
-    if (end !== undefined)
-      return { before: text.slice(0, start), command: text.slice(start + 1, end), after: text.slice(end + 1) };
-  }
-  return null;
 }

@@ -38,15 +38,16 @@ function linesOf(block: Block, columns: number): readonly string[] {
 /** Each part is escaped on its own, because it could start like a workflow command. */
 function split(line: string, columns: number): readonly string[] {
   // A line that the terminal itself wraps is still copied as one.
-  if (UNBREAKABLE.test(line)) return [logText(line)];
+  const isCommand = line.startsWith(COMMAND_INDENT) && !line.trimStart().startsWith('#');
+  if (isCommand || UNBREAKABLE.test(line)) return [logText(line)];
   const characters = [...logText(line)];
   const first = characters.slice(0, columns).join('');
   return characters.length <= columns ? [first] : [first, ...split(characters.slice(columns).join(''), columns)];
 }
 
-function itemLines({ code, text, commands = [] }: Item, columns: number): readonly string[] {
+function itemLines({ code, text, commands = [], remedy }: Item, columns: number): readonly string[] {
   return [
-    ...paragraph(`- ${code === null ? '' : `[${code}] `}${text}`, columns, '  '),
+    ...paragraph(`- ${code === null ? '' : `[${code}] `}${text}`, columns, '  ', remedy),
     ...commands.flatMap(({ command }, index) => [
       ...commandHeading(commands, index).map((heading) => COMMAND_INDENT + visible(heading)),
       ...commandLines(withGivenOptions(command), columns, COMMAND_INDENT),

@@ -38,7 +38,7 @@ function sectionOf(cluster: ClusterStatus): readonly Block[] {
   const problems = (wanted: StatusProblem['severity']): readonly Item[] =>
     cluster.problems
       .filter(({ severity }) => severity === wanted)
-      .map(({ code, message, commands }) => ({ code, text: message, commands }));
+      .map(({ code, message, commands, remedy }) => ({ code, text: message, commands, remedy }));
   const head = ['HOST', 'DECLARED', 'RUNNING', 'READY', 'ETCD', 'VERSION', 'GUARDS'];
   const details: readonly Block[] = [
     { kind: 'table', title: 'Hosts', isExpanded: true, head, rows: cluster.hosts.map(rowOf) },

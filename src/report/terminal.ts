@@ -17,7 +17,9 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
       case 'heading':
         return [bold(logText(block.text))];
       case 'text': {
-        const [first = [], ...others] = block.lines.map((line) => paragraph(lineText(line), columns, ''));
+        const [first = [], ...others] = block.lines.map((line) =>
+          paragraph(lineText(line), columns, '', typeof line === 'string' ? undefined : line.remedy),
+        );
         return [...(isFirst ? first.map(bold) : first), ...others.flat()];
       }
       case 'preformatted':
@@ -30,7 +32,7 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
           ),
         ];
       case 'list': {
-        const items = block.items.flatMap((item) => paragraph(`- ${lineText(item)}`, columns, '  '));
+        const items = block.items.flatMap((item) => paragraph(`- ${lineText(item)}`, columns, '  ', item.remedy));
         return [bold(block.title), ...items];
       }
       case 'table': {
@@ -74,7 +76,7 @@ function stackedRow(
   columns: number,
 ): readonly string[] {
   const details = cells.flatMap((cell, index) =>
-    cell === '' ? [] : paragraph(`${head[index + 1]}: ${cell}`, columns, '  ', '  '),
+    cell === '' ? [] : paragraph(`${head[index + 1]}: ${cell}`, columns, '  ', undefined, '  '),
   );
   return [...wrap(first, columns, ''), ...details];
 }

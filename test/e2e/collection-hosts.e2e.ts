@@ -77,7 +77,7 @@ stage('a failed build, another k3s version and a wrong token each stop the move 
   expect(await instances(fleet, TOOL)).toEqual(before);
 
   await shell('mini-1', 'mv Dockerfile k3s/');
-  await shell('mini-1', commandBlocks(run.log, 'cd').find((each) => each.endsWith(' k3s-agent')) ?? 'false');
+  await shell('mini-1', /"(cd [^"]+ build k3s-agent)"/.exec(run.log)?.[1] ?? 'false');
   // The server image of mini-4 stays stale.
   await setVariable('mini-4', 'K3S_VERSION', K3S_PIN);
   await setVariable('mini-4', 'K3S_TOKEN', fleet.cluster.token);

@@ -4,10 +4,10 @@ import { expect, onTestFinished, test } from 'vitest';
 import { MODES } from '../../src/operations/command-properties.js';
 import { shellWords } from '../../src/operations/remedy.js';
 import { setFrontEnd } from '../../src/options.js';
-import { isOwnCommand, quoteCommand } from '../../src/own-commands.js';
-import type { Block } from '../../src/report/block.js';
+import type { Block, Item } from '../../src/report/block.js';
 import { commandLines } from '../../src/report/command-lines.js';
 import { toMarkdown } from '../../src/report/markdown.js';
+import { findCommand } from '../../src/report/own-commands.js';
 import { paragraph, unwrapped } from '../../src/report/paragraph.js';
 import { statusToTerminal } from '../../src/report/status-terminal.js';
 import { toTerminal } from '../../src/report/terminal.js';
@@ -31,25 +31,39 @@ test.each([join, shellWords])('a shell reads the same words at every width: quot
   for (let columns = 20; columns <= 80; columns++) {
     const lines = commandLines(quote(WORDS), columns, '    ');
     expect(pastedWords(lines.join('\n'))).toEqual(WORDS);
-    expect(lines.filter(({ length }) => length > columns)).toEqual([]);
+    for (const word of WORDS.slice(2))
+      expect(lines.map((line) => line.replace(/^ +| \\$/g, ''))).toContain(quote([word]));
   }
 });
 
-test('a long command leaves its sentence in every kind of output', () => {
-  const text = `Run ${quoteCommand(join(WORDS))} on n1.`;
-  const blocks: readonly Block[] = [
-    { kind: 'text', lines: [text] },
-    { kind: 'list', title: 'Refused', items: [{ code: 'a', text }] },
-  ];
-  const table: Block = { kind: 'table', title: 'Checks', head: ['check', 'evidence'], rows: [['a', text]] };
-  const options = { columns: 80, colours: false };
-  const screen = [toTerminal([...blocks, table], options), statusToTerminal(blocks, options), unwrapped(text, 80)];
-  expect(commandBlocks(screen.join('\n'), 'docker').map((each) => pastedWords(each))).toEqual(Array(6).fill(WORDS));
+test('a long command leaves its sentence only if the remedy has it', () => {
+  const command = join(WORDS);
+  const text = `Run "${command}" on n1.`;
+  const screenOf = (item: Item): string => {
+    const list: Block = { kind: 'list', title: 'Refused', items: [item] };
+    const options = { columns: 80, colours: false };
+    return `${toTerminal([{ kind: 'text', lines: [item] }, list], options)}\n${statusToTerminal([list], options)}`;
+  };
+  const remedy = { actions: [], fallback: [{ kind: 'start', host: 'n1', role: 'server', command }] } as const;
+  const blocks = commandBlocks(screenOf({ code: 'a', text, remedy }), 'docker');
+  expect(blocks.map((each) => pastedWords(each))).toEqual(Array(3).fill(WORDS));
+  expect(screenOf({ code: 'a', text }).split(`"${command}"`)).toHaveLength(4);
+});
+
+test.each([
+  'fleet-role purge-keys n1',
+  'fleet-role apply --rollout all --force-unreachable --allow-rollback',
+  'fleet-role restart --abandon',
+  ...[join, shellWords].map((quote) => quote(['fleet-role', 'recover', 'n1', '--snapshot', `/o'neil/a "b";.zip`])),
+])('the options are added to %s', (command) => {
+  const options = '-i inventories/production/hosts.yml';
+  useOptions(options);
+  expect(unwrapped(`Run "${command}".`, 200)).toBe(`Run:\n  ${command} ${options}`);
 });
 
 test('only fleet-role gets the options, and only on a terminal', () => {
   useOptions("-i 'my fleet/hosts.yml' --ssh-user deploy");
-  const text = `- Run ${quoteCommand('docker start k3s')} on n2, then "fleet-role apply". Wait.`;
+  const text = `- Run "docker start k3s" on n2, then "fleet-role apply". Wait.`;
   expect(paragraph(text, 60, '  ')).toEqual([
     '- Run "docker start k3s" on n2, then:',
     "    fleet-role apply -i 'my fleet/hosts.yml' \\",
@@ -63,22 +77,23 @@ test.each([
   'docker volume rm github-runner_k3s-data github-runner_k3s-agent-data',
   'fleet-role recover n9 --confirm prod',
   'fleet-role status; echo more',
+  'fleet-role rejoin $(hostname)',
+  "fleet-role apply '--yes'",
+  'fleet-role restart --command reboot',
+  'fleet-role unknown',
 ])("a host's text is only quoted: %s", (command) => {
   useOptions('-i prod.yml');
   expect(paragraph(`Output: "${command}".`, 80, '')).toEqual([`Output: "${command}".`]);
 });
 
-test('every command that a message advises is known as ours', () => {
+test('every fleet-role command that a message advises is known as ours', () => {
   const src = new URL('../../src/', import.meta.url);
-  const advised = new RegExp(
-    `(?<=")fleet-role [a-z…][^"]*|[Rr]un fleet-role (?:${MODES.join('|')})|[Rr]un "[^"]*…`,
-    'g',
-  );
+  const advised = new RegExp(`(?<=")fleet-role [a-z…][^"]*|[Rr]un fleet-role (?:${MODES.join('|')})`, 'g');
   const unknown = readdirSync(src, { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.ts'))
     .flatMap((path) =>
       stringsIn(readFileSync(new URL(path, src), 'utf8'), 'action').flatMap(({ line, text }) =>
-        (text.match(advised) ?? []).flatMap((each) => (isOwnCommand(each) ? [] : `${path}:${line}: ${each}`)),
+        (text.match(advised) ?? []).flatMap((each) => (findCommand(`"${each}"`) ? [] : `${path}:${line}: ${each}`)),
       ),
     );
   expect(unknown, 'Use quoteCommands or quoteWords').toEqual([]);

@@ -1,5 +1,4 @@
 import { isIP } from 'node:net';
-import { quoteCommand } from '../../own-commands.js';
 import { formatList } from '../../report/text.js';
 import type { Step } from './common-steps.js';
 import type { Login } from './logins.js';
@@ -26,7 +25,7 @@ export function networkSteps(
       return [
         ...(loginServer ? [] : [["Enter Headscale's URL:", `gh variable set HEADSCALE_URL${suffix}`] as const]),
         [
-          `On the Headscale server, run ${quoteCommand('headscale preauthkeys create --user USER_ID --reusable --ephemeral --expiration 365d')}. If you have a policy, let that user reach the hosts over SSH. A Headscale inside this cluster is down when the cluster is, so keep a way to run the CLI. Enter the key:`,
+          'On the Headscale server, run "headscale preauthkeys create --user USER_ID --reusable --ephemeral --expiration 365d". If you have a policy, let that user reach the hosts over SSH. A Headscale inside this cluster is down when the cluster is, so keep a way to run the CLI. Enter the key:',
           `gh secret set HEADSCALE_AUTHKEY${suffix}`,
         ],
       ];

@@ -1,5 +1,5 @@
 import { byFrontEnd, optionNamed } from '../../options.js';
-import { quoteWords } from '../../own-commands.js';
+import { quoteWords } from '../../quote-words.js';
 import type { Host } from '../fleet.js';
 import { inlineTokenFault, SET_TOKEN } from './token.js';
 import { GUIDE, TOOLS, toolOf, UPGRADE_PLAYBOOK } from './tools.js';

@@ -1,6 +1,5 @@
 import { join, quote } from 'shlex';
 import { dockerCommand, type Host } from '../../fleet/fleet.js';
-import { quoteCommand } from '../../own-commands.js';
 import type { ReachedHost } from '../../state/observation.js';
 import { isLiteral, variableIn } from './env.js';
 import type { Definition, Project } from './project.js';
@@ -77,5 +76,5 @@ export function misplacedLookup(host: Host, project: Project): string | null {
   const service = definitionToRun(host, project)?.service;
   if (service === undefined || !hasNoContainer(project) || project.hasOwnVolumes) return null;
   const create = composeCommand(host, project, 'up', '--no-start', service);
-  return `the Docker context ${project.context} has no container or volume of the project ${host.composeProject}. If the node runs in another context ("docker context ls"), set github_runner_cluster_docker_context to it. If this is the right engine, create the container without starting it: ${quoteCommand(create)}`;
+  return `the Docker context ${project.context} has no container or volume of the project ${host.composeProject}. If the node runs in another context ("docker context ls"), set github_runner_cluster_docker_context to it. If this is the right engine, create the container without starting it: "${create}"`;
 }

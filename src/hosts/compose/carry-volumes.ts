@@ -1,6 +1,5 @@
 import { ROLES, type Role } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import { quoteCommand } from '../../own-commands.js';
 import { type ReachedHost, valueOr } from '../../state/observation.js';
 import { describeFailure, quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
@@ -140,7 +139,7 @@ async function run(
   if (result.kind === 'done') return OK;
   const fix =
     result.kind === 'exited' && result.code === NO_SPACE
-      ? `Free some space, then run this again. To delete the copies that were set aside, run ${quoteCommand(reclaimCommand(host, container))} there`
+      ? `Free some space, then run this again. To delete the copies that were set aside, run "${reclaimCommand(host, container)}" there`
       : 'Fix that, then run this again';
   return notCopied(`${describeFailure(result)}. ${fix}`);
 }

@@ -1,5 +1,4 @@
 import type { Host, Role } from '../../fleet/fleet.js';
-import { quoteCommand } from '../../own-commands.js';
 import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../../state/node-storage.js';
 import { type Known, known, unknown } from '../../state/observation.js';
 import { describeFailure, quote } from '../remote-command.js';
@@ -40,9 +39,7 @@ export async function readLayout(peer: Peer, role: Role, isRestart = false): Pro
   if (places?.from.state === 'variable') {
     const service = project.definitions[otherRole(role)]?.service ?? '';
     const create = composeCommand(peer.host, project, 'up', '--no-start', service);
-    return unknown(
-      `the volume ${places.from.source} cannot be found without a container. Run ${quoteCommand(create)} there`,
-    );
+    return unknown(`the volume ${places.from.source} cannot be found without a container. Run "${create}" there`);
   }
   return known({ project, change, container: places && { ...places, image: node.image, imageName: node.imageName } });
 }

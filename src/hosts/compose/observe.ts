@@ -1,5 +1,4 @@
 import type { Host, Role } from '../../fleet/fleet.js';
-import { quoteCommand } from '../../own-commands.js';
 import {
   type DatastoreObservation,
   type HostObservation,
@@ -260,7 +259,7 @@ function obstacleOf(
   if (service === undefined) return 'The Compose files define no service that runs k3s server or k3s agent.';
   if (all.length > 0) return null;
   const command = composeCommand(host, project, 'up', '--no-start', service);
-  return `The host has no k3s container. Run ${quoteCommand(command)} there.`;
+  return `The host has no k3s container. Run "${command}" there.`;
 }
 
 type DatastoreLocation =
@@ -290,9 +289,7 @@ function dataOf(host: Host, project: Project, probeOutput: string): Data {
   if (location.kind === 'none') return { datastore: known('none'), tombstone: known(false) };
   const unreadable = (source: string): Data => {
     const create = composeCommand(host, project, 'up', '--no-start', project.definitions.server?.service ?? 'k3s');
-    return unknownData(
-      `the volume ${source} cannot be inspected without a container. Run ${quoteCommand(create)} there`,
-    );
+    return unknownData(`the volume ${source} cannot be inspected without a container. Run "${create}" there`);
   };
   if (location.kind === 'unreadable') return unreadable(location.source);
   const { has, isComplete } = parseProbe(location.kind, probeOutput);

@@ -1,7 +1,7 @@
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import type { HostAction } from '../../operations/step.js';
-import { quoteWords } from '../../own-commands.js';
+import { quoteWords } from '../../quote-words.js';
 import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
 import { memoize } from '../../state/memoize.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';

@@ -1,6 +1,6 @@
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
-import { quoteWords } from '../../own-commands.js';
+import { quoteWords } from '../../quote-words.js';
 import type { ReachedHost } from '../../state/observation.js';
 import { realSleep, waitFor } from '../../wait.js';
 import { firstLine } from '../output.js';

@@ -1,10 +1,9 @@
 import { quoteCommands, STATUS } from '../../operations/remedy.js';
-import { quoteCommand } from '../../own-commands.js';
 import { isDnsPod, readyDnsPods, scaleDnsArguments } from '../../state/dns.js';
 import { keyOf } from '../../state/workloads.js';
 import { type Finding, type Subject, warn } from './subject.js';
 
-const SCALE = `Run a second DNS pod first: ${quoteCommand(`kubectl ${scaleDnsArguments(2).join(' ')}`)}.`;
+const SCALE = `Run a second DNS pod first: "kubectl ${scaleDnsArguments(2).join(' ')}".`;
 const EFFECT = 'jobs on other nodes cannot resolve names';
 
 /** Warns where no drain can keep cluster DNS available. `bringsRelease`: this server is the first to be upgraded. */

@@ -11,7 +11,7 @@ import { Sshd } from '../helpers/sshd.js';
 import { TestUser } from '../helpers/test-user.js';
 import { ROOT, unwrapped, Workstation } from '../helpers/workstation.js';
 
-// The bundle as a command, without a cluster. terminal.e2e.ts applies a change.
+// The bundle as a command, without a cluster. terminal-apply.ts applies a change.
 
 /** Hosts n1 to n5, which refuse every connection. */
 function inventory(servers: string, agents: string, isEnabled = true): string {

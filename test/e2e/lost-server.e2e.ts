@@ -1,12 +1,13 @@
-import { afterAll, beforeAll, expect, inject } from 'vitest';
+import { afterAll, beforeAll, describe, expect, inject } from 'vitest';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import type { Node } from '../test-fleet/tools/tool.js';
 import { expectAsProvisioned, fileTimes } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { addAgent } from './playbook-advice.js';
+import { preflightFaults } from './preflight-faults.js';
 import { SERVER_START, stages } from './scenario.js';
 
-// One fleet with a renamed server, a lost machine and a killed run.
+// One fleet with a blocked move, a renamed server, a lost machine and a killed run.
 
 const tool = inject('tool');
 const hasBindAddress = tool === 'k3s-ansible';
@@ -30,6 +31,8 @@ stage(
     for (const name of HOSTS) await expectAsProvisioned(fleet, name);
   },
 );
+
+if (tool === 'k3s-ansible') describe('the preflight checks of a move', () => preflightFaults(() => managed));
 
 // The other layouts of this scenario do not take the node name from the machine's current hostname.
 if (tool === 'k3s-ansible') {

@@ -4,8 +4,10 @@ import { type TerminalResult, unwrapped, Workstation } from '../helpers/workstat
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { followInstallation } from './playbook-advice.js';
 import { stages } from './scenario.js';
+import * as terminal from './terminal-apply.js';
 
 // An operator clones and reinstalls machines, and then runs only the commands that fleet-role prints.
+// The adoption and the move also test the prompts of an apply.
 
 const SERVERS = ['mini-1', 'mini-2', 'mini-3'];
 /** What k3s's uninstall scripts remove. Drop-in directories stay. */
@@ -32,17 +34,20 @@ function commandsIn(status: string, heading = 'Errors'): readonly { host: string
   return [...found].map(([, host, command = '']) => ({ host, command }));
 }
 
+function stageWithPassword(title: string, body: (fleet: Fleet, user: Workstation) => Promise<void>): void {
+  stage(title, () => terminal.withSudoPassword(fleet, () => body(fleet, user)));
+}
+
 beforeAll(async () => {
   user = await Workstation.create();
   fleet = await createFleet({ tool: 'k3s-ansible', servers: 3, agents: 1 });
-  await user.write('../.ssh/config', `IdentityFile ${fleet.privateKeyFile}\n`);
-  await user.write('../.ssh/known_hosts', await fleet.knownHosts());
-  await user.commit({ 'inventory.yml': fleet.inventory({}), 'group_vars/all.yml': 'fleet_role_enabled: true\n' });
-  const { code, output } = await type('fleet-role apply');
-  expect(code, output).toBe(0);
+  await terminal.setUp(fleet, user);
   identity = await identityOn('mini-2');
 });
 afterAll(() => Promise.all([fleet?.close(), user?.close()]));
+
+stageWithPassword('nothing changes unless the answer is yes', terminal.declinePlan);
+stageWithPassword('--yes adopts the cluster without asking', terminal.adoptWithoutPrompt);
 
 stage("an agent with a server's hostname changes nothing, and the command that status prints repairs it", async () => {
   const agent = fleet.machine('mini-4');
@@ -117,6 +122,9 @@ stage('the playbook starts no second cluster, and the next command rejoins the s
     ready: [...SERVERS, 'mini-4'],
   });
 });
+
+stageWithPassword('a plan that becomes outdated at the prompt is not applied', terminal.confirmOutdatedPlan);
+stageWithPassword('the confirmed move is applied, although the branch moves at the prompt', terminal.confirmMove);
 
 stage('after an uninstall of every host, the printed commands let the playbook bootstrap a cluster', async () => {
   await Promise.all([...fleet.machines.values()].map((machine) => machine.run(UNINSTALL)));

@@ -1,32 +1,29 @@
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, expect, inject, onTestFinished, test } from 'vitest';
 import type { CheckCode, CheckOutcome } from '../../src/preflight/check.js';
 import type { ActionResult } from '../helpers/action.js';
 import { command } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { validPlan } from '../helpers/plan-schema.js';
-import type { Fleet, Roles, ToolName } from '../test-fleet/fleet.js';
-import { TOOL_NAMES } from '../test-fleet/fleet.js';
+import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { fileTimes } from './host-state.js';
-import { ManagedFleet } from './managed-fleet.js';
+import type { ManagedFleet } from './managed-fleet.js';
 import { expectResult } from './scenario.js';
 
-const selected = process.env.FLEET_ROLE_TOOLS?.split(',') ?? [];
-const layouts: readonly ToolName[] = TOOL_NAMES.filter((tool) => selected.includes('all') || selected.includes(tool));
-const DRY_RUN = { 'dry-run': 'true' };
+export const DRY_RUN = { 'dry-run': 'true' };
 
 function resultsOf(run: ActionResult): readonly CheckOutcome[] {
   return validPlan(run.outputs.plan).clusters[0]?.preflight.results ?? [];
 }
 
 /** Asserts that exactly these checks blocked the run, and returns their evidence. */
-function expectBlocked(run: ActionResult, codes: readonly CheckCode[]): string {
+export function expectBlocked(run: ActionResult, codes: readonly CheckCode[]): string {
   expect({ exitCode: run.exitCode, result: run.outputs.result }, run.log).toEqual({ exitCode: 1, result: 'refused' });
   const blocking = resultsOf(run).filter(({ effect }) => effect === 'blocks');
   expect([...new Set(blocking.map(({ code }) => code))], run.log).toEqual(codes);
   return blocking.map(({ evidence }) => evidence).join('\n');
 }
 
-function expectPassed(run: ActionResult, more: readonly CheckCode[] = []): void {
+export function expectPassed(run: ActionResult, more: readonly CheckCode[] = []): void {
   expectResult(run, 'planned');
   const passed = resultsOf(run).flatMap(({ code, status }) => (status === 'pass' ? code : []));
   const always = [
@@ -42,7 +39,7 @@ function expectPassed(run: ActionResult, more: readonly CheckCode[] = []): void 
 }
 
 /** Adds a firewall rule in a machine's network namespace until the test ends. */
-async function addRule(fleet: Fleet, name: string, rule: string): Promise<void> {
+export async function addRule(fleet: Fleet, name: string, rule: string): Promise<void> {
   const pid = (await docker(['inspect', '-f', '{{.State.Pid}}', fleet.machine(name).container])).trim();
   const iptables = async (action: string): Promise<void> => {
     await command('nsenter', ['-t', pid, '-n', 'iptables', action, ...rule.split(' ')]);
@@ -51,16 +48,18 @@ async function addRule(fleet: Fleet, name: string, rule: string): Promise<void> 
   onTestFinished(() => iptables('-D'));
 }
 
-describe('a server move under systemd', () => {
+/**
+ * Declares the tests of a blocked move, for an adopted k3s-ansible fleet of three servers and one agent. Each test undoes
+ * its faults, so the scenario that lends its fleet can continue.
+ */
+export function preflightFaults(adopted: () => ManagedFleet): void {
   const MOVED: Roles = { 'mini-2': 'agent', 'mini-4': 'server' };
   let managed: ManagedFleet;
   let fleet: Fleet;
-  beforeAll(async () => {
-    managed = await ManagedFleet.start({ tool: 'k3s-ansible', servers: 3, agents: 1 });
+  beforeAll(() => {
+    managed = adopted();
     fleet = managed.fleet;
-    expectResult(await managed.dispatch({}), 'applied');
   });
-  afterAll(() => managed?.close());
 
   async function untilTestEnds(name: string, change: string, undo: string): Promise<void> {
     await fleet.machine(name).run(change);
@@ -126,7 +125,7 @@ describe('a server move under systemd', () => {
     await untilTestEnds('mini-1', alarm('ACTIVATE'), alarm('DEACTIVATE'));
     expect(expectBlocked(await managed.dispatch(MOVED, DRY_RUN), ['etcd-alarms'])).toContain('NOSPACE');
     // An apply first spends a minute trying to write its lock.
-    if (layouts.includes('k3s-ansible')) expectBlocked(await managed.dispatch(MOVED), ['etcd-alarms']);
+    if (inject('isFullSuite')) expectBlocked(await managed.dispatch(MOVED), ['etcd-alarms']);
   });
 
   test('a rule that would refuse the demotion also prevents the promotion', async () => {
@@ -143,16 +142,4 @@ describe('a server move under systemd', () => {
     await fleet.until('all nodes are Ready', async () => (await fleet.ready()).length === 4);
     expectPassed(await managed.dispatch(MOVED, { mode: 'plan', observe: 'true' }), ['etcd-alarms', 'client-endpoints']);
   });
-});
-
-test.for(layouts)('%s: growing from one server passes, unless a firewall closes an etcd port', async (tool) => {
-  const managed = await ManagedFleet.create({ tool, servers: 1, agents: 2 });
-  const grown: Roles = { 'mini-2': 'server', 'mini-3': 'server' };
-  expectResult(await managed.dispatch({}, { rollout: 'true' }), 'applied');
-  expectPassed(await managed.dispatch(grown, DRY_RUN));
-  await addRule(managed.fleet, 'mini-1', `INPUT -p tcp --dport 2380 -j DROP`);
-  await addRule(managed.fleet, 'mini-3', 'INPUT -p tcp --dport 2380 -j REJECT');
-  const evidence = expectBlocked(await managed.dispatch(grown, DRY_RUN), ['ports']);
-  expect(evidence).toMatch(/filtered.*:2380/);
-  expect(evidence).toMatch(/rejected.*:2380/);
-});
+}

@@ -10,14 +10,18 @@ import { unwrapped, Workstation } from '../helpers/workstation.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
-import { instances } from './host-state.js';
+import { composeEnv, instances, restartedSince, roleFile } from './host-state.js';
+import { expectInService } from './in-service.js';
+import { readVolume, writeVolume } from './local-volumes.js';
 import { stages } from './scenario.js';
 
-// The everyday faults of a Mac, each repaired by doing only what status prints.
+// The everyday faults of a Mac, each repaired by doing only what status prints. Then a rollback and a restart.
 
 const TOOL = 'collection-mac';
 const MAC = 'mini-1';
 const isFullSuite = inject('isFullSuite');
+const SERVERS = isFullSuite ? [MAC, 'mini-2', 'mini-3'] : [MAC];
+const AGENT = `mini-${SERVERS.length + 1}`;
 const stage = stages();
 /** What Homebrew adds to a user's profile. A command that sshd runs does not get it. */
 const PROFILE = 'PATH=/opt/homebrew/bin:$PATH; ';
@@ -26,7 +30,7 @@ let fleet: Fleet;
 let user: Workstation;
 beforeAll(async () => {
   user = await Workstation.create();
-  fleet = await createFleet({ tool: TOOL, servers: isFullSuite ? 3 : 1, agents: 0 });
+  fleet = await createFleet({ tool: TOOL, servers: SERVERS.length, agents: 1 });
   await user.write('../.ssh/config', `Host 10.*\n  IdentityFile ${fleet.privateKeyFile}\n`);
   await user.write('../.ssh/known_hosts', await fleet.knownHosts());
   await user.commit({ 'inventory.yml': fleet.inventory() });
@@ -142,3 +146,40 @@ if (isFullSuite) {
     expect(await instances(fleet, TOOL)).toEqual(before);
   });
 }
+
+stage('a move whose new server cannot start is rolled back, and the commit can be reverted', async () => {
+  if (!isFullSuite) await follow({ host: null, command: 'fleet-role apply' });
+  const agent = fleet.machine(AGENT);
+  await writeVolume(agent, 'agent', 'rows');
+  const state = () => Promise.all([roleFile(agent, TOOL), readVolume(agent, 'agent')]);
+  const [before, env, containers] = [await state(), await composeEnv(agent), await instances(fleet, TOOL)];
+
+  // Docker creates this container but cannot start it. A server that starts and exits would take `step-timeout` to fail.
+  await agent.run(`sed -i '/node, server/s,/bin/sh,/missing/sh,' ${DIRECTORY}/docker-compose.yml`);
+  await user.commit({ 'inventory.yml': fleet.inventory({ [MAC]: 'agent', [AGENT]: 'server' }) });
+  const { code, stdout, stderr } = await user.run(['apply', '--yes']);
+  const output = unwrapped(stderr + stdout);
+  expect(code, output).toBe(1);
+  expect.soft(output).toContain(`Rollback: ${AGENT} is back in service`);
+  expect.soft(output).toContain('/missing/sh');
+  await expectInService(fleet, AGENT);
+  expect(await fleet.voters()).toEqual(SERVERS);
+  expect.soft(await state()).toEqual(before);
+  expect.soft(await restartedSince(fleet, TOOL, containers)).toEqual([AGENT]);
+
+  await user.commit({ 'inventory.yml': fleet.inventory() });
+  await follow({ host: null, command: 'fleet-role apply' });
+  // The list keeps the value of the promotion, but only a server reads it.
+  expect.soft(await composeEnv(agent)).toEqual({ ...env, K3S_TLS_SAN_LIST: expect.any(String) });
+});
+
+stage('a restart returns every node to service', async () => {
+  const hosts = [...SERVERS, AGENT];
+  const before = await instances(fleet, TOOL);
+  await follow({ host: null, command: `fleet-role restart${isFullSuite ? '' : ' --ignore-preflight api-outage'}` });
+  expect(await restartedSince(fleet, TOOL, before)).toEqual(hosts);
+  await Promise.all(hosts.map((name) => expectInService(fleet, name)));
+  expect(await fleet.voters()).toEqual(SERVERS);
+  expect(await readVolume(fleet.machine(AGENT), 'agent')).toContain('rows');
+  expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
+});

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, inject, vi } from 'vitest';
 import type { Step } from '../../src/operations/step.js';
 import { runHere } from '../helpers/run-here.js';
 import { type Fleet, isNative } from '../test-fleet/fleet.js';
+import { expectInService } from './in-service.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectResult, SERVER_START, stages } from './scenario.js';
 
@@ -40,16 +41,8 @@ beforeAll(async () => {
 });
 afterAll(() => managed?.close());
 
-/** The node is schedulable, and its kubelet is still renewing its Lease. */
-async function expectInService(): Promise<void> {
-  const renewed = () => fleet.kubectl("get lease mini-3 -n kube-node-lease -o 'jsonpath={.spec.renewTime}'");
-  const before = await renewed();
-  await fleet.until('mini-3 renews its Lease', async () => (await renewed()) !== before);
-  expect(await fleet.kubectl('get node mini-3 --no-headers')).toMatch(/^mini-3 +Ready /);
-}
-
 async function expectAgentRestored(): Promise<void> {
-  await expectInService();
+  await expectInService(fleet, 'mini-3');
   expect(await fleet.voters()).toEqual(SERVERS);
   if (!isNative(tool)) return;
   const { found, wanted } = await fleet.files('mini-3');
@@ -111,7 +104,7 @@ for (const step of inject('isFullSuite') ? ['await-voter', 'settle', 'write-iden
     // An identity from an earlier promotion would make its step unnecessary.
     await fleet.machine('mini-3').run('rm -f /home/fleet/.github-runner/fleet-role.d/cluster');
     await failAt(step);
-    await expectInService();
+    await expectInService(fleet, 'mini-3');
     expect(await managed.apply()).toMatch(/exit 0$/);
     expect(await fleet.voters()).toEqual(SERVERS);
   });

@@ -55,6 +55,5 @@ export async function killDuringCopy(managed: ManagedFleet, name: string, commit
   expect(Number(await machine.run(`ls ${partial} | wc -l`))).toBeLessThan(FILES);
   expect(await machine.run(`ls -d ${target}/storage*`)).toBe(`${target}/storage.partial\n`);
   expect(await machine.run('docker ps --quiet --filter name=fleet-role-volumes')).not.toBe('');
-  // Saves the minute that the next run would wait for the locks to expire.
-  await managed.fleet.kubectl('delete lease fleet-role fleet-regrade --namespace=kube-system --ignore-not-found');
+  await managed.deleteLocks();
 }

@@ -69,6 +69,8 @@ stage('a DNS pod is ready throughout a full restart that is killed during the DN
     expect(killed.exitCode, describeRun(killed)).toBeNull();
     expect(await dnsDeployment(fleet)).toEqual(deployment);
     await fleet.until('the handover has left two DNS pods', async () => (await dnsPods(fleet)).length === 2);
+    // The killed upgrade below covers the wait for the lock.
+    if (!inject('isFullSuite')) await managed.deleteLocks();
     expectResult(await dispatch({ mode: 'restart' }), 'applied');
   });
   expect(await restartedSince(fleet, tool, before)).toHaveLength(4);

@@ -117,6 +117,11 @@ export class ManagedFleet {
     return `${log}exit ${exitCode}`;
   }
 
+  /** Saves the minute that the next run would wait for a killed run's locks to expire. */
+  async deleteLocks(): Promise<void> {
+    await this.fleet.kubectl('delete lease fleet-role fleet-regrade --namespace=kube-system --ignore-not-found');
+  }
+
   async #write(path: string, text: string): Promise<void> {
     const file = join(this.#folder, 'inventory', path);
     await mkdir(dirname(file), { recursive: true });

@@ -79,8 +79,7 @@ for (const step of inject('isFullSuite') ? BEFORE_JOIN : []) {
 
 stage('reverting the commit restores the agent after the run was killed', async () => {
   expect(await managed.apply(PROMOTED, {}, SERVER_START)).toMatch(/exit null$/);
-  // Saves waiting a minute for the killed run's lock to expire.
-  await fleet.kubectl('delete lease fleet-role -n kube-system');
+  await managed.deleteLocks();
   expectResult(await managed.dispatch({}), 'applied');
   await expectAgentRestored();
 });

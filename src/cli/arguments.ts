@@ -42,6 +42,11 @@ function readHost(mode: string, [host, ...more]: readonly string[]): Options {
   return { host };
 }
 
+/** Whether the words begin with a command after which a plain word can only be an option's value. */
+function takesNoHost([mode = '']: readonly string[]): boolean {
+  return commandNamed(mode)?.host === 'none';
+}
+
 interface Normalized {
   readonly words: readonly string[];
   /** The named value of `--rollout`, which is otherwise a switch. */
@@ -72,6 +77,10 @@ function normalize(args: readonly string[], { options }: Command): Normalized {
     } else if (flag.startsWith('--') && find(`--no-${flag.slice(2)}`) && /^(?:true|false)$/.test(value)) {
       words.push(value === 'true' ? flag : `--no-${flag.slice(2)}`);
       if (inline === undefined) rest.shift();
+    } else if (flag === '--rollout' && (inline !== undefined || (takesNoHost(words) && /^\w/.test(value)))) {
+      throw new UserError(
+        `The option ${flag} does not accept the value ${JSON.stringify(value)}. Use all or none, or omit the value.`,
+      );
     } else if (inline !== undefined && find(flag)?.required === false) {
       throw new UserError(`The option ${flag} does not accept the value ${JSON.stringify(inline)}. Omit the value.`);
     } else {

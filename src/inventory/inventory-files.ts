@@ -318,6 +318,7 @@ function literal(written: string): Value {
   const quoted = /^(['"])(.*)\1$/s.exec(text);
   if (quoted !== null && !quoted[2]?.includes(quoted[1] as string)) return quoted[2] as string;
   if (!/^\[.*\]$/s.test(text)) return text;
-  const items = text.slice(1, -1).split(',');
+  // A quoted item, such as a template, can have commas of its own.
+  const items = text.slice(1, -1).match(/\s*(?:"[^"]*"|'[^']*')?[^,]*/g) ?? [];
   return items.map((item) => item.trim()).flatMap((item) => (item === '' ? [] : [literal(item)]));
 }

@@ -24,6 +24,10 @@ test.each([
   ['apply --check', "Unknown option '--check'. Use --dry-run."],
   ['apply --token --dry-run', 'The option --token requires a value.'],
   ['apply --yes=false', 'The option --yes does not accept the value "false". Omit the value.'],
+  [
+    'apply --rollout agents',
+    'The option --rollout does not accept the value "agents". Use all or none, or omit the value.',
+  ],
   ['plan hosts.yml', 'The plan command takes no argument. To select an inventory, use -i hosts.yml.'],
   ['rejoin n1 n2', 'The rejoin command takes one host. Remove n2.'],
   ['plan -i a -i b', 'The option -i was given twice. To merge inventories, pass their directory.'],

@@ -127,6 +127,7 @@ const VALUES: readonly (readonly [path: string, text: string, value: unknown])[]
   ['i', 'h x=007', '007'],
   ['i', '[a]\nh\n[a:vars]\nx = a b # no comment', 'a b # no comment'],
   ['i', "[a]\nh\n[a:vars]\nx=['a', 'b']", ['a', 'b']],
+  ['i', `[a]\nh\n[a:vars]\nx=['a, b', "{{ unset | default('c', true) }}", 1,]`, ['a, b', 'c', 1]],
   ['i', `h on=no x="{{ ['a'] + (['b'] if on | bool else ['c']) }}"`, ['a', 'c']],
   ['i', `h x="{{ 'a' ~ 1 ~ 'b' | upper ~ true ~ none }}"`, 'a1BTrueNone'],
   ['i', `h x="{{ unset | default('a' ~ ('.' ~ unset if unset | default('') else '')) }}"`, 'a'],

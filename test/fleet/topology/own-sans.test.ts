@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { insertIntoIni } from '../../../src/cli/init/insert-variables.js';
 import { OWN_ADDRESS, TLS_SANS } from '../../../src/fleet/collection-settings.js';
 import { read } from '../../docs/markdown.js';
 import { inventoryText } from '../../helpers/inventory.js';
@@ -17,6 +18,11 @@ test.each([
 ])("with %j, init's template gives the host's address %s", async (a, address) => {
   const files = { 'inventory.yml': inventoryText({ hosts: { a, b: {}, c: {} } }), 'group_vars/all/sans.yml': SETTING };
   expect((await planEdit(files, files)).cluster.hosts[0]).toMatchObject({ address, tlsSans: [address] });
+});
+
+test('an INI inventory holds the template too', async () => {
+  const files = { 'hosts.ini': insertIntoIni('[github_runner_cluster]\na\nb\nc\n', { [TLS_SANS]: [OWN_ADDRESS] }) };
+  expect((await planEdit(files, files)).cluster.hosts.map(({ tlsSans }) => tlsSans)).toEqual([['a'], ['b'], ['c']]);
 });
 
 test('the manual has that template', () => {

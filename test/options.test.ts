@@ -97,9 +97,9 @@ describe('the source', () => {
   });
 
   test('names no option in plain text', () => {
-    // This file holds the help, which lists flags by their bare names.
+    // The first holds the help, which lists flags by their bare names. The others have patterns that recognise commands.
     const found = files
-      .filter((path) => path !== 'cli/program.ts')
+      .filter((path) => !['cli/program.ts', 'report/own-commands.ts', 'report/paragraph.ts'].includes(path))
       .flatMap((path) =>
         stringsIn(codeOf(path), 'cli')
           .filter(({ text }) => namesAnOption(text, path.startsWith('cli/')))

@@ -4,7 +4,7 @@ import type { Mode } from '../operations/command-properties.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { optionValue } from '../options.js';
-import { IGNORABLE_CHECKS, NOT_RUN, type Preflight } from '../preflight/check.js';
+import { IGNORABLE_CHECKS, isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
 import { Facts } from '../state/facts.js';
 import { quorumOf } from '../state/members.js';
 import { valueOr } from '../state/observation.js';
@@ -141,7 +141,9 @@ export function withPreflight(plan: ClusterPlan, preflight: Preflight): ClusterP
       const message = `The preflight check ${code} ${verdict}. ${evidence} ${fix}${override}`;
       return { code: 'preflight', message, hosts };
     });
-  return { ...plan, preflight, refusals: [...plan.refusals, ...refusals] };
+  // A blocked demotion leaves no keys behind.
+  const notes = plan.notes.filter(({ code }) => code !== 'leftover-keys' || !isBlocked(preflight));
+  return { ...plan, preflight, notes, refusals: [...plan.refusals, ...refusals] };
 }
 
 /** A plan that changes and reports nothing. */

@@ -162,8 +162,11 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       const maintenance = state.intent.maintenance && maintenanceOf(facts);
       // Under systemd, a server's guards become active without a restart.
       const interrupts = step.role === 'server' && 'isRollout' in step && !host.runsUnderSystemd && host.isHealthyVoter;
-      if (!maintenance) return { onHost, ...(interrupts && { servers: withoutHost(state.observed.servers) }) };
+      // Only one server is asked for the Nodes, and it may be the one that restarts.
+      const nodes = members.nodes === null ? {} : { nodes: known(members.nodes) };
+      if (!maintenance) return { onHost, ...(interrupts && { servers: withoutHost(updateServers(nodes)) }) };
       const servers = updateServers({
+        ...nodes,
         ...recorded({ ...maintenance, active: stateBeforeRestart(facts, host) }),
         ...(step.version !== undefined && node({ version: step.version })),
       });

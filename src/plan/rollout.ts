@@ -65,11 +65,11 @@ export function verifyRollout(facts: Facts, host: HostFacts): HostPlan | null {
 export function checkActivated(host: HostFacts): HostPlan {
   if (host.pendingActivation === null || needsRolloutTurn(host)) return NO_STEPS;
   const message = `The restart of ${host.name} has not activated the ${host.pendingActivation}. Check what overrides its configuration, such as a Compose file of your own, then run this again.`;
-  return halt(refuse('not-verified', host, message));
+  return asHostPlan({ steps: [], refused: refuse('not-verified', host, message) });
 }
 
 function halt(refusals: readonly Refusal[]): HostPlan {
-  const refused = refusals.map((each) => ({ ...each, message: `The rollout cannot continue. ${each.message}` }));
+  const refused = refusals.map((each) => ({ ...each, message: `The rollout has to wait. ${each.message}` }));
   return asHostPlan({ steps: [], refused });
 }
 

@@ -98,6 +98,38 @@ describe('after init', { timeout: 120_000 }, () => {
     expect((await restartsOf(session, 'apply', 1)).restarted).toEqual(minis(4, 4));
   });
 
+  test('a dead server that stays listed as an agent does not hold up the rollout', async () => {
+    const session = await initialised();
+    declare(session, 'mini1', 'node_role: agent');
+    session.commit();
+    session.state = powerOff(session.state, 'mini1');
+    expect((await restartsOf(session, 'apply --force-unreachable', 1)).restarted).toEqual(minis(4, 2, 3, 5));
+  });
+
+  test('a run that is cancelled in a restart names the cordoned node, and a plain apply continues it', async () => {
+    const session = await macs();
+    await session.run('init --no-workflow --no-observe');
+    session.commit();
+    const beforeStep = (state, { action }) => {
+      if (action === 'restart-service') process.emit('SIGINT', 'SIGINT');
+      return state;
+    };
+    const screen = flat(await session.run('apply', { beforeStep, exitCode: 1 }));
+    expect(screen).toMatch(/ (\d+) steps on .* Cancelled after \d+ of \1 steps\. On mini1, .*the node is cordoned/);
+    expect(await session.run('status')).not.toContain('--rollout');
+    expect((await restartsOf(session, 'apply')).restarted).toEqual(minis(2, 3, 4, 5));
+  });
+
+  test('a move that preflight blocks does not speak of the CA keys that it would leave', async () => {
+    const session = await initialised();
+    declare(session, 'mini3', 'node_role: agent');
+    session.commit();
+    session.state = withVersions(session.state, 'v1.31.1+k3s1');
+    const { screen } = await restartsOf(session, 'apply', 1);
+    expect(screen).toContain('Nothing was changed');
+    expect(screen).not.toContain('CA keys');
+  });
+
   test('one forced apply replaces a dead first server', async () => {
     const session = await initialised();
     session.edit('-    mini1:\n');

@@ -1,6 +1,7 @@
 import { APPLY, advise, type FleetRoleCommand } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
+import type { ClusterState } from '../../state/state.js';
 import type { ClusterDetector, ClusterFinding } from '../finding.js';
 import { finding } from '../finding.js';
 
@@ -13,8 +14,9 @@ function isUnguardedAgentContainer(host: HostFacts): boolean {
   return runsAsAgent && !host.runsUnderSystemd && host.service('agent')?.guarded === false;
 }
 
-/** The one rollout that activates the guards on all of these hosts. */
-export function rolloutFor(hosts: readonly HostFacts[]): FleetRoleCommand {
+/** The one command that rolls out pending settings, and activates the guards on all of these hosts. */
+export function rolloutFor({ desired }: ClusterState, hosts: readonly HostFacts[]): FleetRoleCommand {
+  if (desired.cluster.settings?.rollsOut) return APPLY;
   return { ...APPLY, rollout: true, ...(hosts.some(isUnguardedAgentContainer) && { rolloutAgents: true }) };
 }
 
@@ -32,7 +34,10 @@ export const inactiveGuards: ClusterDetector = (facts) => {
     ? 'To activate them, which may restart one server at a time, run:'
     : 'Your playbook may recreate these containers without a drain. To drain and restart one node at a time first, run:';
   return [
-    { ...finding(`The guards are not active on ${listOf(hosts)}.`, fix, rolloutFor(hosts)), hosts: namesOf(hosts) },
+    {
+      ...finding(`The guards are not active on ${listOf(hosts)}.`, fix, rolloutFor(facts.state, hosts)),
+      hosts: namesOf(hosts),
+    },
   ];
 };
 
@@ -40,7 +45,7 @@ export const inactiveGuards: ClusterDetector = (facts) => {
 export const pendingRollout: ClusterDetector = ({ hosts, state }) => {
   const fix =
     state.desired.cluster.isEnabled === true
-      ? advise('Your playbook would restart them without a drain. Before it does, run:', { ...APPLY, rollout: true })
+      ? advise('Your playbook would restart them without a drain. Before it does, run:', rolloutFor(state, []))
       : advise('Your playbook restarts them without a drain, so drain each node first and limit the playbook to it.');
   const on = (affected: readonly HostFacts[], cause: string): readonly ClusterFinding[] =>
     affected.length === 0 ? [] : [{ cause, fix, hosts: namesOf(affected) }];

@@ -16,7 +16,7 @@ import { abandon } from './unfinished.js';
 
 export function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {
   if (isAdopted) return [];
-  const adopt = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd) ? rolloutFor(hosts) : APPLY;
+  const adopt = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd) ? rolloutFor(state, hosts) : APPLY;
   const message = `No apply is on record for ${state.desired.cluster.name}. Adopt it with ${quoteCommands(adopt)}, then run this again.`;
   return [{ code: 'adoption', message, hosts: [], remedy: remedyOf(adopt) }];
 }
@@ -81,7 +81,7 @@ export function checkPreserved(
     return refuse('not-verified', host, message, remedyOf(abandon(record)));
   }
   if (!record.active.guarded || hasActiveGuards(host)) return [];
-  const rollout = rolloutFor([host]);
+  const rollout = rolloutFor(facts.state, [host]);
   const message = `The guards are no longer active on ${name}. Make the command keep them, restore them with ${quoteCommands(rollout)}, then run this again.`;
   return refuse('not-verified', host, message, remedyOf(rollout));
 }

@@ -169,8 +169,9 @@ stage('a move whose new server cannot start is rolled back, and the commit can b
 
   await user.commit({ 'inventory.yml': fleet.inventory() });
   await follow({ host: null, command: 'fleet-role apply' });
-  // The list keeps the value of the promotion, but only a server reads it.
-  expect.soft(await composeEnv(agent)).toEqual({ ...env, K3S_TLS_SAN_LIST: expect.any(String) });
+  // These keep the values of the promotion, but only a server reads them.
+  const unused = { K3S_TLS_SAN_LIST: expect.any(String), K3S_JOIN_SERVER_URL: expect.any(String) };
+  expect.soft(await composeEnv(agent)).toEqual({ ...env, ...unused });
 });
 
 stage('a restart returns every node to service', async () => {

@@ -98,6 +98,8 @@ export type ClusterAction =
       readonly ifUnready: 'fails' | 'warns' | 'skips';
       /** Pods that the node does not admit are not awaited, as with `warns`. */
       readonly acceptsStranded?: true;
+      /** The node keeps a cordon that is not fleet-role's. */
+      readonly staysCordoned?: true;
     }
   | { readonly action: 'cancel-removal' | 'delete-node' }
   /** Waits until the other healthy voters, or else the host itself, have been continuously healthy for `seconds`. */

@@ -1,6 +1,6 @@
 import { hostsOf } from '../operations/step-properties.js';
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
-import { hasGoal } from '../plan/purpose.js';
+import { type Goal, hasGoal } from '../plan/purpose.js';
 import { count, formatList, secondsOf } from './text.js';
 
 const PLANS_AGAIN = 'Once the API responds, any pending change is planned, and may drain and restart nodes.';
@@ -11,7 +11,9 @@ export function disruption(plan: ClusterPlan): string {
   const affected = new Set([...drained, ...restarted, ...stopped]);
   const ifAny = (hosts: readonly string[], describe: (list: string) => string): readonly string[] =>
     hosts.length === 0 ? [] : [describe(formatList(hosts))];
-  const added = plan.purpose.flatMap(({ kind, hosts }) => (kind === 'add-agent' || kind === 'add-server' ? hosts : []));
+  const hostsFor = (...kinds: readonly Goal['kind'][]): readonly string[] =>
+    plan.purpose.flatMap(({ kind, hosts }) => (kinds.includes(kind) ? hosts : []));
+  const added = hostsFor('add-agent', 'add-server');
   const starts = ifAny(
     started.filter((host) => !added.includes(host)),
     (list) => `k3s is already stopped on ${list}, and starts again.`,
@@ -21,9 +23,14 @@ export function disruption(plan: ClusterPlan): string {
       ? PLANS_AGAIN
       : [...starts, 'Nothing restarts, and no jobs are interrupted.'].join(' ');
   const undrained = restarted.filter((host) => !drained.includes(host));
+  const promoted = plan.purpose.flatMap(({ kind, hosts, isResumed }) =>
+    kind === 'promote' && !isResumed ? hosts : [],
+  );
+  const twice = hostsFor('roll-out').filter((host) => promoted.includes(host));
   const exceptions = interrupted.length === 0 ? '' : `, except on ${formatList(interrupted)}`;
   return [
     ...ifAny(drained, () => describeDrains(plan)),
+    ...ifAny(twice, (list) => `k3s restarts twice on ${list}.`),
     ...ifAny(undrained, (list) => `k3s restarts on ${list} without a drain.`),
     `Running GitHub Actions jobs ${interrupted.length === affected.size ? 'may be interrupted' : `finish first${exceptions}`}.`,
     ...ifAny(stopped, (list) => `k3s stops on ${list}.`),

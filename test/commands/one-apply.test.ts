@@ -71,6 +71,7 @@ describe('after init', { timeout: 120_000 }, () => {
     const session = await initialised();
     declare(session, 'mini1', 'node_role: agent');
     declare(session, 'mini4', 'bootstrap: true');
+    expect(flat(await session.run('plan'))).toContain('k3s restarts twice on mini4.');
     await expectOneApply(session, minis(4, 1, 2, 3, 4, 5));
   });
 
@@ -151,7 +152,7 @@ test('an inventory without the setting restarts no more than the move, and is to
   const { restarted, screen } = await restartsOf(session, 'apply');
   expect(restarted).toEqual(minis(4, 3));
   expect(screen.match(/fleet-role init/g)).toHaveLength(1);
-  await session.run('init --no-workflow --no-observe');
+  expect(await session.run('init --no-workflow --no-observe')).not.toContain('Adopt the');
   await expectOneApply(session, minis(1, 2, 4));
 }, 120_000);
 

@@ -46,18 +46,14 @@ async function expectMembersOnLan(servers: readonly string[]): Promise<void> {
   expect(info?.members.flatMap(({ peerURLs }) => peerURLs).sort()).toEqual(urls);
 }
 
-stage('a dry run builds nothing, and says what it could not check', async () => {
+stage('a dry run builds nothing, and says what the apply will build', async () => {
   const objects = () => shell('mini-4', '(docker images -q; docker volume ls -q; docker ps -aq) | sort');
   const before = await objects();
   const run = await managed.dispatch(MOVE, { 'dry-run': 'true' });
   expectResult(run, 'planned');
-  expect(findings(run, 'warning')).toEqual([
-    'image mini-1',
-    'image mini-4',
-    'version-skew mini-1',
-    'version-skew mini-4',
-  ]);
-  expect(findings(run, 'pass')).toEqual(['token mini-1', 'token mini-4']);
+  expect(findings(run, 'warning')).toEqual([]);
+  expect(run.outputs.plan).toMatch(/image \S+ on mini-4 does not exist yet/);
+  expect(findings(run, 'pass')).toEqual(['image mini-1', 'image mini-4', 'token mini-1', 'token mini-4']);
   expect(clusterOf(run).notes).toContainEqual(
     expect.objectContaining({ code: 'restart-pending', hosts: ['mini-2', 'mini-3'] }),
   );

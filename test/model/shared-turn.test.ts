@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { phaseEndedBy } from '../../src/report/phases.js';
 import { known } from '../../src/state/observation.js';
 import { Simulation } from './clients.js';
 import { withContainers } from './containers.js';
@@ -64,6 +65,8 @@ describe.each(['restart', 'rollout'])('a %s', (how) => {
     const { fleet, run } = start(how);
     expect((await run({ distort, isUndrained: true })).refusals[0]?.code).toBe('cordoned-server');
     expect(fleet.summary.restarted).toEqual([]);
+    const { predicted } = await run({ distort, killedAt: 0 }, 'cordoned-server');
+    expect(predicted.map(phaseEndedBy)).toContain(`${cordoned} is ready, and stays cordoned`);
   });
 
   test('does not restart a server if another one fails during its drain', async () => {

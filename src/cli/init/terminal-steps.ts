@@ -38,12 +38,15 @@ export function terminalSteps(project: Project, paths: readonly string[], option
   if (switches !== null) steps.push([`Set ${switches} to true, and commit that.`]);
   if (leftOff.length > 0)
     steps.push([`To adopt ${formatList(leftOff)} too, set ${ENABLED} to true for those hosts, and commit that.`]);
+  const mayBeAdopted = project.fleet.clusters.every(
+    ({ isEnabled, hosts }) => isEnabled && hosts[0]?.sources.has(ENABLED),
+  );
   const restarts = adoptionRestarts(project);
   const apply = applyCommand(project, options);
   return numbered([
     ...steps,
     [
-      `Adopt the cluster with its current roles. This asks first${restarts === '' ? ', and restarts nothing:' : `.${restarts}`}`,
+      `${mayBeAdopted ? 'Apply these settings' : 'Adopt the cluster with its current roles'}. This asks first${restarts === '' ? ', and restarts nothing:' : `.${restarts}`}`,
       apply,
     ],
     ...rolloutSteps(project, 'Before', `${apply} --rollout all`),

@@ -1,5 +1,6 @@
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { COMPOSE_FILES, isOverride } from '../collection-override.js';
+import { TLS_SANS } from '../collection-settings.js';
 import { readRenamed } from '../deprecated.js';
 import type { Member } from '../discovery/discovered-cluster.js';
 import {
@@ -161,7 +162,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
       endpoint,
       endpointVariable: endpointVariable(reader),
       listenPort: k3s['https-listen-port'],
-      tlsSans: reader.texts(prefixed('tls_sans')),
+      tlsSans: readTlsSans(reader),
       settings: {
         isEnabled: readRenamed(reader, ENABLED, (variable) =>
           reader.boolean(variable, flag('role_controller') ?? false),
@@ -226,6 +227,19 @@ function readAddress(reader: VariableReader, nodeName: string | null, role: Role
     if (reader.isSet(variable)) reader.problem('bad-value', variable, message);
   }
   return address;
+}
+
+/** An apply writes these to the servers, so the remains of a broken template must not pass for names. */
+function readTlsSans(reader: VariableReader): readonly string[] | null {
+  const names = reader.texts(TLS_SANS);
+  const broken = names?.find((name) => /[{}]/.test(name));
+  if (broken !== undefined)
+    reader.problem(
+      'bad-value',
+      TLS_SANS,
+      `${TLS_SANS} has ${reader.quote(TLS_SANS, broken)}, which is not a hostname or an IP address. Put each whole template in quotes.`,
+    );
+  return names;
 }
 
 function readHeadscale(reader: VariableReader): Host['headscale'] {

@@ -25,6 +25,11 @@ export function endTurn({ state }: Facts, host: HostFacts): readonly ClusterActi
   if (isDriftCheck(intent)) return [{ action: 'uncordon' }];
   return [
     ...(host.isCordonedByUs ? [{ action: 'uncordon', precedesWait: true } as const] : []),
-    { action: 'await-workloads', ifUnready, ...(ignores(intent, 'pod-placement') && { acceptsStranded: true }) },
+    {
+      action: 'await-workloads',
+      ifUnready,
+      ...(ignores(intent, 'pod-placement') && { acceptsStranded: true }),
+      ...(host.node?.unschedulable && !host.isCordonedByUs && { staysCordoned: true }),
+    },
   ];
 }

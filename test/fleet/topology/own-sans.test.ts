@@ -25,6 +25,11 @@ test('an INI inventory holds the template too', async () => {
   expect((await planEdit(files, files)).cluster.hosts.map(({ tlsSans }) => tlsSans)).toEqual([['a'], ['b'], ['c']]);
 });
 
+test('a part of a template is not taken for a name', async () => {
+  const files = { 'hosts.ini': `[github_runner_cluster]\na\n[all:vars]\n${TLS_SANS}=[{{ x | default(a, true) }}]\n` };
+  expect((await planEdit(files, files)).cluster.problems).toMatchObject([{ code: 'bad-value', line: 4 }]);
+});
+
 test('the manual has that template', () => {
   expect(read('docs/collection.md')).toContain(SETTING);
 });

@@ -26,12 +26,16 @@ export function expectBlocked(run: ActionResult, codes: readonly CheckCode[]): s
 export function expectPassed(run: ActionResult, more: readonly CheckCode[] = []): void {
   expectResult(run, 'planned');
   const passed = resultsOf(run).flatMap(({ code, status }) => (status === 'pass' ? code : []));
+  // A dry run cannot read the version of an image that the apply has yet to build.
+  const lacksImage = resultsOf(run).some(
+    ({ code, evidence }) => code === 'image' && evidence.includes('not exist yet'),
+  );
   const always = [
     'membership',
     'upgrade-running',
     'ports',
     'disk-space',
-    'version-skew',
+    lacksImage ? 'image' : 'version-skew',
     'clock-skew',
     'configuration',
   ];

@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { OWN_ADDRESS } from '../../src/fleet/collection-settings.js';
 import { initVariables, LAYOUTS, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
 import { command } from '../helpers/command.js';
 import type { Files } from '../helpers/edits.js';
@@ -63,7 +64,14 @@ test.each(CASES)('$name: ansible-inventory --list differs only by our variables'
     const listsOverride = /^\{\{ \['docker-compose\.fleet-role\.yml'\] if /.test(
       after._meta.hostvars[host][COMPOSE_FILES],
     );
-    return { ...ours, ...(listsOverride && { [COMPOSE_FILES]: expect.any(String) }), ...before._meta.hostvars[host] };
+    const isOnCompose = COMPOSE_FILES in after._meta.hostvars[host];
+    const ofCompose = { fleet_role_rollout: true, github_runner_cluster_tls_sans: [OWN_ADDRESS] };
+    return {
+      ...ours,
+      ...(isOnCompose && ofCompose),
+      ...(listsOverride && { [COMPOSE_FILES]: expect.any(String) }),
+      ...before._meta.hostvars[host],
+    };
   };
   const hostvars = Object.fromEntries(hosts.map((host) => [host, variablesOf(host)]));
   expect(after).toEqual({ ...before, _meta: { ...before._meta, hostvars } });

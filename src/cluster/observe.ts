@@ -45,7 +45,7 @@ export const SERVER_ANNOTATIONS = [
 
 const label = (name: string): string => `.metadata.labels.${name.replaceAll('.', '\\.')}`;
 const annotation = (name: string): string => `.metadata.annotations.${name.replaceAll('.', '\\.')}`;
-const condition = (type: string): string => `.status.conditions[?(@.type=="${type}")].status`;
+const condition = (type: string, field = 'status'): string => `.status.conditions[?(@.type=="${type}")].${field}`;
 
 const SERVER_FIELDS = [...SERVER_LABELS.map(label), ...SERVER_ANNOTATIONS.map(annotation)];
 const ADDRESSES = '.status.addresses[*].address';
@@ -57,6 +57,7 @@ const NODE_FIELDS = [
   '.spec.unschedulable',
   '.status.nodeInfo.kubeletVersion',
   condition('Ready'),
+  condition('Ready', 'lastTransitionTime'),
   condition('EtcdIsVoter'),
   annotation(CORDON),
   TAINTS,
@@ -153,10 +154,12 @@ function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly
   const text = (field: string): string | null => row.get(field) || null;
   const isVoter = text(condition('EtcdIsVoter'));
   const taints = (parseTaints(row.get(TAINTS)) ?? []).map(formatTaint).filter(hasRoleKey);
+  const ready = text(condition('Ready')) === 'True';
   const node = {
     taints: taints.length === 0 ? undefined : taints,
     acceptsPassword: passwordVerifier(passwordHashes.get(passwordSecretOf(row.get('.metadata.name') ?? ''))),
-    ready: text(condition('Ready')) === 'True',
+    ready,
+    notReadySince: ready ? undefined : (text(condition('Ready', 'lastTransitionTime')) ?? undefined),
     unschedulable: text('.spec.unschedulable') === 'true',
     cordonedBy: text(annotation(CORDON)),
     isVoter: isVoter === null ? null : isVoter === 'True',

@@ -15,6 +15,9 @@ export const ENABLED = 'fleet_role_enabled';
 /** Makes every apply end with the rollout that it needs. */
 export const ROLLOUT = 'fleet_role_rollout';
 
+/** The machines that the operator promises to keep off, by inventory name. */
+export const LOST_HOSTS = 'fleet_role_lost_hosts';
+
 /** Pins each cluster's groups. Discovery then only checks edits. */
 export const PINS = 'fleet_role_clusters';
 
@@ -94,6 +97,7 @@ const READ = new Set([
   PINS,
   ENABLED,
   ROLLOUT,
+  LOST_HOSTS,
   PREVIOUS_NAME,
   ...COLLECTION_VARIABLES.map((short) => PREFIX + short),
   ...CONNECTION_VARIABLES,

@@ -21,7 +21,11 @@ export type FleetRoleCommand =
   | ({ readonly kind: 'rejoin'; readonly host: string } & Switches)
   | ({ readonly kind: 'recover'; readonly host: string; readonly snapshot?: string } & Switches)
   | ({ readonly kind: 'purge-keys'; readonly host: string } & Switches)
-  | MaintenanceCommand;
+  | MaintenanceCommand
+  | MoveCommand;
+
+/** Edits the working tree so that `to` replaces the server `host`. The action includes committing that edit. */
+export type MoveCommand = { readonly kind: 'move'; readonly host: string; readonly to: string } & Switches;
 
 /** The kind `restart` is a command on a host. */
 export type MaintenanceCommand = {
@@ -37,6 +41,7 @@ const CHANGES_HOSTS: { readonly [K in FleetRoleCommand['kind']]: boolean } = {
   recover: true,
   'purge-keys': true,
   maintenance: true,
+  move: false,
 };
 
 /** Such a command needs fleet-role to be enabled. */
@@ -51,6 +56,7 @@ const SWITCHES = {
   forceUnreachable: '--force-unreachable',
   allowRollback: '--allow-rollback',
   abandon: '--abandon',
+  lost: '--lost',
 } as const;
 
 export type Switches = { readonly [S in keyof typeof SWITCHES]?: boolean };
@@ -126,6 +132,7 @@ export function commandOf(action: FleetRoleCommand | HostCommand): FixCommand {
     'fleet-role',
     action.kind === 'maintenance' ? action.mode : action.kind,
     ...('host' in action ? [action.host] : []),
+    ...(action.kind === 'move' ? [action.to] : []),
     ...(action.kind === 'recover' && action.snapshot !== undefined ? ['--snapshot', action.snapshot] : []),
     ...Object.entries(SWITCHES).flatMap(([name, flag]) => (set[name as keyof Switches] ? flag : [])),
   ];

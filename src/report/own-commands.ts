@@ -6,9 +6,9 @@ import { MODES } from '../operations/command-properties.js';
 import { commandsOf, MANUAL, type Remedy } from '../operations/remedy.js';
 
 const OPERAND = String.raw`(?!['\\]*-)(?:[\w@%+=:,./-]|\\.|'[^'\n]*'|"'+")+`;
-const FLAG = `--(?:abandon|allow-rollback|dry-run|force-unreachable|observe|verbose|rollout(?: all)?|snapshot ${OPERAND})`;
+const FLAG = `--(?:abandon|allow-rollback|dry-run|force-unreachable|lost|observe|verbose|rollout(?: all)?|snapshot ${OPERAND})`;
 const QUOTED_CALL = new RegExp(
-  String.raw`(["\x60])fleet-role (?:init|explain|${MODES.join('|')})(?: ${OPERAND})?(?: ${FLAG})*\1`,
+  String.raw`(["\x60])fleet-role (?:init|explain|move ${OPERAND}|${MODES.join('|')})(?: ${OPERAND})?(?: ${FLAG})*\1`,
   'u',
 );
 

@@ -253,6 +253,8 @@ export interface ServerObservation {
 /** A Kubernetes Node. */
 export interface NodeObservation {
   readonly ready: boolean;
+  /** When the Ready condition of a Node that is not Ready last changed, in ISO 8601. */
+  readonly notReadySince?: string | undefined;
   readonly unschedulable: boolean;
   /** The run that cordoned the node, from fleet-role's annotation; null if fleet-role did not cordon it. */
   readonly cordonedBy: string | null;

@@ -33,6 +33,7 @@ export const PROBLEM_CODES = [
   'agent-bootstraps',
   'bootstrap-joins-elsewhere',
   'pinned-agent',
+  'lost-server',
   'other-groups',
   'no-servers',
   'even-servers',

@@ -207,8 +207,9 @@ function memberOf(entry: Readonly<Record<string, unknown>> | null): Member | nul
   const addresses = peerURLs
     .filter((url) => URL.canParse(url))
     .map((url) => new URL(url).hostname.replace(/^\[|\]$/g, ''));
+  const id = typeof entry?.ID === 'number' ? entry.ID : undefined;
   // k3s names a member after its node and eight hexadecimal digits.
-  return { name, nodeName: /^(.+)-[0-9a-f]{8}$/.exec(name)?.[1] ?? null, addresses, learner: isLearner };
+  return { name, nodeName: /^(.+)-[0-9a-f]{8}$/.exec(name)?.[1] ?? null, addresses, learner: isLearner, id };
 }
 
 function identityIn(objects: readonly Row[]): Known<string> {

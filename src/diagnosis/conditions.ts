@@ -12,6 +12,7 @@ import * as agent from './host/agent.js';
 import * as identity from './host/identity.js';
 import { notInstalled } from './host/installation.js';
 import * as leftovers from './host/leftovers.js';
+import { lossUnconfirmed } from './host/lost.js';
 import { formerName, wrongMachine } from './host/name-conflict.js';
 import * as role from './host/role.js';
 import * as service from './host/service.js';
@@ -25,6 +26,7 @@ import * as service from './host/service.js';
 
 const HOST_DETECTORS = {
   unreachable: access.unreachable,
+  'loss-unconfirmed': lossUnconfirmed,
   'engine-down': access.engineDown,
   'taken-down': access.takenDown,
   'services-unknown': access.servicesUnknown,

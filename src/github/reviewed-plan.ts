@@ -15,7 +15,8 @@ export function recordPlan({ inventory, clusters }: Plan, pullRequest: number): 
     const repaired = new Set(steps.filter(showsRoleChange).map(({ host }) => host));
     return changes
       .filter(({ host, role }) => role.from !== role.to || repaired.has(host))
-      .map(({ host, role }) => digest(cluster.name, host, role.to ?? 'nobody'));
+      .map(({ host, role }) => digest(cluster.name, host, role.to ?? 'nobody'))
+      .concat((cluster.lostHosts ?? []).map((host) => digest(cluster.name, host, 'lost')));
   });
   return `<!-- fleet-role plan v1 pull=${pullRequest} inventory=${digest(inventory)} changes=${[...new Set(digests)].join(',')} -->`;
 }

@@ -1,5 +1,6 @@
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { hasLostNode } from '../state/sleeping-agents.js';
 import { trustsForeignCa } from '../state/trust.js';
 
 function isPlainAgent(host: HostFacts): boolean {
@@ -13,6 +14,7 @@ export function agentRepairReason(facts: Facts, host: HostFacts): string | null 
   // A recovery verifies the agents itself.
   if (!isPlainAgent(host) || host.wasStarted || facts.state.intent.recovery !== undefined) return null;
   if (trustsForeignCa(facts, host)) return 'The agent trusts the CA of another cluster.';
+  if (hasLostNode(facts, host)) return 'Its Node was deleted while the host was away.';
   if (!host.isSteady) return 'The agent keeps exiting, or cannot finish starting.';
   if (host.node?.ready) return null;
   if (host.did('write-join-url') || host.current?.hasStaleJoinUrl)

@@ -137,7 +137,7 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
     // For an unreachable host, the only possible step is to delete its Node.
     return desiredRole === 'nobody' && node !== null ? proceed([step(host, { action: 'delete-node' })]) : NO_STEPS;
   }
-  const joins = desiredRole === 'server' && !host.isMember && !host.isOnSqlite;
+  const joins = host.needsJoin;
   // A running server that is not yet a member may still be joining, unless an agent holds its ports.
   if (joins && host.isUp('server') && !host.hasServerData && !host.isUp('agent')) {
     const refused = checkWaitingJoin(facts, host);

@@ -11,6 +11,7 @@ import { rolloutOf } from '../state/rollout.js';
 import { rejoinTarget } from '../state/run.js';
 import type { Intent } from '../state/state.js';
 import { impactOf } from './impact.js';
+import { lostHostNotes } from './lost-host-notes.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
 import { demotionNotes, notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
@@ -38,6 +39,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const scope = new Scope(state, { steps, refusals: refused });
   const notes = [
     ...input.notes,
+    ...lostHostNotes(scope.facts),
     ...notesOf(state),
     ...maintenanceNotes(scope.facts),
     ...pendingNotes(new Facts(end)),

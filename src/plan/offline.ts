@@ -1,8 +1,10 @@
 import { isOverrideListedByPlaybook } from '../fleet/collection-override.js';
 import { keepsNodeName } from '../fleet/diff/host-pairs.js';
-import type { Role } from '../fleet/fleet.js';
+import type { Host, Role } from '../fleet/fleet.js';
 import type { Refusal } from '../operations/refusal.js';
 import { Facts } from '../state/facts.js';
+import { isDeclaredLost } from '../state/lost-hosts.js';
+import { quorumOf } from '../state/members.js';
 import { assumedNodeName } from '../state/node-names.js';
 import {
   known,
@@ -22,20 +24,30 @@ import { renameBlocker } from './rules/host-blockers.js';
 /** A placeholder for values that only the servers can provide. Reports never show it. */
 const ASSUMED = 'the cluster';
 
+const LOST = { kind: 'unreachable', message: 'The edit declares it lost.' } as const;
+
+const memberNameOf = (host: Host): string => `${assumedNodeName(host)}-assumed`;
+
 /**
  * The state that an offline plan assumes: the base commit was applied, every host is reachable and runs its role with
- * active guards, and every server is a healthy member. For a run that `rollsOut`, it also tells which containers are outdated.
+ * active guards, and every server is a healthy member. The hosts that the edit declares lost are off. For a run that
+ * `rollsOut`, it also tells which containers are outdated.
  */
-export function assumeBase({ base, hosts }: Desired, rollsOut = false): Observation {
+export function assumeBase(desired: Desired, rollsOut = false): Observation {
+  const { base, hosts } = desired;
   // Keep the base commit's order, but use the plan's host names.
   const all = new Map(hosts.map(({ before }) => [before?.connection, before]));
   const baseHosts = (base?.hosts ?? []).flatMap((host) => all.get(host.connection) ?? []);
   const servers = baseHosts.filter(({ role }) => role === 'server');
   const isEtcd = base?.datastore !== 'sqlite';
-  const members = servers.map((host): Member => {
-    return { name: `${assumedNodeName(host)}-assumed`, nodeName: assumedNodeName(host), addresses: [], learner: false };
+  const lost = new Set(hosts.filter((entry) => isDeclaredLost(desired, entry)).map(({ host }) => host.name));
+  const isUp = ({ name }: Host): boolean => !lost.has(name);
+  // Without a majority, a recovery comes first, and leaves the lost servers out.
+  const survivors = servers.filter(isUp);
+  const members = (survivors.length < quorumOf(servers.length) ? survivors : servers).map((host): Member => {
+    return { name: memberNameOf(host), nodeName: assumedNodeName(host), addresses: [], learner: false };
   });
-  const nodes = new Map(baseHosts.map((host) => [assumedNodeName(host), nodeOf(host.role)]));
+  const nodes = new Map(baseHosts.map((host) => [assumedNodeName(host), { ...nodeOf(host.role), ready: isUp(host) }]));
   const response: ServerObservation = {
     identity: known(ASSUMED),
     members: isEtcd ? known(members) : unknown('a SQLite cluster has no etcd members'),
@@ -47,11 +59,17 @@ export function assumeBase({ base, hosts }: Desired, rollsOut = false): Observat
   return {
     isLive: false,
     hosts: new Map(
-      hosts.map((entry) => [entry.host.name, assumeHost(entry, isEtcd, base?.isEnabled === true, rollsOut)]),
+      hosts.map((entry) => [
+        entry.host.name,
+        isUp(entry.host) ? assumeHost(entry, isEtcd, base?.isEnabled === true, rollsOut) : LOST,
+      ]),
     ),
     servers: new Map(
-      hosts.flatMap(({ host, before }) => (before?.role === 'server' ? [[host.name, response] as const] : [])),
+      hosts.flatMap(({ host, before }) =>
+        before?.role === 'server' && isUp(host) ? [[host.name, response] as const] : [],
+      ),
     ),
+    activity: new Map(servers.map((host) => [memberNameOf(host), isUp(host) ? 'active' : 'silent'])),
     done: [],
   };
 }

@@ -5,7 +5,7 @@ import { APPLY, quoteCommands, STATUS } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { rejoinTarget } from '../state/run.js';
-import { hasDeferredFiles, isSleepingAgent } from '../state/sleeping-agents.js';
+import { hasDeferredWork, isSleepingAgent, wasServer } from '../state/sleeping-agents.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
 export function pendingNotes(facts: Facts): readonly Note[] {
@@ -24,7 +24,12 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
   const { intent } = facts.state;
   const note = (code: Note['code'], message: string): Note => ({ code, message, hosts: [name] });
   if (observation?.kind === 'unreachable' && isSleepingAgent(facts, host)) {
-    const work = hasDeferredFiles(facts, host)
+    if (wasServer(host))
+      return note(
+        'unreachable',
+        `${name} has left etcd, but is still set up as a server. If it returns, run ${quoteCommands(APPLY)} before your playbook to make it an agent.`,
+      );
+    const work = hasDeferredWork(facts, host)
       ? `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`
       : 'The inventory asks for no change there.';
     const rollout = intent.rollout ? ' Repeat the rollout when it is back.' : '';

@@ -10,7 +10,7 @@ import {
 import type { Facts } from '../state/facts.js';
 import type { PendingWork } from '../state/observation.js';
 import { NO_PENDING_WORK } from '../state/observation.js';
-import { hasDeferredFiles, isSleepingAgent } from '../state/sleeping-agents.js';
+import { hasDeferredWork, isSleepingAgent } from '../state/sleeping-agents.js';
 
 // What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
 
@@ -47,7 +47,7 @@ export function workAfterPartialRun(facts: Facts, failed: readonly string[]): Pe
 /** After a complete run, only unreachable hosts have work left. `force-unreachable` gives up the removed ones. */
 export function workAfterSuccess(facts: Facts, baseCommit: string | null): PendingWork {
   const { hosts, state } = facts;
-  const deferred = hosts.filter((host) => isSleepingAgent(facts, host) && hasDeferredFiles(facts, host));
+  const deferred = hosts.filter((host) => isSleepingAgent(facts, host) && hasDeferredWork(facts, host));
   const removed = hosts.flatMap(({ name, entry, observation }) => {
     const commit = entry.listedAt ?? baseCommit;
     const isUnreached = entry.leaving && observation?.kind === 'unreachable' && !state.intent.forceUnreachable;

@@ -28,10 +28,8 @@ function needsRolloutTurn(host: HostFacts): boolean {
  */
 export function isRolloutDue(facts: Facts, host: HostFacts): boolean {
   if (!needsRolloutTurn(host)) return false;
-  const changesMembership = (each: HostFacts): boolean =>
-    each.needsMemberRemoval || (each.desiredRole === 'server' && !each.isMember && !each.isOnSqlite);
   const isTurnOpen = host.isCordonedByUs || awaitsWorkloads(facts, host);
-  return !(isTurnOpen && facts.hosts.some(changesMembership));
+  return !(isTurnOpen && facts.hosts.some((each) => each.changesMembership));
 }
 
 export function planRepair(facts: Facts, host: HostFacts, why: string): HostPlan {

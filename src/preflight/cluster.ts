@@ -1,5 +1,4 @@
 import type { RefusalCode } from '../operations/refusal.js';
-import type { HostFacts } from '../state/host-facts.js';
 import { valueOr } from '../state/observation.js';
 import { type ClusterEvidence, type EtcdHealth, type HostProbes, measured } from '../state/preflight-evidence.js';
 import { type CheckResult, resultsOf } from './check.js';
@@ -22,16 +21,10 @@ export function checkMembership(scope: Scope): readonly CheckResult[] {
   const result = resultsOf('membership');
   const { hosts, isAdopted } = scope.facts;
   const isStarted = scope.joining.length > 0 || hosts.some((host) => scope.has(host, 'confirm-removed'));
-  const moving = hosts.filter(
-    (host) => host.needsMemberRemoval || (host.desiredRole === 'server' && !host.isMember && !host.isOnSqlite),
-  );
-  // A lost server that is declared as an agent is still unreachable after it has left etcd, which completes its part.
-  const hasLeft = (host: HostFacts, code: RefusalCode): boolean =>
-    code === 'unreachable' && host.desiredRole === 'agent' && scope.has(host, 'confirm-removed');
+  const moving = hosts.filter((host) => host.changesMembership);
   const refusals = scope.refusals.filter(
     ({ code, hosts: names }) =>
-      moving.some((host) => names.includes(host.name) && !hasLeft(host, code)) &&
-      (isStarted || MEMBERSHIP_RULES.includes(code)),
+      moving.some((host) => names.includes(host.name)) && (isStarted || MEMBERSHIP_RULES.includes(code)),
   );
   // Two broken servers would each block the other's join, so the first half of a rejoin is allowed by itself.
   const rejoined = hosts.find((host) => host.needsRejoin && scope.has(host, 'confirm-removed', 'stop-service'));

@@ -118,7 +118,7 @@ export class Scope {
       return (
         maintenanceOf(this.facts)?.active?.host === host.name && !(host.isInService && this.has(host, displacesPods))
       );
-    if (current === null) return this.facts.state.intent.forceUnreachable;
+    if (current === null) return host.isLost;
     if (host.isSuperseded || isBareServer(host)) return true;
     if (host.hasFenceFile && (node !== null || host.isMember)) return true;
     // A second cluster keeps out the runs that would clear the check, so it is stopped even if its server cannot join.

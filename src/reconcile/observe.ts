@@ -9,6 +9,7 @@ import { type Desired, hostsToContact } from '../state/state.js';
 import type { WaitOptions } from '../wait.js';
 import { observeSettled } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
+import { observeMemberActivity } from './member-activity.js';
 import { observeServers } from './observe-servers.js';
 import { withOnlyMembers } from './only-members.js';
 
@@ -82,7 +83,8 @@ export async function observe(
     servers = await queryServers();
   }
   const inspected = await withOnlyMembers(entries, { hosts, servers }, clients.hosts);
-  const observed = { isLive: true, time, hosts: inspected, servers, done, endpoints };
+  const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
+  const observed = { isLive: true, time, hosts: inspected, servers, activity, done, endpoints };
   return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts, clients.sleep) };
 }
 

@@ -1,9 +1,11 @@
 import { type Host, ROLES, type Role, withArticle } from '../fleet/fleet.js';
 import type { Action, ClusterAction } from '../operations/step.js';
 import { startsService } from '../operations/step-properties.js';
+import { isDeclaredLost } from './lost-hosts.js';
 import type { MemberState, Members } from './members.js';
 import { memoize } from './memoize.js';
 import {
+  type MemberActivity,
   type NodeObservation,
   type ReachedHost,
   type RecoveryFiles,
@@ -52,6 +54,28 @@ export class HostFacts {
   /** The machine is known to be up, whether or not it could be inspected. It must never be treated as lost. */
   get answersSsh(): boolean {
     return this.observation?.kind === 'reached' || this.observation?.answersSsh === true;
+  }
+
+  get isDeclaredLost(): boolean {
+    return isDeclaredLost(this.#state.desired, this.entry);
+  }
+
+  get memberActivity(): MemberActivity {
+    const member = this.#members.memberOf(this.host);
+    return (member && this.#state.observed.activity?.get(member.name)) ?? 'unknown';
+  }
+
+  /**
+   * The host is unreachable, and the operator has promised that it stays off. `force-unreachable` is taken at its word.
+   * An edit may be days old when it is merged, so the cluster has to find the host down as well.
+   */
+  get isLost(): boolean {
+    if (this.current !== null) return false;
+    if (this.#state.intent.forceUnreachable) return true;
+    if (!this.isDeclaredLost || this.answersSsh) return false;
+    if (this.isMember) return this.memberActivity === 'silent';
+    // The Node of a server stays Ready for a while after the machine has gone down.
+    return (this.cannotBeMember || this.#members.isSqlite) && (!this.node?.ready || this.node.hasServerMetadata);
   }
 
   service(role: Role): ServiceObservation | null {
@@ -118,6 +142,15 @@ export class HostFacts {
   /** The host has an etcd member, but is no longer declared a server or must rejoin with an empty datastore. */
   get needsMemberRemoval(): boolean {
     return this.isMember && (this.desiredRole !== 'server' || this.needsRejoin);
+  }
+
+  /** The host is declared a server, and has yet to join etcd. */
+  get needsJoin(): boolean {
+    return this.desiredRole === 'server' && !this.isMember && !this.isOnSqlite;
+  }
+
+  get changesMembership(): boolean {
+    return this.needsMemberRemoval || this.needsJoin;
   }
 
   /** The host is the target of a rejoin, and this run has not restarted it yet. */

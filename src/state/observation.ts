@@ -233,7 +233,12 @@ export interface Member {
   /** Hosts (no scheme, no port) of its peer URLs. */
   readonly addresses: readonly string[];
   readonly learner: boolean;
+  /** etcd's random 64-bit ID, rounded to the nearest number. That still tells the members apart. */
+  readonly id?: number | undefined;
 }
+
+/** Whether the other members receive Raft messages from a member. */
+export type MemberActivity = 'active' | 'silent' | 'unknown';
 
 /** The responses of one API server. */
 export interface ServerObservation {
@@ -314,7 +319,7 @@ export interface PendingWork {
   readonly latest: string | null;
   /** Hosts that were stopped or started, and have not been seen in service since. */
   readonly unverified: readonly string[];
-  /** Agents that were unreachable when their files had to change. */
+  /** Agents that were unreachable when their files or their role had to change. */
   readonly deferred: readonly string[];
   /** Hosts that were unreachable when they were removed, each with a commit that lists it. */
   readonly removed: readonly { readonly host: string; readonly commit: string }[];
@@ -364,6 +369,8 @@ export interface Observation {
   readonly servers: ReadonlyMap<string, ServerObservation>;
   /** By URL, for the hosts' join URLs that the inventory does not account for. */
   readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
+  /** By member name. Measured only while a host that is declared lost may be a member. */
+  readonly activity?: ReadonlyMap<string, MemberActivity> | undefined;
   /** The inventory name of the etcd leader. Only a restart or an upgrade that has not begun looks it up. */
   readonly leader?: string | undefined;
   /** A predicted state has no evidence of its own, so it keeps the ties of the observation that it began with. */

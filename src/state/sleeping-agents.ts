@@ -4,8 +4,8 @@ import type { HostFacts } from './host-facts.js';
 import { isDriftCheck } from './run.js';
 
 /**
- * An unreachable agent whose role does not have to change. The cluster's own lists show that it is no server, so a run
- * can finish without it, and a later run updates its files.
+ * An unreachable agent that a run can finish without, because the cluster's own lists show that it is no member. A later
+ * run updates its files, or completes its demotion if it was lost as a server.
  */
 export function isSleepingAgent({ members, state }: Facts, host: HostFacts): boolean {
   const { observation, node, entry, name } = host;
@@ -16,14 +16,31 @@ export function isSleepingAgent({ members, state }: Facts, host: HostFacts): boo
   if (host.host.connectionProblem !== null || entry.movedAcross !== null || isRenamed) return false;
   const mayBeMember = host.isMember || (host.host.nodeName === null && !members.areAllMatched);
   const pending = members.record?.pending;
-  if (mayBeMember || node?.hasServerMetadata || host.isCordonedByUs || pending?.unverified.includes(name)) return false;
+  if (mayBeMember) return false;
+  if (wasServer(host) && host.isLost) return true;
+  if (pending?.unverified.includes(name)) return false;
+  // Only the run that has given the server up may vouch for it while its Node is still Ready or cordoned.
+  if (node?.hasServerMetadata && pending?.deferred.includes(name) && entry.before?.role !== 'server') return true;
+  if (host.isCordonedByUs || (node?.hasServerMetadata && node.ready)) return false;
   if (!host.isAffected) return true;
-  // An added host has registered, or an earlier run has verified the demotion.
+  // An added host has registered, or an earlier run has removed the member.
   return node !== null && !host.wasStarted && (entry.before === null || pending?.latest != null);
 }
 
-/** Whether the inventory or an earlier run shows that a sleeping agent's guards or join URL have to change. */
-export function hasDeferredFiles({ members: { record }, state }: Facts, { name, host, entry }: HostFacts): boolean {
-  if (record === null || record.pending?.deferred.includes(name)) return true;
+/** The Node of a former server keeps its labels until the host has been made an agent. */
+export function wasServer({ node, entry }: HostFacts): boolean {
+  return node === null ? entry.before?.role === 'server' : node.hasServerMetadata;
+}
+
+/** Whether the inventory or an earlier run shows that a sleeping agent's role, guards or join URL have to change. */
+export function hasDeferredWork({ members: { record }, state }: Facts, subject: HostFacts): boolean {
+  const { name, host, entry } = subject;
+  if (record === null || record.pending?.deferred.includes(name) || wasServer(subject)) return true;
   return state.desired.base !== null && entry.before?.joinUrl !== host.joinUrl;
+}
+
+/** The agent was removed while it slept, and is declared again. A kubelet registers its Node only when it starts. */
+export function hasLostNode({ members }: Facts, { name, node, desiredRole, runningRole }: HostFacts): boolean {
+  const wasRemoved = members.record?.pending?.removed.some(({ host }) => host === name) === true;
+  return wasRemoved && node === null && desiredRole === 'agent' && runningRole === 'agent';
 }

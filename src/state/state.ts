@@ -68,7 +68,7 @@ export interface Intent {
 
 /** The role and membership changes that a pull request's plan showed. */
 export interface Review {
-  includes(cluster: string, host: string, role: Role | 'nobody'): boolean;
+  includes(cluster: string, host: string, change: Role | 'nobody' | 'lost'): boolean;
   /** A sentence that says why any other change counts as unreviewed. */
   readonly reason: string;
 }

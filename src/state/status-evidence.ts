@@ -11,6 +11,8 @@ export interface EtcdMetrics {
   /** The index of the last committed Raft entry. It reads 0 after a restart without quorum. */
   readonly commitIndex: number | null;
   readonly quotaBytes: number | null;
+  /** The size of all Raft messages from each peer, by `Member.id`. */
+  readonly receivedBytes?: ReadonlyMap<number, number> | undefined;
 }
 
 export interface SnapshotFile {

@@ -190,6 +190,12 @@ export class Simulation implements Backend {
           isLeader: hasLeader && leader?.host === name,
           commitIndex: 1,
           quotaBytes: 2 ** 31,
+          // Raft messages pass only between the leader and each other member.
+          receivedBytes: new Map(
+            this.state.clusters[data.cluster]
+              ?.filter((peer) => peer.host !== name && [name, peer.host].includes(leader?.host ?? ''))
+              .map((peer) => [peer.id, isHealthy(this.state, data.cluster, peer) ? this.now : 0]),
+          ),
         };
         return { ...files, metrics: known(metrics), health: known(hasLeader ? 'healthy' : 'unhealthy') };
       },

@@ -9,6 +9,8 @@ export interface Inventory {
   readonly agents: readonly string[];
   /** The node names that are declared, by host. */
   readonly nodeNames?: Readonly<Record<string, string>>;
+  /** `fleet_role_lost_hosts`. */
+  readonly lost?: readonly string[];
 }
 
 /** `reset.yml` removes k3s and its data, but none of fleet-role's files. */

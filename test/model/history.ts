@@ -6,7 +6,7 @@ import type { Inventory } from './events.js';
 
 const parsed = new Map<string, Fleet>();
 
-async function parse({ servers, agents, nodeNames = {} }: Inventory): Promise<Fleet> {
+async function parse({ servers, agents, nodeNames = {}, lost = [] }: Inventory): Promise<Fleet> {
   const line = (name: string) =>
     name in nodeNames ? `${name} github_runner_cluster_node_name=${nodeNames[name]}` : name;
   const groups = [
@@ -18,7 +18,12 @@ async function parse({ servers, agents, nodeNames = {} }: Inventory): Promise<Fl
     'server',
     'agent',
   ];
-  const text = [...groups, '[all:vars]', 'fleet_role_enabled=true'].join('\n');
+  const text = [
+    ...groups,
+    '[all:vars]',
+    'fleet_role_enabled=true',
+    `fleet_role_lost_hosts=${JSON.stringify(lost)}`,
+  ].join('\n');
   const fleet = parsed.get(text) ?? (await readFleet(commitOf({ 'hosts.ini': text }), NO_INPUTS, null)).fleet;
   parsed.set(text, fleet);
   return fleet;
@@ -65,9 +70,14 @@ export class History {
 
 export type Roles = Readonly<Record<string, 'server' | 'agent' | 'nobody'>>;
 
-/** Moves hosts to the end of their new groups. */
+/** Moves hosts to the end of their new groups. A host that becomes a server is no longer declared lost. */
 export function withRoles({ servers, agents, ...rest }: Inventory, roles: Roles): Inventory {
   const group = (names: readonly string[], role: string) =>
     [...new Set([...names, ...Object.keys(roles)])].filter((name) => (roles[name] ?? role) === role);
-  return { servers: group(servers, 'server'), agents: group(agents, 'agent'), ...rest };
+  const lost = rest.lost?.filter((name) => roles[name] !== 'server');
+  return { servers: group(servers, 'server'), agents: group(agents, 'agent'), ...rest, ...(lost && { lost }) };
+}
+
+export function withLost(inventory: Inventory, name: string): Inventory {
+  return { ...inventory, lost: [...new Set([...(inventory.lost ?? []), name])] };
 }

@@ -19,7 +19,7 @@ import {
   votersOf,
   withMachine,
 } from './fleet.js';
-import { type Roles, withRoles } from './history.js';
+import { type Roles, withLost, withRoles } from './history.js';
 import { checkDataKept, checkNoSecondCluster, hasData, Violation } from './oracles.js';
 import type { Command, World } from './world.js';
 import { DRILL, FOREIGN, holdsDrill } from './wrong-hosts.js';
@@ -186,6 +186,12 @@ class Operator {
         each.kind === 'declare' ? [[this.#hostCalled(each.host), each.role]] : [],
       );
       return this.#declare(Object.fromEntries(roles), /permanently lost, [^.]*_node_name/.test(advice.message));
+    },
+    move: ({ host, to, lost }) => {
+      const { inventory } = this.#world;
+      const roles: Roles = { ...(inventory.servers.includes(host) && { [host]: 'agent' }), [to]: 'server' };
+      const moved = withRoles(inventory, roles);
+      return this.#world.commit(lost ? withLost(moved, host) : moved);
     },
     start: this.#onHost(start),
     stop: this.#onHost((state, host, role) => stop(state, host, [role])),

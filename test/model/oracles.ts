@@ -81,14 +81,14 @@ export function defectsOf(state: State, { servers, agents }: Inventory): readonl
 }
 
 /**
- * An apply may pass over an agent that is asleep or has no k3s, unless its demotion is unfinished. A machine that was
+ * An apply may pass over an agent that is asleep, or that has no k3s and no demotion to finish. A machine that was
  * reinstalled under a new name has none to finish: its former Node belongs to no host.
  */
 export function mayBeSkipped(state: State, name: string): boolean {
   const { at, server, agent } = machineOf(state, name);
   const isBare = server === 'absent' && agent === 'absent';
   const isRenamed = isBare && hostnameOf(state, name) !== nodeNameOf(state, name);
-  return (at !== 'up' || isBare) && (isRenamed || !state.nodes[name]?.hasServerMetadata);
+  return at !== 'up' || (isBare && (isRenamed || !state.nodes[name]?.hasServerMetadata));
 }
 
 /** Throws if another cluster has begun to serve. */

@@ -318,6 +318,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
     nodeName: nodeNameOf(state, host),
     addresses: [nodeAddressOf(state, host)],
     learner: !votes,
+    id,
   }));
   const nodes = Object.entries(state.nodes).map(([name, node]) => {
     const { server, at, data, systemd, k3s } = machineOf(state, name);

@@ -32,7 +32,7 @@ import {
   Violation,
 } from './oracles.js';
 
-export type Command = Exclude<FleetRoleCommand, { kind: 'status' }>;
+export type Command = Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>;
 
 export interface RunOptions extends Hooks {
   /** A push knows the previous commit even if the last-applied record cannot be read. */
@@ -83,7 +83,10 @@ export class World {
 
   async commit(inventory: Inventory, base?: string): Promise<boolean> {
     const isMerged = await this.history.merge(inventory, base);
-    if (isMerged) this.story.push(`commit servers ${inventory.servers} agents ${inventory.agents}`);
+    if (isMerged)
+      this.story.push(
+        `commit servers ${inventory.servers} agents ${inventory.agents}${inventory.lost?.length ? ` lost ${inventory.lost}` : ''}`,
+      );
     return isMerged;
   }
 
@@ -185,7 +188,7 @@ export class World {
     const { state } = this;
     // Nothing shows which machine is behind an address that does not answer, so the host's own Node counts as well.
     const seemsAsleep = (name: string) =>
-      machineOf(state, machineAt(state, name)).at !== 'up' && !state.nodes[name]?.hasServerMetadata;
+      machineOf(state, machineAt(state, name)).at !== 'up' && !state.clusters[0]?.some(({ host }) => host === name);
     // Only its password would show which Node a silent host had, so a note on that Node is all that a run can give.
     const isUntraceable = (name: string) =>
       isTiedByPasswordOnly(state) && machineOf(state, name).at !== 'up' && isNoted(plan, nodeNameOf(state, name));

@@ -2,6 +2,7 @@ import { APPLY, advise, quoteCommands, withFallback } from '../../operations/rem
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observation.js';
+import { hasLostNode } from '../../state/sleeping-agents.js';
 import { readLog, stopService } from '../advice/host-commands.js';
 import { finding, type HostDetector } from '../finding.js';
 
@@ -23,6 +24,12 @@ export const unregistered: HostDetector = (facts, subject) => {
   const isJoining = subject.runningRole === 'server' && subject.unknownState === null && !subject.hasServerData;
   if (isJoining || isRemovedServer(facts, subject) || (subject.needsRejoin && members.servesForeignCluster(name)))
     return null;
+  if (hasLostNode(facts, subject))
+    return finding(
+      `The Node of ${name} was deleted while the host was away.`,
+      'To restart its agent, which registers it again, run:',
+      APPLY,
+    );
   const fallback = [stopService(subject, subject.runningRole ?? host.role), APPLY];
   const names = [...members.nodes.keys()].slice(0, 20).join(', ');
   const text = `The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise check its log with ${quoteCommands(readLog(subject))}, or set github_runner_cluster_node_name for the host. If it is the right machine but has the wrong join URL, run ${quoteCommands(...fallback)}.`;

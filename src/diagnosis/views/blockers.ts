@@ -2,6 +2,7 @@ import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
+import { hasLostNode } from '../../state/sleeping-agents.js';
 import type { ClusterRow } from '../conditions.js';
 import { allInCluster, type ClusterView, firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
 import { reportOf } from '../finding.js';
@@ -21,12 +22,13 @@ function needsConnection({ members, state: { intent } }: Facts, host: HostFacts)
   const { desiredRole, node } = host;
   if (host.observation === null) return false;
   const hasNoMember = host.member === 'none' || (members.isSqlite && members.identity !== null);
-  if (desiredRole === 'nobody' && hasNoMember && (!node?.ready || intent.forceUnreachable)) return false;
-  if (desiredRole === 'nobody' && host.cannotBeMember && intent.forceUnreachable) return false;
-  return !(host.isMember && intent.forceUnreachable && (desiredRole !== 'server' || intent.host === host.name));
+  if (desiredRole === 'nobody' && hasNoMember && (!node?.ready || host.isLost)) return false;
+  if (desiredRole === 'nobody' && host.cannotBeMember && host.isLost) return false;
+  return !(host.isMember && host.isLost && (desiredRole !== 'server' || intent.host === host.name));
 }
 
 const HOST_BLOCKERS: HostView<HostBlocker> = {
+  'loss-unconfirmed': { code: 'unreachable', concern: 'access' },
   unreachable: { code: 'unreachable', concern: 'access', applies: needsConnection },
   'not-installed': {
     code: 'not-provisioned',
@@ -39,7 +41,7 @@ const HOST_BLOCKERS: HostView<HostBlocker> = {
   obstacle: { code: 'obstacle', concern: 'access' },
   'wrong-machine': { code: 'unknown-node', concern: 'machine' },
   'former-name': { code: 'unknown-node', concern: 'node' },
-  unregistered: { code: 'unknown-node', concern: 'node' },
+  unregistered: { code: 'unknown-node', concern: 'node', applies: (facts, host) => !hasLostNode(facts, host) },
   'datastore-unknown': { code: 'unknown-state', concern: 'files' },
   'node-name-unknown': { code: 'unknown-node', concern: 'node' },
   'datastore-lost': {

@@ -44,6 +44,7 @@ const HOST_END_STATE: HostView<EndRow> = {
   'server-labels': { code: 'not-ready' },
   'node-not-ready': { code: 'not-ready', mayClear: true, isMinor: () => true },
   // These explain one of the conditions above.
+  'loss-unconfirmed': null,
   'engine-down': null,
   'taken-down': null,
   'certificate-expired': null,

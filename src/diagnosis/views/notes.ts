@@ -14,6 +14,7 @@ const HOST_NOTES: HostView<HostRow & { readonly code: NoteCode }> = {
   'not-installed': { code: 'not-provisioned', applies: (_, { desiredRole }) => desiredRole === 'agent' },
   'missing-services': { code: 'missing-services' },
   unreachable: null,
+  'loss-unconfirmed': null,
   'engine-down': null,
   'taken-down': null,
   'services-unknown': null,

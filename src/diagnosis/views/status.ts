@@ -40,6 +40,7 @@ const leavesFirst = (host: HostFacts): boolean =>
 const hasKubectl = ({ state }: Facts, { name }: HostFacts): boolean => !state.observed.servers.get(name)?.kubectlError;
 
 const HOST_PROBLEMS: HostView<HostStatusRow> = {
+  'loss-unconfirmed': error('access', 'unreachable'),
   unreachable: error('access', 'unreachable'),
   'wrong-machine': error('access', 'unknown-node'),
   'engine-down': error('access', 'unknown-state'),

@@ -7,6 +7,7 @@ import { findBaseCluster } from './continuity.js';
 import type { Edit } from './edit.js';
 import { encryptedEdits } from './encrypted-edits.js';
 import { pairHosts, removedHosts } from './host-pairs.js';
+import { unknownLostHosts } from './lost-hosts.js';
 import { checkPin } from './pin-checks.js';
 import { recreatedContainers, strandedArcVariables } from './playbook-effects.js';
 import { nativeHostsWithoutDomain, removedHeadscaleHosts } from './playbook-rejections.js';
@@ -38,6 +39,7 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
       ...encryptedEdits(edit, changed),
       ...pin.warnings,
       ...stillListed(edit),
+      ...unknownLostHosts(edit),
       ...possibleRenames(edit),
       ...oldVersion(kept.filter(({ old, host }) => old.role !== host.role).map(({ host }) => host)),
       ...versions.warnings,

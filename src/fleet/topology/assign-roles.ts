@@ -108,6 +108,7 @@ export function declareCluster(
     datastore: settings.datastore,
     bootstrap: bootstrap?.name ?? null,
     servers: servers.map((host) => host.name),
+    lostHosts: [...new Set(declared.flatMap(({ read }) => read.lostHosts))],
     problems: all,
     warnings:
       all.length > 0

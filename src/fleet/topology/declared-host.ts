@@ -21,6 +21,7 @@ import {
   ENABLED,
   ENDPOINT_VARIABLES,
   isKnownVariable,
+  LOST_HOSTS,
   PREFIX,
   PREVIOUS_NAME,
   ROLE_SOURCE,
@@ -49,6 +50,7 @@ export interface DeclaredHost extends RoleInput, HostProperties {
     readonly listenPort: K3sSetting | undefined;
     /** Null: derived from the server addresses. */
     readonly tlsSans: readonly string[] | null;
+    readonly lostHosts: readonly string[];
     readonly settings: ClusterSettings;
     /** Whether the datastore is explicit. Otherwise it is inferred from the server count. */
     readonly declaresDatastore: boolean;
@@ -163,6 +165,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
       endpointVariable: endpointVariable(reader),
       listenPort: k3s['https-listen-port'],
       tlsSans: readTlsSans(reader),
+      lostHosts: reader.texts(LOST_HOSTS) ?? [],
       settings: {
         isEnabled: readRenamed(reader, ENABLED, (variable) =>
           reader.boolean(variable, flag('role_controller') ?? false),

@@ -21,8 +21,7 @@ function checkHeadscalePlacement({ hosts, state }: Facts): readonly Refusal[] {
   if (!former || !next || !from || !to || to.host !== null || from.isInCluster !== to.isInCluster) return [];
   const oldName = from.host ?? former.name;
   const owner = hosts.find(({ entry }) => entry.before?.name === oldName);
-  if (owner === next || next.current?.hostsHeadscale || (owner?.current === null && state.intent.forceUnreachable))
-    return [];
+  if (owner === next || next.current?.hostsHeadscale || owner?.isLost) return [];
   const name = owner?.name ?? oldName;
   const fix = to.isInCluster
     ? `Set ${PREFIX}bootstrap: true for ${name} only`
@@ -32,11 +31,11 @@ function checkHeadscalePlacement({ hosts, state }: Facts): readonly Refusal[] {
 }
 
 /** An in-cluster Headscale is a static pod of one server, and its data does not move with the role. */
-function checkHeadscaleServer({ hosts, state }: Facts): readonly Refusal[] {
+function checkHeadscaleServer({ hosts }: Facts): readonly Refusal[] {
   return hosts.flatMap((host): readonly Refusal[] => {
     const { name, current, entry, desiredRole } = host;
     const isHost = entry.before?.hostsHeadscale === true || current?.hostsHeadscale === true;
-    const isServer = current === null ? !state.intent.forceUnreachable : host.isMember || host.isUp('server');
+    const isServer = current === null ? !host.isLost : host.isMember || host.isUp('server');
     if (!isHost || !isServer || desiredRole === 'server') return [];
     const message = `${name} runs the in-cluster Headscale, and the mesh would lose its control server if ${name} stopped being a k3s server. Keep it a server, or first move Headscale elsewhere (${PREFIX}mesh) and apply that in a separate commit.`;
     return [{ code: 'hosts-headscale', message, hosts: [name] }];

@@ -62,7 +62,8 @@ const checkAdoption: HostCheck = (facts, host) => {
   if (facts.isAdopted || isExempt || !host.isProvisioned) return null;
   if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;
   const replacesLostServer = host.desiredRole === 'server' && refillsCluster(facts);
-  if (replacesLostServer && facts.state.intent.forceUnreachable) return null;
+  if (replacesLostServer && (facts.state.intent.forceUnreachable || facts.hosts.some((each) => each.isLost)))
+    return null;
   const status = runs === null ? 'is not running k3s' : `runs as ${withArticle(runs)}`;
   const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
   if (runs !== null && replacesLostServer) {

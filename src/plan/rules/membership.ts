@@ -100,7 +100,7 @@ const requireReplacementFirst: SafetyRule = (facts, host) => {
   return refuse('pending-change', host, message, repairOf(facts, missing[0]).remedy);
 };
 
-/** `force-unreachable` is a promise that the machine is off. A member that is back after its removal disproves it. */
+/** The operator has promised that a lost machine is off. A member that is back after its removal disproves it. */
 const requireLostServerGone: SafetyRule = (_facts, host) => {
   if (host.current !== null || !host.did('confirm-removed')) return null;
   const message = `${host.name} does not answer SSH, but joined etcd again after its member was removed, so k3s still runs there. Correct its ansible_host, or power the machine off. Then run this again.`;
@@ -108,10 +108,10 @@ const requireLostServerGone: SafetyRule = (_facts, host) => {
 };
 
 /** A removed server that restarts would join again or bootstrap a second cluster. */
-const requireFencing: SafetyRule = ({ state }, host) => {
+const requireFencing: SafetyRule = (_facts, host) => {
   // A running server without a datastore joins again as soon as its old member is removed.
   const wouldJoin = host.isUp('server') && !host.hasEtcdDatastore;
-  if ((host.isFenceEnforced && !wouldJoin) || (host.current === null && state.intent.forceUnreachable)) return null;
+  if ((host.isFenceEnforced && !wouldJoin) || host.isLost) return null;
   const message = `${host.name} cannot leave etcd because nothing prevents it from restarting as a server. Activate its guards with ${optionValue('rollout', true)}, then run this again.`;
   return refuse('guards', host, message, ROLLOUT);
 };

@@ -11,8 +11,11 @@ export function checkPolicies({ state, hosts, members }: Facts): readonly Refusa
   return hosts.filter(changesRoleOrMembership).flatMap((host): readonly Refusal[] => {
     const { name, desiredRole } = host;
     const change = `${name} would ${desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`}`;
-    if (review !== undefined && !review.includes(state.desired.cluster.name, name, desiredRole)) {
-      const message = `${change}. ${review.reason} Apply the merge of a pull request whose plan shows this change, or run once with ${optionValue('require-reviewed-plan', false)}.`;
+    const reliesOnLoss = host.isMember && host.isLost && !state.intent.forceUnreachable;
+    const isShown = (what: typeof desiredRole | 'lost'): boolean =>
+      review?.includes(state.desired.cluster.name, name, what) === true;
+    if (review !== undefined && !(isShown(desiredRole) && (!reliesOnLoss || isShown('lost')))) {
+      const message = `${change}${reliesOnLoss ? ' as a lost machine' : ''}. ${review.reason} Apply the merge of a pull request whose plan shows this change, or run once with ${optionValue('require-reviewed-plan', false)}.`;
       return [{ code: 'plan-differs', message, hosts: [name] }];
     }
     if (skipGuards && lacksGuards(host)) {

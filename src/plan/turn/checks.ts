@@ -19,16 +19,11 @@ export function refuse(code: RefusalCode, { name }: HostFacts, message: string, 
 
 /** Checked before the drain and again after it. */
 export function checkTurn(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const others = facts.hosts.filter((other) => other !== host && !isLostFormerServer(other));
+  const others = facts.hosts.filter((other) => other !== host);
   // Two cordoned nodes may leave no room for the pods. A node that is already out of service waits for no other.
   const cordons = host.isInService && !host.isCordonedByUs ? checkUncordoned(others) : [];
   const refusals = [...checkHost(facts, host), ...checkHealth(facts, others), ...cordons];
   return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
-}
-
-/** It has been removed from etcd while unreachable. The nodes that still join through it cannot wait for its return. */
-function isLostFormerServer({ current, member, desiredRole, node }: HostFacts): boolean {
-  return current === null && member === 'none' && desiredRole !== 'server' && node?.hasServerMetadata === true;
 }
 
 export function checkQuorumKept(facts: Facts, host: HostFacts): readonly Refusal[] {

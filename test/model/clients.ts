@@ -83,6 +83,7 @@ export class Simulation implements Backend {
   readonly trace: { step: Step; machine: string; before: State; after: State }[] = [];
   readonly #hooks: Hooks;
   #attempts = 0;
+  #messages = 0;
 
   constructor(state: State, hooks: Hooks = {}) {
     this.state = state;
@@ -194,7 +195,7 @@ export class Simulation implements Backend {
           receivedBytes: new Map(
             this.state.clusters[data.cluster]
               ?.filter((peer) => peer.host !== name && [name, peer.host].includes(leader?.host ?? ''))
-              .map((peer) => [peer.id, isHealthy(this.state, data.cluster, peer) ? this.now : 0]),
+              .map((peer) => [peer.id, isHealthy(this.state, data.cluster, peer) ? ++this.#messages : 0]),
           ),
         };
         return { ...files, metrics: known(metrics), health: known(hasLeader ? 'healthy' : 'unhealthy') };

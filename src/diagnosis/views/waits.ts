@@ -62,6 +62,7 @@ const WAIT_CAUSES: HostView<WaitRow> = {
   'left-cordoned': null,
   'missing-services': null,
   'readable-secret': null,
+  'loss-unconfirmed': null,
 };
 
 /**

@@ -1,5 +1,5 @@
 import { isCollectionComposeHost } from './collection-override.js';
-import type { Host } from './fleet.js';
+import type { Host, Role } from './fleet.js';
 import { PREFIX, ROLE_SOURCE } from './variables.js';
 
 // The settings that exadev.github_runner derives from the roles and passes to a container as variables. Compose
@@ -26,4 +26,9 @@ export function wouldOwnSansHelp(hosts: readonly Host[]): boolean {
 /** The collection gives its bootstrap server no URL in .env unless one is declared. The join-url file applies there. */
 export function serverUrlInEnv(host: Host, url: string): string {
   return host.bootstrap && !host.serverUrl ? '' : url;
+}
+
+/** The join URL that a container of this role gets when it is recreated. */
+export function urlForContainer(host: Host, role: Role, joinUrl: string): string {
+  return role === 'server' ? serverUrlInEnv(host, joinUrl) : joinUrl;
 }

@@ -1,5 +1,5 @@
 import { isCollectionComposeHost } from '../fleet/collection-override.js';
-import { serverUrlInEnv } from '../fleet/collection-settings.js';
+import { urlForContainer } from '../fleet/collection-settings.js';
 import type { Host, Role } from '../fleet/fleet.js';
 import type { ReachedHost } from '../state/observation.js';
 
@@ -9,11 +9,6 @@ import type { ReachedHost } from '../state/observation.js';
 const SERVER_URL = 'K3S_JOIN_SERVER_URL';
 
 type Settings = Pick<ReachedHost, 'joinUrl' | 'containerJoinUrl' | 'staleSettings' | 'hasStaleJoinUrl'>;
-
-/** The join URL that a container of this role gets when it is recreated. */
-export function urlForContainer(host: Host, role: Role, joinUrl: string): string {
-  return role === 'server' ? serverUrlInEnv(host, joinUrl) : joinUrl;
-}
 
 /** Compares the container's join URL with the one that is written, as an observation would. */
 export function withStaleUrl(host: Host, role: Role | null, settings: Settings): Settings {

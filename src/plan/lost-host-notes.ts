@@ -11,11 +11,11 @@ export function lostHostNotes(facts: Facts): readonly Note[] {
   });
 }
 
-function describeLoss({ state }: Facts, { name, isMember, current, entry }: HostFacts): string | null {
+function describeLoss({ state }: Facts, { name, isMember, isLost, current, entry }: HostFacts): string | null {
+  if (isMember && isLost)
+    return `${name} is declared lost, so it leaves etcd first, without a drain or a fence. Keep it powered off until the apply has finished.`;
   if (state.observed.isLive)
     return isMember && current !== null ? `${name} is declared lost, but is back, so it leaves etcd as usual.` : null;
-  if (isMember)
-    return `${name} is declared lost, so it leaves etcd first, without a drain or a fence. Keep it powered off until the apply has finished.`;
   return entry.before?.role === 'server'
     ? `${name} is one of too many lost servers for etcd to have quorum. This plan assumes that you have recovered the cluster: run ${quoteCommands(STATUS)} first.`
     : `${name} is declared lost. If it is still an etcd member, the apply removes it without a drain or a fence.`;

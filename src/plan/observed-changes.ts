@@ -24,7 +24,7 @@ export function observedChanges(declared: readonly Change[], scope: Scope): read
     const kinds = (byHost.get(name) ?? []).map(({ kind }) => kind);
     const steps = scope.stepsOf(facts).filter(({ action }) => action !== 'snapshot');
     if (steps.length === 0 || kinds.some((kind) => kind !== 'join-url' && kind !== 'connection')) return [];
-    const from = observedRole(facts) ?? host.role;
+    const from = observedRole(facts) ?? (facts.node?.hasServerMetadata ? 'server' : host.role);
     const change = (kind: Change['kind'], reason: string, joinUrl = { from: host.joinUrl, to: host.joinUrl }) => [
       { host: name, kind, cause: causeAtHost(host, reason), role: { from, to: host.role }, joinUrl },
     ];

@@ -27,7 +27,7 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
     if (wasServer(host))
       return note(
         'unreachable',
-        `${name} has left etcd, but is still set up as a server. If it returns, run ${quoteCommands(APPLY)} before your playbook to make it an agent.`,
+        `${name} stays set up as a server while it is away. When it returns, run ${quoteCommands(APPLY)} before your playbook. If it never will, delete it from the inventory, which releases its pods.`,
       );
     const work = hasDeferredWork(facts, host)
       ? `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`

@@ -1,4 +1,5 @@
 import { assertNever } from '../errors.js';
+import { urlForContainer } from '../fleet/collection-settings.js';
 import type { Role } from '../fleet/fleet.js';
 import type { MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { Step } from '../operations/step.js';
@@ -18,7 +19,7 @@ import {
   valueOr,
 } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
-import { urlForContainer, withStaleUrl } from './container-settings.js';
+import { withStaleUrl } from './container-settings.js';
 
 /** The state that will be observed after a step succeeds. */
 export function predict(step: Step, state: ClusterState): ClusterState {

@@ -164,7 +164,8 @@ function observedGoal(facts: Facts, change: Change, steps: readonly PlannedStep[
   if (host == null || !observed.isLive) return declaredGoal(change);
   const kind = change.kind === 'added' && desired.base === null ? kindWithoutBase(facts, host, steps) : change.kind;
   if (kind === null) return [];
-  const hasBegun = host.hasFenceFile || host.runningRole === host.desiredRole;
+  const hasLeftEtcd = kind === 'demotion' && host.member === 'none';
+  const hasBegun = hasLeftEtcd || host.hasFenceFile || host.runningRole === host.desiredRole;
   const isResumed = hasBegun && ['promotion', 'demotion', 'removed'].includes(kind);
   return declaredGoal({ ...change, kind }).map((goal) => ({ ...goal, isResumed }));
 }

@@ -4,7 +4,7 @@ import type { EtcdMetrics } from '../state/status-evidence.js';
 import type { Clients } from './observe.js';
 
 // A failed SSH login says nothing about etcd, so the other members are asked whether a lost host's member still talks to
-// them. The gauge etcd_network_active_peers cannot tell: a member counts the leader that it joined through twice.
+// them. The gauge etcd_network_active_peers is not used, because it can count a peer twice and then stays at 1.
 
 /** A member answers the leader's heartbeat, which k3s sends every 500 ms. */
 const LISTENING_MILLISECONDS = 3000;

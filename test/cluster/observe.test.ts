@@ -20,8 +20,8 @@ describe('observing a server', () => {
     expect(await cluster.api().observe(N2)).toEqual({
       identity: known(IDENTITY),
       members: known([
-        { name: 'n1-0a1b2c31', nodeName: 'n1', addresses: ['fd7a::1'], learner: false },
-        { name: '', nodeName: null, addresses: ['10.0.0.2'], learner: true },
+        { name: 'n1-0a1b2c31', nodeName: 'n1', addresses: ['fd7a::1'], learner: false, id: 1 },
+        { name: '', nodeName: null, addresses: ['10.0.0.2'], learner: true, id: 1 },
       ]),
       ready: known(true),
       nodes: known(

@@ -104,7 +104,7 @@ describe('after init', { timeout: 120_000 }, () => {
     declare(session, 'mini1', 'node_role: agent');
     session.commit();
     session.state = powerOff(session.state, 'mini1');
-    expect((await restartsOf(session, 'apply --force-unreachable', 1)).restarted).toEqual(minis(4, 2, 3, 5));
+    expect((await restartsOf(session, 'apply --force-unreachable')).restarted).toEqual(minis(4, 2, 3, 5));
   });
 
   test('a run that is cancelled in a restart names the cordoned node, and a plain apply continues it', async () => {

@@ -15,6 +15,7 @@ import { loginFailure } from '../../src/hosts/ssh/failures.js';
 import { setFrontEnd } from '../../src/options.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { known, unknown } from '../../src/state/observation.js';
+import * as waitModule from '../../src/wait.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { advance, type Hooks, Simulation } from '../model/clients.js';
 import type { State } from '../model/fleet.js';
@@ -156,7 +157,8 @@ function simulateHosts(simulation: Simulation, commit: string): void {
   const factory = vi
     .spyOn(clusterModule, 'createClusterApi')
     .mockImplementation((kubectl, options) => createClusterApi(kubectl, { ...options, stepTimeoutSeconds }));
-  const { hosts, cluster } = simulation.clients({ commit, repository: 'fleet' });
+  const { hosts, cluster, sleep } = simulation.clients({ commit, repository: 'fleet' });
+  vi.spyOn(waitModule, 'realSleep').mockReturnValue(sleep);
   factory.mockReturnValue({
     ...cluster,
     async snapshot(host, ...rest) {
@@ -176,7 +178,9 @@ function simulateHosts(simulation: Simulation, commit: string): void {
     async observe(host) {
       const observed = await hosts.observe(host);
       if (observed.kind === 'unreachable')
-        return loginFailure(`ssh: connect to host ${host.name} port 22: Connection timed out`);
+        return observed.answersSsh
+          ? observed
+          : loginFailure(`ssh: connect to host ${host.name} port 22: Connection timed out`);
       if (observed.engine?.state !== 'hung') return observed;
       return { ...observed, engine: { ...observed.engine, command: 'colima restart --force' } };
     },

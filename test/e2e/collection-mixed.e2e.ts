@@ -7,6 +7,7 @@ import { unwrapped, type Workstation } from '../helpers/workstation.js';
 import { runCollectionPlaybook } from '../test-fleet/collection-playbook.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
+import { type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
 import { CONTAINERS, OVERRIDE, overrideEntries } from './host-state.js';
 import { INVENTORY, NewUser } from './new-user.js';
 import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
@@ -182,6 +183,18 @@ if (inject('isFullSuite')) {
     });
   }
 }
+
+stage('a dead Mac is replaced by the command that drift prints, and returns as an agent', async () => {
+  const edit = async (args: readonly string[]) => {
+    const { code, stdout, stderr } = await user.run(args);
+    expect(code, stdout + stderr).toBe(0);
+    await newUser.origin.repository.setBranch('main', (await propose({})).headSha);
+  };
+  const operator: Operator = { fleet, run, tip, edit };
+  await replaceDeadServer(operator, 'mini-6', 'mini-2');
+  await followPurgeAdvice(await returnDeadServer(operator, 'mini-6', 'mini-2'));
+  await expectHarmlessPlaybookRun();
+});
 
 stage('one edit turns fleet-role off, removes the override and recreates nothing', async () => {
   const before = await nodeInstances();

@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, describe, expect, inject } from 'vitest';
+import { plainEvent } from '../helpers/events.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import type { Node } from '../test-fleet/tools/tool.js';
+import { type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
 import { expectAsProvisioned, fileTimes } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { addAgent } from './playbook-advice.js';
@@ -13,7 +15,6 @@ const tool = inject('tool');
 const hasBindAddress = tool === 'k3s-ansible';
 const stage = stages();
 const HOSTS = ['mini-1', 'mini-2', 'mini-3', 'mini-4'];
-const REPLACED = ['mini-1', 'mini-3', 'mini-4'];
 
 let managed: ManagedFleet;
 let fleet: Fleet;
@@ -49,23 +50,32 @@ if (tool === 'k3s-ansible') {
   });
 }
 
-stage('an unreachable server is replaced only with force-unreachable', async () => {
-  await fleet.machine('mini-2').kill();
-  await fleet.until('mini-2 is NotReady', async () => String(await fleet.ready()) === String(REPLACED));
-  const replaced: Roles = { 'mini-2': 'gone', 'mini-4': 'server' };
-  expect(await managed.apply(replaced)).toMatch(/force-unreachable: true.*exit 1$/s);
-  expect(await managed.apply(replaced, { 'force-unreachable': 'true' })).toMatch(/exit 0$/);
-  for (const name of REPLACED) expect(await fleet.voters(name)).toEqual(REPLACED);
+const operator = (): Operator => ({
+  fleet,
+  run: (event, inputs) => managed.run(event, { inputs }),
+  tip: () => managed.git('rev-parse', 'HEAD'),
+  edit: (args) => managed.edit(args),
 });
 
-stage('the replaced server returns as an agent', async () => {
-  const machine = fleet.machine('mini-2');
-  await machine.start();
-  const isUp = 'systemctl is-active ssh && { ! systemctl is-enabled docker || systemctl is-active docker; }';
-  await fleet.until('mini-2 has booted', async () => (await machine.try(isUp)).code === 0);
-  expect(await managed.apply({ 'mini-2': 'agent', 'mini-4': 'server' })).toMatch(/exit 0$/);
-  expect(await fleet.voters()).toEqual(REPLACED);
-  expect(await fleet.ready()).toEqual(HOSTS);
+stage('a server that is declared lost stays in etcd if only its sshd is down', async () => {
+  await fleet.machine('mini-2').run('systemctl stop ssh');
+  await managed.edit(['move', 'mini-2', 'mini-4', '--lost']);
+  const dispatch = plainEvent('workflow_dispatch', await operator().tip());
+  const { log, outputs } = await managed.run(dispatch, { inputs: { mode: 'apply' } });
+  expect(outputs.result, log).toBe('refused');
+  expect(outputs.plan).toContain('still talks to the others');
+  expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
+  await managed.git('revert', '--no-edit', 'HEAD');
+});
+
+stage('a dead server is replaced by the command that drift prints', () =>
+  replaceDeadServer(operator(), 'mini-2', 'mini-1'),
+);
+
+stage('one apply makes it an agent when it returns', async () => {
+  await returnDeadServer(operator(), 'mini-2', 'mini-1');
+  // The later stages write the whole inventory themselves.
+  await managed.git('revert', '--no-commit', 'HEAD');
 });
 
 if (inject('isFullSuite')) {

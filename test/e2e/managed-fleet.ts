@@ -7,6 +7,7 @@ import { command } from '../helpers/command.js';
 import { type ActionEvent, plainEvent } from '../helpers/events.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { temporaryFolder } from '../helpers/temporary.js';
+import { ROOT } from '../helpers/workstation.js';
 import { createFleet, type Fleet, type FleetOptions, type Roles } from '../test-fleet/fleet.js';
 
 /** A test fleet, a repository with its inventory, and the bundle, run as a workflow of that repository runs it. */
@@ -73,6 +74,16 @@ export class ManagedFleet {
   async commit(roles: Roles = {}): Promise<string> {
     const inventory = this.fleet.inventory(roles);
     await this.#write(inventory.startsWith('[') ? 'hosts.ini' : 'hosts.yml', inventory);
+    return this.#commitAll();
+  }
+
+  /** Runs the CLI in the working tree, and commits what it has written. */
+  async edit(args: readonly string[]): Promise<void> {
+    await command(process.execPath, [join(ROOT, 'dist/index.js'), ...args], { cwd: this.#folder });
+    await this.#commitAll();
+  }
+
+  async #commitAll(): Promise<string> {
     await this.git('add', '--all');
     await this.git('commit', '--quiet', '--allow-empty', '--message', 'Edit the inventory');
     return this.git('rev-parse', 'HEAD');

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { VERSION } from './clients.js';
 import * as events from './events.js';
 import { isOperable, machineAt, machineOf, quiesce, reboot, type State, start, withMachine } from './fleet.js';
-import { type Roles, withRoles } from './history.js';
+import { type Roles, withLost, withRoles } from './history.js';
 import { withVersions } from './maintenance.js';
 import { followAdvice } from './operator.js';
 import { hasData, Violation } from './oracles.js';
@@ -78,7 +78,7 @@ const faultEvent = fc.record({ fault: keyOf(ALL_FAULTS), host: choice });
 const wrongEvent = fc.record({ wrong: keyOf(WRONG_ANSWERS), host: choice, other: choice });
 const returnEvent = fc.record({ returns: choice });
 const editEvent = fc.record({
-  edit: fc.constantFrom('swap', 'replace', 'grow', 'shrink', 'add agent', 'remove agent', 'revert'),
+  edit: fc.constantFrom('swap', 'replace', 'grow', 'shrink', 'add agent', 'remove agent', 'revert', 'declare lost'),
   host: choice,
   other: choice,
 });
@@ -216,6 +216,8 @@ async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<voi
   const spares = Object.keys(state.machines).filter((name) => ![...servers, ...agents].includes(name));
   const server = (offset = 0) => pick(servers, event.host + offset);
   const other = (offset = 0) => pick([...agents, ...spares], event.other + offset);
+  // The operator may be wrong: the server can be up, or return before the apply.
+  const lost = servers.find((name) => !isOperable(state, name)) ?? server();
   const edits: Record<typeof event.edit, Roles> = {
     swap: { [server()]: 'agent', [other()]: 'server' },
     replace: { [server()]: 'nobody', [other()]: 'server' },
@@ -224,9 +226,11 @@ async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<voi
     'add agent': { [pick(spares, event.other)]: 'agent' },
     'remove agent': { [pick(agents, event.other)]: 'nobody' },
     revert: {},
+    'declare lost': { [lost]: event.other % 3 === 0 ? 'nobody' : 'agent', [other()]: 'server' },
   };
   const roles = edits[event.edit];
-  const edited = event.edit === 'revert' ? history.inventory(history.parent) : withRoles(inventory, roles);
+  const promised = event.edit === 'declare lost' ? withLost(inventory, lost) : inventory;
+  const edited = event.edit === 'revert' ? history.inventory(history.parent) : withRoles(promised, roles);
   // The operator corrects exchanged addresses later, so the edit declares both machines.
   const declared = edited.servers.flatMap((name) => (name === '' ? [] : [name, machineAt(state, name)]));
   if (declared.some((name) => wrong.holdsDrill(state, name))) return;

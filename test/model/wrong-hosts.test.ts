@@ -336,7 +336,7 @@ describe('where the inventory has neither the name nor the address of a Node', (
     world.state = ['n1', 'n2'].reduce(events.powerOff, world.state);
     const edited = withRoles(world.inventory, { n1: 'agent', n2: 'nobody', n6: 'server', n7: 'server' });
     await world.commit({ ...edited, nodeNames: { n1: 'box-n1' } });
-    expect((await world.run(FORCED)).plan.refusals).toMatchObject([{ code: 'unreachable', hosts: ['n1'] }]);
+    expect((await world.run(FORCED)).succeeded).toBe(true);
     expect(voters(world).toSorted()).toEqual(['n3', 'n4', 'n5', 'n6', 'n7']);
   });
 

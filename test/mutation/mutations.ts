@@ -605,6 +605,32 @@ const TURNS: readonly Mutation[] = [
   },
 ];
 
+const lostTest = (name: string) => ({ file: 'test/commands/lost-host.test.ts', name });
+
+const LOST_HOSTS: readonly Mutation[] = [
+  {
+    name: 'lost: etcd is not asked',
+    file: 'src/state/host-facts.ts',
+    from: "this.memberActivity === 'silent'",
+    to: 'true',
+    test: lostTest('etcd still hears'),
+  },
+  {
+    name: 'lost: a host whose sshd answers is lost',
+    file: 'src/state/host-facts.ts',
+    from: '!this.isDeclaredLost || this.answersSsh',
+    to: '!this.isDeclaredLost',
+    test: lostTest('its sshd answers'),
+  },
+  {
+    name: 'lost: a name counts in later edits',
+    file: 'src/state/lost-hosts.ts',
+    from: 'base.valid &&',
+    to: 'false &&',
+    test: lostTest('only in the edit'),
+  },
+];
+
 export const MUTATIONS: readonly Mutation[] = [
   ...SCRIPT_ROWS,
   ...COMPOSE_ROWS,
@@ -614,4 +640,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...WORKLOADS,
   ...VOLUMES,
   ...TURNS,
+  ...LOST_HOSTS,
 ];

@@ -1,6 +1,6 @@
 import { asset } from '../../assets.js';
 import { assertNever } from '../../errors.js';
-import { serverUrlInEnv } from '../../fleet/collection-settings.js';
+import { urlForContainer } from '../../fleet/collection-settings.js';
 import { dockerCommand, type Host, type Role } from '../../fleet/fleet.js';
 import type { DatastoreAction, RecoveryFileAction } from '../../operations/step.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
@@ -200,7 +200,7 @@ function workFor(
           ),
         };
       }
-      const inEnv = role === 'server' ? serverUrlInEnv(host, step.url) : step.url;
+      const inEnv = urlForContainer(host, role, step.url);
       return {
         script:
           writeRoleFilesScript({ 'join-url': step.url }) + editEnvScript(editsForJoinUrl(project.env, role, inEnv)),

@@ -6,7 +6,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
-import { isSleepingAgent } from '../../state/sleeping-agents.js';
+import { isSleepingAgent, wasServer } from '../../state/sleeping-agents.js';
 import { runsVersion } from '../turn/checks.js';
 
 // Which hosts a restart or an upgrade covers, and in which order.
@@ -30,16 +30,19 @@ function serversFirst(hosts: readonly HostFacts[], only: string | null): readonl
 }
 
 /**
- * An agent that still awaits its installation is left out, unless it is named. Each restart of the etcd leader costs an
- * election, so it is the last server.
+ * An agent that still awaits its installation is left out unless it is named, and so is a lost server, which may never
+ * return. Each restart of the etcd leader costs an election, so it is the last server.
  */
-export function selectHosts({ hosts, state }: Facts, request: MaintenanceRequest): readonly HostFacts[] {
+export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly HostFacts[] {
+  const { hosts, state } = facts;
+  const isLeftOut = (host: HostFacts): boolean =>
+    host.current === null ? wasServer(host) && isSleepingAgent(facts, host) : host.node === null && !host.isProvisioned;
   const isLeader = ({ name }: HostFacts): number => Number(name === state.observed.leader);
   return serversFirst(
     hosts.toSorted((a, b) => isLeader(a) - isLeader(b)),
     request.host,
   )
-    .filter((host) => request.host !== null || host.node !== null || host.current === null || host.isProvisioned)
+    .filter((host) => request.host !== null || !isLeftOut(host))
     .filter((host) => needsMaintenance(host, request));
 }
 

@@ -8,6 +8,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
+import { memoize } from '../../state/memoize.js';
 import { ignores, overrideOf } from '../../state/turn-checks.js';
 import { abbreviate } from '../../state/workloads.js';
 import { disruptionBlocker, hostBlocker } from '../rules/host-blockers.js';
@@ -17,9 +18,14 @@ export function refuse(code: RefusalCode, { name }: HostFacts, message: string, 
   return [{ code, message, hosts: [name], remedy }];
 }
 
+/** A rollout checks the turn of every pending host in each round, so the hosts that can stop a turn are found once. */
+const outOfService = memoize((facts: Facts) =>
+  facts.hosts.filter((host) => host.isCordonedByUs || unmetEndState(facts, host) !== null),
+);
+
 /** Checked before the drain and again after it. */
 export function checkTurn(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const others = facts.hosts.filter((other) => other !== host);
+  const others = outOfService(facts).filter((other) => other !== host);
   // Two cordoned nodes may leave no room for the pods. A node that is already out of service waits for no other.
   const cordons = host.isInService && !host.isCordonedByUs ? checkUncordoned(others) : [];
   const refusals = [...checkHost(facts, host), ...checkHealth(facts, others), ...cordons];

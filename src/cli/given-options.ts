@@ -16,7 +16,14 @@ const SELECTING = [GROUPS.Inventory, GROUPS.Connection, 'runner-selector']
   .flatMap((names) => names.split(' '))
   .filter((name) => name !== 'base-ref');
 
-const FILES = ['ssh-config', 'ssh-private-key', 'ssh-known-hosts', 'vault-password-file', 'become-password-file'];
+/** The options that name a file with which to log in or decrypt. */
+export const PATH_OPTIONS = [
+  'ssh-config',
+  'ssh-private-key',
+  'ssh-known-hosts',
+  'vault-password-file',
+  'become-password-file',
+];
 /** The operator's shell command may contain a secret too. */
 const SECRETS = ['token', 'vault-password', 'command'];
 /** What replaces a password that cannot be repeated. */
@@ -61,7 +68,7 @@ export function givenOptions({ mode, ...options }: Options, usesShortOption: boo
 export function isRepeatable(name: string, value: string): boolean {
   const hasCredentials = /^https?:\/\/(?:[^/]*@|.*\?)|:\/\/[^/]*:[^/]*@/i.test(value.trim());
   if (SECRETS.includes(name) || hasCredentials || visible(value) !== value) return false;
-  if (!FILES.includes(name) || (name === 'ssh-config' && value === 'none')) return true;
+  if (!PATH_OPTIONS.includes(name) || (name === 'ssh-config' && value === 'none')) return true;
   // Anything else is a key's own text, or a pipe that has been read.
   return value === '/dev/null' || (!/^\/(?:dev\/(?:fd\/|stdin)|proc\/)/.test(value) && isFile(absolutePath(value)));
 }

@@ -4,7 +4,7 @@ import { ENABLED } from '../../fleet/variables.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
 import type { Options } from '../arguments.js';
-import { isRepeatable } from '../given-options.js';
+import { isRepeatable, PATH_OPTIONS } from '../given-options.js';
 import {
   adoptionRestarts,
   composeFileSteps,
@@ -18,14 +18,6 @@ import {
 import type { Project } from './project.js';
 import { clustersLeftOff } from './variables.js';
 
-/** The options that an apply needs to log in and decrypt as init did. */
-const PATH_OPTIONS = [
-  'ssh-config',
-  'ssh-private-key',
-  'ssh-known-hosts',
-  'vault-password-file',
-  'become-password-file',
-];
 const SWITCHES = ['ask-vault-pass', 'ask-become-pass'];
 
 /** What remains after `init --no-workflow`, as numbered steps with commands to paste. `paths` are the files to commit. */

@@ -42,11 +42,9 @@ export function addInventoryFile(file: InventoryFile): void {
       1,
     );
   }
-  const first = /^[ \t]*[^\s#;].*/m.exec(text)?.[0] ?? '';
-  const extension = /(?<=[^/])\.[^./]*$/.exec(path)?.[0] ?? '';
-  const hasYamlExtension = ['.yml', '.yaml', '.json'].includes(extension);
-  const isYaml = hasYamlExtension ? !INI_START.test(first) : YAML_START.test(first);
-  if (isYaml && !hasYamlExtension && extension !== '') {
+  const extension = extensionOf(path);
+  const isYaml = isYamlInventory(path, text);
+  if (isYaml && !YAML_EXTENSIONS.includes(extension) && extension !== '') {
     const message = quoting`Ansible does not read YAML from a file with the extension ${ownWords(extension)}. Rename it to end in .yml`;
     throw new InventoryParseError('bad-syntax', message, null);
   }
@@ -54,6 +52,16 @@ export function addInventoryFile(file: InventoryFile): void {
   else new IniInventory(file).read();
 }
 
+export function isYamlInventory(path: string, text: string): boolean {
+  const first = /^[ \t]*[^\s#;].*/m.exec(text)?.[0] ?? '';
+  return YAML_EXTENSIONS.includes(extensionOf(path)) ? !INI_START.test(first) : YAML_START.test(first);
+}
+
+function extensionOf(path: string): string {
+  return /(?<=[^/])\.[^./]*$/.exec(path)?.[0] ?? '';
+}
+
+const YAML_EXTENSIONS = ['.yml', '.yaml', '.json'];
 /** `---`, a brace or a bare key. None of these occurs in INI. */
 const YAML_START = /^(?:---|\s*\{|[^[\s][^=\s]*:\s*(?:#.*)?$)/;
 /** A section header, or a host with a variable. */
@@ -200,6 +208,8 @@ export function addVariables(into: Variables, yaml: Yaml, node: YAMLMap, file: s
   }
 }
 
+export const INI_HEADER = /^\[([^:\]\s]+)(?::(hosts|children|vars))?\]\s*(?:#.*)?$/;
+
 /** Longer lines are too slow to tokenize. */
 const MAX_LINE_LENGTH = 65_536;
 
@@ -237,7 +247,7 @@ class IniInventory {
           line,
         );
       const location: SourceLocation = { file: path, line };
-      const header = /^\[([^:\]\s]+)(?::(hosts|children|vars))?\]\s*(?:#.*)?$/.exec(content);
+      const header = INI_HEADER.exec(content);
       if (header !== null) {
         const name = header[1] as string;
         section = header[2] ?? 'hosts';

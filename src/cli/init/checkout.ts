@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, lstatSync, mkdirSync, readFileSync, renameSync, rmSync, type Stats, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { messageOf, UserError } from '../../errors.js';
+import { isEncrypted } from '../../inventory/commit-reader.js';
 
 export interface FileEdit {
   /** From the repository root. */
@@ -14,8 +15,11 @@ export interface FileEdit {
 /** A git working tree as it is on disk. Unlike a commit, it includes ignored files, which Ansible reads too. */
 export class Checkout {
   readonly root: string;
+  /** The command that edits it, for messages. */
+  readonly command: string;
 
-  constructor(root: string) {
+  constructor(root: string, command = 'init') {
+    this.command = command;
     this.root = root;
   }
 
@@ -83,6 +87,13 @@ export class Checkout {
     return this.stat(path)?.isFile() !== false && !this.isIgnored(path);
   }
 
+  /** Whether the file is editable, and neither encrypted nor in another encoding. */
+  isPlainText(path: string): boolean {
+    const text = this.read(path) ?? '';
+    // U+FFFD stands for bytes that are not UTF-8, which could not be written back.
+    return this.isEditable(path) && !isEncrypted(text) && !text.includes('\uFFFD');
+  }
+
   read(path: string): string | null {
     return this.stat(path)?.isFile() ? readFileSync(join(this.root, path), 'utf8') : null;
   }
@@ -91,12 +102,12 @@ export class Checkout {
   write(edits: readonly FileEdit[]): void {
     const stale = edits.find(({ path, before }) => this.read(path) !== before);
     if (stale !== undefined)
-      throw new UserError(`${stale.path} has changed in the meantime. Nothing was written. Run init again.`);
+      throw new UserError(`${stale.path} has changed in the meantime. Nothing was written. Run ${this.command} again.`);
     for (const edit of edits) {
       try {
         this.#replace(edit);
       } catch (error) {
-        throw new UserError(`Cannot write ${edit.path}: ${messageOf(error)}. Fix that and run init again.`);
+        throw new UserError(`Cannot write ${edit.path}: ${messageOf(error)}. Fix that and run ${this.command} again.`);
       }
     }
   }

@@ -66,13 +66,13 @@ export async function requireTracked(
   const paths = [path, ...ignoredVariables(files, source, null, ignored)];
   const safe = paths.filter((each) => plainTokenWarnings(checkout, [each]).length === 0);
   const add = [
-    `Add ${safe.length < paths.length ? 'the files without a token' : 'it'}, and run init again:`,
+    `Add ${safe.length < paths.length ? 'the files without a token' : 'it'}, and run ${checkout.command} again:`,
     `  ${join(['git', '-C', checkout.root, 'add', '--force', '--', ...safe])}`,
   ];
   const lines = [
     `Your inventory is ${path}, but git ignores it, so a workflow cannot read it. Nothing was written.`,
     ...plainTokenWarnings(checkout, paths),
-    ...(safe.includes(path) ? add : ['Then run init again.']),
+    ...(safe.includes(path) ? add : [`Then run ${checkout.command} again.`]),
   ];
   throw new UserError(lines.join('\n'));
 }

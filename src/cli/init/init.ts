@@ -1,5 +1,4 @@
-import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { createContext } from '../../commands/context.js';
 import { INTERRUPTS } from '../../commands/interrupts.js';
 import type { FrontEnd } from '../../commands/invoke.js';
@@ -7,18 +6,16 @@ import type { Io } from '../../commands/io.js';
 import { withRepository } from '../../commands/run.js';
 import { UserError } from '../../errors.js';
 import { Confidential } from '../../fleet/confidential.js';
-import { locate } from '../../git/location.js';
 import type { Repository } from '../../git/repository.js';
 import { localRun } from '../../github/events.js';
-import { maskSecret } from '../../github/logger.js';
-import type { CommitFiles } from '../../inventory/paths.js';
 import { createSops } from '../../loading/sops.js';
 import type { Logger } from '../../log.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
 import { readSettings, type Settings } from '../../settings/settings.js';
 import type { Options } from '../arguments.js';
-import { Checkout, type FileEdit } from './checkout.js';
+import { openCheckout, quietIo, withWorkTree } from '../editing.js';
+import type { Checkout, FileEdit } from './checkout.js';
 import { completeChoices, readChoices } from './choices.js';
 import { compareWithCluster } from './compare.js';
 import { discoveryBlocks, editBlocks, say, show } from './display.js';
@@ -42,24 +39,9 @@ export async function runInit(options: Options, { readInput, operator }: FrontEn
     throw new UserError(`The option --${ofWorkflow} concerns the workflow. Remove it or --no-workflow.`);
   // Towards the hosts, init is a status.
   const settings = readSettings((name) => (name === 'mode' ? 'status' : readInput(name)));
-  const { isLocal, at } = locate(settings.repository, process.env);
-  if (!isLocal || basename(at) !== '.git')
-    throw new UserError(
-      'The init command edits a git working tree. Run it in a clone of the repository that holds your inventory.',
-    );
-  const io: Io = {
-    ...operator,
-    env: process.env,
-    logger,
-    signal: new AbortController().signal,
-    temp: tmpdir(),
-    mask: maskSecret,
-    onSecretFiles: () => {},
-    during: (_text, work) => work(),
-    progress: () => {},
-  };
+  const checkout = openCheckout(settings, 'init');
+  const io = quietIo(operator, logger);
   const questions = io.isInteractive && !options.yes ? await createQuestions() : null;
-  const checkout = new Checkout(dirname(at));
   await withRepository(settings, io, (repository) => setUp({ options, settings, io, questions, checkout, repository }));
 }
 
@@ -150,16 +132,6 @@ async function observe(
   } finally {
     for (const signal of INTERRUPTS) process.off(signal, abort);
   }
-}
-
-function withWorkTree(repository: Repository, files: CommitFiles): Repository {
-  const workTree = async (): Promise<CommitFiles> => files;
-  return new Proxy(repository, {
-    get(target, key) {
-      const value = key === 'workTree' ? workTree : Reflect.get(target, key);
-      return typeof value === 'function' ? value.bind(target) : value;
-    },
-  });
 }
 
 /** Shows and returns the edit of the workflow. A file with the user's own changes is replaced only on request. */

@@ -4,6 +4,12 @@ import { Document, isMap, isScalar, type Node, parseDocument, visit, type YAMLMa
 
 export type NewVariables = Readonly<Record<string, unknown>>;
 
+/** Adds variables for the group all to an inventory, or to a variables file of that group. */
+export function insertForAll(text: string, isInventory: boolean, variables: NewVariables): string | null {
+  if (!isInventory) return insertIntoYaml(text, [], variables);
+  return insertIntoYaml(text, ['all', 'vars'], variables) ?? insertIntoIni(text, variables);
+}
+
 /** Adds variables to the mapping at `path` of a YAML or JSON document. Null if the document has another shape. */
 export function insertIntoYaml(text: string, path: readonly string[], variables: NewVariables): string | null {
   const { contents, errors } = parseDocument(text, { uniqueKeys: false });
@@ -66,7 +72,7 @@ function nest(path: readonly string[], variables: NewVariables): NewVariables {
   return path.reduceRight((inner: NewVariables, key) => ({ [key]: inner }), variables);
 }
 
-function toYaml(variables: NewVariables): readonly string[] {
+export function toYaml(variables: NewVariables): readonly string[] {
   // Ansible reads YAML 1.1, in which a group named `on` needs quotes.
   const document = new Document(variables, { version: '1.1', aliasDuplicateObjects: false });
   visit(document, {
@@ -77,7 +83,7 @@ function toYaml(variables: NewVariables): readonly string[] {
   return document.toString({ directives: false, flowCollectionPadding: false, lineWidth: 0 }).trimEnd().split('\n');
 }
 
-function insertLines(text: string, offset: number, lines: readonly string[]): string {
+export function insertLines(text: string, offset: number, lines: readonly string[]): string {
   const newline = text.includes('\r\n') ? '\r\n' : '\n';
   const before = text.slice(0, offset);
   const separator = before === '' || before.endsWith('\n') ? '' : newline;

@@ -7,12 +7,11 @@ import { proposePins } from '../../fleet/discovery/propose-pins.js';
 import type { Cluster, Host } from '../../fleet/fleet.js';
 import { readFleet } from '../../fleet/read-fleet.js';
 import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
-import { isEncrypted } from '../../inventory/commit-reader.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { folderOf, isExample, joinPath } from '../../inventory/paths.js';
 import type { FileEdit } from './checkout.js';
 import { withFile } from './ignored-files.js';
-import { insertIntoIni, insertIntoYaml, type NewVariables } from './insert-variables.js';
+import { insertForAll, insertIntoYaml, type NewVariables } from './insert-variables.js';
 import { type Project, topologyOf } from './project.js';
 
 /**
@@ -108,7 +107,8 @@ export function filesWithVariables(project: Project): readonly string[] {
   return [...new Set(assignments.flatMap(({ file }) => file ?? []))];
 }
 
-async function candidateFiles(project: Project): Promise<readonly string[]> {
+/** The files that could take variables for the group all, best first. */
+export async function candidateFiles(project: Project): Promise<readonly string[]> {
   const { source, checkout } = project;
   const folder = source.files.includes(source.path) ? folderOf(source.path) : source.path;
   if (await hasOtherInventory(project, folder)) return source.files;
@@ -134,11 +134,7 @@ async function hasOtherInventory({ files, source, inputs }: Project, folder: str
 function editOf({ checkout, source }: Project, path: string, variables: NewVariables): FileEdit | null {
   const before = checkout.read(path);
   const text = before ?? '---\n';
-  // U+FFFD stands for bytes that are not UTF-8, which could not be written back.
-  if (!checkout.isEditable(path) || isEncrypted(text) || text.includes('\uFFFD')) return null;
-  const after = source.files.includes(path)
-    ? (insertIntoYaml(text, ['all', 'vars'], variables) ?? insertIntoIni(text, variables))
-    : insertIntoYaml(text, [], variables);
+  const after = checkout.isPlainText(path) ? insertForAll(text, source.files.includes(path), variables) : null;
   return after === null ? null : { path, before, after };
 }
 

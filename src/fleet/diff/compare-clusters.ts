@@ -187,7 +187,7 @@ const ACCESS_VARIABLES = [
 ];
 
 /** Compares field by field, because serializing every host would dominate the cost of the diff. */
-function hasSameAccess(a: Host, b: Host): boolean {
+export function hasSameAccess(a: Host, b: Host): boolean {
   const from = a.connection;
   const to = b.connection;
   return (

@@ -159,7 +159,7 @@ export function roleFromVariable(reader: VariableReader): Role | null {
   return /^(?:agent|worker|node)/i.test(word) ? 'agent' : null;
 }
 
-const ROLE_FLAG = /^(?:k3s_(?:is_)?|is_k3s_)(?:(master|server|control(?:ler|_?plane)?)|agent|worker)(?:_node)?$/;
+export const ROLE_FLAG = /^(?:k3s_(?:is_)?|is_k3s_)(?:(master|server|control(?:ler|_?plane)?)|agent|worker)(?:_node)?$/;
 
 /** A boolean such as `k3s_master` that contradicts the host's group. Such flags never assign a role. */
 function contradictingFlag(inventory: Inventory, host: string, role: Role | null): Variable | undefined {

@@ -103,27 +103,30 @@ export class Checkout {
     const stale = edits.find(({ path, before }) => this.read(path) !== before);
     if (stale !== undefined)
       throw new UserError(`${stale.path} has changed in the meantime. Nothing was written. Run ${this.command} again.`);
-    for (const edit of edits) {
-      try {
-        this.#replace(edit);
-      } catch (error) {
-        throw new UserError(`Cannot write ${edit.path}: ${messageOf(error)}. Fix that and run ${this.command} again.`);
-      }
+    // Half of an edit can be a valid inventory with other roles, so no file is replaced until all are on disk.
+    const staged: string[] = [];
+    try {
+      this.#forEach(edits, ({ path, after }, temporary) => {
+        const mode = this.stat(path)?.mode;
+        mkdirSync(dirname(temporary), { recursive: true });
+        staged.push(temporary);
+        writeFileSync(temporary, after, { flag: 'wx', mode });
+        if (mode !== undefined) chmodSync(temporary, mode);
+      });
+      this.#forEach(edits, ({ path }, temporary) => renameSync(temporary, join(this.root, path)));
+    } finally {
+      for (const temporary of staged) rmSync(temporary, { force: true });
     }
   }
 
-  #replace({ path, after }: FileEdit): void {
-    const file = join(this.root, path);
-    // Ansible skips hidden files.
-    const temporary = join(dirname(file), `.${basename(file)}.${process.pid}`);
-    const mode = this.stat(path)?.mode;
-    mkdirSync(dirname(file), { recursive: true });
-    try {
-      writeFileSync(temporary, after, { flag: 'wx', mode });
-      if (mode !== undefined) chmodSync(temporary, mode);
-      renameSync(temporary, file);
-    } finally {
-      rmSync(temporary, { force: true });
+  #forEach(edits: readonly FileEdit[], work: (edit: FileEdit, temporary: string) => void): void {
+    for (const edit of edits) {
+      try {
+        // Ansible skips hidden files.
+        work(edit, join(this.root, dirname(edit.path), `.${basename(edit.path)}.${process.pid}`));
+      } catch (error) {
+        throw new UserError(`Cannot write ${edit.path}: ${messageOf(error)}. Fix that and run ${this.command} again.`);
+      }
     }
   }
 }

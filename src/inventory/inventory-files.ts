@@ -321,7 +321,7 @@ function continuesCredential(previous: string, line: string): boolean {
 /** Parses an INI value as an integer, True, False, None, a quoted string or a list. Anything else stays a string. */
 function literal(written: string): Value {
   // Ansible drops a trailing comment only after a Python literal.
-  const text = /^(True|False|None|0|[1-9]\d*|'[^']*'|"[^"]*")\s*#/.exec(written)?.[1] ?? written;
+  const text = /^(True|False|None|0|[1-9]\d*|'[^']*'|"[^"]*"|\[[^#]*\])\s*#/.exec(written)?.[1] ?? written;
   if (/^[+-]?(?:0|[1-9][0-9]{0,14})$/.test(text)) return Number(text);
   if (text === 'True' || text === 'False') return text === 'True';
   if (text === 'None') return null;

@@ -3,7 +3,7 @@ import { UserError } from '../errors.js';
 import { commandNamed } from '../operations/command-properties.js';
 import { createProgram } from './program.js';
 
-/** Values by long option name, plus `mode` and `host`. A switch is `true` or `false`. */
+/** Values by long option name, plus `mode`, `host` and a move's `to`. A switch is `true` or `false`. */
 export type Options = Readonly<Record<string, string>>;
 
 /**
@@ -13,7 +13,7 @@ export type Options = Readonly<Record<string, string>>;
 export function readCommandLine(args: readonly string[]): Options | null {
   let operands: Options = {};
   const program = createProgram((mode, words) => {
-    operands = { mode, ...readHost(mode, words) };
+    operands = { mode, ...(mode === 'move' ? readMove(words) : readHost(mode, words)) };
   });
   const { words, rollout, hasCommand } = normalize(args, program);
   const needsDefault = !hasCommand && !words.includes('--help') && !words.includes('-h');
@@ -24,6 +24,8 @@ export function readCommandLine(args: readonly string[]): Options | null {
     if (error.exitCode === 0) return null;
     throw new UserError(explain(error));
   }
+  if (program.getOptionValue('lost') && operands.mode !== 'move')
+    throw new UserError('Only the move command accepts --lost, which it writes to the inventory. Remove it.');
   const given = program.options.flatMap((option) => {
     const value: unknown = program.getOptionValue(option.attributeName());
     // commander gives a switch that has only a negative form the default `true`.
@@ -31,6 +33,11 @@ export function readCommandLine(args: readonly string[]): Options | null {
     return isGiven ? [[option.name().replace(/^no-/, ''), String(value)] as const] : [];
   });
   return { ...Object.fromEntries(given), ...(rollout !== null && { rollout }), ...operands };
+}
+
+function readMove([host, to, ...more]: readonly string[]): Options {
+  if (host && to && more.length === 0) return { host, to };
+  throw new UserError('The move command takes two hosts: the server, and then the agent that replaces it.');
 }
 
 function readHost(mode: string, [host, ...more]: readonly string[]): Options {

@@ -48,7 +48,7 @@ export function givenOptions({ mode, ...options }: Options, usesShortOption: boo
   };
   // The next run has another plan, which the operator has not confirmed.
   const given = Object.entries(options)
-    .filter(([name, value]) => value !== '' && !['host', 'yes', 'confirm'].includes(name))
+    .filter(([name, value]) => value !== '' && !['host', 'to', 'yes', 'confirm'].includes(name))
     .map(([name, value]) => ({ name, words: wordsOf(name, value) }));
   // A plan may preview a commit that is not merged, and its advice is for after the merge.
   const selecting = SELECTING.filter((name) => name !== 'ref' || commandNamed(mode)?.report !== 'proposal');

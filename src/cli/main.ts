@@ -10,6 +10,7 @@ import { type Options, readCommandLine } from './arguments.js';
 import { runDemo } from './demo.js';
 import { givenOptions } from './given-options.js';
 import { runInit } from './init/init.js';
+import { runMove } from './move/move.js';
 import { unsupportedNode } from './node-version.js';
 import { createOutput, type Output, reserveStdout } from './output.js';
 import { readPassword } from './passwords.js';
@@ -34,6 +35,7 @@ export async function runCli(args: readonly string[]): Promise<number> {
       return await runDemo((inputs) => invoke({ readInput: (name) => inputs[name] ?? '', finish, terminal }), logger);
     }
     const frontEnd = await prepare(options, usesShortOption, confirm, logger);
+    if (options.mode === 'move') return await runMove(options, { ...frontEnd, terminal }, given, logger);
     if (options.mode !== 'init') return await invoke({ ...frontEnd, finish, terminal });
     await runInit(options, frontEnd, logger);
     return 0;
@@ -72,7 +74,8 @@ async function prepare(
   // A workflow's checkout may be a pull request.
   const config = isLocal ? readAnsibleConfig(starts, logger) : () => null;
   const command = commandNamed(options.mode);
-  const isOffline = command !== undefined && !needsHosts(command, /^true$/i.test(readInput('observe')));
+  const isOffline =
+    options.mode === 'move' || (command !== undefined && !needsHosts(command, /^true$/i.test(readInput('observe'))));
   const { inputs: files, ...ssh }: SshSettings = isOffline ? { inputs: {} } : readSshSettings(readInput, config);
   Object.assign(inputs, files);
   const vault = await readPassword('vault', options, readInput, config, logger);

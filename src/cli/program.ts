@@ -14,11 +14,18 @@ const WRITES = `${PLANS} drain-timeout step-timeout lock-timeout`;
 const MAINTAINS = WRITES.replace(' rollout force-unreachable', '');
 
 /** Every command accepts every option. Its help lists only those that matter to it, the common ones first. */
-const HELP: Readonly<Record<Mode | 'init' | 'demo', readonly [description: string, common: string, others: string]>> = {
+const HELP: Readonly<
+  Record<Mode | 'init' | 'move' | 'demo', readonly [description: string, common: string, others: string]>
+> = {
   init: [
     'Set up this repository: its variables and the workflow',
     'inventory observe network action no-workflow yes dry-run',
     `${GROUPS.Inventory.replace(' ref base-ref', '')} ${GROUPS.Connection} comment overwrite`,
+  ],
+  move: [
+    'Edit the inventory so that NEW replaces the server OLD',
+    'inventory lost dry-run',
+    `${GROUPS.Inventory.replace(' ref base-ref', '')} verbose`,
   ],
   plan: [
     'Preview inventory changes, including uncommitted ones',
@@ -74,6 +81,7 @@ const OWN_HELP: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     branch: 'Branch whose pushes the workflow applies. Defaults to the default branch.',
     comment: 'Make the workflow post each plan as a pull request comment.',
   },
+  move: { 'dry-run': 'Show the edit and its plan without writing it.' },
   plan: { ref: REF_FOR_WORKING_TREE, observe: 'Plan from the state of the hosts, and run the preflight checks.' },
   status: {
     ref: REF_FOR_WORKING_TREE,
@@ -128,6 +136,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--action <reference>': 'OWNER/REPOSITORY@REF of the Action. Defaults to the origin of this copy.',
   '--no-workflow': 'Write no workflow, and print the steps for applying from this terminal.',
   '--overwrite': 'Replace a workflow file that has other changes.',
+  '--lost': 'Declare that OLD is dead and stays off, so that the apply removes it from etcd without reaching it.',
   '-y, --yes': 'Do not ask for confirmation.',
   '--verbose': 'Print every step and check, as a check run shows them.',
   '--json': 'Print the plan or status as JSON, and everything else to standard error.',
@@ -171,7 +180,7 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
   for (const [name, [description, common, others]] of Object.entries(HELP)) {
     program
       .command(name)
-      .usage(`${OPERANDS[commandNamed(name)?.host ?? 'none']}[options]`)
+      .usage(`${name === 'move' ? 'OLD NEW ' : OPERANDS[commandNamed(name)?.host ?? 'none']}[options]`)
       .description(description)
       .configureHelp(listing(common, others))
       .action(run);

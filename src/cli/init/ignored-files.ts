@@ -19,9 +19,11 @@ import type { Checkout } from './checkout.js';
 /** Adds or replaces one file. */
 export function withFile(files: CommitFiles, path: string, text: string): CommitFiles {
   const bytes = Buffer.from(text);
+  // Two trees are compared by these IDs.
+  const entry = { type: 'file', size: bytes.length, oid: `edited ${path}` } as const;
   return {
     commit: files.commit,
-    entries: new Map(files.entries).set(path, { type: 'file', size: bytes.length }),
+    entries: new Map(files.entries).set(path, entry),
     async read(paths) {
       const contents = new Map(await files.read(paths.filter((each) => each !== path)));
       return paths.includes(path) ? contents.set(path, bytes) : contents;

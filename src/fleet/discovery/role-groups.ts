@@ -149,7 +149,7 @@ function rankRoleGroups(inventory: Inventory): readonly string[] {
   return all.filter((name) => !outranked.includes(name));
 }
 
-function marksFirst(group: string): boolean {
+export function marksFirst(group: string): boolean {
   return group.split(/[^A-Za-z]+/).some((word) => FIRST.test(word.toLowerCase()));
 }
 

@@ -1,0 +1,95 @@
+import { relative, resolve } from 'node:path';
+import { join } from 'shlex';
+import { credentialIn, isCredentialName } from '../../inventory/credentials.js';
+import type { Block } from '../../report/block.js';
+import { formatList } from '../../report/text.js';
+import { editBlocks } from '../init/display.js';
+import { plainTokenWarnings } from '../init/ignored-files.js';
+import type { Draft } from './draft.js';
+import type { Move } from './request.js';
+
+export function text(...lines: readonly string[]): readonly Block[] {
+  return lines.length === 0 ? [] : [{ kind: 'text', lines }];
+}
+
+/** A moved entry may hold a password. */
+export function diffBlocks({ edits }: Draft): readonly Block[] {
+  return edits.flatMap((edit) => editBlocks(edit, withoutCredentials));
+}
+
+function withoutCredentials(lines: readonly string[]): readonly string[] {
+  // The indentation of a credential's key, whose value may continue on the lines below it.
+  let depth = Number.POSITIVE_INFINITY;
+  return lines.map((line) => {
+    const indent = line.search(/\S/);
+    if (indent < 0) return line;
+    if (indent > depth) return `${line.slice(0, indent)}…`;
+    const key = [...line.matchAll(/(\w+)["']?[=:] ?/g)].find(([, name = '']) => isCredentialName(name));
+    depth = key?.index === indent ? indent : Number.POSITIVE_INFINITY;
+    const { length } = line.trimEnd();
+    const end = Math.min(length - credentialIn(line).length, key === undefined ? length : key.index + key[0].length);
+    return end < length ? `${line.slice(0, end)}…` : line;
+  });
+}
+
+export function manualEdit({ obstacles, instructions }: Draft): readonly Block[] {
+  const items = [...new Set(instructions)].map((each) => ({ code: null, text: each }));
+  return [
+    ...text('Nothing was written.', ...obstacles),
+    { kind: 'list', title: 'To make the edit by hand', items },
+    ...text('Then check it with "fleet-role plan".'),
+  ];
+}
+
+/** How to commit and apply the edit from the current directory. It must be called before the edit is written. */
+export function nextCommands(
+  { before, edits }: Draft,
+  move: Move,
+  branch: string | null,
+  apply: string,
+): readonly Block[] {
+  const { checkout, files, source } = before;
+  const { from, to, isLost, isDeclared } = move;
+  const written = edits.map(({ path }) => path);
+  // The plan covers the whole working tree, such as an earlier move that is not committed yet.
+  const read = move.cluster.hosts.flatMap(({ sources }) => [...sources.values()].map(({ file }) => file));
+  const earlier = [...checkout.uncommitted()].filter((path) => [...written, ...source.files, ...read].includes(path));
+  const isInside = !relative(checkout.root, process.cwd()).startsWith('..');
+  const git = (...words: readonly string[]): string =>
+    join(['git', ...(isInside ? [] : ['-C', checkout.root]), ...words]);
+  const paths = [...new Set([...written, ...earlier])];
+  const local = paths.map((path) => (isInside ? relative('.', resolve(checkout.root, path)) : path));
+  const subject =
+    isDeclared && earlier.length === 0
+      ? `Declare ${from} lost`
+      : `Replace the ${isLost ? 'lost ' : ''}server ${from} with ${to}`;
+  const commit = [git('add', '--', ...local), git('commit', '-m', subject, '--', ...local)];
+  const commands = (title: string, lines: readonly string[]): Block => ({
+    kind: 'preformatted',
+    isCommand: true,
+    title,
+    lines,
+  });
+  const hasWorkflow = [...files.entries.keys()].some(
+    (path) => path.startsWith('.github/workflows/') && /fleet-role/.test(checkout.read(path) ?? ''),
+  );
+  const needsBranch = [null, branch ?? checkout.defaultBranch()].includes(checkout.currentBranch());
+  // The same two hosts may have been moved before, on a branch that still exists.
+  const topic = `move-${from}-${to}-${files.commit.slice(0, 7)}`.replace(/[^\w-]/g, '-');
+  return [
+    ...text(
+      `Wrote ${formatList(written)}.`,
+      ...(isLost ? [`Keep ${from} powered off until the apply has finished.`] : []),
+      ...(earlier.length === 0 ? [] : [`The commit will include your earlier edits of ${formatList(earlier)}.`]),
+      ...plainTokenWarnings(checkout, earlier),
+    ),
+    hasWorkflow
+      ? commands('Open a pull request, and merge it:', [
+          ...(needsBranch ? [git('switch', '-c', topic)] : []),
+          ...commit,
+          git('push', '-u', 'origin', 'HEAD'),
+          isInside ? 'gh pr create --fill' : `(${join(['cd', checkout.root])} && gh pr create --fill)`,
+        ])
+      : commands('Commit and apply:', [...commit, apply]),
+  ];
+}

@@ -1,0 +1,38 @@
+// Builds the edit of a move in stages, each of which reads the result of the one before. For example, a host that has
+// joined the group `control` needs no `k3s_control_node: true` of its own if that group sets it.
+
+import type { Project } from '../init/project.js';
+import { Draft } from './draft.js';
+import { keepSurvivorFirst, repointEndpoint } from './first-server.js';
+import { planRelocations } from './groups.js';
+import { keepSettings } from './keep-settings.js';
+import { editLostHosts } from './lost-hosts.js';
+import { type Relocation, relocate } from './relocate.js';
+import type { Move } from './request.js';
+import { setRoleVariables } from './role-variables.js';
+import { unwantedEffects } from './verify.js';
+
+/** Writes nothing. The draft may be written only if it has no obstacles. */
+export async function draftMove(project: Project, move: Move): Promise<Draft> {
+  const relocations = move.isDeclared ? [] : planRelocations(project.inventory, move);
+  const draft = await draftWith(project, move, relocations);
+  if (draft.obstacles.size === 0 || relocations.length === 0 || move.cluster.groups?.roles === undefined) return draft;
+  // Where a variable assigns the roles, each host can override that of its group instead.
+  const overriding = await draftWith(project, move, []);
+  return overriding.obstacles.size === 0 ? overriding : draft;
+}
+
+async function draftWith(project: Project, move: Move, relocations: readonly Relocation[]): Promise<Draft> {
+  const draft = new Draft(project);
+  const moved = relocations.map(({ host }) => host);
+  if (!move.isDeclared) {
+    await relocate(draft, relocations);
+    for (const host of moved) await keepSettings(draft, host);
+    await setRoleVariables(draft, move);
+    await keepSurvivorFirst(draft, move);
+    await repointEndpoint(draft, move);
+  }
+  await editLostHosts(draft, move);
+  if (draft.obstacles.size === 0) for (const effect of unwantedEffects(draft, move, moved)) draft.obstacles.add(effect);
+  return draft;
+}

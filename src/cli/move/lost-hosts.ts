@@ -1,0 +1,39 @@
+import { LOST_HOSTS } from '../../fleet/variables.js';
+import type { Variable } from '../../inventory/inventory.js';
+import { textsIn } from '../../inventory/value.js';
+import { insertForAll } from '../init/insert-variables.js';
+import { candidateFiles } from '../init/variables.js';
+import type { Draft } from './draft.js';
+import type { Move } from './request.js';
+
+/** Takes the new server off the list of lost hosts, and adds the old one if it is lost. */
+export async function editLostHosts(draft: Draft, { from, to, isLost, cluster }: Move): Promise<void> {
+  const listsOf = (host: string): readonly Variable[] => draft.after.inventory.valuesOf(host, LOST_HOSTS);
+  const namesIn = ({ written }: Variable): readonly string[] => textsIn(written).filter((name) => name !== '');
+  const hosts = cluster.hosts.map(({ name }) => name);
+  if (isLost && !draft.clusterOf(to)?.lostHosts?.includes(from)) {
+    const host = hosts.find((each) => listsOf(each).length > 0) ?? to;
+    const [list] = listsOf(host);
+    await (list === undefined ? createList(draft, from) : draft.replace(host, list, [...namesIn(list), from]));
+  }
+  for (const host of hosts) {
+    // Removing a list uncovers the one that it overrode, so those are edited first.
+    for (let index = listsOf(host).length - 1; index >= 0; index--) {
+      const list = listsOf(host)[index];
+      if (list === undefined || !namesIn(list).includes(to)) continue;
+      const rest = namesIn(list).filter((name) => name !== to);
+      const isUnneeded = rest.length === 0 && index === listsOf(host).length - 1;
+      await draft.replace(host, list, isUnneeded ? undefined : rest);
+    }
+  }
+}
+
+async function createList(draft: Draft, host: string): Promise<void> {
+  const { source } = draft.before;
+  draft.instructions.push(`Set ${LOST_HOSTS} to ${JSON.stringify([host])} for the group all.`);
+  const isWritten = (await candidateFiles(draft.before)).some((path) =>
+    draft.tryEdit(path, (text) => insertForAll(text, source.files.includes(path), { [LOST_HOSTS]: [host] })),
+  );
+  if (!isWritten) draft.obstacles.add(`Neither ${source.path} nor its group_vars can be edited safely.`);
+  await draft.reread();
+}

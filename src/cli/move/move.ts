@@ -1,0 +1,107 @@
+import { createContext } from '../../commands/context.js';
+import type { FrontEnd } from '../../commands/invoke.js';
+import { planOffline } from '../../commands/plan.js';
+import { withRepository } from '../../commands/run.js';
+import { UserError } from '../../errors.js';
+import { Confidential } from '../../fleet/confidential.js';
+import { readFleet } from '../../fleet/read-fleet.js';
+import type { Repository } from '../../git/repository.js';
+import { localRun } from '../../github/events.js';
+import { createSops } from '../../loading/sops.js';
+import type { Logger } from '../../log.js';
+import { quoteCommands } from '../../operations/remedy.js';
+import type { Block } from '../../report/block.js';
+import { documentOf } from '../../report/document.js';
+import { verdictOf } from '../../report/result.js';
+import { readSettings } from '../../settings/settings.js';
+import type { Options } from '../arguments.js';
+import { openCheckout, quietIo, withWorkTree } from '../editing.js';
+import type { GivenOptions } from '../given-options.js';
+import { show } from '../init/display.js';
+import { type Project, readProject } from '../init/project.js';
+import { diffBlocks, manualEdit, nextCommands, text } from './display.js';
+import { draftMove } from './edit.js';
+import { inheritanceWarnings } from './keep-settings.js';
+import { hostIn, type Move, resolveMove } from './request.js';
+
+/** How many versions of the inventory are searched for a former server. */
+const MAX_VERSIONS = 30;
+
+/** Edits the working tree so that an agent replaces a server, and returns the exit code. No host is contacted. */
+export async function runMove(
+  options: Options,
+  { readInput, operator, terminal }: FrontEnd,
+  given: GivenOptions,
+  logger: Logger,
+): Promise<number> {
+  const unsupported = ['ref', 'json', 'observe', 'measure', 'detailed-exitcode'].find(
+    (name) => (options[name] ?? 'false') !== 'false',
+  );
+  if (unsupported !== undefined)
+    throw new UserError(
+      `The move command does not accept --${unsupported}. Remove it, and pass it to "fleet-role plan" afterwards.`,
+    );
+  const asPlan: Options = { mode: 'plan', host: '', ref: '', observe: 'false', 'dry-run': 'false' };
+  const settings = readSettings((name) => asPlan[name] ?? readInput(name));
+  const checkout = openCheckout(settings, 'move');
+  const io = quietIo(operator, logger);
+  const request = { from: options.host ?? '', to: options.to ?? '', isLost: options.lost === 'true' };
+  return withRepository(settings, io, async (repository) => {
+    const sops = createSops({ env: io.env, temp: io.temp, isTrusted: true });
+    const project = await readProject(checkout, await repository.workTree(), { ...settings, sops });
+    const move = await resolveMove(project, request, (host) => wasServer(project, repository, host));
+    const draft = await draftMove(project, move);
+    const confidential = new Confidential().add(project).add(draft.after);
+    const end = (exitCode: number, ...parts: readonly (readonly Block[])[]): number => {
+      show(confidential.hide(parts.flat()));
+      return exitCode;
+    };
+    if (draft.obstacles.size > 0) return end(1, manualEdit(draft));
+    if (draft.edits.length === 0) return end(0, nothingToEdit(move));
+
+    const edited = withWorkTree(repository, draft.after.files);
+    const context = await createContext(
+      { ...settings, inventory: project.inputs.inventory },
+      localRun(settings),
+      io,
+      edited,
+    );
+    const report = context.fleets.confidential.hide(planOffline(context));
+    const { exitCode, changed } = verdictOf(report);
+    const plan = (terminal?.blocksOf ?? documentOf)(report);
+    if (exitCode !== 0)
+      return end(1, diffBlocks(draft), plan, text('Nothing was written, because this edit could not be applied.'));
+    const warnings = move.cluster.hosts.flatMap(({ name }) => inheritanceWarnings(draft, name));
+    // An offline plan takes a merged move as applied, and would say that there is nothing to do.
+    const preview = [...diffBlocks(draft), ...(move.isDeclared && !changed ? [] : plan), ...text(...warnings)];
+    if (/^true$/i.test(readInput('dry-run'))) return end(0, preview, text('This was a dry run. Nothing was written.'));
+    const next = nextCommands(draft, move, settings.branch, `fleet-role apply ${given.forCommand('apply')}`.trimEnd());
+    checkout.write(draft.edits);
+    return end(0, preview, next);
+  });
+}
+
+function nothingToEdit({ from, to, cluster }: Move): readonly Block[] {
+  const isLost = cluster.lostHosts?.includes(from);
+  const canReturn = !isLost && hostIn(cluster, from) !== undefined;
+  return text(
+    `Nothing to edit: ${to} already replaces ${isLost ? 'the lost server ' : ''}${from} in the inventory.`,
+    'If that is not applied yet, commit it, then merge it or run "fleet-role apply".',
+    ...(canReturn ? [`For the opposite move, run ${quoteCommands({ kind: 'move', host: to, to: from })}.`] : []),
+  );
+}
+
+/** A shallow clone cannot tell, so the operator is believed. */
+async function wasServer(
+  { checkout, source, inputs }: Project,
+  repository: Repository,
+  host: string,
+): Promise<boolean> {
+  const paths = [...source.files, ':(glob)**/group_vars/**', ':(glob)**/host_vars/**'];
+  for (const commit of checkout.git('rev-list', `--max-count=${MAX_VERSIONS}`, 'HEAD', '--', ...paths)?.match(/\w+/g) ??
+    []) {
+    const { fleet } = await readFleet(await repository.files(commit), inputs, null);
+    if (fleet.clusters.some(({ servers }) => servers.includes(host))) return true;
+  }
+  return checkout.git('rev-parse', '--is-shallow-repository') === 'true';
+}

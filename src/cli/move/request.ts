@@ -1,0 +1,66 @@
+import { UserError } from '../../errors.js';
+import type { Cluster, Host } from '../../fleet/fleet.js';
+import { quoteCommands } from '../../operations/remedy.js';
+import { listNames } from '../../problem.js';
+import type { Project } from '../init/project.js';
+
+/** `fleet-role move FROM TO`, by inventory name. */
+export interface Request {
+  readonly from: string;
+  readonly to: string;
+  readonly isLost: boolean;
+}
+
+export interface Move extends Request {
+  readonly cluster: Cluster;
+  /** The inventory already has the requested roles. */
+  readonly isDeclared: boolean;
+  /** The server that comes first afterwards. It is `to` only if no other server remains. */
+  readonly first: string;
+}
+
+/**
+ * Checks the operands. A move that was made earlier looks like one with swapped or mistyped operands, so `wasServer`
+ * says whether the history has the host as a server.
+ * @throws UserError unless they are, or were, a server and an agent of one cluster.
+ */
+export async function resolveMove(
+  { fleet, inventory }: Project,
+  request: Request,
+  wasServer: (host: string) => Promise<boolean>,
+): Promise<Move> {
+  const { from, to, isLost } = request;
+  const [own, cluster] = [from, to].map((name) => fleet.clusters.find((each) => hostIn(each, name)));
+  const choices = (role: Host['role']): string => {
+    const known = own ?? cluster;
+    const hosts = (known ? [known] : fleet.clusters).flatMap((each) => each.hosts);
+    const names = hosts.flatMap((host) => (host.role === role ? host.name : []));
+    if (names.length === 0) return `The cluster has no ${role}. See docs/operations.md#add-a-node.`;
+    return `${role === 'server' ? 'The first host must be a server' : 'The second host must be an agent'}: ${listNames(names, 20)}.`;
+  };
+  const unknown = (name: string, role: Host['role']): UserError =>
+    new UserError(
+      `The host ${JSON.stringify(name)} is not in ${inventory.groups.hosts.has(name) ? 'a cluster group' : 'the inventory'}. ${choices(role)}`,
+    );
+  if (cluster === undefined) throw unknown(to, 'agent');
+  if (own !== undefined && own !== cluster)
+    throw new UserError(`${from} is in ${own.name}, but ${to} is in ${cluster.name}. ${choices('agent')}`);
+  const [isServer, isDeclared] = [cluster.servers.includes(from), cluster.servers.includes(to)];
+  if (isServer && isDeclared) throw new UserError(`${to} is already a server. ${choices('agent')}`);
+  if (!isServer && !(isDeclared && (cluster.lostHosts?.includes(from) || (await wasServer(from))))) {
+    if (own === undefined) throw unknown(from, 'server');
+    if (!isDeclared) throw new UserError(`${from} is an agent. ${choices('server')}`);
+    const swapped = quoteCommands({ kind: 'move', host: to, to: from, lost: isLost });
+    throw new UserError(`${from} is an agent and ${to} is a server. To replace ${to}, name it first: ${swapped}.`);
+  }
+  const candidates = cluster.hosts.filter(({ name, role }) => role === 'server' && name !== from);
+  const first =
+    candidates.find(({ bootstrap }) => bootstrap) ??
+    candidates.find(({ declaredBootstrap, serverUrl }) => declaredBootstrap !== false && serverUrl === null) ??
+    candidates[0];
+  return { ...request, cluster, isDeclared, first: first?.name ?? to };
+}
+
+export function hostIn(cluster: Cluster | undefined, name: string): Host | undefined {
+  return cluster?.hosts.find((host) => host.name === name);
+}

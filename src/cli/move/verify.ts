@@ -1,0 +1,62 @@
+import { isDeepStrictEqual } from 'node:util';
+import { hasSameAccess } from '../../fleet/diff/compare-clusters.js';
+import { type Fleet, type Host, withArticle } from '../../fleet/fleet.js';
+import { ENDPOINT_VARIABLES, LOST_HOSTS } from '../../fleet/variables.js';
+import type { Warning } from '../../problem.js';
+import { type Draft, isOwn } from './draft.js';
+import { BOOTSTRAP } from './first-server.js';
+import type { Move } from './request.js';
+import { isRoleVariable } from './role-variables.js';
+
+/** How the edited inventory, as it is read back, differs from the request. `moved` are the hosts that changed groups. */
+export function unwantedEffects(draft: Draft, move: Move, moved: readonly string[]): readonly string[] {
+  const { from, to, first, isLost, isDeclared } = move;
+  const cluster = draft.clusterOf(to);
+  const isRejection = ({ code }: Warning): boolean => code === 'collection-rejects';
+  // A playbook that fails already is no reason to hold up the move.
+  const rejections = move.cluster.warnings.some(isRejection) ? [] : (cluster?.warnings.filter(isRejection) ?? []);
+  const problems = [...draft.after.fleet.clusters.flatMap((each) => each.problems), ...rejections];
+  if (problems.length > 0) return problems.map(({ message, code }) => `${message} [${code}]`);
+  const lost = new Set([...(move.cluster.lostHosts ?? []).filter((name) => name !== to), ...(isLost ? [from] : [])]);
+  return [
+    ...hostEffects(draft, move),
+    ...variableEffects(draft, move, moved),
+    ...(!isDeclared && first !== to && cluster?.bootstrap === to
+      ? [`${to} would be the first server, on which a playbook bootstraps the cluster.`]
+      : []),
+    ...(isDeepStrictEqual(new Set(cluster?.lostHosts), lost)
+      ? []
+      : [`${LOST_HOSTS} would not be [${[...lost].join(', ')}].`]),
+  ];
+}
+
+function hostEffects({ before, after }: Draft, { from, to }: Move): readonly string[] {
+  const [known, current] = [hostsOf(before.fleet), hostsOf(after.fleet)];
+  return [...new Set([...known.keys(), ...current.keys()])].flatMap((name) => {
+    const [old, host] = [known.get(name), current.get(name)];
+    if (old === undefined || host === undefined) return `${name} would ${old ? 'leave' : 'join'} the cluster.`;
+    if (host.role !== (name === from ? 'agent' : name === to ? 'server' : old.role))
+      return `${name} would be ${withArticle(host.role)}.`;
+    return hasSameAccess(old, host) && old.nodeName === host.nodeName
+      ? []
+      : `The connection settings or the node name of ${name} would change.`;
+  });
+}
+
+function hostsOf({ clusters }: Fleet): ReadonlyMap<string, Host> {
+  return new Map(clusters.flatMap(({ hosts }) => hosts.map((host) => [host.name, host])));
+}
+
+/** Covers hosts outside the cluster too, which may share a YAML anchor with a node. */
+function variableEffects({ before, after }: Draft, { from, to }: Move, moved: readonly string[]): readonly string[] {
+  const inventories = [before.inventory, after.inventory];
+  const edited = [LOST_HOSTS, BOOTSTRAP, ...ENDPOINT_VARIABLES];
+  return before.inventory.groups.namesOf('all').flatMap((host) =>
+    [...new Set(inventories.flatMap((each) => each.namesOf(host)))].flatMap((name) => {
+      if (edited.includes(name) || ([from, to].includes(host) && isRoleVariable(name))) return [];
+      const [old, current] = inventories.map((each) => each.valuesOf(host, name)[0]);
+      if (moved.includes(host) && (old === undefined || !isOwn(old))) return [];
+      return isDeepStrictEqual(old?.written, current?.written) ? [] : `${name} of ${host} would change.`;
+    }),
+  );
+}

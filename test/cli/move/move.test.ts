@@ -1,0 +1,93 @@
+import { chmodSync, lstatSync, readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { flat, INVENTORY, MOVE } from '../../commands/five-hosts.js';
+import { Session } from '../../docs/session.js';
+import { fleetOf } from '../../model/run.js';
+import { writeFiles } from '../init/layouts.js';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+async function start(inventory = INVENTORY) {
+  const session = await Session.start(inventory, fleetOf(['SS', 'SS', 'SS', 'AA', 'AA']));
+  onTestFinished(() => session.close());
+  const run = async (words: string, exitCode = 0) => flat(await session.run(words, { exitCode }));
+  const read = (file = 'inventory.yml') => readFileSync(session.pathOf(file), 'utf8');
+  return { session, run, read, path: session.pathOf('inventory.yml') };
+}
+
+test('keeps uncommitted edits and the mode, and can be repeated and reversed', async () => {
+  const { run, read, path } = await start();
+  writeFileSync(path, `# Mine\n${INVENTORY}`);
+  chmodSync(path, 0o640);
+  expect(await run('move n3 n4 -i inventory.yml')).toMatch(
+    /\+ n4: .* 3 → 4 → 3.* earlier edits .* git commit .* fleet-role apply -i inventory.yml$/,
+  );
+  expect(await run('move n3 n4')).toContain('Nothing to edit');
+  await run('move n4 n3');
+  expect([read(), lstatSync(path).mode & 0o777]).toEqual([`# Mine\n${INVENTORY}`, 0o640]);
+});
+
+test('a dry run writes nothing', async () => {
+  const { session, run, read } = await start();
+  expect(await run('move n3 n4 --lost --dry-run')).toMatch(/lost_hosts.* n4 agent → server .* Nothing was written.$/);
+  expect([read(), readdirSync(session.pathOf('.'))]).toEqual([INVENTORY, ['.git', 'inventory.yml']]);
+});
+
+test('offers a pull request if a workflow applies', async () => {
+  const { session, run } = await start();
+  writeFiles(session.pathOf('.'), { '.github/workflows/fleet-role.yml': 'name: fleet-role\n' });
+  expect(await run('move n3 n4')).toMatch(/git switch -c move-n3-n4.* gh pr create --fill$/);
+});
+
+test.each([
+  ['demoted', MOVE],
+  ['deleted', MOVE.replace('+        n3:\n', '')],
+])('only declares a server lost that an earlier commit has %s', async (_, edit) => {
+  const { session, run, read } = await start();
+  session.edit(edit);
+  session.commit();
+  const before = read();
+  const output = await run('move n3 n4 --lost');
+  expect(output).toContain("'Declare n3 lost'");
+  expect(output).not.toContain('Nothing to do');
+  expect(read()).toBe(`${before}all:\n  vars:\n    fleet_role_lost_hosts: [n3]\n`);
+  expect(await run('move n3 n4 --lost')).toContain('Nothing to edit');
+});
+
+test.each([
+  ['move n3', 'takes two hosts'],
+  ['move n3 n9', '"n9" is not in the inventory. The second host must be an agent: n4, n5.'],
+  ['move n9 n2 --lost', '"n9" is not in the inventory. The first host must be a server: n1, n2, n3.'],
+  ['move n3 n2', 'n2 is already a server.'],
+  ['move n4 n5', 'n4 is an agent.'],
+  ['move n4 n3 --lost', 'fleet-role move n3 n4 --lost'],
+  ['move n3 n4 --observe', 'does not accept --observe'],
+  ['apply --lost', 'Only the move command'],
+])('rejects %s', async (words, message) => {
+  const { run, read } = await start();
+  expect(await run(words, 1)).toContain(message);
+  expect(read()).toBe(INVENTORY);
+});
+
+test.each([
+  [INVENTORY.replace(/ +n[12]:\n/g, ''), '[sqlite-moves]'],
+  [`${INVENTORY}      vars: { ansible_user: pi }\n`, 'To make the edit by hand - Move n3'],
+])('writes no unsafe edit %#', async (inventory, message) => {
+  const { run, read } = await start(inventory);
+  expect(await run('move n3 n4', 1)).toContain(message);
+  expect(read()).toBe(inventory);
+});
+
+test('leaves a symbolic link alone', async () => {
+  const { run, read, path } = await start();
+  renameSync(path, `${path}.real`);
+  symlinkSync('inventory.yml.real', path);
+  expect(await run('move n3 n4 -i inventory.yml', 1)).toContain('symbolic links are not followed');
+  expect([read(), lstatSync(path).isSymbolicLink()]).toEqual([INVENTORY, true]);
+});
+
+test('no file is written if another cannot be', async () => {
+  const { session } = await start();
+  expect(() => writeFiles(session.pathOf('.'), { first: '', 'inventory.yml/second': '' })).toThrow('Cannot write');
+  expect(readdirSync(session.pathOf('.'))).toEqual(['.git', 'inventory.yml']);
+});

@@ -105,7 +105,7 @@ test('a new user has to read at most 4,000 words', () => {
 test('the fleet-role commands in README.md run', { timeout: 60_000 }, async () => {
   const user = await Workstation.create();
   onTestFinished(() => user.close());
-  await user.commit({ 'inventory.yml': 'github_runner_cluster:\n  hosts: { node4: }\n' });
+  await user.commit({ 'inventory.yml': 'github_runner_cluster:\n  hosts: { node1: , node2: , node3: , node4: }\n' });
   const lines = [
     ...blocks('sh', readme)
       .join('')
@@ -114,7 +114,8 @@ test('the fleet-role commands in README.md run', { timeout: 60_000 }, async () =
   expect(lines).toHaveLength(3);
   for (const [, words = ''] of lines) {
     const result = await user.run([...words.split(' '), '--yes']);
-    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('github_runner_cluster') });
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('node4') });
+    if (words === 'init') await user.commit({});
   }
 });
 

@@ -8,7 +8,7 @@ import { blocks, read, root } from './markdown.js';
 import { Session } from './session.js';
 import { terminalSvg } from './terminal-svg.js';
 
-// Follows the tutorial, with its own inventories and edits, on simulated hosts. The output goes into the code block
+// Follows the tutorial, with its own inventories, on simulated hosts. The output goes into the code block
 // after each `<!-- sample: NAME -->` of the manual. `npm run docs` rewrites the samples that are stale.
 
 const PAGES = ['docs/tutorial.md', 'docs/troubleshooting.md'];
@@ -16,7 +16,6 @@ const SAMPLE = /(<!-- sample: (\S+) -->\n```text\n)[\s\S]*?^```/gm;
 
 const tutorial = read('docs/tutorial.md');
 const [inventory = '', macInventory = ''] = blocks('yaml', tutorial);
-const [move = '', macMove = ''] = blocks('diff', tutorial);
 
 /** Three servers and two agents that fleet-role has not adopted, named PREFIX1 to PREFIX5. */
 function unadopted(prefix: string, systemd: boolean): State {
@@ -42,8 +41,7 @@ async function underSystemd(session: Session): Promise<Record<string, string>> {
   session.commit();
   const adoption = await session.run('apply');
   const adopted = session.state;
-  session.edit(move);
-  const plan = await session.run('plan');
+  const plan = await session.run('move node3 node4');
   expect(plan).toContain('"fleet-role apply"');
   session.commit();
 
@@ -68,11 +66,11 @@ async function onMacs(session: Session): Promise<Record<string, string>> {
   await session.run('init --no-workflow --no-observe');
   session.commit();
   await session.run('apply');
-  session.edit(macMove);
+  const move = omit(await session.run('move mini3 mini4'), 'Demote');
   session.commit();
   expect(await session.run('apply')).toMatch(/Applied: Demote mini3 .* mini4 to server/);
   session.state = hangEngine(session.state, 'mini2');
-  return { 'hung-docker': omit(await session.run('status', { exitCode: 1 }), 'HOST') };
+  return { 'mac-move': move, 'hung-docker': omit(await session.run('status', { exitCode: 1 }), 'HOST') };
 }
 
 const samples: Record<string, string> = {};

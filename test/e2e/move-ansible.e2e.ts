@@ -24,7 +24,10 @@ const CASES = readFileSync(join(ROOT, 'test/fleet/cases/fleets.jsonl'), 'utf8')
 /** Every other move declares its server lost. */
 const PAIRS = CASES.flatMap(({ id, expected: { servers, agents } }) =>
   servers.flatMap((from) => agents.map((to) => ({ id, servers, from, to }))),
-).map((pair, index) => ({ ...pair, words: `${pair.from} ${pair.to}${index % 2 === 0 ? ' --lost' : ''}` }));
+).map((pair, index) => ({
+  ...pair,
+  words: `${pair.from} ${pair.to}${index % 2 === 0 && pair.servers.length > 1 ? ' --lost' : ''}`,
+}));
 
 let root: string;
 beforeAll(async () => {

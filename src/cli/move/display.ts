@@ -79,7 +79,8 @@ export function nextCommands(
   return [
     ...text(
       `Wrote ${formatList(written)}.`,
-      ...(isLost ? [`Keep ${from} powered off until the apply has finished.`] : []),
+      // Otherwise the plan says so.
+      ...(isLost && isDeclared ? [`Keep ${from} powered off until the apply has finished.`] : []),
       ...(earlier.length === 0 ? [] : [`The commit will include your earlier edits of ${formatList(earlier)}.`]),
       ...plainTokenWarnings(checkout, earlier),
     ),

@@ -54,6 +54,8 @@ export async function resolveMove(
     throw new UserError(`${from} is an agent and ${to} is a server. To replace ${to}, name it first: ${swapped}.`);
   }
   const candidates = cluster.hosts.filter(({ name, role }) => role === 'server' && name !== from);
+  if (isLost && candidates.length === 0)
+    throw new UserError(`${from} is the only server, so ${to} has no other server to join. See docs/recovery.md.`);
   const first =
     candidates.find(({ bootstrap }) => bootstrap) ??
     candidates.find(({ declaredBootstrap, serverUrl }) => declaredBootstrap !== false && serverUrl === null) ??

@@ -84,3 +84,7 @@ test('rejects hosts of two clusters', async () => {
     'n3 is in one, but n4 is in two. The second host must be an agent: n5.',
   );
 });
+
+test('does not declare the only server lost', async () => {
+  await expect(draft({ hosts: '[server]\nn3\n[agent]\nn4\n' }, 'n3 n4 --lost')).rejects.toThrow('only server');
+});

@@ -1,7 +1,8 @@
 import { type MemberActivity, type Observation, valueOr } from '../state/observation.js';
 import type { Desired } from '../state/state.js';
 import type { EtcdMetrics } from '../state/status-evidence.js';
-import type { Clients } from './observe.js';
+import type { Hosts } from '../hosts/hosts.js';
+import type { Sleep } from '../wait.js';
 
 // A failed SSH login says nothing about etcd, so the other members are asked whether a lost host's member still talks to
 // them. The gauge etcd_network_active_peers is not used, because it can count a peer twice and then stays at 1.
@@ -15,7 +16,7 @@ type Sample = readonly (EtcdMetrics | null)[];
 export async function observeMemberActivity(
   desired: Desired,
   { hosts, servers }: Pick<Observation, 'hosts' | 'servers'>,
-  clients: Clients,
+  clients: { readonly hosts: Hosts; readonly sleep: Sleep },
 ): Promise<Observation['activity']> {
   if (!desired.cluster.lostHosts?.some((name) => hosts.get(name)?.kind === 'unreachable')) return undefined;
   const witnesses = desired.hosts.flatMap(({ host }) => {

@@ -1,3 +1,4 @@
+import { formatAge } from '../diagnosis/age.js';
 import type { Relation } from '../state/state.js';
 import { MAX_CANDIDATES } from '../status/candidates.js';
 import type { Candidate, ClusterStatus, FleetStatus, HostStatus, StatusProblem } from '../status/status.js';
@@ -103,13 +104,6 @@ function describeDatabase({ datastore, databaseBytes, quotaBytes, alarms }: Clus
 
 function formatBytes(bytes: number): string {
   return bytes < 2 ** 30 ? `${(bytes / 2 ** 20).toFixed(1)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;
-}
-
-function formatAge(seconds: number): string {
-  const hours = Math.floor(seconds / 3600);
-  if (hours >= 48) return count(Math.floor(hours / 24), 'day');
-  if (hours >= 2) return count(hours, 'hour');
-  return seconds >= 60 ? count(Math.floor(seconds / 60), 'minute') : count(seconds, 'second');
 }
 
 /** Agents that are blocked for the same reason share one item. */

@@ -1,19 +1,18 @@
 import { withCosts } from '../diagnosis/advice/costs.js';
 import { createDirectory, readLog, restartService, saveSnapshot } from '../diagnosis/advice/host-commands.js';
 import { adviseOutage, formerServers, hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
+import { versionDifferences } from '../diagnosis/cluster/versions.js';
+import { adviceOf } from '../diagnosis/finding.js';
 import { clusterProblemsOf } from '../diagnosis/views/status.js';
-import { versionsDiffer } from '../fleet/k3s-version.js';
 import { APPLY, advise, quoteCommands, STATUS } from '../operations/remedy.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
 import { supersededNotes } from '../plan/recovery/notes.js';
 import { advisePending, checkRecoveries } from '../plan/recovery/superseded.js';
 import { blockersBesidesOutage } from '../plan/rules/blockers.js';
 import type { Facts } from '../state/facts.js';
-import { listOf, namesOf } from '../state/host-names.js';
-import { maintenanceOf } from '../state/maintenance.js';
+import { namesOf } from '../state/host-names.js';
 import { valueOr } from '../state/observation.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
-import { upgradeFaultsOf } from '../state/upgrade-faults.js';
 import { isForeign, isObserved, membershipOf, sqliteOwners, votersToStart } from '../state/voters.js';
 import { quorumProblem } from './quorum.js';
 import {
@@ -169,25 +168,8 @@ const checkLock: Check = ({ members }, readings, { lock }) => {
 const checkMaintenance: Check = (facts) =>
   maintenanceNotes(facts).map((note) => ({ ...refusalError(note), severity: 'warning' }));
 
-const checkVersions: Check = (facts, _readings, { versions }) => {
-  if (maintenanceOf(facts)?.target) return [];
-  const { hosts } = facts;
-  const differences = hosts.flatMap((host) => {
-    const [declared, running] = [host.host.k3sVersion, host.node?.version ?? versions.get(host.name)];
-    if (!declared || !running || !versionsDiffer(declared.text, running)) return [];
-    return { host, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
-  });
-  return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
-    const group = entries.map(({ host }) => host);
-    const faults = group.flatMap((host) => upgradeFaultsOf(facts, host));
-    const afterPlaybook = group.every((host) => host.runsUnderSystemd) ? '' : ' and your playbook has updated .env';
-    const fix = faults.some(({ kind }) => kind === 'downgrade')
-      ? 'k3s cannot be downgraded, so declare the version that runs.'
-      : (faults[0]?.message ??
-        `An apply does not upgrade k3s. Once the cluster is healthy${afterPlaybook}, run "fleet-role upgrade".`);
-    return warning('version-differs', namesOf(group), `${cause} on ${listOf(group)}. ${fix}`);
-  });
-};
+const checkVersions: Check = (facts, _readings, { versions }) =>
+  versionDifferences(facts, versions).map((found) => warning('version-differs', found.hosts, adviceOf(found).text));
 
 const CHECKS: readonly Check[] = [
   checkAvailability,

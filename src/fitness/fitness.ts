@@ -1,5 +1,5 @@
 import type { Cluster } from '../fleet/fleet.js';
-import { histogramP99s, type Metrics, metricValue, writeLatencyP90 } from './metrics.js';
+import { histogramQuantiles, type Metrics, metricValue, writeLatencyP90 } from './metrics.js';
 
 /** Whether a host is fit to run etcd, and why. */
 export interface Fitness {
@@ -14,7 +14,11 @@ export interface Fitness {
   readonly metrics: readonly string[];
   /** The tail latency of small synchronous writes in milliseconds; null if unknown. */
   readonly disk: number | null;
+  /** Set if only its disk makes a server unfit: its latency at the percentile at which agents are measured. */
+  readonly comparableDisk?: number | undefined;
 }
+
+const WAL_FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
 
 /** The p99 limits in milliseconds that etcd's FAQ gives for WAL fsync and backend commit. */
 const DISK_LIMIT = 10;
@@ -33,8 +37,9 @@ export function assessFitness(host: string, isServer: boolean, text: Metrics): F
   const [now, started] = [metricValue(text, 'now '), metricValue(text, 'process_start_time_seconds ')];
   const age = now === null || started === null ? null : now - started;
   const isWarmedUp = age !== null && age >= WARM_UP_SECONDS;
-  const p99s = (name: string): readonly number[] => (isServer && isWarmedUp ? histogramP99s(text, name) : []);
-  const disk = isServer ? (p99s('etcd_disk_wal_fsync_duration_seconds')[0] ?? null) : writeLatencyP90(text);
+  const p99s = (name: string): readonly number[] =>
+    isServer && isWarmedUp ? histogramQuantiles(text, name, 0.99) : [];
+  const disk = isServer ? (p99s(WAL_FSYNC)[0] ?? null) : writeLatencyP90(text);
   const [commit = null] = p99s('etcd_disk_backend_commit_duration_seconds');
   // A slow link shows at both ends. A server is at fault only if all of its links are slow.
   const trips = p99s('etcd_network_peer_round_trip_time_seconds');
@@ -44,9 +49,12 @@ export function assessFitness(host: string, isServer: boolean, text: Metrics): F
 
   const checkLatency = (what: string, value: number | null, limit: number): readonly string[] =>
     value === null || value < limit ? [] : [`${what} is ${time(value)} (must be below ${time(limit)})`];
-  const faults = [
+  const diskFaults = [
     ...checkLatency('disk write latency', disk, DISK_LIMIT),
     ...checkLatency('etcd commit latency', commit, COMMIT_LIMIT),
+  ];
+  const faults = [
+    ...diskFaults,
     ...checkLatency('the round-trip time to the nearest server', nearest, roundTripLimit),
     ...(memory === null || memory >= SERVER_MEMORY
       ? []
@@ -61,10 +69,12 @@ export function assessFitness(host: string, isServer: boolean, text: Metrics): F
   ];
   const format = (label: string, value: number | null, show = time): readonly string[] =>
     value === null ? [] : [`${label} ${show(value)}`];
+  const hasOnlySlowDisk = isServer && faults.length > 0 && faults.length === diskFaults.length;
   return {
     host,
     isServer,
     disk,
+    ...(hasOnlySlowDisk && { comparableDisk: histogramQuantiles(text, WAL_FSYNC, 0.9)[0] }),
     verdict: faults.length > 0 ? 'unfit' : gaps.length > 0 ? 'unknown' : 'fit',
     reasons: faults.length > 0 ? faults : gaps,
     metrics: [
@@ -117,5 +127,14 @@ export function suggestSwap({ hosts }: Cluster, all: readonly Fitness[]): Sugges
   const isCandidate = ({ host, isServer }: Fitness): boolean =>
     !isServer && (eligible.size === 0 || eligible.has(host));
   const joins = sorted.find((each) => each.verdict === 'fit' && isCandidate(each)) ?? null;
-  return leaves === undefined ? null : { leaves, joins };
+  if (leaves === undefined) return null;
+  return { leaves, joins: joins !== null && isImprovement(leaves, joins) ? joins : null };
+}
+
+/**
+ * A server is judged by the 99th percentile since k3s started, and an agent by the 90th of one second, so the same disk
+ * can be unfit in one role and fit in the other. etcd's buckets start at 1 ms and double, so a smaller gap shows nothing.
+ */
+function isImprovement({ comparableDisk }: Fitness, { disk }: Fitness): boolean {
+  return comparableDisk === undefined || (disk !== null && 2 * Math.max(1, disk) < comparableDisk);
 }

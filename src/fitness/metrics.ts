@@ -12,10 +12,10 @@ export function metricValue(text: Metrics, prefix: string): number | null {
 const MIN_SAMPLES = 100;
 
 /**
- * The 99th percentile in milliseconds of each series of a Prometheus histogram, interpolated linearly within a bucket.
+ * A quantile in milliseconds of each series of a Prometheus histogram, interpolated linearly within a bucket.
  * Series with too few samples are omitted. etcd 3.4 to 3.6 expose the same histograms.
  */
-export function histogramP99s(text: Metrics, histogram: string): readonly number[] {
+export function histogramQuantiles(text: Metrics, histogram: string, quantile: number): readonly number[] {
   const series = new Map<string, [upTo: number, count: number][]>();
   for (const [, labels = '', value = ''] of text.matchAll(new RegExp(`^${histogram}_bucket\\{(.*)\\} (\\S+)$`, 'gm'))) {
     const upTo = /(?:^|,)le="([^"]*)"/.exec(labels)?.[1] ?? '';
@@ -26,10 +26,10 @@ export function histogramP99s(text: Metrics, histogram: string): readonly number
   }
   return [...series.values()].flatMap((buckets) => {
     const sorted = buckets.toSorted(([a], [b]) => a - b);
-    const rank = (sorted.at(-1)?.[1] ?? 0) * 0.99;
+    const rank = (sorted.at(-1)?.[1] ?? 0) * quantile;
     const index = sorted.findIndex(([, count]) => count >= rank);
     const [[upTo, count], [from, before]] = [sorted[index] ?? [0, 0], sorted[index - 1] ?? [0, 0]];
-    if (rank < MIN_SAMPLES * 0.99) return [];
+    if (rank < MIN_SAMPLES * quantile) return [];
     // The last bucket has no upper bound, so its lower bound is used.
     const within = upTo === Number.POSITIVE_INFINITY ? 0 : ((upTo - from) * (rank - before)) / (count - before);
     return [(from + within) * 1000];

@@ -1,10 +1,9 @@
 import { type Fitness, suggestSwap } from '../fitness/fitness.js';
-import { roleEdit } from '../fleet/topology/role-edit.js';
+import { quoteCommands } from '../operations/remedy.js';
 import { optionValue } from '../options.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Warning } from '../problem.js';
 import type { Block } from './block.js';
-import { locationOf } from './text.js';
 
 /** Adds a warning for each declared server that is unfit. */
 export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): ClusterPlan {
@@ -14,14 +13,16 @@ export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): Cluster
     const host = cluster.hosts.find(({ name }) => name === fitness.host);
     if (host?.role !== 'server' || fitness.verdict !== 'unfit') return [];
     const instead =
-      better?.leaves === fitness && better.joins !== null ? ` Consider promoting ${better.joins.host} instead.` : '';
+      better?.leaves === fitness && better.joins !== null
+        ? ` To replace it, run ${quoteCommands({ kind: 'move', host: host.name, to: better.joins.host })}.`
+        : '';
     const message = `${host.name} is unfit as a server: ${fitness.reasons.join('; ')}.${instead}`;
     return [{ code: 'unfit-server', message, ...host.location, hosts: [host.name] }];
   });
   return { ...plan, cluster: { ...cluster, warnings: [...cluster.warnings, ...warnings] } };
 }
 
-/** Each host's measurements, and the inventory edit that would replace an unfit server. */
+/** Each host's measurements. */
 export function fitnessBlocks({ cluster }: ClusterPlan, all: readonly Fitness[]): readonly Block[] {
   if (all.length === 0) return [];
   const items = all.map(({ host, isServer, verdict, reasons, metrics }) => {
@@ -29,30 +30,13 @@ export function fitnessBlocks({ cluster }: ClusterPlan, all: readonly Fitness[])
     const measured = metrics.length === 0 ? '' : ` Measurements: ${metrics.join(', ')}.`;
     return { code: null, text: `${host} (${isServer ? 'server' : 'agent'}): ${verdict}.${why}${measured}` };
   });
-  return [{ kind: 'list', title: 'Server fitness', items }, ...editBlocks(cluster, all)];
+  return [{ kind: 'list', title: 'Server fitness', items }, ...noSwapBlocks(cluster, all)];
 }
 
-function editBlocks(cluster: ClusterPlan['cluster'], all: readonly Fitness[]): readonly Block[] {
-  const exchange = suggestSwap(cluster, all);
-  if (exchange === null) return [];
-  const { leaves, joins } = exchange;
-  if (joins === null) {
-    const isUnknown = all.some(({ isServer, verdict }) => !isServer && verdict === 'unknown');
-    const hint = isUnknown ? ` Run this with ${optionValue('measure', true)} to measure the agents.` : '';
-    return [{ kind: 'text', lines: [`No agent is known to be a better server than ${leaves.host}.${hint}`] }];
-  }
-  const edits = (
-    [
-      [leaves, 'agent'],
-      [joins, 'server'],
-    ] as const
-  ).flatMap(([{ host: name }, role]) => {
-    const host = cluster.hosts.find((each) => each.name === name);
-    return host === undefined ? [] : roleEdit(cluster, host, role);
-  });
-  const lines = edits.map((edit) => `${locationOf(edit) ?? ''}  ${edit.host}  ${edit.text}`);
-  return [
-    { kind: 'text', lines: [`This edit promotes ${joins.host} and demotes ${leaves.host}:`] },
-    { kind: 'preformatted', lines },
-  ];
+function noSwapBlocks(cluster: ClusterPlan['cluster'], all: readonly Fitness[]): readonly Block[] {
+  const swap = suggestSwap(cluster, all);
+  if (swap === null || swap.joins !== null) return [];
+  const isUnknown = all.some(({ isServer, verdict }) => !isServer && verdict === 'unknown');
+  const hint = isUnknown ? ` Run this with ${optionValue('measure', true)} to measure the agents.` : '';
+  return [{ kind: 'text', lines: [`No agent is known to be a better server than ${swap.leaves.host}.${hint}`] }];
 }

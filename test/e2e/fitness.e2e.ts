@@ -29,11 +29,8 @@ test('the server with the slow disk is named, and the edit that is proposed make
 
   const drift = { mode: 'drift', measure: 'true' };
   const found = await managed.apply({}, drift);
-  expect(found).toMatch(
-    /mini-2 is unfit as a server: disk write latency is \d+ ms.*promotes mini-4 and demotes mini-2/s,
-  );
-  expect(found).toMatch(
-    /hosts\.yml:\d+ +mini-2 +belongs in the group agent\n.*hosts\.yml:\d+ +mini-4 +belongs in the group server/,
+  expect(found.replace(/\s+/g, ' ')).toMatch(
+    /mini-2 is unfit as a server: disk write latency is \d+ ms.*fleet-role move mini-2 mini-4/,
   );
 
   const moved = { 'mini-2': 'agent', 'mini-4': 'server' } as const;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { assessFitness, type Fitness, suggestSwap } from '../../src/fitness/fitness.js';
 import { readPublished } from '../../src/fitness/published.js';
+import { withFitness } from '../../src/report/fitness.js';
 
 const DISK = 'etcd_disk_wal_fsync_duration_seconds';
 const COMMIT = 'etcd_disk_backend_commit_duration_seconds';
@@ -141,4 +142,18 @@ test("the collection's published verdicts are used until they are stale", () => 
     null,
     null,
   ]);
+});
+
+test.each([
+  ['no swap between equal disks', 950, /below 10 ms\)\.$/],
+  ['a move to a faster disk', 0, /run "fleet-role move n3 n4"/],
+])('suggests %s', (_, fastWrites, message) => {
+  const buckets = Object.entries({ '0.001': 0, '0.002': fastWrites, '0.016': fastWrites, '0.032': 1000, '+Inf': 1000 });
+  const lines = buckets.map(([le, n]) => `etcd_disk_wal_fsync_duration_seconds_bucket{le="${le}"} ${n}`);
+  const writes = Array.from({ length: 101 }, (_, i) => `2300 bytes copied, ${i % 20 === 19 ? 0.03 : 0.002} s, 1 MB/s`);
+  const { cluster } = withFitness({ cluster: { hosts: [{ name: 'n3', role: 'server' }], warnings: [] } } as never, [
+    assessFitness('n3', true, ['now 9000', 'process_start_time_seconds 1000', ...lines].join('\n')),
+    assessFitness('n4', false, writes.join('\n')),
+  ]);
+  expect(cluster.warnings[0]?.message).toMatch(message);
 });

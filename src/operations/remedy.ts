@@ -92,7 +92,13 @@ export type ManualAction =
   /** Install k3s on this host, in the way that the message gives for its provisioning tool. */
   | { readonly kind: 'install'; readonly host: string }
   /** Commit this role for the host. `nobody` removes it. Another host may have to keep the server count odd. */
-  | { readonly kind: 'declare'; readonly host: string; readonly role: Role | 'nobody' }
+  | {
+      readonly kind: 'declare';
+      readonly host: string;
+      readonly role: Role | 'nobody';
+      /** The same edit adds the host to `fleet_role_lost_hosts`. */
+      readonly lost?: boolean;
+    }
   /** Commit `fleet_role_enabled: true`. */
   | { readonly kind: 'enable' }
   | { readonly kind: 'wait' }

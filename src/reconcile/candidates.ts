@@ -22,7 +22,7 @@ export async function checkCandidates(facts: Facts, clients: Clients): Promise<r
       [...batch].map(async ([name, scope]) => {
         checked.set(
           name,
-          refusedCandidate(name, scope) ?? checkedCandidate(name, await runPreflight(scope, batchClients)),
+          refusedCandidate(name, scope) ?? checkedCandidate(name, await runPreflight(scope, batchClients), scope),
         );
       }),
     );

@@ -5,6 +5,7 @@ import { type HostObservation, valueOr } from '../state/observation.js';
 import { type DatastoreEvidence, isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
 import { evaluateStatus, statusFacts } from '../status/evaluate.js';
 import { isOnlyAgent } from '../status/leftover-keys.js';
+import { withReplacements } from '../status/replacements.js';
 import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates, withSharedQueries } from './candidates.js';
@@ -30,7 +31,7 @@ export interface Health {
 export async function readHealth(
   assess: (clients: Clients) => Promise<Assessment>,
   clients: Clients,
-  findCandidates: typeof checkCandidates = async () => [],
+  findCandidates?: typeof checkCandidates,
 ): Promise<Health> {
   const datastores = new Map<string, DatastoreEvidence>();
   const { input, intent, observed } = await assess(withDatastoreProbes(clients, datastores));
@@ -43,12 +44,16 @@ export async function readHealth(
     readVersions(facts, clients),
     readKeys(facts, clients),
     readLeftoverVolumes(facts, clients),
-    findCandidates(facts, shared),
+    findCandidates?.(facts, shared),
     identity === null || apiServers.length === 0 ? null : shared.cluster.observeWorkloads(apiServers),
   ]);
   const enabled = input.desired.cluster.isEnabled === true && !input.preview;
   const evidence = { datastores, versions, keys, volumes, workloads, ...lockAndTime };
-  return { facts, evidence, status: evaluateStatus(facts, evidence, candidates, enabled) };
+  const judged =
+    candidates === undefined
+      ? facts
+      : statusFacts({ desired: input.desired, intent, observed: withReplacements(facts, candidates) });
+  return { facts, evidence, status: evaluateStatus(judged, evidence, candidates ?? [], enabled) };
 }
 
 /** Clients that add each server's datastore to `datastores` when they observe the host, and skip leaderless servers. */

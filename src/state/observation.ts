@@ -240,6 +240,12 @@ export interface Member {
 /** Whether the other members receive Raft messages from a member. */
 export type MemberActivity = 'active' | 'silent' | 'unknown';
 
+/** The agent that can take an unreachable voter's place. `committed`: an edit that is not applied yet replaces it. */
+export type Replacement =
+  | { readonly kind: 'found'; readonly host: string }
+  | { readonly kind: 'none'; readonly why: string }
+  | { readonly kind: 'committed' };
+
 /** The responses of one API server. */
 export interface ServerObservation {
   /** The UID of the kube-system namespace, which identifies the cluster. */
@@ -371,6 +377,8 @@ export interface Observation {
   readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
   /** By member name. Measured only while a host that is declared lost may be a member. */
   readonly activity?: ReadonlyMap<string, MemberActivity> | undefined;
+  /** By the inventory name of each unreachable voter. Only a status and a drift check judge the agents for that. */
+  readonly replacements?: ReadonlyMap<string, Replacement> | undefined;
   /** The inventory name of the etcd leader. Only a restart or an upgrade that has not begun looks it up. */
   readonly leader?: string | undefined;
   /** A predicted state has no evidence of its own, so it keeps the ties of the observation that it began with. */

@@ -1,10 +1,13 @@
 import type { Host } from '../fleet/fleet.js';
+import { joinUrlOf } from '../fleet/join-url.js';
 import { asEnabled } from '../fleet/topology/assign-roles.js';
 import { planSteps } from '../plan/plan.js';
 import type { Preflight } from '../preflight/check.js';
 import { isRunning, Scope } from '../preflight/scope.js';
+import { apiPortOf } from '../state/api-port.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { namesOf } from '../state/host-names.js';
 import { known } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
 import type { Candidate } from './status.js';
@@ -26,21 +29,42 @@ export function agentsToCheck(facts: Facts): readonly HostFacts[] {
     .slice(0, MAX_CANDIDATES);
 }
 
-/** The plan that adds one agent to the current servers and changes no other role, as if the cluster were adopted. */
+/** The voters that an edit could declare lost. */
+export function unreachableVoters({ hosts }: Facts): readonly HostFacts[] {
+  return hosts.filter((host) => host.member === 'voter' && !host.answersSsh);
+}
+
+/**
+ * The plan that adds one agent to the current servers, as if the cluster were adopted. No server can join beside a voter
+ * that is down, so the agent takes the place of those that are unreachable.
+ */
 export function planPromotion(facts: Facts, agent: HostFacts): Scope {
   const { desired, observed, intent } = facts.state;
   const involved = facts.hosts.filter((host) => host === agent || host.isMember || host.isUp('server'));
-  const asServer = ({ host }: HostFacts): Host => ({
-    ...host,
-    role: 'server',
-    tlsSans: [...new Set([...host.tlsSans, agent.host.address])],
-  });
-  const servers = involved.map(({ name }) => name);
-  const cluster = asEnabled({ ...desired.cluster, datastore: 'etcd', servers, hosts: involved.map(asServer) });
+  const lost = namesOf(unreachableVoters(facts));
+  const survivor = involved.find((host) => host.isHealthyVoter)?.host;
+  const survivorUrl = survivor === undefined ? null : joinUrlOf(survivor.address, apiPortOf(facts));
+  const liveUrl = (url: string | null): string | null =>
+    lost.includes(facts.joinUrls.targetOf(url ?? '')?.name ?? '') ? survivorUrl : url;
+  const declare = ({ name, host }: HostFacts): Host => {
+    if (lost.includes(name)) return { ...host, role: 'agent' };
+    // A URL that the inventory sets itself does not follow a move.
+    const joinUrl = host.serverUrl === null ? liveUrl(host.joinUrl) : host.joinUrl;
+    return {
+      ...host,
+      role: 'server',
+      joinUrl: joinUrl !== host.joinUrl && host === survivor ? null : joinUrl,
+      tlsSans: [...new Set([...host.tlsSans, agent.host.address])],
+    };
+  };
+  const servers = namesOf(involved).filter((name) => !lost.includes(name));
+  const cluster = asEnabled({ ...desired.cluster, datastore: 'etcd', servers, hosts: involved.map(declare) });
   const hosts = cluster.hosts.map((each) => {
+    const isAgent = each.name === agent.name;
     // The declared join URL may name a server that is not a member, and is therefore left out here.
-    const host = each.name === agent.name ? { ...each, joinUrlFile: facts.joinUrls.desiredFor(agent) } : each;
-    const before: Host = host.name === agent.name ? { ...agent.host, role: 'agent' } : host;
+    const url = facts.joinUrls.desiredFor(agent);
+    const host = isAgent ? { ...each, joinUrlFile: each.serverUrl === null ? liveUrl(url) : url } : each;
+    const before: Host = isAgent ? { ...agent.host, role: 'agent' } : { ...host, role: 'server' };
     return { host, before, leaving: false, movedAcross: null };
   });
   const record = known({ commit: intent.head, repository: intent.repository });
@@ -48,7 +72,7 @@ export function planPromotion(facts: Facts, agent: HostFacts): Scope {
   const state: ClusterState = {
     desired: { cluster, base: desired.cluster, hosts },
     observed: { ...observed, servers: adopted },
-    intent,
+    intent: { ...intent, forceUnreachable: lost.length > 0 },
   };
   const { steps, refused } = planSteps(state);
   return new Scope(state, { steps, refusals: refused });
@@ -62,8 +86,12 @@ export function refusedCandidate(host: string, { joining, refusals }: Scope): Ca
   return { host, verdict: findings.length > 0 ? 'fail' : 'unknown', findings };
 }
 
-export function checkedCandidate(host: string, { results }: Preflight): Candidate {
-  const blocking = results.filter(({ effect }) => effect === 'blocks' || effect === 'waived');
+export function checkedCandidate(host: string, { results }: Preflight, { facts }: Scope): Candidate {
+  const isAboutLost = (names: readonly string[]): boolean =>
+    names.length > 0 && names.every((name) => facts.host(name)?.isLost);
+  const blocking = results.filter(
+    ({ effect, hosts }) => effect === 'blocks' || (effect === 'waived' && !isAboutLost(hosts)),
+  );
   const findings = results
     .filter(({ status }) => status !== 'pass')
     .map((result) => ({

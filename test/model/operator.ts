@@ -185,7 +185,8 @@ class Operator {
       const roles = actions.flatMap((each) =>
         each.kind === 'declare' ? [[this.#hostCalled(each.host), each.role]] : [],
       );
-      return this.#declare(Object.fromEntries(roles), /permanently lost, [^.]*_node_name/.test(advice.message));
+      const lost = actions.flatMap((each) => (each.kind === 'declare' && each.lost ? each.host : []));
+      return this.#declare(Object.fromEntries(roles), /permanently lost, [^.]*_node_name/.test(advice.message), lost);
     },
     move: ({ host, to, lost }) => {
       const { inventory } = this.#world;
@@ -372,13 +373,14 @@ class Operator {
    * If the edit is rejected, one more host keeps the server count odd, preferably by keeping the role that it has. With
    * `namesLostHosts`, the edit also declares the node names of those machines that are lost.
    */
-  async #declare(roles: Roles, namesLostHosts = false): Promise<boolean> {
+  async #declare(roles: Roles, namesLostHosts = false, declaredLost: readonly string[] = []): Promise<boolean> {
     const { state, inventory: current } = this.#world;
     const { servers, agents } = current;
     if (Object.keys(roles).some((name) => !(name in state.machines))) return false;
     const lost = Object.keys(roles).filter((name) => namesLostHosts && machineOf(state, name).at === 'dead');
     const nodeNames = Object.fromEntries(lost.map((name) => [name, nodeNameOf(state, name)]));
-    const inventory = lost.length === 0 ? current : { ...current, nodeNames: { ...current.nodeNames, ...nodeNames } };
+    const named = lost.length === 0 ? current : { ...current, nodeNames: { ...current.nodeNames, ...nodeNames } };
+    const inventory = declaredLost.reduce(withLost, named);
     if (JSON.stringify(withRoles(inventory, roles)) === JSON.stringify(current)) return true;
     const isUp = (name: string) => machineOf(state, name).at === 'up';
     const isVoter = (name: string) => votersOf(state, 0).some(({ host }) => host === name);

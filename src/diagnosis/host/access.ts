@@ -1,11 +1,8 @@
-import { holdPlaybook } from '../../fleet/tools/advice.js';
-import { NODE_NAME } from '../../fleet/variables.js';
-import { type Advice, APPLY, advise, quoteCommands, STATUS, withFallback } from '../../operations/remedy.js';
-import { inputHint } from '../../options.js';
-import type { Facts } from '../../state/facts.js';
+import { APPLY, STATUS } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isOrWasServer } from '../../state/host-index.js';
+import { isSleepingAgent, wasServer } from '../../state/sleeping-agents.js';
 import { startProject } from '../advice/host-commands.js';
+import { adviseIfLost } from '../advice/lost-host.js';
 import { type Finding, finding, type HostDetector, sentence } from '../finding.js';
 
 // Conditions that keep fleet-role from observing or changing a host.
@@ -24,42 +21,18 @@ export const unreachable: HostDetector = (facts, subject) => {
     });
   // No connection was tried if the inventory's settings are unusable, and the error then says what to correct.
   if (host.connectionProblem !== null) return { cause: error, fix: adviseIfLost(facts, subject) };
+  if (wasServer(subject) && isSleepingAgent(facts, subject))
+    return finding(
+      `${name} has left etcd, and does not answer SSH.`,
+      'If it returns, make it an agent before your playbook runs:',
+      { kind: 'reconnect', host: name },
+      APPLY,
+    );
   // A Mac that does not answer is usually asleep, so waking it comes before the SSH error and the advice for a loss.
   const ifLost = adviseIfLost(facts, subject);
   const text = `Wake or reconnect ${name}, then run this again. ${error} ${ifLost.text}`.trimEnd();
   return { cause: `${name} does not answer SSH.`, fix: { ...ifLost, text } };
 };
-
-/** The remedy is to reconnect the host. Its fallback and the text are for a machine that never returns. */
-function adviseIfLost({ members }: Facts, subject: HostFacts): Advice {
-  const { name, host, entry, desiredRole, member, isMember } = subject;
-  const [reconnect, powerOff] = [
-    { kind: 'reconnect', host: name },
-    { kind: 'power-off', host: name },
-  ] as const;
-  // Without the API, the advice on the outage covers lost servers.
-  if (members.identity === null) return withFallback(advise('', reconnect), STATUS);
-  const forced = { ...APPLY, forceUnreachable: true };
-  const run = `run ${quoteCommands(forced)}${inputHint('force-unreachable', true)}.`;
-  const ifLost = `Only if ${name} is permanently lost,`;
-  // A forced apply removes only a member that is tied to the host, and a deleted host cannot be given a node name.
-  const unmatched = members.unmatched.flatMap(({ nodeName }) => nodeName ?? []);
-  if (host.nodeName === null && isOrWasServer(entry) && unmatched.length > 0) {
-    // The only member that is left over is tied to the host once its Node is no longer Ready.
-    const isEarly = unmatched.length === 1 && members.nodes?.get(unmatched[0] ?? '')?.ready === true;
-    const wait = isEarly ? ', whose Node is still Ready. If it has just gone down, run this again in a minute' : '';
-    const text = `It may be the etcd member ${unmatched.join(' or ')}${wait}. ${ifLost} declare it as an agent, set ${NODE_NAME} to the node name that it had, and ${run}`;
-    return withFallback(advise(text, reconnect), powerOff, { kind: 'declare', host: name, role: 'agent' }, forced);
-  }
-  if (desiredRole === 'nobody' || (desiredRole === 'agent' && isMember))
-    return withFallback(advise(`${ifLost} ${run}`, reconnect), powerOff, forced);
-  const lost = `${ifLost} ${desiredRole === 'server' ? 'replace it in' : 'remove it from'} the inventory and ${run}`;
-  const mayBeSuperseded = members.recoveries.lastReset !== null && desiredRole === 'server' && member === 'none';
-  const text = mayBeSuperseded
-    ? `${lost} If it boots again, run ${quoteCommands(APPLY)} at once. ${holdPlaybook(host)}`
-    : lost;
-  return withFallback(advise(text, reconnect), powerOff, { kind: 'declare', host: name, role: 'nobody' }, forced);
-}
 
 export const engineDown: HostDetector = (_facts, { name, host, current }) => {
   if (current?.engine === undefined) return null;

@@ -1,0 +1,52 @@
+import type { Cluster } from '../fleet/fleet.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import type { Observation, Replacement } from '../state/observation.js';
+import { unreachableVoters } from './candidates.js';
+import type { Candidate } from './status.js';
+
+/**
+ * The observation, with another agent for each unreachable voter. Eligible hosts come first, and then the inventory's
+ * order, so that every run names the same agent. `latest` is the inventory that the operator would edit.
+ */
+export function withReplacements(
+  facts: Facts,
+  candidates: readonly Candidate[],
+  latest: Cluster = facts.state.desired.cluster,
+): Observation {
+  const agents = latest.hosts
+    .filter(({ role }) => role === 'agent')
+    .toSorted((a, b) => Number(b.eligible === true) - Number(a.eligible === true))
+    .flatMap(({ name }) => {
+      const [host, candidate] = [facts.host(name), candidates.find(({ host }) => host === name)];
+      return host && candidate ? { name, obstacle: obstacleOf(host, candidate) } : [];
+    });
+  const usable = agents.filter(({ obstacle }) => obstacle === null);
+  const obstacles = agents.flatMap(({ obstacle }) => obstacle ?? []).slice(0, MAX_OBSTACLES);
+  const why =
+    obstacles.length === 0
+      ? 'There is no spare agent to replace it.'
+      : `No agent can replace it. ${obstacles.join(' ')}`;
+  const voters = unreachableVoters(facts).filter(({ desiredRole }) => desiredRole === 'server');
+  const open = voters.filter(({ name }) => latest.servers.includes(name));
+  const replacementOf = (voter: HostFacts): Replacement => {
+    if (!open.includes(voter)) return { kind: 'committed' };
+    const agent = usable[open.indexOf(voter)];
+    return agent === undefined ? { kind: 'none', why } : { kind: 'found', host: agent.name };
+  };
+  return { ...facts.state.observed, replacements: new Map(voters.map((voter) => [voter.name, replacementOf(voter)])) };
+}
+
+const MAX_OBSTACLES = 3;
+
+function obstacleOf(host: HostFacts, { verdict, findings }: Candidate): string | null {
+  const { name } = host;
+  if (host.current === null) return `${name} is unreachable.`;
+  if (!host.isInService) return `${name} is not a Ready agent.`;
+  if (host.node?.unschedulable) return `${name} is cordoned.`;
+  if (verdict === 'pass') return null;
+  const reason = findings.find(({ blocks }) => blocks);
+  if (reason === undefined) return `${name} was not checked.`;
+  // The fix that follows the first sentence would bury the advice on the server.
+  return `${name} does not pass ${reason.code}: ${reason.message.split(/(?<=\.) /)[0]}`;
+}

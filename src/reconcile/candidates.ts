@@ -2,6 +2,9 @@ import type { Host } from '../fleet/fleet.js';
 import { routesOf } from '../preflight/ports.js';
 import type { Scope } from '../preflight/scope.js';
 import type { Facts } from '../state/facts.js';
+import { namesOf } from '../state/host-names.js';
+import type { LeftoverVolumes } from '../state/node-storage.js';
+import { known } from '../state/observation.js';
 import { agentsOf, agentsToCheck, checkedCandidate, planPromotion, refusedCandidate } from '../status/candidates.js';
 import type { Candidate } from '../status/status.js';
 import { type Clients, hostLimit } from './observe.js';
@@ -38,6 +41,29 @@ export function withSharedQueries(clients: Clients, { members: { nodes } }: Fact
     cluster.probe(through, nodes === null ? undefined : new Map(addresses)),
   );
   return { ...clients, cluster: { ...cluster, probe, observeWorkloads: once(cluster.observeWorkloads) } };
+}
+
+/** A candidate's checks list its leftover volumes too. Starts `check`, and returns clients that reuse those lists. */
+export function shareStorage<T>(
+  clients: Clients,
+  facts: Facts,
+  check: (clients: Clients) => T,
+): { readonly checked: T; readonly clients: Clients } {
+  const { hosts } = clients;
+  const listed = new Map<string, readonly LeftoverVolumes[]>();
+  const inspectStorage: typeof hosts.inspectStorage = async (host, request) => {
+    const found = await hosts.inspectStorage(host, request);
+    if (found.kind === 'known' && !request.isRestart) listed.set(host.name, found.value.leftovers);
+    return found;
+  };
+  const checked = check({ ...clients, hosts: { ...hosts, inspectStorage } });
+  const agents = namesOf(agentsToCheck(facts));
+  const listLeftoverVolumes: typeof hosts.listLeftoverVolumes = async (host, role) => {
+    if (agents.includes(host.name)) await checked;
+    const leftovers = listed.get(host.name);
+    return leftovers === undefined ? hosts.listLeftoverVolumes(host, role) : known(leftovers);
+  };
+  return { checked, clients: { ...clients, hosts: { ...hosts, listLeftoverVolumes } } };
 }
 
 /** Measuring a volume visits every file, which takes minutes in a large cache. */

@@ -8,7 +8,7 @@ import { isOnlyAgent } from '../status/leftover-keys.js';
 import { withReplacements } from '../status/replacements.js';
 import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
-import { checkCandidates, withSharedQueries } from './candidates.js';
+import { checkCandidates, shareStorage, withSharedQueries } from './candidates.js';
 import { LEADERLESS, probeAfterElection } from './leaderless.js';
 import { readLeftoverVolumes } from './node-storage.js';
 import { type Clients, hostLimit } from './observe.js';
@@ -38,13 +38,14 @@ export async function readHealth(
   const facts = statusFacts({ desired: input.desired, intent, observed });
   const shared = withSharedQueries(clients, facts);
   const { identity, apiServers } = facts.members;
+  const storage = shareStorage(shared, facts, (sharing) => findCandidates?.(facts, sharing));
   const [lockAndTime, versions, keys, volumes, candidates, workloads] = await Promise.all([
     // The Lease's expiry is judged at the time of reading, however long the other probes take.
     clients.cluster.lockState(facts.members.apiServers).then((lock) => ({ lock, now: clients.clock() })),
     readVersions(facts, clients),
     readKeys(facts, clients),
-    readLeftoverVolumes(facts, clients),
-    findCandidates?.(facts, shared),
+    readLeftoverVolumes(facts, storage.clients),
+    storage.checked,
     identity === null || apiServers.length === 0 ? null : shared.cluster.observeWorkloads(apiServers),
   ]);
   const enabled = input.desired.cluster.isEnabled === true && !input.preview;

@@ -8,8 +8,9 @@ import { apiPortOf } from '../state/api-port.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { namesOf } from '../state/host-names.js';
-import { known } from '../state/observation.js';
+import { known, valueOr } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
+import type { StatusEvidence } from '../state/status-evidence.js';
 import type { Candidate } from './status.js';
 
 /** Every server probes each candidate, so checking all agents of a large fleet would take minutes. */
@@ -101,4 +102,16 @@ export function checkedCandidate(host: string, { results }: Preflight, { facts }
     }));
   const hasFailed = blocking.some(({ status }) => status === 'failure');
   return { host, verdict: hasFailed ? 'fail' : blocking.length > 0 ? 'unknown' : 'pass', findings };
+}
+
+/** Leftover volumes have a warning of their own, with the command, so a candidate only says if they block it. */
+export function withoutLeftoverVolumes(candidate: Candidate, { volumes }: StatusEvidence): Candidate {
+  const leftovers = valueOr(volumes.get(candidate.host) ?? known([]), []);
+  const findings = candidate.findings.flatMap((each) => {
+    const isRepeated =
+      each.code === 'local-volumes' && leftovers.some(({ source }) => each.message.includes(` in ${source}`));
+    if (!isRepeated) return each;
+    return each.blocks ? { ...each, message: 'Restore the volumes that a role change left behind first.' } : [];
+  });
+  return { ...candidate, findings };
 }

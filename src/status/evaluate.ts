@@ -3,6 +3,7 @@ import { isWritingCommand } from '../operations/remedy.js';
 import { Facts } from '../state/facts.js';
 import type { ClusterState } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
+import { withoutLeftoverVolumes } from './candidates.js';
 import { clusterProblems } from './cluster-problems.js';
 import { hostProblem } from './host-problems.js';
 import { leftoverKeyWarnings } from './leftover-keys.js';
@@ -51,7 +52,7 @@ export function evaluateStatus(
     healthy,
     ...readings,
     hosts: hosts.map((host) => hostReadings(facts, evidence, host)),
-    candidates,
+    candidates: candidates.map((each) => withoutLeftoverVolumes(each, evidence)),
     problems: [...errors, ...warnings],
   };
 }

@@ -10,7 +10,9 @@ import { isDriftCheck } from './run.js';
 export function isSleepingAgent({ members, state }: Facts, host: HostFacts): boolean {
   const { observation, node, entry, name } = host;
   if (observation?.kind !== 'unreachable' || host.desiredRole !== 'agent') return false;
-  if (isDriftCheck(state.intent) || members.nodes === null || members.untrustedReason !== null) return false;
+  // A machine that is up but cannot be inspected will not get better by itself.
+  if (isDriftCheck(state.intent) && host.answersSsh) return false;
+  if (members.nodes === null || members.untrustedReason !== null) return false;
   // Waking the host would not correct the inventory.
   const isRenamed = entry.before !== null && !keepsNodeName(entry.before, host.host);
   if (host.host.connectionProblem !== null || entry.movedAcross !== null || isRenamed) return false;

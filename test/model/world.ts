@@ -95,7 +95,7 @@ export class World {
     const status = await readStatus((probing) => run.assess(run.input, probing), run.clients);
     const errors = status.problems.filter(({ severity }) => severity === 'error');
     this.story.push(`status: ${status.healthy ? 'healthy' : summarize(errors)}`);
-    if (status.healthy) this.#requireNone('status', this.#defects(this.inventory));
+    if (status.healthy) this.#requireNone('status', this.#unreported({ notes: status.problems }, this.inventory));
     return status;
   }
 
@@ -184,7 +184,7 @@ export class World {
     ];
   }
 
-  #unreported(plan: ClusterPlan, { servers, agents }: Inventory): readonly string[] {
+  #unreported(plan: Noting, { servers, agents }: Inventory): readonly string[] {
     const { state } = this;
     // Nothing shows which machine is behind an address that does not answer, so the host's own Node counts as well.
     const seemsAsleep = (name: string) =>
@@ -242,7 +242,9 @@ function requestOf(command: Command): Partial<Intent> & Pick<Intent, 'mode'> {
   return { mode, host, maintenance: { mode, host, abandons, ...settings } };
 }
 
-const isNoted = ({ notes }: ClusterPlan, name: string): boolean => notes.some(({ message }) => message.includes(name));
+type Noting = { readonly notes: readonly { readonly message: string }[] };
+
+const isNoted = ({ notes }: Noting, name: string): boolean => notes.some(({ message }) => message.includes(name));
 
 function verdictFor(mode: Intent['mode'], { plan, failures }: ApplyResult, cancelled = false) {
   return verdictOf({ plan: { mode, clusters: [plan] }, failures, cancelled } as unknown as RunReport);

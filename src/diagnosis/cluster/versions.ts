@@ -2,6 +2,7 @@ import { versionsDiffer } from '../../fleet/k3s-version.js';
 import type { Facts } from '../../state/facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
+import { isSleepingAgent } from '../../state/sleeping-agents.js';
 import { upgradeFaultsOf } from '../../state/upgrade-faults.js';
 import type { ClusterFinding } from '../finding.js';
 import { finding } from '../finding.js';
@@ -12,7 +13,8 @@ export function versionDifferences(
   versions?: ReadonlyMap<string, string | null>,
 ): readonly ClusterFinding[] {
   if (maintenanceOf(facts)?.target) return [];
-  const { hosts } = facts;
+  // A sleeping agent cannot be upgraded, and may never return.
+  const hosts = facts.hosts.filter((host) => !isSleepingAgent(facts, host));
   const differences = hosts.flatMap((host) => {
     const [declared, running] = [host.host.k3sVersion, host.node?.version ?? versions?.get(host.name)];
     if (!declared || !running || !versionsDiffer(declared.text, running)) return [];

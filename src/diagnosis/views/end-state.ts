@@ -96,9 +96,9 @@ export function unmetEndState(facts: Facts, host: HostFacts): UnmetEndState | nu
   return hasLeft(host) ? null : firstOnHost(HOST_ROWS, facts, host);
 }
 
-/** Whether the run may succeed regardless. A drift check reports everything. */
+/** Whether the run may succeed regardless. A drift check tolerates only a sleeping agent. */
 export function isTolerated(facts: Facts, host: HostFacts, { row }: UnmetEndState): boolean {
-  if (isDriftCheck(facts.state.intent)) return false;
+  if (isDriftCheck(facts.state.intent)) return isSleepingAgent(facts, host);
   return isSleepingAgent(facts, host) || (row.isMinor?.(host) === true && !host.isAffected);
 }
 

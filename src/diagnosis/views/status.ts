@@ -2,6 +2,7 @@ import type { NoteCode, RefusalCode, StatusCode } from '../../operations/refusal
 import { type Advice, inline, type Remedy } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { isSleepingAgent } from '../../state/sleeping-agents.js';
 import { adviseLog } from '../advice/host-commands.js';
 import { knowsAllNodeNames } from '../cluster/unlisted.js';
 import type { ClusterRow, ClusterView } from '../conditions.js';
@@ -23,7 +24,12 @@ export interface StatusRow {
   readonly severity: 'error' | 'warning';
 }
 
-type HostStatusRow = StatusRow & HostRow & { readonly stage: Stage };
+type HostStatusRow = StatusRow &
+  HostRow & {
+    readonly stage: Stage;
+    /** The cases in which an error is only a warning. */
+    readonly isMinor?: HostRow['applies'];
+  };
 
 const error = (stage: Stage, code: StatusRow['code'], applies?: HostRow['applies']): HostStatusRow => ({
   stage,
@@ -41,7 +47,10 @@ const hasKubectl = ({ state }: Facts, { name }: HostFacts): boolean => !state.ob
 
 const HOST_PROBLEMS: HostView<HostStatusRow> = {
   'loss-unconfirmed': error('access', 'unreachable'),
-  unreachable: error('access', 'unreachable'),
+  unreachable: {
+    ...error('access', 'unreachable'),
+    isMinor: (facts, host) => !host.answersSsh && isSleepingAgent(facts, host),
+  },
   'wrong-machine': error('access', 'unknown-node'),
   'engine-down': error('access', 'unknown-state'),
   'taken-down': error('access', 'not-running'),
@@ -87,7 +96,9 @@ export function hostProblemOf(...stages: readonly Stage[]): (facts: Facts, host:
   const rows = rowsOf(HOST_PROBLEMS).filter(([, { stage }]) => stages.includes(stage));
   return (facts, host) => {
     const found = firstOnHost(rows, facts, host);
-    return found && { ...found.row, hosts: [host.name, ...(found.others ?? [])], advice: adviceOf(found) };
+    if (found === null) return null;
+    const severity = found.row.isMinor?.(facts, host) ? 'warning' : found.row.severity;
+    return { ...found.row, severity, hosts: [host.name, ...(found.others ?? [])], advice: adviceOf(found) };
   };
 }
 

@@ -1,6 +1,7 @@
-import { makePlan } from '../plan/make-plan.js';
+import { isUnapplied, isWorse } from '../diagnosis/views/drift.js';
 import type { Assessment } from '../reconcile/assess.js';
 import { confirmDrift } from '../reconcile/confirm-drift.js';
+import { checkDrift } from '../reconcile/drift.js';
 import type { RunReport } from '../report/run.js';
 import { Facts } from '../state/facts.js';
 import { valueOr } from '../state/observation.js';
@@ -8,15 +9,20 @@ import type { FleetAccess } from './clients.js';
 import type { CommandContext } from './context.js';
 import { planObserved } from './plan.js';
 
+/** The job that applies a merge needs about this long to get a runner and take the lock. */
+const APPLY_START_SECONDS = 60;
+
 /** Compares the hosts with the last applied commit. In drift mode, `assess` makes that commit the desired state. */
 export function drift(context: CommandContext): Promise<RunReport> {
-  return planObserved(context, (access) => assessBetweenApplies(context, access));
+  return planObserved(
+    context,
+    (access) => assessBetweenApplies(context, access),
+    (assessment, clients) => checkDrift(assessment, context, clients),
+  );
 }
 
-async function assessBetweenApplies(
-  { inputs, settings, io }: CommandContext,
-  access: FleetAccess,
-): Promise<readonly Assessment[]> {
+async function assessBetweenApplies(context: CommandContext, access: FleetAccess): Promise<readonly Assessment[]> {
+  const { inputs, settings, io } = context;
   const clients = access.clients();
   const options = {
     async readLock({ input: { desired }, observed, intent }: Assessment) {
@@ -33,9 +39,13 @@ async function assessBetweenApplies(
     const observe = (): Promise<Assessment> => access.assess(input, clients);
     const phase = `Observing ${input.desired.cluster.name}`;
     const first = await io.during(phase, observe);
-    const { steps, refusals } = makePlan(first.input, first.intent, first.observed);
+    const { notes, drift: rating } = await checkDrift(first, context);
+    if (notes.some(isUnapplied) && io.workstation === undefined) {
+      const seconds = Math.min(APPLY_START_SECONDS, settings.lockTimeout);
+      await io.during('Waiting for the apply of the newest commit to start', () => clients.sleep(seconds * 1000));
+    }
     assessments.push(
-      steps.length + refusals.length === 0
+      !isWorse(rating?.severity ?? 'none', 'warning')
         ? first
         : await io.during(phase, () => confirmDrift(first, { ...options, observe })),
     );

@@ -23,6 +23,7 @@ export function planOffline(context: CommandContext): RunReport {
 export function planObserved(
   context: CommandContext,
   assessAll = (access: FleetAccess) => access.assessAll(),
+  planCluster = planWithPreflight,
 ): Promise<RunReport> {
   const observe = async (access: FleetAccess): Promise<RunReport> => {
     const plans: ClusterPlan[] = [];
@@ -30,7 +31,7 @@ export function planObserved(
     for (const assessment of await assessAll(access)) {
       const { input } = assessment;
       const ratings = await measure(assessment, access.clients(), context.settings.measure);
-      plans.push(withFitness(await planWithPreflight(assessment, access.clients()), ratings));
+      plans.push(withFitness(await planCluster(assessment, access.clients()), ratings));
       fitness.set(input.desired.cluster.name, ratings);
     }
     return { ...createReport(context, plans), fitness, isFinished: true, cancelled: context.io.signal.aborted };

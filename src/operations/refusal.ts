@@ -108,6 +108,8 @@ export const NOTE_CODES = [
   'leftover-keys',
   'leftover-volumes',
   'secrets-remain',
+  'not-applied',
+  'version-differs',
 ] as const;
 
 export type NoteCode = (typeof NOTE_CODES)[number];
@@ -136,7 +138,6 @@ export const STATUS_CODES = [
   'left-cordoned',
   'unlisted-node',
   'locked',
-  'version-differs',
   'snapshot-directory',
   'playbook-drops-guards',
 ] as const;

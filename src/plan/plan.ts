@@ -1,3 +1,4 @@
+import type { DriftRating } from '../diagnosis/views/drift.js';
 import type { Change } from '../fleet/diff/change.js';
 import type { Cluster } from '../fleet/fleet.js';
 import type { Mode } from '../operations/command-properties.js';
@@ -38,6 +39,8 @@ export interface ClusterPlan {
   readonly refusals: readonly Refusal[];
   readonly notes: readonly Note[];
   readonly preflight: Preflight;
+  /** Only in a drift check. */
+  readonly drift?: DriftRating;
 }
 
 export interface Plan {

@@ -22,20 +22,19 @@ import { checkImages, checkTokens, type Start } from '../preflight/starts.js';
 import { checkWorkloads } from '../preflight/workloads.js';
 import { valueOr } from '../state/observation.js';
 import type { HostProbes } from '../state/preflight-evidence.js';
-import { isDriftCheck } from '../state/run.js';
 import { NO_WORKLOADS } from '../state/workloads.js';
 import type { Assessment } from './assess.js';
 import { checkNewJoinUrls } from './join-url-checks.js';
 import { checkStorage } from './node-storage.js';
 import { type Clients, hostLimit } from './observe.js';
 
-/** Plans an observed cluster and checks the plan, without the lock. Drift mode proposes no change, so it has no checks. */
+/** Plans an observed cluster and checks the plan, without the lock. */
 export async function planWithPreflight(
   { input, intent, observed }: Assessment,
   clients: Clients,
 ): Promise<ClusterPlan> {
   const plan = makePlan(input, intent, observed);
-  if (isDriftCheck(intent) || !plan.cluster.valid) return plan;
+  if (!plan.cluster.valid) return plan;
   return withPreflight(
     plan,
     await runPreflight(new Scope({ desired: input.desired, intent, observed }, plan), clients),

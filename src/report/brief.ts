@@ -5,6 +5,7 @@ import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
 import { type Block, type Item, type Line, lineText, type Retry, retryBlock } from './block.js';
 import { causes, describeMovedBase, documentOf } from './document.js';
+import { driftHeadline } from './drift.js';
 import { minutesOf } from './impact.js';
 import { nodeDiff } from './node-diff.js';
 import { preflightWarnings } from './preflight.js';
@@ -41,6 +42,7 @@ export function briefOf(report: RunReport, options: BriefOptions): readonly Bloc
     .filter((plan) => !unchanged.includes(plan))
     .flatMap((plan): readonly Block[] => [
       ...(clusters.length === 1 ? [] : [{ kind: 'heading', text: plan.cluster.name } as const]),
+      ...driftHeadline(plan),
       ...sectionOf(report, plan, options),
     ]);
   return [

@@ -4,6 +4,7 @@ import { COMMANDS } from '../operations/command-properties.js';
 import { changesMemberList } from '../operations/step-properties.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import { type Block, type Item, lineText } from './block.js';
+import { driftHeadline, worstCluster } from './drift.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
 import { nodeDiff } from './node-diff.js';
@@ -28,6 +29,7 @@ export function documentOf(report: RunReport): readonly Block[] {
     .filter((cluster) => !unchanged.includes(cluster))
     .flatMap((cluster): readonly Block[] => [
       ...(isSingleCluster ? [] : [{ kind: 'heading', text: cluster.cluster.name } as const]),
+      ...driftHeadline(cluster),
       ...sectionOf(report, cluster),
     ]);
   const footer = [...describeUnchanged(report, unchanged), ...describeMovedBase(report)];
@@ -67,7 +69,8 @@ export function titleOf(report: RunReport): string {
   if (report.cancelled) return 'Cancelled';
   const changed = plan.clusters.filter((cluster) => !isUnchanged(cluster));
   const failing = changed.find(({ cluster, refusals }) => !cluster.valid || refusals.length > 0);
-  const first = failing ?? changed.find(({ steps }) => steps.length > 0) ?? changed[0] ?? plan.clusters[0];
+  const first =
+    worstCluster(plan) ?? failing ?? changed.find(({ steps }) => steps.length > 0) ?? changed[0] ?? plan.clusters[0];
   if (first === undefined) return 'No cluster was found.';
   const summary = headlineOf(report, first);
   return changed.length > 1
@@ -88,7 +91,7 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
   };
   const picture = timelineOf(plan);
   return [
-    { kind: 'text', lines: summary },
+    ...(summary.length === 0 ? [] : [{ kind: 'text', lines: summary } as const]),
     ...nodeDiff(plan),
     ...purgedPaths(plan),
     ...(picture.length === 0 ? [] : [{ kind: 'preformatted', lines: picture } as const]),

@@ -26,7 +26,7 @@ export function planToJson({ mode, base, head, inventory, observed, clusters }: 
 }
 
 function clusterToJson(
-  { cluster, preview, base, purpose, impact, changes, steps, refusals, notes, preflight }: ClusterPlan,
+  { cluster, preview, base, purpose, impact, changes, steps, refusals, notes, preflight, drift }: ClusterPlan,
   observed: boolean,
 ): object {
   const { name, valid, isEnabled, datastore, bootstrap, servers, problems, warnings, hosts } = cluster;
@@ -48,6 +48,7 @@ function clusterToJson(
     steps: steps.map((step) => stepToJson(step, observed)),
     refusals: refusals.map(refusalToJson),
     notes: notes.map(reasonToJson),
+    ...(drift && { drift: { severity: drift.severity, servers: drift.servers } }),
     preflight: {
       ran: preflight.ran,
       results: preflight.results.map(checkToJson),

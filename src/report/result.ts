@@ -1,3 +1,4 @@
+import { isUnapplied } from '../diagnosis/views/drift.js';
 import { COMMANDS, changesHosts } from '../operations/command-properties.js';
 import type { RunReport } from './run.js';
 
@@ -35,7 +36,10 @@ export function verdictOf(report: RunReport): Verdict {
   };
 }
 
-function clusterResult(report: RunReport, { cluster, refusals, steps }: RunReport['plan']['clusters'][number]): Result {
+function clusterResult(
+  report: RunReport,
+  { cluster, refusals, steps, notes }: RunReport['plan']['clusters'][number],
+): Result {
   const { mode } = report.plan;
   if (COMMANDS[mode].report === 'explanation') return 'unchanged';
   // An existing inventory error fails neither an unrelated pull request nor an apply to an unmanaged cluster.
@@ -44,7 +48,7 @@ function clusterResult(report: RunReport, { cluster, refusals, steps }: RunRepor
     (COMMANDS[mode].report === 'proposal' ? report.isPullRequest === true : cluster.isEnabled === false);
   if (!cluster.valid) return isPreexisting ? 'unchanged' : 'refused';
   if (refusals.length > 0) return 'refused';
-  if (steps.length === 0) return 'unchanged';
+  if (steps.length === 0) return notes.some(isUnapplied) ? 'drifted' : 'unchanged';
   if (COMMANDS[mode].report === 'drift') return 'drifted';
   if (!executesSteps(report)) return 'planned';
   // An apply that leaves steps unfinished without a refusal has failed.

@@ -89,7 +89,9 @@ function isCovered({ code, hosts }: Note, { refusals }: ClusterPlan): boolean {
 export function isUnchanged(plan: ClusterPlan): boolean {
   const { refusals, warnings, remedies } = findingsOf(plan);
   return (
-    plan.cluster.valid && [plan.steps, plan.changes, refusals, warnings, remedies].every(({ length }) => length === 0)
+    plan.cluster.valid &&
+    !plan.drift?.headline &&
+    [plan.steps, plan.changes, refusals, warnings, remedies].every(({ length }) => length === 0)
   );
 }
 

@@ -67,6 +67,7 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
     return [...warnings, despiteRefusals(report, plan)].filter((line) => line !== '');
   }
   if (steps.length === 0) {
+    if (plan.drift?.headline) return [];
     const isUnmanaged = COMMANDS[report.plan.mode].report === 'proposal' && cluster.isEnabled === false;
     return [
       explainNoSteps(report, plan),
@@ -104,6 +105,7 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
 
 /** The one line of a cluster's summary that states the result, or the error itself. */
 export function headlineOf(report: RunReport, plan: ClusterPlan): string {
+  if (plan.drift?.headline) return plan.drift.headline;
   const [first = '', second = ''] = summaryOf(report, plan).map(lineText);
   if (!plan.cluster.valid) return second || first;
   return first === PREVIEW ? `Preview: ${second}` : first;

@@ -4,6 +4,7 @@ import { makePlan } from '../../src/plan/make-plan.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { type Base, NO_BASE, type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
 import { assess } from '../../src/reconcile/assess.js';
+import { checkDrift } from '../../src/reconcile/drift.js';
 import { type ApplyResult, applyCluster } from '../../src/reconcile/execute.js';
 import { skipLeaderless } from '../../src/reconcile/leaderless.js';
 import type { Clients } from '../../src/reconcile/observe.js';
@@ -101,7 +102,7 @@ export class World {
 
   async drift(): Promise<void> {
     const run = await this.#begin({ mode: 'drift' }, NO_BASE);
-    const plan = await planWithPreflight(await run.assess(run.input), run.clients);
+    const plan = await checkDrift(await run.assess(run.input), run.context, run.clients);
     const { result, exitCode } = verdictFor('drift', { plan, failures: [] });
     const applied = JSON.parse(this.#configMap?.pending ?? '{}').latest ?? this.#configMap?.commit;
     this.story.push(`drift: ${result}`);
@@ -226,6 +227,7 @@ export class World {
     return {
       simulation,
       clients,
+      context,
       input: planInputs(fleets.head, base)[0] as PlanInput,
       assess: (input: PlanInput, through: Clients = clients) => assess(input, { ...through, ...context }),
     };

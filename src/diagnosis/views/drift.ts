@@ -1,0 +1,111 @@
+import type { Note, NoteCode, Refusal } from '../../operations/refusal.js';
+import { APPLY } from '../../operations/remedy.js';
+import type { Step } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import { listOf, namesOf } from '../../state/host-names.js';
+import { isSleepingAgent } from '../../state/sleeping-agents.js';
+import { isObserved, membershipOf } from '../../state/voters.js';
+import { lostVoters } from '../cluster/lost-voters.js';
+import { versionDifferences } from '../cluster/versions.js';
+import { finding, reportOf } from '../finding.js';
+
+// Nobody watches a drift check, so its first line has to say how bad things are. The plan's steps, refusals and notes
+// have the causes and fixes. This view picks the worst of them.
+
+/** In ascending order. docs/github.md defines them. */
+const SEVERITIES = ['none', 'warning', 'pending', 'unknown', 'error', 'degraded', 'outage'] as const;
+
+export type Severity = (typeof SEVERITIES)[number];
+
+export function isWorse(one: Severity, other: Severity): boolean {
+  return SEVERITIES.indexOf(one) > SEVERITIES.indexOf(other);
+}
+
+export interface DriftRating {
+  readonly severity: Severity;
+  /** Null if the plan's own summary names the problem. */
+  readonly headline: string | null;
+  /** The servers that are not known to work. */
+  readonly servers: readonly string[];
+}
+
+interface Findings {
+  readonly steps: readonly Step[];
+  readonly refusals: readonly Refusal[];
+  readonly notes: readonly Note[];
+}
+
+export function rateDrift(facts: Facts, findings: Findings): DriftRating {
+  const { steps, refusals, notes } = findings;
+  const { desired, intent } = facts.state;
+  const rating = (severity: Severity, headline: string | null = null): DriftRating => ({
+    severity,
+    headline,
+    servers: [],
+  });
+  const differs = steps.length + refusals.length > 0;
+  if (!desired.cluster.valid) return rating('unknown');
+  if (desired.cluster.isEnabled !== true) return rating(differs ? 'error' : 'none');
+  if (facts.members.identity === null && differs) return rateWithoutApi(facts, findings);
+  const lost = lostVoters(facts);
+  if (lost !== null && differs) {
+    const severity = !lost.hasQuorum ? 'outage' : lost.down > 0 ? 'degraded' : 'error';
+    return { severity, headline: lost.text, servers: lost.names };
+  }
+  if (notes.some(isUnapplied)) return rating('error', 'A committed change has not been applied.');
+  if (differs) return rating('error');
+  const pending = notes.filter(({ code }) => !(code === 'guards-not-in-force' && intent.skipGuards));
+  const headlines = [...Map.groupBy(pending, ({ code }) => PENDING[code])].flatMap(([text, group]) =>
+    text === undefined ? [] : `${text} on ${[...new Set(group.flatMap(({ hosts }) => hosts))].join(', ')}.`,
+  );
+  if (headlines.length > 0) return rating('pending', headlines.join(' '));
+  return rating(facts.hosts.some((host) => isSleepingAgent(facts, host)) ? 'warning' : 'none');
+}
+
+/** Work that the operator may have postponed on purpose. */
+const PENDING: Readonly<Partial<Record<NoteCode, string>>> = {
+  'version-differs': 'k3s is not at the declared version',
+  'restart-pending': 'A rollout is pending',
+  'guards-not-in-force': 'A rollout is pending',
+  'maintenance-pending': 'A restart or upgrade is unfinished',
+  'certificate-expiring': "k3s's certificates expire soon",
+};
+
+function rateWithoutApi(facts: Facts, { steps, refusals }: Findings): DriftRating {
+  const { expected, datastore } = membershipOf(facts);
+  const servers = namesOf(expected.filter((host) => !host.isSteady));
+  const has = (wanted: Refusal['code']): boolean => refusals.some(({ code }) => code === wanted);
+  if (has('no-majority') || has('certificate-expired') || steps.some((step) => 'restoresApi' in step)) {
+    const cause = datastore === 'sqlite' || has('certificate-expired') ? '' : ': no server responds with etcd quorum';
+    return { severity: 'outage', headline: `The Kubernetes API is down${cause}.`, servers };
+  }
+  // The fault may be in the runner's own network or key.
+  const unseen = expected.filter((host) => !isObserved(host));
+  if (unseen.length === 0)
+    return { severity: has('kubectl-failed') ? 'unknown' : 'error', headline: null, servers: [] };
+  const headline = `The cluster could not be checked, because ${listOf(unseen)} cannot be inspected.`;
+  return { severity: 'unknown', headline, servers: [] };
+}
+
+export function isUnapplied({ code }: Note): boolean {
+  return code === 'not-applied';
+}
+
+/** `latest` is the cluster under `commit`, which changes the `changed` hosts since the last applied commit. */
+export function driftNotes(latest: Facts, commit: string, changed: readonly string[]): readonly Note[] {
+  const { valid, problems } = latest.state.desired.cluster;
+  const subject = `The inventory at ${commit.slice(0, 12)}`;
+  if (!valid) {
+    const found = finding(`${subject} cannot be applied.`, problems[0]?.message ?? '');
+    return [reportOf('not-applied', { ...found, hosts: [] })];
+  }
+  const found = finding(
+    `${subject} changes ${changed.join(', ')}, and no apply has done that.`,
+    'Unless one is about to start, keep your playbook back and run:',
+    APPLY,
+  );
+  return [
+    ...(changed.length === 0 ? [] : [reportOf('not-applied' as const, { ...found, hosts: changed })]),
+    ...versionDifferences(latest).map((each) => reportOf('version-differs' as const, each)),
+  ];
+}

@@ -1,6 +1,7 @@
 import { context } from '@actions/github';
 import type { Logger } from '../log.js';
 import { COMMANDS } from '../operations/command-properties.js';
+import { worstCluster } from '../report/drift.js';
 import { prose } from '../report/escape.js';
 import type { Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
@@ -62,13 +63,14 @@ export function connectWorkflow(
       const branch = context.ref.replace(/^refs\/heads\//, '');
       return findReview(github, { ...context.repo, commit, branch, inventory, appId: checkRun?.appId ?? null });
     },
-    async updateDriftIssue(report, { result, changed }) {
+    async updateDriftIssue(report, { result }) {
       if (result === 'failed') return;
-      const isInconclusive = result === 'refused' && !changed;
       const inventory = report.plan.inventory ?? '';
       const fleet = `${repository ?? ''} ${inventory}${checkName === null ? '' : ` ${checkName}`}`;
       const legacyKey = `${checkName ?? 'fleet-role drift'} ${repository ?? process.env.GITHUB_REPOSITORY} ${inventory}`;
-      const drift = result === 'unchanged' ? null : { ...renderIssue(report, docsUrl()), isInconclusive };
+      const severity = worstCluster(report.plan)?.drift?.severity;
+      const servers = report.plan.clusters.flatMap((cluster) => cluster.drift?.servers ?? []);
+      const drift = severity === undefined ? null : { ...renderIssue(report, docsUrl()), severity, servers };
       await syncDriftIssue({ github, logger, ...context.repo, fleet, legacyKey, runUrl: runUrl(process.env), drift });
     },
   };

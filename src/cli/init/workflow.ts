@@ -76,10 +76,16 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 
-/** Whether init wrote this text and the user has not edited it. Earlier releases named Tailscale's action by its tag. */
+/** Whether init wrote this text and the user has not edited it. */
 export function isGenerated(text: string, spec: WorkflowSpec, names: Names): boolean {
   const generated = renderWorkflow({ ...spec, ...choicesIn(text) }, names);
-  return text === generated || text === generated.replace(/(?<=tailscale\/github-action@).*/, 'v4');
+  // Earlier releases had no drift issue, and the first of them named Tailscale's action by its tag.
+  const earlier = generated.replace(
+    /^ {4}permissions:\n(?: {6}.*\n){2} {6}issues: write\n|^ +drift-issue: true\n/gm,
+    '',
+  );
+  const withTag = (each: string): string => each.replace(/(?<=tailscale\/github-action@).*/, 'v4');
+  return [generated, earlier].some((each) => text === each || text === withTag(each));
 }
 
 /** The choices in a workflow that init wrote earlier. Empty for any other text. */

@@ -28,7 +28,7 @@ export function adviseIfLost(facts: Facts, host: HostFacts): Advice {
 
 function fallbackFor(facts: Facts, subject: HostFacts): Fallback {
   const { members } = facts;
-  const { name, host, entry, desiredRole, member, isMember } = subject;
+  const { host, entry, desiredRole, member, isMember } = subject;
   // An apply removes only a member that is tied to the host, and a deleted host cannot be given a node name.
   const unmatched = members.unmatched.flatMap(({ nodeName }) => nodeName ?? []);
   if (host.nodeName === null && isOrWasServer(entry) && unmatched.length > 0) {
@@ -91,7 +91,7 @@ function byEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', edit?: 
   // A run that looks at one commit cannot tell whether the edit that listed the host is still to be applied.
   const mayBePending =
     facts.isAdopted && COMMANDS[facts.state.intent.mode].inventory === 'present' && edit === undefined;
-  const isForced = !lost && !mayBePending;
+  const isForced = !lost && !mayBePending && !(facts.isAdopted && host.isDeclaredLost && host.isMember);
   const apply = isForced ? { ...APPLY, forceUnreachable: true } : APPLY;
   const edits = [edit ?? [], lost ? `add it to ${LOST_HOSTS}` : []].flat().join(', ');
   const run = `run ${quoteCommands(apply)}${isForced ? inputHint('force-unreachable', true) : ''}`;

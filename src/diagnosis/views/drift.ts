@@ -83,7 +83,7 @@ function rateWithoutApi(facts: Facts, { steps, refusals }: Findings): DriftRatin
   const unseen = expected.filter((host) => !isObserved(host));
   if (unseen.length === 0)
     return { severity: has('kubectl-failed') ? 'unknown' : 'error', headline: null, servers: [] };
-  const headline = `The cluster could not be checked, because ${listOf(unseen)} cannot be inspected.`;
+  const headline = `fleet-role could not check for drift: it cannot inspect ${listOf(unseen)}.`;
   return { severity: 'unknown', headline, servers: [] };
 }
 
@@ -100,8 +100,8 @@ export function driftNotes(latest: Facts, commit: string, changed: readonly stri
     return [reportOf('not-applied', { ...found, hosts: [] })];
   }
   const found = finding(
-    `${subject} changes ${changed.join(', ')}, and no apply has done that.`,
-    'Unless one is about to start, keep your playbook back and run:',
+    `${subject} changes ${changed.toSorted().join(', ')}.`,
+    'Your playbook must wait for its apply. Unless that is about to start, run:',
     APPLY,
   );
   return [

@@ -83,7 +83,7 @@ stage('a server that is down leaves no fault tolerance', async () => {
   for (const name of ['mini-1', 'mini-2'])
     await fleet.until(`${name} is ready`, async () => (await fleet.kubectl('get --raw /readyz', name)) !== null);
   const cluster = await status('unhealthy');
-  expect.soft(cluster).toMatchObject({ quorum: true, faultTolerance: 0, candidates: [{ verdict: 'fail' }] });
+  expect.soft(cluster).toMatchObject({ quorum: true, faultTolerance: 0, candidates: [{ verdict: 'pass' }] });
   expect.soft(cluster.problems[0]).toMatchObject({ code: 'unreachable', hosts: ['mini-3'] });
 });
 

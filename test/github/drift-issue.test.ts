@@ -18,7 +18,12 @@ beforeEach(() => {
 });
 afterEach(() => expect(server.violations).toEqual([]));
 
-const drift = { title: 'Drifted: 2 differences', body: '**Drifted**\n\nnode3 runs an agent.' };
+const drift = {
+  title: 'Drifted: 2 differences',
+  body: '**Drifted**\n\nnode3 runs an agent.',
+  severity: 'error',
+  servers: [],
+} as const;
 
 function sync(more: Partial<DriftIssueOptions> = {}, token = 'full-token'): Promise<void> {
   const github = connectGitHub(token, { baseUrl: server.url, throttle: false });
@@ -34,7 +39,7 @@ describe('the drift issue', () => {
     expect(issues()).toMatchObject([{ title: drift.title, state: 'open', labels: ['fleet-role-drift'] }]);
     expect(issues()[0]?.body).toContain(`\n**Drifted**\n\nnode3 runs an agent.\n\n[Workflow run](${RUN}).`);
 
-    await sync({ drift: { title: 'Drifted: 3 differences', body: 'node4 too.' } });
+    await sync({ drift: { ...drift, title: 'Drifted: 3 differences', body: 'node4 too.' } });
     expect(issues()).toMatchObject([{ title: 'Drifted: 3 differences', body: expect.stringContaining('node4 too.') }]);
 
     await sync({ drift: null });
@@ -47,7 +52,8 @@ describe('the drift issue', () => {
   });
 
   test('reports an inconclusive check, but never in place of known drift', async () => {
-    const inconclusive = (body: string) => sync({ drift: { title: 'Refused', body, isInconclusive: true } });
+    const inconclusive = (body: string) =>
+      sync({ drift: { ...drift, title: 'It could not check', body, severity: 'unknown' } });
     await inconclusive('node1 is unreachable.');
     await inconclusive('node2 is unreachable.');
     expect(issues()).toMatchObject([
@@ -56,6 +62,48 @@ describe('the drift issue', () => {
     await sync();
     await inconclusive('node1 is unreachable.');
     expect(issues()).toMatchObject([{ state: 'open', title: drift.title, body: expect.stringContaining(drift.body) }]);
+  });
+
+  test('gets one comment each time that the state becomes worse', async () => {
+    const nights = [
+      ['pending', [], 0],
+      ['error', ['n3'], 1],
+      ['degraded', ['n3'], 2],
+      ['degraded', ['n3'], 2],
+      ['degraded', ['n3', 'a --> b'], 3],
+      ['degraded', ['a --> b'], 3],
+      ['unknown', [], 4],
+      ['unknown', [], 4],
+      ['degraded', ['a --> b'], 4],
+      ['outage', [], 5],
+      ['error', [], 5],
+    ] as const;
+    for (const [night, [severity, servers, comments]] of nights.entries()) {
+      await sync({ drift: { ...drift, body: `Night ${night}`, severity, servers } });
+      expect(
+        issues().map((issue) => issue.comments.length),
+        `night ${night}`,
+      ).toEqual([comments]);
+    }
+  });
+
+  test.each([
+    ['Correct the drift on node3.', 0],
+    ['fleet-role could not check for drift', 1],
+  ])("continues an earlier release's issue %j", async (title, comments) => {
+    await sync();
+    Object.assign(issues()[0] as Issue, {
+      title,
+      body: '<!-- fleet-role drift of acme%2Ffleet%20inventory.yml -->\nOld',
+    });
+    await sync();
+    expect(issues().map((issue) => [issue.title, issue.comments.length])).toEqual([[drift.title, comments]]);
+  });
+
+  test('leaves a warning if issues are disabled and the job passes', async () => {
+    server.fail('POST', 410, 'Issues has been disabled in this repository.');
+    await sync({ drift: { ...drift, severity: 'pending' } });
+    expect(logger.lines).toEqual([expect.stringContaining('Enable them'), `warning: ${drift.title}`]);
   });
 
   test('is matched by both fleet and label', async () => {

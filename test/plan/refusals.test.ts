@@ -356,7 +356,7 @@ test('force-unreachable removes a dead server whose node name is not in the inve
     planOf({ change: 'SS S- SS AS', fleet: dead('n2'), clusterState: nameless, intent: { forceUnreachable } });
   expect(planned(true).refused).toEqual([]);
   expect(planned(true).steps.flatMap((step) => (step.action === 'remove-member' ? step.host : []))).toEqual(['n2']);
-  for (const { message } of planned(false).refused) expect(message).toContain('force-unreachable: true');
+  for (const { message } of planned(false).refused) expect(message).toContain('move n2 n4 --lost');
 });
 
 test('the Node of an unreachable removed agent is deleted only if it is not Ready', () => {

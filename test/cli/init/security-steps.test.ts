@@ -44,7 +44,10 @@ test('init pins the tag that it once wrote, and advises on a workflow that the u
   const { user, init, workflow } = await setUp();
   await init('--action', 'octo/fleet-role@v1');
   const pinned = workflow();
-  const earlier = pinned.replace(/github-action@.*/, 'github-action@v4');
+  const earlier = pinned
+    .replace(/github-action@.*/, 'github-action@v4')
+    .replace(/ {4}permissions:\n(?: {6}.*\n)+| +drift-issue.*\n/g, '');
+  expect(pinned).toMatch(/issues: write.*drift-issue: true/s);
   await user.write(WORKFLOW_PATH, earlier);
   expect(await init()).toContain('pin octo/fleet-role@v1 to a full commit SHA');
   expect(workflow()).toBe(pinned);

@@ -1,4 +1,4 @@
-import { APPLY, STATUS } from '../../operations/remedy.js';
+import { APPLY, advise, STATUS, withFallback } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isSleepingAgent, wasServer } from '../../state/sleeping-agents.js';
 import { startProject } from '../advice/host-commands.js';
@@ -21,13 +21,13 @@ export const unreachable: HostDetector = (facts, subject) => {
     });
   // No connection was tried if the inventory's settings are unusable, and the error then says what to correct.
   if (host.connectionProblem !== null) return { cause: error, fix: adviseIfLost(facts, subject) };
-  if (wasServer(subject) && isSleepingAgent(facts, subject))
-    return finding(
-      `${name} has left etcd, and does not answer SSH.`,
-      'If it returns, make it an agent before your playbook runs:',
-      { kind: 'reconnect', host: name },
-      APPLY,
-    );
+  if (wasServer(subject) && isSleepingAgent(facts, subject)) {
+    const text =
+      'If it never returns, remove it from the inventory. If it does, make it an agent before your playbook runs:';
+    const ifBack = advise(text, { kind: 'reconnect', host: name }, APPLY);
+    const fix = withFallback(ifBack, { kind: 'declare', host: name, role: 'nobody' }, APPLY);
+    return { cause: `${name} has left etcd, and does not answer SSH.`, fix };
+  }
   // A Mac that does not answer is usually asleep, so waking it comes before the SSH error and the advice for a loss.
   const ifLost = adviseIfLost(facts, subject);
   const text = `Wake or reconnect ${name}, then run this again. ${error} ${ifLost.text}`.trimEnd();

@@ -66,7 +66,8 @@ describe('a sleeping agent', () => {
     expect(await fleet.run(fleet.first)).toMatchObject({ steps: [], refusals: [{ code: 'rollback' }] });
     expect(await fleet.run(moved, { mode: 'drift' })).toMatchObject({
       steps: [],
-      refusals: [{ code: 'unreachable', hosts: ['n5'] }],
+      refusals: [],
+      notes: expect.arrayContaining([expect.objectContaining({ code: 'unreachable', hosts: ['n5'] })]),
     });
   });
 

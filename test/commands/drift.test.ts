@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import * as confirmModule from '../../src/reconcile/confirm-drift.js';
-import { known, type NodeObservation, type Observation, valueOr } from '../../src/state/observation.js';
+import { known, type NodeObservation, type Observation, unknown, valueOr } from '../../src/state/observation.js';
+import { NO_WORKLOADS } from '../../src/state/workloads.js';
 import type { Session } from '../docs/session.js';
 import { crashLoop, powerOff, stop, stopEngine } from '../model/events.js';
 import { quiesce, withMachine } from '../model/fleet.js';
@@ -109,6 +110,15 @@ describe('the replacement of a dead server', () => {
     expect(await session.run('status')).toContain('n3 has left etcd');
     turnOff(session, 'n2');
     expect((await drift(session, 1)).text).toContain('move n2 n5 --lost');
+  });
+
+  test('must pass preflight', async () => {
+    const world = worldOf('SSSA', { systemd: true });
+    turnOff(world, 'n3');
+    const { problems } = await world.status({
+      workloads: async () => ({ ...NO_WORKLOADS, runners: unknown('timeout') }),
+    });
+    expect(problems[0]?.message).toMatch(/n4 does not pass runner-selector: .*timeout.*without-a-spare-agent/);
   });
 
   test('is an eligible agent, unless that is cordoned', async () => {

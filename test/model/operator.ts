@@ -45,7 +45,7 @@ const MAX_ROUNDS = 25;
 
 /**
  * Follows fleet-role's remedies, and has no ideas of its own, until the status is healthy, an apply succeeds, the
- * cluster is adopted and no restart is unfinished.
+ * cluster is adopted, no agent sleeps and no restart is unfinished.
  * @throws Violation if the advice runs out, goes in circles or does harm.
  */
 export async function followAdvice(world: World): Promise<void> {
@@ -57,8 +57,9 @@ export async function followAdvice(world: World): Promise<void> {
     const { healthy, problems } = await world.status();
     const before = operator.situation;
     const run = healthy ? await operator.run({ kind: 'apply' }) : null;
-    if (run?.succeeded && world.isAdopted && !world.isInMaintenance) return;
-    // An unfinished adoption or restart is only a warning.
+    const isAwake = !problems.some(({ code }) => code === 'unreachable');
+    if (run?.succeeded && world.isAdopted && !world.isInMaintenance && isAwake) return;
+    // A sleeping agent, or an unfinished adoption or restart, is only a warning.
     const severity = run?.succeeded ? 'warning' : 'error';
     const advice = run?.succeeded === false ? run.plan.refusals : problems.filter((each) => each.severity === severity);
     await operator.follow(advice);
@@ -168,9 +169,13 @@ class Operator {
         : this.#recognisesDatastores(actions);
     },
     reconnect: ({ host }) => this.#reconnect(machineAt(this.#world.state, this.#hostCalled(host))),
-    'power-off': (action) => {
+    'power-off': (action, { advice }) => {
       const { state } = this.#world;
-      const host = machineAt(state, this.#hostCalled(action.host));
+      // The member may run on another machine than the one at the host's address.
+      const member = advice.message.includes('still talks')
+        ? votersOf(state, 0).find(({ host }) => nodeNameOf(state, host) === action.host)
+        : undefined;
+      const host = member?.host ?? machineAt(state, this.#hostCalled(action.host));
       if (machineOf(state, host).at !== 'dead') this.#poweredOff.add(host);
       return this.#change(`power-off ${host}`, powerOff(state, host));
     },

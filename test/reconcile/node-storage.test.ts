@@ -46,7 +46,7 @@ function setUp({ roles = MOVE, evidence = {}, workloads = {}, intent = {}, hooks
         storage: { holder: holderOf(host.name), isSeparate: true, phase: null },
       }),
       inspectStorage: vi.fn(async (host) => known(evidenceOf(host))),
-      listLeftoverVolumes: async (host) => known(evidenceOf(host).leftovers),
+      listLeftoverVolumes: vi.fn(async (host) => known(evidenceOf(host).leftovers)),
     },
   };
   const desired = desiredOf(roles);
@@ -113,7 +113,9 @@ test.each([
 
 test('status says where a role change left data', async () => {
   const { assess, clients } = setUp({ roles: STEADY, evidence: left(false) });
-  const { problems } = await readStatus(assess, clients);
+  const { problems, candidates } = await readStatus(assess, clients);
+  expect(JSON.stringify(candidates)).not.toContain('local-volumes');
+  expect(clients.hosts.listLeftoverVolumes.mock.calls.map(([{ name }]) => name)).not.toContain('n4');
   expect(problems.filter(({ code }) => code === 'leftover-volumes')).toMatchObject([
     {
       severity: 'warning',

@@ -196,7 +196,12 @@ describe('health', () => {
   });
 
   test.each<[string, Scenario, string, string[]]>([
-    ['a dead agent', { machines: { n4: DEAD } }, 'unreachable', []],
+    [
+      'an agent that is up but cannot be read',
+      { hosts: { n4: { kind: 'unreachable', answersSsh: true, message: 'sudo failed' } } },
+      'unreachable',
+      [],
+    ],
     ['a stopped agent', { machines: { n4: { agent: 'off' } } }, 'not-running', [`n4: ${START}`]],
     ['a stopped SQLite server', { ...SQLITE, machines: { n1: OFF } }, 'not-running', [`n1: ${START}`]],
     ['a lost datastore', { machines: { n2: WIPED } }, 'needs-rejoin', ['.: fleet-role rejoin n2']],
@@ -356,7 +361,7 @@ describe('candidates', () => {
     ['version-skew', { probes: { n5: { version: known('v1.31.1+k3s1') } } }, 'pass', 'fail'],
     ['disk-space', { probes: { n5: { disk: FAILED } } }, 'pass', 'unknown'],
     ['no-token', { machines: { n5: { token: false } } }, 'pass', 'fail'],
-    ['unhealthy-voter', { machines: { n3: DEAD } }, 'fail', 'fail'],
+    ['unhealthy-voter', { servers: { n3: { ready: FAILED } } }, 'fail', 'fail'],
   ])('%s blocks the agents that it concerns', async (code, scenario, other, verdict) => {
     const { status } = await statusOf(scenario);
     expect(status.candidates).toMatchObject([{ verdict: other }, { verdict, findings: [{ code, blocks: true }] }]);

@@ -82,9 +82,12 @@ test('a scheduled run reports unreachable hosts in the drift issue', async () =>
   );
   const result = await fleet.run(scheduleEvent(head), { inputs: { ...KNOWN_HOSTS, 'drift-issue': 'true' } });
   expectAgreement(fleet.github, result, 'failure');
-  expect(result.log).toMatch(/node1.*Connection refused/);
+  expect(result.log).toMatch(/node1.*Connection refused/s);
   expect(fleet.github.issues).toMatchObject([
-    { title: 'fleet-role could not check for drift', body: expect.stringContaining('Connection refused') },
+    {
+      title: expect.stringMatching(/^fleet-role could not check for drift: .*node1/),
+      body: expect.stringContaining('Connection refused'),
+    },
   ]);
 });
 

@@ -57,12 +57,13 @@ export async function followAdvice(world: World): Promise<void> {
     const { healthy, problems } = await world.status();
     const before = operator.situation;
     const run = healthy ? await operator.run({ kind: 'apply' }) : null;
-    const isAwake = !problems.some(({ code }) => code === 'unreachable');
-    if (run?.succeeded && world.isAdopted && !world.isInMaintenance && isAwake) return;
+    const asleep = problems.filter(({ code }) => code === 'unreachable');
+    const isApplied = run?.succeeded && world.isAdopted && !world.isInMaintenance;
+    if (isApplied && asleep.length === 0) return;
     // A sleeping agent, or an unfinished adoption or restart, is only a warning.
     const severity = run?.succeeded ? 'warning' : 'error';
     const advice = run?.succeeded === false ? run.plan.refusals : problems.filter((each) => each.severity === severity);
-    await operator.follow(advice);
+    await operator.follow(isApplied ? asleep : advice);
     if (round < MAX_ROUNDS && operator.situation !== before) continue;
     world.story.push(...advice.map(({ code, message }) => `${code}: ${message}`));
     throw new Violation('dead end', [...new Set(advice.map(({ code }) => code))].join(', '));

@@ -1,7 +1,7 @@
+import type { Hosts } from '../hosts/hosts.js';
 import { type MemberActivity, type Observation, valueOr } from '../state/observation.js';
 import type { Desired } from '../state/state.js';
 import type { EtcdMetrics } from '../state/status-evidence.js';
-import type { Hosts } from '../hosts/hosts.js';
 import type { Sleep } from '../wait.js';
 
 // A failed SSH login says nothing about etcd, so the other members are asked whether a lost host's member still talks to

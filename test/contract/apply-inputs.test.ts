@@ -262,3 +262,15 @@ describe('install-guards: never', () => {
     expect(await apply(merge, never, unguarded('n2'))).toMatchObject({ done: [], refused: ['guards n2'] });
   });
 });
+
+test("a plan's record covers a loss only if the inventory declared it", async () => {
+  const showsLoss = async () => (await lookUp({})).includes('github_runner_cluster', 'n2', 'lost');
+  expect(await showsLoss()).toBe(false);
+  const lost = await site.repository.commit(
+    { 'host_vars/n2.yml': 'fleet_role_lost_hosts: [n2]' },
+    { from: head, branch: 'lost' },
+  );
+  await site.run(pullRequestEvent({ headSha: lost, baseSha: base }), { inputs: { 'check-name': 'control plane' } });
+  Object.assign(site.github.checkRuns.at(-1), { headSha: head });
+  expect(await showsLoss()).toBe(true);
+});

@@ -49,6 +49,10 @@ jobs:
     runs-on: ubuntu-latest
     # GitHub drops a pending job when a newer one enters its group, which is safe only for pushes.
     concurrency: fleet-role-${{ github.event_name == 'push' && 'push' || github.run_id }}
+    permissions:
+      contents: read
+      checks: write
+      issues: write
     steps:
       - uses: tailscale/github-action@780049a30b6ff5c378a9e7b389d15ece7a204888 # v4.1.3
         with:
@@ -64,5 +68,6 @@ jobs:
           rollout: ${{ inputs.rollout && 'all' || false }}
           force-unreachable: ${{ inputs.force || false }}
           abandon: ${{ inputs.abandon || false }}
+          drift-issue: true
           ssh-private-key: ${{ secrets.FLEET_SSH_KEY }}
           ssh-known-hosts: ${{ vars.FLEET_KNOWN_HOSTS }}

@@ -4,22 +4,22 @@ import { optionValue } from '../options.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
+import { adviseAfterFailure } from '../plan/recovery/after-failure.js';
+import type { RunFailure } from '../reconcile/ending.js';
 import { applyCluster } from '../reconcile/execute.js';
 import { skipLeaderless } from '../reconcile/leaderless.js';
 import { assessRecovery, type RecoveryAssessment } from '../reconcile/recovery.js';
 import { DIVERGENCE_ADVICE, verifyReplication } from '../reconcile/replication.js';
 import { documentOf } from '../report/document.js';
 import { EXPERIMENTAL } from '../report/recovery.js';
-import type { RunReport } from '../report/run.js';
+import type { Failure, RunReport } from '../report/run.js';
 import { toTerminal } from '../report/terminal.js';
+import { Facts } from '../state/facts.js';
 import { toFailure } from './apply.js';
 import { withClients } from './clients.js';
 import { type CommandContext, createReport } from './context.js';
 import { askForName, clusterOfHost, requireManagedAndNamed, unconfirmed } from './destructive.js';
 import { checkSource } from './source.js';
-
-const advice = (): string =>
-  `Fix the cause and run the same command again, which continues the recovery. To give it up, add ${optionValue('abandon', true)}.`;
 
 /** Rebuilds the control plane of a cluster that has lost quorum from one server, or from a snapshot on it. */
 export async function recover(context: CommandContext): Promise<RunReport> {
@@ -66,7 +66,7 @@ export async function recover(context: CommandContext): Promise<RunReport> {
         },
       }),
     );
-    const failures = applied.failures.map((each) => toFailure(each, advice()));
+    const failures = applied.failures.map((each) => withAdvice(each, assessment));
     if (!abandons && !io.signal.aborted && failures.length + applied.plan.refusals.length === 0) {
       const voters = applied.plan.steps.findLast((step) => step.voters !== null)?.voters?.after ?? [];
       const servers = declared.desired.cluster.hosts.filter((host) => voters.includes(host.name));
@@ -76,6 +76,16 @@ export async function recover(context: CommandContext): Promise<RunReport> {
     }
     return { ...reportOf(applied.plan), failures, isFinished: true, cancelled: io.signal.aborted };
   });
+}
+
+function withAdvice(failure: RunFailure, { input, intent, observed, request }: RecoveryAssessment): Failure {
+  const facts = new Facts({ desired: input.desired, intent, observed });
+  const advice = failure.kind === 'step' ? adviseAfterFailure(facts, request, failure.step) : null;
+  if (advice !== null) return { ...toFailure(failure, advice), isFinal: true };
+  const effect = request.abandons
+    ? ''
+    : `, which continues the recovery. To give it up, add ${optionValue('abandon', true)}`;
+  return toFailure(failure, `Fix the cause and run the same command again${effect}.`);
 }
 
 /** @throws UserError unless the host is a server of a managed cluster, which `confirm` names if it is set. */

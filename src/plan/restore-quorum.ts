@@ -4,7 +4,7 @@ import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
-import { isDisputed, membershipOf, runningMajority, votersToStart } from '../state/voters.js';
+import { isCrashing, isDisputed, membershipOf, runningMajority, votersToStart } from '../state/voters.js';
 import { step } from './host-steps.js';
 
 /**
@@ -42,8 +42,7 @@ export function endsOutage(facts: Facts, steps: readonly Step[], refused: readon
   // If a majority runs already, the API is down for another reason.
   if (refused.some(({ code }) => code !== 'no-majority') || runningMajority(facts).length > 0) return false;
   const { certain, expected } = membershipOf(facts);
-  const isRunning = (host: HostFacts): boolean =>
-    host.isUp('server') && !host.service('server')?.isCrashLooping && !isDisputed(facts, host);
+  const isRunning = (host: HostFacts): boolean => host.isUp('server') && !isCrashing(host) && !isDisputed(facts, host);
   const voters = certain.filter((host) => started.includes(host.name) || isRunning(host));
   return facts.members.isSqlite || voters.length >= quorumOf(expected.length);
 }

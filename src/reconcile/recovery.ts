@@ -7,6 +7,7 @@ import { Facts } from '../state/facts.js';
 import { type Known, valueOr } from '../state/observation.js';
 import type { EtcdHealth } from '../state/preflight-evidence.js';
 import {
+  hasDamagedDatabase,
   NO_EVIDENCE,
   type RecoveryEvidence,
   type RecoveryRequest,
@@ -50,11 +51,11 @@ export async function assessRecovery(
 
 async function gatherEvidence(facts: Facts, options: RecoveryOptions, clients: Clients): Promise<RecoveryEvidence> {
   const { hosts } = clients;
-  const attempts = runningMajority(facts).length > 0 ? START_ATTEMPTS : 1;
+  const writable = facts.hosts.filter(isWritable);
   const datastores = new Map<string, Known<SourceEvidence>>();
   const etcd = new Map<string, Known<EtcdHealth>>();
   const authorities = new Map<string, string>();
-  await hostLimit(clients).map(facts.hosts.filter(isWritable), async (each) => {
+  await hostLimit(clients).map(writable, async (each) => {
     const { name, host } = each;
     const isSurvivor = name === facts.state.intent.host;
     let authority = each.runningRole === 'agent' ? await hosts.authority(host) : null;
@@ -68,7 +69,12 @@ async function gatherEvidence(facts: Facts, options: RecoveryOptions, clients: C
       authority = valueOr(found, null)?.authority ?? null;
     }
     if (authority !== null) authorities.set(name, authority);
-    if (each.isUp('server') && canProbe(each)) etcd.set(name, await probeEtcd(host, attempts, clients));
+  });
+  // Servers that crash now may still form a quorum, unless their databases are damaged.
+  const majority = runningMajority(facts, ({ name }) => hasDamagedDatabase({ datastores }, name));
+  const attempts = majority.length > 0 ? START_ATTEMPTS : 1;
+  await hostLimit(clients).map(writable, async (each) => {
+    if (each.isUp('server') && canProbe(each)) etcd.set(each.name, await probeEtcd(each.host, attempts, clients));
   });
   return { datastores, etcd, authorities };
 }

@@ -9,6 +9,7 @@ import { withReplacements } from '../status/replacements.js';
 import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates, shareStorage, withSharedQueries } from './candidates.js';
+import { withDamage } from './damage.js';
 import { LEADERLESS, probeAfterElection } from './leaderless.js';
 import { readLeftoverVolumes } from './node-storage.js';
 import { type Clients, hostLimit } from './observe.js';
@@ -49,7 +50,7 @@ export async function readHealth(
     identity === null || apiServers.length === 0 ? null : shared.cluster.observeWorkloads(apiServers),
   ]);
   const enabled = input.desired.cluster.isEnabled === true && !input.preview;
-  const evidence = { datastores, versions, keys, volumes, workloads, ...lockAndTime };
+  const evidence = { datastores: await withDamage(facts, datastores, clients), versions, keys, volumes, workloads, ...lockAndTime };
   const judged =
     candidates === undefined
       ? facts

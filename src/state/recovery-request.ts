@@ -29,7 +29,10 @@ export const NO_EVIDENCE: RecoveryEvidence = { datastores: new Map(), etcd: new 
 /** The source of a recovery is the snapshot if one was requested, and otherwise the server's own database. */
 export interface SourceEvidence {
   readonly path: string;
+  /** `damaged`: a snapshot does not match its checksum. */
   readonly source: 'intact' | 'missing' | 'damaged';
+  /** etcd could not open the server's own database, whichever the source is. */
+  readonly hasDamagedDatabase: boolean;
   /** When the source was last written, in seconds since 1970. */
   readonly modified: number | null;
   /** Whether the source has bootstrap data for the server's token. */
@@ -42,6 +45,11 @@ export interface SourceEvidence {
   readonly authority: string | null;
   readonly neededBytes: number;
   readonly freeBytes: number;
+}
+
+export function hasDamagedDatabase({ datastores }: Pick<RecoveryEvidence, 'datastores'>, host: string): boolean {
+  const found = datastores.get(host);
+  return found?.kind === 'known' && found.value.hasDamagedDatabase;
 }
 
 /** Where the survivor's datastore is copied to, relative to the k3s server directory. */

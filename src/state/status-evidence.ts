@@ -29,6 +29,8 @@ export interface DatastoreEvidence {
   readonly bytes: number | null;
   /** When etcd last wrote its log, in seconds since 1970. */
   readonly walModified?: number | undefined;
+  /** etcd could not open the database. It is checked only in an outage, if the member does not answer. */
+  readonly isDamaged?: boolean;
   /** A custom `etcd-snapshot-dir` that does not exist. k3s creates only the default one. */
   readonly missingSnapshotDir?: string | undefined;
   readonly snapshots: Known<readonly SnapshotFile[]>;

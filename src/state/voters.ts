@@ -105,10 +105,18 @@ export function votersToStart(facts: Facts): readonly HostFacts[] {
   return membershipOf(facts).certain.filter((host) => !host.isUp('server') && mayRegainQuorum(facts, host));
 }
 
-/** The running voters, if they should be enough for quorum; otherwise none. */
-export function runningMajority(facts: Facts): readonly HostFacts[] {
+/**
+ * k3s also exits on a healthy server that has no quorum, but that server's etcd member answers between the exits.
+ * `etcdAnswers` is false if it was not asked.
+ */
+export function isCrashing(host: HostFacts, etcdAnswers = false): boolean {
+  return host.service('server')?.isCrashLooping === true && !etcdAnswers;
+}
+
+/** The running voters, without those that fail, if they should be enough for quorum; otherwise none. */
+export function runningMajority(facts: Facts, fails: (host: HostFacts) => boolean = isCrashing): readonly HostFacts[] {
   const { certain, expected } = membershipOf(facts);
-  const running = certain.filter((host) => host.isUp('server') && !isDisputed(facts, host));
+  const running = certain.filter((host) => host.isUp('server') && !fails(host) && !isDisputed(facts, host));
   return running.length >= quorumOf(expected.length) ? running : [];
 }
 

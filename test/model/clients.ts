@@ -53,6 +53,7 @@ export interface Hooks {
 export const DATASTORE = {
   path: '/data',
   source: 'intact',
+  hasDamagedDatabase: false,
   modified: 1_772_366_400,
   token: 'matches',
   isForeign: false,

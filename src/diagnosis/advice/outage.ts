@@ -2,6 +2,7 @@ import {
   type Advice,
   APPLY,
   advise,
+  inline,
   quoteCommands,
   type RemedyAction,
   STATUS,
@@ -14,6 +15,7 @@ import { listOf, namesOf } from '../../state/host-names.js';
 import { quorumOf } from '../../state/members.js';
 import { valueOr } from '../../state/observation.js';
 import { isDisplacedServer } from '../../state/rivals.js';
+import { faultOf, type ServerFault } from '../../state/server-faults.js';
 import { metricsOf, newestSnapshot, type StatusEvidence } from '../../state/status-evidence.js';
 import {
   isForeign,
@@ -40,7 +42,11 @@ export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
     return advise('Create the missing containers without starting them, to get the next step:', ...creations, STATUS);
   const sqlite = datastore === 'sqlite' ? sqliteOwners(facts) : [];
   const stopped = [
-    ...new Set([...takenDown, ...votersToStart(facts), ...sqlite.filter((host) => !host.isUp('server'))]),
+    ...new Set([
+      ...takenDown,
+      ...votersWorthStarting(facts, evidence),
+      ...sqlite.filter((host) => !host.isUp('server')),
+    ]),
   ];
   if (stopped.length > 0) return adviseStart(facts, stopped);
   if (sqlite.length > 0) return advise('Fix the error in the k3s log:', ...sqlite.map(readLog));
@@ -53,10 +59,41 @@ export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
     );
   const leftover = adviseLeftoverGuards(facts, evidence);
   if (leftover !== null) return leftover;
-  const advice = adviseLostQuorum(facts, evidence);
+  const lost = adviseLostQuorum(facts, evidence);
+  const advice = { ...lost, text: [...describeFaults(facts, evidence), lost.text].join(' ') };
   // Only a recorded identity may speak against a SQLite server being the cluster's.
   const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
   return mayBeSqlite ? unlessLeftOver(facts, advice) : advice;
+}
+
+function votersWith(fault: ServerFault, facts: Facts, evidence: StatusEvidence | undefined): readonly HostFacts[] {
+  return membershipOf(facts).certain.filter((host) => faultOf(host, evidence) === fault);
+}
+
+function describeFaults(facts: Facts, evidence: StatusEvidence | undefined): readonly string[] {
+  const [damaged, crashing] = [votersWith('damaged', facts, evidence), votersWith('crashing', facts, evidence)];
+  return [
+    ...(damaged.length > 0 ? [`The etcd database is damaged on ${listOf(damaged)}.`] : []),
+    ...(crashing.length > 0 ? [`k3s keeps exiting on ${listOf(crashing)}.`] : []),
+  ];
+}
+
+function votersWorthStarting(facts: Facts, evidence: StatusEvidence | undefined): readonly HostFacts[] {
+  const { certain, expected } = membershipOf(facts);
+  const damaged = votersWith('damaged', facts, evidence);
+  // After a recovery, the cluster may have fewer members than the inventory has servers.
+  const needed = facts.members.recoveries.lastReset === null ? quorumOf(expected.length) : 1;
+  if (certain.length - damaged.length < needed) return [];
+  return votersToStart(facts).filter((host) => !damaged.includes(host));
+}
+
+/** A host that answers SSH is awake, as with a changed host key, and has an error of its own. */
+function howToReach(hosts: readonly HostFacts[]): string {
+  const { awake, away } = Object.groupBy(hosts, ({ answersSsh }) => (answersSsh ? 'awake' : 'away'));
+  return [
+    ...(away ? [`wake or reconnect ${listOf(away)}`] : []),
+    ...(awake ? [`fix the error reported for ${listOf(awake)}`] : []),
+  ].join(' and ');
 }
 
 function isManaged({ hosts }: Facts): boolean {
@@ -72,8 +109,7 @@ function adviseStart(facts: Facts, stopped: readonly HostFacts[]): Advice {
   const unknown = membershipOf(facts).expected.filter((host) => !isObserved(host) && !stopped.includes(host));
   if (isManaged(facts) || unknown.length === 0) return advise(`Start ${listOf(stopped)} to restore it:`, ...starts);
   const away = unknown.filter((host) => !host.answersSsh);
-  const first = away.length === unknown.length ? 'wake or reconnect' : 'fix the error reported for';
-  const text = `If you can, first ${first} ${listOf(unknown)}: no host has recorded which datastore is the cluster's. Otherwise, start ${listOf(stopped)} to restore it:`;
+  const text = `If you can, first ${howToReach(unknown)}: no host has recorded which datastore is the cluster's. Otherwise, start ${listOf(stopped)} to restore it:`;
   const actions = [...away.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
   return { text, shown: starts, remedy: { actions, fallback: starts } };
 }
@@ -90,14 +126,27 @@ function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefined): A
       each.kind === 'recover' && missing.length > 0 ? { ...each, forceUnreachable: true } : each,
     ),
   ];
-  const running = runningMajority(facts);
+  const running = runningMajority(facts, (host) => faultOf(host, evidence) === 'damaged');
   if (running.length > 0) {
     const mayLackVoters = running.length < quorumOf(possible.length) && missing.length > 0;
     const logs = running.map(readLog);
     // As in `adviseStart`, the servers that are away may show that the running ones hold a new cluster.
     if (mayLackVoters && !isManaged(facts)) {
-      const text = `If you can, first wake or reconnect ${listOf(missing)} and run this again: no host has recorded which datastore is the cluster's. Only if a majority is permanently lost, run ${quoteCommands(...rebuild.shown)}. Otherwise, check that TCP port 2380 is open between the servers, and fix the errors in their logs:`;
+      const text = `If you can, first ${howToReach(missing)} and run this again: no host has recorded which datastore is the cluster's. Only if a majority is permanently lost, run ${quoteCommands(...rebuild.shown)}. Otherwise, check that TCP port 2380 is open between the servers, and fix the errors in their logs:`;
       return { text, shown: logs, remedy: { actions: [...reconnect, STATUS], fallback: [...logs, ...forced] } };
+    }
+    // A reset loses data, and the cause of a crash may be as simple as a full disk.
+    if (running.length > 1 && runningMajority(facts, (host) => faultOf(host, evidence) !== null).length === 0) {
+      const crashing = votersWith('crashing', facts, evidence);
+      const text = [
+        `Only if that cannot be fixed, rebuild the control plane ${inline(rebuild).message}`,
+        'A rebuild can lose the latest writes, so first',
+        ...(missing.length > 0 ? [`${howToReach(missing)}, or`] : []),
+        // Servers that cannot reach each other all exit.
+        ...(crashing.length >= running.length ? ['check that TCP port 2380 is open between the servers, and'] : []),
+        'fix the error in the k3s log:',
+      ].join(' ');
+      return withFallback(advise(text, ...reconnect, ...crashing.map(readLog)), ...forced);
     }
     const text = [
       mayLackVoters
@@ -112,7 +161,7 @@ function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefined): A
   }
   if (missing.length === 0) return { ...rebuild, text: `Rebuild the control plane ${rebuild.text}` };
   // The printed command lacks the flag, so that pasting it cannot start a second cluster.
-  const text = `Wake or reconnect ${listOf(missing)}. Only if that is impossible, keep ${missing.length === 1 ? 'it' : 'them'} powered off and add ${flagOf('force-unreachable')} to rebuild the control plane ${rebuild.text}`;
+  const text = `${howToReach(missing).replace(/^./, (first) => first.toUpperCase())}. Only if that is impossible, keep ${missing.length === 1 ? 'it' : 'them'} powered off and add ${flagOf('force-unreachable')} to rebuild the control plane ${rebuild.text}`;
   return { text, shown: rebuild.shown, remedy: { actions: reconnect, fallback: forced } };
 }
 
@@ -201,8 +250,13 @@ function adviseRecovery({ name, desiredRole }: HostFacts, text: string): Advice 
   return advise(`${text}. Declare it as a server again, commit that and run:`, declare, recover);
 }
 
-/** Declared servers come first. Commit indexes decide only if all are known, and the time of the last write otherwise. */
-function freshestFirst(survivors: readonly HostFacts[], evidence: StatusEvidence): readonly HostFacts[] {
+/**
+ * The servers to recover from. One that crashes may have damage that no check finds, so it counts only if all do.
+ * Declared servers come first. Commit indexes decide only if all are known, and the time of the last write otherwise.
+ */
+function freshestFirst(hosts: readonly HostFacts[], evidence: StatusEvidence): readonly HostFacts[] {
+  const { sound, crashing } = Object.groupBy(hosts, (host) => faultOf(host, evidence) ?? 'sound');
+  const survivors = sound ?? crashing ?? [];
   const index = ({ name }: HostFacts): number => metricsOf(evidence, name)?.commitIndex ?? 0;
   const written = ({ name }: HostFacts): number => evidence.datastores.get(name)?.walModified ?? 0;
   const progress = [index, written].find((measure) => survivors.every((host) => measure(host) > 0)) ?? index;

@@ -6,6 +6,7 @@ import { backupName, type SourceEvidence } from '../../state/recovery-request.js
 import { relevantLines } from '../logs.js';
 import { describeFailure, quote } from '../remote-command.js';
 import type { Connection, Result } from '../ssh/connection.js';
+import { isDamagedDatabase, type MetaSample } from './bbolt.js';
 
 // Calls node/recover-datastore.sh and reads its output, for both runtimes.
 
@@ -62,6 +63,7 @@ export function parseInspection(result: Result): Known<SourceEvidence> {
   return known({
     path: field('path'),
     source,
+    hasDamagedDatabase: showsDamage(all('meta'), Number.parseInt(field('database-bytes'), 10)),
     token,
     modified: modified || null,
     isForeign: field('foreign') !== '',
@@ -71,6 +73,16 @@ export function parseInspection(result: Result): Known<SourceEvidence> {
     neededBytes,
     freeBytes,
   });
+}
+
+function showsDamage(lines: readonly string[], fileBytes: number): boolean {
+  const samples = lines.map((line): MetaSample => {
+    const [position, page = '', root = ''] = line.split(' ');
+    return { position: Number(position), page: Buffer.from(page, 'hex'), root: Buffer.from(root, 'hex') };
+  });
+  // A host whose `od` prints nothing must still be able to recover.
+  const wasRead = fileBytes === 0 || samples.some(({ page }) => page.length > 0);
+  return wasRead && isDamagedDatabase(samples, fileBytes);
 }
 
 function hashIn(output: string): string | null {

@@ -25,9 +25,10 @@ import { quorumOf } from '../../state/members.js';
 import { isNotRunning } from '../../state/not-running.js';
 import { unknown, valueOr } from '../../state/observation.js';
 import { formatTime } from '../../state/recovery-history.js';
-import type { RecoveryRequest } from '../../state/recovery-request.js';
+import { hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery-request.js';
 import {
   hasSignOfServer,
+  isCrashing,
   isForeign,
   isObserved,
   mayBeServer,
@@ -64,23 +65,32 @@ function forcedRecovery({ name }: HostFacts, { snapshot }: RecoveryRequest): Fle
   return { kind: 'recover', host: name, ...(snapshot !== null && { snapshot }), forceUnreachable: true };
 }
 
-/** The certain voters, without those whose database turned out to be another cluster's. */
+/** The certain voters, without those whose database turned out to be damaged or another cluster's. */
 function intactVoters(facts: Facts, { evidence, snapshot }: RecoveryRequest): readonly HostFacts[] {
   return membershipOf(facts).certain.filter(({ name }) => {
+    if (hasDamagedDatabase(evidence, name)) return false;
     const isOfSnapshot = snapshot !== null && name === facts.state.intent.host;
     return isOfSnapshot || !valueOr(evidence.datastores.get(name) ?? NOT_INSPECTED, null)?.isForeign;
   });
 }
 
-/** Names a server that passes the checks which the chosen one failed. */
-function withOtherSurvivor(facts: Facts, survivor: HostFacts, request: RecoveryRequest, refusal: Refusal): Refusal {
-  if (refusal.code !== 'unusable-survivor') return refusal;
-  const other = intactVoters(facts, request).find(
-    (host) =>
-      host !== survivor &&
-      host.desiredRole === 'server' &&
-      [checkSurvivor, checkSource].every((check) => check(facts, host, { ...request, snapshot: null }).length === 0),
-  );
+/** Another server that passes the checks of a source: one that does not crash, if possible, with the latest write. */
+export function otherSurvivor(facts: Facts, request: RecoveryRequest): HostFacts | undefined {
+  const { etcd, datastores } = request.evidence;
+  const crashes = (host: HostFacts): number => Number(isCrashing(host, etcd.get(host.name)?.kind === 'known'));
+  const written = ({ name }: HostFacts): number => valueOr(datastores.get(name) ?? NOT_INSPECTED, null)?.modified ?? 0;
+  return intactVoters(facts, request)
+    .toSorted((a, b) => crashes(a) - crashes(b) || written(b) - written(a))
+    .find(
+      (host) =>
+        host.name !== facts.state.intent.host &&
+        host.desiredRole === 'server' &&
+        [checkSurvivor, checkSource].every((check) => check(facts, host, { ...request, snapshot: null }).length === 0),
+    );
+}
+
+function withOtherSurvivor(facts: Facts, request: RecoveryRequest, refusal: Refusal): Refusal {
+  const other = refusal.code === 'unusable-survivor' ? otherSurvivor(facts, request) : undefined;
   if (other === undefined) return refusal;
   return {
     ...refusal,
@@ -267,12 +277,15 @@ const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
       `The datastore on ${name} could not be checked: ${found.why}. Fix that, then run this again.`,
     );
   const { path, source, token, isForeign, neededBytes, freeBytes } = found.value;
+  const isDamaged = snapshot === null && found.value.hasDamagedDatabase;
   const problem =
     source === 'missing'
       ? 'does not exist'
       : source === 'damaged'
         ? 'is damaged, or is not an etcd snapshot'
-        : isForeign && 'belongs to another cluster';
+        : isDamaged
+          ? 'is damaged'
+          : isForeign && 'belongs to another cluster';
   if (problem !== false) {
     if (snapshot !== null)
       return refuseAs(
@@ -280,7 +293,7 @@ const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
         `The snapshot ${path} on ${name} ${problem}. Choose another file, by the path at which k3s sees it. "fleet-role status" shows the newest snapshot.`,
       );
     const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${optionValue('snapshot', 'FILE')}.`;
-    return source === 'intact'
+    return source === 'intact' && !isDamaged
       ? refuseForeign(facts, survivor, message, survivor)
       : refuseAs('unusable-survivor', message);
   }
@@ -303,6 +316,10 @@ const checkSource: Check = (facts, survivor, { snapshot, evidence }) => {
  */
 const checkSameDatastore: Check = (facts, survivor, { snapshot, evidence }) => {
   if (snapshot !== null) return [];
+  if (hasDamagedDatabase(evidence, survivor.name)) {
+    const text = `The database on ${survivor.name} is damaged. To give this recovery up and find another source, run:`;
+    return refuse('unusable-survivor', [survivor], text, abandonment(facts, survivor.name), STATUS);
+  }
   const isForeign = valueOr(evidence.datastores.get(survivor.name) ?? NOT_INSPECTED, null)?.isForeign === true;
   if (survivor.hasEtcdDatastore && !isForeign) return [];
   const message = `${survivor.name} no longer has the etcd datastore with which the recovery began. Check its ansible_host and its disk.`;
@@ -425,7 +442,7 @@ export function checkReset(facts: Facts, survivor: HostFacts, request: RecoveryR
   for (const check of checks) {
     const refusals = check(facts, survivor, request);
     if (refusals.length === 0) continue;
-    return isContinued ? refusals : refusals.map((each) => withOtherSurvivor(facts, survivor, request, each));
+    return isContinued ? refusals : refusals.map((each) => withOtherSurvivor(facts, request, each));
   }
   return [];
 }

@@ -5,8 +5,8 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { listOf } from '../../state/host-names.js';
 import { valueOr } from '../../state/observation.js';
 import { formatTime } from '../../state/recovery-history.js';
-import { backupName, type RecoveryRequest } from '../../state/recovery-request.js';
-import { isObserved, mayBeServer, runningMajority } from '../../state/voters.js';
+import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery-request.js';
+import { isCrashing, isObserved, mayBeServer, runningMajority } from '../../state/voters.js';
 import { checkAccess, checkReset, unlistedMembers } from './checks.js';
 import { describeSuperseded, isWritable } from './superseded.js';
 
@@ -80,13 +80,23 @@ function describeLoss(facts: Facts, survivor: HostFacts, { snapshot, evidence }:
   );
   // A reset that has begun writes to the log itself.
   const written = survivor.recovery.marker === null ? ` Its etcd log was last written at ${timeOf(survivor)}.` : '';
-  const running = runningMajority(facts);
+  const isDamaged = ({ name }: HostFacts): boolean => hasDamagedDatabase(evidence, name);
+  const crashes = (host: HostFacts): boolean => isCrashing(host, evidence.etcd.get(host.name)?.kind === 'known');
+  const running = runningMajority(facts, (host) => isDamaged(host) || crashes(host));
+  const fixable = runningMajority(facts, isDamaged).filter(crashes);
   return [
     ...(snapshot === null && survivor.isSuperseded ? [describeSuperseded(facts, [survivor.name])] : []),
     snapshot === null
       ? `Every write that did not reach ${survivor.name} will be lost.${written}`
       : `Every change since the snapshot will be lost. It dates from ${timeOf(survivor)}.`,
-    ...others.map((host) => `The etcd log on ${host.name} was last written at ${timeOf(host)}.`),
+    ...others.map((host) =>
+      isDamaged(host)
+        ? `The database on ${host.name} is damaged.`
+        : `The etcd log on ${host.name} was last written at ${timeOf(host)}.`,
+    ),
+    ...(fixable.length > 0
+      ? [`k3s keeps exiting on ${listOf(fixable)}: first try to fix the error in its log, which loses nothing.`]
+      : []),
     ...(running.length > 1
       ? [`${listOf(running)} are a majority and are running: first check that they can reach each other on port 2380.`]
       : []),

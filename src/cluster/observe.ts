@@ -5,6 +5,7 @@ import {
   type LastAppliedRecord,
   type Member,
   type NodeObservation,
+  PRESSURES,
   type ServerObservation,
   unknown,
   valueOr,
@@ -59,6 +60,7 @@ const NODE_FIELDS = [
   condition('Ready'),
   condition('Ready', 'lastTransitionTime'),
   condition('EtcdIsVoter'),
+  ...PRESSURES.map((type) => condition(type)),
   annotation(CORDON),
   TAINTS,
   ADDRESSES,
@@ -155,7 +157,9 @@ function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly
   const isVoter = text(condition('EtcdIsVoter'));
   const taints = (parseTaints(row.get(TAINTS)) ?? []).map(formatTaint).filter(hasRoleKey);
   const ready = text(condition('Ready')) === 'True';
+  const pressures = PRESSURES.filter((type) => text(condition(type)) === 'True');
   const node = {
+    pressures: pressures.length === 0 ? undefined : pressures,
     taints: taints.length === 0 ? undefined : taints,
     acceptsPassword: passwordVerifier(passwordHashes.get(passwordSecretOf(row.get('.metadata.name') ?? ''))),
     ready,

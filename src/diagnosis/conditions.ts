@@ -2,6 +2,8 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { withCosts } from './advice/costs.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
+import { wrongClocks } from './cluster/clocks.js';
+import { nodePressure } from './cluster/pressure.js';
 import { inactiveGuards, pendingRollout } from './cluster/rollouts.js';
 import { secondCluster } from './cluster/second-cluster.js';
 import * as unknownState from './cluster/unknown-state.js';
@@ -75,6 +77,8 @@ const CLUSTER_DETECTORS = {
   'ghost-member': unlisted.ghostMembers,
   'unstarted-member': unlisted.unstartedMembers,
   'unlisted-node': unlisted.unlistedNodes,
+  'node-pressure': nodePressure,
+  'wrong-clock': wrongClocks,
   'inactive-guards': inactiveGuards,
   'pending-rollout': pendingRollout,
 } satisfies Record<string, ClusterDetector>;

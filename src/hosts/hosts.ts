@@ -129,6 +129,7 @@ export function createHosts(
       // The inventory's connection settings are unusable, or could reach the wrong machine.
       if (connectionProblem !== null) return { kind: 'unreachable', message: connectionProblem.message };
       const { inspections } = contactOf(host);
+      const sent = Date.now();
       let { runtime } = withDetected(host);
       let observed = await runtimes[runtime].observe(connection(host), withDetected(host), inspections);
       if (runtime === 'native' && runsK3s(observed) === false) {
@@ -138,7 +139,8 @@ export function createHosts(
         if (runsK3s(other) === true || wasAdopted) [runtime, observed] = ['compose', other];
       }
       if (runsK3s(observed) !== null) detected.set(keyOf(host), { runtime, observed });
-      return observed;
+      if (observed.kind !== 'reached' || observed.time === undefined) return observed;
+      return { ...observed, clockOffset: { min: observed.time - Date.now(), max: observed.time + 1000 - sent } };
     },
     executeStep(host, step, observed, template) {
       return runtimeOf(host).executeStep(

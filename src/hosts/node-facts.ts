@@ -7,6 +7,8 @@ export interface NodeFacts {
   readonly serverCa: string | undefined;
   /** The port in the admin kubeconfig, which a server writes at each start. */
   readonly apiPort: number | undefined;
+  /** In milliseconds since 1970, rounded down to a second. */
+  readonly time: number | undefined;
   /** NaN if it is not known. */
   readonly uptimeSeconds: number;
 }
@@ -24,6 +26,7 @@ export function parseNodeFacts(output: string): NodeFacts {
     trustedCa: field('trusted-ca'),
     serverCa: field('server-ca'),
     apiPort: Number(field('api-port')) || undefined,
+    time: Number(field('time')) * 1000 || undefined,
     uptimeSeconds: Number(field('uptime')),
   };
 }

@@ -101,6 +101,8 @@ export const NOTE_CODES = [
   'readable-secret',
   'missing-services',
   'certificate-expiring',
+  'node-pressure',
+  'wrong-clock',
   'join-url',
   'maintenance-pending',
   'workloads-not-ready',

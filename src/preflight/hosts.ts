@@ -1,3 +1,4 @@
+import { wrongClock } from '../diagnosis/cluster/clocks.js';
 import { parseK3sVersion } from '../fleet/k3s-version.js';
 import { commonCommands } from '../state/agent-commands.js';
 import type { ConfigProblem } from '../state/config-problem.js';
@@ -126,11 +127,13 @@ export function checkClockSkew(scope: Scope, probes: HostProbes): readonly Check
     }
     if (worst.seconds <= SKEW_SECONDS.warning)
       return result('pass', [host.name], `No clock skew was measured between ${host.name} and the servers.`);
+    const suspects = [host, ...scope.servers.filter(({ name }) => name === worst.peer)];
+    const [wrong] = suspects.flatMap((each) => wrongClock(scope.facts, each) ?? []);
     return result(
       worst.seconds > SKEW_SECONDS.failure ? 'failure' : 'warning',
       [host.name],
-      `The clocks of ${host.name} and ${worst.peer} differ by at least ${Math.floor(worst.seconds)} s.`,
-      'Synchronize both with NTP, for example with "timedatectl set-ntp true".',
+      wrong?.cause ?? `The clocks of ${host.name} and ${worst.peer} differ by at least ${Math.floor(worst.seconds)} s.`,
+      wrong?.fix.text ?? 'Synchronize both with NTP, for example with "timedatectl set-ntp true".',
     );
   });
 }

@@ -1,4 +1,5 @@
 import type { ClusterLock } from '../cluster/lock.js';
+import { describeWait } from '../diagnosis/views/waits.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { endsK3s } from '../operations/step-properties.js';
@@ -28,7 +29,6 @@ import type { DoneStep, HostObservation, PendingWork } from '../state/observatio
 import { isSameWork } from '../state/observation.js';
 import { runOf } from '../state/run.js';
 import type { ClusterState } from '../state/state.js';
-import { abbreviate } from '../state/workloads.js';
 import type { Assessment } from './assess.js';
 import { CLEANUP, type Cleanup, type Ending, endingOf, type RunFailure } from './ending.js';
 import { executeStep } from './execute-step.js';
@@ -214,10 +214,7 @@ class ClusterRun {
       retryDeadline ??= clock() + retryTimeoutSeconds * 1000;
       if (!next.refused.some(({ retryable }) => retryable) || clock() >= retryDeadline) break;
       this.#reportProgress();
-      const awaited = next.refused.flatMap(({ code, hosts, retryable }) =>
-        retryable ? `${code} on ${abbreviate(hosts)}` : [],
-      );
-      this.#options.onWait?.(`Checking again until this clears: ${awaited.join('; ')}.`);
+      this.#options.onWait?.(describeWait(this.#facts(), next.refused));
       await sleep(REFUSAL_POLL_MILLISECONDS);
       await this.#observe(new Map());
     }
@@ -262,6 +259,12 @@ class ClusterRun {
 
   #noteNodeStates(): void {
     if (this.#failures.length + this.#steps.length === 0) return;
+    // The nodes were observed before the wait for the lock, and its holder has gone on since.
+    if (this.#steps.length === 0 && this.#lock === null) {
+      const notes = this.#remaining.notes.filter(({ code }) => code !== 'maintenance-pending');
+      this.#remaining = { ...this.#remaining, notes };
+      return;
+    }
     // A cancelled run has no time to observe what its last steps have done.
     const unobserved = this.#steps.slice(this.#observedSteps).filter(({ state }) => state === 'done');
     const facts = new Facts(unobserved.reduce((state, step) => predict(step, state), this.#state));

@@ -119,6 +119,12 @@ export interface RecoveryFiles {
   readonly record: RecoveryRecord | null;
 }
 
+/** Bounds on how many milliseconds a host's clock is ahead of the runner's. */
+export interface ClockOffset {
+  readonly min: number;
+  readonly max: number;
+}
+
 export interface ReachedHost {
   readonly kind: 'reached';
   /** Unknown if systemd or Docker did not respond. */
@@ -134,6 +140,9 @@ export interface ReachedHost {
   readonly firstExpiry?: Certificate | undefined;
   /** Digests of the commands in a systemd agent's unit, except the stock ones. Undefined without such a unit. */
   readonly agentCommands?: readonly string[] | undefined;
+  /** What the clock showed where k3s runs, such as in Docker's virtual machine. Milliseconds, rounded down to a second. */
+  readonly time?: number | undefined;
+  readonly clockOffset?: ClockOffset | undefined;
   readonly roleFile: RoleFile;
   /** The role that fleet-role last wrote on an eligible host. The collection's controller changes only the role file. */
   readonly appliedRole?: string | undefined;
@@ -261,11 +270,16 @@ export interface ServerObservation {
   readonly kubectlError?: string;
 }
 
+export const PRESSURES = ['DiskPressure', 'MemoryPressure', 'PIDPressure'] as const;
+export type Pressure = (typeof PRESSURES)[number];
+
 /** A Kubernetes Node. */
 export interface NodeObservation {
   readonly ready: boolean;
   /** When the Ready condition of a Node that is not Ready last changed, in ISO 8601. */
   readonly notReadySince?: string | undefined;
+  /** The pressure conditions that hold, if any does. */
+  readonly pressures?: readonly Pressure[] | undefined;
   readonly unschedulable: boolean;
   /** The run that cordoned the node, from fleet-role's annotation; null if fleet-role did not cordon it. */
   readonly cordonedBy: string | null;

@@ -1,4 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
+import type { ClockOffset } from './observation.js';
 import { type Known, unknown } from './observation.js';
 
 export interface Endpoint {
@@ -37,8 +38,7 @@ export interface HostEvidence {
   readonly version: Known<string>;
   /** The kernel's cgroup hierarchy is not the unified one of cgroup v2. */
   readonly usesCgroupV1?: boolean;
-  /** Bounds on how many milliseconds the host's clock is ahead of the runner's. */
-  readonly clockOffset: Known<{ readonly min: number; readonly max: number }>;
+  readonly clockOffset: Known<ClockOffset>;
   readonly etcd: Known<EtcdHealth>;
   /** The tokens with which each role can join this server. */
   readonly tokens: { readonly [R in Role]: Known<TokenDigest> };

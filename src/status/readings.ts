@@ -1,3 +1,4 @@
+import { clocksOf } from '../state/clocks.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
@@ -33,7 +34,7 @@ export function clusterReadings(facts: Facts, evidence: StatusEvidence, enabled:
     alarms: alarms.length > 0 || health.includes('healthy') || datastore === 'sqlite' ? alarms : null,
     snapshot: snapshotOf(servers, evidence),
     lastApplied: lastAppliedOf(facts),
-    lock: lockOf(evidence),
+    lock: lockOf(facts, evidence),
   };
 }
 
@@ -56,10 +57,12 @@ function lastAppliedOf({ members, state }: Facts): ClusterReadings['lastApplied'
   return { state: isRead ? 'none' : 'unknown' };
 }
 
-function lockOf({ lock, now }: StatusEvidence): ClusterReadings['lock'] {
+function lockOf(facts: Facts, { lock, now }: StatusEvidence): ClusterReadings['lock'] {
   if (lock.kind === 'unknown') return { state: 'unknown' };
   const { holder, expiresAt } = lock.value;
-  return holder === null ? { state: 'free' } : { state: expiresAt < now ? 'expired' : 'held', holder };
+  // The expiry is by the holder's clock, which may agree with this machine or with the hosts.
+  const earliest = now - Math.max(0, clocksOf(facts).runnerError);
+  return holder === null ? { state: 'free' } : { state: expiresAt < earliest ? 'expired' : 'held', holder };
 }
 
 export function hostReadings(facts: Facts, evidence: StatusEvidence, host: HostFacts): HostStatus {

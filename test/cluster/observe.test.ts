@@ -36,6 +36,16 @@ describe('observing a server', () => {
     expect(cluster.calls.every((each) => each.startsWith('n2: '))).toBe(true);
   });
 
+  it('reads the pressure conditions that hold', async () => {
+    const cluster = new FakeCluster(1);
+    cluster.node('mini', {}, {}, [
+      { type: 'DiskPressure', status: 'False' },
+      { type: 'MemoryPressure', status: 'True' },
+    ]);
+    const { nodes } = await cluster.api().observe(N1);
+    expect(valueOr(nodes, null)?.get('mini')?.pressures).toEqual(['MemoryPressure']);
+  });
+
   it('reads all addresses of a Node', async () => {
     const cluster = new FakeCluster(1);
     const addresses = [

@@ -226,6 +226,35 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
   });
 }
 
+stage('after a power cut has damaged two databases, the advice leads to the third', async () => {
+  const server = isNative(tool) ? DATA : '/var/lib/docker/volumes/github-runner_k3s-data/_data/server';
+  const database = `${server}/db/etcd/member/snap/db`;
+  // A running etcd keeps writing to the file that it has open, and would repair the meta pages of that one.
+  const damage = `cp ${database} ${database}.torn && dd if=/dev/zero of=${database}.torn bs=8192 count=1 conv=notrunc &&
+    mv ${database}.torn ${database}`;
+  await Promise.all(
+    LOST.map((name) => {
+      const { compose } = fleet.toolOf(name);
+      const restart = compose ? `docker restart -t 0 ${compose.container}` : 'systemctl kill --signal=KILL k3s';
+      return fleet.machine(name).run(`${damage} && ${restart}`);
+    }),
+  );
+  const advice = `fleet-role recover ${fleet.calls('mini-2')}`;
+  const [status, refused] = [
+    await managed.dispatch({}, { mode: 'status' }),
+    await recover({ host: fleet.calls('mini-1'), 'force-unreachable': 'false' }),
+  ];
+  expect(unwrapped(status.log)).toContain(
+    `database is damaged on ${LOST.map((name) => fleet.calls(name)).join(', ')}.`,
+  );
+  expect(unwrapped(status.log)).toContain(advice);
+  expectRefusal(refused, 'unusable-survivor', [fleet.calls('mini-1')]);
+  expect(unwrapped(refused.log)).toContain(advice);
+  expect(await roleFile(fleet.machine('mini-2'), tool)).toBe('server');
+  expectResult(await recover({ 'force-unreachable': 'false' }), 'applied');
+  await expectOneCluster();
+});
+
 stage('turning the controller off removes the record of the recovery', async () => {
   expect(String(await fileTimes(fleet)).match(/\/recover(ed|ing) /g)).toEqual(Array(4).fill('/recovered '));
   await managed.setController(false);

@@ -17,7 +17,7 @@ function stringsIn(path: string): readonly string[] {
   JSON.stringify(parseAst(asset(path), { lang: 'ts' }), (_, node) => {
     if (node?.type === 'Literal' && typeof node.value === 'string') strings.push(node.value);
     if (node?.type === 'TemplateLiteral') strings.push(node.quasis.map(({ value }) => value.cooked).join('…'));
-    return node;
+    return typeof node === 'bigint' ? null : node;
   });
   return strings;
 }

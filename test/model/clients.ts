@@ -9,6 +9,7 @@ import { failed, OK, type StepResult } from '../../src/operations/step-result.js
 import type { Clients } from '../../src/reconcile/observe.js';
 import { NO_LEFTOVER_KEYS } from '../../src/state/leftover-keys.js';
 import { UNAFFECTED_STORAGE } from '../../src/state/node-storage.js';
+import { notRunning } from '../../src/state/not-running.js';
 import type { ServerObservation } from '../../src/state/observation.js';
 import { known, type LastAppliedRecord, type Observation, unknown, valueOr } from '../../src/state/observation.js';
 import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/preflight-evidence.js';
@@ -40,6 +41,8 @@ export interface Hooks {
   readonly onWait?: (state: State) => State;
   /** Changes what the run observes, given the number of steps done. Wait steps see the true state. */
   readonly distort?: (observed: Observation, steps: number) => Observation;
+  /** The machines whose etcd database fails its check. */
+  readonly damaged?: readonly string[];
   /** The action that fails. */
   readonly failing?: Action;
   /** Called with the number of each attempted step, from 0. `lost` executes the step but reports a failure. */
@@ -168,7 +171,10 @@ export class Simulation implements Backend {
           datastoreBytes: 32 * 2 ** 20,
           version: known(VERSION),
           clockOffset: known({ min: -500, max: 500 }),
-          etcd: known(this.#hasLeader(this.#at(host)) ? 'healthy' : 'unhealthy'),
+          etcd:
+            machineOf(this.state, this.#at(host)).server === 'loops'
+              ? notRunning('the connection was refused')
+              : known(this.#hasLeader(this.#at(host)) ? 'healthy' : 'unhealthy'),
         }),
       inspectStorage: async () => known(UNAFFECTED_STORAGE),
       listLeftoverVolumes: async () => known([]),
@@ -207,6 +213,7 @@ export class Simulation implements Backend {
         const identity = identityOf(this.state, data?.cluster ?? 0);
         return known({
           ...DATASTORE,
+          hasDamagedDatabase: this.#hooks.damaged?.includes(name) === true,
           member: data && `${nodeNameOf(this.state, name)}-${data.member}`,
           members: data
             ? this.state.clusters[data.cluster]?.map((each) =>

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { crc32, deflateRawSync } from 'node:zlib';
+import { crc32, deflateRawSync, gunzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseInspection } from '../../src/hosts/recovery/datastore.js';
 import { valueOr } from '../../src/state/observation.js';
@@ -16,6 +16,9 @@ const UID = '0a1b2c3d-0000-4000-8000-000000000001';
 const DATABASE = Buffer.alloc(4096);
 DATABASE.write(`/bootstrap/${sha256('pass:word').toString('hex').slice(0, 12)}\0$${UID}`, 700);
 const SNAPSHOT = Buffer.concat([DATABASE, sha256(DATABASE)]);
+
+/** The member/snap/db of a new etcd 3.5 member, cut to the five pages of 4 KiB that it uses. */
+const realDatabase = (): Buffer => gunzipSync(readFileSync(new URL('etcd.db.gz', import.meta.url)));
 
 /** A zip archive with one deflated file, named `a`. */
 function zip(data: Buffer): Buffer {
@@ -77,6 +80,20 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(inspect(`${cwd}/$(a) b.zip`)).toMatchObject(usable);
     expect(inspect('', UID.replace('0a', 'ff'))).toMatchObject({ isForeign: true });
     expect(inspect(cwd)).toMatchObject({ source: 'missing' });
+  });
+
+  test.each([
+    ['is as etcd wrote it', false, (file) => file],
+    ['has lost its first meta page', false, (file) => file.fill(0, 0, 4096)],
+    ['has lost its second meta page', false, (file) => file.fill(255, 4096, 8192)],
+    ['has lost both', true, (file) => file.fill(0, 0, 8192)],
+    ['fails both checksums', true, (file) => file.fill(1, 70, 71).fill(1, 4166, 4167)],
+    ['has only its meta pages left', true, (file) => file.fill(0, 8192)],
+    ['is truncated', true, (file) => file.subarray(0, 16_500)],
+    ['is empty', true, () => ''],
+  ])('a database that %s is damaged: %s', async (_, hasDamagedDatabase, change) => {
+    const { inspect } = await server({ 'db/etcd/member/snap/db': change(realDatabase()) });
+    expect(inspect()).toMatchObject({ hasDamagedDatabase });
   });
 
   test.each([

@@ -92,6 +92,7 @@ async function statusOf(scenario: Scenario = {}) {
     },
     listLeftoverVolumes: async () => known([]),
     listKeys: async () => known(NO_LEFTOVER_KEYS),
+    inspectDatastore: async () => unknown('it is not simulated'),
     async probeDatastore({ name }: Host) {
       const [runs, hasLeader] = [machineOf(state, name).server === 'runs', servedBy(state, name) !== null];
       const metrics = { hasLeader, isLeader: hasLeader && name === 'n1', commitIndex: 1, quotaBytes: 2 ** 31 };

@@ -110,6 +110,8 @@ const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
   'second-cluster': { code: 'two-identities', concern: 'identity', applies: (facts) => !rejoinsForeignServer(facts) },
   'members-untrusted': { code: 'untrusted-members', concern: 'lists', mayClear: true },
   'nodes-unknown': { code: 'unknown-state', concern: 'lists', mayClear: true },
+  'node-pressure': null,
+  'wrong-clock': null,
   'certificates-expiring': null,
   'ghost-member': null,
   'unstarted-member': null,

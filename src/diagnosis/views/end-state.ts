@@ -79,6 +79,8 @@ const CLUSTER_END_STATE: ClusterView<ClusterRow & { readonly code: RefusalCode }
   'members-untrusted': null,
   'nodes-unknown': null,
   // With these, the cluster works.
+  'node-pressure': null,
+  'wrong-clock': null,
   'certificates-expiring': null,
   'unstarted-member': null,
   'unlisted-node': null,

@@ -72,6 +72,8 @@ const CLUSTER_NOTES: ClusterView<ClusterRow & { readonly code: NoteCode }> = {
   },
   'ghost-member': { code: 'ghost-member' },
   'unlisted-node': { code: 'unlisted-node', applies: (facts) => isEnabled(facts) && listsWholeCluster(facts) },
+  'node-pressure': { code: 'node-pressure' },
+  'wrong-clock': { code: 'wrong-clock' },
   'certificates-expiring': { code: 'certificate-expiring', applies: ({ state }) => !state.intent.maintenance },
   // A run is refused for these if they matter to it.
   'split-server': null,

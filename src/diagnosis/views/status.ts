@@ -124,6 +124,8 @@ const CLUSTER_PROBLEMS: ClusterView<StatusRow & ClusterRow & { readonly stage: C
   'unlisted-node': { stage: 'always', code: 'unlisted-node', severity: 'warning' },
   'inactive-guards': { stage: 'adoption', code: 'guards-not-in-force', severity: 'warning' },
   'pending-rollout': { stage: 'always', code: 'restart-pending', severity: 'warning' },
+  'node-pressure': { stage: 'always', code: 'node-pressure', severity: 'warning' },
+  'wrong-clock': { stage: 'always', code: 'wrong-clock', severity: 'warning' },
   'certificates-expiring': { stage: 'always', code: 'certificate-expiring', severity: 'warning' },
   // A status reports these as the refusal that an apply would get.
   'split-server': null,

@@ -1,9 +1,12 @@
+import type { Refusal } from '../../operations/refusal.js';
 import { inline, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { abbreviate } from '../../state/workloads.js';
 import { readLog } from '../advice/host-commands.js';
 import { firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
 import { adviceOf } from '../finding.js';
+import { unreachable } from '../host/access.js';
 
 // Why a node has not come up while a step waited for it. The node is half way through a change, so its role and its
 // membership explain nothing, and a fix is given only if it is also right for such a node.
@@ -80,4 +83,18 @@ export function explainTimeout(facts: Facts, before: Facts, names: readonly stri
   const suspect = hosts.find((host) => !host.isInService) ?? hosts[0];
   if (causes.length > 0 || suspect === undefined) return causes.join(' ');
   return `k3s is running on ${suspect.name}. ${inLog(suspect)}`;
+}
+
+/**
+ * What a run says while it waits for refusals to clear. If a host is up and the login fails, as with a changed host key,
+ * waiting alone may never help, so the operator gets the error at once.
+ */
+export function describeWait(facts: Facts, refused: readonly Refusal[]): string {
+  const awaited = refused.filter(({ retryable }) => retryable);
+  const names = new Set(awaited.flatMap(({ hosts }) => hosts));
+  const errors = facts.hosts
+    .filter((host) => names.has(host.name) && host.answersSsh)
+    .flatMap((host) => unreachable(facts, host)?.cause ?? []);
+  const conditions = awaited.map(({ code, hosts }) => `${code} on ${abbreviate(hosts)}`);
+  return [...errors, `Checking again until this clears: ${conditions.join('; ')}.`].join(' ');
 }

@@ -184,6 +184,7 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
     trustedBundle: current && probe[current.role].trustedBundle,
     serverBundle: probe.server.serverBundle,
     firstExpiry: current && probe[current.role].firstExpiry,
+    time: probe.server.time ?? probe.agent.time,
     apiPort: probe.server.apiPort,
     containerAllowsServer: services.server.guarded && probe.server.allowsServer,
     takenDown: restoreCommands(host, project),

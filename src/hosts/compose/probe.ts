@@ -71,13 +71,14 @@ export function parseProbe(role: Role | 'volume', text: string) {
   const valuesOf = (key: string): readonly string[] =>
     lines.flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length).trim() : []));
   const facts = lines.join('\n');
-  const { trustedCa, serverCa, apiPort, uptimeSeconds } = parseNodeFacts(facts);
+  const { trustedCa, serverCa, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
   // Linux reports a start time in hundredths of a second since boot.
   const ageSeconds = uptimeSeconds - Number(valuesOf('started')[0]) / 100;
   const k3s = runs.some((line) => line.includes('k3s'));
   return {
     trustedCa,
     serverCa,
+    time,
     ...bundlesIn(facts),
     firstExpiry: k3s && role !== 'volume' ? firstExpiryIn(facts, { role, dataDir: DATA, ageSeconds }) : undefined,
     apiPort: apiPort ?? valuesOf('port').map(Number).at(-1),

@@ -90,10 +90,12 @@ export function hostKeyFailure(log: string, line: string, usesUserSshConfig: boo
   const file = usesUserSshConfig ? 'your known_hosts file' : bareOption('ssh-known-hosts');
   const key = Buffer.from(line.split(' ')[2] ?? '', 'base64');
   const fingerprint = createHash('sha256').update(key).digest('base64').replace(/=+$/, '');
-  const problem = log.includes('IDENTIFICATION HAS CHANGED') ? 'does not match' : 'is not in';
+  const problem = log.includes('IDENTIFICATION HAS CHANGED')
+    ? `has changed: SHA256:${fingerprint} does not match`
+    : `SHA256:${fingerprint} is not in`;
   return answered(
     unreachable(
-      `The host key SHA256:${fingerprint} ${problem} ${file}. If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the host prints the same fingerprint, use this line in ${file}: ${line}`,
+      `The host key ${problem} ${file}. If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the host prints the same fingerprint, use this line in ${file}: ${line}`,
     ),
   );
 }

@@ -33,7 +33,7 @@ export function observationOf(machine: Machine): ReachedHost {
   const hasToken = [join.token, flag('token'), flag('token-file')].some((each) => each !== null) || exists('token');
   const services = { server: serviceOf(machine, 'server'), agent: serviceOf(machine, 'agent') };
   const differences = guardDifferences(machine);
-  const { trustedCa, serverCa } = factsOf(machine);
+  const { trustedCa, serverCa, time } = factsOf(machine);
   return {
     kind: 'reached',
     services: machine.systemd === null ? unknown('systemd is not responding') : known(services),
@@ -45,6 +45,7 @@ export function observationOf(machine: Machine): ReachedHost {
     serverLeftovers: serverLeftovers(machine),
     trustedCa,
     serverCa,
+    time,
     ...bundlesIn(factsTextOf(machine)),
     firstExpiry: firstExpiryOf(machine),
     apiPort: apiPortOf(machine),

@@ -1,8 +1,10 @@
+import { sentence } from '../../diagnosis/finding.js';
 import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Note, Refusal } from '../../operations/refusal.js';
 import { MANUAL, type MaintenanceCommand, quoteCommands, type Remedy, remedyOf } from '../../operations/remedy.js';
 import { flagOf } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
 import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
 import { abbreviate } from '../../state/workloads.js';
 
@@ -31,10 +33,16 @@ export function describeUnfinished(
   return { code: 'maintenance-pending', message, hosts: pending, remedy };
 }
 
-export function describeDeferred(record: MaintenanceRecord, hosts: readonly { readonly name: string }[]): Refusal {
+export function describeDeferred(record: MaintenanceRecord, hosts: readonly HostFacts[]): Refusal {
   const names = hosts.map(({ name }) => name);
   const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-  const message = `${abbreviate(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}, then run ${quoteCommands(resume(record))}${record.usesCommand ? ` with your ${flagOf('command')}` : ''}. It skips the finished nodes.`;
+  const errors = hosts.flatMap(({ observation }) =>
+    observation?.kind === 'unreachable' ? sentence(observation.message) : [],
+  );
+  const lead = hosts.some(({ answersSsh }) => answersSsh)
+    ? `The ${record.mode} is pending on ${abbreviate(names)}. ${errors.join(' ')} Fix that`
+    : `${abbreviate(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}`;
+  const message = `${lead}, then run ${quoteCommands(resume(record))}${record.usesCommand ? ` with your ${flagOf('command')}` : ''}. It skips the finished nodes.`;
   const reconnect = names.map((host) => ({ kind: 'reconnect', host }) as const);
   const actions = [...reconnect, record.usesCommand ? ({ kind: 'manual' } as const) : resume(record)];
   return {

@@ -1,0 +1,40 @@
+import { clocksOf } from '../../state/clocks.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { type ClusterDetector, type Finding, finding } from '../finding.js';
+
+const UNITS = [
+  ['days', 86_400_000],
+  ['hours', 3_600_000],
+  ['minutes', 60_000],
+] as const;
+
+function describeError(milliseconds: number): string {
+  const size = Math.abs(milliseconds);
+  const [unit, length] = UNITS.find(([, each]) => size >= 2 * each) ?? ['seconds', 1000];
+  return `about ${Math.round(size / length)} ${unit} ${milliseconds > 0 ? 'ahead of' : 'behind'}`;
+}
+
+export function wrongClock(facts: Facts, { name, runsUnderSystemd }: HostFacts): Finding | null {
+  const { hostErrors, isCertain } = clocksOf(facts);
+  const error = hostErrors.get(name);
+  if (error === undefined) return null;
+  const cause = `The clock of ${name} is ${describeError(error)}`;
+  const how = runsUnderSystemd
+    ? 'with NTP, for example with "sudo timedatectl set-ntp true".'
+    : "with NTP. On a Mac, k3s uses the clock of Docker's virtual machine.";
+  return isCertain
+    ? finding(`${cause} the others, so tokens and certificates may be rejected.`, `Synchronize it ${how}`)
+    : finding(`${cause} that of the machine that runs fleet-role.`, `Synchronize whichever is wrong ${how}`);
+}
+
+export const wrongClocks: ClusterDetector = (facts) => {
+  const ofHosts = facts.hosts.flatMap((host) => {
+    const found = wrongClock(facts, host);
+    return found === null ? [] : { ...found, hosts: [host.name] };
+  });
+  const { runnerError } = clocksOf(facts);
+  if (runnerError === 0) return ofHosts;
+  const cause = `The clock of the machine that runs fleet-role is ${describeError(runnerError)} the hosts' clocks.`;
+  return [...ofHosts, { ...finding(cause, 'Synchronize it with NTP, or the hosts if it is right.'), hosts: [] }];
+};

@@ -50,7 +50,14 @@ export async function readHealth(
     identity === null || apiServers.length === 0 ? null : shared.cluster.observeWorkloads(apiServers),
   ]);
   const enabled = input.desired.cluster.isEnabled === true && !input.preview;
-  const evidence = { datastores: await withDamage(facts, datastores, clients), versions, keys, volumes, workloads, ...lockAndTime };
+  const evidence = {
+    datastores: await withDamage(facts, datastores, clients),
+    versions,
+    keys,
+    volumes,
+    workloads,
+    ...lockAndTime,
+  };
   const judged =
     candidates === undefined
       ? facts

@@ -231,7 +231,7 @@ stage('after a power cut has damaged two databases, the advice leads to the thir
   const database = `${server}/db/etcd/member/snap/db`;
   // A running etcd keeps writing to the file that it has open, and would repair the meta pages of that one.
   const damage = `cp ${database} ${database}.torn && dd if=/dev/zero of=${database}.torn bs=8192 count=1 conv=notrunc &&
-    mv ${database}.torn ${database}`;
+    ln ${database} ${database}.intact && mv ${database}.torn ${database}`;
   await Promise.all(
     LOST.map((name) => {
       const { compose } = fleet.toolOf(name);
@@ -251,7 +251,11 @@ stage('after a power cut has damaged two databases, the advice leads to the thir
   expectRefusal(refused, 'unusable-survivor', [fleet.calls('mini-1')]);
   expect(unwrapped(refused.log)).toContain(advice);
   expect(await roleFile(fleet.machine('mini-2'), tool)).toBe('server');
-  expectResult(await recover({ 'force-unreachable': 'false' }), 'applied');
+  // Putting the files back takes much less time than a second recovery. A run would watch a unit with recent crashes.
+  const restore = `systemctl stop k3s && mv ${database}.intact ${database} &&
+    systemctl reset-failed && systemctl start --no-block k3s`;
+  if (inject('isFullSuite')) expectResult(await recover({ 'force-unreachable': 'false' }), 'applied');
+  else await Promise.all(LOST.map((name) => fleet.machine(name).run(restore)));
   await expectOneCluster();
 });
 

@@ -78,18 +78,20 @@ stage('before adoption, it finds the snapshot and does not wait for the lock', a
   await fleet.kubectl('delete lease fleet-role --namespace=kube-system');
 });
 
-stage('it names the host whose clock is wrong', async () => {
-  const inNode = (script: string) => runInNode(fleet.machine('mini-3'), tool, 'server', script);
-  // The machines share the kernel's clock.
-  await inNode(`mkdir -p /usr/local/bin
+// In a container, /bin comes first in the PATH, so the wrapper would have no effect.
+if (isNative(tool))
+  stage('it names the host whose clock is wrong', async () => {
+    const inNode = (script: string) => runInNode(fleet.machine('mini-3'), tool, 'server', script);
+    // The machines share the kernel's clock.
+    await inNode(`mkdir -p /usr/local/bin
 printf '%s\\n' '#!/bin/sh' 'exec /bin/date -d "@$(($(/bin/date +%s) - 1080))" "$@"' >/usr/local/bin/date
 chmod +x /usr/local/bin/date`);
-  const { problems, candidates } = await status('healthy');
-  await inNode('rm /usr/local/bin/date');
-  const message = expect.stringMatching(/^The clock of mini-3 is about 18 minutes behind/);
-  expect.soft(problems.filter(({ code }) => code === 'wrong-clock')).toMatchObject([{ hosts: ['mini-3'], message }]);
-  expect.soft(candidates[0]?.findings.filter(({ code }) => code === 'clock-skew')).toMatchObject([{ message }]);
-});
+    const { problems, candidates } = await status('healthy');
+    await inNode('rm /usr/local/bin/date');
+    const message = expect.stringMatching(/^The clock of mini-3 is about 18 minutes behind/);
+    expect.soft(problems.filter(({ code }) => code === 'wrong-clock')).toMatchObject([{ hosts: ['mini-3'], message }]);
+    expect.soft(candidates[0]?.findings.filter(({ code }) => code === 'clock-skew')).toMatchObject([{ message }]);
+  });
 
 stage('a server that is down leaves no fault tolerance', async () => {
   await fleet.machine('mini-3').kill();

@@ -219,3 +219,17 @@ test.each([
   await hosts.observe(host);
   expect(count).toBe(inspections + 1);
 });
+
+test("the clock of a Compose host is its container's", async () => {
+  const host = { ...desiredOf(['SS']).hosts[0].host, runtime: 'compose' } as const;
+  const run = async (script: string) => ({
+    kind: 'done',
+    stdout:
+      script === inspectScript(host)
+        ? `container ${JSON.stringify(CONTAINER)}\n`
+        : `server time ${Math.floor(Date.now() / 1000) - 1080}\n${PROBED}`,
+  });
+  const { clockOffset } = await createHosts({ connect: () => ({ run }) }).observe(host);
+  expect(clockOffset.min).toBeLessThanOrEqual(-1_080_000);
+  expect(clockOffset.max).toBeGreaterThanOrEqual(-1_080_000);
+});

@@ -13,6 +13,8 @@ interface Situation {
   /** The hosts that those URLs name; undefined for an empty URL and for a shared endpoint. */
   readonly declaredTarget: HostFacts | undefined;
   readonly currentTarget: HostFacts | undefined;
+  /** The declared URL is a shared endpoint that was observed not to answer. */
+  readonly isEndpointDead: boolean;
 }
 
 /** A URL, or the server to join. */
@@ -40,7 +42,16 @@ function hasUsableFixedUrl(situation: Situation): boolean {
   const isSuspect =
     members.recoveries.pending.length > 0 &&
     (target === undefined ? host.desiredRole === 'server' && !host.isMember : !target.isMember);
-  return isFixed && !isSuspect && !(target?.desiredRole === 'server' && isDown(situation, target));
+  const isOut =
+    target === undefined ? bypassesEndpoint(situation) : target.desiredRole === 'server' && isDown(situation, target);
+  return isFixed && !isSuspect && !isOut;
+}
+
+/** An endpoint can go down with a server, as a DNS name for it does. An agent then joins another one, and keeps it. */
+function bypassesEndpoint(situation: Situation): boolean {
+  const { hosts, host, isEndpointDead, currentTarget } = situation;
+  if (!isEndpointDead || !hosts.some((each) => each.isMember && staysDown(each))) return false;
+  return awaitsServer(situation) || (host.desiredRole === 'agent' && currentTarget?.isHealthyVoter === true);
 }
 
 /** A connection setting of the declared server could not be read, and it may be its address. */
@@ -68,9 +79,25 @@ function staysJoinable(situation: Situation, server: HostFacts): boolean {
   return server !== situation.host && staysVoter && !isDown(situation, server);
 }
 
-/** A new URL is reached before it is written, so a server that is down or not yet promoted has to wait. */
-function isDown({ isObserved, members, currentTarget }: Situation, server: HostFacts): boolean {
-  return isObserved && server !== currentTarget && !members.isSqlite && !server.isHealthyVoter;
+/**
+ * A new URL is reached before it is written, so a server that is down or not yet promoted has to wait. A working node
+ * knows the other servers, so it keeps its current URL while that server sleeps.
+ */
+function isDown(situation: Situation, server: HostFacts): boolean {
+  const { isObserved, members, currentTarget } = situation;
+  if (!isObserved || members.isSqlite || server.isHealthyVoter) return false;
+  return server !== currentTarget || (awaitsServer(situation) && staysDown(server));
+}
+
+/** An agent that has not joined may know no other server, and k3s then retries its URL indefinitely. */
+function awaitsServer({ host, members }: Situation): boolean {
+  const isAgent = host.desiredRole === 'agent' && !host.isMember;
+  return isAgent && members.nodes !== null && members.recoveries.pending.length === 0 && !host.isInService;
+}
+
+/** The server does not work, and this run is not bringing it back. */
+function staysDown(server: HostFacts): boolean {
+  return !(server.isHealthyVoter || server.isStoppedVoter || server.needsRejoin || server.wasStarted);
 }
 
 /** Such a voter does not use its join URL, so the update can wait for the declared server. */

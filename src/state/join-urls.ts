@@ -181,7 +181,16 @@ export class JoinUrls {
     const written = host.current?.joinUrl ?? '';
     const [declaredTarget, currentTarget] = [this.#hostAt(declared), this.#joinTarget(host)];
     const cluster = { hosts: this.#hosts, members: this.#members, isObserved: this.#isObserved };
-    const choice = chooseJoinUrl({ ...cluster, host, declared, written, declaredTarget, currentTarget });
+    const isEndpointDead = this.isDead(declared);
+    const choice = chooseJoinUrl({
+      ...cluster,
+      host,
+      declared,
+      written,
+      declaredTarget,
+      currentTarget,
+      isEndpointDead,
+    });
     if (typeof choice === 'string') return choice;
     // Keep the provisioning tool's spelling of a URL that already points to the right server.
     return choice === currentTarget ? written : this.#urlOf(choice.host);

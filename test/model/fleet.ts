@@ -232,7 +232,9 @@ function connectAgent(before: State, name: string, host: string): State {
   const state = register(before, name);
   // k3s retries a rejected node password indefinitely.
   if (state === null) return withMachine(before, name, { agent: 'waits', dialled: { host, answered } });
-  if (!systemd) return withMachine(withNode(state, name, {}), name, { agent: 'runs' });
+  // A container that has registered before is assumed to know a live server.
+  const isStranded = !(name in state.nodes) && host in state.machines && servedBy(state, host) === null;
+  if (!systemd && !isStranded) return withMachine(withNode(state, name, {}), name, { agent: 'runs' });
   // An address that belongs to no machine is a load balancer in front of the managed cluster.
   const direct = host in state.machines ? servedBy(state, host) : host !== '' && hasQuorum(state, 0) ? 0 : null;
   const cluster = direct ?? (answered && hasQuorum(state, trusts) ? trusts : null);

@@ -204,3 +204,16 @@ test("an agent leaves an alias of the address that a demoted server's Node repor
   const facts = new Facts({ ...state });
   expect(facts.joinUrls.desiredFor(facts.host('n5'))).toBe(at(2));
 });
+
+test('only an agent that is out of service leaves a declared endpoint that went down with a server', async () => {
+  const variables = 'api_endpoint=api.example.org';
+  const { state } = await situation({ url: NAME, answers: false, unhealthy: 'n1', variables });
+  const urlOfN4 = (patch: Partial<ReachedHost>): string => {
+    const facts = new Facts({ ...state, observed: withHost(state.observed, 'n4', () => patch) });
+    return facts.joinUrls.desiredFor(facts.host('n4'));
+  };
+  const { value: services } = state.observed.hosts.get('n4').services;
+  expect(urlOfN4({})).toBe(NAME);
+  expect(urlOfN4({ services: known({ ...services, agent: { ...services.agent, state: 'starting' } }) })).toBe(at(2));
+  expect(urlOfN4({ joinUrl: at(2) })).toBe(at(2));
+});

@@ -1,7 +1,8 @@
 import { checkEndState } from '../diagnosis/views/end-state.js';
 import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
-import type { Facts } from '../state/facts.js';
+import { skippedServers } from '../state/down-servers.js';
+import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isSleepingAgent } from '../state/sleeping-agents.js';
 import { trustsForeignCa } from '../state/trust.js';
@@ -17,7 +18,14 @@ import { schedule } from './schedule.js';
 // The runs that bring hosts to their declared roles. They differ in which hosts may change and in what ends them.
 
 export function planApply(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
-  return planWholeCluster(facts) ?? conclude(facts, hosts, planHosts(facts, hosts), hosts);
+  const first = planWholeCluster(facts);
+  if (first !== null) return first;
+  const skipped = skippedServers(facts);
+  if (skipped.length === 0) return conclude(facts, hosts, planHosts(facts, hosts), hosts);
+  // A rollout needs every server, so it is left to the apply that replaces or reaches them.
+  const degraded = new Facts({ ...facts.state, intent: { ...facts.state.intent, skipsRollout: true } }, facts.rules);
+  const others = hosts.filter((host) => !skipped.includes(host)).flatMap(({ name }) => degraded.host(name) ?? []);
+  return conclude(degraded, others, planHosts(degraded, others), others);
 }
 
 /** Leaves other role changes to an apply. */

@@ -22,6 +22,7 @@ import type { PlanInput } from './plan-inputs.js';
 import { purposeOf } from './purpose.js';
 import { endsOutage } from './restore-quorum.js';
 import { withRunningVersions } from './running-versions.js';
+import { skippedServerNotes } from './skipped-server-notes.js';
 
 /** Plans one cluster. If `observed` is null, the plan is offline and assumes that the hosts match the base commit. */
 export function makePlan(input: PlanInput, intent: Intent, observed: Observation | null): ClusterPlan {
@@ -42,6 +43,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     ...lostHostNotes(scope.facts),
     ...notesOf(state),
     ...maintenanceNotes(scope.facts),
+    ...skippedServerNotes(new Facts(end)),
     ...pendingNotes(new Facts(end)),
     ...demotionNotes(scope.facts, steps),
   ];

@@ -1,6 +1,6 @@
 import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
-import { addAgents } from '../fleet/tools/advice.js';
+import { addAgents, IF_SERVER_DOWN } from '../fleet/tools/advice.js';
 import { toolOf } from '../fleet/tools/tools.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { hostsOf } from '../operations/step-properties.js';
@@ -261,7 +261,7 @@ function next(report: RunReport, { cluster, steps, preview, refusals, changes }:
     if (servers.length === 0 && !changes.some(affectsRun) && (cluster.versionChanges ?? []).length === 0) {
       const addedNames = new Set(added.map(({ host }) => host));
       const install = addAgents(cluster.hosts.filter(({ name }) => addedNames.has(name)));
-      return `Install k3s from this branch. ${install} Then merge to apply. ${time}`;
+      return `Install k3s from this branch. ${install} ${IF_SERVER_DOWN} Then merge to apply. ${time}`;
     }
     const isOrdered = cluster.hosts.some((host) => roleReason(host) === BY_ORDER);
     const role = `${added.length > 1 ? 'agents' : 'an agent'}${isOrdered ? ' (github_runner_cluster_node_role: agent)' : ''}`;

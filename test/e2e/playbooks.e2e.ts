@@ -1,9 +1,8 @@
 import { afterAll, beforeAll, expect, inject } from 'vitest';
-import type { ActionResult } from '../helpers/action.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { instances, restartedSince } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
-import { followInstallation } from './playbook-advice.js';
+import { followInstallation, installationAdvice } from './playbook-advice.js';
 import { expectResult, stages } from './scenario.js';
 
 // The tools whose main playbook cannot be limited to one host. An operator installs hosts as the messages say, and then
@@ -23,13 +22,6 @@ let identity: string | null;
 
 const identityOn = (name: string): Promise<string | null> =>
   fleet.kubectl("get namespace kube-system --output='jsonpath={.metadata.uid}'", name);
-
-function installationAdvice({ outputs, log }: ActionResult): string {
-  const [{ refusals, notes }] = JSON.parse(outputs.plan ?? '').clusters;
-  const advice = [...refusals, ...notes].find(({ code }) => code === 'not-provisioned');
-  expect(advice, log).toBeDefined();
-  return advice.message;
-}
 
 /** Wipes a host, and follows the advice of a run. No other host may restart. */
 async function reinstall(name: string, inputs: Readonly<Record<string, string>>): Promise<void> {

@@ -1,4 +1,12 @@
-import { addAgentBeforeApply, addAgents, holdPlaybook, reinstallServer } from '../../fleet/tools/advice.js';
+import { parseJoinUrl } from '../../fleet/join-url.js';
+import {
+  addAgentBeforeApply,
+  addAgents,
+  addAgentThrough,
+  holdPlaybook,
+  reinstallServer,
+} from '../../fleet/tools/advice.js';
+import { toolOf } from '../../fleet/tools/tools.js';
 import { type Advice, APPLY, advise, rejoin, STATUS } from '../../operations/remedy.js';
 import { optionNamed } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
@@ -19,11 +27,31 @@ function adviseInstallation(facts: Facts, host: HostFacts): Advice {
   const install = { kind: 'install', host: host.name } as const;
   if (isUninstalled(facts)) return advise('Bootstrap the cluster with your provisioning tool.', install);
   if (host.desiredRole === 'server') return adviseBareServer(facts, host);
-  // Provisioning tools point an agent at the first server, whatever runs there.
-  const first = facts.host(facts.state.desired.cluster.bootstrap ?? '');
-  if (!facts.members.apiServers.some((server) => first === undefined || server.name === first.name))
-    return advise(`${holdPlaybook(host.host)} Repair the servers, then run:`, STATUS);
-  return advise(`Install it, or remove the host from the inventory. ${addAgents([host.host])}`, install);
+  const run = agentInstallation(facts, host);
+  return run === null
+    ? advise(`${holdPlaybook(host.host)} Repair the servers, then run:`, STATUS)
+    : advise(`Install it, or remove the host from the inventory. ${run}`, install);
+}
+
+/** Provisioning tools point an agent at the first server, whatever runs there. Null if the servers have to come first. */
+function agentInstallation(facts: Facts, host: HostFacts): string | null {
+  const { members, joinUrls } = facts;
+  const { cluster } = facts.state.desired;
+  const [live] = members.apiServers;
+  if (live === undefined) return null;
+  const needed = toolOf(host.host).addsWithFullRun ? cluster.servers : [cluster.bootstrap ?? live.name];
+  const down = needed.filter((name) => !members.apiServers.some((server) => server.name === name));
+  const declared = host.host.joinUrlFile ?? '';
+  const isJoinable = !joinUrls.isDead(declared) && joinUrls.targetOf(declared)?.answersSsh !== false;
+  if (down.length === 0 && isJoinable) return addAgents([host.host]);
+  // A first server that is up can be repaired, and may be serving a second cluster.
+  const isRepairable = down.some((name) => name === cluster.bootstrap && facts.host(name)?.answersSsh);
+  const url = joinUrls.desiredFor(host);
+  const address = parseJoinUrl(url)?.host;
+  if (isRepairable || address === undefined || joinUrls.isDead(url) || members.recoveries.pending.length > 0)
+    return null;
+  const hasDeclaredBootstrap = cluster.hosts.some(({ declaredBootstrap }) => declaredBootstrap === true);
+  return addAgentThrough(host.host, { url, address, server: live.name, hasDeclaredBootstrap });
 }
 
 /** systemd applies a drop-in to a unit that is installed later. A host without a Compose project has an obstacle. */

@@ -2,7 +2,7 @@ import { byFrontEnd, optionNamed } from '../../options.js';
 import { quoteWords } from '../../quote-words.js';
 import type { Host } from '../fleet.js';
 import { inlineTokenFault, SET_TOKEN } from './token.js';
-import { GUIDE, TOOLS, toolOf, UPGRADE_PLAYBOOK } from './tools.js';
+import { type Detour, GUIDE, TOOLS, toolOf, UPGRADE_PLAYBOOK } from './tools.js';
 
 // The sentences that tell the user to run a provisioning tool, or not to.
 
@@ -13,6 +13,14 @@ export function addAgents(hosts: readonly Host[]): string {
   const pattern = hosts.length > MAX_LISTED_HOSTS ? 'NEW_HOSTS' : hosts.map(({ name }) => name).join(',');
   return `${hosts.some(lacksToken) ? `${SET_TOKEN} ` : ''}${toolOf(hosts[0]).addAgent(pattern)}`;
 }
+
+/** Like `addAgents`, while a server is down that the usual run needs. */
+export function addAgentThrough(host: Host, detour: Detour): string {
+  return `${lacksToken(host) ? `${SET_TOKEN} ` : ''}${toolOf(host).addAgentThrough(host.name, detour)}`;
+}
+
+/** For an offline plan, which cannot tell whether `addAgents` is safe. */
+export const IF_SERVER_DOWN = 'If a server is down, follow docs/operations.md#without-a-spare-agent instead.';
 
 /** Like `addAgents`, for an inventory with role changes that have not been applied. A full run would make them. */
 export function addAgentBeforeApply(host: Host): string {

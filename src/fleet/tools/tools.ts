@@ -1,3 +1,4 @@
+import { quoteWords } from '../../quote-words.js';
 import type { Host, ToolName } from '../fleet.js';
 import type { AnsibleRun } from './ansible-run.js';
 
@@ -27,6 +28,17 @@ export interface HarmfulRun {
   readonly matches?: (command: AnsibleRun, isRecognised: boolean) => boolean;
 }
 
+/** How an agent joins while a server is down. */
+export interface Detour {
+  /** A join URL that works, and the address in it. */
+  readonly url: string;
+  readonly address: string;
+  /** The inventory name of a live server. */
+  readonly server: string;
+  /** Whether a host sets the tool's `bootstrapVariable`. */
+  readonly hasDeclaredBootstrap: boolean;
+}
+
 export interface Tool {
   readonly title: string;
   /** Its section in the guide. */
@@ -45,6 +57,8 @@ export interface Tool {
   readonly addsWithFullRun: boolean;
   /** Whole sentences. `hosts` is an Ansible pattern. */
   readonly addAgent: (hosts: string) => string;
+  /** Like `addAgent`, with a run that needs no other server than the detour's. */
+  readonly addAgentThrough: (host: string, detour: Detour) => string;
   /** Whole sentences, for a server that is fenced. */
   readonly reinstallServer: (host: string) => string;
   /** The `command` that upgrades one systemd host; null if none is known. */
@@ -61,6 +75,9 @@ const runAddNode = (hosts: string): string =>
   `Run add-node.yml from ${GUIDE} with --limit ${hosts}. Do not run techno-tim's site.yml.`;
 const runCollection = (hosts: string): string => `Run your playbook with --limit ${hosts}.`;
 
+const limitWith = (host: string, variables: Readonly<Record<string, string>>): string =>
+  quoteWords('--limit', host, ...Object.entries(variables).flatMap(([name, value]) => ['-e', `${name}=${value}`]));
+
 const RESET = { run: 'reset.yml', effect: 'uninstalls k3s and deletes its data' } as const;
 
 export const TOOLS: Readonly<Record<ToolName, Tool>> = {
@@ -76,6 +93,8 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     isRerunnable: true,
     addsWithFullRun: false,
     addAgent: runSite,
+    addAgentThrough: (host, { address }) =>
+      `Run k3s-ansible's site.yml with ${limitWith(host, { api_endpoint: address })}.`,
     reinstallServer: runSite,
     upgradeCommand: limited('k3s.orchestration.upgrade'),
     harmfulRuns: [
@@ -99,6 +118,8 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     isRerunnable: false,
     addsWithFullRun: false,
     addAgent: runAddNode,
+    addAgentThrough: (host, { address }) =>
+      `Run add-node.yml from ${GUIDE} with ${limitWith(host, { apiserver_endpoint: address })}. Do not run techno-tim's site.yml.`,
     // The agent's unit never starts on a fenced host, and a rejoin derives the server's unit from a peer.
     reinstallServer: runAddNode,
     upgradeCommand: limited(UPGRADE_PLAYBOOK),
@@ -134,6 +155,15 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     addsWithFullRun: true,
     addAgent: () =>
       'With every role change applied and k3s_release_version set to the running release, run the PyratLabs role on the whole cluster. Do not use --limit, which starts a separate cluster.',
+    // The role makes a lone host a server only if its list of controllers is empty. It reads the token on the delegate.
+    addAgentThrough(host, { address, server }) {
+      const options = limitWith(host, {
+        k3s_controller_list: server,
+        k3s_control_delegate: server,
+        k3s_registration_address: address.includes(':') ? `[${address}]` : address,
+      });
+      return `With k3s_release_version set to the running release, run the PyratLabs role with ${options}. Without these variables, it starts a separate cluster.`;
+    },
     // While a server is down, a full run may choose another primary and restart every node. The fence makes a limited
     // run safe. Such a run writes no token unless it is given one.
     reinstallServer: (host) =>
@@ -170,6 +200,18 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     isRerunnable: true,
     addsWithFullRun: false,
     addAgent: runCollection,
+    // Extra variables apply to every host, and the collection rejects a bootstrap host that has a URL. Without that
+    // host's claim on a server's place, the order could give the place to the new host.
+    addAgentThrough(host, { url, hasDeclaredBootstrap }) {
+      const options = limitWith(host, {
+        github_runner_cluster_server_url: url,
+        ...(hasDeclaredBootstrap && {
+          github_runner_cluster_bootstrap: 'false',
+          github_runner_cluster_node_role: 'agent',
+        }),
+      });
+      return `Run your playbook with ${options}.`;
+    },
     reinstallServer: runCollection,
     upgradeCommand: null,
     harmfulRuns: [
@@ -188,6 +230,8 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     addsWithFullRun: false,
     addAgent: (hosts) =>
       `Set up ${hosts} as ${hosts.includes(',') ? 'agents' : 'an agent'} without changing another host. Not every playbook can: read ${GUIDE} first.`,
+    addAgentThrough: (host, { url }) =>
+      `Set up ${host} as an agent that joins ${url}, without changing another host. Not every playbook can: read ${GUIDE} first.`,
     reinstallServer: (host) =>
       `Set up ${host} without changing another host. Not every playbook can: read ${GUIDE} first.`,
     upgradeCommand: null,

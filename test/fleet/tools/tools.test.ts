@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { declareVersion, holdPlaybook, reinstallServer, upgradeOneHost } from '../../../src/fleet/tools/advice.js';
 import { TOOLS } from '../../../src/fleet/tools/tools.js';
 import { joinVariablesOf } from '../../../src/fleet/variables.js';
+import { read } from '../../docs/markdown.js';
 import type { Files } from '../../helpers/edits.js';
 import { encrypted, guideSections, inlineVault } from '../../helpers/playbooks.js';
 import { collectionCompose } from '../../test-fleet/tools/collection-compose.js';
@@ -187,6 +188,12 @@ describe.each(Object.values(TOOLS))('docs/playbooks.md follows the table for $ti
     expect(/\| Upgrade with --command \| (ansible-playbook.*?) \|/.exec(section)?.[1] ?? null).toBe(
       tool.upgradeCommand,
     );
+  });
+
+  test('and so does the procedure for a server that is down', () => {
+    const detour = { url: 'https://ADDRESS:6443', address: 'ADDRESS', server: 'LIVE', hasDeclaredBootstrap: false };
+    const [, options = detour.url] = /"(.*)"/.exec(tool.addAgentThrough('NEW', detour)) ?? [];
+    expect(read('docs/operations.md')).toContain(`\`${options}\``);
   });
 
   test('in its harmful runs', () => {

@@ -1,4 +1,5 @@
 import { keepsNodeName } from '../fleet/diff/host-pairs.js';
+import { sameJoinUrl } from '../fleet/join-url.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { runOf } from './run.js';
@@ -17,6 +18,17 @@ export function skippedServers({ hosts, members, state, isAdopted }: Facts): rea
   const keepsMembership = ({ desiredRole, member, isMember }: HostFacts): boolean =>
     desiredRole === 'server' ? member === 'voter' : !isMember;
   return hosts.some(isAddedAgent) && hosts.every(keepsMembership) ? down : [];
+}
+
+/**
+ * Whether a server's outage explains why a running agent has no Node. A container or a `Type=exec` unit counts as running
+ * while it waits. An agent without a CA has reached no cluster, so it cannot be a node under another name. Its URL may
+ * name a live server already, because the restart follows the write.
+ */
+export function awaitsDownServer({ members, joinUrls }: Facts, { host, current, runningRole }: HostFacts): boolean {
+  if (current === null || runningRole !== 'agent' || current.trustedCa !== undefined) return false;
+  const isOurs = joinUrls.targetOf(current.joinUrl)?.isMember ?? sameJoinUrl(current.joinUrl, host.joinUrlFile ?? '');
+  return isOurs && host.role === 'agent' && members.healthyVoters.length < members.voters.length;
 }
 
 /** If the Node is Ready, only the connection has failed. */

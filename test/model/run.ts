@@ -237,9 +237,17 @@ function withoutContainers(host: ReachedHost, role: Role): ReachedHost {
 
 function observeNode(state: State, name: string): ReachedHost {
   const machine = machineOf(state, name);
+  // Such an agent has no CA yet, and its container counts as running.
+  const { host = '', answered = false } = machine.dialled ?? {};
+  const isUnanswered =
+    machine.agent === 'waits' &&
+    !answered &&
+    !(name in state.nodes) &&
+    host in state.machines &&
+    servedBy(state, host) === null;
   const service = (role: Role): ServiceObservation => {
     const common = {
-      state: SERVICE_STATES[machine[role]],
+      state: role === 'agent' && isUnanswered && !machine.systemd ? 'running' : SERVICE_STATES[machine[role]],
       restarts: 0,
       instance: machine.k3s && isActive(machine[role]) ? `${name} ${machine.k3s.starts}` : '',
       ...(machine[role] === 'loops' && { restarts: 40, isCrashLooping: true }),
@@ -277,7 +285,7 @@ function observeNode(state: State, name: string): ReachedHost {
     tombstone: known(machine.tombstone),
     datastore: known(machine.data === null ? 'none' : machine.data.sqlite ? 'sqlite' : 'etcd'),
     token: known(machine.token),
-    trustedCa: machine.agent === 'absent' ? undefined : authorityOf(machine.trusts),
+    trustedCa: machine.agent === 'absent' || isUnanswered ? undefined : authorityOf(machine.trusts),
     serverCa: machine.data === null ? undefined : authorityOf(identityOf(state, machine.data.cluster)),
     hasStaleJoinUrl: machine.systemd && isActive(machine.agent) && machine.dialled?.host !== machine.join,
     readableSecrets: machine.readableSecret === undefined ? [] : [machine.readableSecret],

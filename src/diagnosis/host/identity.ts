@@ -1,4 +1,5 @@
 import { APPLY, advise, quoteCommands, withFallback } from '../../operations/remedy.js';
+import { awaitsDownServer } from '../../state/down-servers.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observation.js';
@@ -24,6 +25,7 @@ export const unregistered: HostDetector = (facts, subject) => {
   const isJoining = subject.runningRole === 'server' && subject.unknownState === null && !subject.hasServerData;
   if (isJoining || isRemovedServer(facts, subject) || (subject.needsRejoin && members.servesForeignCluster(name)))
     return null;
+  if (awaitsDownServer(facts, subject)) return null;
   if (hasLostNode(facts, subject))
     return finding(
       `The Node of ${name} was deleted while the host was away.`,

@@ -87,6 +87,7 @@ export const NOTE_CODES = [
   'restart-pending',
   'snapshot-saved',
   'key-rotation',
+  'replace-server',
   'lost-host',
   'node-state',
   'k3s-log',

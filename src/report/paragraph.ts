@@ -19,7 +19,7 @@ const ARGUMENTS = String.raw`(?:(?<=[ =])"[^"\n]*"|(?<![ =])"|[^"\n])*?`;
 
 /** What looks like a quoted command, or a setting with a template. Neither could be pasted with a line break in it. */
 export const UNBREAKABLE = new RegExp(
-  String.raw`\(?(["\x60])(?:[\w./~-]*/)?(?:${PROGRAMS}|--command) ${ARGUMENTS}(?<![ =])\1(?!')\S*|\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*`,
+  String.raw`\(?(["\x60])(?:[\w./~-]*/)?(?:${PROGRAMS}|--command|--limit) ${ARGUMENTS}(?<![ =])\1(?!')\S*|\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*`,
 );
 export const WORDS = new RegExp(String.raw`${UNBREAKABLE.source}|\S+`, 'g');
 

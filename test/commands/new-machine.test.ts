@@ -63,15 +63,12 @@ describe.for([true, false])('with systemd %s', { timeout: 120_000 }, (systemd) =
     install(session, join);
     const { changes, screen } = await apply(session);
     expect(changes, screen).toEqual(expected);
-    expect(screen).toContain(`The server ${dead} is down, and the cluster tolerates no further failure.`);
-    expect(screen).toContain(`fleet-role move ${dead} n5 --lost`);
-    expect(screen).toContain('Applied: Add n5 as an agent.');
+    expect(screen).toContain(`The server ${dead} is down. The cluster has no fault tolerance left.`);
+    expect(screen).toMatch(new RegExp(`Applied: Add n5 as an agent. Next .*fleet-role move ${dead} n5 --lost`));
     await session.run('status', { exitCode: 1 });
     expect((await apply(session, 1)).changes).toEqual([]);
 
-    session.edit(`-        ${dead}:\n`);
-    session.edit(`-        n5:\n+        ${dead}: { fleet_role_lost_hosts: [${dead}] }\n`);
-    session.edit('+        n5:\n     agent:\n');
+    await session.run(`move ${dead} n5 --lost`);
     session.commit();
     expect((await apply(session)).screen).toContain('romote n5 to server');
     const servers = ['n1', 'n2', 'n3', 'n5'].filter((name) => name !== dead);
@@ -92,7 +89,7 @@ describe.for([true, false])('with systemd %s', { timeout: 120_000 }, (systemd) =
     install(session, 'n2');
     session.edit('-        n3:\n+        n4:\n     agent:\n       hosts:\n-        n4:\n+        n3:\n');
     session.commit();
-    expect((await apply(session, 1)).screen).not.toContain('The server n1 is down, and');
+    expect((await apply(session, 1)).screen).not.toContain('[replace-server]');
   });
 });
 
@@ -105,7 +102,8 @@ test.for([
 ] as const)('with %s down, a bare host gets a run that works (%#)', { timeout: 60_000 }, async ([dead, vars, run]) => {
   const session = await degraded(true, dead, vars);
   session.state = wipe(session.state, 'n5');
-  const screen = flat(await session.run('apply --dry-run', { exitCode: 1 }));
-  expect(screen).toContain(run);
+  const screen = await session.run('apply --dry-run', { exitCode: 1 });
+  // Options must stay on one line.
+  expect(run.startsWith('--') ? screen : flat(screen)).toContain(run);
   expect(screen).not.toContain(`move ${dead} n5`);
 });

@@ -30,7 +30,7 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   'preflight-ports': { default: [], full: TOOL_NAMES },
   restart: { default: [], full: ['k3s-ansible'] },
   certificates: { default: [], full: ['k3s-ansible', 'collection-mac'] },
-  'new-machine': { default: [], full: ['k3s-ansible', 'pyratlabs', 'techno-tim', 'collection-mac'] },
+  'new-machine': { default: [], full: ['k3s-ansible', 'pyratlabs', 'collection-mac'] },
   playbooks: { default: [], full: ['pyratlabs', 'techno-tim'] },
   status: { default: [], full: ['k3s-ansible', 'collection-compose'] },
   systemd: { default: [], full: TOOL_NAMES.filter(isNative) },

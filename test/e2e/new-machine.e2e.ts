@@ -52,15 +52,12 @@ stage('the run that a dry run advises joins an agent', async () => {
 
 stage('the apply restarts only the agent that waits for the dead server, and offers the move', async () => {
   await installAgent(fleet, 'mini-5');
-  // techno-tim's virtual address has moved to a live server.
-  const waits = tool !== 'techno-tim';
-  if (!waits) await fleet.until('mini-5 is Ready', async () => (await fleet.ready('mini-2')).includes('mini-5'));
   const run = await managed.dispatch({});
   expectResult(run, 'applied');
   expect(
     stepsOf(run).filter((step) => /service|join-url/.test(step)),
     run.log,
-  ).toEqual(waits ? ['write-join-url mini-5', 'restart-service mini-5'] : []);
+  ).toEqual(['write-join-url mini-5', 'restart-service mini-5']);
   expect(run.log).toContain(`fleet-role move ${fleet.calls('mini-1')} ${fleet.calls('mini-4')} --lost`);
   expect(await fleet.ready('mini-2')).toEqual([...SERVERS, 'mini-5']);
 });

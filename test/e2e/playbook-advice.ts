@@ -24,8 +24,7 @@ export async function followInstallation(fleet: Fleet, message: string, roles: R
 /** Makes a limited run whose extra variables give the address to join. */
 export function followDetour(fleet: Fleet, name: string, message: string): Promise<void> {
   const [, target] = /-e '?\w+(?:endpoint|address|url)=(?:https:\/\/)?([\w.-]+)/.exec(message) ?? [];
-  const { nodes, virtual } = fleet.cluster;
-  if (target === virtual) return installAgent(fleet, name);
+  const { nodes } = fleet.cluster;
   const index = nodes.findIndex((node) => node.address === target || node.name === target?.split('.')[0]);
   if (index < 0) throw new Error(`no server is advised: ${message}`);
   // The agent gets the files that it would have if that server were the first.

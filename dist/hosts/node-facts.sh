@@ -30,5 +30,6 @@ print_certificates() {
   # Any other address may be an operator's edit that names a load balancer.
   sed -nE 's,.*server"?: *"?https://(127\.0\.0\.1|\[::1\]):([0-9]+).*,api-port \2,p' \
     "${K3S_KUBECONFIG_OUTPUT:-/etc/rancher/k3s/k3s.yaml}"
+  date '+time %s'
   sed 's/^/uptime /' /proc/uptime
 } 2>/dev/null || true

@@ -62,8 +62,28 @@ check_token() {
   fi
 }
 
+# read_at FILE POSITION LENGTH OD_TYPE
+read_at() {
+  od -An -v -j "$2" -N "$3" -t "$4" "$1" | tr -d ' \n'
+}
+
+# Prints the parts of a database that hosts/recovery/bbolt.ts checks. The position of the second meta page is the page
+# size of the machine that created the file.
+sample_database() {
+  for position in 0 4096 8192 16384 32768 65536; do
+    page_size=$(read_at "$1" $((position + 24)) 4 u4)
+    root=$(read_at "$1" $((position + 32)) 8 u8)
+    # Other data could overflow the multiplication.
+    [ "${#page_size}" -le 5 ] && [ "${#root}" -le 9 ] || root=0
+    echo "meta $position $(read_at "$1" "$position" 80 x1) $(read_at "$1" $((${root:-0} * ${page_size:-0})) 16 x1)"
+  done
+  # A running etcd grows the file before it writes a meta page, so the size is read last.
+  echo "database-bytes $(wc -c <"$1")"
+}
+
 inspect() {
   source=$server/db/etcd/member/snap/db
+  [ ! -f "$source" ] || sample_database "$source"
   [ -z "$1" ] || source=$(snapshot_path "$1")
   size=0
   printf 'path %s\n' "$source"

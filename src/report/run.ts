@@ -20,6 +20,8 @@ export interface RunReport {
   readonly cancelled: boolean;
   /** The head is the working tree, including uncommitted edits. */
   readonly isWorkTree: boolean;
+  /** The edit is not written yet. The command that writes it says how to apply it. */
+  readonly isDraft?: boolean;
   /** All inventory files are identical at the base and the head. */
   readonly sameInventory: boolean;
   /** The run checks a pull request, directly or in a merge queue. */

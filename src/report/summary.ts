@@ -272,6 +272,7 @@ function next(report: RunReport, { cluster, steps, preview, refusals, changes }:
   }
   if (preview) return time;
   const cannotConnect = cluster.warnings.some(({ code }) => code === 'cannot-connect');
+  if (report.isDraft && !cannotConnect) return time;
   const apply = byFrontEnd({ action: 'to apply.', cli: 'to apply, or commit and run "fleet-role apply".' });
   const merge = `${cannotConnect ? 'Fix the connection settings, then merge' : 'Merge'} ${apply}`;
   return `${COMMANDS[mode].report === 'proposal' ? merge : 'This run has changed nothing.'} ${time}`;

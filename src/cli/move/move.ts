@@ -62,11 +62,12 @@ export async function runMove(
     const edited = withWorkTree(repository, draft.after.files);
     const context = await createContext(
       { ...settings, inventory: project.inputs.inventory },
-      localRun(settings),
+      // The remote branch may lack commits that were applied long ago, if they were never pushed or fetched.
+      localRun({ ...settings, baseRef: settings.baseRef ?? 'HEAD' }),
       io,
       edited,
     );
-    const report = context.fleets.confidential.hide(planOffline(context));
+    const report = context.fleets.confidential.hide({ ...planOffline(context), isDraft: true });
     const { exitCode, changed } = verdictOf(report);
     const plan = (terminal?.blocksOf ?? documentOf)(report);
     if (exitCode !== 0)

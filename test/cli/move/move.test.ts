@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { chmodSync, lstatSync, readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { flat, INVENTORY, MOVE } from '../../commands/five-hosts.js';
@@ -25,6 +26,22 @@ test('keeps uncommitted edits and the mode, and can be repeated and reversed', a
   expect(await run('move n3 n4')).toContain('Nothing to edit');
   await run('move n4 n3');
   expect([read(), lstatSync(path).mode & 0o777]).toEqual([`# Mine\n${INVENTORY}`, 0o640]);
+});
+
+test('plans only its own edit when the remote branch is behind the adoption', async () => {
+  const { session, run, path } = await start(
+    INVENTORY.replace('fleet_role_enabled: true', 'fleet_role_enabled: false'),
+  );
+  execFileSync('git', ['update-ref', 'refs/remotes/origin/main', 'HEAD'], { cwd: session.pathOf('.') });
+  writeFileSync(path, INVENTORY);
+  session.commit();
+  expect(await run('move n3 n4 --base-ref origin/main', 1)).toContain('[adoption]');
+  expect(await run('move n3 n4')).toContain('Wrote inventory.yml');
+});
+
+test('says once how to apply', async () => {
+  const { run } = await start();
+  expect((await run('move n3 n4')).match(/fleet-role apply/g)).toHaveLength(1);
 });
 
 test('a dry run writes nothing', async () => {

@@ -66,7 +66,10 @@ test('a move is finished by pasting what is printed', { timeout: 120_000 }, asyn
 
   const healthy = session.state;
   session.state = powerOff(healthy, 'n3');
-  paste(await session.run(apply, { exitCode: 1 }), 'apply', '--force-unreachable');
+  const refusal = await session.run(apply, { exitCode: 1 });
+  paste(refusal, 'apply');
+  const declare = pastedWords(commandBlocks(refusal, 'fleet-role move')[0]).slice(1);
+  expect(await session.run([...declare, '--dry-run'])).toContain('fleet_role_lost_hosts: [n3]');
   session.state = healthy;
   paste(await session.run(['status', ...options], { exitCode: 1 }), 'apply');
   expect(await session.run(['status', '--json', ...options], { exitCode: 1 })).toContain(

@@ -106,7 +106,7 @@ describe('the replacement of a dead server', () => {
     session.commit();
     expect(await session.run('status', { exitCode: 1 })).not.toMatch(/--force|--lost/);
     await session.run('apply');
-    expect(await drift(session, 0)).toMatchObject(rated('warning', /n3 has left etcd/));
+    expect(await drift(session, 0)).toMatchObject(rated('warning', /n3 stays set up as a server/));
     expect(await session.run('status')).toContain('n3 has left etcd');
     turnOff(session, 'n2');
     expect((await drift(session, 1)).text).toContain('move n2 n5 --lost');

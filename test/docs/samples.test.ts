@@ -42,7 +42,7 @@ async function underSystemd(session: Session): Promise<Record<string, string>> {
   const adoption = await session.run('apply');
   const adopted = session.state;
   const plan = await session.run('move node3 node4');
-  expect(plan).toContain('"fleet-role apply"');
+  expect(plan).toMatch(/^ {2}fleet-role apply$/m);
   session.commit();
 
   session.state = powerOff(adopted, 'node2');

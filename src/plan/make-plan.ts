@@ -15,7 +15,7 @@ import { lostHostNotes } from './lost-host-notes.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
 import { demotionNotes, notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
-import { assumeBase, serverRenameRefusals } from './offline.js';
+import { assumeBase, offlineRefusals } from './offline.js';
 import { pendingNotes } from './pending-notes.js';
 import { type ClusterPlan, emptyPlan, type PlannedStep, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
@@ -34,9 +34,9 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const state = { desired, intent, observed: observed ?? assumeBase(desired, rollout !== 'none') };
   // Without a base commit or an observation, the current state is unknown.
   const isStateUnknown = observed === null && desired.base === null;
-  const renames = observed === null ? serverRenameRefusals(state) : [];
+  const offline = observed === null ? offlineRefusals(state) : [];
   const { steps, refused, end } =
-    isStateUnknown || renames.length > 0 ? { steps: [], refused: renames, end: state } : planSteps(state);
+    isStateUnknown || offline.length > 0 ? { steps: [], refused: offline, end: state } : planSteps(state);
   const scope = new Scope(state, { steps, refusals: refused });
   const notes = [
     ...input.notes,

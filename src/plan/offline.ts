@@ -74,11 +74,24 @@ export function assumeBase(desired: Desired, rollsOut = false): Observation {
   };
 }
 
+/** The refusals of an edit that cannot be planned from the assumed state. */
+export function offlineRefusals(state: ClusterState): readonly Refusal[] {
+  return [...serverRenameRefusals(state), ...totalLossRefusals(state)];
+}
+
+/** An apply does not go by the base commit here, because an unfinished or refused run leaves other servers. */
+function totalLossRefusals({ desired: { base, cluster } }: ClusterState): readonly Refusal[] {
+  const hosts = base?.valid ? base.servers : [];
+  if (hosts.length === 0 || !hosts.every((name) => cluster.lostHosts?.includes(name))) return [];
+  const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see docs/recovery.md#restore-a-snapshot. If the previous commit was never applied, revert it first.`;
+  return [{ code: 'no-majority', message, hosts }];
+}
+
 /**
  * The refusals of an edit that takes a node name from a server or gives it to another host; empty for any other edit.
  * The assumed members then match the wrong hosts, so the planner would find faults in a cluster that it has not seen.
  */
-export function serverRenameRefusals(state: ClusterState): readonly Refusal[] {
+function serverRenameRefusals(state: ClusterState): readonly Refusal[] {
   const { hosts, base, cluster } = state.desired;
   const members = new Set(base?.hosts.filter(({ role }) => role === 'server').map(assumedNodeName));
   const renamesMember = ({ host, before }: DesiredHost): boolean =>

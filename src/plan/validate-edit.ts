@@ -1,5 +1,4 @@
 import type { Comparison } from '../fleet/diff/compare-clusters.js';
-import { rejectLossOfAllServers } from '../fleet/diff/lost-hosts.js';
 import { renameHint } from '../fleet/diff/renames.js';
 import { renumberingProblem } from '../fleet/diff/renumbering.js';
 import type { Cluster } from '../fleet/fleet.js';
@@ -11,7 +10,6 @@ import type { Problem } from '../problem.js';
 export function validateEdit(before: Cluster, cluster: Cluster, comparison: Comparison): Cluster {
   const checks = [
     rejectRenumbering,
-    rejectLossOfAllServers,
     rejectReturnToSqlite,
     rejectEvenServers,
     rejectNewBootstrapServer,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../src/operations/step.js';
 import * as events from './events.js';
 import { quiesce, reboot, type State, start, withMachine, withNode } from './fleet.js';
-import { type Roles, withRoles } from './history.js';
+import { type Roles, withLost, withRoles } from './history.js';
 import { followAdvice } from './operator.js';
 import { defectsOf } from './oracles.js';
 import { killedAt } from './recover.js';
@@ -207,6 +207,24 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n1', events.wipe),
     apply,
     revert,
+  ],
+  'the death of the only server that an unapplied commit keeps': [
+    'SSSA',
+    declare({ n1: 'agent', n2: 'agent' }),
+    on('n3', events.powerOff),
+    settle,
+  ],
+  'the death of the only server of the last applied commit, after a failed run has added two': [
+    'SAAA',
+    declare({ n2: 'server', n3: 'server' }),
+    (world) =>
+      world.run(
+        { kind: 'apply' },
+        { inject: ({ action, host }) => (action === 'uncordon' && host === 'n3' ? 'fail' : undefined) },
+      ),
+    on('n1', events.powerOff),
+    settle,
+    (world) => world.commit(withLost(withRoles(world.inventory, { n1: 'agent', n4: 'server' }), 'n1')),
   ],
   'a killed restart': ['SSSA', run({ kind: 'maintenance', mode: 'restart' }, 'await-ready')],
   'a killed restart whose server dies': [

@@ -228,6 +228,8 @@ async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<voi
     revert: {},
     'declare lost': { [lost]: event.other % 3 === 0 ? 'nobody' : 'agent', [other()]: 'server' },
   };
+  // The plan of its pull request refuses the loss of the only server.
+  if (event.edit === 'declare lost' && servers.length === 1) return;
   const roles = edits[event.edit];
   const promised = event.edit === 'declare lost' ? withLost(inventory, lost) : inventory;
   const edited = event.edit === 'revert' ? history.inventory(history.parent) : withRoles(promised, roles);

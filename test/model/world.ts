@@ -134,6 +134,7 @@ export class World {
     const start = this.state;
     // Once the cluster's data is gone, a new cluster may rightly be adopted.
     const wasAdopted = this.isAdopted && hasData(start);
+    const before = this.history.inventory(this.#configMap?.commit);
     const first = await reassess(run.input);
     // A dry run says nothing about a fleet that is still changing, or about a run that meets trouble.
     const isComparable =
@@ -159,12 +160,12 @@ export class World {
     }
     checkReports(mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
     if (dryRun !== null) checkAnnounced(dryRun, trace);
-    if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan));
+    if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan, before));
     return { ...applied, succeeded: exitCode === 0 };
   }
 
   /** A rejoin and a recovery answer for their host and for the members, and the other commands for the whole inventory. */
-  #unfinished(command: Command, plan: ClusterPlan): readonly string[] {
+  #unfinished(command: Command, plan: ClusterPlan, lastApplied: Inventory): readonly string[] {
     const { state, inventory } = this;
     if (command.abandon) return [];
     if (command.kind === 'rejoin' || command.kind === 'recover') {
@@ -177,8 +178,15 @@ export class World {
       (name) => !declared.includes(name) && isActive(machineOf(state, name).agent) && !isNamed(name),
     );
     const cordoned = declared.filter((name) => state.nodes[name]?.cordoned && !mayBeSkipped(state, name));
+    // The apply that adds a dead server's replacement as an agent may leave that server down, if it says so.
+    const addsAgent = inventory.agents.some((name) => ![...lastApplied.servers, ...lastApplied.agents].includes(name));
+    const excused = inventory.servers
+      .filter(
+        (name) => command.kind === 'apply' && addsAgent && machineOf(state, name).at !== 'up' && isNoted(plan, name),
+      )
+      .map((name) => `${name} does not serve the API`);
     return [
-      ...this.#unreported(plan, inventory),
+      ...this.#unreported(plan, inventory).filter((defect) => !excused.includes(defect)),
       ...forgotten.map((name) => `${name} is still a node`),
       ...cordoned.map((name) => `${name} stays cordoned`),
       ...(command.kind === 'maintenance' && this.isInMaintenance ? ['its record remains'] : []),

@@ -48,7 +48,9 @@ function fallbackFor(facts: Facts, subject: HostFacts): Fallback {
   }
   if (desiredRole === 'agent') return byEdit(facts, subject, 'nobody', 'remove it from the inventory');
   const [text, ...actions] = byEdit(facts, subject, 'nobody', 'replace it in the inventory');
-  if (member === 'voter' && facts.isAdopted) return byReplacement(facts, subject, actions);
+  // A move needs another declared server to put first.
+  const hasPeers = facts.state.desired.cluster.servers.length > 1;
+  if (member === 'voter' && facts.isAdopted && hasPeers) return byReplacement(facts, subject, actions);
   const mayBeSuperseded = members.recoveries.lastReset !== null && member === 'none';
   const ifBack = mayBeSuperseded
     ? ` If it boots again, run ${quoteCommands(APPLY)} at once. ${holdPlaybook(host)}`

@@ -1,5 +1,5 @@
 import { show } from '../../inventory/value.js';
-import type { Problem, SourceLocation, Warning } from '../../problem.js';
+import type { SourceLocation, Warning } from '../../problem.js';
 import type { Cluster } from '../fleet.js';
 import { LOST_HOSTS } from '../variables.js';
 import type { Edit } from './edit.js';
@@ -15,15 +15,6 @@ export function unknownLostHosts({ before, after }: Edit): readonly Warning[] {
       ...listLocation(after),
       hosts: [],
     }));
-}
-
-export function rejectLossOfAllServers(before: Cluster, after: Cluster): Cluster {
-  const { servers, valid } = before;
-  if (!valid || !after.valid || servers.length === 0 || !servers.every((name) => after.lostHosts?.includes(name)))
-    return after;
-  const message = `Every server of ${after.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see docs/recovery.md#restore-a-snapshot.`;
-  const problem: Problem = { code: 'lost-server', message, ...listLocation(after), hosts: servers };
-  return { ...after, valid: false, problems: [problem], warnings: [] };
 }
 
 function listLocation({ hosts }: Cluster): SourceLocation {

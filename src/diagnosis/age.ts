@@ -1,7 +1,7 @@
 /** A duration in its largest useful unit, such as `31 hours`. */
-export function formatAge(seconds: number): string {
+export function formatAge(seconds: number, round = Math.floor): string {
   const inUnits = (size: number, unit: string): string => {
-    const number = Math.floor(seconds / size);
+    const number = round(seconds / size);
     return `${number} ${unit}${number === 1 ? '' : 's'}`;
   };
   if (seconds >= 2 * 86_400) return inUnits(86_400, 'day');

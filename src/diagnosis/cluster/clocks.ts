@@ -1,18 +1,11 @@
 import { clocksOf } from '../../state/clocks.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { formatAge } from '../age.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';
 
-const UNITS = [
-  ['days', 86_400_000],
-  ['hours', 3_600_000],
-  ['minutes', 60_000],
-] as const;
-
 function describeError(milliseconds: number): string {
-  const size = Math.abs(milliseconds);
-  const [unit, length] = UNITS.find(([, each]) => size >= 2 * each) ?? ['seconds', 1000];
-  return `about ${Math.round(size / length)} ${unit} ${milliseconds > 0 ? 'ahead of' : 'behind'}`;
+  return `about ${formatAge(Math.abs(milliseconds) / 1000, Math.round)} ${milliseconds > 0 ? 'ahead of' : 'behind'}`;
 }
 
 export function wrongClock(facts: Facts, { name, runsUnderSystemd }: HostFacts): Finding | null {

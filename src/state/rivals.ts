@@ -154,7 +154,9 @@ export function rivalsOfStoppedCopy(state: State, isExempt: (name: string) => bo
   if (copy === undefined || copy.clusterId === null) return [];
   const declared = declaredServers(state.desired.hosts).map(({ host }) => host.name);
   // If the only member is declared as a server, a declared agent has merely been removed while it was down.
-  const competes = ({ name }: Named): boolean => declared.includes(name) || !declared.includes(copy.name);
+  // Its datastore would then list other members.
+  const competes = ({ name, isOnlyMember }: Named): boolean =>
+    isOnlyMember || declared.includes(name) || !declared.includes(copy.name);
   const others = holders.filter((host) => host !== copy && host.clusterId === copy.clusterId && competes(host));
   return others.length === 0 ? [] : namesOf([copy, ...others]);
 }

@@ -152,6 +152,7 @@ class Operator {
     status: () => true,
     wait: () => true,
     enable: () => true,
+    'purge-keys': () => true,
     manual: (_action, { advice, actions }) => {
       if (advice.code !== 'stray-recovery' && actions.some(({ kind }) => kind === 'remove-files'))
         return this.#recognisesForeignHosts(actions);

@@ -142,6 +142,16 @@ describe.each([
     expect(voters(world).sort()).toEqual(['n1', 'n2', 'n3']);
   });
 
+  test('a stopped old image of the only server is not started beside its successor', async () => {
+    const world = worldOf('SAA', { systemd });
+    await declare(world, { n1: 'agent', n2: 'server' });
+    await world.run(APPLY);
+    world.state = events.stop(events.stop(wrong.restoreImage(world.state, 'n1', world.image), 'n1'), 'n2');
+    expect((await world.run(APPLY)).plan).toMatchObject({ steps: [], refusals: [{ code: 'two-identities' }] });
+    await followAdvice(world);
+    expect(voters(world)).toEqual(['n2']);
+  });
+
   test('an old image of the first server does not replace the stopped servers that joined later', async () => {
     const world = worldOf('SAA', { systemd });
     await declare(world, { n2: 'server', n3: 'server' });

@@ -15,6 +15,7 @@ const SETTINGS = `{
   'role': github_runner_cluster_node_role,
   'hasController': ${flag('role_controller')},
   'isEligible': ${flag('voter_eligible')},
+  'isBootstrap': ${flag('bootstrap')},
   'isPinned': ${flag('voter_pinned')},
   'tlsSans': hostvars[inventory_hostname].github_runner_cluster_tls_sans | default([]) | list,
   'composeFiles': [] + github_runner_cluster_compose_files | default([]) }`;
@@ -38,6 +39,8 @@ async function readCluster(fleet: Fleet, inventory: string): Promise<Cluster> {
       ...JSON.parse(await readFile(join(folder, node.name), 'utf8')).msg,
     });
     const nodes = await Promise.all(fleet.cluster.nodes.map(read));
+    const declared = nodes.filter(({ isBootstrap }) => isBootstrap);
+    if (declared.length > 1 || declared[0]?.role === 'agent') throw new Error('Only one server may set bootstrap.');
     return { ...fleet.cluster, nodes, hasController: nodes[0].hasController };
   } finally {
     await rm(folder, { recursive: true });

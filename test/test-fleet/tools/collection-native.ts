@@ -21,7 +21,7 @@ const resolver = (role: Node['role']): string => `/run/${runtimeDirectory(role)}
 
 /** The server that a node joins: the first one, or for that one the next; "" for the only one. */
 function joinHost(cluster: Cluster, node: Node): string {
-  const other = servers(cluster).find((each) => each.name !== node.name);
+  const other = [first(cluster), ...servers(cluster)].find((each) => each.name !== node.name);
   return other === undefined ? '' : `${other.name}.${DOMAIN}`;
 }
 

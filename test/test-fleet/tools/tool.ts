@@ -12,7 +12,8 @@ export interface Node {
   readonly isEligible?: boolean;
   /** In the collection's Compose layouts: this host runs k3s under systemd instead. */
   readonly isNative?: boolean;
-  /** The collection's `voter_pinned` and `compose_files`. */
+  /** The collection's `bootstrap`, `voter_pinned` and `compose_files`. */
+  readonly isBootstrap?: boolean;
   readonly isPinned?: boolean;
   readonly composeFiles?: readonly string[];
   readonly tlsSans?: readonly string[];
@@ -94,9 +95,9 @@ export const restart = ({ enabled }: Left): string =>
 export const servers = (cluster: Cluster): readonly Node[] => cluster.nodes.filter((node) => node.role === 'server');
 export const agents = (cluster: Cluster): readonly Node[] => cluster.nodes.filter((node) => node.role === 'agent');
 
-/** The first server of the inventory, through which these tools let all others join. */
+/** The server through which these tools let all others join: the declared one, or else the first of the inventory. */
 export function first(cluster: Cluster): Node {
-  const [node] = servers(cluster);
+  const node = cluster.nodes.find(({ isBootstrap }) => isBootstrap) ?? servers(cluster)[0];
   if (node === undefined) throw new Error('a cluster without a server');
   return node;
 }

@@ -54,7 +54,9 @@ export function givenOptions({ mode, ...options }: Options, usesShortOption: boo
   const selecting = SELECTING.filter((name) => name !== 'ref' || commandNamed(mode)?.report !== 'proposal');
   return {
     forCommand(command) {
-      const used = optionsOf(command).filter((name) => selecting.includes(name));
+      // A move contacts no host, but passes its options on to the apply that it prints.
+      const passed = command === 'move' ? GROUPS.Connection.split(' ').concat('runner-selector') : [];
+      const used = [...optionsOf(command), ...passed].filter((name) => selecting.includes(name));
       const names = used.length === 0 ? [] : [...used, ...UNLISTED];
       return join(given.flatMap(({ name, words }) => (names.includes(name) ? words : [])));
     },

@@ -69,6 +69,7 @@ test('a move is finished by pasting what is printed', { timeout: 120_000 }, asyn
   const refusal = await session.run(apply, { exitCode: 1 });
   paste(refusal, 'apply');
   const declare = pastedWords(commandBlocks(refusal, 'fleet-role move')[0]).slice(1);
+  expect(declare).toContain('--ssh-user');
   expect(await session.run([...declare, '--dry-run'])).toContain('fleet_role_lost_hosts: [n3]');
   session.state = healthy;
   paste(await session.run(['status', ...options], { exitCode: 1 }), 'apply');

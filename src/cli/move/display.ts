@@ -64,6 +64,7 @@ export function nextCommands(
       ? `Declare ${from} lost`
       : `Replace the ${isLost ? 'lost ' : ''}server ${from} with ${to}`;
   const commit = [git('add', '--', ...local), git('commit', '-m', subject, '--', ...local)];
+  const push = checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}') ? [git('push')] : [];
   const commands = (title: string, lines: readonly string[]): Block => ({
     kind: 'preformatted',
     isCommand: true,
@@ -81,6 +82,7 @@ export function nextCommands(
       `Wrote ${formatList(written)}.`,
       // Otherwise the plan says so.
       ...(isLost && isDeclared ? [`Keep ${from} powered off until the apply has finished.`] : []),
+      ...(move.cluster.lostHosts?.includes(to) ? [`${to} was declared lost. It has to be back before the apply.`] : []),
       ...(earlier.length === 0 ? [] : [`The commit will include your earlier edits of ${formatList(earlier)}.`]),
       ...plainTokenWarnings(checkout, earlier),
     ),
@@ -91,6 +93,6 @@ export function nextCommands(
           git('push', '-u', 'origin', 'HEAD'),
           isInside ? 'gh pr create --fill' : `(${join(['cd', checkout.root])} && gh pr create --fill)`,
         ])
-      : commands('Commit and apply:', [...commit, apply]),
+      : commands('Commit and apply:', [...commit, ...push, apply]),
   ];
 }

@@ -49,9 +49,13 @@ export async function resolveMove(
   if (isServer && isDeclared) throw new UserError(`${to} is already a server. ${choices('agent')}`);
   if (!isServer && !(isDeclared && (cluster.lostHosts?.includes(from) || (await wasServer(from))))) {
     if (own === undefined) throw unknown(from, 'server');
-    if (!isDeclared) throw new UserError(`${from} is an agent. ${choices('server')}`);
+    if (!isDeclared) {
+      const ifReplaced = ` If a server has already replaced ${from}, move that server to ${to} instead, without --lost.`;
+      throw new UserError(`${from} is an agent. ${choices('server')}${isLost ? ifReplaced : ''}`);
+    }
     const swapped = quoteCommands({ kind: 'move', host: to, to: from, lost: isLost });
-    throw new UserError(`${from} is an agent and ${to} is a server. To replace ${to}, name it first: ${swapped}.`);
+    const condition = isLost ? `A lost agent needs no move. Only if ${to} is the lost one` : `To replace ${to}`;
+    throw new UserError(`${from} is an agent and ${to} is a server. ${condition}, name it first: ${swapped}.`);
   }
   const candidates = cluster.hosts.filter(({ name, role }) => role === 'server' && name !== from);
   if (isLost && candidates.length === 0)

@@ -39,6 +39,26 @@ test('plans only its own edit when the remote branch is behind the adoption', as
   expect(await run('move n3 n4')).toContain('Wrote inventory.yml');
 });
 
+test('pushes before the apply if the branch has an upstream', async () => {
+  const { session, run } = await start();
+  for (const words of [
+    'remote add origin ../none',
+    'update-ref refs/remotes/origin/main HEAD',
+    'branch -qu origin/main',
+  ])
+    execFileSync('git', words.split(' '), { cwd: session.pathOf('.') });
+  expect(await run('move n3 n4')).toMatch(/git push fleet-role apply$/);
+});
+
+test('says how to choose another replacement, and when it promotes a host that was lost', async () => {
+  const { run, read } = await start();
+  await run('move n3 n4 --lost');
+  expect(await run('move n3 n5 --lost', 1)).toContain('move that server to n5 instead');
+  expect(await run('move n4 n5')).toMatch(/lost server n3 .* n5 agent → server/);
+  expect(read()).toContain('[n3]');
+  expect(await run('move n2 n3')).toContain('n3 was declared lost');
+});
+
 test('says once how to apply', async () => {
   const { run } = await start();
   expect((await run('move n3 n4')).match(/fleet-role apply/g)).toHaveLength(1);
@@ -77,7 +97,8 @@ test.each([
   ['move n9 n2 --lost', '"n9" is not in the inventory. The first host must be a server: n1, n2, n3.'],
   ['move n3 n2', 'n2 is already a server.'],
   ['move n4 n5', 'n4 is an agent.'],
-  ['move n4 n3 --lost', 'fleet-role move n3 n4 --lost'],
+  ['move n4 n3', '"fleet-role move n3 n4"'],
+  ['move n4 n3 --lost', 'A lost agent needs no move. Only if n3 is the lost one'],
   ['move n3 n4 --observe', 'does not accept --observe'],
   ['apply --lost', 'Only the move command'],
 ])('rejects %s', async (words, message) => {

@@ -43,3 +43,8 @@ export function reportOf<Code>(
 export function sentence(text: string): string {
   return text.endsWith('.') ? text : `${text}.`;
 }
+
+/** The cause in a message, without the fix that follows it. */
+export function firstSentence(message: string): string {
+  return message.split(/(?<=\.) /)[0] ?? '';
+}

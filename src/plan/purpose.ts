@@ -20,6 +20,8 @@ interface GoalOf<K extends string> {
   readonly hosts: readonly string[];
   /** An earlier run began this, and did not finish. */
   readonly isResumed?: boolean;
+  /** The hosts are lost, so a demotion only removes their members. */
+  readonly isLost?: boolean;
 }
 
 const ROLE_GOALS = ['promote', 'demote', 'add-server', 'add-agent', 'remove', 'rejoin'] as const;
@@ -161,6 +163,8 @@ function declaredGoal(change: Change): readonly ApplyGoal[] {
 function observedGoal(facts: Facts, change: Change, steps: readonly PlannedStep[]): readonly ApplyGoal[] {
   const { desired, observed } = facts.state;
   const host = facts.host(change.host);
+  if (change.kind === 'demotion' && host?.isLost && host.isMember)
+    return [{ kind: 'demote', hosts: [host.name], isLost: true }];
   if (host == null || !observed.isLive) return declaredGoal(change);
   const kind = change.kind === 'added' && desired.base === null ? kindWithoutBase(facts, host, steps) : change.kind;
   if (kind === null) return [];
@@ -201,7 +205,9 @@ function goalOn(kind: ApplyGoal['kind'], steps: readonly PlannedStep[]): readonl
 
 /** Combines the goals that differ only in their hosts. */
 function merge(goals: readonly ApplyGoal[]): readonly ApplyGoal[] {
-  return [...Map.groupBy(goals, ({ kind, isResumed = false }) => `${kind} ${isResumed}`).values()].map((group) => ({
+  return [
+    ...Map.groupBy(goals, ({ kind, isResumed = false, isLost }) => `${kind} ${isResumed} ${isLost}`).values(),
+  ].map((group) => ({
     ...(group[0] as ApplyGoal),
     hosts: [...new Set(group.flatMap(({ hosts }) => hosts))],
   }));

@@ -211,10 +211,12 @@ class ClusterRun {
         await this.#observeAgain();
         continue;
       }
+      const isWaiting = retryDeadline !== null;
       retryDeadline ??= clock() + retryTimeoutSeconds * 1000;
       if (!next.refused.some(({ retryable }) => retryable) || clock() >= retryDeadline) break;
-      this.#reportProgress();
-      this.#options.onWait?.(describeWait(this.#facts(), next.refused));
+      // A report ends the wait that is shown, which would restart its timer.
+      if (!isWaiting) this.#reportProgress();
+      this.#options.onWait?.(describeWait(this.#facts(), next.refused), retryTimeoutSeconds);
       await sleep(REFUSAL_POLL_MILLISECONDS);
       await this.#observe(new Map());
     }

@@ -31,7 +31,7 @@ export interface Clients extends WaitOptions {
   /** How many hosts are observed or changed at the same time. */
   readonly parallelism?: number;
   /** Receives a description of slow work. */
-  readonly onWait?: (text: string) => void;
+  readonly onWait?: (text: string, limitSeconds?: number) => void;
   readonly debug?: (text: string) => void;
 }
 

@@ -21,7 +21,7 @@ export function disruption(plan: ClusterPlan): string {
   if (affected.size === 0)
     return hasGoal(plan, 'restore-quorum')
       ? PLANS_AGAIN
-      : [...starts, 'Nothing restarts, and no jobs are interrupted.'].join(' ');
+      : [...starts, `Nothing ${starts.length > 0 ? 'else ' : ''}restarts, and no jobs are interrupted.`].join(' ');
   const undrained = restarted.filter((host) => !drained.includes(host));
   const promoted = plan.purpose.flatMap(({ kind, hosts, isResumed }) =>
     kind === 'promote' && !isResumed ? hosts : [],

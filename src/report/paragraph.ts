@@ -17,9 +17,9 @@ const PROGRAMS =
 /** An argument can have double quotes of its own, which do not end the command. */
 const ARGUMENTS = String.raw`(?:(?<=[ =])"[^"\n]*"|(?<![ =])"|[^"\n])*?`;
 
-/** What looks like a quoted command, or a setting with a template. Neither could be pasted with a line break in it. */
+/** What looks like a quoted command, a setting with a template or a known_hosts line. None could be pasted with a line break in it. */
 export const UNBREAKABLE = new RegExp(
-  String.raw`\(?(["\x60])(?:[\w./~-]*/)?(?:${PROGRAMS}|--command|--limit) ${ARGUMENTS}(?<![ =])\1(?!')\S*|\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*`,
+  String.raw`\(?(["\x60])(?:[\w./~-]*/)?(?:${PROGRAMS}|--command|--limit) ${ARGUMENTS}(?<![ =])\1(?!')\S*|\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*|"\S+ (?:ssh|ecdsa|sk)-\S+ [\w+/=]+"`,
 );
 export const WORDS = new RegExp(String.raw`${UNBREAKABLE.source}|\S+`, 'g');
 

@@ -11,7 +11,10 @@ type Clause = (hosts: string, goal: Goal) => string;
 /** These goals share one sentence. */
 const CLAUSES: Readonly<Record<HostGoalKind, Clause>> = {
   promote: (hosts, { isResumed }) => `${isResumed ? 'finish promoting' : 'promote'} ${hosts} to server`,
-  demote: (hosts, { isResumed }) => `${isResumed ? 'finish demoting' : 'demote'} ${hosts} to agent`,
+  demote: (hosts, goal) =>
+    goal.isLost
+      ? `remove the lost server${goal.hosts.length > 1 ? 's' : ''} ${hosts} from etcd`
+      : `${goal.isResumed ? 'finish demoting' : 'demote'} ${hosts} to agent`,
   remove: (hosts, { isResumed }) => `${isResumed ? 'finish removing' : 'remove'} ${hosts} from the cluster`,
   'add-server': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'servers' : 'a server'}`,
   'add-agent': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'agents' : 'an agent'}`,

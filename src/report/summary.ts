@@ -246,7 +246,7 @@ function progress(
 
 function next(report: RunReport, { cluster, steps, preview, refusals, changes }: ClusterPlan): string {
   const { mode } = report.plan;
-  if (COMMANDS[mode].report === 'drift') return 'Nothing was written. Run the latest apply again to correct the drift.';
+  if (COMMANDS[mode].report === 'drift') return 'Nothing was written. To correct the drift, run "fleet-role apply".';
   const waits = hostsOf(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
   const time = `The apply takes about ${minutesOf(steps)}${waits}.`;
   if (refusals.length > 0) return `The other changes can be applied. ${time}`;

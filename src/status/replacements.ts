@@ -1,3 +1,4 @@
+import { firstSentence } from '../diagnosis/finding.js';
 import type { Cluster } from '../fleet/fleet.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -48,5 +49,5 @@ function obstacleOf(host: HostFacts, { verdict, findings }: Candidate): string |
   const reason = findings.find(({ blocks }) => blocks);
   if (reason === undefined) return `${name} was not checked.`;
   // The fix that follows the first sentence would bury the advice on the server.
-  return `${name} does not pass ${reason.code}: ${reason.message.split(/(?<=\.) /)[0]}`;
+  return `${name} does not pass ${reason.code}: ${firstSentence(reason.message)}`;
 }

@@ -44,11 +44,16 @@ describe.each([true, false])('with systemd: %s', (systemd) => {
     expect(flat(plan)).toContain('3 → 2 → 3');
     const out = await session.run('apply');
     expect(flat(out)).toContain('n3 stays set up as a server');
+    expect.soft(flat(out)).toMatch(/Applied: [^.]*the lost server n3 from etcd/);
     expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
 
     for (const command of ['apply', 'restart n5', 'restart']) await session.run(command);
 
     session.state = quiesce(reconnect(session.state, 'n3'));
+    expect.soft(flat(await session.run('drift', { exitCode: 1 }))).toContain('run "fleet-role apply"');
+    expect
+      .soft(flat(await session.run('status', { exitCode: 1 })))
+      .toMatch(/n3 (is still set up|is declared).*fleet-role apply/);
     expect(await session.run('apply')).toContain('Applied: Finish demoting n3 to agent.');
     expect(session.state.machines.n3).toMatchObject({ agent: 'runs', data: null });
     expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
@@ -180,4 +185,16 @@ test('a reviewed plan must have shown the loss', async () => {
     world.run({ kind: 'apply', review: { includes: (_cluster, _host, change) => shown.includes(change), reason: '' } });
   expect((await apply(['server', 'agent'])).plan.refusals).toMatchObject([{ code: 'plan-differs', hosts: ['n3'] }]);
   expect((await apply(['server', 'agent', 'lost'])).succeeded).toBe(true);
+});
+
+test.each([
+  ['does not wait for a dead server that the edit demotes', 'n1', undefined],
+  ['waits for a dead server that stays', 'n2', true],
+])('an apply %s', async (_, dead, retryable) => {
+  const world = worldOf('SSSA', { systemd: true });
+  world.state = quiesce(powerOff(world.state, dead));
+  await world.commit(withRoles(world.inventory, { n1: 'agent', n4: 'server' }));
+  const { refusals } = (await world.run({ kind: 'apply' })).plan;
+  expect(refusals.map(({ code }) => code)).toContain('unhealthy-voter');
+  expect(refusals.find((each) => each.retryable)?.retryable).toBe(retryable);
 });

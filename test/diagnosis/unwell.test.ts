@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { sentence } from '../../src/diagnosis/finding.js';
 import { describeWait } from '../../src/diagnosis/views/waits.js';
 import { hostKeyFailure } from '../../src/hosts/ssh/failures.js';
+import { wrap } from '../../src/report/paragraph.js';
 import { Facts } from '../../src/state/facts.js';
 import { known, type Observation, valueOr } from '../../src/state/observation.js';
 import { clusterReadings } from '../../src/status/readings.js';
@@ -75,6 +77,12 @@ describe('a changed host key', () => {
     expect(describeWait(await factsOf(on('n4')), [refusal])).toMatch(/^The host key has changed.*ssh-ed25519 AAAA/);
   });
 
+  test('has a known_hosts line that can be copied whole', () => {
+    const line = `host ssh-ed25519 ${'A'.repeat(68)}`;
+    const lines = wrap(sentence(hostKeyFailure('', line, false).message), 80, '');
+    expect(lines).toContain(`"${line}"`);
+  });
+
   test('is not taken for sleep in an outage', async () => {
     const { problems } = await statusOnModel(FLEET, outage(), { distort: on('n4') });
     expect(problems[0].message).toContain('Wake or reconnect n1, n3 and fix the error reported for n4.');
@@ -95,4 +103,10 @@ test('a run that never got the lock says nothing about the nodes of its holder',
   const { failures, plan } = await applyToModel(FLEET, { start, options: { cluster } });
   expect(failures).toMatchObject([{ kind: 'lock-unavailable' }]);
   expect(plan.notes.filter(({ code }) => code === 'node-state')).toEqual([]);
+});
+
+test('a wait names its cause, and not only the host that waits', async () => {
+  const cause = 'n4 cannot be changed while server n2 is unhealthy.';
+  const refusal = { code: 'unhealthy-voter', hosts: ['n4'], message: `${cause} Repair it.`, retryable: true } as const;
+  expect(describeWait(await factsOf((each) => each), [refusal])).toBe(`Checking again until this clears: ${cause}`);
 });

@@ -119,7 +119,7 @@ describe('a host that does not answer', () => {
     const unknown = await refusal(connect({}, { knownHosts: null }));
     expect(unknown).toMatch(/^mini-4: The host key SHA256:\S+ is not in ssh-known-hosts/);
     expect(unknown).toContain(sshd.fingerprint);
-    const line = unknown.replace(/.*use this line in ssh-known-hosts: /, '');
+    const line = /put the line "(.*)" into/.exec(unknown)[1];
     expect((await connect({}, { knownHosts: line }).run('true', '', 20)).kind).toBe('done');
     const other = `[${ADDRESS}]:${sshd.port} ${(await command('ssh-keygen', ['-yf', sshd.privateKeyFile])).trim()}`;
     expect(await refusal(connect({}, { knownHosts: other }))).toMatch(/does not match ssh-known-hosts/);

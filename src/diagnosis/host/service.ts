@@ -1,4 +1,4 @@
-import { advise, quoteCommands, rejoin, withFallback } from '../../operations/remedy.js';
+import { APPLY, advise, quoteCommands, rejoin, withFallback } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { adviseLog, readLog, startService } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
@@ -14,6 +14,12 @@ function inLog(host: HostFacts, cause: string, text: string): Finding {
 export const stopped: HostDetector = (_facts, host) => {
   const { name, role } = host.host;
   if (host.isUp(role)) return null;
+  if (role === 'agent' && host.current?.roleFile === 'server')
+    return finding(
+      `${name} is still set up as a server.`,
+      'To make it an agent, run this before your playbook:',
+      APPLY,
+    );
   const isHeld = host.service(role)?.state === 'held';
   const cause = isHeld ? `The guards keep k3s from starting on ${name}.` : `k3s is stopped on ${name}.`;
   return finding(cause, 'To start it, run:', startService(host, role));

@@ -2,10 +2,9 @@ import type { Refusal } from '../../operations/refusal.js';
 import { inline, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { abbreviate } from '../../state/workloads.js';
 import { readLog } from '../advice/host-commands.js';
 import { firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
-import { adviceOf } from '../finding.js';
+import { adviceOf, firstSentence } from '../finding.js';
 import { unreachable } from '../host/access.js';
 
 // Why a node has not come up while a step waited for it. The node is half way through a change, so its role and its
@@ -95,6 +94,5 @@ export function describeWait(facts: Facts, refused: readonly Refusal[]): string 
   const errors = facts.hosts
     .filter((host) => names.has(host.name) && host.answersSsh)
     .flatMap((host) => unreachable(facts, host)?.cause ?? []);
-  const conditions = awaited.map(({ code, hosts }) => `${code} on ${abbreviate(hosts)}`);
-  return [...errors, `Checking again until this clears: ${conditions.join('; ')}.`].join(' ');
+  return [...errors, `Checking again until this clears: ${firstSentence(awaited[0]?.message ?? '')}`].join(' ');
 }

@@ -95,7 +95,7 @@ export function hostKeyFailure(log: string, line: string, usesUserSshConfig: boo
     : `SHA256:${fingerprint} is not in`;
   return answered(
     unreachable(
-      `The host key ${problem} ${file}. If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the host prints the same fingerprint, use this line in ${file}: ${line}`,
+      `The host key ${problem} ${file}. If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the host prints the same fingerprint, put the line "${line}" into ${file}.`,
     ),
   );
 }

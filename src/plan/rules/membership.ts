@@ -67,8 +67,11 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
     return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedyOf(declare, APPLY));
   }
   const { message: fix, remedy } = repairOf(facts, voter);
-  const mayRecover =
-    voter.desiredRole !== 'nobody' && (voter.current === null || voter.unknownState !== null || voter.hasEtcdDatastore);
+  // An edit that demotes an unreachable server is usually meant to replace it, so a wait would only delay that advice.
+  // A run that has drained a node has more to lose by stopping.
+  const hasBegun = facts.hosts.some((each) => each.did('drain'));
+  const isGivenUp = voter.desiredRole === 'nobody' || (voter.desiredRole === 'agent' && !voter.answersSsh && !hasBegun);
+  const mayRecover = !isGivenUp && (voter.current === null || voter.unknownState !== null || voter.hasEtcdDatastore);
   return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedy, mayRecover);
 };
 

@@ -75,6 +75,7 @@ export interface HostCommand {
     | 'start-services'
     | 'set-hostname'
     | 'delete-node'
+    | 'delete-pods'
     | 'move-volumes'
     | 'scale-dns'
     | 'remove-files'

@@ -1,3 +1,4 @@
+import { ROLES } from '../fleet/fleet.js';
 import { clocksOf } from '../state/clocks.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -67,7 +68,9 @@ function lockOf(facts: Facts, { lock, now }: StatusEvidence): ClusterReadings['l
 
 export function hostReadings(facts: Facts, evidence: StatusEvidence, host: HostFacts): HostStatus {
   const { name, node, current, runningRole } = host;
-  const service = host.service(runningRole ?? host.host.role);
+  // A host that stopped before its role change has only the service of its former role.
+  const installed = [host.host.role, ...ROLES].find((role) => host.service(role)?.state !== 'absent');
+  const service = host.service(runningRole ?? installed ?? host.host.role);
   const isUnregistered = facts.members.nodes !== null && host.host.nodeName !== null;
   const isStopped = service !== null && runningRole === null;
   const isGuarded = service?.guarded === true && current?.roleFile !== null;

@@ -1,4 +1,5 @@
 import { kubectlOn } from '../diagnosis/advice/host-commands.js';
+import { deletePods, EVICT_NOW } from '../diagnosis/cluster/lost-pods.js';
 import type { HostCommand } from '../operations/remedy.js';
 import { DNS_SELECTOR, isDnsPod, readyDnsPods, scaleDnsArguments } from '../state/dns.js';
 import type { Facts } from '../state/facts.js';
@@ -30,6 +31,11 @@ function checkDns(server: HostFacts, { pods, nodes, dns }: Workloads): readonly 
   if (dns.value === 'scaled-to-zero')
     return down('its Deployment is scaled to 0. Scale it up:', kubectlOn('scale-dns', server, scaleDnsArguments(1)));
   const pod = pods.value.find(isDnsPod);
+  if (pod !== undefined && nodes.value.some(({ name, ready }) => name === pod.node && !ready))
+    return down(
+      `its pod is on ${pod.node}, whose Node is not Ready. ${EVICT_NOW}`,
+      deletePods(server, ['-n', SYSTEM_NAMESPACE, pod.name]),
+    );
   const cause = pod === undefined ? 'its Deployment has no pod' : describeUnready(pod);
   const describe = ['describe', pod === undefined ? 'deployment' : 'pod', '-n', SYSTEM_NAMESPACE, '-l', DNS_SELECTOR];
   return down(`${cause}. Fix the error in its events:`, kubectlOn('read-log', server, describe));

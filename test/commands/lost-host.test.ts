@@ -198,3 +198,10 @@ test.each([
   expect(refusals.map(({ code }) => code)).toContain('unhealthy-voter');
   expect(refusals.find((each) => each.retryable)?.retryable).toBe(retryable);
 });
+
+test('a returned server that has never been an agent is not shown as uninstalled', async () => {
+  const session = await merged();
+  await session.run('apply');
+  session.state = withMachine(quiesce(reconnect(session.state, 'n3')), 'n3', { agent: 'absent' });
+  expect(flat(await session.run('status', { exitCode: 1 }))).toMatch(/n3 agent (held|stopped)/);
+});

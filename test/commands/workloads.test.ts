@@ -2,7 +2,8 @@ import { beforeEach, expect, test } from 'vitest';
 import { observeWorkloads } from '../../src/cluster/workloads.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { putDnsDeployment, putDnsPod, putPod, waiting } from '../cluster/objects.js';
-import { machineOf } from '../model/fleet.js';
+import { powerOff } from '../model/events.js';
+import { machineOf, quiesce } from '../model/fleet.js';
 import { adopted, flat, MOVE } from './five-hosts.js';
 
 let cluster: FakeCluster;
@@ -58,5 +59,24 @@ test('a move whose pods cannot be listed at the end says that it has not checked
   session.commit();
   expect(flat(await session.run('apply', { workloads }))).toMatch(
     /every pod has a node could not be checked: .*fleet-role status/,
+  );
+});
+
+test('the replacement of a server that has only just died says what is still down, and how to move it', async () => {
+  const session = await adopted();
+  session.state = quiesce(powerOff(session.state, 'n3'));
+  putDnsDeployment(cluster, { a: 1 });
+  putDnsPod(cluster, 'coredns-a-1', 'n3');
+  putPod(cluster, 'logs', { owner: 'DaemonSet', spec: { nodeName: 'n3' } });
+  await session.run('move n3 n4 --lost');
+  session.commit();
+  expect
+    .soft(flat(await session.run('apply', { workloads: read })))
+    .toMatch(
+      /Cluster DNS is down\. These pods are down with n3: kube-system\/coredns-a-1\. .*delete pod .*spec.nodeName=n3/,
+    );
+  cluster.put('nodes', { metadata: { name: 'n3' }, status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } });
+  expect(flat(await session.run('status', { workloads: read, exitCode: 1 }))).toMatch(
+    /whose Node is not Ready.*delete pod -n kube-system coredns-a-1 --wait=false/,
   );
 });

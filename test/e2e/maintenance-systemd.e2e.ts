@@ -185,3 +185,34 @@ stage('ansible-playbook restarts one drained node', async () => {
   expect(await restartedSince(fleet, tool, upgraded)).toEqual(['mini-4']);
   expect(await fleet.machine('mini-4').read('/var/log/restarts')).toBe('restarted\n');
 });
+
+if (inject('isFullSuite')) {
+  stage('the printed commands bring DNS and a Deployment back from a server that has just died', async () => {
+    const kubectl = (words: string) => fleet.machine('mini-1').run(`k3s kubectl ${words}`);
+    const hasDns = async () => (await dnsPods(fleet)).some(({ node, isReady }) => isReady && node !== 'mini-2');
+    await kubectl('cordon mini-1 mini-3 mini-4');
+    await fleet.deploy('stuck', 'mini-2');
+    // Without a time limit, only the printed command can move the pod.
+    const tolerations = [{ key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute' }];
+    await kubectl(`patch deployment stuck -p '${JSON.stringify({ spec: { template: { spec: { tolerations } } } })}'`);
+    await kubectl('delete pod -n kube-system -l k8s-app=kube-dns');
+    await kubectl('rollout status deployment stuck');
+    await kubectl('rollout status deployment -n kube-system coredns');
+    await kubectl('uncordon mini-1 mini-3 mini-4');
+    await fleet.machine('mini-2').kill();
+    await fleet.until('mini-2 is NotReady', async () => String(await fleet.ready()) === 'mini-1,mini-3,mini-4');
+
+    expect(await followDnsAdvice()).toContain('deleted');
+    await fleet.until('DNS is back', hasDns);
+
+    await managed.edit(['move', 'mini-2', 'mini-4', '--lost']);
+    const event = plainEvent('workflow_dispatch', await managed.git('rev-parse', 'HEAD'));
+    const run = await managed.run(event, { inputs: { mode: 'apply' } });
+    expectResult(run, 'applied');
+    const { message } = JSON.parse(run.outputs.plan).clusters[0].notes.find(({ code }) => code === 'pods-stranded');
+    expect(message).toContain('default/stuck-');
+    const [, advised, host] = /"(.+)" on (\S+)\./.exec(message);
+    await fleet.machine(host).run(advised);
+    await kubectl('rollout status deployment stuck --timeout=60s');
+  });
+}

@@ -82,7 +82,9 @@ export function nextCommands(
       `Wrote ${formatList(written)}.`,
       // Otherwise the plan says so.
       ...(isLost && isDeclared ? [`Keep ${from} powered off until the apply has finished.`] : []),
-      ...(move.cluster.lostHosts?.includes(to) ? [`${to} was declared lost. It has to be back before the apply.`] : []),
+      ...(move.cluster.lostHosts?.includes(to)
+        ? [`${to} is no longer declared lost. The apply needs it to be up.`]
+        : []),
       ...(earlier.length === 0 ? [] : [`The commit will include your earlier edits of ${formatList(earlier)}.`]),
       ...plainTokenWarnings(checkout, earlier),
     ),

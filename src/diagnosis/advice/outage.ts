@@ -139,8 +139,8 @@ function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefined): A
     if (running.length > 1 && runningMajority(facts, (host) => faultOf(host, evidence) !== null).length === 0) {
       const crashing = votersWith('crashing', facts, evidence);
       const text = [
-        `Only if that cannot be fixed, rebuild the control plane ${inline(rebuild).message}`,
-        'A rebuild can lose the latest writes, so first',
+        `Try to fix that first, because a rebuild can lose the latest writes. Only if you cannot, rebuild the control plane ${inline(rebuild).message}`,
+        'To avoid that,',
         ...(missing.length > 0 ? [`${howToReach(missing)}, or`] : []),
         // Servers that cannot reach each other all exit.
         ...(crashing.length >= running.length ? ['check that TCP port 2380 is open between the servers, and'] : []),

@@ -5,10 +5,12 @@ import { type Finding, finding, type HostDetector } from '../finding.js';
 
 // Conditions of the k3s service in the declared role, in the order in which k3s gets past them as it starts.
 
+const mayRejoin = (host: HostFacts): boolean => host.isMember && !host.isHealthyVoter;
+
 /** Some errors of a server, such as a damaged database, cannot be fixed. The fallback gives it a new datastore. */
 function inLog(host: HostFacts, cause: string, text: string): Finding {
   const fix = advise(text, readLog(host));
-  return { cause, fix: host.isMember && !host.isHealthyVoter ? withFallback(fix, rejoin(host.name)) : fix };
+  return { cause, fix: mayRejoin(host) ? withFallback(fix, rejoin(host.name)) : fix };
 }
 
 export const stopped: HostDetector = (_facts, host) => {
@@ -25,10 +27,14 @@ export const stopped: HostDetector = (_facts, host) => {
   return finding(cause, 'To start it, run:', startService(host, role));
 };
 
-export const crashLooping: HostDetector = (_facts, host) =>
-  host.service(host.host.role)?.isCrashLooping
-    ? inLog(host, `k3s keeps exiting on ${host.name}.`, 'Fix the error in its log:')
-    : null;
+export const crashLooping: HostDetector = (_facts, host) => {
+  const { name, role } = host.host;
+  if (!host.service(role)?.isCrashLooping) return null;
+  const ifDamaged = mayRejoin(host)
+    ? `, or run ${quoteCommands(rejoin(name))} if it shows a damaged datastore. The log`
+    : '';
+  return inLog(host, `k3s keeps exiting on ${name}.`, `Fix the error in its log${ifDamaged}:`);
+};
 
 export const starting: HostDetector = (_facts, host) => {
   const { name, role, nodeName } = host.host;

@@ -56,7 +56,7 @@ test('says how to choose another replacement, and when it promotes a host that w
   expect(await run('move n3 n5 --lost', 1)).toContain('move that server to n5 instead');
   expect(await run('move n4 n5')).toMatch(/lost server n3 .* n5 agent → server/);
   expect(read()).toContain('[n3]');
-  expect(await run('move n2 n3')).toContain('n3 was declared lost');
+  expect(await run('move n2 n3')).toContain('n3 is no longer declared lost');
 });
 
 test('says once how to apply', async () => {

@@ -38,13 +38,14 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const { steps, refused, end } =
     isStateUnknown || offline.length > 0 ? { steps: [], refused: offline, end: state } : planSteps(state);
   const scope = new Scope(state, { steps, refusals: refused });
+  const atEnd = new Facts(end);
   const notes = [
     ...input.notes,
     ...lostHostNotes(scope.facts),
     ...notesOf(state),
     ...maintenanceNotes(scope.facts),
-    ...skippedServerNotes(new Facts(end)),
-    ...pendingNotes(new Facts(end)),
+    ...skippedServerNotes(atEnd),
+    ...pendingNotes(atEnd),
     ...demotionNotes(scope.facts, steps),
   ];
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;

@@ -1,4 +1,5 @@
 import type { HostFacts } from './host-facts.js';
+import type { RecoveryEvidence } from './recovery-request.js';
 import { metricsOf, type StatusEvidence } from './status-evidence.js';
 import { isCrashing } from './voters.js';
 
@@ -9,4 +10,9 @@ export type ServerFault = 'damaged' | 'crashing';
 export function faultOf(host: HostFacts, evidence: StatusEvidence | undefined): ServerFault | null {
   if (evidence?.datastores.get(host.name)?.isDamaged) return 'damaged';
   return isCrashing(host, evidence !== undefined && metricsOf(evidence, host.name) !== null) ? 'crashing' : null;
+}
+
+/** `isCrashing`, with a recovery's probe of the etcd member. */
+export function isCrashingInRecovery(host: HostFacts, { etcd }: RecoveryEvidence): boolean {
+  return isCrashing(host, etcd.get(host.name)?.kind === 'known');
 }

@@ -4,22 +4,12 @@ import { withContainers } from '../model/containers.js';
 import { powerOff, reconnect, wipe } from '../model/events.js';
 import { machineOf, start, UNMANAGED, withMachine } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
-import { flat } from './five-hosts.js';
+import { flat, INVENTORY } from './five-hosts.js';
 
 // One of three servers is down, and the new machine n5 is added to replace it. The agent n4 must be left alone.
 
-const inventory = (variables: string) => `k3s_cluster:
-  vars: { fleet_role_enabled: true, ${variables} }
-  children:
-    server:
-      hosts:
-        n1:
-        n2:
-        n3:
-    agent:
-      hosts:
-        n4:
-`;
+const inventory = (variables: string) =>
+  INVENTORY.replace('true }', `true, ${variables} }`).replace('        n5:\n', '');
 
 async function degraded(systemd: boolean, dead = 'n1', variables = `fleet_role_rollout: ${!systemd}`) {
   const state = fleetOf(['SS', 'SS', 'SS', 'AA', '-A'], { systemd });

@@ -26,9 +26,9 @@ import { isNotRunning } from '../../state/not-running.js';
 import { unknown, valueOr } from '../../state/observation.js';
 import { formatTime } from '../../state/recovery-history.js';
 import { hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery-request.js';
+import { isCrashingInRecovery } from '../../state/server-faults.js';
 import {
   hasSignOfServer,
-  isCrashing,
   isForeign,
   isObserved,
   mayBeServer,
@@ -76,8 +76,8 @@ function intactVoters(facts: Facts, { evidence, snapshot }: RecoveryRequest): re
 
 /** Another server that passes the checks of a source: one that does not crash, if possible, with the latest write. */
 export function otherSurvivor(facts: Facts, request: RecoveryRequest): HostFacts | undefined {
-  const { etcd, datastores } = request.evidence;
-  const crashes = (host: HostFacts): number => Number(isCrashing(host, etcd.get(host.name)?.kind === 'known'));
+  const { datastores } = request.evidence;
+  const crashes = (host: HostFacts): number => Number(isCrashingInRecovery(host, request.evidence));
   const written = ({ name }: HostFacts): number => valueOr(datastores.get(name) ?? NOT_INSPECTED, null)?.modified ?? 0;
   return intactVoters(facts, request)
     .toSorted((a, b) => crashes(a) - crashes(b) || written(b) - written(a))

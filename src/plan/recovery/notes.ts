@@ -6,7 +6,8 @@ import { listOf } from '../../state/host-names.js';
 import { valueOr } from '../../state/observation.js';
 import { formatTime } from '../../state/recovery-history.js';
 import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery-request.js';
-import { isCrashing, isObserved, mayBeServer, runningMajority } from '../../state/voters.js';
+import { isCrashingInRecovery } from '../../state/server-faults.js';
+import { isObserved, mayBeServer, runningMajority } from '../../state/voters.js';
 import { checkAccess, checkReset, unlistedMembers } from './checks.js';
 import { describeSuperseded, isWritable } from './superseded.js';
 
@@ -81,7 +82,7 @@ function describeLoss(facts: Facts, survivor: HostFacts, { snapshot, evidence }:
   // A reset that has begun writes to the log itself.
   const written = survivor.recovery.marker === null ? ` Its etcd log was last written at ${timeOf(survivor)}.` : '';
   const isDamaged = ({ name }: HostFacts): boolean => hasDamagedDatabase(evidence, name);
-  const crashes = (host: HostFacts): boolean => isCrashing(host, evidence.etcd.get(host.name)?.kind === 'known');
+  const crashes = (host: HostFacts): boolean => isCrashingInRecovery(host, evidence);
   const running = runningMajority(facts, (host) => isDamaged(host) || crashes(host));
   const fixable = runningMajority(facts, isDamaged).filter(crashes);
   return [

@@ -78,20 +78,27 @@ stage('before adoption, it finds the snapshot and does not wait for the lock', a
   await fleet.kubectl('delete lease fleet-role --namespace=kube-system');
 });
 
-// In a container, /bin comes first in the PATH, so the wrapper would have no effect.
-if (isNative(tool))
-  stage('it names the host whose clock is wrong', async () => {
-    const inNode = (script: string) => runInNode(fleet.machine('mini-3'), tool, 'server', script);
-    // The machines share the kernel's clock.
-    await inNode(`mkdir -p /usr/local/bin
-printf '%s\\n' '#!/bin/sh' 'exec /bin/date -d "@$(($(/bin/date +%s) - 1080))" "$@"' >/usr/local/bin/date
-chmod +x /usr/local/bin/date`);
-    const { problems, candidates } = await status('healthy');
-    await inNode('rm /usr/local/bin/date');
-    const message = expect.stringMatching(/^The clock of mini-3 is about 18 minutes behind/);
-    expect.soft(problems.filter(({ code }) => code === 'wrong-clock')).toMatchObject([{ hosts: ['mini-3'], message }]);
-    expect.soft(candidates[0]?.findings.filter(({ code }) => code === 'clock-skew')).toMatchObject([{ message }]);
-  });
+stage('it names the host whose clock is wrong, and the one that is under pressure', async () => {
+  const inNode = (script: string) => runInNode(fleet.machine('mini-3'), tool, 'server', script);
+  const setPressure = (status: string) => {
+    const patch = JSON.stringify({ status: { conditions: [{ type: 'DiskPressure', status }] } });
+    return inNode(`kubectl patch node mini-2 --subresource=status --patch '${patch}'`);
+  };
+  // The machines share the kernel's clock, so only what `date` prints can differ.
+  await inNode(`mkdir /tmp/real && cp -L /bin/date /tmp/real/date && mv /bin/date /tmp/real/original
+printf '%s\\n' '#!/bin/sh' '[ $# = 1 ] || exec /tmp/real/date "$@"' \\
+  'exec /tmp/real/date -d "@$(($(/tmp/real/date +%s) - 1080))" "$@"' >/bin/date
+chmod +x /bin/date`);
+  await setPressure('True');
+  const { problems, candidates } = await status('healthy');
+  await inNode('mv /tmp/real/original /bin/date');
+  await setPressure('False');
+  const found = (wanted: string) => problems.filter(({ code }) => code === wanted);
+  const message = expect.stringMatching(/^The clock of mini-3 is about 18 minutes behind/);
+  expect.soft(found('wrong-clock')).toMatchObject([{ hosts: ['mini-3'], message }]);
+  expect.soft(candidates[0]?.findings.filter(({ code }) => code === 'clock-skew')).toMatchObject([{ message }]);
+  expect.soft(found('node-pressure')).toMatchObject([{ hosts: ['mini-2'], message: expect.stringContaining('disk') }]);
+});
 
 stage('a server that is down leaves no fault tolerance', async () => {
   await fleet.machine('mini-3').kill();

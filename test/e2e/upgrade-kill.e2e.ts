@@ -98,7 +98,7 @@ test.each(process.env.FLEET_ROLE_TOOLS === 'all' ? CASES : CASES.slice(0, 1))(
     expect(before).toMatchObject({ hasGuards: false, hasEarlierGuards: true });
     await installGuards(before, killBeforeChange(1000, '/run/changes'));
     // The services include their invocation IDs, so nothing was restarted.
-    expect(await observe()).toEqual({ ...before, hasGuards: true, hasEarlierGuards: false });
+    expect(await observe()).toEqual({ ...before, hasGuards: true, hasEarlierGuards: false, time: expect.any(Number) });
     await expectGuardsToHold(role, 'after the upgrade');
     const checksums = `find ${ROLE_DIRECTORY} /etc/systemd/system/k3s* -type f | sort | xargs cksum`;
     const upgraded = await machine.run(checksums);

@@ -594,6 +594,12 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     declare({ n4: 'nobody' }),
     (world) => world.run({ kind: 'apply' }, { isPush: true }),
   ],
+  'a new host without k3s that has the address of an agent': [
+    ['SAA-', { mesh: true }],
+    declare({ n4: 'agent' }),
+    on('n3', (state, name) => wrong.exchangeAddresses(state, name, 'n4')),
+    apply,
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

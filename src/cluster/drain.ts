@@ -190,7 +190,7 @@ class NodeDrain {
     this.#notReadySince = state.ready ? null : (this.#notReadySince ?? this.#options.clock());
     if (this.#notReadySince !== null && this.#since(this.#notReadySince) >= NOT_READY_SECONDS) {
       return failed(
-        `The Node ${this.#node} has not been Ready for ${minutes(NOT_READY_SECONDS)}, so its pods cannot finish. Wake or reconnect it, or run this again as it is: a node that is not Ready is not drained.`,
+        `The Node ${this.#node} has not been Ready for ${minutes(NOT_READY_SECONDS)}, so its pods cannot finish. If the machine is asleep or offline, wake or reconnect it. Otherwise run this again: a node that is not Ready is not drained.`,
       );
     }
     const mayRegister = this.#since(this.#startedAt) < Math.min(REGISTER_SECONDS, this.#options.drainTimeoutSeconds);
@@ -218,7 +218,7 @@ class NodeDrain {
       ...(state.ready
         ? []
         : [
-            `The Node is not Ready, so the status of its pods may be outdated. Wake or reconnect it, or the drain stops within ${minutes(NOT_READY_SECONDS)}.`,
+            `The Node is not Ready, so the status of its pods may be outdated. If the machine is asleep or offline, wake or reconnect it. Otherwise the drain stops within ${minutes(NOT_READY_SECONDS)}.`,
           ]),
     ].join(' ');
     if (waited >= drainTimeoutSeconds) {

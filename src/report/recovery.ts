@@ -1,3 +1,4 @@
+import type { Cluster } from '../fleet/fleet.js';
 import { holdPlaybook } from '../fleet/tools/advice.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { RecoveryGoal } from '../plan/purpose.js';
@@ -28,8 +29,12 @@ export function recoverySummary(
   const action = describePurpose(plan);
   if (!executesSteps(report)) return [...refusals, action, EXPERIMENTAL, ...risks, ...servers];
   if (isRefused) return [...refusals, `Unfinished: ${action}`];
-  const next = abandons
-    ? 'Run "fleet-role status" for the next step.'
-    : `Next, replace any lost server in the inventory, and run "fleet-role apply". ${holdPlaybook(cluster.hosts[0])}`;
-  return [`Done: ${action}`, ...servers, ...risks, next];
+  return [`Done: ${action}`, ...servers, ...risks, nextStep(cluster, voters)];
+}
+
+function nextStep({ servers, hosts }: Cluster, voters: readonly string[] | undefined): string {
+  const lost = voters === undefined ? [] : servers.filter((name) => !voters.includes(name));
+  if (lost.length === 0) return 'Run "fleet-role status" for the next step.';
+  const remedy = `repair ${formatList(lost)} or replace ${lost.length === 1 ? 'it' : 'them'} in the inventory`;
+  return `Next, ${remedy}, and run "fleet-role apply". ${holdPlaybook(hosts[0])}`;
 }

@@ -5,6 +5,9 @@ import { readSettings } from '../../src/settings/settings.js';
 import { GitRepository } from '../helpers/git-server.js';
 import { runHere } from '../helpers/run-here.js';
 import { temporaryFolder } from '../helpers/temporary.js';
+import { loseDatastore, powerOff } from '../model/events.js';
+import { quiesce } from '../model/fleet.js';
+import { adopted, flat } from './five-hosts.js';
 
 const RECOVER = { mode: 'recover', host: 'n1' };
 const settingsOf = (inputs) => readSettings((name) => inputs[name] ?? '');
@@ -51,4 +54,20 @@ test.each([
   const inventory = `[server]\nn1\n[agent]\nn2\n[k3s_cluster:children]\nserver\nagent\n[all:vars]\nfleet_role_enabled=${isEnabled}\n`;
   const ref = await (await GitRepository.create(repository)).commit({ 'hosts.ini': inventory });
   await expect(runHere({ ...RECOVER, repository, ref, ...inputs })).rejects.toThrow(message);
+});
+
+test('a recovery names the servers that it could not rejoin', async () => {
+  const session = await adopted();
+  session.state = quiesce(['n2', 'n3'].reduce(powerOff, session.state));
+  const screen = await session.run('recover n1 --force-unreachable --confirm k3s_cluster');
+  expect(flat(screen)).toContain('Next, repair n2 and n3 or replace them in the inventory');
+});
+
+test('a recovery that has rejoined every server advises no replacement', async () => {
+  const session = await adopted();
+  session.state = quiesce(['n2', 'n3'].reduce(loseDatastore, session.state));
+  const screen = flat(await session.run('recover n1 --confirm k3s_cluster'));
+  expect(screen).toContain('Done:');
+  expect(screen).not.toMatch(/Next, re|your playbook/);
+  await session.run('status');
 });

@@ -85,13 +85,13 @@ stage('it names the host whose clock is wrong, and the one that is under pressur
     return inNode(`kubectl patch node mini-2 --subresource=status --patch '${patch}'`);
   };
   // The machines share the kernel's clock, so only what `date` prints can differ.
-  await inNode(`mkdir /tmp/real && cp -L /bin/date /tmp/real/date && mv /bin/date /tmp/real/original
-printf '%s\\n' '#!/bin/sh' '[ $# = 1 ] || exec /tmp/real/date "$@"' \\
-  'exec /tmp/real/date -d "@$(($(/tmp/real/date +%s) - 1080))" "$@"' >/bin/date
+  await inNode(`mkdir /bin/real && cp -L /bin/date /bin/real/date && mv /bin/date /bin/real/original
+printf '%s\\n' '#!/bin/sh' '[ $# = 1 ] || exec /bin/real/date "$@"' \\
+  'exec /bin/real/date -d "@$(($(/bin/real/date +%s) - 1080))" "$@"' >/bin/date
 chmod +x /bin/date`);
   await setPressure('True');
   const { problems, candidates } = await status('healthy');
-  await inNode('mv /tmp/real/original /bin/date');
+  await inNode('mv /bin/real/original /bin/date');
   await setPressure('False');
   const found = (wanted: string) => problems.filter(({ code }) => code === wanted);
   const message = expect.stringMatching(/^The clock of mini-3 is about 18 minutes behind/);

@@ -1,11 +1,9 @@
-import { structuredPatch } from 'diff';
 import { oldVersion } from '../../fleet/diff/version-edits.js';
 import type { Warning } from '../../problem.js';
 import type { Block } from '../../report/block.js';
 import { groupFindings } from '../../report/findings.js';
 import { agentsOf, joinUrlsOf } from '../../report/topology.js';
 import { render } from '../output.js';
-import type { FileEdit } from './checkout.js';
 import type { Project } from './project.js';
 
 /** Prints text that is already escaped, as a paragraph. */
@@ -63,38 +61,4 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
 /** init adds the setting that keeps the guards, or lists the edit among its next steps. It settles doubts about agents. */
 function isLeftToUser({ code }: Warning): boolean {
   return code !== 'playbook-drops-guards' && code !== 'assumed-agent';
-}
-
-/** A diff without context, because neighbouring lines may hold the cluster token. `mask` hides parts of a file's lines. */
-export function editBlocks(
-  { path, before, after }: FileEdit,
-  mask = (lines: readonly string[]): readonly string[] => lines,
-): readonly Block[] {
-  const terminated = (text: string): string => text.replaceAll('\r\n', '\n').replace(/[^\n]$/, '$&\n');
-  const { hunks } = structuredPatch(path, path, terminated(before ?? ''), terminated(after), '', '', { context: 0 });
-  const [old = [], current = []] = [before ?? '', after].map((text) => mask(terminated(text).split('\n')));
-  const lines = hunks.flatMap(({ oldStart, oldLines, newStart, newLines }) => [
-    ...(before === null
-      ? []
-      : [`@@ line ${newStart} @@ ${newLines > 0 ? ownerOf(current, newStart) : ownerOf(old, oldStart)}`.trimEnd()]),
-    ...old.slice(oldStart - 1, oldStart - 1 + oldLines).map((line) => `-${line}`),
-    ...current.slice(newStart - 1, newStart - 1 + newLines).map((line) => `+${line}`),
-  ]);
-  return [
-    { kind: 'heading', text: `${before === null ? 'Create' : 'Edit'} ${path}` },
-    { kind: 'preformatted', isDiff: true, lines },
-  ];
-}
-
-/** The INI section, or the YAML group or host, that a line belongs to; empty if there is none. */
-function ownerOf(lines: readonly string[], line: number): string {
-  let depth = lines[line - 1]?.search(/\S/) ?? -1;
-  for (const above of depth < 0 ? [] : lines.slice(0, line - 1).reverse()) {
-    const [, section, indent = '', key] = /^(\[[\w.:-]+\])|^( *)["']?([\w.-]+)["']?:(?:\s|$)/.exec(above) ?? [];
-    if (section !== undefined) return section;
-    if (key === undefined || indent.length >= depth) continue;
-    if (key !== 'hosts' && key !== 'vars') return key;
-    depth = indent.length;
-  }
-  return '';
 }

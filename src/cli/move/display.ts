@@ -3,7 +3,7 @@ import { join } from 'shlex';
 import { credentialIn, isCredentialName } from '../../inventory/credentials.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
-import { editBlocks } from '../init/display.js';
+import { editBlocks } from '../init/edit-diff.js';
 import { plainTokenWarnings } from '../init/ignored-files.js';
 import type { Draft } from './draft.js';
 import type { Move } from './request.js';

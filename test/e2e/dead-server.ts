@@ -23,9 +23,15 @@ export async function replaceDeadServer({ fleet, run, tip, edit }: Operator, dea
     const ready = await fleet.ready(witness);
     return survivors.every((name) => ready.includes(name)) && !ready.includes(dead);
   });
+  // The nightly check comes hours after the failure.
+  const lastTransitionTime = new Date(Date.now() - 9.5 * 3_600_000).toISOString();
+  const patch = JSON.stringify({ status: { conditions: [{ type: 'Ready', lastTransitionTime }] } });
+  const backdate = `patch node ${dead} --subresource=status --patch '${patch}'`;
+  await fleet.until('the failure is backdated', async () => (await fleet.kubectl(backdate, witness)) !== null);
   const baseSha = await tip();
   const drift = await run(scheduleEvent(baseSha));
   expect(drift.exitCode, describeRun(drift)).toBe(1);
+  expect.soft(unwrapped(drift.log)).toContain(`The server ${dead} has been down for 9 hours.`);
   const [, command = '', replacement] = /fleet-role (move \S+ (\S+) --lost)/.exec(unwrapped(drift.log)) ?? [];
   expect(command, describeRun(drift)).toContain(dead);
 

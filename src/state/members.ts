@@ -208,8 +208,13 @@ function datastoreOf(
     current.kind === 'reached' && valueOr(current.services, null)?.agent.state !== 'running' ? name : [],
   );
   if (servers.some(has('etcd'))) return 'etcd';
-  // Only etcd voters record the cluster identity.
-  if (declared.length > 1 && countRecordedIdentities(desired.hosts, observed, null).size > 0) return 'etcd';
+  // Only etcd voters record the cluster identity. A host that was not inspected may be one, even if declared an agent.
+  const mayHavePeers =
+    declared.length > 1 ||
+    [...observed.hosts.values()].some(
+      (host) => host.kind !== 'reached' || (host.datastore.kind !== 'known' && !isSetUpAsAgent(host)),
+    );
+  if (mayHavePeers && countRecordedIdentities(desired.hosts, observed, null).size > 0) return 'etcd';
   return servers.some(has('sqlite')) ? 'sqlite' : null;
 }
 

@@ -197,6 +197,12 @@ export function isHealthy(state: State, cluster: number, { host, id }: ModelMemb
   return at === 'up' && server === 'runs' && data?.cluster === cluster && data.member === id;
 }
 
+/** The machine has the datastore of a member that the managed cluster no longer lists. */
+export function hasLostMember(state: State, name: string): boolean {
+  const { data } = machineOf(state, name);
+  return data?.cluster === 0 && !state.clusters[0]?.some(({ id }) => id === data.member);
+}
+
 export function votersOf(state: State, cluster: number): readonly ModelMember[] {
   return (state.clusters[cluster] ?? []).filter(({ votes }) => votes);
 }

@@ -600,6 +600,26 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
     on('n3', (state, name) => wrong.exchangeAddresses(state, name, 'n4')),
     apply,
   ],
+  'a former member with an old state.db, declared the only server while the others are away': [
+    'SSSA',
+    on('n2', events.loseDatastore),
+    on('n1 n3', cut),
+    declare({ n1: 'agent', n3: 'agent' }),
+    on('n2', events.leftoverSqlite),
+  ],
+  'a second member that was evicted as a learner and kept its datastore': [
+    'SAA',
+    declare({ n2: 'server', n3: 'server' }),
+    on('n2', (state, name) =>
+      withMachine(withNode(state, name, { cordoned: true }), name, {
+        agent: 'off',
+        server: 'off',
+        roleFile: 'server',
+        written: 0,
+        data: { cluster: 0, member: 99 },
+      }),
+    ),
+  ],
 };
 
 test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {

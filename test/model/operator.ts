@@ -3,6 +3,7 @@ import { type HostCommand, MANUAL, type Remedy, type RemedyAction } from '../../
 import { playbook, powerOff, reconnect, repair, restart, stop } from './events.js';
 import {
   createContainer,
+  hasLostMember,
   hasQuorum,
   hostnameOf,
   isActive,
@@ -279,8 +280,9 @@ class Operator {
   /** fleet-role leaves the choice between two clusters to the operator, who knows which one has the data. */
   #chooseCluster({ message }: Advice): boolean {
     const { state } = this.#world;
+    const isNamedLeftover = (name: string) => message.includes(`does not list ${name}`) && hasLostMember(state, name);
     const wrong = Object.entries(state.machines).flatMap(([name, { data }]) =>
-      data !== null && data.cluster !== 0 && isOperable(state, name) ? name : [],
+      data !== null && (data.cluster !== 0 || isNamedLeftover(name)) && isOperable(state, name) ? name : [],
     );
     const movesData = /move server\/db.* aside/.test(message);
     const discard = (before: State, name: string) =>

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Session } from '../docs/session.js';
 import { withContainers } from '../model/containers.js';
-import { powerOff, reconnect, wipe } from '../model/events.js';
+import { powerOff, reconnect, stop, wipe } from '../model/events.js';
 import { machineOf, start, UNMANAGED, withMachine } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
 import { flat, INVENTORY } from './five-hosts.js';
@@ -64,6 +64,21 @@ describe.for([true, false])('with systemd %s', { timeout: 120_000 }, (systemd) =
     const servers = ['n1', 'n2', 'n3', 'n5'].filter((name) => name !== dead);
     expect(session.state.clusters[0]?.map(({ host }) => host)).toEqual(servers);
     expect((await apply(session)).changes).toEqual([]);
+  });
+
+  test('the move may be merged while the agent still waits for the dead server', async () => {
+    const session = await degraded(systemd);
+    install(session, 'n1');
+    await session.run('move n1 n5 --lost');
+    session.commit();
+    // A container counts as running while it waits, and a running host without a Node is not promoted.
+    if (!systemd) {
+      const { screen } = await apply(session, 1);
+      expect(screen).toMatch(/Nothing was changed.*"docker stop agent" on n5, then "fleet-role apply"/);
+      session.state = stop(session.state, 'n5');
+    }
+    await apply(session);
+    expect(session.state.clusters[0]?.map(({ host }) => host)).toEqual(['n2', 'n3', 'n5']);
   });
 
   test('if the server only slept, no other node has changed', async () => {

@@ -6,7 +6,7 @@ import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
 import { Facts, type SafetyRules } from '../../src/state/facts.js';
 import type { DoneStep } from '../../src/state/observation.js';
 import type { Intent } from '../../src/state/state.js';
-import { faults, hasQuorum, isHealthy, machineOf, type State, transitions, votersOf } from './fleet.js';
+import { faults, hasLostMember, hasQuorum, isHealthy, machineOf, type State, transitions, votersOf } from './fleet.js';
 import { applyStep, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 
 export interface Options {
@@ -223,7 +223,9 @@ function runToEnd(
       const { steps, refused } = decide({ state, steps: [], done });
       if (trace.length > 400) return { description: 'the run does not terminate', trace: trace.slice(-30) };
       if (steps.length === 0) {
-        const groundless = refused.find((refusal) => isIntact(state) || !isJustified(state, refusal));
+        const groundless = refused.find(
+          (refusal) => !isUndecidable(state, refusal) && (isIntact(state) || !isJustified(state, refusal)),
+        );
         if (groundless !== undefined) return { description: `the run is refused: ${groundless.message}`, trace };
         if (refused.length > 0) return null;
         const left = checkFinalState(state, isRejoin);
@@ -251,6 +253,8 @@ function isJustified(state: State, { code, hosts, remedy }: Refusal): boolean {
   switch (code) {
     case 'unreachable':
       return hosts.every(isAway);
+    case 'unknown-node':
+      return hosts.every((name) => machineOf(state, name).agent === 'waits' && !(name in state.nodes));
     case 'needs-rejoin':
       return broken.some(({ host, id }) => hosts.includes(host) && machineOf(state, host).data?.member !== id);
     case 'no-majority':
@@ -265,6 +269,17 @@ function isJustified(state: State, { code, hosts, remedy }: Refusal): boolean {
     default:
       return false;
   }
+}
+
+/**
+ * An only member beside an evicted learner that kept its datastore. It looks the same if the promotion succeeded, and the
+ * snapshot from before it was then restored, so the operator has to choose. incidents.test.ts follows that advice.
+ */
+function isUndecidable(state: State, { code }: Refusal): boolean {
+  const hasEvicted = Object.entries(state.machines).some(
+    ([name, { roleFile, tombstone }]) => roleFile === 'server' && !tombstone && hasLostMember(state, name),
+  );
+  return code === 'two-identities' && state.clusters[0]?.length === 1 && hasEvicted;
 }
 
 /** Every machine is up, and every member has its datastore. */

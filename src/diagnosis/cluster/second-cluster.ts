@@ -19,7 +19,7 @@ export const secondCluster: ClusterDetector = (facts) => {
 const CHOOSE =
   'Decide which cluster to keep. On the servers of the other, stop k3s and move server/db in its data directory aside. Then run this again.';
 
-const OLD_COPY = 'One side may come from an old disk image or a snapshot';
+const OLD_COPY = 'One side may come from an old disk image, a snapshot or a join that never finished';
 
 const isCopy = ({ current }: HostFacts): boolean => current?.isOnlyMember === true && current.clusterId !== null;
 

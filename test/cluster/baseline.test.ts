@@ -140,7 +140,7 @@ it('a drain stops waiting for a job three minutes after its node has gone', asyn
   const sleep = (second: number) =>
     second === 60 && cluster.put('nodes', { ...cluster.get('nodes', 'mini'), status: { conditions: [] } });
   const result = await execute({ action: 'drain', waits: true }, sleep);
-  expect(result).toEqual(failed(expect.stringMatching(/has not been Ready.*Wake or reconnect.*was uncordoned/)));
+  expect(result).toEqual(failed(expect.stringMatching(/has not been Ready.*wake or reconnect.*was uncordoned/)));
   expect(Math.round((Date.now() - started) / 60_000)).toBe(4);
 });
 

@@ -6,7 +6,16 @@ import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
 import { Facts, type SafetyRules } from '../../src/state/facts.js';
 import type { DoneStep } from '../../src/state/observation.js';
 import type { Intent } from '../../src/state/state.js';
-import { faults, hasLostMember, hasQuorum, isHealthy, machineOf, type State, transitions, votersOf } from './fleet.js';
+import {
+  faults,
+  hasQuorum,
+  hasUnlistedMember,
+  isHealthy,
+  machineOf,
+  type State,
+  transitions,
+  votersOf,
+} from './fleet.js';
 import { applyStep, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 
 export interface Options {
@@ -202,8 +211,7 @@ export function violationOf(before: State, after: State, step: Step): string | n
   const runs = step.action !== 'stop-service' || step.role === 'server' ? server === 'runs' : agent === 'runs';
   const node = before.nodes[step.host];
   if (stops && runs && node !== undefined && !node.cordoned) return 'jobs are interrupted';
-  const isMember = data !== null && before.clusters[data.cluster]?.some(({ id }) => id === data.member);
-  return step.action === 'set-datastore-aside' && isMember && data?.cluster === 0
+  return step.action === 'set-datastore-aside' && data?.cluster === 0 && !hasUnlistedMember(before, step.host)
     ? 'the datastore of a member is moved'
     : null;
 }
@@ -277,7 +285,7 @@ function isJustified(state: State, { code, hosts, remedy }: Refusal): boolean {
  */
 function isUndecidable(state: State, { code }: Refusal): boolean {
   const hasEvicted = Object.entries(state.machines).some(
-    ([name, { roleFile, tombstone }]) => roleFile === 'server' && !tombstone && hasLostMember(state, name),
+    ([name, { roleFile, tombstone }]) => roleFile === 'server' && !tombstone && hasUnlistedMember(state, name),
   );
   return code === 'two-identities' && state.clusters[0]?.length === 1 && hasEvicted;
 }

@@ -198,7 +198,7 @@ export function isHealthy(state: State, cluster: number, { host, id }: ModelMemb
 }
 
 /** The machine has the datastore of a member that the managed cluster no longer lists. */
-export function hasLostMember(state: State, name: string): boolean {
+export function hasUnlistedMember(state: State, name: string): boolean {
   const { data } = machineOf(state, name);
   return data?.cluster === 0 && !state.clusters[0]?.some(({ id }) => id === data.member);
 }

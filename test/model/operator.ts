@@ -3,8 +3,8 @@ import { type HostCommand, MANUAL, type Remedy, type RemedyAction } from '../../
 import { playbook, powerOff, reconnect, repair, restart, stop } from './events.js';
 import {
   createContainer,
-  hasLostMember,
   hasQuorum,
+  hasUnlistedMember,
   hostnameOf,
   isActive,
   isOperable,
@@ -280,7 +280,8 @@ class Operator {
   /** fleet-role leaves the choice between two clusters to the operator, who knows which one has the data. */
   #chooseCluster({ message }: Advice): boolean {
     const { state } = this.#world;
-    const isNamedLeftover = (name: string) => message.includes(`does not list ${name}`) && hasLostMember(state, name);
+    const isNamedLeftover = (name: string) =>
+      message.includes(`does not list ${name}`) && hasUnlistedMember(state, name);
     const wrong = Object.entries(state.machines).flatMap(([name, { data }]) =>
       data !== null && (data.cluster !== 0 || isNamedLeftover(name)) && isOperable(state, name) ? name : [],
     );

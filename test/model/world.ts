@@ -203,12 +203,10 @@ export class World {
       isTiedByPasswordOnly(state) && machineOf(state, name).at !== 'up' && isNoted(plan, nodeNameOf(state, name));
     const isSkipped = (name: string) =>
       (mayBeSkipped(state, machineAt(state, name)) || seemsAsleep(name) || isUntraceable(name)) && isNoted(plan, name);
+    const skipped = agents.filter(isSkipped);
     // A machine without k3s has no Node to identify it, so a run reports it under the name whose address leads to it.
-    const bare = agents
-      .filter(isSkipped)
-      .map((name) => machineAt(state, name))
-      .filter((name) => machineOf(state, name).at === 'up');
-    return this.#defects({ servers, agents: agents.filter((name) => !isSkipped(name) && !bare.includes(name)) });
+    const bare = skipped.map((name) => machineAt(state, name)).filter((name) => machineOf(state, name).at === 'up');
+    return this.#defects({ servers, agents: agents.filter((name) => !skipped.includes(name) && !bare.includes(name)) });
   }
 
   /** If an address leads to a machine that the inventory does not list, the host is simply that machine by another name. */

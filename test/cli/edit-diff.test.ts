@@ -12,3 +12,9 @@ test.each([
   const [, { lines }] = editBlocks({ path: 'hosts', before: write('a', 'b'), after: write('b', 'a') });
   expect(lines.join(' ').replace(/ +/g, ' ')).toMatch(expected);
 });
+
+test.each(['node[1:3]', '<<', '"two words"'])('an insertion above the key %s shows nothing under that key', (key) => {
+  const rest = `  ${key}:\n    token: secret\n`;
+  const [, { lines }] = editBlocks({ path: 'hosts', before: `all:\n${rest}`, after: `all:\n  added:\n${rest}` });
+  expect(lines).toEqual(['@@ line 2 @@ all', '+  added:']);
+});

@@ -47,6 +47,8 @@ function ownersOf(lines: readonly string[]): readonly (readonly string[])[] {
     const [, section, key] = /^(\[[\w.:-]+\])|^ *["']?([\w.-]+)["']?:(?:\s|$)/.exec(line) ?? [];
     if (section !== undefined) open = [{ name: section, depth: -1 }];
     else if (key !== undefined) open = [...above, { name: key, depth }];
+    // Any other key, such as a host range, also ends the entry above it. A comment or a list item does not.
+    else if (/^\s*[^\s#-]/.test(line)) open = above;
     return above.map(({ name }) => name).filter((name) => name !== 'hosts' && name !== 'vars');
   });
 }

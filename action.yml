@@ -7,10 +7,10 @@ branding:
 
 inputs:
   mode:
-    description: "Command to run: plan, apply, rejoin, recover, restart, upgrade, purge-keys, drift, status or explain. With auto, the event selects the command."
+    description: "Command to run: plan, apply, rejoin, recover, restart, upgrade, drain, uncordon, purge-keys, drift, status or explain. With auto, the event selects the command."
     default: auto
   host:
-    description: "Inventory name of the host to rejoin, recover from, restart, upgrade, purge of keys or explain."
+    description: "Inventory name of the host to rejoin, recover from, restart, upgrade, drain, uncordon, purge of keys or explain."
     default: ""
   snapshot:
     description: "For recover: the etcd snapshot to restore, as an absolute path on the host or a name in its server/db/snapshots."

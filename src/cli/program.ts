@@ -45,6 +45,12 @@ const HELP: Readonly<
     'inventory k3s-mirror command abandon dry-run yes',
     MAINTAINS,
   ],
+  drain: ["Let HOST's jobs finish, and take it out of service", 'inventory drain-timeout dry-run yes', MAINTAINS],
+  uncordon: [
+    'Verify the drained HOST, and return it to service',
+    'inventory dry-run yes',
+    `${CONNECTS} allow-rollback ignore-preflight step-timeout lock-timeout`,
+  ],
   'purge-keys': [
     "Delete a former server's CA keys from the agent HOST",
     'inventory confirm dry-run',
@@ -149,7 +155,7 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
   const { version } = JSON.parse(asset('../package.json')) as { readonly version: string };
   const program = new Command('fleet-role')
     .description('Manage k3s server and agent roles from an Ansible inventory.')
-    .usage('COMMAND [options]')
+    .usage('COMMAND [options] | --version')
     .version(version, '-v, --version', 'Print the version.')
     .helpOption('-h, --help', 'Show this help.')
     .helpCommand('help [COMMAND]', 'Show the options of a command')
@@ -164,7 +170,7 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
     formatHelp(command, helper) {
       // Only the listing is filtered. Suggestions for typos still draw on all options.
       const all = new Help().visibleOptions(program);
-      const first = `${common} help`.split(' ');
+      const first = common.split(' ');
       const names = [...new Set([...first, ...others.split(' ')])];
       const listed = names.flatMap((name) => all.filter((each) => each.name() === name));
       for (const option of listed) {
@@ -182,11 +188,11 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
       .command(name)
       .usage(`${name === 'move' ? 'OLD NEW ' : OPERANDS[commandNamed(name)?.host ?? 'none']}[options]`)
       .description(description)
-      .configureHelp(listing(common, others))
+      .configureHelp(listing(`${common} help`, others))
       .action(run);
   }
   program.command('auto', { hidden: true }).action(run);
-  return program.configureHelp(listing('version', ''));
+  return program.configureHelp(listing('', ''));
 }
 
 /** The options that the help of a command lists; none for an unknown command. */

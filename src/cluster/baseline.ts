@@ -5,6 +5,7 @@ import {
   type Census,
   describeShortfall,
   isSystemDeployment,
+  type Recovery,
   type ReplicaSet,
   shortfallsOf,
 } from '../state/baseline.js';
@@ -101,13 +102,14 @@ export async function recordBaseline(
   return result.ok ? OK : failed(`Could not record which workloads of ${node} are ready: ${result.reason}.`);
 }
 
-/** Only a wait that fails keeps the baseline, so that the next run waits for the same workloads. */
+/** After a failure, and while the node is taken out, the baseline stays so that a later run waits for the same workloads. */
 export async function awaitWorkloads(
   servers: Servers,
   node: string,
-  { ifUnready, acceptsStranded }: ClusterStep & { readonly action: 'await-workloads' },
+  { ifUnready, acceptsStranded, takenOut }: ClusterStep & { readonly action: 'await-workloads' },
   options: StepOptions,
 ): Promise<StepResult> {
+  const skips = { skipsShutOut: acceptsStranded ?? ifUnready === 'warns', skipsRejected: takenOut !== undefined };
   let baseline: Baseline | null | undefined;
   const result = await poll(options.stepTimeoutSeconds, options, async () => {
     if (baseline === undefined) {
@@ -116,7 +118,7 @@ export async function awaitWorkloads(
       baseline = stored.value[0] ?? null;
     }
     if (baseline === null || ifUnready === 'skips') return OK;
-    const unready = await readUnready(servers, node, baseline, acceptsStranded ?? ifUnready === 'warns');
+    const unready = await readUnready(servers, node, baseline, skips);
     if (unready.kind === 'unknown') return failed(`Could not list the pods: ${unready.why}`);
     if (unready.value.length === 0) return OK;
     options.progress(`Waiting for ${abbreviate(unready.value)}.`);
@@ -128,7 +130,7 @@ export async function awaitWorkloads(
       if (isSystemDeployment(key)) options.recovered.set(key, count);
   }
   const isOver = result.ok || (ifUnready === 'warns' && result.hasTimedOut);
-  if (!baseline || !isOver) return result;
+  if (!baseline || !isOver || takenOut === 'this') return result;
   const removed = await despiteOutage(options, () => store(servers, node, null));
   return removed.ok ? result : removed;
 }
@@ -137,11 +139,11 @@ async function readUnready(
   servers: Servers,
   node: string,
   baseline: Baseline,
-  skipsShutOut: boolean,
+  skips: Pick<Recovery, 'skipsShutOut' | 'skipsRejected'>,
 ): Promise<Known<readonly string[]>> {
   const census = parseCensus((await servers.run([CENSUS]))[0]);
   if (census.kind === 'unknown') return census;
-  const recovery = { ...census.value, node, skipsShutOut };
+  const recovery = { ...census.value, node, ...skips };
   const demands = await readDemands(servers, shortfallsOf(baseline, node, census.value));
   return known(
     demands.flatMap(([shortfall, demand]) =>

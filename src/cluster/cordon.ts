@@ -1,22 +1,26 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { hasServerLabel } from '../state/node-changes.js';
+import type { TakenOut } from '../state/observation.js';
 import { BEFORE_RESTART } from './before-restart.js';
 import { DNS_PODS, endHandover } from './dns.js';
 import { BASELINE, CORDON } from './observe.js';
-import { json, type Query, query } from './query.js';
+import { json, type Query, query, runQuery } from './query.js';
 import type { Servers } from './servers.js';
+import { parseTakenOut, TAKEN_OUT } from './taken-out.js';
 import { READY_FIELD } from './workloads.js';
 
 const FIELD_MANAGER = 'fleet-role';
+const TAKEOVER_MANAGER = `${FIELD_MANAGER}-takeover`;
 
 /** Deletes the annotations that keep a node's turn open. */
-export const END_OF_TURN = { [BASELINE]: null, [BEFORE_RESTART]: null };
+export const END_OF_TURN = { [BASELINE]: null, [BEFORE_RESTART]: null, [TAKEN_OUT]: null };
 
 export interface NodeState {
   readonly ready: boolean;
   readonly cordon: 'none' | 'ours' | 'foreign';
   readonly isAnnotated: boolean;
   readonly isServer: boolean;
+  readonly takenOut: TakenOut | undefined;
 }
 
 interface ManagedFields {
@@ -33,6 +37,7 @@ const FIELDS = {
   ready: READY_FIELD,
   unschedulable: '.spec.unschedulable',
   run: `.metadata.annotations.${CORDON}`,
+  takenOut: `.metadata.annotations.${TAKEN_OUT}`,
   managers: '.metadata.managedFields',
 };
 
@@ -45,6 +50,7 @@ export function nodeQuery(node: string): Query<NodeState> {
       ready: cells.ready === 'True',
       cordon: cells.unschedulable === 'true' ? owner : 'none',
       isAnnotated,
+      takenOut: cells.unschedulable === 'true' ? parseTakenOut(cells.takenOut) : undefined,
       isServer: hasServerLabel(json(cells.labels, {})),
     };
   });
@@ -60,7 +66,9 @@ function isAnnotationStale(managers: readonly ManagedFields[]): boolean {
 
 /** Sets the cordon and its annotation atomically, because fleet-role never removes a cordon without the annotation. */
 export function cordon(servers: Servers, node: string, run: string): Promise<StepResult> {
-  return patchNode(servers, node, { metadata: { annotations: { [CORDON]: run } }, spec: { unschedulable: true } });
+  // A mark that has outlived a `kubectl uncordon` would count again under this cordon.
+  const annotations = { [CORDON]: run, [TAKEN_OUT]: null };
+  return patchNode(servers, node, { metadata: { annotations }, spec: { unschedulable: true } });
 }
 
 /**
@@ -68,7 +76,35 @@ export function cordon(servers: Servers, node: string, run: string): Promise<Ste
  * field manager of its own, for which it never counts as stale.
  */
 export function takeCordon(servers: Servers, node: string, run: string): Promise<StepResult> {
-  return patchNode(servers, node, { metadata: { annotations: { [CORDON]: run } } }, `${FIELD_MANAGER}-takeover`);
+  return patchNode(servers, node, { metadata: { annotations: { [CORDON]: run } } }, TAKEOVER_MANAGER);
+}
+
+/** The mark replaces the cordon's annotation, so that a release which does not know the mark leaves the cordon too. */
+export function takeOut(servers: Servers, node: string, now: number): Promise<StepResult> {
+  return withNodeState(servers, node, ({ cordon, takenOut }) => {
+    const mark = takenOut ?? { since: new Date(now).toISOString(), keepsCordon: cordon === 'foreign' };
+    const annotations = { [TAKEN_OUT]: JSON.stringify(mark), [CORDON]: null };
+    return patchNode(servers, node, { metadata: { annotations }, spec: { unschedulable: true } });
+  });
+}
+
+/** Gives the cordon back to the owner that it had before `takeOut`. */
+export function takeBack(servers: Servers, node: string, run: string): Promise<StepResult> {
+  return withNodeState(servers, node, ({ takenOut }) => {
+    const annotations = { [TAKEN_OUT]: null, ...(takenOut?.keepsCordon === false && { [CORDON]: run }) };
+    return patchNode(servers, node, { metadata: { annotations } }, TAKEOVER_MANAGER);
+  });
+}
+
+async function withNodeState(
+  servers: Servers,
+  node: string,
+  change: (state: NodeState) => Promise<StepResult>,
+): Promise<StepResult> {
+  const observed = await runQuery(servers, nodeQuery(node));
+  if (observed.kind === 'unknown') return failed(observed.why);
+  const [state] = observed.value;
+  return state === undefined ? failed(`The Node ${node} has been deleted.`) : change(state);
 }
 
 /** Undoes what a drain leaves: a released DNS pod, fleet-role's annotations, and the cordon if fleet-role set it. */

@@ -17,6 +17,7 @@ import { passwordSecretOf, passwordVerifier } from './node-password.js';
 import { parseRecord } from './record.js';
 import { type Row, rowsIn, table } from './table.js';
 import { parseTaints, TAINTS } from './taints.js';
+import { parseTakenOut, TAKEN_OUT } from './taken-out.js';
 
 /** Names the run that cordoned a node. fleet-role never removes a cordon that lacks this annotation. */
 export const CORDON = 'fleet-role/cordoned-by';
@@ -67,6 +68,7 @@ const NODE_FIELDS = [
   INTERNAL_IPS,
   annotation(BASELINE),
   annotation(BEFORE_RESTART),
+  annotation(TAKEN_OUT),
   NODE_ARGS,
   NODE_ENV,
   ...SERVER_FIELDS,
@@ -176,6 +178,7 @@ function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly
     address: text(INTERNAL_IPS)?.split(' ')[0],
     hasBaseline: text(annotation(BASELINE)) !== null || undefined,
     beforeRestart: parseBeforeRestart(text(annotation(BEFORE_RESTART))),
+    takenOut: parseTakenOut(text(annotation(TAKEN_OUT))),
     vpn: vpnOf(`${text(NODE_ARGS)} ${text(NODE_ENV)}`),
     version: text('.status.nodeInfo.kubeletVersion'),
   };

@@ -5,7 +5,7 @@ import { type NodeObservation, type ServerObservation, valueOr } from '../state/
 import { overrideOf } from '../state/turn-checks.js';
 import { awaitWorkloads } from './baseline.js';
 import { BEFORE_RESTART } from './before-restart.js';
-import { patchNode } from './cordon.js';
+import { patchNode, takeBack, takeOut } from './cordon.js';
 import { drain } from './drain.js';
 import { settle } from './health-watch.js';
 import type { Kubectl } from './kubectl.js';
@@ -58,6 +58,10 @@ export async function executeStep(context: StepContext, options: StepOptions): P
       const before = { ...step.before, reachesKubelet: (await reachKubelet(servers, node)).ok };
       return patchNode(servers, node, { metadata: { annotations: { [BEFORE_RESTART]: JSON.stringify(before) } } });
     }
+    case 'take-out':
+      return takeOut(servers, node, options.clock());
+    case 'take-back':
+      return takeBack(servers, node, options.run);
     case 'uncordon':
       return returnToService(servers, node, options, step.precedesWait);
     case 'await-workloads':

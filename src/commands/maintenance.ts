@@ -39,6 +39,14 @@ export async function maintain(mode: MaintenanceMode, context: CommandContext): 
   return reconcileFleet({ ...context, inputs, intent }, run);
 }
 
+/** Takes one node out of service, or returns it. */
+export function maintainOne(context: CommandContext): Promise<RunReport> {
+  requireHost(context);
+  const intent = { ...context.intent, skipsRollout: true, forceUnreachable: false };
+  const advice = 'Fix the cause and run the same command again.';
+  return reconcileFleet({ ...context, inputs: managedClusters(context), intent }, { advice });
+}
+
 function managedClusters({ inputs, settings: { host } }: CommandContext): CommandContext['inputs'] {
   const named = inputs.filter(
     ({ desired }) => host === null || desired.cluster.hosts.some(({ name }) => name === host),

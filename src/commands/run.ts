@@ -11,7 +11,7 @@ import { type CommandContext, createContext } from './context.js';
 import { drift } from './drift.js';
 import { explain } from './explain.js';
 import type { Io } from './io.js';
-import { maintain } from './maintenance.js';
+import { maintain, maintainOne } from './maintenance.js';
 import { plan } from './plan.js';
 import { purgeKeys } from './purge-keys.js';
 import { recover } from './recover.js';
@@ -25,6 +25,8 @@ const HANDLERS: Readonly<Record<Mode, (context: CommandContext) => RunReport | P
   recover,
   restart: (context) => maintain('restart', context),
   upgrade: (context) => maintain('upgrade', context),
+  drain: maintainOne,
+  uncordon: maintainOne,
   'purge-keys': purgeKeys,
   drift,
   status,

@@ -18,6 +18,7 @@ import { lossUnconfirmed } from './host/lost.js';
 import { formerName, wrongMachine } from './host/name-conflict.js';
 import * as role from './host/role.js';
 import * as service from './host/service.js';
+import { downForWork, takenOutNodes } from './taken-out.js';
 
 // Everything that can be wrong with a host or a cluster. Each condition has one detector, which supplies its cause and
 // its fix. The tables in views/ say what a condition means to each kind of report, and must list every condition.
@@ -27,6 +28,7 @@ import * as service from './host/service.js';
 // apply on that host. The end-state check fails on `stopped`, as `unhealthy-voter`.
 
 const HOST_DETECTORS = {
+  'down-for-work': downForWork,
   unreachable: access.unreachable,
   'loss-unconfirmed': lossUnconfirmed,
   'engine-down': access.engineDown,
@@ -77,6 +79,7 @@ const CLUSTER_DETECTORS = {
   'ghost-member': unlisted.ghostMembers,
   'unstarted-member': unlisted.unstartedMembers,
   'unlisted-node': unlisted.unlistedNodes,
+  'taken-out': takenOutNodes,
   'node-pressure': nodePressure,
   'wrong-clock': wrongClocks,
   'inactive-guards': inactiveGuards,

@@ -5,6 +5,8 @@ export const MODES = [
   'recover',
   'restart',
   'upgrade',
+  'drain',
+  'uncordon',
   'purge-keys',
   'drift',
   'status',
@@ -30,7 +32,7 @@ export interface CommandProperties {
    */
   readonly inventory: 'edit' | 'present' | 'head' | 'applied';
   /** The kind of run that it plans. */
-  readonly run: 'apply' | 'rejoin' | 'recovery' | 'maintenance' | 'drift';
+  readonly run: 'apply' | 'rejoin' | 'recovery' | 'maintenance' | 'drain' | 'uncordon' | 'drift';
   /** What its report presents. Only a `proposal` is recorded as reviewed, and posted as a comment. */
   readonly report: 'proposal' | 'change' | 'repair' | 'drift' | 'status' | 'explanation';
   /** Whether it takes the HOST argument. */
@@ -107,6 +109,8 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
   },
   restart: MAINTENANCE,
   upgrade: { ...MAINTENANCE, upgrades: true },
+  drain: { ...MAINTENANCE, run: 'drain', host: 'required', inputs: [] },
+  uncordon: { ...MAINTENANCE, run: 'uncordon', host: 'required', inputs: [] },
   'purge-keys': {
     access: 'writes',
     inventory: 'head',

@@ -47,6 +47,9 @@ export const REFUSAL_CODES = [
   'servers-first',
   'cordoned-server',
   'not-verified',
+  // Nodes that are taken out
+  'taken-out',
+  'foreign-cordon',
   // Purging keys
   'still-server',
   'unhealthy-cluster',
@@ -106,6 +109,7 @@ export const NOTE_CODES = [
   'wrong-clock',
   'join-url',
   'maintenance-pending',
+  'taken-out',
   'workloads-not-ready',
   'pods-stranded',
   'leftover-keys',

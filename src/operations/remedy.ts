@@ -21,6 +21,7 @@ export type FleetRoleCommand =
   | ({ readonly kind: 'rejoin'; readonly host: string } & Switches)
   | ({ readonly kind: 'recover'; readonly host: string; readonly snapshot?: string } & Switches)
   | ({ readonly kind: 'purge-keys'; readonly host: string } & Switches)
+  | ({ readonly kind: 'uncordon'; readonly host: string } & Switches)
   | MaintenanceCommand
   | MoveCommand;
 
@@ -40,6 +41,7 @@ const CHANGES_HOSTS: { readonly [K in FleetRoleCommand['kind']]: boolean } = {
   rejoin: true,
   recover: true,
   'purge-keys': true,
+  uncordon: true,
   maintenance: true,
   move: false,
 };
@@ -122,6 +124,10 @@ export function remedyOf(...actions: readonly RemedyAction[]): Remedy {
 
 export function rejoin(host: string): FleetRoleCommand {
   return { kind: 'rejoin', host };
+}
+
+export function uncordon(host: string): FleetRoleCommand {
+  return { kind: 'uncordon', host };
 }
 
 export function purgeKeys(host: string): FleetRoleCommand {

@@ -48,6 +48,8 @@ const STEP_PROPERTIES: { readonly [A in Action]: StepProperties<A> } = {
   snapshot: { runsOn: 'cluster', phase: 'records', disrupts: null, membership: null, service: null },
   drain: { runsOn: 'cluster', phase: 'drain', disrupts: 'pods', membership: null, service: null },
   'record-node': { runsOn: 'cluster', phase: 'drain', disrupts: null, membership: null, service: null },
+  'take-out': { runsOn: 'cluster', phase: 'change', disrupts: 'pods', membership: null, service: null },
+  'take-back': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
   uncordon: { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
   'await-workloads': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
   'remove-member': { runsOn: 'cluster', phase: 'change', disrupts: 'member', membership: 'removes', service: null },

@@ -90,6 +90,10 @@ export type ClusterAction =
     }
   /** Stores what the node is compared with after its restart. That record is discarded with the baseline. */
   | { readonly action: 'record-node'; readonly before: NodeBeforeRestart }
+  /** Marks the node as taken out, and cordons it if no drain has. No run lifts that cordon before a `take-back`. */
+  | { readonly action: 'take-out' }
+  /** Removes that mark. The node stays cordoned, as after any restart that has yet to be verified. */
+  | { readonly action: 'take-back' }
   /** Unless it `precedesWait` for the node's workloads, it also discards their baseline. */
   | { readonly action: 'uncordon'; readonly precedesWait?: true }
   /** Waits until the node's workloads are as ready as their baseline says. `skips` only discards the baseline. */
@@ -100,6 +104,8 @@ export type ClusterAction =
       readonly acceptsStranded?: true;
       /** The node keeps a cordon that is not fleet-role's. */
       readonly staysCordoned?: true;
+      /** While this or another node is taken out, pods that fit no node are not awaited. `this` keeps the baseline. */
+      readonly takenOut?: 'this' | 'other';
     }
   | { readonly action: 'cancel-removal' | 'delete-node' }
   /** Waits until the other healthy voters, or else the host itself, have been continuously healthy for `seconds`. */

@@ -86,6 +86,8 @@ function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
     case 'clean-node':
     case 'run-command':
     case 'await-deadline':
+    case 'take-out':
+    case 'take-back':
     case 'record-node':
     case 'record-maintenance':
     case 'end-maintenance':

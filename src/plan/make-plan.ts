@@ -8,7 +8,7 @@ import { Scope } from '../preflight/scope.js';
 import { Facts } from '../state/facts.js';
 import type { Observation } from '../state/observation.js';
 import { rolloutOf } from '../state/rollout.js';
-import { rejoinTarget } from '../state/run.js';
+import { isMaintenance, rejoinTarget } from '../state/run.js';
 import type { Intent } from '../state/state.js';
 import { impactOf } from './impact.js';
 import { lostHostNotes } from './lost-host-notes.js';
@@ -51,7 +51,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;
   const declared = [...input.changes, ...rejoinOf(input, intent)];
   const changes =
-    (intent.recovery ?? intent.maintenance) !== undefined
+    intent.recovery !== undefined || isMaintenance(intent)
       ? []
       : observed === null
         ? declared
@@ -64,7 +64,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     ...outlineOf(scope.facts, changes, steps),
     refusals: endsOutage(scope.facts, steps, refused) ? [] : refused,
     // A condition that refuses the run needs no note as well.
-    notes: notes.filter((note) => !refused.some(({ message }) => message === note.message)),
+    notes: notes.filter((note) => !refused.some(({ message }) => message.endsWith(note.message))),
     preflight: observed === null ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,
   };
 }

@@ -1,9 +1,10 @@
 import { Facts, type SafetyRules } from '../state/facts.js';
-import { runOf } from '../state/run.js';
+import { isMaintenance, runOf } from '../state/run.js';
 import { type ClusterState, hostsToContact } from '../state/state.js';
 import { planApply, planDrift, planRejoin, planRollback } from './converge.js';
 import type { NextSteps } from './host-plan.js';
 import { planMaintenance } from './maintenance/steps.js';
+import { planDrain, planUncordon } from './maintenance/take-out.js';
 import { checkDeadline } from './maintenance/unfinished.js';
 import { planRecovery } from './recovery/steps.js';
 import { checkRecoveries } from './recovery/superseded.js';
@@ -21,7 +22,7 @@ export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
   const unfinished = checkRecoveries(facts);
   if (unfinished.length > 0) {
     const mayRestore =
-      run.kind !== 'disable' && run.kind !== 'maintenance' && unfinished.every(({ code }) => code === 'superseded');
+      run.kind !== 'disable' && !isMaintenance(state.intent) && unfinished.every(({ code }) => code === 'superseded');
     return { steps: mayRestore ? restoreQuorum(facts) : [], refused: unfinished };
   }
   if (run.kind === 'maintenance') return planMaintenance(facts, hosts, run.request);
@@ -32,6 +33,12 @@ export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
       return planApply(facts, hosts);
     case 'rejoin':
       return planRejoin(facts, hosts, run.host);
+    case 'drain':
+    case 'uncordon': {
+      const host = facts.host(run.host ?? '');
+      if (host === undefined) throw new Error(`${run.host} is not in this cluster.`);
+      return (run.kind === 'drain' ? planDrain : planUncordon)(facts, host);
+    }
     case 'rollback':
       return planRollback(facts, hosts, run.hosts);
     case 'drift':

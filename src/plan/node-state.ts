@@ -1,8 +1,10 @@
 import { withArticle } from '../fleet/fleet.js';
 import type { Note } from '../operations/refusal.js';
+import { quoteCommands, uncordon } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { MemberState } from '../state/members.js';
+import { isMaintenance } from '../state/run.js';
 
 const MEMBERSHIP: Readonly<Record<MemberState, string>> = {
   voter: 'It is an etcd voter.',
@@ -31,10 +33,10 @@ export function nodeStateNote({ state }: Facts, host: HostFacts): Note {
     ? 'It is fenced, so k3s cannot start there.'
     : 'Its role file has the fence, but its guards are not active, so k3s can still start there.';
   const fence = hasFenceFile ? [effect] : [];
-  const isHarmless = isReady && !hasFenceFile && !host.isCordonedByUs;
-  const again =
-    state.intent.maintenance === undefined ? 'run this commit again, or revert the commit' : 'run this again';
-  const action = isHarmless ? 'The node needs no repair.' : `To return it to service, fix the cause and ${again}.`;
+  const isHarmless = isReady && !hasFenceFile && !host.isCordonedByUs && !host.isTakenOut;
+  const again = isMaintenance(state.intent) ? 'run this again' : 'run this commit again, or revert the commit';
+  const fix = host.isTakenOut ? `run ${quoteCommands(uncordon(name))}` : `fix the cause and ${again}`;
+  const action = isHarmless ? 'The node needs no repair.' : `To return it to service, ${fix}.`;
   const flags = [
     runningRole === null ? 'k3s is stopped' : isReady ? '' : 'k3s is not ready',
     node?.unschedulable ? 'the node is cordoned' : '',

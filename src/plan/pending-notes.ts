@@ -4,8 +4,9 @@ import type { Note } from '../operations/refusal.js';
 import { APPLY, quoteCommands, STATUS } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { rejoinTarget } from '../state/run.js';
+import { isMaintenance, rejoinTarget } from '../state/run.js';
 import { hasDeferredWork, isSleepingAgent, wasServer } from '../state/sleeping-agents.js';
+import { isDownForWork } from '../state/taken-out.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
 export function pendingNotes(facts: Facts): readonly Note[] {
@@ -20,9 +21,12 @@ export function pendingNotes(facts: Facts): readonly Note[] {
 }
 
 function hostNote(facts: Facts, host: HostFacts): Note | null {
+  // The condition has a note of its own.
+  if (isDownForWork(facts, host)) return null;
   const { name, observation } = host;
   const { intent } = facts.state;
   const note = (code: Note['code'], message: string): Note => ({ code, message, hosts: [name] });
+  if (isMaintenance(intent) && intent.host === name) return null;
   if (observation?.kind === 'unreachable' && isSleepingAgent(facts, host)) {
     if (wasServer(host))
       return note(

@@ -246,15 +246,29 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'drain':
       return {
         servers: updateServers(
-          node(host.node?.unschedulable && !step.takesCordon ? {} : { unschedulable: true, cordonedBy: 'this run' }),
+          node(
+            host.node?.unschedulable && !step.takesCordon
+              ? {}
+              : { unschedulable: true, cordonedBy: 'this run', takenOut: undefined },
+          ),
         ),
       };
     case 'record-node':
       return { servers: updateServers(node({ beforeRestart: step.before })) };
+    case 'take-out': {
+      const takenOut = { since: null, keepsCordon: host.node?.unschedulable === true && !host.isCordonedByUs };
+      return host.isTakenOut
+        ? {}
+        : { servers: updateServers(node({ unschedulable: true, cordonedBy: null, takenOut })) };
+    }
+    case 'take-back': {
+      const cordonedBy = host.node?.takenOut?.keepsCordon ? null : 'this run';
+      return { servers: updateServers(node({ cordonedBy, takenOut: undefined })) };
+    }
     case 'uncordon':
       return { servers: updateServers(node({ unschedulable: false, cordonedBy: null })) };
     case 'await-workloads':
-      return host.node === null
+      return host.node === null || step.takenOut === 'this'
         ? {}
         : { servers: updateServers(node({ hasBaseline: false, beforeRestart: undefined })) };
     case 'clean-node': {

@@ -3,6 +3,7 @@ import { hostsOf, startsService, stopsService } from '../operations/step-propert
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
+import { quorumOf } from '../state/members.js';
 import { runOf } from '../state/run.js';
 import { observedRole } from './observed-changes.js';
 import type { PlannedStep } from './planned-step.js';
@@ -12,7 +13,7 @@ import type { PlannedStep } from './planned-step.js';
 //
 // For example, an apply that continues a cancelled move on Compose has two: `demote` n3, resumed, and `roll-out` n1 and n2.
 
-export type Goal = ApplyGoal | MaintenanceGoal | RecoveryGoal | PurgeGoal;
+export type Goal = ApplyGoal | MaintenanceGoal | TakeOutGoal | RecoveryGoal | PurgeGoal;
 
 interface GoalOf<K extends string> {
   readonly kind: K;
@@ -40,6 +41,11 @@ export interface MaintenanceGoal extends GoalOf<'restart' | 'upgrade' | 'abandon
   readonly request: MaintenanceRequest;
   /** The k3s releases of an upgrade. */
   readonly versions: readonly string[];
+}
+
+export interface TakeOutGoal extends GoalOf<'drain' | 'uncordon'> {
+  /** The further server failures that etcd tolerates while the host is off; null for an agent, negative for an outage. */
+  readonly tolerance: number | null;
 }
 
 export interface RecoveryGoal extends GoalOf<'recover' | 'abandon-recovery'> {
@@ -71,6 +77,11 @@ export function purposeOf(facts: Facts, changes: readonly Change[], steps: reado
     const versions = [...new Set(steps.flatMap((step) => ('version' in step && step.version) || []))];
     const isResumed = !request.abandons && facts.members.record?.maintenance !== undefined;
     return [{ kind, hosts: hostsOf(steps, [stopsService]), isResumed, request, versions }];
+  }
+  if (run.kind === 'drain' || run.kind === 'uncordon') {
+    const { length } = facts.members.voters;
+    const isServer = facts.host(run.host ?? '')?.desiredRole === 'server';
+    return [{ kind: run.kind, hosts: [run.host ?? ''], tolerance: isServer ? length - 1 - quorumOf(length) : null }];
   }
   if (run.kind === 'recovery') {
     const { abandons, snapshot } = run.request;

@@ -34,10 +34,10 @@ export function abandonedDrains(
     .filter((step) => (isMaintenance ? stopsService(step) : 'isRollout' in step))
     .filter((step) => step.state === 'done' || isCancelled);
   const unverified = [...restarts, isMaintenance ? maintenanceOf(facts)?.active : null];
-  return facts.hosts.filter(({ name, isSteady, node, hasFenceFile, isCordonedByUs }) => {
-    if (unverified.some((each) => each?.host === name)) return false;
+  return facts.hosts.filter(({ name, isSteady, node, hasFenceFile, isCordonedByUs, isTakenOut }) => {
+    if (isTakenOut || unverified.some((each) => each?.host === name)) return false;
     const last = effective.findLast(
-      ({ host, action }) => host === name && ['drain', 'uncordon', 'delete-node'].includes(action),
+      ({ host, action }) => host === name && ['drain', 'uncordon', 'take-out', 'delete-node'].includes(action),
     );
     // A fenced or broken node stays cordoned after a failure, so that the next run resumes with it.
     const isWorking = isSteady && node?.ready === true && !hasFenceFile;

@@ -1,13 +1,12 @@
 import type { Refusal } from '../operations/refusal.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { nodeBeforeRestart } from '../state/maintenance.js';
 import { runOf } from '../state/run.js';
 import { type HostPlan, type NextSteps, NO_STEPS, proceed } from './host-plan.js';
 import { snapshotFirst } from './snapshot.js';
 import { checkCordons, refuse } from './turn/checks.js';
 import { awaitsWorkloads } from './turn/end.js';
-import { beginTurn, type Turn, verifyTurn } from './turn/turn.js';
+import { beginTurn, recordNode, type Turn, verifyTurn } from './turn/turn.js';
 
 // The turns of an apply. A rollout selects the nodes that run with outdated settings, and a repair the agents that are
 // broken. A restart ends both conditions, so neither needs a queue: the Node's annotation shows whose turn is open.
@@ -42,19 +41,18 @@ export function planRollout(facts: Facts, host: HostFacts): HostPlan {
   // A cordon that would stop a later server's turn stops the rollout before it begins.
   const ahead = host.isMember ? facts.hosts.filter(needsRolloutTurn).flatMap((each) => checkCordons(facts, each)) : [];
   if (ahead.length > 0) return halt(ahead);
-  const isRecorded = host.node?.beforeRestart !== undefined;
-  const record = isRecorded ? [] : [{ action: 'record-node', before: nodeBeforeRestart(host) } as const];
+  const record = recordNode(host);
   const { steps, refused } = beginTurn(facts, { ...turnOf(host, why), preparation: record });
   if (refused.length > 0) return halt(refused);
   // Only five snapshots are kept, so a repeated turn must not displace the one from before the first attempt.
-  const snapshot = host.isMember && !isRecorded ? snapshotFirst(facts, 'The servers are about to restart.') : [];
+  const snapshot = host.isMember && record.length > 0 ? snapshotFirst(facts, 'The servers are about to restart.') : [];
   return proceed([...snapshot, ...steps]);
 }
 
 /** Null unless the node's turn in this or an earlier rollout has yet to be verified. */
 export function verifyRollout(facts: Facts, host: HostFacts): HostPlan | null {
   const before = host.node?.beforeRestart;
-  if (before === undefined || !host.isInService || runOf(facts.state).kind !== 'apply') return null;
+  if (before === undefined || !host.isInService || host.isTakenOut || runOf(facts.state).kind !== 'apply') return null;
   const next = verifyTurn(facts, turnOf(host, 'The node has not been seen to work since it was changed.'), before);
   return next && asHostPlan(next);
 }

@@ -94,6 +94,8 @@ const PRIORITIES = [
   'learner',
   'blocks-joins',
   'joining',
+  // The operator may turn this server off at any moment, so it leaves etcd before another does.
+  'taken-out',
   // A node that is out of service returns before the next one is drained.
   'interrupted',
   'interrupted-drain',
@@ -120,6 +122,7 @@ function priorityOf(facts: Facts, { host, next }: PendingHost): (typeof PRIORITI
     !host.node?.removalRequested &&
     facts.hosts.some((other) => other.desiredRole === 'server' && !other.isMember);
   if (awaitsReplacement) return 'demotion';
+  if (host.isTakenOut && host.needsMemberRemoval) return 'taken-out';
   const isOut = host.isCordonedByUs || host.hasFenceFile || awaitsWorkloads(facts, host);
   if (isOut || host.isUnverified) {
     if (host.pendingActivation !== null && next.refused !== null) return 'refused-rollout';

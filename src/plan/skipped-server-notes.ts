@@ -14,7 +14,9 @@ export function skippedServerNotes(facts: Facts): readonly Note[] {
   const joined = namesOf(facts.hosts.filter((host) => isAddedAgent(host) && host.isInService));
   return [
     { code: 'unreachable', message: lost.text + waits, hosts },
-    ...hosts.flatMap((host, index) => (joined[index] === undefined ? [] : offerMove(host, joined[index]))),
+    ...hosts
+      .filter((host) => !facts.host(host)?.isTakenOut)
+      .flatMap((host, index) => (joined[index] === undefined ? [] : offerMove(host, joined[index]))),
   ];
 }
 

@@ -2,6 +2,7 @@ import type { Host } from '../fleet/fleet.js';
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { isMaintenance } from '../state/run.js';
 
 /**
  * The servers whose own API a wait step checks. `await-ready` requires only its own host to be ready, and checks the
@@ -13,7 +14,7 @@ export function watchedServers({ hosts, state }: Facts, step: Step): readonly Ho
   const isReadyWait = step.action === 'await-ready' && step.role === 'server';
   if (step.action !== 'settle' && !isReadyWait) return [];
   const others = hosts.filter(({ name, isHealthyVoter }) => isHealthyVoter && name !== step.host);
-  if (state.intent.maintenance !== undefined) return [...others, ...own];
+  if (isMaintenance(state.intent)) return [...others, ...own];
   return others.length > 0 && !isReadyWait ? others : own;
 }
 

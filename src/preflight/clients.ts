@@ -1,5 +1,6 @@
 import type { Host } from '../fleet/fleet.js';
 import { parseJoinUrl } from '../fleet/join-url.js';
+import type { HostFacts } from '../state/host-facts.js';
 import { type CheckResult, resultsOf } from './check.js';
 import type { Scope } from './scope.js';
 
@@ -11,7 +12,9 @@ const result = resultsOf('client-endpoints');
  */
 export function checkClientEndpoints(scope: Scope): readonly CheckResult[] {
   const leaving = scope.changing.filter(
-    (host) => host.member === 'voter' && host.desiredRole !== 'server' && scope.has(host, 'confirm-removed'),
+    (host) =>
+      host.member === 'voter' &&
+      (host.desiredRole === 'server' ? takesOut(scope, host) : scope.has(host, 'confirm-removed')),
   );
   if (leaving.length === 0) return [];
   const before = scope.facts.hosts.map(({ entry }) => entry.before ?? entry.host);
@@ -29,6 +32,11 @@ export function checkClientEndpoints(scope: Scope): readonly CheckResult[] {
     const fix = `If that is a load balancer or a DNS record, update it, and any kubeconfigs that point to ${name}.`;
     return result('warning', [name], evidence, fix);
   });
+}
+
+/** With fewer than three servers, no other one could serve the clients. */
+function takesOut(scope: Scope, host: HostFacts): boolean {
+  return scope.has(host, 'take-out') && scope.servers.length >= 3;
 }
 
 function isAt({ name, nodeName, address }: Host, endpoint: string): boolean {

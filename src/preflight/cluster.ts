@@ -12,6 +12,7 @@ const MEMBERSHIP_RULES: readonly RefusalCode[] = [
   'joins-leaving',
   'no-token',
   'no-peer',
+  'taken-out',
 ];
 
 const AWAITS_OTHER_SERVER: readonly RefusalCode[] = ['unhealthy-voter', 'no-quorum'];

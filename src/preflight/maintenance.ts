@@ -10,15 +10,17 @@ import { checkKnownIssues } from './known-issues.js';
 import { mergeByEvidence } from './merge-results.js';
 import type { Scope } from './scope.js';
 
-/** The checks of a restart or an upgrade. They need no probe. */
+/** The checks of a restart, an upgrade or a drain. They need no probe. */
 export function checkMaintenance(scope: Scope): readonly CheckResult[] {
+  const [takenOut] = scope.changing.filter((host) => scope.has(host, 'take-out'));
+  if (takenOut !== undefined) return [...checkApiOutage(scope, 'downtime'), ...checkHeadscale(takenOut)];
   const request = scope.facts.state.intent.maintenance;
   if (request === undefined || scope.changing.length === 0) return [];
   return [
     ...(COMMANDS[request.mode].upgrades
       ? mergeByEvidence(scope.changing.flatMap((host) => [...checkPath(scope, host), ...checkKnownIssues(host)]))
       : []),
-    ...checkApiOutage(scope),
+    ...checkApiOutage(scope, 'restart'),
     ...checkCommand(scope, request),
   ];
 }
@@ -39,12 +41,23 @@ function checkPath({ servers, facts }: Scope, subject: HostFacts): readonly Chec
   return faults.map(({ message }) => result('failure', [name], message, fix));
 }
 
-function checkApiOutage({ facts: { members }, changing }: Scope): readonly CheckResult[] {
+function checkApiOutage(
+  { facts: { members }, changing }: Scope,
+  event: 'restart' | 'downtime',
+): readonly CheckResult[] {
   const result = resultsOf('api-outage');
   const names = changing.filter(({ desiredRole }) => desiredRole === 'server').map(({ name }) => name);
   if (names.length === 0) return [];
-  if (members.voters.length >= 3) return [result('pass', [], 'etcd keeps its quorum while one server restarts.')];
-  const evidence = `With fewer than three servers, the API is unavailable during the restart of ${abbreviate(names)}.`;
+  if (members.voters.length >= 3) return [result('pass', [], 'etcd keeps its quorum without one server.')];
+  const evidence = `With fewer than three servers, the API is unavailable during the ${event} of ${abbreviate(names)}.`;
   const backup = members.isSqlite ? ' SQLite gets no snapshot, so back up server/db and server/token first.' : '';
   return [result('failure', names, evidence, `Choose a time when that is acceptable.${backup}`)];
+}
+
+function checkHeadscale({ name, host, current }: HostFacts): readonly CheckResult[] {
+  const { headscale, bootstrap } = host;
+  const isDeclared = headscale?.host === null ? bootstrap : headscale?.host === name;
+  if (!isDeclared && !current?.hostsHeadscale) return [];
+  const evidence = `${name} runs Headscale. While it is off, no machine can join the mesh, including a workflow's runner.`;
+  return [resultsOf('api-outage')('warning', [name], evidence, 'Restart no other node meanwhile.')];
 }

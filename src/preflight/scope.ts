@@ -15,6 +15,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import { isBareServer } from '../state/host-facts.js';
 import { maintenanceOf } from '../state/maintenance.js';
 import type { NodeChange } from '../state/node-changes.js';
+import { isMaintenance } from '../state/run.js';
 import type { ClusterState } from '../state/state.js';
 import type { DisruptedNode } from '../state/workloads.js';
 
@@ -101,7 +102,8 @@ export class Scope {
         keepsPods: this.stepsOf(host).some((step) => 'keepsPods' in step),
         keepsDns: this.stepsOf(host).some((step) => 'keepsDns' in step),
         podsSurvive:
-          host.runsUnderSystemd && !this.has(host, 'run-command', 'delete-node', (step) => 'stopsPods' in step),
+          host.runsUnderSystemd &&
+          !this.has(host, 'run-command', 'take-out', 'delete-node', (step) => 'stopsPods' in step),
         upgradesServer: host.desiredRole === 'server' && this.stepsOf(host).some(isNewRelease),
         earlierChanges: countEarlierChanges(host),
         isRemoved: this.has(host, 'delete-node'),
@@ -118,6 +120,7 @@ export class Scope {
       return (
         maintenanceOf(this.facts)?.active?.host === host.name && !(host.isInService && this.has(host, displacesPods))
       );
+    if (isMaintenance(this.facts.state.intent)) return !this.has(host, 'take-out');
     if (current === null) return host.isLost;
     if (host.isSuperseded || isBareServer(host)) return true;
     if (host.hasFenceFile && (node !== null || host.isMember)) return true;

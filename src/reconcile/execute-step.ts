@@ -7,6 +7,7 @@ import { apiServersFor, awaitedHosts, watchedServers } from '../plan/watched-ser
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { recoveryFilesOf } from '../state/recovery-history.js';
+import { isMaintenance } from '../state/run.js';
 import { overrideOf } from '../state/turn-checks.js';
 import { reachBeforeWriting } from './join-url-checks.js';
 import { executeRunnerStep, withCheckpoints } from './maintenance.js';
@@ -19,7 +20,7 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   const recorded = await recordBaselineOfUndrained(step, host, context);
   if (!recorded.ok) return recorded;
   // A drain can take hours, so the checks before the restart need a new observation of every host.
-  const isTurn = context.facts.state.intent.maintenance !== undefined || host.pendingActivation !== null;
+  const isTurn = isMaintenance(context.facts.state.intent) || host.pendingActivation !== null;
   if (step.action === 'drain' && isTurn) context.observations.clear();
   return withCheckpoints(step, host, context, async () => {
     const { clock, debug } = context.clients;
@@ -77,8 +78,7 @@ function reportUnready(
   { notes }: StepContext,
 ): StepResult {
   const message = `${reason} "kubectl describe pod" shows why a pod is not ready.`;
-  if (step.ifUnready === 'fails')
-    return failed(`${message} To go on to the next node regardless, add ${overrideOf('workloads')}.`);
+  if (step.ifUnready === 'fails') return failed(`${message} To continue regardless, add ${overrideOf('workloads')}.`);
   notes.push({ code: 'workloads-not-ready', message, hosts: [step.host] });
   return OK;
 }

@@ -20,6 +20,15 @@ export interface RunPolicy {
   readonly afterFailure: 'waits' | 'ends' | 'rolls-back' | 'halts';
 }
 
+const MAINTENANCE: RunPolicy = {
+  runsPreflight: true,
+  needsConfirmation: true,
+  recordsPendingWork: false,
+  recordsOutcome: false,
+  describesNodes: true,
+  afterFailure: 'halts',
+};
+
 export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
   apply: {
     runsPreflight: true,
@@ -61,14 +70,9 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     describesNodes: false,
     afterFailure: 'waits',
   },
-  maintenance: {
-    runsPreflight: true,
-    needsConfirmation: true,
-    recordsPendingWork: false,
-    recordsOutcome: false,
-    describesNodes: true,
-    afterFailure: 'halts',
-  },
+  maintenance: MAINTENANCE,
+  drain: MAINTENANCE,
+  uncordon: MAINTENANCE,
   drift: {
     runsPreflight: false,
     needsConfirmation: true,

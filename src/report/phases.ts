@@ -23,8 +23,10 @@ const PHASE_ENDS: { readonly [A in Action]?: (step: PlannedStep & { readonly act
     `${step.host} ${step.voters?.before.includes(step.host) ? 'votes in' : 'joined'} etcd${members(step)}`,
   'await-ready': ({ host, role }) => `The k3s ${role} on ${host} is ready`,
   settle: () => 'The servers stayed healthy',
-  'await-workloads': ({ host, staysCordoned }) =>
-    `${host} is ${staysCordoned ? 'ready, and stays cordoned' : 'back in service'}`,
+  'await-workloads': ({ host, staysCordoned, takenOut }) =>
+    takenOut === 'this'
+      ? `Waited for the pods that left ${host}`
+      : `${host} is ${staysCordoned ? 'ready, and stays cordoned' : 'back in service'}`,
   'delete-node': ({ host }) => `Removed ${host} from the cluster`,
 };
 

@@ -53,6 +53,10 @@ function describeGoal(goal: Goal, plan: Described): string {
     case 'restart':
     case 'upgrade':
       return describeMaintenance(goal, name);
+    case 'drain':
+      return `Take ${hosts} out of service.`;
+    case 'uncordon':
+      return `Return ${hosts} to service.`;
     case 'abandon-maintenance':
       return `Abandon the unfinished maintenance of ${name}.`;
     case 'recover': {

@@ -28,7 +28,7 @@ export interface Findings {
 type NoteGroup = Exclude<keyof Findings, 'errors' | 'refusals' | 'refusalLabel'>;
 
 /** Notes about a host that does not match the inventory, although the run may succeed. */
-const HOST_NOTES: readonly NoteCode[] = ['unreachable', 'not-ready', 'not-provisioned', 'pending-change'];
+const HOST_NOTES: readonly NoteCode[] = ['unreachable', 'not-ready', 'not-provisioned', 'pending-change', 'taken-out'];
 const GROUPS: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
   'readable-secret': 'warnings',
   'secrets-remain': 'warnings',

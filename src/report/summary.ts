@@ -19,6 +19,7 @@ import { recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { findingsOf, isHostNote } from './selection.js';
+import { takeOutSummary } from './take-out.js';
 import { count, describeStep, formatList, sentence } from './text.js';
 import { describeTopology, describeUnmanaged } from './topology.js';
 import { despiteRefusals } from './waivers.js';
@@ -52,6 +53,9 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
     case 'upgrade':
     case 'abandon-maintenance':
       return unfinished ?? maintenanceSummary(report, goal, plan, warnings, checks);
+    case 'drain':
+    case 'uncordon':
+      return unfinished ?? takeOutSummary(report, goal, plan, warnings, checks);
     case 'recover':
     case 'abandon-recovery':
       return unfinished ?? recoverySummary(report, goal, plan, refused);

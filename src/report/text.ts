@@ -120,6 +120,8 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
     },
     seconds: 5,
   },
+  'take-out': { describe: ({ host }) => `Mark ${host} as taken out`, seconds: 1 },
+  'take-back': { describe: ({ host }) => `Remove the mark that keeps ${host} out`, seconds: 1 },
   uncordon: { describe: ({ host }) => `Uncordon ${host}`, seconds: 1 },
   'await-workloads': {
     describe: ({ host, ifUnready }) =>

@@ -146,6 +146,8 @@ export interface Recovery extends Census {
   readonly node: string;
   /** Whether to disregard a pod that the node no longer admits. It has to wait for a later step, or is stranded. */
   readonly skipsShutOut: boolean;
+  /** Whether to disregard every pod that the scheduler has rejected, because a node that it may need is taken out. */
+  readonly skipsRejected?: boolean;
 }
 
 /**
@@ -176,10 +178,11 @@ function wantedBy({ kind, namespace, name, before, pods }: Shortfall, demand: De
   return pods.length + Math.max(0, demand.daemons - existing.length);
 }
 
-function isExcused(pod: Pod, { node, nodes, skipsShutOut }: Recovery): boolean {
+function isExcused(pod: Pod, { node, nodes, skipsShutOut, skipsRejected }: Recovery): boolean {
   // Another node may have gone to sleep, and nothing replaces its DaemonSet pods.
   if (!isEvictable(pod)) return nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
   const own = nodes.find(({ name }) => name === node);
   const isRejected = pod.node === '' && pod.schedulingError !== '';
+  if (isRejected && skipsRejected) return true;
   return skipsShutOut && isRejected && own !== undefined && placementObstacle(pod, settled(own)) !== null;
 }

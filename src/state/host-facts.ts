@@ -286,12 +286,19 @@ export class HostFacts {
   /** What this run's rollout restarts the node for; null if it does not. */
   get pendingActivation(): string | null {
     const role = this.desiredRole;
-    return role !== 'nobody' && this.isUp(role) ? pendingActivation(this.#state, role, this.current) : null;
+    return role !== 'nobody' && this.isUp(role) && !this.isTakenOut
+      ? pendingActivation(this.#state, role, this.current)
+      : null;
   }
 
-  /** The node was cordoned by this or an earlier run of fleet-role. */
+  /** `fleet-role drain` has handed the machine to the operator, who may turn it off at any time. */
+  get isTakenOut(): boolean {
+    return this.node?.unschedulable === true && this.node.takenOut !== undefined;
+  }
+
+  /** The node was cordoned by this or an earlier run of fleet-role, and any run may return it to service. */
   get isCordonedByUs(): boolean {
-    return this.node?.unschedulable === true && this.node.cordonedBy !== null;
+    return this.node?.unschedulable === true && this.node.cordonedBy !== null && !this.isTakenOut;
   }
 
   /** The default `why` of this host's steps. */
@@ -312,7 +319,7 @@ export class HostFacts {
       action: 'drain',
       waits,
       ...(waits && this.isApiReady && { stopsApi: true }),
-      ...(endsRegrading && { takesCordon: true }),
+      ...(endsRegrading && !this.isTakenOut && { takesCordon: true }),
       ...(ignores(this.#state.intent, 'cluster-dns') && { keepsDns: true }),
       ...(this.desiredRole === 'server' && this.node?.hasServerMetadata === false && { becomesServer: true }),
     };

@@ -5,6 +5,7 @@ import { isNamedLike, NodeEvidence, type NodeLists, WEIGHT } from './node-eviden
 import { type Member, type NameConflict, type NodeTies, type ReachedHost, valueOr } from './observation.js';
 import { recoveryFilesOf } from './recovery-history.js';
 import { pendingActivation } from './rollout.js';
+import { isMaintenance } from './run.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
 // When the node name that a host reports may be believed. node-names.ts has the overview.
@@ -290,7 +291,7 @@ export class Claims {
     const works = service?.state === 'running' && this.#cluster.nodes?.get(node)?.ready === true;
     const hasRole = this.#isMember(node) === (host.role === 'server');
     const isRolledOut = intent.rollout || pendingActivation(this.#state, host.role, this.#observed(entry)) !== null;
-    const restarts = isRolledOut || (intent.maintenance !== undefined && (intent.host ?? host.name) === host.name);
+    const restarts = isRolledOut || (isMaintenance(intent) && (intent.host ?? host.name) === host.name);
     return leaving || restarts || !works || !hasRole;
   }
 }

@@ -305,10 +305,19 @@ export interface NodeObservation {
   readonly address?: string | undefined;
   /** A run has taken the node out of service, and has not seen its workloads recover. */
   readonly hasBaseline?: boolean | undefined;
-  /** Set while the node's turn in a rollout is open. */
+  /** From `fleet-role drain`. It counts only while the Node is cordoned, because `kubectl uncordon` leaves it behind. */
+  readonly takenOut?: TakenOut | undefined;
+  /** Set while the node's turn in a rollout is open, and while it is taken out. */
   readonly beforeRestart?: NodeBeforeRestart | undefined;
   /** Set if k3s was started with `vpn-auth`. */
   readonly vpn?: { readonly hasNodeIp: boolean } | undefined;
+}
+
+export interface TakenOut {
+  /** In ISO 8601; null if the stored time is unreadable. */
+  readonly since: string | null;
+  /** Another client had cordoned the node before, so fleet-role does not lift that cordon. */
+  readonly keepsCordon: boolean;
 }
 
 /** A Ready Node without server metadata. */

@@ -6,7 +6,7 @@ import type { ClusterState, Intent } from './state.js';
 /** What a run is doing to one cluster. An apply becomes a rollback after a failure. */
 export type Run =
   | { readonly kind: 'apply' | 'drift' | 'disable' }
-  | { readonly kind: 'rejoin'; readonly host: string | null }
+  | { readonly kind: 'rejoin' | 'drain' | 'uncordon'; readonly host: string | null }
   | { readonly kind: 'rollback'; readonly hosts: readonly string[] }
   | { readonly kind: 'maintenance'; readonly request: MaintenanceRequest }
   | { readonly kind: 'recovery'; readonly request: RecoveryRequest };
@@ -18,13 +18,19 @@ export function runOf({ desired, intent }: Pick<ClusterState, 'desired' | 'inten
   if (intent.rollsBack !== undefined) return { kind: 'rollback', hosts: intent.rollsBack };
   const kind = COMMANDS[intent.mode].run;
   if (kind === 'maintenance') throw new Error(`The ${intent.mode} has no request.`);
+  if (kind === 'rejoin' || kind === 'drain' || kind === 'uncordon') return { kind, host: intent.host };
   // A recovery gets its request from a first, ordinary observation.
-  return kind === 'rejoin' ? { kind, host: intent.host } : { kind: kind === 'recovery' ? 'apply' : kind };
+  return { kind: kind === 'recovery' ? 'apply' : kind };
 }
 
 /** The inventory name of the server to rejoin; null in any other run. */
 export function rejoinTarget({ mode, host }: Intent): string | null {
   return COMMANDS[mode].run === 'rejoin' ? host : null;
+}
+
+/** Whether the operator has asked for the turns of nodes, or for half of one. Such a run applies no edit. */
+export function isMaintenance({ mode }: Intent): boolean {
+  return ['maintenance', 'drain', 'uncordon'].includes(COMMANDS[mode].run);
 }
 
 /** A drift check reports every difference and proposes no change. */

@@ -2,12 +2,16 @@ import { keepsNodeName } from '../fleet/diff/host-pairs.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { isDriftCheck } from './run.js';
+import { isDownForWork } from './taken-out.js';
 
 /**
  * An unreachable agent that a run can finish without, because the cluster's own lists show that it is no member. A later
- * run updates its files, or completes its demotion if it was lost as a server.
+ * run updates its files, or completes its demotion if it was lost as a server. An agent that is down while it is taken
+ * out counts too, even if it answers SSH.
  */
-export function isSleepingAgent({ members, state }: Facts, host: HostFacts): boolean {
+export function isSleepingAgent(facts: Facts, host: HostFacts): boolean {
+  if (host.desiredRole === 'agent' && isDownForWork(facts, host)) return true;
+  const { members, state } = facts;
   const { observation, node, entry, name } = host;
   if (observation?.kind !== 'unreachable' || host.desiredRole !== 'agent') return false;
   // A machine that is up but cannot be inspected will not get better by itself.

@@ -83,6 +83,7 @@ export function hostReadings(facts: Facts, evidence: StatusEvidence, host: HostF
     // A Node stays Ready for some time after its kubelet stops.
     ready: isStopped ? false : (node?.ready ?? (isUnregistered ? false : null)),
     cordoned: node?.unschedulable ?? null,
+    ...(host.isTakenOut && { takenOutSince: node?.takenOut?.since ?? null }),
     etcd: etcdStateOf(facts, evidence, host),
     k3sVersion: node?.version ?? evidence.versions.get(name) ?? null,
     guards: service === null ? 'unknown' : isGuarded ? 'active' : current?.hasGuards ? 'inactive' : 'none',

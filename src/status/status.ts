@@ -72,6 +72,8 @@ export interface HostStatus {
   readonly service: 'running' | 'starting' | 'held' | 'stopped' | 'absent' | 'unreachable' | 'unknown';
   readonly ready: boolean | null;
   readonly cordoned: boolean | null;
+  /** Set while the node is taken out. In ISO 8601, or null if the time is unreadable. */
+  readonly takenOutSince?: string | null;
   readonly etcd: MemberState | 'leader' | 'unhealthy' | 'no-leader' | 'stopped' | 'removed' | 'foreign';
   readonly k3sVersion: string | null;
   readonly guards: 'active' | 'inactive' | 'none' | 'unknown';

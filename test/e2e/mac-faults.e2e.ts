@@ -15,7 +15,7 @@ import { expectInService } from './in-service.js';
 import { readVolume, writeVolume } from './local-volumes.js';
 import { stages } from './scenario.js';
 
-// The everyday faults of a Mac, each repaired by doing only what status prints. Then a rollback and a restart.
+// The everyday faults of a Mac, each repaired by doing only what status prints. Then a rollback, a restart and a drain.
 
 const TOOL = 'collection-mac';
 const MAC = 'mini-1';
@@ -183,4 +183,20 @@ stage('a restart returns every node to service', async () => {
   expect(await fleet.voters()).toEqual(SERVERS);
   expect(await readVolume(fleet.machine(AGENT), 'agent')).toContain('rows');
   expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
+});
+
+stage('a Mac is taken out, comes back without Docker, and returns by the printed commands', async () => {
+  await follow({
+    host: null,
+    command: `fleet-role drain ${MAC}${isFullSuite ? '' : ' --ignore-preflight api-outage'}`,
+  });
+  await ssh(MAC, `${PROFILE}colima stop`);
+  const { stdout } = await user.run(['uncordon', MAC, '--yes', '--json']);
+  const [start] = JSON.parse(stdout).clusters[0].refusals[0].remedy.actions;
+  expect(start).toMatchObject({ kind: 'start-engine', host: MAC });
+  await follow(start);
+  const { problems } = await untilHealthy();
+  await follow(problems.find(({ code }) => code === 'taken-out').commands[0]);
+  await expectInService(fleet, MAC);
+  expect(await fleet.voters()).toEqual(SERVERS);
 });

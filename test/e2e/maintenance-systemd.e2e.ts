@@ -11,7 +11,7 @@ import { dnsDeployment, dnsPods, provideDnsImage, whileWatchingDns } from './clu
 import { instances, restartedSince } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { fewestReady, readyPods } from './ready-pods.js';
-import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
+import { describeRun, expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 
 const tool = inject('tool');
 const stage = stages();
@@ -165,6 +165,36 @@ stage('an upgrade stops while DNS is down, keeps a replica ready, lets a job fin
   expect(left).toEqual(
     Array(4).fill(expect.stringMatching(`^\\S+ version ${oldVersion.replace('+', '.')} [^]*\n0\n$`)),
   );
+});
+
+stage('a drain waits for the job on a server, which stays out through a power cycle until its uncordon', async () => {
+  const host = 'mini-2';
+  const cordoned = async () => (await nodeStates(fleet)).map(({ cordoned }) => cordoned);
+  await fleet.startRunner('build', host);
+  let job: Promise<void> | undefined;
+  const onOutput = (text: string) => {
+    if (text.includes('default/build (running a job)')) job ??= fleet.finishRunner('build');
+  };
+  expectResult(await dispatch({ mode: 'drain', host }, { onOutput }), 'applied');
+  await expect(job).resolves.toBeUndefined();
+  expectRefusal(await dispatch({ mode: 'drain', host: 'mini-3' }), 'taken-out', ['mini-3']);
+  expectResult(await managed.dispatch({}), 'unchanged');
+
+  await fleet.machine(host).kill();
+  await fleet.until('etcd has a leader', async () => (await fleet.kubectl('get --raw /readyz')) === 'ok');
+  const { problems } = validStatus((await dispatch({ mode: 'status' })).outputs.status).clusters[0];
+  expect(problems.filter(({ hosts }) => hosts.includes(host))).toMatchObject([
+    { code: 'taken-out', commands: [{ command: `fleet-role uncordon ${host}` }] },
+  ]);
+  const serving = [...(await fleet.pods('web')), ...(await dnsPods(fleet))].filter(({ node }) => node !== host);
+  expect([serving.length, await readyPods(fleet, 'web')]).toEqual([3, 2]);
+
+  await fleet.machine(host).start();
+  await fleet.until('k3s is starting', () => fleet.machine(host).isListening(6443));
+  expect(await cordoned()).toEqual([false, true, false, false]);
+  expectResult(await dispatch({ mode: 'uncordon', host }), 'applied');
+  expect(await cordoned()).not.toContain(true);
+  expect(await fleet.kubectl('get nodes -o yaml')).not.toMatch(/^ +fleet-role\//m);
 });
 
 stage('ansible-playbook restarts one drained node', async () => {

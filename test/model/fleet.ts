@@ -85,6 +85,9 @@ export interface ModelNode {
   readonly workloads?: 'ready' | 'starting' | 'broken';
   readonly hasBaseline?: boolean;
   readonly beforeRestart?: object | undefined;
+  readonly takenOut?: { readonly since: string; readonly keepsCordon: boolean } | undefined;
+  /** The cordon is another client's. */
+  readonly isCordonForeign?: boolean;
   readonly address?: string;
 }
 

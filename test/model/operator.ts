@@ -46,7 +46,7 @@ const MAX_ROUNDS = 25;
 
 /**
  * Follows fleet-role's remedies, and has no ideas of its own, until the status is healthy, an apply succeeds, the
- * cluster is adopted, no agent sleeps and no restart is unfinished.
+ * cluster is adopted, no agent sleeps, no node is taken out and no restart is unfinished.
  * @throws Violation if the advice runs out, goes in circles or does harm.
  */
 export async function followAdvice(world: World): Promise<void> {
@@ -58,7 +58,7 @@ export async function followAdvice(world: World): Promise<void> {
     const { healthy, problems } = await world.status();
     const before = operator.situation;
     const run = healthy ? await operator.run({ kind: 'apply' }) : null;
-    const asleep = problems.filter(({ code }) => code === 'unreachable');
+    const asleep = problems.filter(({ code }) => code === 'unreachable' || code === 'taken-out');
     const isApplied = run?.succeeded && world.isAdopted && !world.isInMaintenance;
     if (isApplied && asleep.length === 0) return;
     // A sleeping agent, or an unfinished adoption or restart, is only a warning.
@@ -150,6 +150,7 @@ class Operator {
     rejoin: (action, { depth }) => this.#runAndFollow(action, depth),
     recover: (action, { depth }) => this.#runAndFollow(action, depth),
     maintenance: (action, { depth }) => this.#runAndFollow(action, depth),
+    uncordon: (action, { depth }) => this.#runAndFollow(action, depth),
     status: () => true,
     wait: () => true,
     enable: () => true,

@@ -4,7 +4,7 @@ import { type ClusterPlan, restoresApi } from '../../src/plan/plan.js';
 import { briefOf } from '../../src/report/brief.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { planOf, reportOf } from '../report/builders.js';
-import type { Inventory } from './events.js';
+import { type Inventory, powerOff } from './events.js';
 import {
   hasKubelet,
   hasQuorum,
@@ -81,13 +81,14 @@ export function defectsOf(state: State, { servers, agents }: Inventory): readonl
 }
 
 /**
- * An apply may pass over an agent that is asleep, or that has no k3s and no demotion to finish. A machine that was
+ * An apply may pass over an agent that is asleep or taken out, or that has no k3s and no demotion to finish. A machine that was
  * reinstalled under a new name has none to finish: its former Node belongs to no host.
  */
 export function mayBeSkipped(state: State, name: string): boolean {
   const { at, server, agent } = machineOf(state, name);
   const isBare = server === 'absent' && agent === 'absent';
   const isRenamed = isBare && hostnameOf(state, name) !== nodeNameOf(state, name);
+  if (state.nodes[name]?.takenOut) return true;
   return at !== 'up' || (isBare && (isRenamed || !state.nodes[name]?.hasServerMetadata));
 }
 
@@ -159,13 +160,47 @@ export function checkNamed(
   const migrates = stops && machineOf(before, machine).data?.sqlite === true;
   const harmsVoter = staysVoter && (stops || restarts || fences || step.action === 'remove-member');
   // If an address leads to a machine that the inventory does not list, the host is that machine by another name.
-  const hitsOtherHost = ['drain', 'clean-node', 'reset-node-password'].includes(step.action) && machine !== step.host;
+  const hitsOtherHost =
+    ['drain', 'take-out', 'take-back', 'clean-node', 'reset-node-password'].includes(step.action) &&
+    machine !== step.host;
   const harmsNode =
     hasKubelet(before, machine) &&
     [...servers, ...agents].includes(machine) &&
     (step.action === 'delete-node' || hitsOtherHost);
   if ((harmsVoter && !isCommanded && !migrates) || harmsNode)
     throw new Violation('unnamed harm', `${step.action} ${step.host} hits ${machine}`);
+}
+
+/** Throws if a step returns a node without being asked to, or costs a second server while one is taken out. */
+export function checkTakenOut({ step, machine, before, after }: Effect, command: Command): void {
+  const isOut = (state: State, name: string) => state.nodes[name]?.takenOut !== undefined;
+  const returns =
+    isOut(before, machine) && machine in after.nodes && (!isOut(after, machine) || step.action === 'uncordon');
+  if (returns && command.kind !== 'uncordon') throw new Violation('harm', `${step.action} returns ${machine}`);
+  const other = votersOf(before, 0).find(({ host }) => host !== machine && isOut(before, host));
+  const stops = ['stop-service', 'restart-service'].includes(step.action) && step.role === 'server';
+  const costsVoter =
+    serverDefect(before, machine) === null && (stops || ['take-out', 'remove-member'].includes(step.action));
+  if (other !== undefined && costsVoter && command.kind !== 'recover')
+    throw new Violation('harm', `${step.action} ${machine} while ${other.host} is taken out`);
+}
+
+/** After a drain, the cluster must survive the loss of the machine. After an uncordon, the node must work. */
+export function turnDefects(
+  state: State,
+  kind: 'drain' | 'uncordon',
+  name: string,
+  isServer: boolean,
+): readonly string[] {
+  const { cordoned, takenOut } = state.nodes[name] ?? {};
+  const defects =
+    kind === 'drain'
+      ? [
+          !(cordoned && takenOut) && `${name} is not taken out`,
+          !hasQuorum(powerOff(state, name), 0) && `quorum needs ${name}`,
+        ]
+      : [cordoned && `${name} stays cordoned`, (isServer ? serverDefect : agentDefect)(state, name)];
+  return defects.filter(Boolean);
 }
 
 const DISRUPTIVE = ['drain', 'stop-service', 'restart-service', 'remove-member', 'delete-node', 'set-datastore-aside'];

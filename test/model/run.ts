@@ -339,7 +339,8 @@ function serverOf(state: State, cluster: number): ServerObservation {
         ready,
         addresses: [nodeAddressOf(state, name)],
         unschedulable: node.cordoned,
-        cordonedBy: node.cordoned ? 'a run' : null,
+        cordonedBy: node.cordoned && !node.takenOut && !node.isCordonForeign ? 'a run' : null,
+        takenOut: node.takenOut,
         isVoter: null,
         removalRequested: node.removalRequested,
         previouslyRemoved: node.previouslyRemoved,
@@ -488,7 +489,17 @@ export function applyStep(state: State, step: Step): Outcome {
       });
     case 'record-node':
       return byApi(() => withNode(state, name, { beforeRestart: step.before }));
+    case 'take-out': {
+      const takenOut = node?.takenOut ?? {
+        since: '2026-03-01T09:00:00.000Z',
+        keepsCordon: node?.isCordonForeign === true,
+      };
+      return byApi(() => withNode(state, name, { cordoned: true, takenOut }));
+    }
+    case 'take-back':
+      return byApi(() => withNode(state, name, { takenOut: undefined }));
     case 'uncordon':
+      if (node?.takenOut || node?.isCordonForeign) return byApi(() => state);
       return byApi(() =>
         withNode(state, name, {
           cordoned: false,
@@ -523,6 +534,8 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'settle':
       return byApi(() => (votersOf(state, 0).every((voter) => isHealthy(state, 0, voter)) ? state : 'waits'));
     case 'await-workloads':
+      if (step.takenOut === 'this') return byApi(() => state);
+      if (node?.takenOut) return applyStep(withNode(state, name, { takenOut: undefined }), step);
       if (!node?.hasBaseline)
         return byApi(() => (node?.beforeRestart ? withNode(state, name, { beforeRestart: undefined }) : state));
       if (node.workloads === 'broken' && step.ifUnready === 'fails') return { failed: 'the workloads are not ready' };

@@ -110,6 +110,22 @@ const outage = fc.record({
   }),
   recovery: commandEvent,
 });
+/** The operator takes a host out before one event, works on it, and may try to return it before a later one. */
+const work = fc.record({
+  before: fc.constantFrom(0, 0, 0, 1, 2, 4),
+  lasts: fc.nat(5),
+  effect: fc.constantFrom(
+    null,
+    null,
+    'is cut off',
+    'is stopped',
+    'reboots',
+    'dies',
+    'is wiped',
+    'has its engine stopped',
+  ),
+  run: commandEvent,
+});
 const sequence = fc.record({
   events: fc.array(
     fc.oneof(
@@ -130,6 +146,7 @@ const sequence = fc.record({
   outage: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 3 }, outage),
   aliases: fc.constantFrom(false, false, true),
   mesh: fc.constantFrom(false, false, true),
+  work: fc.oneof({ withCrossShrink: true }, fc.constant([]), fc.array(work, { minLength: 1, maxLength: 3 })),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
@@ -274,6 +291,22 @@ async function loseMajority(world: World, { faults, recovery }: ValueOf<typeof o
   await runCommand(world, { ...recovery, command: 'recover', isForced: true });
 }
 
+async function doWork(
+  world: World,
+  { before, lasts, effect, run }: ValueOf<typeof work>,
+  index: number,
+): Promise<void> {
+  const host = pick([...world.inventory.servers, ...world.inventory.agents], run.host);
+  // These runs have few steps.
+  const trouble = () => troubleOf(world, { ...run, step: run.step % 8 });
+  if (index === before) {
+    const { succeeded } = await world.run({ kind: 'drain', host }, run.isForced ? trouble() : {});
+    if (succeeded && effect !== null)
+      world.state = quiesce(inflict(world, world.state, { fault: effect, host: run.host }));
+  }
+  if (index === before + lasts) await world.run({ kind: 'uncordon', host }, trouble());
+}
+
 export interface Failure {
   readonly violation: Violation;
   readonly story: readonly string[];
@@ -283,6 +316,7 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
   const world = worldOf(roles, options);
   try {
     for (const [index, event] of list.entries()) {
+      for (const each of options.work) await doWork(world, each, index);
       if (index === options.outage?.before) await loseMajority(world, options.outage);
       if ('command' in event) await runCommand(world, event);
       else if ('edit' in event) await edit(world, event);

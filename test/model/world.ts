@@ -1,5 +1,5 @@
 import type { Fleets } from '../../src/loading/read-fleets.js';
-import type { FleetRoleCommand } from '../../src/operations/remedy.js';
+import type { FleetRoleCommand, Switches } from '../../src/operations/remedy.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { type Base, NO_BASE, type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
@@ -26,14 +26,18 @@ import {
   checkNamed,
   checkReports,
   checkStep,
+  checkTakenOut,
   defectsOf,
   hasData,
   mayBeSkipped,
   serverDefect,
+  turnDefects,
   Violation,
 } from './oracles.js';
 
-export type Command = Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>;
+export type Command =
+  | Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>
+  | ({ kind: 'drain'; host: string } & Switches);
 
 export interface RunOptions extends Hooks {
   /** A push knows the previous commit even if the last-applied record cannot be read. */
@@ -156,6 +160,7 @@ export class World {
     );
     for (const effect of trace.filter((each) => hasData(each.before))) {
       checkStep(effect, command.forceUnreachable === true);
+      checkTakenOut(effect, command);
       checkNamed(effect, start, this.inventory, command);
     }
     checkReports(mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
@@ -168,6 +173,8 @@ export class World {
   #unfinished(command: Command, plan: ClusterPlan, lastApplied: Inventory): readonly string[] {
     const { state, inventory } = this;
     if (command.abandon) return [];
+    if (command.kind === 'drain' || command.kind === 'uncordon')
+      return turnDefects(state, command.kind, this.#meant(command.host), inventory.servers.includes(command.host));
     if (command.kind === 'rejoin' || command.kind === 'recover') {
       const voters = (state.clusters[0] ?? []).flatMap(({ host, votes }) => (votes ? host : []));
       return [this.#meant(command.host), ...voters].flatMap((name) => serverDefect(state, name) ?? []);

@@ -631,6 +631,25 @@ const LOST_HOSTS: readonly Mutation[] = [
   },
 ];
 
+const takeOutTest = (name: string) => ({ file: 'test/commands/take-out.test.ts', name });
+
+const TAKEN_OUT: readonly Mutation[] = [
+  {
+    name: 'taken out: a second server may stop',
+    file: 'src/plan/rules/taken-out.ts',
+    from: 'each !== host && each.isMember',
+    to: 'false',
+    test: takeOutTest('no second server stops'),
+  },
+  {
+    name: 'taken out: an apply ends the turn',
+    file: 'src/plan/turn/end.ts',
+    from: ' && !host.isTakenOut',
+    to: '',
+    test: takeOutTest('through a power cycle'),
+  },
+];
+
 export const MUTATIONS: readonly Mutation[] = [
   ...SCRIPT_ROWS,
   ...COMPOSE_ROWS,
@@ -641,4 +660,5 @@ export const MUTATIONS: readonly Mutation[] = [
   ...VOLUMES,
   ...TURNS,
   ...LOST_HOSTS,
+  ...TAKEN_OUT,
 ];

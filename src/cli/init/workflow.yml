@@ -15,10 +15,10 @@ on:
       mode:
         description: status and dry-run test access and change nothing
         type: choice
-        options: [status, dry-run, apply, rejoin, restart, upgrade]
+        options: [status, dry-run, apply, rejoin, restart, upgrade, drain, uncordon]
         default: status
       host:
-        description: Server to rejoin, or the only node to restart or upgrade
+        description: Host to rejoin, drain or uncordon, or the only node to restart or upgrade
       rollout:
         description: Drain and restart the nodes that need it, one at a time
         type: boolean

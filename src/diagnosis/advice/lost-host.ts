@@ -63,6 +63,8 @@ function byReplacement(facts: Facts, host: HostFacts, withoutSpare: readonly Rem
   const replacement = facts.state.observed.replacements?.get(name);
   switch (replacement?.kind) {
     case undefined:
+      // A status expects such a server back, and names no replacement.
+      if (host.isTakenOut) return [`If ${name} never returns, see docs/drain.md#if-it-never-returns.`, STATUS];
       return [`If ${name} stays off, run ${quoteCommands(STATUS)} to find a replacement.`, STATUS];
     case 'committed':
       return [`Its replacement is committed, so if ${name} stays off, run ${quoteCommands(APPLY)}.`, APPLY];

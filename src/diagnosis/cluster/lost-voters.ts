@@ -3,6 +3,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
 import type { NodeObservation } from '../../state/observation.js';
 import { formatAge } from '../age.js';
+import { describeTakenOut } from '../taken-out.js';
 
 export interface LostVoters {
   readonly names: readonly string[];
@@ -26,7 +27,8 @@ export function lostVoters(facts: Facts): LostVoters | null {
     const doubt = host !== undefined && node?.ready !== false ? doubtAbout(facts, host) : null;
     const ready = node?.ready ? ', but its Node is still Ready' : '';
     const condition = doubt === null ? describeDown(node, state.observed.time) : doubt + ready;
-    return { name, isDown: doubt === null, text: `The server ${name} ${condition}.` };
+    const subject = host?.isTakenOut ? `${describeTakenOut(facts, host)}, and` : name;
+    return { name, isDown: doubt === null, text: `The server ${subject} ${condition}.` };
   });
   if (lost.length === 0) return null;
   const down = lost.filter(({ isDown }) => isDown).length;
@@ -50,7 +52,7 @@ function describeDown(node: NodeObservation | undefined, now = Number.NaN): stri
   return seconds >= 60 ? `has been down for ${formatAge(seconds)}` : 'is down';
 }
 
-function describeTolerance(failures: number): string {
+export function describeTolerance(failures: number): string {
   if (failures < 0) return 'has lost quorum';
   return failures === 0
     ? 'has no fault tolerance left'

@@ -28,6 +28,7 @@ function needsConnection({ members, state: { intent } }: Facts, host: HostFacts)
 }
 
 const HOST_BLOCKERS: HostView<HostBlocker> = {
+  'down-for-work': { code: 'taken-out', concern: 'access' },
   'loss-unconfirmed': { code: 'unreachable', concern: 'access' },
   unreachable: { code: 'unreachable', concern: 'access', applies: needsConnection },
   'not-installed': {
@@ -110,6 +111,7 @@ const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
   'second-cluster': { code: 'two-identities', concern: 'identity', applies: (facts) => !rejoinsForeignServer(facts) },
   'members-untrusted': { code: 'untrusted-members', concern: 'lists', mayClear: true },
   'nodes-unknown': { code: 'unknown-state', concern: 'lists', mayClear: true },
+  'taken-out': null,
   'node-pressure': null,
   'wrong-clock': null,
   'certificates-expiring': null,

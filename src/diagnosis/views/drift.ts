@@ -4,10 +4,12 @@ import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
 import { isSleepingAgent } from '../../state/sleeping-agents.js';
+import { takenOutHosts } from '../../state/taken-out.js';
 import { isObserved, membershipOf } from '../../state/voters.js';
 import { lostVoters } from '../cluster/lost-voters.js';
 import { versionDifferences } from '../cluster/versions.js';
 import { finding, reportOf } from '../finding.js';
+import { describeTakenOut } from '../taken-out.js';
 
 // Nobody watches a drift check, so its first line has to say how bad things are. The plan's steps, refusals and notes
 // have the causes and fixes. This view picks the worst of them.
@@ -58,6 +60,7 @@ export function rateDrift(facts: Facts, findings: Findings): DriftRating {
   const headlines = [...Map.groupBy(pending, ({ code }) => PENDING[code])].flatMap(([text, group]) =>
     text === undefined ? [] : `${text} on ${[...new Set(group.flatMap(({ hosts }) => hosts))].join(', ')}.`,
   );
+  headlines.unshift(...takenOutHosts(facts).map((host) => `${describeTakenOut(facts, host)}.`));
   if (headlines.length > 0) return rating('pending', headlines.join(' '));
   return rating(facts.hosts.some((host) => isSleepingAgent(facts, host)) ? 'warning' : 'none');
 }

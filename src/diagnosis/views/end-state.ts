@@ -27,6 +27,7 @@ const hasLeft = ({ desiredRole, isMember, runningRole, node }: HostFacts): boole
   desiredRole === 'nobody' && !isMember && runningRole === null && node === null;
 
 const HOST_END_STATE: HostView<EndRow> = {
+  'down-for-work': { code: 'taken-out' },
   'left-inventory': { code: 'pending-change' },
   'still-member': { code: 'pending-change' },
   unreachable: { code: 'unreachable' },
@@ -79,6 +80,7 @@ const CLUSTER_END_STATE: ClusterView<ClusterRow & { readonly code: RefusalCode }
   'members-untrusted': null,
   'nodes-unknown': null,
   // With these, the cluster works.
+  'taken-out': null,
   'node-pressure': null,
   'wrong-clock': null,
   'certificates-expiring': null,

@@ -10,6 +10,7 @@ import { reportOf } from '../finding.js';
 // The conditions that a run neither repairs nor fails on, and that the operator should still act on.
 
 const HOST_NOTES: HostView<HostRow & { readonly code: NoteCode }> = {
+  'down-for-work': { code: 'taken-out' },
   // A server without k3s is refused instead.
   'not-installed': { code: 'not-provisioned', applies: (_, { desiredRole }) => desiredRole === 'agent' },
   'missing-services': { code: 'missing-services' },
@@ -72,6 +73,7 @@ const CLUSTER_NOTES: ClusterView<ClusterRow & { readonly code: NoteCode }> = {
   },
   'ghost-member': { code: 'ghost-member' },
   'unlisted-node': { code: 'unlisted-node', applies: (facts) => isEnabled(facts) && listsWholeCluster(facts) },
+  'taken-out': { code: 'taken-out' },
   'node-pressure': { code: 'node-pressure' },
   'wrong-clock': { code: 'wrong-clock' },
   'certificates-expiring': { code: 'certificate-expiring', applies: ({ state }) => !state.intent.maintenance },

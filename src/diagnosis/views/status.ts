@@ -46,6 +46,7 @@ const leavesFirst = (host: HostFacts): boolean =>
 const hasKubectl = ({ state }: Facts, { name }: HostFacts): boolean => !state.observed.servers.get(name)?.kubectlError;
 
 const HOST_PROBLEMS: HostView<HostStatusRow> = {
+  'down-for-work': { ...error('access', 'taken-out'), isMinor: isSleepingAgent },
   'loss-unconfirmed': error('access', 'unreachable'),
   unreachable: {
     ...error('access', 'unreachable'),
@@ -124,6 +125,7 @@ const CLUSTER_PROBLEMS: ClusterView<StatusRow & ClusterRow & { readonly stage: C
   'unlisted-node': { stage: 'always', code: 'unlisted-node', severity: 'warning' },
   'inactive-guards': { stage: 'adoption', code: 'guards-not-in-force', severity: 'warning' },
   'pending-rollout': { stage: 'always', code: 'restart-pending', severity: 'warning' },
+  'taken-out': { stage: 'always', code: 'taken-out', severity: 'warning' },
   'node-pressure': { stage: 'always', code: 'node-pressure', severity: 'warning' },
   'wrong-clock': { stage: 'always', code: 'wrong-clock', severity: 'warning' },
   'certificates-expiring': { stage: 'always', code: 'certificate-expiring', severity: 'warning' },

@@ -40,6 +40,7 @@ const WAIT_CAUSES: HostView<WaitRow> = {
   'other-node-password': {},
   starting: { instead: inLog },
   learner: { instead: inLog },
+  'down-for-work': null,
   'datastore-unknown': null,
   obstacle: null,
   'not-installed': null,

@@ -10,11 +10,21 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { hasActiveGuards } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { planApply } from '../converge.js';
+import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
+import { requireNotTakenOut } from '../rules/taken-out.js';
 import { checkHost, refuse, unapplied } from '../turn/checks.js';
 import { needsMaintenance, targetOf } from './selection.js';
 import { abandon } from './unfinished.js';
 
-export function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {
+/** Why no node of the cluster may have its turn. A server that has just restarted needs time to answer. */
+export function maintenanceBlockers(facts: Facts): readonly Refusal[] {
+  const found = clusterBlockers(facts);
+  const blockers =
+    found.length > 0 ? found : (facts.members.identity === null ? checkClusterExists : checkAdopted)(facts);
+  return blockers.map((each) => (facts.state.observed.done.length > 0 ? { ...each, retryable: true } : each));
+}
+
+function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {
   if (isAdopted) return [];
   const adopt = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd) ? rolloutFor(state, hosts) : APPLY;
   const message = `No apply is on record for ${state.desired.cluster.name}. Adopt it with ${quoteCommands(adopt)}, then run this again.`;
@@ -33,7 +43,11 @@ export function checkConverged(facts: Facts, contacted: readonly HostFacts[]): r
 export function checkQueue(facts: Facts, request: MaintenanceRequest, queue: readonly HostFacts[]): readonly Refusal[] {
   return queue
     .filter((host) => needsMaintenance(host, request))
-    .flatMap((host) => [...checkHost(facts, host), ...checkUpgrade(facts, request, host, queue)].slice(0, 1));
+    .flatMap(
+      (host) =>
+        requireNotTakenOut(facts, host) ??
+        [...checkHost(facts, host), ...checkUpgrade(facts, request, host, queue)].slice(0, 1),
+    );
 }
 
 function checkUpgrade(

@@ -54,9 +54,10 @@ export function queueOf(facts: Facts, { pending, active }: MaintenanceRecord): r
   );
 }
 
-/** A sleeping agent is left for a later run, unless its own restart may be why it does not answer. */
+/** An agent that sleeps or is taken out is left for a later run, unless its own restart may be why it does not answer. */
 export function isDeferred(facts: Facts, host: HostFacts): boolean {
-  return isSleepingAgent(facts, host) && maintenanceOf(facts)?.active?.host !== host.name;
+  const isAway = isSleepingAgent(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
+  return isAway && maintenanceOf(facts)?.active?.host !== host.name;
 }
 
 /** The fields of the record that identify an invocation. */

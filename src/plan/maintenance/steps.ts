@@ -7,11 +7,17 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { batch, type NextSteps } from '../host-plan.js';
-import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
 import { checkHealth, checkUncordoned, refuseVersion } from '../turn/checks.js';
 import { endTurn } from '../turn/end.js';
 import { beginTurn, type Turn, verifyTurn } from '../turn/turn.js';
-import { checkAdopted, checkConverged, checkPreserved, checkQueue, isUnchanged, refuseUnchanged } from './checks.js';
+import {
+  checkConverged,
+  checkPreserved,
+  checkQueue,
+  isUnchanged,
+  maintenanceBlockers,
+  refuseUnchanged,
+} from './checks.js';
 import {
   continuesRecord,
   invocationOf,
@@ -32,19 +38,11 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   const record = maintenanceOf(facts);
   if (record !== null && request.abandons) return planAbandonment(facts, record);
   const { done } = facts.state.observed;
-  const blockers = blockersOf(facts);
-  // A server that has just restarted needs time to answer.
-  if (blockers.length > 0)
-    return refuse(blockers.map((each) => (done.length > 0 ? { ...each, retryable: true } : each)));
+  const blockers = maintenanceBlockers(facts);
+  if (blockers.length > 0) return refuse(blockers);
   if (request.abandons) return refuse([]);
   if (record !== null) return planContinuation(facts, request, record);
   return done.length === 0 ? planBeginning(facts, contacted, request) : refuse(checkFinished(facts, request));
-}
-
-function blockersOf(facts: Facts): readonly Refusal[] {
-  const blockers = clusterBlockers(facts);
-  if (blockers.length > 0) return blockers;
-  return facts.members.identity === null ? checkClusterExists(facts) : checkAdopted(facts);
 }
 
 function refuse(refused: readonly Refusal[]): NextSteps {

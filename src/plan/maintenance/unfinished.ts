@@ -1,10 +1,18 @@
 import { sentence } from '../../diagnosis/finding.js';
 import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Note, Refusal } from '../../operations/refusal.js';
-import { MANUAL, type MaintenanceCommand, quoteCommands, type Remedy, remedyOf } from '../../operations/remedy.js';
+import {
+  MANUAL,
+  type MaintenanceCommand,
+  quoteCommands,
+  type Remedy,
+  remedyOf,
+  uncordon,
+} from '../../operations/remedy.js';
 import { flagOf } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { namesOf } from '../../state/host-names.js';
 import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
 import { abbreviate } from '../../state/workloads.js';
 
@@ -34,17 +42,18 @@ export function describeUnfinished(
 }
 
 export function describeDeferred(record: MaintenanceRecord, hosts: readonly HostFacts[]): Refusal {
-  const names = hosts.map(({ name }) => name);
-  const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-  const errors = hosts.flatMap(({ observation }) =>
-    observation?.kind === 'unreachable' ? sentence(observation.message) : [],
-  );
-  const lead = hosts.some(({ answersSsh }) => answersSsh)
-    ? `The ${record.mode} is pending on ${abbreviate(names)}. ${errors.join(' ')} Fix that`
-    : `${abbreviate(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}`;
+  const names = namesOf(hosts);
+  const { true: out = [], false: asleep = [] } = Object.groupBy(hosts, ({ isTakenOut }) => `${isTakenOut}`);
+  const returns = out.map(({ name }) => uncordon(name));
+  const lead = [
+    ...(out.length === 0
+      ? []
+      : [`The ${record.mode} skips nodes that are taken out. Run ${quoteCommands(...returns)}`]),
+    ...(asleep.length === 0 ? [] : [describeSleeping(record, asleep)]),
+  ].join('. ');
   const message = `${lead}, then run ${quoteCommands(resume(record))}${record.usesCommand ? ` with your ${flagOf('command')}` : ''}. It skips the finished nodes.`;
   const reconnect = names.map((host) => ({ kind: 'reconnect', host }) as const);
-  const actions = [...reconnect, record.usesCommand ? ({ kind: 'manual' } as const) : resume(record)];
+  const actions = [...reconnect, ...returns, record.usesCommand ? ({ kind: 'manual' } as const) : resume(record)];
   return {
     code: 'maintenance-pending',
     message,
@@ -52,6 +61,17 @@ export function describeDeferred(record: MaintenanceRecord, hosts: readonly Host
     remedy: { actions, fallback: [abandon(record)] },
     defers: true,
   };
+}
+
+function describeSleeping(record: MaintenanceRecord, hosts: readonly HostFacts[]): string {
+  const names = namesOf(hosts);
+  const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
+  const errors = hosts.flatMap(({ observation }) =>
+    observation?.kind === 'unreachable' ? sentence(observation.message) : [],
+  );
+  return hosts.some(({ answersSsh }) => answersSsh)
+    ? `The ${record.mode} is pending on ${abbreviate(names)}. ${errors.join(' ')} Fix that`
+    : `${abbreviate(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}`;
 }
 
 export function maintenanceNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {

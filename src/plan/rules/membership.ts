@@ -8,7 +8,9 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
 import { valueOr } from '../../state/observation.js';
 import { rolloutOf } from '../../state/rollout.js';
+import { isDownForWork } from '../../state/taken-out.js';
 import { isObserved } from '../../state/voters.js';
+import { requireNoServerOut, requireNotTakenOut } from './taken-out.js';
 
 // The rules that keep etcd available during membership changes. They are checked immediately before each change.
 
@@ -71,9 +73,19 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
   // A run that has drained a node has more to lose by stopping.
   const hasBegun = facts.hosts.some((each) => each.did('drain'));
   const isGivenUp = voter.desiredRole === 'nobody' || (voter.desiredRole === 'agent' && !voter.answersSsh && !hasBegun);
-  const mayRecover = !isGivenUp && (voter.current === null || voter.unknownState !== null || voter.hasEtcdDatastore);
+  const mayRecover =
+    !isGivenUp &&
+    !voter.isTakenOut &&
+    (voter.current === null || voter.unknownState !== null || voter.hasEtcdDatastore);
   return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedy, mayRecover);
 };
+
+/** A server that is down adds nothing to quorum, so it may leave or rejoin while another is taken out. */
+const requireSpareVoter: SafetyRule = (facts, host) => (host.isHealthyVoter ? requireNoServerOut(facts, host) : null);
+
+/** A server may rejoin while it is taken out, as after a new disk. An agent that is taken out is not promoted. */
+const requireAvailableAgent: SafetyRule = (facts, host) =>
+  host.node?.hasServerMetadata ? null : requireNotTakenOut(facts, host);
 
 const requireToken: SafetyRule = (_facts, host) => {
   if (host.current === null || valueOr(host.current.token, false)) return null;
@@ -121,9 +133,11 @@ const requireFencing: SafetyRule = (_facts, host) => {
 
 /** A host whose join URL points to a removed server could not join at its next start. */
 const requireNoDependentJoinUrls: SafetyRule = (facts, host) => {
-  // A voter with a datastore does not use its join URL. On a host without k3s, the URL is corrected once it has k3s.
+  // A voter with a datastore does not use its join URL. On a host without k3s, the URL is corrected once it has k3s,
+  // and on one that is down for work, at its uncordon.
   const needsJoinUrl = (other: HostFacts): boolean =>
     other.desiredRole !== 'nobody' &&
+    !isDownForWork(facts, other) &&
     (other.current === null || other.isProvisioned) &&
     !(other.member === 'voter' && other.hasEtcdDatastore);
   const others = facts.joinUrls.joiningThrough(host).filter(needsJoinUrl);
@@ -146,12 +160,13 @@ const requireNoDependentJoinUrls: SafetyRule = (facts, host) => {
 };
 
 export const SAFETY_RULES: SafetyRules = {
-  join: [requireToken, requireQuorum, requireNoPendingChange, requireHealthyVoters],
+  join: [requireAvailableAgent, requireToken, requireQuorum, requireNoPendingChange, requireHealthyVoters],
   // Fencing comes last, because the planner responds to that refusal by fencing the host.
   leave: [
     requireQuorum,
     requireNoPendingChange,
     requireHealthyVoters,
+    requireSpareVoter,
     requireReplacementFirst,
     requireReachableReplacement,
     requireNoDependentJoinUrls,
@@ -177,7 +192,7 @@ export function checkMemberRemoval(facts: Facts, host: HostFacts): Refusal | nul
 
 /** Why the other members cannot spare this healthy voter now; null if they can. */
 export function checkVoterRestart(facts: Facts, host: HostFacts): Refusal | null {
-  return firstRefusal([requireQuorum, requireNoPendingChange, requireHealthyVoters], facts, host);
+  return firstRefusal([requireQuorum, requireNoPendingChange, requireHealthyVoters, requireSpareVoter], facts, host);
 }
 
 /** Why this server may not restart now to activate its guards; null if it may. */

@@ -9,10 +9,12 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import { memoize } from '../../state/memoize.js';
+import { isDownForWork } from '../../state/taken-out.js';
 import { ignores, overrideOf } from '../../state/turn-checks.js';
 import { abbreviate } from '../../state/workloads.js';
 import { disruptionBlocker, hostBlocker } from '../rules/host-blockers.js';
 import { checkVoterRestart } from '../rules/membership.js';
+import { requireNoServerOut } from '../rules/taken-out.js';
 
 export function refuse(code: RefusalCode, { name }: HostFacts, message: string, remedy = MANUAL): readonly Refusal[] {
   return [{ code, message, hosts: [name], remedy }];
@@ -20,7 +22,9 @@ export function refuse(code: RefusalCode, { name }: HostFacts, message: string, 
 
 /** A rollout checks the turn of every pending host in each round, so the hosts that can stop a turn are found once. */
 const outOfService = memoize((facts: Facts) =>
-  facts.hosts.filter((host) => host.isCordonedByUs || unmetEndState(facts, host) !== null),
+  facts.hosts.filter(
+    (host) => host.isCordonedByUs || (unmetEndState(facts, host) !== null && !isDownForWork(facts, host)),
+  ),
 );
 
 /** Checked before the drain and again after it. */
@@ -51,23 +55,32 @@ export function checkHealth(facts: Facts, hosts = facts.hosts): readonly Refusal
 }
 
 export function checkHost(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const { name, desiredRole: role } = host;
+  const { name } = host;
   const blocker = hostBlocker(facts, host) ?? disruptionBlocker(facts, host);
   if (blocker?.code === 'old-k3s') {
     const message = `${name} runs k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. Upgrade it without fleet-role, one drained node at a time: see ${toolOf(host.host).guide}.`;
     return [{ ...blocker, message }];
   }
   if (blocker !== null) return [blocker];
+  const refused = checkRole(facts, host);
+  return refused.length > 0 ? refused : checkCordons(facts, host);
+}
+
+/** A turn changes no role, so the host must have the declared one. */
+export function checkRole(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const { name, desiredRole: role } = host;
   if (!host.isProvisioned) return checkHosts(facts, [host]);
   const roles = [host.runningRole, host.current?.roleFile, host.isMember || host.isOnSqlite ? 'server' : 'agent'];
-  if (roles.some((each) => (each ?? role) !== role)) return [unapplied([name])];
-  return checkCordons(facts, host);
+  return roles.some((each) => (each ?? role) !== role) ? [unapplied([name])] : [];
 }
 
 /** kured and system-upgrade-controller ignore the lock, but cordon a node before they restart it. */
-export function checkCordons({ hosts, state }: Facts, host: HostFacts): readonly Refusal[] {
-  if (host.desiredRole !== 'server' || ignores(state.intent, 'cordoned-server')) return [];
-  const other = hosts.find(
+export function checkCordons(facts: Facts, host: HostFacts): readonly Refusal[] {
+  if (host.desiredRole !== 'server') return [];
+  const takenOut = requireNoServerOut(facts, host);
+  if (takenOut !== null) return [takenOut];
+  if (ignores(facts.state.intent, 'cordoned-server')) return [];
+  const other = facts.hosts.find(
     (each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs,
   );
   if (other === undefined) return [];
@@ -121,7 +134,7 @@ function checkSameNode(
   const { name, node } = host;
   const keepsVersion = !isUpgrade && !ignores(intent, 'version-skew');
   if (keepsVersion && versionsDiffer(before.version ?? '', node?.version ?? '')) {
-    const message = `The restart has changed k3s on ${name} from ${before.version} to ${node?.version}. To change versions, use "fleet-role upgrade", which checks the path and the order. To accept this one and continue, add ${overrideOf('version-skew')}.`;
+    const message = `k3s on ${name} has changed from ${before.version} to ${node?.version}. To change versions, use "fleet-role upgrade", which checks the path and the order. To accept this one and continue, add ${overrideOf('version-skew')}.`;
     return refuse('not-verified', host, message);
   }
   if (before.address === undefined || before.address === node?.address || ignores(intent, 'node-address')) return [];

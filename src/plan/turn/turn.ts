@@ -2,6 +2,7 @@ import type { NodeBeforeRestart } from '../../operations/maintenance-record.js';
 import type { StepAction } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { nodeBeforeRestart } from '../../state/maintenance.js';
 import { ignores } from '../../state/turn-checks.js';
 import { batch, type NextSteps, SETTLE_AFTER_START } from '../host-plan.js';
 import { checkQuorumKept, checkReturn, checkTurn } from './checks.js';
@@ -14,12 +15,16 @@ import { drainForRestart } from './drain.js';
 //   endTurn      uncordon, wait for its workloads
 //
 // Each call returns the steps up to the next observation. The caller selects the node, and knows whether it has restarted.
+// `fleet-role drain` and `fleet-role uncordon` are the two halves of a turn in which the operator does the restart.
 
 export interface Turn {
   readonly host: HostFacts;
   readonly why: string;
   /** Without a `version`, the node must keep the one that it has. */
-  readonly restart: StepAction & { readonly action: 'restart-service' | 'run-command' };
+  readonly restart: StepAction & {
+    readonly action: 'restart-service' | 'run-command' | 'take-out';
+    readonly version?: string;
+  };
   /** The node is broken, so it does not wait for the others to be healthy. */
   readonly isRepair?: boolean;
   /** What has yet to happen between the drain and the restart. */
@@ -32,8 +37,8 @@ export function beginTurn(facts: Facts, turn: Turn): NextSteps {
   const { host, why, restart, isRepair, preparation = [], awaitsAtOnce } = turn;
   const refused = isRepair ? checkQuorumKept(facts, host) : checkTurn(facts, host);
   if (refused.length > 0) return { steps: [], refused };
-  // A command may reboot the host, which no pod outlives.
-  const drain = restart.action === 'run-command' ? host.drainAction : drainForRestart(facts, host);
+  // A command or the operator may reboot the host, which no pod outlives.
+  const drain = restart.action === 'restart-service' ? drainForRestart(facts, host) : host.drainAction;
   // Without a kubelet, evicted pods would never terminate.
   const first = batch(host.name, why, host.isSteady && !host.isDrained && drain, ...preparation);
   if (first.steps.length > 0) return first;
@@ -45,6 +50,11 @@ export function beginTurn(facts: Facts, turn: Turn): NextSteps {
   );
 }
 
+/** The preparation of a turn that has no record in the ConfigMap. A repeated turn keeps what the first one found. */
+export function recordNode(host: HostFacts): readonly StepAction[] {
+  return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: nodeBeforeRestart(host) }] : [];
+}
+
 /** Null once the node is back as expected. */
 export function verifyTurn(facts: Facts, turn: Turn, before: NodeBeforeRestart): NextSteps | null {
   const { host, why, restart } = turn;
@@ -53,8 +63,12 @@ export function verifyTurn(facts: Facts, turn: Turn, before: NodeBeforeRestart):
   return refused.length > 0 ? { steps: [], refused } : null;
 }
 
-function awaitReturn({ state }: Facts, { restart }: Turn, before: NodeBeforeRestart): readonly StepAction[] {
-  const { role, version } = restart;
+function awaitReturn(
+  { state }: Facts,
+  { host, restart: { version } }: Turn,
+  before: NodeBeforeRestart,
+): readonly StepAction[] {
+  const { role } = host.host;
   const reachesKubelet = before.reachesKubelet === true && !ignores(state.intent, 'node-address');
   return [
     {

@@ -1,0 +1,49 @@
+import { advise, uncordon } from '../operations/remedy.js';
+import { quoteWords } from '../quote-words.js';
+import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { isDownForWork, takenOutHosts } from '../state/taken-out.js';
+import { adviseIfLost } from './advice/lost-host.js';
+import { formatAge } from './age.js';
+import { type ClusterDetector, type Finding, finding, type HostDetector } from './finding.js';
+
+// What every report says about a node between `fleet-role drain` and `fleet-role uncordon`.
+
+/** Such as `n2 was taken out 3 hours ago`. */
+export function describeTakenOut({ state }: Facts, { name, node }: HostFacts): string {
+  const seconds = ((state.observed.time ?? Number.NaN) - Date.parse(node?.takenOut?.since ?? '')) / 1000;
+  if (Number.isNaN(seconds)) return `${name} is taken out`;
+  return `${name} was taken out ${seconds < 60 ? 'just now' : `${formatAge(seconds)} ago`}`;
+}
+
+/** The machine is expected back, so only the remedy's fallback gives it up. */
+export const downForWork: HostDetector = (facts, host) => {
+  if (!isDownForWork(facts, host)) return null;
+  const { name, answersSsh } = host;
+  const condition = !answersSsh
+    ? 'does not answer SSH'
+    : host.service('server') === null
+      ? 'cannot be inspected'
+      : `its k3s is ${host.runningRole === null ? 'stopped' : 'not ready'}`;
+  const fix = advise('When the machine is ready, run:', { kind: 'reconnect', host: name }, uncordon(name));
+  const ifLost = answersSsh ? {} : adviseIfLost(facts, host).remedy;
+  return {
+    cause: `${describeTakenOut(facts, host)}, and ${condition}.`,
+    fix: { ...fix, remedy: { ...ifLost, ...fix.remedy } },
+  };
+};
+
+/** For a host that is taken out, whether or not it works. */
+export function takenOutFinding(facts: Facts, host: HostFacts): Finding {
+  const cause = `${describeTakenOut(facts, host)}.`;
+  const lead = 'To return it to service, run';
+  if (facts.state.desired.cluster.isEnabled !== true)
+    return finding(cause, `${lead} ${quoteWords('kubectl', 'uncordon', host.host.nodeName ?? host.name)}.`);
+  return downForWork(facts, host) ?? finding(cause, `${lead}:`, uncordon(host.name));
+}
+
+/** A host that is down has a condition of its own. */
+export const takenOutNodes: ClusterDetector = (facts) =>
+  takenOutHosts(facts)
+    .filter((host) => host.desiredRole !== 'nobody' && !isDownForWork(facts, host))
+    .map((host) => ({ ...takenOutFinding(facts, host), hosts: [host.name] }));

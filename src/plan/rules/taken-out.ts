@@ -1,0 +1,22 @@
+import { reportOf } from '../../diagnosis/finding.js';
+import { takenOutFinding } from '../../diagnosis/taken-out.js';
+import type { Refusal } from '../../operations/refusal.js';
+import type { Facts, SafetyRule } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { takenOutHosts } from '../../state/taken-out.js';
+
+// A node that is taken out may look healthy, but the operator can turn it off at any moment.
+
+function refuse(facts: Facts, host: HostFacts, out: HostFacts, lead: string): Refusal {
+  const { cause, fix } = takenOutFinding(facts, out);
+  return reportOf('taken-out', { cause: `${lead}: ${cause}`, fix, hosts: [host.name] });
+}
+
+export const requireNotTakenOut: SafetyRule = (facts, host) =>
+  host.isTakenOut ? refuse(facts, host, host, 'This has to wait') : null;
+
+/** A server that is taken out and no longer declared gets the first turn, so it has left etcd before any other stops. */
+export const requireNoServerOut: SafetyRule = (facts, host) => {
+  const out = takenOutHosts(facts).find((each) => each !== host && each.isMember && each.desiredRole === 'server');
+  return out === undefined ? null : refuse(facts, host, out, `The cluster cannot spare the server ${host.name}`);
+};

@@ -147,7 +147,10 @@ export function readSettings(readInput: (name: string) => string): Settings {
     );
   }
   if (settings.host !== null && (command?.host ?? 'none') === 'none') {
-    const modes = formatList(modesWhere(({ host }) => host !== 'none'));
+    const modes = formatList(
+      modesWhere(({ host }) => host !== 'none'),
+      MODES.length,
+    );
     throw new UserError(`Only ${modes} accept a host. Remove the ${hostSource()}.`);
   }
   const misplaced = COMMAND_INPUTS.find((name) => settings[name] && !command?.inputs.includes(name));

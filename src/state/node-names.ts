@@ -72,9 +72,11 @@ export function tieHosts(state: ClusterState, cluster: ManagedCluster): NodeTies
   );
   const used = new Set(names.values());
   const isMemberListTied = cluster.all.every(({ nodeName }) => used.has(nodeName));
-  const unreachable = state.desired.hosts.filter(
-    ({ host }) => host.nodeName === null && state.observed.hosts.get(host.name)?.kind === 'unreachable',
-  );
+  // A host whose Docker engine is down may be as unable to report its name as one that does not answer.
+  const unreachable = state.desired.hosts.filter((entry) => {
+    const observation = state.observed.hosts.get(entry.host.name);
+    return claims.nameOf(entry) === null && (observation?.kind === 'unreachable' || observation?.engine !== undefined);
+  });
   const lost =
     conflicts.size === 0 && unreachable.length > 0
       ? findLostServer(state.desired, cluster, (entry) => claims.nameOf(entry) ?? claims.likeliestFor(entry))

@@ -47,7 +47,7 @@ test.for([true, false])(
 
     session.state = reconnect(session.state, 'n1');
     for (const command of ['apply --rollout all', 'drift']) expect(await session.run(command)).toContain('3 hours ago');
-    const { hosts } = validStatus(/^\{[^]*\}/m.exec(await session.run('status --json'))[0]).clusters[0];
+    const { hosts } = validStatus(/^\{.*\}/ms.exec(await session.run('status --json'))[0]).clusters[0];
     expect(hosts.flatMap(({ takenOutSince }) => takenOutSince ?? [])).toEqual(['2026-03-01T09:00:00.000Z']);
     expect(cordoned(session)).toEqual(['n1']);
     expect(await session.run('uncordon n1')).toMatch(/Done: n1 is back in service.$/);

@@ -469,6 +469,7 @@ test('every refusal code has a case here, or in the tests of preflight, the end 
     '../reconcile/preflight.test.ts',
     '../reconcile/end-state.test.ts',
     '../commands/apply.test.ts',
+    '../commands/take-out.test.ts',
     '../reconcile/purge-keys.test.ts',
     'recovery.test.ts',
     '../diagnosis/everyday-faults.test.ts',
@@ -477,7 +478,8 @@ test('every refusal code has a case here, or in the tests of preflight, the end 
   ]
     .map((path) => readFileSync(new URL(path, import.meta.url), 'utf8'))
     .join();
-  const isTested = (code: string) => CASES.some((each) => each.code === code) || others.includes(`'${code}'`);
+  const isTested = (code: string) =>
+    CASES.some((each) => each.code === code) || [`'${code}'`, `[${code}]`].some((each) => others.includes(each));
   // Only earlier releases report this code, and their messages link to its entry.
   expect(REFUSAL_CODES.filter((code) => !isTested(code))).toEqual(['needs-command']);
 });

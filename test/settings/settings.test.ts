@@ -18,7 +18,7 @@ describe('errors name the invalid input and its accepted values', () => {
     [
       'a host in a mode that accepts none',
       { host: 'n1' },
-      /Only rejoin, recover, restart, upgrade, purge-keys and explain accept a host/,
+      /Only rejoin, recover, restart, upgrade, drain, uncordon, purge-keys and explain accept a host/,
     ],
     ['a line break in a selector', { 'runner-selector': 'a=b\nc=d' }, /runner-selector is "a=b\\nc=d"\. Use one line/],
     [

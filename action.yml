@@ -24,6 +24,9 @@ inputs:
   command:
     description: "For restart and upgrade: the shell command that restarts or upgrades the drained host $FLEET_ROLE_HOST. It runs where fleet-role runs, in a clean checkout."
     default: ""
+  allow-unchanged:
+    description: "For restart with a command: accept a node on which the command succeeds without restarting k3s."
+    default: "false"
   k3s-mirror:
     description: "For upgrade: the base URL of k3s releases, with each file at BASE/VERSION/FILE. Defaults to k3s's releases on GitHub."
     default: ""

@@ -20,6 +20,7 @@ import { quoteWords } from './quote-words.js';
 export const SWITCH_NAMES = [
   'abandon',
   'allow-rollback',
+  'allow-unchanged',
   'check-run',
   'comment',
   'drift-issue',

@@ -39,7 +39,11 @@ const HELP: Readonly<
     'inventory snapshot confirm force-unreachable abandon dry-run',
     `${CONNECTS} step-timeout lock-timeout`,
   ],
-  restart: ['Drain and restart each node, or HOST (experimental)', 'inventory command abandon dry-run yes', MAINTAINS],
+  restart: [
+    'Drain and restart each node, or HOST (experimental)',
+    'inventory command allow-unchanged abandon dry-run yes',
+    MAINTAINS,
+  ],
   upgrade: [
     'Bring nodes to the declared k3s version (experimental)',
     'inventory k3s-mirror command abandon dry-run yes',
@@ -112,6 +116,7 @@ const VALUES: Readonly<Record<string, string>> = {
 };
 
 const SHARED_HELP: Readonly<Record<string, string>> = {
+  'allow-unchanged': 'Accept a node on which the command succeeds without restarting k3s.',
   confirm: 'The name of the cluster. Unless it is given here or typed at the prompt, only the plan is shown.',
   'dry-run': 'Observe the hosts and show the plan without changing anything.',
   'force-unreachable':

@@ -93,19 +93,23 @@ function parsePending(text: string): PendingWork | null {
 /** Null if the text is malformed. */
 function parseMaintenance(text: string): MaintenanceRecord | null {
   try {
-    const { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active }: MaintenanceRecord =
-      JSON.parse(text);
+    const stored: MaintenanceRecord = JSON.parse(text);
+    const { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active } = stored;
+    const { allowsUnchanged, unchanged } = stored;
+    const optional = { ...(allowsUnchanged === true && { allowsUnchanged }), ...(unchanged && { unchanged }) };
     const isText = (value: unknown): boolean => typeof value === 'string';
     const isValid =
       MAINTENANCE_MODES.includes(mode) &&
       typeof usesCommand === 'boolean' &&
-      [clusters, pending, finished].every((names) => names.every(isText)) &&
+      [clusters, pending, finished, unchanged ?? []].every((names) => names.every(isText)) &&
       [host, target, snapshot].every((each) => each === null || isText(each)) &&
       (active === null ||
         (pending.includes(active.host) &&
           isText(active.instance) &&
           (active.deadline === null || new Date(active.deadline).getTime() === active.deadline)));
-    return isValid ? { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active } : null;
+    return isValid
+      ? { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active, ...optional }
+      : null;
   } catch {
     return null;
   }

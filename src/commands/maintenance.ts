@@ -19,11 +19,20 @@ const adviceForClusters = (): string =>
 export async function maintain(mode: MaintenanceMode, context: CommandContext): Promise<RunReport> {
   requireHost(context);
   const { settings, repository, io } = context;
-  const { host, command, abandon: abandons, stepTimeout: timeoutSeconds } = settings;
+  const { host, command, allowUnchanged: allowsUnchanged, abandon: abandons, stepTimeout: timeoutSeconds } = settings;
   const inputs = managedClusters(context);
   const ansibleRun = command === null ? null : await inspectCommand(command, context);
   const clusters = inputs.map(({ desired }) => desired.cluster.name);
-  const maintenance = { mode, host, clusters, usesCommand: command !== null, abandons, timeoutSeconds, ansibleRun };
+  const maintenance = {
+    mode,
+    host,
+    clusters,
+    usesCommand: command !== null,
+    allowsUnchanged,
+    abandons,
+    timeoutSeconds,
+    ansibleRun,
+  };
   const intent = { ...context.intent, maintenance, skipsRollout: true, forceUnreachable: false };
   const needsOtherOptions = clusters.length > 1 && !COMMANDS[mode].upgrades;
   let run: FleetRun = {

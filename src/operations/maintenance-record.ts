@@ -12,11 +12,15 @@ export interface MaintenanceRecord {
   readonly target: string | null;
   /** The command itself is not stored, because it may contain a secret. */
   readonly usesCommand: boolean;
+  /** A run of this restart was told that the command need not restart k3s. */
+  readonly allowsUnchanged?: true;
   /** `HOST:PATH` of the etcd snapshot from before the first node. */
   readonly snapshot: string | null;
   /** The hosts that are not finished, in the order of their turns, including the active one. */
   readonly pending: readonly string[];
   readonly finished: readonly string[];
+  /** Those of `finished` on which k3s did not restart. */
+  readonly unchanged?: readonly string[];
   readonly active: ActiveHost | null;
 }
 
@@ -32,6 +36,8 @@ export interface ActiveHost extends NodeBeforeRestart {
   readonly failed: boolean;
   /** The node was not back in time. It is only verified if it has come back since. */
   readonly isLate?: boolean;
+  /** k3s restarted or stopped in an earlier attempt, so `instance` is not the process that the turn began with. */
+  readonly hasRestarted?: true;
 }
 
 /** The Node's kubelet version and first InternalIP, and whether the API could reach its kubelet. */

@@ -4,6 +4,7 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
 import { mayKeepEndpoint } from './join-url-notes.js';
+import { outcomeOf } from './maintenance/outcome.js';
 import type { PlannedStep } from './planned-step.js';
 
 // What a plan costs. That depends on the state in which each step finds its host.
@@ -52,8 +53,10 @@ export const NO_IMPACT: Impact = {
   availability: null,
 };
 
-/** `facts` is the state before the first of `steps`. */
-export function impactOf(facts: Facts, steps: readonly PlannedStep[]): Impact {
+/** `facts` is the state before the first of `planned`. */
+export function impactOf(facts: Facts, planned: readonly PlannedStep[]): Impact {
+  const { unchanged } = outcomeOf(facts, planned);
+  const steps = planned.filter(({ action, host }) => action !== 'run-command' || !unchanged.includes(host));
   const byHost = <T>(selected: readonly PlannedStep[], map: (host: HostFacts, own: readonly PlannedStep[]) => T): T[] =>
     [...Map.groupBy(selected, ({ host }) => facts.host(host))].flatMap(([host, own]) => (host ? [map(host, own)] : []));
   const turns = byHost(

@@ -4,6 +4,7 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import { runOf } from '../state/run.js';
+import { type Outcome, outcomeOf } from './maintenance/outcome.js';
 import { observedRole } from './observed-changes.js';
 import type { PlannedStep } from './planned-step.js';
 
@@ -40,6 +41,7 @@ export interface MaintenanceGoal extends GoalOf<'restart' | 'upgrade' | 'abandon
   readonly request: MaintenanceRequest;
   /** The k3s releases of an upgrade. */
   readonly versions: readonly string[];
+  readonly outcome: Outcome;
 }
 
 export interface RecoveryGoal extends GoalOf<'recover' | 'abandon-recovery'> {
@@ -70,7 +72,9 @@ export function purposeOf(facts: Facts, changes: readonly Change[], steps: reado
     const kind = request.abandons ? 'abandon-maintenance' : request.mode;
     const versions = [...new Set(steps.flatMap((step) => ('version' in step && step.version) || []))];
     const isResumed = !request.abandons && facts.members.record?.maintenance !== undefined;
-    return [{ kind, hosts: hostsOf(steps, [stopsService]), isResumed, request, versions }];
+    return [
+      { kind, hosts: hostsOf(steps, [stopsService]), isResumed, request, versions, outcome: outcomeOf(facts, steps) },
+    ];
   }
   if (run.kind === 'recovery') {
     const { abandons, snapshot } = run.request;

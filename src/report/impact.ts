@@ -39,6 +39,8 @@ export function disruption(plan: ClusterPlan): string {
 }
 
 function describeDrains({ purpose, steps, impact: { drained, restarted } }: ClusterPlan): string {
+  if (purpose.some((goal) => goal.kind === 'restart' && goal.request.allowsUnchanged))
+    return 'Each node is drained in its turn, whether or not the command restarts k3s.';
   if (drained.length === 1) return `${formatList(drained)} is drained.`;
   // Agents that leave the cluster are drained concurrently.
   const serial = new Set([...restarted, ...hostsOf(steps, ['confirm-removed'])]);

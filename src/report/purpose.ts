@@ -71,11 +71,13 @@ function describeGoal(goal: Goal, plan: Described): string {
 
 function describeMaintenance({ kind, hosts, versions, request }: MaintenanceGoal, cluster: string): string {
   if (hosts.length === 0) return `Finish the ${kind} of ${cluster}.`;
+  const order = hosts.length > 1 ? ', in that order' : '';
+  if (request.allowsUnchanged) return `Run your command for ${formatList(hosts)}${order}.`;
   const subject =
     kind === 'upgrade'
       ? `Upgrade ${formatList(hosts)} to k3s ${formatList(versions)}`
       : `Restart k3s on ${formatList(hosts)}`;
-  return `${subject}${request.usesCommand ? ' with your command' : ''}${hosts.length > 1 ? ', in that order' : ''}.`;
+  return `${subject}${request.usesCommand ? ' with your command' : ''}${order}.`;
 }
 
 function describeHostGoals({ cluster, purpose }: Described): string {

@@ -11,7 +11,7 @@ import { isBlocked } from '../preflight/check.js';
 import { quoteWords } from '../quote-words.js';
 import { type Line, lineText } from './block.js';
 import { availability, disruption, minutesOf } from './impact.js';
-import { maintenanceSummary } from './maintenance.js';
+import { describeOutcome, maintenanceSummary } from './maintenance.js';
 import { preflightSummary } from './preflight.js';
 import { purgeSummary } from './purge.js';
 import { describePurpose } from './purpose.js';
@@ -51,7 +51,7 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
     case 'restart':
     case 'upgrade':
     case 'abandon-maintenance':
-      return unfinished ?? maintenanceSummary(report, goal, plan, warnings, checks);
+      return unfinished?.concat(describeOutcome(goal)) ?? maintenanceSummary(report, goal, plan, warnings, checks);
     case 'recover':
     case 'abandon-recovery':
       return unfinished ?? recoverySummary(report, goal, plan, refused);

@@ -18,6 +18,7 @@ export interface Settings {
   readonly abandon: boolean;
   /** The shell command that restarts or upgrades one host. */
   readonly command: string | null;
+  readonly allowUnchanged: boolean;
   /** Replaces the base URL of k3s's release downloads. It has no trailing slash. */
   readonly k3sMirror: string | null;
   /** `owner/name`, a git URL or a path. Null selects the workflow's repository. */
@@ -99,6 +100,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     confirm: line('confirm'),
     abandon: boolean('abandon', false),
     command: text('command'),
+    allowUnchanged: boolean('allow-unchanged', false),
     k3sMirror: mirrorUrl(line('k3s-mirror')),
     repository: line('repository'),
     ref: line('ref'),
@@ -160,6 +162,11 @@ export function readSettings(readInput: (name: string) => string): Settings {
   if (settings.command !== null && !settings.command.includes('FLEET_ROLE_HOST')) {
     throw new UserError(
       `The ${optionNamed('command')} does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. For a command that suits your playbook, see docs/playbooks.md. In a shell, put the whole command in single quotes.`,
+    );
+  }
+  if (settings.allowUnchanged && (settings.mode !== 'restart' || (settings.command === null && !settings.abandon))) {
+    throw new UserError(
+      `Only a restart with the ${optionNamed('command')} can leave a node unchanged. Remove the ${optionNamed('allow-unchanged')}, or see docs/playbooks.md#one-node-at-a-time.`,
     );
   }
   return settings;

@@ -8,6 +8,8 @@ export interface MaintenanceRequest {
   readonly host: string | null;
   readonly clusters: readonly string[];
   readonly usesCommand: boolean;
+  /** The command need not restart k3s. */
+  readonly allowsUnchanged: boolean;
   readonly abandons: boolean;
   /** The command's time limit for one host. */
   readonly timeoutSeconds: number;

@@ -2,8 +2,13 @@ import type { ActiveHost, MaintenanceRecord, NodeBeforeRestart } from '../operat
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 
-export function maintenanceOf({ members }: Facts): MaintenanceRecord | null {
-  return members.record?.maintenance ?? null;
+/** The run that continues a restart may be the first to allow unchanged nodes. Its writes and its advice keep that. */
+export function maintenanceOf({ members, state }: Facts): MaintenanceRecord | null {
+  const record = members.record?.maintenance ?? null;
+  const request = state.intent.maintenance;
+  const adds =
+    request?.allowsUnchanged && record?.usesCommand && record.mode === request.mode && record.host === request.host;
+  return adds ? { ...record, allowsUnchanged: true } : record;
 }
 
 /** The time until which another run's command may be changing the active host; null if none can be. */
@@ -20,13 +25,15 @@ export function hasActiveGuards(host: HostFacts): boolean {
 /** What a host is compared with after its restart. A second attempt must restore what the first one found. */
 export function stateBeforeRestart(facts: Facts, host: HostFacts): ActiveHost {
   const earlier = maintenanceOf(facts)?.active;
+  const instance = host.service(host.host.role)?.instance ?? '';
   return {
     host: host.name,
     member: facts.members.memberOf(host.host)?.name ?? null,
     guarded: hasActiveGuards(host),
     ...nodeBeforeRestart(host),
     ...(earlier?.host === host.name && earlier),
-    instance: host.service(host.host.role)?.instance ?? '',
+    ...(earlier?.host === host.name && earlier.instance !== instance && { hasRestarted: true }),
+    instance,
     deadline: null,
     failed: false,
     isLate: false,

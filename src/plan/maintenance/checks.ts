@@ -5,6 +5,7 @@ import { COMMANDS } from '../../operations/command-properties.js';
 import type { ActiveHost, MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { APPLY, quoteCommands, remedyOf } from '../../operations/remedy.js';
+import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { hasActiveGuards } from '../../state/maintenance.js';
@@ -63,8 +64,24 @@ export function isUnchanged(host: HostFacts, { instance }: ActiveHost): boolean 
   return host.isUp(host.host.role) && host.service(host.host.role)?.instance === instance;
 }
 
-export function refuseUnchanged(host: HostFacts): readonly Refusal[] {
-  const message = `k3s did not restart on ${host.name}. A command must restart it, and return only afterwards. Correct that, then run this again.`;
+/** Why a host on which k3s is the same process as before cannot finish its turn. */
+export function checkUnchanged(
+  host: HostFacts,
+  { mode, usesCommand, allowsUnchanged }: MaintenanceRequest,
+  record: MaintenanceRecord,
+): readonly Refusal[] {
+  if (allowsUnchanged) {
+    if (host.isInService) return [];
+    // Nothing is starting on the host, so a wait for its Node would only run into the time limit.
+    const commands = [abandon(record), { kind: 'maintenance', mode, host: host.name }] as const;
+    const message = `k3s did not restart on ${host.name}, and the node is not Ready. Run this again once it is. To restart k3s there instead, run ${quoteCommands(...commands)}.`;
+    return refuse('not-verified', host, message, remedyOf(...commands));
+  }
+  const offer =
+    usesCommand && !COMMANDS[mode].upgrades
+      ? ` If it restarts k3s only where something has changed, add ${optionValue('allow-unchanged', true)} instead.`
+      : '';
+  const message = `k3s did not restart on ${host.name}. A command must restart it, and return only afterwards. Correct that, then run this again.${offer}`;
   return refuse('not-verified', host, message);
 }
 

@@ -11,7 +11,7 @@ import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
 import { checkHealth, checkUncordoned, refuseVersion } from '../turn/checks.js';
 import { endTurn } from '../turn/end.js';
 import { beginTurn, type Turn, verifyTurn } from '../turn/turn.js';
-import { checkAdopted, checkConverged, checkPreserved, checkQueue, isUnchanged, refuseUnchanged } from './checks.js';
+import { checkAdopted, checkConverged, checkPreserved, checkQueue, checkUnchanged, isUnchanged } from './checks.js';
 import {
   continuesRecord,
   invocationOf,
@@ -71,8 +71,9 @@ function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: M
   const refused = unconverged.length > 0 ? unconverged : checkQueue(facts, request, awake.length > 0 ? awake : queue);
   const [first] = awake;
   if (refused.length > 0 || first === undefined) return refuse(refused);
-  const record = {
+  const record: MaintenanceRecord = {
     ...invocationOf(facts, request),
+    ...(request.allowsUnchanged && { allowsUnchanged: true }),
     clusters: request.clusters,
     snapshot: null,
     finished: [],
@@ -103,7 +104,7 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
       action: 'await-deadline',
       deadline,
     });
-  if (active?.host === host.name && !needsRepeat(host, request, active))
+  if (active?.host === host.name && !needsRepeat(host, request, { ...record, active }))
     return planVerification(facts, request, host, { ...record, active });
   if (active?.host !== host.name && !needsMaintenance(host, request) && host.isInService)
     return planCompletion(facts, request, host, record);
@@ -128,8 +129,14 @@ function turnOf(host: HostFacts, request: MaintenanceRequest): Turn {
 }
 
 /** Whether an earlier run's attempt fell short. A run makes one attempt for each host. */
-function needsRepeat(host: HostFacts, request: MaintenanceRequest, active: ActiveHost): boolean {
+function needsRepeat(
+  host: HostFacts,
+  request: MaintenanceRequest,
+  { active, allowsUnchanged }: MaintenanceRecord & { readonly active: ActiveHost },
+): boolean {
   if (host.wasStarted) return false;
+  // Such a command has other work than the restart. If it was cut short, a new k3s process does not show that it is done.
+  if (allowsUnchanged && (active.deadline !== null || active.isLate)) return true;
   const { role } = host.host;
   if (active.failed || isUnchanged(host, active) || !host.isUp(role) || host.service(role)?.isCrashLooping) return true;
   if (active.isLate && !host.isInService && !host.did('await-ready')) return true;
@@ -144,7 +151,9 @@ function planVerification(
   record: MaintenanceRecord & { readonly active: ActiveHost },
 ): NextSteps {
   // This comes before the wait, or the heartbeat could be that of the old process.
-  if (isUnchanged(host, record.active)) return refuse(refuseUnchanged(host));
+  const unaccepted = isUnchanged(host, record.active) ? checkUnchanged(host, request, record) : [];
+  if (unaccepted.length > 0) return refuse(unaccepted);
+  // A playbook can cut a node off without restarting it, so an unchanged node must show a new heartbeat too.
   const unverified = verifyTurn(facts, turnOf(host, request), record.active);
   if (unverified !== null) return unverified;
   const refused = checkPreserved(facts, host, record);
@@ -158,9 +167,17 @@ function planCompletion(
   record: MaintenanceRecord,
 ): NextSteps {
   const pending = queueOf(facts, record).flatMap(({ name }) => (name === host.name ? [] : name));
+  const { active, finished, unchanged = [] } = record;
+  const keptRunning = active?.host === host.name && !active.hasRestarted && isUnchanged(host, active);
   return batch(host.name, reasonFor(host, request), ...endTurn(facts, host), {
     action: 'record-maintenance',
-    record: { ...record, pending, finished: [...record.finished, host.name], active: null },
+    record: {
+      ...record,
+      pending,
+      finished: [...finished, host.name],
+      ...(keptRunning && { unchanged: [...unchanged, host.name] }),
+      active: null,
+    },
   });
 }
 

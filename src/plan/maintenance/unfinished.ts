@@ -14,6 +14,11 @@ function resume({ mode, host }: MaintenanceRecord): MaintenanceCommand {
   return { kind: 'maintenance', mode, ...(host !== null && { host }) };
 }
 
+/** What the operator has to add to `resume`. */
+function ownOptions({ allowsUnchanged }: MaintenanceRecord): string {
+  return `your ${flagOf('command')}${allowsUnchanged ? ` and ${flagOf('allow-unchanged')}` : ''}`;
+}
+
 export function abandon(record: MaintenanceRecord): MaintenanceCommand {
   return { ...resume(record), abandon: true };
 }
@@ -27,7 +32,7 @@ export function describeUnfinished(
     `${target === null ? 'A restart' : `An upgrade to ${target}`} ${pending.length === 0 ? 'awaits its final health check' : `has not finished on ${abbreviate(pending)}`}.`,
     ...(active !== null && facts.host(active.host)?.isCordonedByUs ? [`${active.host} is cordoned.`] : []),
     ...(snapshot === null ? [] : [`The etcd snapshot from before it is ${snapshot}.`]),
-    `If its run has ended, continue with ${quoteCommands(resume(record))}${usesCommand ? ` and your ${flagOf('command')}` : ''}, or give it up with ${quoteCommands(abandon(record))}.`,
+    `If its run has ended, continue with ${quoteCommands(resume(record))}${usesCommand ? ` and ${ownOptions(record)}` : ''}, or give it up with ${quoteCommands(abandon(record))}.`,
   ].join(' ');
   const remedy = { ...(usesCommand ? MANUAL : remedyOf(resume(record))), fallback: [abandon(record)] };
   return { code: 'maintenance-pending', message, hosts: pending, remedy };
@@ -42,7 +47,7 @@ export function describeDeferred(record: MaintenanceRecord, hosts: readonly Host
   const lead = hosts.some(({ answersSsh }) => answersSsh)
     ? `The ${record.mode} is pending on ${abbreviate(names)}. ${errors.join(' ')} Fix that`
     : `${abbreviate(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}`;
-  const message = `${lead}, then run ${quoteCommands(resume(record))}${record.usesCommand ? ` with your ${flagOf('command')}` : ''}. It skips the finished nodes.`;
+  const message = `${lead}, then run ${quoteCommands(resume(record))}${record.usesCommand ? ` with ${ownOptions(record)}` : ''}. It skips the finished nodes.`;
   const reconnect = names.map((host) => ({ kind: 'reconnect', host }) as const);
   const actions = [...reconnect, record.usesCommand ? ({ kind: 'manual' } as const) : resume(record)];
   return {

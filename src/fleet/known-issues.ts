@@ -54,14 +54,14 @@ export interface Exposure {
 }
 
 /** How a node uses `vpn-auth`. Null if it does not, and undefined if it was not observed. */
-export type Vpn = { readonly hasNodeIp: boolean } | null | undefined;
+export type Vpn = { readonly hasNodeIp: boolean; readonly hasEtcdOnLan: boolean } | null | undefined;
 
 /** Without an observation, the collection's defaults apply: its agents have no node-ip, and its servers have one. */
 export function exposuresOf(host: Host, vpn: Vpn): readonly Exposure[] {
-  if (host.role === 'server' && host.etcdLan)
-    return [{ issue: 'etcd-over-lan' }, { issue: 'vpn-auth', isInferred: true }];
   const lacksNodeIp =
     vpn === undefined ? host.tool === 'collection' && host.role === 'agent' : vpn?.hasNodeIp === false;
+  if (host.role === 'server' && (host.etcdLan || vpn?.hasEtcdOnLan))
+    return [{ issue: 'etcd-over-lan' }, { issue: 'vpn-auth', ...(!lacksNodeIp && { isInferred: true }) }];
   return lacksNodeIp ? [{ issue: 'vpn-auth' }] : [];
 }
 

@@ -13,8 +13,8 @@ import type { Scope } from './scope.js';
 const result = resultsOf('known-issues');
 
 /** The faults that an upgrade's target would bring to the host. One that it has already is no reason to stay. */
-export function checkKnownIssues(host: HostFacts): readonly CheckResult[] {
-  const exposures = exposuresOf(host.host, vpnOf(host));
+export function checkKnownIssues({ facts }: Scope, host: HostFacts): readonly CheckResult[] {
+  const exposures = exposuresOf(host.host, vpnOf(facts, host));
   const target = host.host.k3sVersion?.text ?? '';
   const present = issuesIn(host.node?.version ?? '', exposures).map(({ issue }) => issue);
   return issuesIn(target, exposures)

@@ -16,7 +16,7 @@ export function checkMaintenance(scope: Scope): readonly CheckResult[] {
   if (request === undefined || scope.changing.length === 0) return [];
   return [
     ...(COMMANDS[request.mode].upgrades
-      ? mergeByEvidence(scope.changing.flatMap((host) => [...checkPath(scope, host), ...checkKnownIssues(host)]))
+      ? mergeByEvidence(scope.changing.flatMap((host) => [...checkPath(scope, host), ...checkKnownIssues(scope, host)]))
       : []),
     ...checkApiOutage(scope),
     ...checkCommand(scope, request),

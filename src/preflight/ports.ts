@@ -1,4 +1,5 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
+import { isMeshAddress } from '../fleet/mesh-address.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { unknown, valueOr } from '../state/observation.js';
 import {
@@ -14,8 +15,6 @@ import { canProbe, isRunning, type Scope } from './scope.js';
 
 const result = resultsOf('ports');
 const ETCD_PORTS = [2379, 2380];
-/** 100.64.0.0/10 and Tailscale's IPv6 prefix. */
-const MESH_ADDRESS = /^(?:100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.|fd7a:115c:a1e0:)/;
 
 /** A connection that the new role of `subject` needs. */
 export interface Route {
@@ -66,7 +65,7 @@ function joinRoute(scope: Scope, host: HostFacts): readonly Route[] {
 /** k3s or its entrypoint starts the mesh, so a host on which k3s is down may not be on the cluster's network yet. */
 function isConnected({ facts }: Scope, host: HostFacts): boolean {
   const addresses = facts.members.all.flatMap((member) => member.addresses);
-  const isDirect = addresses.length > 0 && !addresses.some((address) => MESH_ADDRESS.test(address));
+  const isDirect = addresses.length > 0 && !addresses.some(isMeshAddress);
   return isRunning(host) || (canProbe(host) && isDirect);
 }
 

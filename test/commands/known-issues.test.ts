@@ -3,7 +3,9 @@ import { checkUpgradePath, exposuresByRole } from '../../src/fleet/upgrade-path.
 import { checkCgroups, checkKnownIssues } from '../../src/preflight/known-issues.js';
 import { known, unknown } from '../../src/state/observation.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
+import { MaintainedFleet } from '../model/maintenance.js';
 
+const NO_MEMBERS = { facts: { members: { memberOf: () => null } } };
 const LAN_SERVER = { role: 'server', etcdLan: { isDeclared: true, address: '192.168.1.2' } };
 const VPN_AGENT = ['agent', '--vpn-auth', '********'];
 
@@ -31,7 +33,7 @@ test.each([
   [[...VPN_AGENT, '--node-ip', '100.64.0.2'], 'v1.34.1+k3s1', 'v1.34.3+k3s1', []],
   [['agent'], 'v1.34.1+k3s1', 'v1.34.3+k3s1', []],
 ])('%j from %s to %s', async (args, from, to, expected) => {
-  const results = checkKnownIssues(await hostWith(args, from, to));
+  const results = checkKnownIssues(NO_MEMBERS, await hostWith(args, from, to));
   expect(results.map(({ status, fix }) => `${status}: ${fix}`)).toEqual(expected);
 });
 
@@ -42,7 +44,7 @@ test.each([
   ['v1.35.5+k3s1', ['failure']],
   ['v1.37.1+k3s1', ['warning']],
 ])('a server with etcd on the LAN, to %s', async (to, expected) => {
-  const results = checkKnownIssues(await hostWith([], 'v1.34.1+k3s1', to, LAN_SERVER));
+  const results = checkKnownIssues(NO_MEMBERS, await hostWith([], 'v1.34.1+k3s1', to, LAN_SERVER));
   expect(results.map(({ status }) => status)).toEqual(expected);
 });
 
@@ -65,4 +67,33 @@ test.each([
 ])('cgroups from %s to %s (%#)', async (from, to, probe, expected) => {
   const scope = { facts: { state: { intent: { mode: 'upgrade' } } }, changing: [await hostWith([], from, to)] };
   expect(checkCgroups(scope, new Map([['mini', probe]])).map(({ status }) => status)).toEqual(expected);
+});
+
+/** Each Node has a tailnet address, and each etcd member one that starts with `prefix`. */
+const onTailnet = (vpn: object | undefined, prefix: string) => (observed) => {
+  for (const [name, server] of observed.servers) {
+    if (server.nodes.kind !== 'known' || server.members.kind !== 'known') continue;
+    const nodes = [...server.nodes.value].map(([each, node]) => [
+      each,
+      { ...node, vpn, address: `100.64.0.${each[1]}` },
+    ]);
+    const members = server.members.value.map((each) => ({ ...each, addresses: [prefix + each.nodeName[1]] }));
+    observed.servers.set(name, { ...server, nodes: known(new Map(nodes)), members: known(members) });
+  }
+  return observed;
+};
+
+test.each([
+  ['v1.34.9', { hasNodeIp: true }, '192.168.1.', '14515'],
+  ['v1.34.9', { hasNodeIp: false }, '192.168.1.', '14515'],
+  ['v1.34.5', { hasNodeIp: false }, '192.168.1.', '13659'],
+  ['v1.34.9', { hasNodeIp: true }, '100.64.0.', null],
+  ['v1.34.9', { hasNodeIp: true }, 'fd7a:115c:a1e0::', null],
+  ['v1.34.9', undefined, '192.168.1.', null],
+])('without the collection, an upgrade to %s with vpn-auth %j and etcd on %s', async (version, vpn, prefix, issue) => {
+  const fleet = new MaintainedFleet(['SS', 'SS', 'SS']);
+  fleet.declared = `${version}+k3s1`;
+  const { refusals } = await fleet.run('upgrade', { distort: onTailnet(vpn, prefix) });
+  expect(refusals).toMatchObject(issue === null ? [] : [{ message: expect.stringContaining(issue) }]);
+  expect(fleet.summary.upgraded).toHaveLength(issue === null ? 3 : 0);
 });

@@ -1,9 +1,11 @@
 import type { Host } from '../fleet/fleet.js';
+import { isOlderThan } from '../fleet/k3s-version.js';
 import type { AnsibleRun } from '../fleet/tools/ansible-run.js';
 import { inlineTokenFault, SET_TOKEN, writesToken } from '../fleet/tools/token.js';
-import { TOOLS, toolOf } from '../fleet/tools/tools.js';
+import { ONE_AT_A_TIME, TOOLS, toolOf } from '../fleet/tools/tools.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { option } from '../options.js';
+import type { HostFacts } from '../state/host-facts.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import { abbreviate } from '../state/workloads.js';
 import { type CheckResult, resultsOf } from './check.js';
@@ -14,16 +16,18 @@ import type { Scope } from './scope.js';
 export function checkCommand({ changing }: Scope, { ansibleRun, mode }: MaintenanceRequest): readonly CheckResult[] {
   if (ansibleRun === null) return [];
   const hosts = changing.map(({ host }) => host);
+  const { upgrades } = COMMANDS[mode];
   return [
-    ...checkHarmfulRuns(ansibleRun, hosts),
+    ...checkHarmfulRuns(ansibleRun, hosts, upgrades),
+    ...(upgrades ? [] : checkKeepsVersion(ansibleRun, changing)),
     ...(ansibleRun.maySetToken ? [] : checkMissingToken(ansibleRun, hosts)),
-    ...checkInlineToken(ansibleRun, hosts, COMMANDS[mode].upgrades),
+    ...checkInlineToken(ansibleRun, hosts, upgrades),
   ];
 }
 
 const namesOf = (hosts: readonly Host[]): readonly string[] => hosts.map(({ name }) => name);
 
-function checkHarmfulRuns(command: AnsibleRun, hosts: readonly Host[]): readonly CheckResult[] {
+function checkHarmfulRuns(command: AnsibleRun, hosts: readonly Host[], upgrades: boolean): readonly CheckResult[] {
   return Object.values(TOOLS).flatMap((tool) =>
     tool.harmfulRuns
       .filter(({ matches }) => matches?.(command, tool === toolOf(hosts[0])))
@@ -32,10 +36,26 @@ function checkHarmfulRuns(command: AnsibleRun, hosts: readonly Host[]): readonly
           command.selectsTasks ? 'warning' : 'failure',
           namesOf(hosts),
           `The command runs the ${tool.title} ${run}, which ${effect}.`,
-          `Use the command in ${tool.guide}.`,
+          upgrades ? `Use the command in ${tool.guide}.` : `To change a setting, see ${ONE_AT_A_TIME}.`,
         ),
       ),
   );
+}
+
+/** Under systemd, a tool's main playbook installs the declared release. A restart would notice only after the first server. */
+function checkKeepsVersion(command: AnsibleRun, hosts: readonly HostFacts[]): readonly CheckResult[] {
+  const installs = (host: Host): boolean =>
+    writesToken(command, host) ||
+    command.playbooks.some((name) => name === toolOf(host).limitedPlaybook) ||
+    command.roles.some((role) => /\bgithub_runner_cluster$/.test(role));
+  const names = hosts
+    .filter(({ host, runsUnderSystemd }) => runsUnderSystemd && installs(host))
+    .filter(({ host, node }) => isOlderThan(node?.version ?? '', host.k3sVersion?.text ?? ''))
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  const evidence = `The inventory declares a newer k3s for ${abbreviate(names)}, which the playbook would install without the checks of an upgrade.`;
+  const status = command.selectsTasks ? 'warning' : 'failure';
+  return [resultsOf('version-skew')(status, names, evidence, 'Run "fleet-role upgrade" first.')];
 }
 
 function checkMissingToken(command: AnsibleRun, hosts: readonly Host[]): readonly CheckResult[] {

@@ -7,6 +7,7 @@ import { type Block, type Item, type Line, lineText, type Retry, retryBlock } fr
 import { causes, describeMovedBase, documentOf } from './document.js';
 import { driftHeadline } from './drift.js';
 import { minutesOf } from './impact.js';
+import { describeOutcome } from './maintenance.js';
 import { nodeDiff } from './node-diff.js';
 import { preflightWarnings } from './preflight.js';
 import { purgedPaths } from './purge.js';
@@ -151,6 +152,7 @@ function interruptionOf(report: RunReport, { host, retry }: BriefOptions): reado
   const lines = [
     `${cancelled ? 'Cancelled' : 'Failed'}${progress}.`,
     ...failures.map(({ reason }) => sentence(reason)),
+    ...plan.clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'restart' ? describeOutcome(goal) : [])),
     ...plan.clusters.flatMap(leftOutOfService),
   ];
   if (!executesSteps(report)) return text(lines);

@@ -164,7 +164,8 @@ export function readSettings(readInput: (name: string) => string): Settings {
       `The ${optionNamed('command')} does not mention FLEET_ROLE_HOST, so it would not be limited to the drained host. For a command that suits your playbook, see docs/playbooks.md. In a shell, put the whole command in single quotes.`,
     );
   }
-  if (settings.allowUnchanged && (settings.mode !== 'restart' || (settings.command === null && !settings.abandon))) {
+  const isRestart = command?.inputs.includes('command') === true && !command.upgrades;
+  if (settings.allowUnchanged && (!isRestart || (settings.command === null && !settings.abandon))) {
     throw new UserError(
       `Only a restart with the ${optionNamed('command')} can leave a node unchanged. Remove the ${optionNamed('allow-unchanged')}, or see docs/playbooks.md#one-node-at-a-time.`,
     );

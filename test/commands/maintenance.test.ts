@@ -12,7 +12,7 @@ import { readSettings } from '../../src/settings/settings.js';
 import { known } from '../../src/state/observation.js';
 import type { Files } from '../helpers/edits.js';
 import { GitRepository } from '../helpers/git-server.js';
-import { encrypted, guidePlaybook, inlineVault } from '../helpers/playbooks.js';
+import { encrypted, guidePlaybook, guideRecipeInputs, inlineVault } from '../helpers/playbooks.js';
 import { runHere } from '../helpers/run-here.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { KNOWN_HOSTS } from '../helpers/unreachable-fleet.js';
@@ -40,7 +40,8 @@ async function simulatedFleet(variables = 'fleet_role_enabled=true token=abc', f
   vi.spyOn(clusterModule, 'createClusterApi').mockReturnValue(cluster);
   const run = async (inputs: Record<string, string>) => {
     const { verdict, json, report } = await runHere({ repository: folder, ref: commit, ...KNOWN_HOSTS, ...inputs });
-    return { ...json.clusters[0], result: verdict.result, title: titleOf(report) };
+    const brief = toTerminal(briefOf(report, { host: null, wasShown: () => false }), { columns: 200, colours: false });
+    return { ...json.clusters[0], result: verdict.result, title: titleOf(report), brief };
   };
   return { folder, simulation, hosts, run };
 }
@@ -85,6 +86,28 @@ test.each([
 ])('k3s-ansible needs its token variable (%s)', async (token, refusals) => {
   const { run } = await simulatedFleet(`fleet_role_enabled=true api_endpoint=n1 ${token}`);
   expect(await run({ mode: 'upgrade', command: PLAYBOOK, 'dry-run': 'true' })).toMatchObject({ refusals });
+});
+
+test('with allow-unchanged, a dry run promises no restart, and each result names the finished nodes', async () => {
+  const { run } = await simulatedFleet();
+  const inputs = { mode: 'restart', 'allow-unchanged': 'true', command: ': "$FLEET_ROLE_HOST"' };
+  const dry = await run({ ...inputs, 'dry-run': 'true' });
+  expect(dry.title).toBe('Run your command for n2, n3, n1 and n4, in that order.');
+  expect(dry.brief).toContain('whether or not the command restarts k3s');
+  expect(dry.brief).not.toContain('restarted');
+  const failed = await run({ ...inputs, command: '[ "$FLEET_ROLE_HOST" != n1 ]' });
+  expect(failed).toMatchObject({ result: 'failed', brief: expect.stringContaining('did not restart on n2 and n3.') });
+  const resumed = await run(inputs);
+  expect(resumed).toMatchObject({ result: 'applied', impact: { restarted: [] } });
+  expect(resumed.brief).toContain('k3s did not restart on n2, n3, n1 and n4.');
+});
+
+test("the guide's recipe is refused until the advised upgrade has installed the declared release", async () => {
+  const { run } = await simulatedFleet();
+  const recipe = { ...guideRecipeInputs('k3s.orchestration.site', 'hosts.ini'), 'dry-run': 'true' };
+  expect((await run(recipe)).refusals).toMatchObject([{ message: expect.stringContaining('"fleet-role upgrade"') }]);
+  await run({ mode: 'upgrade' });
+  expect(await run(recipe)).toMatchObject({ result: 'planned' });
 });
 
 describe('the preflight checks of a command', () => {
@@ -145,7 +168,9 @@ describe('the preflight checks of a command', () => {
   test('an inline token does not concern a reboot or an agent', async () => {
     const files = { [VAULT]: inlineVault('token') };
     expect(await check(K3S_ANSIBLE, files, 'ansible "$FLEET_ROLE_HOST" -m reboot', { mode: 'restart' })).toEqual([]);
-    expect(await check(K3S_ANSIBLE, files, PLAYBOOK, { mode: 'restart', host: 'n4' })).toEqual([]);
+    expect(await check(K3S_ANSIBLE, files, PLAYBOOK, { mode: 'restart', host: 'n4' })).toEqual([
+      'version-skew failure n4',
+    ]);
   });
 
   const TECHNO_TIM = 'apiserver_endpoint=n1 group_name_master=server';
@@ -252,6 +277,8 @@ test.each([
   [{ mode: 'upgrade', command: 'true' }, 'does not mention FLEET_ROLE_HOST'],
   [{ mode: 'upgrade', 'k3s-mirror': 'https://user:hunter2@mirror.example.org' }, /^(?!.*hunter2).*without credentials/],
   [{ mode: 'upgrade', 'k3s-mirror': '/srv/k3s' }, 'http or https URL'],
+  [{ mode: 'restart', 'allow-unchanged': 'true' }, 'Only a restart with the input command'],
+  [{ mode: 'upgrade', command: PLAYBOOK, 'allow-unchanged': 'true' }, 'Only a restart with the input command'],
   [{ mode: 'auto', command: PLAYBOOK }, 'Only restart or upgrade'],
 ])('rejects %o', async (inputs, message) => {
   await expect((await simulatedFleet('')).run(inputs)).rejects.toThrow(message);

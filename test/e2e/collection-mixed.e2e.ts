@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { type ActionEvent, plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
+import { guideRecipe } from '../helpers/playbooks.js';
 import { unwrapped, type Workstation } from '../helpers/workstation.js';
 import { runCollectionPlaybook } from '../test-fleet/collection-playbook.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
@@ -10,6 +11,7 @@ import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
 import { CONTAINERS, OVERRIDE, overrideEntries } from './host-state.js';
 import { INVENTORY, NewUser } from './new-user.js';
+import { collectionProgram } from './playbook-program.js';
 import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
 
 // The collection's own shape of fleet, with its controller off: Docker on Macs, and Linux agents under systemd. The user
@@ -167,6 +169,26 @@ stage('a dispatched rejoin returns the systemd server to the same cluster', asyn
 });
 
 if (inject('isFullSuite')) {
+  stage("the guide's recipe takes the place of a rollout, and restarts only the nodes that have changed", async () => {
+    const sans = 'github_runner_cluster_tls_sans: [mini-2.example.ts.net, api.example.org]\n';
+    await newUser.origin.repository.setBranch(
+      'main',
+      (await propose({ 'ansible/host_vars/mini-2.yml': sans })).headSha,
+    );
+    const before = await nodeInstances();
+    const applied = await dispatch({ mode: 'apply', rollout: 'none' });
+    expect.soft(unwrapped(applied.log)).toContain('unless you follow docs/playbooks.md#one-node-at-a-time');
+    await fleet.machine('mini-4').run("echo '# outdated' >>/etc/rancher/k3s/server.yaml");
+    const program = await user.write('../playbook/ansible-playbook', await collectionProgram(fleet), 0o700);
+    const path = `PATH=${dirname(program)}:${dirname(process.execPath)}:${process.env.PATH}`;
+    const recipe = guideRecipe('exadev.github_runner.site', INVENTORY);
+    const { code, stdout, stderr } = await user.run([...recipe, '--yes', ...newUser.sshConfig], '.', [path]);
+    expect(code, stdout + stderr).toBe(0);
+    await expectRestarts(before, ['mini-2', 'mini-4']);
+    expect(unwrapped(stdout)).toMatch(/k3s restarted on mini-[24] and mini-[24]\. k3s did not restart on mini-6, /);
+    await expectHarmlessPlaybookRun();
+  });
+
   const moves: Record<string, Roles> = {
     'a systemd agent that is no standby replaces a Docker server': { ...MOVED, 'mini-6': 'agent', 'mini-5': 'server' },
     'a Docker agent replaces a systemd server, with no systemd agent to copy from': MOVED,

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, inject } from 'vitest';
 import { command } from '../helpers/command.js';
 import { plainEvent } from '../helpers/events.js';
 import { Mirror, standInRelease } from '../helpers/mirror.js';
+import { guideRecipeInputs } from '../helpers/playbooks.js';
 import { validStatus } from '../helpers/status-schema.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import { DEPLOYMENTS, slowDeployment } from '../test-fleet/workloads.js';
@@ -23,13 +24,13 @@ const DNS_WORKLOAD = 'Deployment kube-system/coredns';
 /** A continued upgrade first checks the previous server again, so the wait alone does not show a restart. */
 const AFTER_SERVER_RESTART = /^::group::.*Restart the k3s server[\s\S]*^::group::.*Wait for the k3s server/m;
 
-/** The hosts have no Python, so the task is raw. */
+/** Like k3s-ansible's site.yml, it always restarts k3s. The hosts have no Python, so the task is raw. */
 const PLAYBOOK = `- hosts: k3s_cluster
   gather_facts: false
   become: true
   tasks:
     - name: Restart k3s
-      ansible.builtin.raw: systemctl restart k3s-agent && echo restarted >>/var/log/restarts
+      ansible.builtin.raw: systemctl restart k3s{{ '-agent' if 'agent' in group_names else '' }} && echo restarted >>/var/log/restarts
 `;
 
 let managed: ManagedFleet;
@@ -167,22 +168,25 @@ stage('an upgrade stops while DNS is down, keeps a replica ready, lets a job fin
   );
 });
 
-stage('ansible-playbook restarts one drained node', async () => {
-  await managed.addFile('restart.yml', PLAYBOOK);
+stage("the guide's recipe runs ansible-playbook on one drained node at a time", async () => {
+  const hosts = inject('isFullSuite') ? [...fleet.machines.keys()].sort() : ['mini-4'];
+  await managed.addFile('collections/ansible_collections/k3s/orchestration/playbooks/site.yml', PLAYBOOK);
   await managed.addFile('known_hosts', await fleet.knownHosts());
   const env = {
+    ANSIBLE_COLLECTIONS_PATH: 'collections',
     LC_ALL: 'C.UTF-8',
     ANSIBLE_PRIVATE_KEY_FILE: fleet.privateKeyFile,
     ANSIBLE_SSH_ARGS: '-F none -o UserKnownHostsFile=known_hosts',
   };
-  const command = 'ansible-playbook -i inventory restart.yml --limit "$FLEET_ROLE_HOST"';
+  const recipe = guideRecipeInputs('k3s.orchestration.site', 'inventory');
   const upgraded = await instances(fleet, tool);
-  const run = await dispatch({ mode: 'restart', host: 'mini-4', command }, { env });
+  const run = await dispatch({ ...recipe, host: hosts.length === 1 ? 'mini-4' : '' }, { env });
   expectResult(run, 'applied');
   expect(run).toMatchObject({ log: expect.stringContaining('| PLAY RECAP'), leftInTemp: [] });
   expect(run.log).not.toContain('version-change');
   expect(stepsOf(run)).toEqual(expect.arrayContaining(['drain mini-4', 'run-command mini-4']));
-  expect(await restartedSince(fleet, tool, upgraded)).toEqual(['mini-4']);
+  expect(await restartedSince(fleet, tool, upgraded)).toEqual(hosts);
+  expect(run.log).toMatch(/k3s restarted on .*mini-4\./);
   expect(await fleet.machine('mini-4').read('/var/log/restarts')).toBe('restarted\n');
 });
 

@@ -75,6 +75,18 @@ test('making a Docker host eligible warns that the playbook recreates it, which 
   );
 });
 
+test.each(['voter_eligible=true', 'tls_sans="[\'b\']"'])(
+  'after %s, the recipe is advised only if the playbook keeps the guards',
+  async (setting) => {
+    const files = { 'hosts.ini': HOSTS, [SWITCH]: 'fleet_role_enabled: true\n' };
+    const fixed = follow(files, (await planEdit(files)).warning(CODE));
+    const edited = { 'hosts.ini': HOSTS.replace('b\n', `b github_runner_cluster_${setting}\n`) };
+    const advice = async (base) => (await planEdit(base, { ...base, ...edited })).warning('playbook-recreates').message;
+    expect(await advice(fixed)).toContain('docs/playbooks.md#one-node-at-a-time');
+    expect(await advice(files)).not.toContain('one-node-at-a-time');
+  },
+);
+
 test('a list with templates keeps them, under another name', async () => {
   const list = `${SETTING}:\n  - gpu.yml\n  - "{{ inventory_hostname }}.yml"\n`;
   const files = { 'hosts.ini': HOSTS, 'group_vars/all/files.yml': list };

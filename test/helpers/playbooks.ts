@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
 import { Vault } from 'ansible-vault';
+import { split } from 'shlex';
 
 /** The sections of docs/playbooks.md by heading. */
 export function guideSections(): ReadonlyMap<string, string> {
@@ -12,6 +14,22 @@ export function guidePlaybook(title: string, name: string): string {
   const [, rest] = (guideSections().get(title) ?? '').split(`\`\`\`yaml\n# ${name}\n`);
   if (rest === undefined) throw new Error(`the guide has no ${name} for ${title}`);
   return rest.slice(0, rest.indexOf('```'));
+}
+
+/** The arguments of the guide's `fleet-role` command that runs this playbook one node at a time. */
+export function guideRecipe(playbook: string, inventory: string): readonly string[] {
+  const lines = (guideSections().get('One node at a time') ?? '').split('\n');
+  const line = lines.find((each) => each.startsWith('fleet-role ') && each.includes(` ${playbook} `));
+  if (line === undefined) throw new Error(`the guide has no recipe for ${playbook}`);
+  return split(line.replace('INVENTORY', inventory)).slice(1);
+}
+
+/** The same recipe as inputs of the Action. */
+export function guideRecipeInputs(playbook: string, inventory: string): Record<string, string> {
+  const options = { command: { type: 'string' }, 'allow-unchanged': { type: 'boolean' } } as const;
+  const [mode, ...args] = guideRecipe(playbook, inventory);
+  const given = Object.entries(parseArgs({ args, options }).values).map(([name, value]) => [name, String(value)]);
+  return { mode, ...Object.fromEntries(given) };
 }
 
 /** A wholly encrypted file with the password `pw`. */

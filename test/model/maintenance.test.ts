@@ -138,6 +138,102 @@ describe('a command', () => {
   });
 });
 
+describe('a command that may leave a node unchanged', () => {
+  /** Like a playbook, it restarts n3 and n1 only until they have their new setting. */
+  const converges: Command = (simulation, request) => {
+    const { name } = request.host;
+    const isOutdated = ['n3', 'n1'].includes(name) && machineOf(simulation.state, name).k3s.starts === 0;
+    return isOutdated ? playbook(simulation, request) : undefined;
+  };
+  const RECIPE = { command: converges, allowsUnchanged: true };
+  const DONE = { ...APPLIED, purpose: [{ outcome: { restarted: ['n3', 'n1'], unchanged: ['n2', 'n4'] } }] };
+  const END = { ...UNTOUCHED, restarted: ['n1', 'n3'] };
+
+  test.each([true, false])('gives every node its turn, as planned (systemd: %s)', async (systemd) => {
+    const fleet = new MaintainedFleet(undefined, systemd);
+    const run = await fleet.run('restart', RECIPE);
+    expect(run).toMatchObject({ ...DONE, impact: { restarted: ['n3', 'n1'], drained: ['n2', 'n3', 'n4', 'n1'] } });
+    expect(labels(run.steps)).toEqual(labels(run.predicted));
+    expect(fleet.summary).toEqual(END);
+  });
+
+  test('runs on every node and has the same result, wherever the first run is killed', async () => {
+    let killedAt = 0;
+    for (; ; killedAt += 1) {
+      const fleet = new MaintainedFleet();
+      const first = await fleet.run('restart', { ...RECIPE, killedAt });
+      if (!first.cancelled) break;
+      const resumed = await fleet.run('restart', RECIPE);
+      expect(resumed, `killed at ${killedAt}`).toMatchObject(DONE);
+      for (const name of ALL) expect([...first.log, ...resumed.log]).toContain(`run-command ${name}`);
+      expect(fleet.summary).toEqual(END);
+    }
+    expect(killedAt).toBeGreaterThan(30);
+  });
+
+  describe.each(['n2', 'n3'])('on %s', (host) => {
+    test.each(['fails', 'hangs', 'is killed'])('is repeated if it %s', async (ending) => {
+      const fleet = new MaintainedFleet();
+      let isDead = false;
+      const dies: Command = () => {
+        isDead = true;
+      };
+      const command = sequence(converges, { fails, hangs }[ending] ?? dies);
+      await fleet.run('restart', { ...RECIPE, host, command, killedAt: () => isDead });
+      expect(fleet.record).toMatchObject({ finished: [] });
+      expect(await fleet.run('restart', { ...RECIPE, host })).toMatchObject({
+        ...APPLIED,
+        log: expect.arrayContaining([`run-command ${host}`]),
+        purpose: [{ outcome: { restarted: host === 'n3' ? [host] : [] } }],
+      });
+    });
+  });
+
+  test('needs the option, which the refusal names and later advice keeps', async () => {
+    const fleet = new MaintainedFleet();
+    const advice = async () =>
+      (await fleet.status()).problems.find(({ code }) => code === 'maintenance-pending').message;
+    const { refusals } = await fleet.run('restart', { command: converges });
+    expect(refusals).toMatchObject([{ message: saying('add allow-unchanged: true') }]);
+    expect(await advice()).not.toContain('allow-unchanged');
+    await fleet.run('restart', { ...RECIPE, command: fails });
+    expect(await advice()).toContain('your --command and --allow-unchanged');
+    expect(await fleet.run('restart', RECIPE)).toMatchObject(DONE);
+  });
+
+  test('is not offered for an upgrade', async () => {
+    const { refusals } = await new MaintainedFleet().run('upgrade', { command: converges });
+    expect(refusals[0].message).not.toContain('allow-unchanged');
+  });
+
+  test('must keep the guards of such a node', async () => {
+    const command = setting({ guarded: false, lacksGuards: true });
+    const run = await new MaintainedFleet().run('restart', { ...RECIPE, command });
+    expect(run.refusals).toMatchObject([{ hosts: ['n2'], message: saying('guards') }]);
+  });
+
+  test('can activate the guards of a container in an adopted cluster', async () => {
+    const fleet = new MaintainedFleet(undefined, false);
+    fleet.state = withMachine(fleet.state, 'n3', { guarded: false });
+    const command = sequence(setting({ guarded: true }), converges);
+    expect(await fleet.run('restart', { ...RECIPE, command })).toMatchObject(DONE);
+  });
+
+  test('does not wait for such a node that is not Ready, and the advised commands restart it', async () => {
+    const fleet = new MaintainedFleet();
+    let hasRun = false;
+    const command: Command = () => {
+      hasRun = true;
+    };
+    const distort = (observed) => withNodeAs('n1', { ready: !hasRun }, observed);
+    const run = await fleet.run('restart', { ...RECIPE, host: 'n1', command, distort });
+    expect(run.log.at(-1)).toBe('run-command n1');
+    for (const { mode, host, abandon } of run.refusals[0].remedy.actions)
+      expect(await fleet.run(mode, { host, abandons: abandon })).toMatchObject(APPLIED);
+    expect(fleet.summary).toEqual({ ...UNTOUCHED, restarted: ['n1'] });
+  });
+});
+
 describe('unfinished maintenance', () => {
   async function killedWhileStopped() {
     const fleet = new MaintainedFleet();

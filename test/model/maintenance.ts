@@ -35,7 +35,7 @@ export function withVersions(state: State, version = OLD): State {
   return Object.keys(state.machines).reduce((next, name) => withMachine(next, name, { k3s }), state);
 }
 
-export interface Invocation extends Hooks, Partial<Pick<MaintenanceRequest, 'host' | 'abandons'>> {
+export interface Invocation extends Hooks, Partial<Pick<MaintenanceRequest, 'host' | 'abandons' | 'allowsUnchanged'>> {
   readonly command?: Command;
   /** The restarted node is not expected to be cordoned. */
   readonly isUndrained?: boolean;
@@ -82,7 +82,7 @@ export class MaintainedFleet {
   }
 
   async run(mode: 'restart' | 'upgrade' | 'apply', invocation: Invocation = {}) {
-    const { command, host = null, abandons = false, killedAt } = invocation;
+    const { command, host = null, abandons = false, allowsUnchanged = false, killedAt } = invocation;
     const kill = new AbortController();
     let writes = 0;
     const isDead = (): boolean => {
@@ -113,6 +113,7 @@ export class MaintainedFleet {
     const request = {
       host,
       abandons,
+      allowsUnchanged,
       usesCommand: command !== undefined,
       timeoutSeconds: 600,
       ansibleRun: null,

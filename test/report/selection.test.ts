@@ -41,7 +41,10 @@ describe.each<[string, Partial<RunReport>]>([
   test.each([
     ['apply', { kind: 'promote' }],
     ['apply', { kind: 'restore-quorum' }],
-    ['restart', { kind: 'restart', request: { mode: 'restart' }, versions: [] }],
+    [
+      'restart',
+      { kind: 'restart', outcome: { restarted: [], unchanged: [] }, request: { mode: 'restart' }, versions: [] },
+    ],
     ['recover', { kind: 'recover', snapshot: null }],
     ['purge-keys', { kind: 'purge-keys' }],
   ] as const)('every refusal, remedy and failure of %s %o', (mode, goal) => {

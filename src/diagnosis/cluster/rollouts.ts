@@ -1,4 +1,7 @@
+import { canRunOneAtATime } from '../../fleet/tools/advice.js';
+import { ONE_AT_A_TIME } from '../../fleet/tools/tools.js';
 import { APPLY, advise, type FleetRoleCommand } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
 import type { ClusterState } from '../../state/state.js';
@@ -24,6 +27,11 @@ function isUnguardedServer(host: HostFacts): boolean {
   return host.desiredRole === 'server' && host.isUp('server') && host.service('server')?.guarded === false;
 }
 
+function withoutDrain({ isAdopted, state }: Facts): string {
+  const hasRecipe = isAdopted && canRunOneAtATime(state.desired.cluster);
+  return `without a drain${hasRecipe ? `, unless you follow ${ONE_AT_A_TIME}` : ''}`;
+}
+
 export const inactiveGuards: ClusterDetector = (facts) => {
   // The plan of a rollout has the restarts themselves.
   const hosts = facts.hosts.filter(
@@ -32,7 +40,7 @@ export const inactiveGuards: ClusterDetector = (facts) => {
   if (hosts.length === 0) return [];
   const fix = hosts.every((host) => host.runsUnderSystemd)
     ? 'To activate them, which may restart one server at a time, run:'
-    : 'Your playbook may recreate these containers without a drain. To drain and restart one node at a time first, run:';
+    : `Your playbook may recreate these containers ${withoutDrain(facts)}. To drain and restart one node at a time first, run:`;
   return [
     {
       ...finding(`The guards are not active on ${listOf(hosts)}.`, fix, rolloutFor(facts.state, hosts)),
@@ -42,10 +50,14 @@ export const inactiveGuards: ClusterDetector = (facts) => {
 };
 
 /** Running nodes whose settings have changed since they started. */
-export const pendingRollout: ClusterDetector = ({ hosts, state }) => {
+export const pendingRollout: ClusterDetector = (facts) => {
+  const { hosts, state } = facts;
   const fix =
     state.desired.cluster.isEnabled === true
-      ? advise('Your playbook would restart them without a drain. Before it does, run:', rolloutFor(state, []))
+      ? advise(
+          `Your playbook would restart them ${withoutDrain(facts)}. To drain and restart them first, run:`,
+          rolloutFor(state, []),
+        )
       : advise('Your playbook restarts them without a drain, so drain each node first and limit the playbook to it.');
   const on = (affected: readonly HostFacts[], cause: string): readonly ClusterFinding[] =>
     affected.length === 0 ? [] : [{ cause, fix, hosts: namesOf(affected) }];

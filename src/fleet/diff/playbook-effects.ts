@@ -1,6 +1,8 @@
 import { listNames, type Warning } from '../../problem.js';
 import { isCollectionComposeHost, losesOverride, takesPartInController } from '../collection-override.js';
 import type { Cluster, Host } from '../fleet.js';
+import { canRunOneAtATime } from '../tools/advice.js';
+import { ONE_AT_A_TIME } from '../tools/tools.js';
 import { ROLLOUT } from '../variables.js';
 import type { Edit } from './edit.js';
 
@@ -15,7 +17,7 @@ export function recreatedContainers({ before, after, kept }: Edit): readonly War
     const message = `The next playbook run would recreate the k3s container on ${listNames(hosts)} without a drain, ${cause}. ${fix}`;
     return [{ code: 'playbook-recreates', message, ...affected[0].host.location, hosts }];
   };
-  // A rollout cannot anticipate these: fleet-role is disabled, or only the playbook knows the new configuration.
+  // `restart` refuses a cluster that is disabled, and stops at a node that has lost its guards.
   const byHand =
     'For one node at a time, cordon it, let its jobs finish, run the playbook with --limit and uncordon it.';
   if (after.isEnabled !== true) {
@@ -23,12 +25,19 @@ export function recreatedContainers({ before, after, kept }: Edit): readonly War
     return warn(unmounted, 'to remove the guards', byHand);
   }
   const isUndecided = !after.hosts.some(({ sources }) => sources.has(ROLLOUT));
+  const mounted = staying.filter(({ old, host }) => losesOverride(old) && host.declaresOverride);
+  // A cluster is not adopted until a rollout has activated its guards.
+  const hasRecipe = before.isEnabled === true && mounted.length === 0 && canRunOneAtATime(after);
+  // A rollout cannot anticipate new labels, because only the playbook knows them.
+  const relabel = hasRecipe ? `After the apply, run it one drained node at a time: see ${ONE_AT_A_TIME}.` : byHand;
   const advise = (affected: Edit['kept'], cause: string, rollout: 'servers' | 'all'): readonly Warning[] => {
     const command = rollout === 'all' ? '"fleet-role apply --rollout all"' : '"fleet-role apply --rollout"';
     const fix = `After the apply and before that run, use ${command} to drain and recreate one node at a time.`;
-    return warn(affected, cause, fix).map((each) => ({ ...each, rollout }));
+    return warn(affected, cause, hasRecipe ? `${fix} Or follow ${ONE_AT_A_TIME}.` : fix).map((each) => ({
+      ...each,
+      rollout,
+    }));
   };
-  const mounted = staying.filter(({ old, host }) => losesOverride(old) && host.declaresOverride);
   // The rollout that activates a host's guards also brings its other changes.
   const changed = staying.filter(
     ({ old, host }) =>
@@ -45,7 +54,7 @@ export function recreatedContainers({ before, after, kept }: Edit): readonly War
     ...rollouts.map((each, index) =>
       isUndecided && index === 0 ? { ...each, message: `${each.message} ${offer}` } : each,
     ),
-    ...warn(relabelled, "to update the Node labels of the collection's controller", byHand),
+    ...warn(relabelled, "to update the Node labels of the collection's controller", relabel),
   ];
 }
 

@@ -1,6 +1,7 @@
 import { byFrontEnd, optionNamed } from '../../options.js';
 import { quoteWords } from '../../quote-words.js';
-import type { Host } from '../fleet.js';
+import { losesOverride } from '../collection-override.js';
+import type { Cluster, Host } from '../fleet.js';
 import { inlineTokenFault, SET_TOKEN } from './token.js';
 import { type Detour, GUIDE, TOOLS, toolOf, UPGRADE_PLAYBOOK } from './tools.js';
 
@@ -44,6 +45,11 @@ export function holdPlaybook(host: Host | undefined): string {
   return isRerunnable
     ? 'Do not run your playbook until a live server is listed first.'
     : `Do not run your playbook: see ${guide}.`;
+}
+
+/** Whether `restart` can run the playbook on an adopted cluster. It stops at a node whose guards the playbook removes. */
+export function canRunOneAtATime({ hosts }: Cluster): boolean {
+  return toolOf(hosts[0]).limitedPlaybook !== null && !hosts.some(losesOverride);
 }
 
 /** What the input `command` must be to upgrade a systemd host. */

@@ -20,7 +20,7 @@ export interface AnsibleRun {
 /** Returns a file of the commit, or null if it cannot be read. */
 export type ReadFile = (path: string) => Promise<string | null>;
 
-const PLAYBOOK = /^[^-@][^=]*\.ya?ml$|^k3s\.orchestration\.\w+$/;
+const PLAYBOOK = /^[^-@][^=]*\.ya?ml$|^(?:k3s\.orchestration|exadev\.github_runner)\.\w+$/;
 /** Options whose value may look like a playbook. */
 const TAKES_FILE = /^(?:-i|--inventory(?:-file)?|--vault-pass(?:word)?-file|--vault-id)$/;
 const SELECTS_TASKS = /^(?:-t|--tags|--skip-tags|--start-at-task)(?:=|$)/;

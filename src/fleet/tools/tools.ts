@@ -9,6 +9,7 @@ import type { AnsibleRun } from './ansible-run.js';
 // start a separate cluster on that host. The advice for an unknown tool therefore names no playbook run at all.
 
 export const GUIDE = 'docs/playbooks.md';
+export const ONE_AT_A_TIME = `${GUIDE}#one-node-at-a-time`;
 
 /** What an inventory shows of a cluster. */
 export interface Layout {
@@ -63,6 +64,8 @@ export interface Tool {
   readonly reinstallServer: (host: string) => string;
   /** The `command` that upgrades one systemd host; null if none is known. */
   readonly upgradeCommand: string | null;
+  /** The playbook that applies the inventory to one existing host under `--limit`; null if none does so safely. */
+  readonly limitedPlaybook: string | null;
   readonly harmfulRuns: readonly HarmfulRun[];
 }
 
@@ -97,8 +100,10 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
       `Run k3s-ansible's site.yml with ${limitWith(host, { api_endpoint: address })}.`,
     reinstallServer: runSite,
     upgradeCommand: limited('k3s.orchestration.upgrade'),
+    limitedPlaybook: 'k3s.orchestration.site',
     harmfulRuns: [
-      { run: 'site.yml or upgrade.yml without --limit', effect: 'restarts every node without a drain' },
+      { run: 'site.yml without --limit', effect: 'restarts every node without a drain, and interrupts quorum' },
+      { run: 'upgrade.yml without --limit', effect: 'restarts every node without a drain' },
       {
         ...RESET,
         matches: ({ playbooks }, isRecognised) =>
@@ -123,6 +128,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     // The agent's unit never starts on a fenced host, and a rejoin derives the server's unit from a peer.
     reinstallServer: runAddNode,
     upgradeCommand: limited(UPGRADE_PLAYBOOK),
+    limitedPlaybook: null,
     harmfulRuns: [
       {
         run: 'site.yml',
@@ -169,6 +175,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     reinstallServer: (host) =>
       `Run the PyratLabs role with --limit ${host} -e k3s_skip_validation=true, and with k3s_control_token set to the cluster's token.`,
     upgradeCommand: limited(UPGRADE_PLAYBOOK),
+    limitedPlaybook: null,
     harmfulRuns: [
       {
         run: 'role with --limit',
@@ -180,7 +187,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
       },
       {
         run: 'role with a new or unpinned k3s_release_version',
-        effect: 'upgrades and restarts every node without a drain',
+        effect: 'upgrades and restarts every node without a drain, and interrupts quorum',
       },
       {
         run: 'role while the first server is down',
@@ -214,6 +221,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     },
     reinstallServer: runCollection,
     upgradeCommand: null,
+    limitedPlaybook: 'exadev.github_runner.site',
     harmfulRuns: [
       { run: 'playbook on hosts that await a rollout', effect: 'recreates k3s containers without a drain' },
     ],
@@ -235,6 +243,7 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     reinstallServer: (host) =>
       `Set up ${host} without changing another host. Not every playbook can: read ${GUIDE} first.`,
     upgradeCommand: null,
+    limitedPlaybook: null,
     harmfulRuns: [],
   },
 };

@@ -4,7 +4,7 @@ import { TOOLS } from '../../../src/fleet/tools/tools.js';
 import { joinVariablesOf } from '../../../src/fleet/variables.js';
 import { read } from '../../docs/markdown.js';
 import type { Files } from '../../helpers/edits.js';
-import { encrypted, guideSections, inlineVault } from '../../helpers/playbooks.js';
+import { encrypted, guideRecipe, guideSections, inlineVault } from '../../helpers/playbooks.js';
 import { collectionCompose } from '../../test-fleet/tools/collection-compose.js';
 import { collectionNative } from '../../test-fleet/tools/collection-native.js';
 import { installScript } from '../../test-fleet/tools/install-script.js';
@@ -194,6 +194,12 @@ describe.each(Object.values(TOOLS))('docs/playbooks.md follows the table for $ti
     const detour = { url: 'https://ADDRESS:6443', address: 'ADDRESS', server: 'LIVE', hasDeclaredBootstrap: false };
     const [, options = detour.url] = /"(.*)"/.exec(tool.addAgentThrough('NEW', detour)) ?? [];
     expect(read('docs/operations.md')).toContain(`\`${options}\``);
+  });
+
+  test('in its recipe for one node at a time', () => {
+    expect(section.includes('| Change a setting |')).toBe(tool.limitedPlaybook !== null);
+    if (tool.limitedPlaybook !== null)
+      expect(guideRecipe(tool.limitedPlaybook, 'hosts')).toContain('--allow-unchanged');
   });
 
   test('in its harmful runs', () => {

@@ -13,6 +13,7 @@ import {
 import { formatTaint, hasRoleKey } from '../state/taint.js';
 import { BEFORE_RESTART, parseBeforeRestart } from './before-restart.js';
 import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
+import { parseNodeArgs } from './node-args.js';
 import { passwordSecretOf, passwordVerifier } from './node-password.js';
 import { parseRecord } from './record.js';
 import { type Row, rowsIn, table } from './table.js';
@@ -155,12 +156,16 @@ export async function observeServer(kubectl: Kubectl, depth: Depth = 'all'): Pro
 function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly [string, NodeObservation] {
   const text = (field: string): string | null => row.get(field) || null;
   const isVoter = text(condition('EtcdIsVoter'));
-  const taints = (parseTaints(row.get(TAINTS)) ?? []).map(formatTaint).filter(hasRoleKey);
+  const { taints, otherTaints } = Object.groupBy((parseTaints(row.get(TAINTS)) ?? []).map(formatTaint), (taint) =>
+    hasRoleKey(taint) ? 'taints' : 'otherTaints',
+  );
   const ready = text(condition('Ready')) === 'True';
   const pressures = PRESSURES.filter((type) => text(condition(type)) === 'True');
   const node = {
     pressures: pressures.length === 0 ? undefined : pressures,
-    taints: taints.length === 0 ? undefined : taints,
+    taints,
+    otherTaints,
+    flags: parseNodeArgs(text(NODE_ARGS)),
     acceptsPassword: passwordVerifier(passwordHashes.get(passwordSecretOf(row.get('.metadata.name') ?? ''))),
     ready,
     notReadySince: ready ? undefined : (text(condition('Ready', 'lastTransitionTime')) ?? undefined),

@@ -9,6 +9,7 @@ import { patchNode } from './cordon.js';
 import { drain } from './drain.js';
 import { settle } from './health-watch.js';
 import type { Kubectl } from './kubectl.js';
+import { syncLabels } from './labels.js';
 import { passwordSecretOf } from './node-password.js';
 import { MEMBER_ADDRESS, MEMBER_NAME, queryServer, REMOVE, REMOVED, SERVER_ANNOTATIONS } from './observe.js';
 import type { ClusterOptions, ClusterStep, StepOptions } from './options.js';
@@ -85,6 +86,8 @@ export async function executeStep(context: StepContext, options: StepOptions): P
       });
       return patchNode(servers, node, deletionPatch(SERVER_LABELS, SERVER_ANNOTATIONS));
     }
+    case 'sync-labels':
+      return syncLabels(servers, node, step);
     case 'sync-taints':
       return syncTaints(servers, node, step);
     case 'reset-node-password':

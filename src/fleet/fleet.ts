@@ -1,4 +1,5 @@
 import type { Problem, SourceLocation, Warning } from '../problem.js';
+import type { RoleSettings } from './node-flags.js';
 
 export type Role = 'server' | 'agent';
 export const ROLES: readonly Role[] = ['server', 'agent'];
@@ -146,6 +147,7 @@ export interface Host {
   /** The same for all hosts of a cluster. */
   readonly tool: ToolName;
   readonly token: DeclaredToken;
+  readonly provisioning: Provisioning;
   readonly connection: HostConnection;
   /** An inventory problem that prevents connecting to the host, if any. */
   readonly connectionProblem: Problem | null;
@@ -166,6 +168,17 @@ export interface Host {
   readonly location: SourceLocation;
   /** The origin of each variable that fleet-role reads for this host. */
   readonly sources: ReadonlyMap<string, Source>;
+}
+
+/** What decides the files that the provisioning tool writes on a host. */
+export interface Provisioning {
+  /** Only a role change needs them, so they are read on demand. As a function, it is never serialized. */
+  readonly settingsAs: (role: Role) => RoleSettings;
+  /** The PyratLabs role's `k3s_etcd_datastore` and `k3s_control_token`. */
+  readonly declaresEtcd: boolean;
+  readonly declaresToken: boolean;
+  /** A variable overrides that role's choice of the first server. */
+  readonly choosesPrimary: boolean;
 }
 
 export interface Source extends SourceLocation {

@@ -233,6 +233,13 @@ export class Inventory {
     }
   }
 
+  /** Like `render`, but also undefined if the value is encrypted or uses a confidential variable. */
+  renderPublic(host: string, value: Value): Value | undefined {
+    this.#ingredients = new Set();
+    const rendered = this.render(host, value);
+    return this.#ingredients.size === 0 ? rendered : undefined;
+  }
+
   /**
    * The assignment of the inline `!vault` value that a variable is, directly or through templates that only pass it on.
    * Null for any other value. Nothing is decrypted.

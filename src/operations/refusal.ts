@@ -87,6 +87,8 @@ export const NOTE_CODES = [
   'restart-pending',
   'snapshot-saved',
   'key-rotation',
+  'role-flags',
+  'playbook-restarts',
   'replace-server',
   'lost-host',
   'node-state',

@@ -57,6 +57,7 @@ const STEP_PROPERTIES: { readonly [A in Action]: StepProperties<A> } = {
   'await-voter': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: 'joins', service: 'awaits' },
   'await-ready': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: 'awaits' },
   settle: { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
+  'sync-labels': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
   'sync-taints': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
   'reset-node-password': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },
   'clean-node': { runsOn: 'cluster', phase: 'change', disrupts: null, membership: null, service: null },

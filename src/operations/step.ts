@@ -1,4 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
+import type { FlagChange } from '../fleet/node-flags.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from './host-files.js';
 import type { MaintenanceRecord, NodeBeforeRestart } from './maintenance-record.js';
 
@@ -19,7 +20,12 @@ export type HostAction =
   | { readonly action: 'install-guards' }
   | { readonly action: 'write-role'; readonly role: RoleFile }
   /** `like` is the peer to derive settings from if the host becomes, or stops being, the bootstrap server. */
-  | { readonly action: 'write-join-url'; readonly url: string; readonly like: string | null }
+  | {
+      readonly action: 'write-join-url';
+      readonly url: string;
+      readonly like: string | null;
+      readonly position?: ServerPosition;
+    }
   /** Lists the inventory's TLS SANs in the configuration of one of the collection's systemd servers, without a restart. */
   | { readonly action: 'write-tls-sans' }
   | { readonly action: 'write-identity'; readonly identity: string }
@@ -35,11 +41,14 @@ export type HostAction =
       readonly toEtcd?: true;
       /** The Node is already a server's, so the host's static pods are not those of an agent. */
       readonly wasServer?: true;
+      /** Applies if the host is configured for the other role. */
+      readonly flags?: FlagChange;
+      readonly position?: ServerPosition;
     }
   /** Copies the local-path volumes of a fenced and stopped Compose host to the data directory of this role. */
   | { readonly action: 'carry-volumes'; readonly role: Role }
   /** Removes a server's settings and units from an agent, without a restart. `like` is another agent. */
-  | { readonly action: 'clean-agent'; readonly like: string | null }
+  | { readonly action: 'clean-agent'; readonly like: string | null; readonly flags?: FlagChange }
   /** Removes the group and other permissions from the host's `readableSecrets`, without a restart. */
   | { readonly action: 'protect-secrets'; readonly paths: readonly string[] }
   /** `restoresApi`: the API is down, and needs this server. */
@@ -56,6 +65,15 @@ export type HostAction =
   | { readonly action: 'remove-guards' }
   | RecoveryFileAction
   | DatastoreAction;
+
+/** What a provisioning tool's files for a server depend on. */
+export interface ServerPosition {
+  readonly isFirst: boolean;
+  /** The tool would set `cluster-init`. */
+  readonly initsEtcd: boolean;
+  /** The address that the other nodes join; empty if there are none. */
+  readonly endpoint: string;
+}
 
 export type RecoveryFileAction =
   | { readonly action: 'mark-recovery'; readonly marker: RecoveryMarker }
@@ -105,7 +123,11 @@ export type ClusterAction =
   /** Waits until the other healthy voters, or else the host itself, have been continuously healthy for `seconds`. */
   | { readonly action: 'settle'; readonly seconds: number }
   | { readonly action: 'snapshot' }
-  | { readonly action: 'sync-taints'; readonly add: readonly string[]; readonly remove: readonly string[] }
+  | {
+      readonly action: 'sync-taints' | 'sync-labels';
+      readonly add: readonly string[];
+      readonly remove: readonly string[];
+    }
   /** Deletes the stored hash of the node password. k3s stores a new one when the node next connects. */
   | { readonly action: 'reset-node-password' }
   | { readonly action: 'remove-member' | 'confirm-removed'; readonly member: string }

@@ -50,6 +50,8 @@ function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
         (each) => `k3s runs with an earlier ${each}`,
       );
     case 'sync-taints':
+      // Before a role starts, its taints are set whatever the Node has.
+      if (host.runningRole !== desiredRole) return [];
       return [
         ...step.add.map((each) => `the Node lacks the taint ${each}`),
         ...step.remove.map((each) => `the Node has the taint ${each}`),
@@ -65,6 +67,7 @@ function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
       return 'the files of the latest recovery are out of date';
     // The host's unmet end state, or another step, explains these.
     case 'prepare-service':
+    case 'sync-labels':
     case 'start-service':
     case 'carry-volumes':
     case 'set-datastore-aside':

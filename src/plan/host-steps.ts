@@ -10,9 +10,12 @@ import type { ReachedHost } from '../state/observation.js';
 import { isDriftCheck } from '../state/run.js';
 import { agentRepairReason } from './agent-repairs.js';
 import { type HostPlan, NO_STEPS, proceed, SETTLE_AFTER_START, step } from './host-plan.js';
+import { flagChangeOf, roleFlags } from './role-flags.js';
+import { labelsAfterStart, metadataBeforeStart } from './role-metadata.js';
 import { nextTaintAction } from './role-taints.js';
 import { checkActivated, isRolloutDue, planRepair, planRollout, verifyRollout } from './rollout.js';
 import { checkMemberJoin, checkMemberRemoval, checkServerRestart, checkWaitingJoin } from './rules/membership.js';
+import { positionOf, positionToWrite } from './server-position.js';
 import { snapshotFirst } from './snapshot.js';
 import { planTlsSans } from './tls-sans.js';
 import { awaitsWorkloads, endTurn } from './turn/end.js';
@@ -209,8 +212,13 @@ function startSteps(facts: Facts, host: HostFacts): readonly Step[] {
   const joinUrl = facts.joinUrls.desiredFor(host);
   const { tlsSans } = host.host;
   const prepared = { action: 'prepare-service', role, like: like?.name ?? null, joinUrl, tlsSans } as const;
+  const flags = flagChangeOf(roleFlags(facts.state.desired, host.name, role));
+  const position = host.needsJoin ? positionOf(facts, host) : undefined;
+  const prepares = !isConfigured || joins;
+  const staysServer = role === 'server' && host.node?.hasServerMetadata === true;
   return [
-    ...(isConfigured && !joins ? [] : [step(host, { ...prepared, ...wasServer })]),
+    ...(prepares ? [step(host, { ...prepared, ...wasServer, ...flags, ...(position && { position }) })] : []),
+    ...(prepares && !staysServer ? metadataBeforeStart(facts, host, role).map((each) => step(host, each)) : []),
     ...(needsCarrying(storage, role) ? [step(host, { action: 'carry-volumes', role })] : []),
     step(host, { action: 'write-role', role }),
     step(host, { action: 'start-service', role }),
@@ -289,6 +297,7 @@ function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   for (const role of ROLES.filter((each) => host.service(each)?.state === 'held' && !host.runsUnderSystemd))
     steps.push(step(host, { action: 'stop-service', role, isIdle: true }));
   steps.push(...planTlsSans(facts, host));
+  steps.push(...labelsAfterStart(facts, host, desiredRole).map((each) => step(host, each)));
   if (steps.length > 0) return proceed(steps);
   const repair = agentRepairReason(facts, host);
   if (repair !== null) return planRepair(facts, host, repair);
@@ -349,19 +358,25 @@ export function planFiles(facts: Facts, host: HostFacts): readonly Step[] {
     steps.push(
       step(
         host,
-        { action: 'clean-agent', like },
+        { action: 'clean-agent', like, ...flagChangeOf(roleFlags(facts.state.desired, host.name, 'agent')) },
         "A server's configuration would break the agent's next start or playbook run.",
       ),
     );
   }
-  if (desiredRole !== 'nobody' && current.joinUrl !== url) {
+  const position = positionToWrite(facts, host);
+  if (desiredRole !== 'nobody' && (current.joinUrl !== url || position !== undefined)) {
     const changesBootstrap =
       desiredRole === 'server' && host.isUp('server') && wasBootstrap(host) !== host.host.bootstrap;
-    const peer = changesBootstrap
-      ? peersOf(facts, host).find((other) => wasBootstrap(other) === host.host.bootstrap)
-      : undefined;
+    // A unit that can be rewritten for its position needs no peer, which may have been rewritten already.
+    const needsPeer = current.serverForm === undefined || positionOf(facts, host) === undefined;
+    const peer =
+      changesBootstrap && needsPeer
+        ? peersOf(facts, host).find((other) => wasBootstrap(other) === host.host.bootstrap)
+        : undefined;
     const why = url === '' ? 'The host is the only server.' : 'The join URL must point to a current server.';
-    steps.push(step(host, { action: 'write-join-url', url, like: peer?.name ?? null }, why));
+    steps.push(
+      step(host, { action: 'write-join-url', url, like: peer?.name ?? null, ...(position && { position }) }, why),
+    );
   }
   return steps;
 }

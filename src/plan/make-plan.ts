@@ -19,6 +19,7 @@ import { assumeBase, offlineRefusals } from './offline.js';
 import { pendingNotes } from './pending-notes.js';
 import { type ClusterPlan, emptyPlan, type PlannedStep, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
+import { provisioningNotes } from './provisioning-notes.js';
 import { purposeOf } from './purpose.js';
 import { endsOutage } from './restore-quorum.js';
 import { withRunningVersions } from './running-versions.js';
@@ -46,6 +47,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     ...maintenanceNotes(scope.facts),
     ...skippedServerNotes(atEnd),
     ...pendingNotes(atEnd),
+    ...provisioningNotes(scope.facts),
     ...demotionNotes(scope.facts, steps),
   ];
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;

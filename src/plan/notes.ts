@@ -40,7 +40,7 @@ export function notesOf(state: ClusterState): readonly Note[] {
     'unreachable',
     (host) => host.desiredRole === 'nobody' && host.current === null,
     (names) =>
-      `fleet-role cannot reach ${names}, which the inventory no longer lists. Do not start k3s there until fleet-role has connected and fenced it.`,
+      `fleet-role cannot reach ${names}, which the inventory no longer lists. ${state.intent.forceUnreachable ? 'No later run will fence it, so wipe it before it returns to the network.' : 'Do not start k3s there until fleet-role has connected and fenced it.'}`,
   );
   const needsProvisioning = (host: HostFacts): boolean =>
     host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;

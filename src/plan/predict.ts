@@ -19,6 +19,7 @@ import {
   valueOr,
 } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
+import { hasRoleKey, includesTaint } from '../state/taint.js';
 import { withStaleUrl } from './container-settings.js';
 
 /** The state that will be observed after a step succeeds. */
@@ -120,12 +121,17 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       return { onHost: { roleFile: step.role, containerAllowsServer: false, appliedRole: step.role ?? undefined } };
     case 'write-join-url':
       return {
-        onHost: { ...withStaleUrl(host.host, host.runningRole, { ...current, joinUrl: step.url }), tlsSans: undefined },
+        onHost: {
+          ...withStaleUrl(host.host, host.runningRole, { ...current, joinUrl: step.url }),
+          tlsSans: undefined,
+          ...(step.position && { serverForm: undefined }),
+        },
       };
     case 'write-tls-sans':
       return { onHost: { tlsSans: undefined } };
     case 'clean-agent':
       return { onHost: { serverLeftovers: [] } };
+    case 'sync-labels':
     case 'purge-keys':
       return {};
     case 'protect-secrets':
@@ -143,12 +149,17 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
           ...recreated(step.role, step.joinUrl, step.joinUrl),
           tlsSans: undefined,
           serverLeftovers: [],
+          serverForm: undefined,
         },
       };
     }
     case 'sync-taints': {
-      const kept = (host.node?.taints ?? []).filter((taint) => !step.remove.includes(taint));
-      return { servers: updateServers(node({ taints: [...kept, ...step.add] })) };
+      const all = [...(host.node?.taints ?? []), ...(host.node?.otherTaints ?? [])];
+      const kept = all.filter((taint) => !includesTaint([...step.add, ...step.remove], taint));
+      const { taints, otherTaints } = Object.groupBy([...kept, ...step.add], (taint) =>
+        hasRoleKey(taint) ? 'taints' : 'otherTaints',
+      );
+      return { servers: updateServers(node({ taints, otherTaints })) };
     }
     case 'reset-node-password':
       return { servers: updateServers(node({ acceptsPassword: undefined })) };

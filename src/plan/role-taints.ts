@@ -1,13 +1,15 @@
+import { changedValues } from '../fleet/node-flags.js';
 import type { ClusterAction } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { includesTaint, parseTaint } from '../state/taint.js';
+import { roleFlags } from './role-flags.js';
 
 // A kubelet applies `node-taint` only when it creates the Node, and a Node outlives a role change.
 
 /** The next action that gives a running host the taints of its role; null if there is none, or if it has to wait. */
 export function nextTaintAction(facts: Facts, host: HostFacts): ClusterAction | null {
-  const remove = surplusTaints(facts, host);
+  const remove = [...surplusTaints(facts, host), ...declaredTaints(facts, host).remove];
   if (remove.length > 0) return { action: 'sync-taints', add: [], remove };
   const add = missingTaints(facts, host);
   if (add.length === 0 || awaitsDemotion(facts, host)) return null;
@@ -19,8 +21,25 @@ export function nextTaintAction(facts: Facts, host: HostFacts): ClusterAction | 
   return first === host || host.isCordonedByUs ? { action: 'drain', waits, ...(keepsDns && { keepsDns }) } : null;
 }
 
+export function isMovedByEdit({ entry: { before }, desiredRole }: HostFacts): boolean {
+  return before !== null && desiredRole !== 'nobody' && before.role !== desiredRole;
+}
+
+/** What remains to be done about the other taints that the inventory gives to a role. */
+function declaredTaints({ state }: Facts, host: HostFacts): Record<'add' | 'remove', readonly string[]> {
+  if (host.node === null || !isMovedByEdit(host)) return { add: [], remove: [] };
+  const { add, remove } = changedValues(roleFlags(state.desired, host.name, host.host.role), 'node-taint');
+  const current = host.node.otherTaints ?? [];
+  const has = (taint: string): boolean => current.some((each) => [taint, taint.replace('=:', ':')].includes(each));
+  return { add: add.filter((taint) => !has(taint)), remove: remove.filter(has) };
+}
+
+function missingTaints(facts: Facts, host: HostFacts): readonly string[] {
+  return [...missingRoleTaints(facts, host), ...declaredTaints(facts, host).add];
+}
+
 /** A server needs its configured taints. A new one also inherits those that all other servers were given by hand. */
-function missingTaints({ hosts }: Facts, host: HostFacts): readonly string[] {
+function missingRoleTaints({ hosts }: Facts, host: HostFacts): readonly string[] {
   const configured = host.service('server')?.taints;
   if (host.desiredRole !== 'server' || host.member === 'learner' || host.node === null || configured === undefined)
     return [];
@@ -44,10 +63,14 @@ function surplusTaints({ hosts }: Facts, host: HostFacts): readonly string[] {
 }
 
 /** While no agent accepts pods, a new server stays untainted until the server that it replaces does. */
-function awaitsDemotion(facts: Facts, host: HostFacts): boolean {
+export function awaitsDemotion(facts: Facts, host: HostFacts): boolean {
+  if (host.desiredRole !== 'server') return false;
   const agents = facts.hosts.filter((other) => other !== host && other.desiredRole === 'agent');
-  const acceptsPods = ({ node }: HostFacts): boolean =>
-    node?.ready === true && !node.unschedulable && !node.taints?.length;
+  const losesTaints = ({ name, node }: HostFacts): boolean =>
+    node?.hasServerMetadata === true &&
+    roleFlags(facts.state.desired, name, 'agent').remove.some(({ flag }) => flag === 'node-taint');
+  const acceptsPods = (agent: HostFacts): boolean =>
+    agent.node?.ready === true && !agent.node.unschedulable && !agent.node.taints?.length && !losesTaints(agent);
   const isChanging = (agent: HostFacts): boolean =>
     agent.node?.hasServerMetadata === true || agent.isCordonedByUs || surplusTaints(facts, agent).length > 0;
   return !agents.some(acceptsPods) && agents.some(isChanging);

@@ -77,10 +77,11 @@ export class Scope {
   }
 
   #changeOf(step: Step): NodeChange | null {
-    if (step.action !== 'sync-taints' && step.action !== 'start-service') return null;
+    if (step.action !== 'sync-taints' && step.action !== 'sync-labels' && step.action !== 'start-service') return null;
     const host = this.facts.hosts.find(({ name }) => name === step.host);
     const node = host?.host.nodeName ?? step.host;
     if (step.action === 'sync-taints') return { node, add: step.add, remove: step.remove };
+    if (step.action !== 'start-service') return { node, labels: step };
     return host?.node?.hasServerMetadata === (step.role === 'server') ? null : { node, role: step.role };
   }
 

@@ -21,6 +21,7 @@ import {
 } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { predict } from '../plan/predict.js';
+import { isProvisioningNote, provisioningNotes } from '../plan/provisioning-notes.js';
 import { abandonedDrains, hostsToRollBack, withRollback } from '../plan/rollback.js';
 import type { Preflight } from '../preflight/check.js';
 import { Scope } from '../preflight/scope.js';
@@ -498,7 +499,8 @@ class ClusterRun {
   #plan(refusals: readonly Refusal[]): ClusterPlan {
     const steps = [...this.#steps, ...this.#remaining.steps].map((step, index) => ({ ...step, number: index + 1 }));
     // A demotion that is still planned may never happen, so the result speaks only of those that did.
-    const notes = [...this.#remaining.notes.filter(({ code }) => code !== 'leftover-keys'), ...this.#notes];
+    const current = this.#remaining.notes.filter((note) => note.code !== 'leftover-keys' && !isProvisioningNote(note));
+    const notes = [...current, ...provisioningNotes(this.#start.facts), ...this.#notes];
     this.#outline ??= outlineOf(this.#start.facts, this.#start.changes, steps);
     return withPreflight({ ...this.#remaining, ...this.#outline, steps, refusals, notes }, this.#gate.latest);
   }

@@ -15,7 +15,9 @@ export async function strandedNotes(facts: Facts, { results }: Preflight, client
   const mayHaveStranded =
     serversGivenUp(facts).length > 0 ||
     results.some(({ code, effect }) => code === 'pod-placement' && effect !== 'none') ||
-    facts.hosts.some((host) => host.did('sync-taints') || host.did('clean-node') || host.did('delete-node'));
+    facts.hosts.some(
+      (host) => host.did('sync-taints') || host.did('sync-labels') || host.did('clean-node') || host.did('delete-node'),
+    );
   if (!mayHaveStranded) return [];
   const workloads = await clients.cluster.observeWorkloads(facts.members.apiServers);
   const unread = [workloads.pods, workloads.nodes, workloads.volumes, workloads.scaleSets].find(

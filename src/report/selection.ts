@@ -34,6 +34,8 @@ const GROUPS: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
   'secrets-remain': 'warnings',
   'workloads-not-ready': 'warnings',
   'pods-stranded': 'warnings',
+  'role-flags': 'warnings',
+  'playbook-restarts': 'warnings',
   'data-loss': 'risks',
   unfenced: 'risks',
   'leftover-keys': 'leftoverKeys',
@@ -46,6 +48,7 @@ const URGENT: readonly string[] = [
   'playbook-drops-guards',
   'playbook-recreates',
   'collection-rejects',
+  'playbook-rejects',
 ];
 
 export function findingsOf(plan: ClusterPlan): Findings {

@@ -144,10 +144,17 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
       `Remove the ${of === 'server' ? 'control-plane labels and' : 'stale etcd removal'} annotations from ${host}`,
     seconds: 2,
   },
+  'sync-labels': {
+    describe: ({ host, add, remove }) =>
+      add.length > 0
+        ? `Label ${host} with ${formatList(add)}${insteadOf(remove)}`
+        : `Remove ${formatList(remove)} from the labels of ${host}`,
+    seconds: 1,
+  },
   'sync-taints': {
     describe: ({ host, add, remove }) =>
       add.length > 0
-        ? `Taint ${host} with ${formatList(add)}`
+        ? `Taint ${host} with ${formatList(add)}${insteadOf(remove)}`
         : `Remove ${formatList(remove)} from the taints of ${host}`,
     seconds: 1,
   },
@@ -163,4 +170,8 @@ export function describeStep(step: Step): string {
 /** The typical duration of a step. */
 export function secondsOf({ action }: Step): number {
   return STEPS[action].seconds;
+}
+
+function insteadOf(removed: readonly string[]): string {
+  return removed.length === 0 ? '' : ` instead of ${formatList(removed)}`;
 }

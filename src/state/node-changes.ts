@@ -1,4 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
+import { parseLabel } from '../fleet/node-flags.js';
 import { formatTaint, includesTaint, parseTaint } from './taint.js';
 import type { Labels, SchedulingNode } from './workloads.js';
 
@@ -8,6 +9,7 @@ export const SERVER_LABELS = ['node-role.kubernetes.io/control-plane', ETCD_LABE
 /** What one step of a plan changes about the pods that a Node admits. */
 export type NodeChange = { readonly node: string } & (
   | { readonly role: Role }
+  | { readonly labels: { readonly add: readonly string[]; readonly remove: readonly string[] } }
   | { readonly add: readonly string[]; readonly remove: readonly string[] }
 );
 
@@ -27,6 +29,11 @@ export function applyChanges(
       const own = Object.entries(node.labels).filter(([key]) => !SERVER_LABELS.includes(key));
       const ofRole = change.role === 'server' ? ofServer.map((key) => [key, 'true']) : [];
       return { ...node, labels: Object.fromEntries([...own, ...ofRole]) };
+    }
+    if ('labels' in change) {
+      const removed = new Map(change.labels.remove.map(parseLabel));
+      const others = Object.entries(node.labels).filter(([key]) => !removed.has(key));
+      return { ...node, labels: Object.fromEntries([...others, ...change.labels.add.map(parseLabel)]) };
     }
     const kept = node.taints.filter((taint) => !includesTaint([...change.add, ...change.remove], formatTaint(taint)));
     return { ...node, taints: [...kept, ...change.add.map(parseTaint)] };

@@ -1,4 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
+import type { Flag } from '../fleet/node-flags.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from '../operations/host-files.js';
 import type { MaintenanceRecord, NodeBeforeRestart } from '../operations/maintenance-record.js';
 import type { Action } from '../operations/step.js';
@@ -127,6 +128,8 @@ export interface ClockOffset {
 
 export interface ReachedHost {
   readonly kind: 'reached';
+  /** Undefined unless the host has a server unit that can be rewritten for another position. */
+  readonly serverForm?: ServerForm | undefined;
   /** Unknown if systemd or Docker did not respond. */
   readonly services: Known<{ readonly [R in Role]: ServiceObservation }>;
   /** Set if that is why `services` is unknown. */
@@ -283,6 +286,10 @@ export interface NodeObservation {
   readonly unschedulable: boolean;
   /** The run that cordoned the node, from fleet-role's annotation; null if fleet-role did not cordon it. */
   readonly cordonedBy: string | null;
+  /** The node flags that k3s last started with, except those that identify the machine. */
+  readonly flags?: readonly Flag[] | undefined;
+  /** The taints that are not in `taints`, if it has any. */
+  readonly otherTaints?: readonly string[] | undefined;
   /** The Node's role taints, if it has any. */
   readonly taints?: readonly string[] | undefined;
   /** Tests a password against the node's stored hash; undefined if there is none or it could not be read. */
@@ -411,4 +418,10 @@ export const NO_PENDING_WORK: PendingWork = { commits: [], latest: null, unverif
 export function isSameWork(one: PendingWork, other: PendingWork): boolean {
   const keys = [...Object.keys(NO_PENDING_WORK), 'host', 'commit'];
   return JSON.stringify(one, keys) === JSON.stringify(other, keys);
+}
+
+/** Whether the provisioning tool's own files give a server a join URL, and `cluster-init`. */
+export interface ServerForm {
+  readonly joins: boolean;
+  readonly initsEtcd: boolean;
 }

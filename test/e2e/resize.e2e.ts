@@ -29,6 +29,10 @@ stage('one server grows to three, although the first run is killed', async () =>
   expect(await managed.apply(THREE, {}, SERVER_START)).toMatch(/exit null$/);
   expect(await managed.apply(THREE)).toMatch(/exit 0$/);
   for (const name of HOSTS) expect(await fleet.voters(name)).toEqual(HOSTS);
+  for (const name of tool === 'k3s-ansible' || tool === 'pyratlabs' ? HOSTS : []) {
+    const { found, wanted } = await fleet.files(name, THREE);
+    expect.soft(found, name).toEqual(wanted);
+  }
 });
 
 if (tool === 'k3s-ansible' && inject('isFullSuite')) {

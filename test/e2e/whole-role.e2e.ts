@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect } from 'vitest';
 import { stringify } from 'yaml';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
-import { file } from '../test-fleet/tools/tool.js';
+import { file, SYSTEMD } from '../test-fleet/tools/tool.js';
 import { STATEFUL_SETS, statefulSet, WORKLOAD_IMAGE } from '../test-fleet/workloads.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { readyPods } from './ready-pods.js';
@@ -12,6 +12,7 @@ import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 const DATA = '/var/lib/rancher/k3s';
 const TAINT = 'node-role.kubernetes.io/master';
 const VIRTUAL_ADDRESS = '192.0.2.10';
+const AGENT_ARGS = '--node-label=pool=runners --kubelet-arg=max-pods=250 --node-taint=ci=true:PreferNoSchedule';
 const MOVED: Roles = { 'mini-2': 'agent', 'mini-3': 'server' };
 const stage = stages();
 
@@ -20,6 +21,7 @@ let fleet: Fleet;
 beforeAll(async () => {
   managed = await ManagedFleet.start({ tool: 'techno-tim', servers: 2, agents: 1, workloads: true });
   fleet = managed.fleet;
+  await managed.addFile('inventory/group_vars/node.yml', stringify({ extra_agent_args: AGENT_ARGS }));
 });
 afterAll(() => managed?.close());
 
@@ -63,7 +65,7 @@ stage('a promotion is refused if its taint would keep a pod from its local-path 
   await fleet.machine('mini-1').run('k3s kubectl delete statefulset/db pod/db-0 pvc/data-db-0');
 });
 
-stage('taints, manifests, static pods and named files move with the role', async () => {
+stage('flags, taints, manifests, static pods and named files move with the role', async () => {
   const [demoted, promoted] = [fleet.machine('mini-2'), fleet.machine('mini-3')];
   const siteFiles = (text: string) => ({
     [`${DATA}/server/manifests/app.yaml`]: file(text),
@@ -80,7 +82,10 @@ stage('taints, manifests, static pods and named files move with the role', async
       '/etc/rancher/k3s/config.yaml': file(stringify({ 'kube-apiserver-arg': args })),
     });
   }
-  await fleet.kubectl('taint node mini-3 disk=slow:PreferNoSchedule');
+  await promoted.run(`sed -i 's/--flannel-iface/${AGENT_ARGS} --node-label disk=slow &/' ${SYSTEMD}/k3s-node.service &&
+    systemctl daemon-reload`);
+  await fleet.kubectl('label node mini-3 pool=runners disk=slow');
+  await fleet.kubectl('taint node mini-3 disk=slow:PreferNoSchedule ci=true:PreferNoSchedule');
   await Promise.all([untilRunning('mini-2', 'kube-vip'), untilRunning('mini-2', 'logger')]);
   await demoted.run(`ip addr add ${VIRTUAL_ADDRESS}/32 dev eth0`);
   const secrets = () => Promise.all(['mini-2', 'mini-3'].map(passwordSecret));
@@ -90,7 +95,11 @@ stage('taints, manifests, static pods and named files move with the role', async
 
   expect
     .soft({ demoted: await taintsOf('mini-2'), promoted: await taintsOf('mini-3') })
-    .toEqual({ demoted: [], promoted: ['disk', TAINT] });
+    .toEqual({ demoted: ['ci'], promoted: ['disk', TAINT] });
+  expect.soft(await fleet.kubectl('get nodes -o name -l pool=runners')).toBe('node/mini-2\n');
+  expect.soft(await fleet.kubectl('get nodes -o name -l disk=slow')).toBe('node/mini-3\n');
+  expect.soft(await demoted.read(`${SYSTEMD}/k3s-node.service`)).toMatch(/pool=runners.*max-pods=250.*ci=true/s);
+  expect.soft((await promoted.read(`${SYSTEMD}/k3s.service`))?.match(/pool=|max-pods|ci=|disk=/g)).toEqual(['disk=']);
   expect
     .soft(await promoted.run(`cd ${DATA}/server; cat manifests/traefik.yaml.skip manifests/app.yaml audit.yaml`))
     .toBe('# new\n# new\n');
@@ -119,7 +128,7 @@ stage('drift sees a server taint on an agent and a replaced machine, and an appl
 
   expectResult(await managed.dispatch(MOVED), 'applied');
   expect(await fleet.ready()).toContain('mini-2');
-  expect(await taintsOf('mini-2')).toEqual([]);
+  expect(await taintsOf('mini-2')).toEqual(['ci']);
   expect([before, undefined]).not.toContain(await passwordSecret('mini-2'));
 });
 

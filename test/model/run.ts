@@ -81,6 +81,7 @@ function hostOf(name: string, role: Role, servers: readonly string[]): Host {
     dataDir: '',
     connection: { type: 'ssh', host: name, port: 22, user: null, become: false, keyFile: null, options: [] },
     joinUrlFile: joinUrl,
+    provisioning: { settingsAs: () => ({ flags: [], inherited: [] }) },
     location: { file: null, line: null },
     sources: new Map(),
   };
@@ -534,6 +535,7 @@ export function applyStep(state: State, step: Step): Outcome {
         }),
       );
     case 'snapshot':
+    case 'sync-labels':
     case 'sync-taints':
       return settle(state);
     case 'reset-node-password':

@@ -5,6 +5,7 @@ import { checkWorkloads } from '../../src/preflight/workloads.js';
 import { known } from '../../src/state/observation.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { putDnsPod, putPod, READY, waiting } from '../cluster/objects.js';
+import { observedBase, toolEdit } from '../helpers/tool-edit.js';
 import { INTENT } from '../model/explore.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
@@ -219,4 +220,16 @@ test('DNS that is down already is named once', async () => {
 test('a Helm Job needs no other node, because the drain waits for it', async () => {
   pod('helm-install-traefik-1', ARM, 'Job');
   expect(await findings([N4])).toBe('');
+});
+
+test("a role's label leaves the promoted node and reaches the demoted one", async () => {
+  const input = toolEdit('k3s-ansible', 'sssaa', 'ssasa', { all: { extra_agent_args: '--node-label pool=ci' } });
+  const [intent, observed] = [{ ...INTENT, drain: 'wait' }, observedBase(input)];
+  const scope = new Scope({ desired: input.desired, intent, observed }, makePlan(input, intent, observed));
+  const spec = { nodeSelector: { pool: 'ci' }, ...TOLERATES };
+  node('n4', spec.nodeSelector);
+  pod('web-0', spec);
+  expect(await findings(scope.disruptedNodes, scope.nodeChanges)).not.toContain('failure');
+  pod('db-0', { ...spec, ...volume('db') });
+  expect(await findings(scope.disruptedNodes, scope.nodeChanges)).toMatch(/pod-placement failure: .*apps\/db-0/);
 });

@@ -33,6 +33,7 @@ export function hostOf(name: string, role: Role = 'agent', overrides: Partial<Ho
     dockerContext: null,
     dataDir: '/var/lib/rancher/k3s',
     joinUrlFile: joinUrl,
+    provisioning: { settingsAs: () => ({ flags: [], inherited: [] }) },
     location: { file: 'inventory.yml', line: 9 },
     connectionProblem: null,
     sources: new Map(),

@@ -11,6 +11,7 @@ import { unknownLostHosts } from './lost-hosts.js';
 import { checkPin } from './pin-checks.js';
 import { recreatedContainers, strandedArcVariables } from './playbook-effects.js';
 import { nativeHostsWithoutDomain, removedHeadscaleHosts } from './playbook-rejections.js';
+import { rejectedServerCount } from './pyratlabs-rejections.js';
 import { removalProblems, stillListed } from './removals.js';
 import { possibleRenames } from './renames.js';
 import { oldVersion, versionEdits } from './version-edits.js';
@@ -45,6 +46,7 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
       ...versions.warnings,
       ...sshAddresses(edit),
       ...after.warnings,
+      ...rejectedServerCount(edit),
       ...nativeHostsWithoutDomain(edit),
       ...removedHeadscaleHosts(edit),
       ...strandedArcVariables(edit),

@@ -32,6 +32,7 @@ import {
 import { readChecksumPin } from './checksum-pin.js';
 import { readConnection, withoutBrackets } from './connection.js';
 import { isOn, type K3sSetting, type K3sSettings, readAgentServer, readK3sSettings } from './k3s-settings.js';
+import { readProvisioning } from './provisioning.js';
 
 /** The fields that role assignment uses. `Host` also has them, so assignment can be rerun on hypothetical edits. */
 export type RoleInput = Pick<
@@ -74,6 +75,7 @@ type HostProperties = Pick<
   | 'runtime'
   | 'tool'
   | 'token'
+  | 'provisioning'
   | 'connection'
   | 'connectionProblem'
   | 'directory'
@@ -141,6 +143,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
     runtime,
     tool,
     token: readToken(inventory, name),
+    provisioning: readProvisioning(inventory, lenientReader, tool),
     // Managing systemd units requires root. Playbooks set `become` themselves, so inventories often omit it.
     connection: runtime === 'native' ? { ...connection, become: true } : connection,
     directory: readDirectory(connectionReader),

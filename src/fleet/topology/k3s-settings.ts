@@ -86,7 +86,7 @@ function flagsIn(text: string): readonly Entry[] {
   });
 }
 
-function wordsIn(text: string): readonly string[] {
+export function wordsIn(text: string): readonly string[] {
   try {
     return split(text);
   } catch {

@@ -1,4 +1,6 @@
 import type { Host, Role } from '../../fleet/fleet.js';
+import { changedValues, type FlagChange, inDeclaredOrder } from '../../fleet/node-flags.js';
+import { includesTaint } from '../../state/taint.js';
 
 /** A variable in a Compose project's `.env`. Secrets are never read: see `ENV_NAMES`. */
 export interface EnvVariable {
@@ -51,6 +53,7 @@ export const ENV_NAMES = [
   ...SERVER_SETTINGS,
   'K3S_URL',
   'K3S_VERSION',
+  'K3S_NODE_TAINTS',
   'K3S_ETCD_LAN_ADDRESS',
   'K3S_ETCD_PEER_ADDRESS',
   'K3S_TLS_SAN_LIST',
@@ -86,6 +89,7 @@ export interface NodeSettings {
   readonly tlsSans: readonly string[];
   readonly agentContainer: string;
   readonly toEtcd?: true;
+  readonly flags?: FlagChange;
 }
 
 /**
@@ -134,12 +138,23 @@ export function editsForRole(
     if (find('K3S_CONTAINER_NAME') !== undefined) put('K3S_AGENT_CONTAINER_NAME', node.agentContainer);
   }
   if (node.tlsSans.length > 0 && find('K3S_TLS_SAN_LIST')) put('K3S_TLS_SAN_LIST', node.tlsSans.join(' '));
+  const taints = node.flags && isCollectionEnv(env) ? changedTaints(env, node.flags) : null;
+  if (taints === '') drop('K3S_NODE_TAINTS');
+  else if (taints !== null) put('K3S_NODE_TAINTS', taints);
   const profiles = find('COMPOSE_PROFILES');
   if (profiles !== undefined) {
     const names = profiles.value.split(',').map((name) => (/^\s*(?:server|agent)\s*$/.test(name) ? role : name));
     put('COMPOSE_PROFILES', [...new Set(names)].join(','));
   }
   return edits;
+}
+
+/** Both of the collection's services read this list. Another order would make the playbook recreate the container. */
+function changedTaints(env: readonly EnvVariable[], change: FlagChange): string {
+  const { add, remove } = changedValues(change, 'node-taint');
+  const current = variableIn(env, 'K3S_NODE_TAINTS')?.value.match(/\S+/g) ?? [];
+  const kept = current.filter((taint) => !includesTaint([...add, ...remove], taint));
+  return inDeclaredOrder('node-taint', [...kept, ...add], change).join(' ');
 }
 
 /**

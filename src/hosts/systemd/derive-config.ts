@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { NODE_FLAGS } from '../../fleet/node-flags.js';
 import { hasRoleKey } from '../../state/taint.js';
 import { K3S_CONTAINERD } from '../pod-processes.js';
 import {
@@ -15,53 +16,6 @@ import {
 import { addUnitVariables, assignment, editUnitVariables, unitVariables } from './unit-variables.js';
 
 export type { K3sService };
-
-/**
- * Node-specific flags, which a node keeps when its role changes: the flags of `k3s agent` (pkg/cli/cmds/agent.go)
- * except those for joining. `resolv-conf` is omitted because provisioning tools set it per role.
- */
-const NODE_FLAGS: ReadonlySet<string> = new Set([
-  'data-dir',
-  'node-name',
-  'with-node-id',
-  'node-label',
-  'node-taint',
-  'node-ip',
-  'node-external-ip',
-  'node-internal-dns',
-  'node-external-dns',
-  'bind-address',
-  'flannel-iface',
-  'flannel-conf',
-  'flannel-cni-conf',
-  'kubelet-arg',
-  'kube-proxy-arg',
-  'protect-kernel-defaults',
-  'selinux',
-  'rootless',
-  'lb-server-port',
-  'docker',
-  'container-runtime-endpoint',
-  'image-service-endpoint',
-  'default-runtime',
-  'pause-image',
-  'snapshotter',
-  'private-registry',
-  'disable-default-registry-endpoint',
-  'airgap-extra-registry',
-  'nonroot-devices',
-  'image-credential-provider-bin-dir',
-  'image-credential-provider-config',
-  'prefer-bundled-bin',
-  'vpn-auth',
-  'vpn-auth-file',
-  'debug',
-  'v',
-  'vmodule',
-  'log',
-  'alsologtostderr',
-  'enable-pprof',
-]);
 
 /** Flags whose values belong partly to the role and partly to the node. */
 const MIXED_FLAGS: readonly string[] = ['node-taint', 'node-label'];
@@ -286,10 +240,9 @@ function withJoinSetting(service: K3sService, url: string, isNew: boolean): K3sS
   return withJoinHost({ ...service, files }, url);
 }
 
-/** The content of the collection's join file on an only server. */
-const CLUSTER_INIT: Setting = { flag: 'cluster-init', values: ['true'], text: 'cluster-init: true\n' };
+export const CLUSTER_INIT: Setting = { flag: 'cluster-init', values: ['true'], text: 'cluster-init: true\n' };
 
-function hostOf(url: string): string {
+export function hostOf(url: string): string {
   return URL.canParse(url) ? new URL(url).hostname : '';
 }
 

@@ -17,6 +17,7 @@ import { type Machine, ROLE_DIRECTORY, type Unit } from './machine.js';
 import { isComplete, joinFileOf, listedSans, persistentUnits } from './prepare.js';
 import { serverLeftovers } from './server-leftovers.js';
 import { programOf } from './settings.js';
+import { serverFormOf } from './tool-layout.js';
 
 export function observationOf(machine: Machine): ReachedHost {
   const { files, dataDir, units, user, hostname } = machine;
@@ -54,6 +55,10 @@ export function observationOf(machine: Machine): ReachedHost {
     hasAgentBackup: files.has(AGENT_BACKUP),
     needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && isComplete(each)),
     joinUrl: withoutSwallowedText(flag('server') ?? join.url),
+    serverForm: serverFormOf(
+      machine,
+      persistentUnits(machine).find((each) => each === unit),
+    ),
     tlsSans: machine.hasOwnGuards && unit?.role === 'server' ? listedSans(unit) : undefined,
     clusterId: files.get(IDENTITY_FILE)?.text?.trim() || null,
     recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),

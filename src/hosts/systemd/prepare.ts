@@ -31,9 +31,11 @@ import { ensureFiles, readFiles } from './files.js';
 import { JOIN_FILE, type Machine, systemctl } from './machine.js';
 import { namedFiles } from './named-files.js';
 import { counterpartsOf, missingCounterpart, withOwnIdentity } from './node-identity.js';
+import { withRoleFlags } from './role-flags.js';
 import { withoutSecretsInUnit } from './secrets.js';
 import type { Setting } from './settings.js';
 import { appends, parseEnvironment, quoted, type TextFile } from './settings.js';
+import { asPyratLabsAgent, inPosition, inToolOrder } from './tool-layout.js';
 import { renamedUninstallScript } from './uninstall-script.js';
 import { checkCommands } from './unit-commands.js';
 
@@ -132,7 +134,7 @@ interface Preparation {
 /** Works out the files of the new role. Only reads from the hosts. */
 export async function planPreparation(
   machine: Machine,
-  { role, joinUrl, tlsSans }: PrepareAction,
+  { role, joinUrl, tlsSans, flags, position }: PrepareAction,
   peer: Machine | null,
   joins: boolean,
 ): Promise<Preparation> {
@@ -152,7 +154,9 @@ export async function planPreparation(
       : await deriveWithoutPeer(machine, role, joinUrl, former);
   // The first server may keep its tool's cluster-init flag, because the join file supplies the join URL.
   const replacesClusterInit = machine.hasOwnGuards || (!reusesUnit && !machine.host.bootstrap);
-  const joining = withJoinUrl(derived, joinUrl, replacesClusterInit) ?? derived;
+  const flagged = former === null ? derived : withRoleFlags(derived, flags);
+  const placed = position && joins ? await inPosition(machine, flagged, position, joinUrl, peer ?? machine) : flagged;
+  const joining = inToolOrder(machine, withJoinUrl(placed, joinUrl, replacesClusterInit) ?? placed);
   const copied = machine.hasOwnGuards ? withSans(joining, tlsSans) : joining;
   const named = await namedFiles(copied, machine, peer, true);
   const { service, referenced } = await withAgentToken({ service: copied, referenced: named }, machine, peer);
@@ -295,6 +299,8 @@ async function deriveWithoutPeer(
   former: K3sService | null,
 ): Promise<K3sService> {
   if (role === 'agent' && former !== null) {
+    const agent = await asPyratLabsAgent(machine, former, joinUrl);
+    if (agent !== null) return withoutSecretsInUnit(agent);
     const token = await tokenOf(machine, ['agent-token', 'token']);
     return withoutSecretsInUnit(deriveConfig(firstAgent(former, joinUrl, token), former));
   }

@@ -35,6 +35,7 @@ import {
   withSans,
 } from './prepare.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
+import { restartToken } from './restart-token.js';
 import { cleanAgent } from './server-leftovers.js';
 import { restartService, setDatastoreAside, startService, stopPods, stopService } from './service.js';
 import { agentCommands } from './unit-commands.js';
@@ -64,8 +65,9 @@ export const systemd = {
     const { step } = request;
     try {
       if (step.action !== 'prepare-service') {
-        const installation = installationOf(await inspectMachine(own.connection, own.host), step.role);
-        return known({ image: null, token: null, binary: await inspectBinary(installation, request) });
+        const machine = await inspectMachine(own.connection, own.host);
+        const binary = await inspectBinary(installationOf(machine, step.role), request);
+        return known({ image: null, token: await restartToken(machine, step.role), binary });
       }
       const [machine, template] = await Promise.all([inspectForChecks(own), templateOf(peer, step.role)]);
       const token = await preparedToken(machine, step, template);
@@ -150,7 +152,7 @@ async function executeAction(
       if (step.version !== undefined) await installBinary(installationOf(machine, step.role), step.version);
       return restartService(machine, step.role, observed);
     case 'clean-agent':
-      return cleanAgent(machine, await templateFor('agent'));
+      return cleanAgent(machine, await templateFor('agent'), step.flags);
     case 'purge-keys':
       return purgeKeys(machine, step.paths);
     case 'protect-secrets':
@@ -172,7 +174,7 @@ async function executeAction(
       return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${step.identity}\n` }, joins, ...backup]);
     }
     case 'write-join-url':
-      return writeJoinUrl(machine, step.url, await templateFor('server'));
+      return writeJoinUrl(machine, step.url, await templateFor('server'), step.position);
     case 'write-tls-sans': {
       const servers = persistentUnits(machine).filter(({ role }) => role === 'server');
       return ensureFiles(

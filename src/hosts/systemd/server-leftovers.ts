@@ -1,7 +1,9 @@
+import type { FlagChange } from '../../fleet/node-flags.js';
 import { filesOf, valueOfFlag, withoutServerFlags } from './derive-config.js';
 import { ensureFiles } from './files.js';
 import { type Machine, systemctl, type Unit } from './machine.js';
 import { deletionsFor, persistentUnits, planPreparation } from './prepare.js';
+import { withRoleFlags } from './role-flags.js';
 
 // What a playbook leaves on an agent when it runs before the promotion is applied.
 
@@ -43,7 +45,7 @@ function strayUnits(machine: Machine): readonly Unit[] {
 }
 
 /** Removes the `serverLeftovers` without a restart. `peer` is needed only if the agent's unit was overwritten. */
-export async function cleanAgent(machine: Machine, peer: Machine | null): Promise<void> {
+export async function cleanAgent(machine: Machine, peer: Machine | null, flags?: FlagChange): Promise<void> {
   if (serverLeftovers(machine).length === 0) return;
   const agent = persistentUnits(machine).find(({ role }) => role === 'agent');
   if (agent === undefined) {
@@ -51,10 +53,10 @@ export async function cleanAgent(machine: Machine, peer: Machine | null): Promis
       (unit) => valueOfFlag(unit, 'server') ?? [],
     );
     const step = { action: 'prepare-service', role: 'agent', like: null, joinUrl, tlsSans: [] } as const;
-    const prepared = await planPreparation(machine, step, peer, false);
+    const prepared = await planPreparation(machine, { ...step, ...(flags && { flags }) }, peer, false);
     return ensureFiles(prepared.machine, prepared.files);
   }
-  const kept = filesOf(serverSettings(agent).length > 0 ? withoutServerFlags(agent) : agent);
+  const kept = filesOf(serverSettings(agent).length > 0 ? withRoleFlags(withoutServerFlags(agent), flags) : agent);
   const stray = strayUnits(machine);
   const obsolete = stray
     .flatMap(deletionsFor)

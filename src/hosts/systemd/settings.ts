@@ -1,5 +1,6 @@
 import { isMap, isNode, isScalar, parseDocument, visit } from 'yaml';
 import type { Role } from '../../fleet/fleet.js';
+import { SHORT_FLAGS } from '../../fleet/node-flags.js';
 
 /** The actual or desired state of a text file on a host. */
 export interface TextFile {
@@ -46,15 +47,6 @@ export interface K3sService {
 
 /** Environment variables whose names do not follow the K3S_<FLAG> pattern. */
 const VARIABLES: Readonly<Record<string, string>> = { K3S_URL: 'server', K3S_CONFIG_FILE: 'config' };
-const SHORT_FLAGS: Readonly<Record<string, string>> = {
-  c: 'config',
-  d: 'data-dir',
-  i: 'node-ip',
-  l: 'log',
-  o: 'write-kubeconfig',
-  s: 'server',
-  t: 'token',
-};
 /** Whitespace and line continuations, followed by a word that may have quoted parts. */
 export const WORD = /(?:\\\n|\s)*((?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\\[^\n]|[^\s\\"'])+)/g;
 
@@ -78,7 +70,8 @@ export function parseUnit(path: string, mode: string, text: string): { role: Rol
   for (const word of words.slice(verb + 1)) {
     const [, name, value] = /^--?([^=]+)(?:=([\s\S]*))?$/.exec(word.value) ?? [];
     const last = settings.at(-1);
-    if (name !== undefined) {
+    // The value of `--kubelet-arg --max-pods=250` only looks like a flag.
+    if (name !== undefined && !(last?.flag.endsWith('-arg') && last.values.length === 0)) {
       const values = value === undefined ? [] : [value];
       settings.push({ flag: SHORT_FLAGS[name] ?? name, values, text: word.text });
     } else if (last === undefined || (last.values.length > 0 && word.value.startsWith('$'))) {

@@ -45,3 +45,14 @@ test('a variable that neither role has is not added', () => {
     editsForRole(read('A=b'), 'server', { joinUrl: 'x', nodeName: 'n', tlsSans: ['n'], agentContainer: 'a' }, []),
   ).toEqual([]);
 });
+
+test("the collection's taints follow the inventory, and the host's own stay", () => {
+  const [env, taints] = ['K3S_CONTAINER_NAME=k3s', [{ flag: 'node-taint', value: 'ci:NoSchedule' }]];
+  const [adds, removes] = [
+    { add: taints, remove: [], order: taints },
+    { add: [], remove: taints, order: [] },
+  ];
+  const own = `${env}\nK3S_NODE_TAINTS=gpu:NoSchedule`;
+  expect(after(own, 'server', { flags: adds })).toBe(`${own} ci:NoSchedule`);
+  expect(after(`${env}\nK3S_NODE_TAINTS=ci:NoSchedule`, 'server', { flags: removes })).toBe(env);
+});

@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { StartRequest } from '../../../src/hosts/runtime.js';
 import { systemd } from '../../../src/hosts/systemd/runtime.js';
+import { digestOfToken } from '../../../src/hosts/token-digest.js';
 import { CONFIG, machineOf, stepTo } from './machine.js';
 
 test.each([`--config ${CONFIG}`, '--token-file /token'])(
@@ -20,3 +21,19 @@ test.each([`--config ${CONFIG}`, '--token-file /token'])(
     expect(start).toMatchObject({ value: { token: { kind: 'known' } } });
   },
 );
+
+const UNKNOWN = expect.objectContaining({ kind: 'unknown' });
+
+test.each([
+  [{ env: 'K3S_TOKEN=old\n' }, digestOfToken('old')],
+  [{ env: 'K3S_TOKEN=old\n', files: { [CONFIG]: 'token: new\n' } }, digestOfToken('new')],
+  [{ env: 'K3S_TOKEN=old\n', files: { '/etc/github-runner/join.env': 'K3S_TOKEN=new\n' } }, digestOfToken('new')],
+  [{ flags: '--token-file /token -t old', files: { '/token': 'new\n' } }, digestOfToken('new')],
+  [{ flags: '--token-file /token', lines: 'ExecStartPre=fetch /token\n', files: { '/token': 'old' } }, UNKNOWN],
+  [{ flags: '--token $TOKEN' }, UNKNOWN],
+  [{ env: "K3S_TOKEN='a$$b'\n" }, UNKNOWN],
+  [{}, null],
+])('the preflight of a restart reads the token of %j', async (setup, token) => {
+  const request = { step: { action: 'restart-service', role: 'server' } } as StartRequest;
+  expect((await systemd.inspectStart(await machineOf(2, 'server', setup), request, null)).value.token).toEqual(token);
+});

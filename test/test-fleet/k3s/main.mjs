@@ -5,6 +5,7 @@ import { runAgent } from './agent.mjs';
 import { startHollowNode } from './hollow-node.mjs';
 import { startKubelet } from './kubelet.mjs';
 import { addPodInterfaces, startVpn } from './network.mjs';
+import { publishNodeConfig } from './node-config.mjs';
 import { shutDown } from './processes.mjs';
 import { runServer } from './server.mjs';
 import { args, command, fatal, HAS_WORKLOADS, log, program } from './settings.mjs';
@@ -16,6 +17,7 @@ async function runNode(run) {
   startVpn();
   for (const signal of ['SIGTERM', 'SIGINT']) process.once(signal, shutDown);
   await run(HAS_WORKLOADS ? startKubelet : startHollowNode);
+  publishNodeConfig();
   if (!HAS_WORKLOADS) addPodInterfaces();
   log(`k3s ${command === 'agent' ? 'agent ' : ''}is up and running`);
   if (process.env.NOTIFY_SOCKET) spawn('systemd-notify', ['--ready'], { stdio: 'inherit' });

@@ -1,0 +1,170 @@
+// Reads the k3s settings that a host's provisioning tool would write for each role.
+//
+// One template that only Ansible can evaluate must not hide the rest of a variable. In
+// `--node-ip={{ ansible_facts.x }} --node-label pool=runners`, the label is known and the address is not. An unknown
+// part keeps its text, so the same template in both roles is no difference between them.
+
+import { isCredentialName } from '../../inventory/credentials.js';
+import type { Inventory, Variable } from '../../inventory/inventory.js';
+import { isValueMap, type Value } from '../../inventory/value.js';
+import { parseValue } from '../../inventory/yaml.js';
+import type { Role, ToolName } from '../fleet.js';
+import { ANY_FLAG, type DeclaredFlag, itemsIn, type RoleSettings, SHORT_FLAGS } from '../node-flags.js';
+import { PREFIX } from '../variables.js';
+import { wordsIn } from './k3s-settings.js';
+
+const TAINTS = `${PREFIX}node_taints`;
+const K3S_ANSIBLE = {
+  server: ['server_config_yaml', 'extra_server_args'],
+  agent: ['agent_config_yaml', 'extra_agent_args'],
+};
+
+const VARIABLES: Readonly<Record<ToolName, Readonly<Record<Role, readonly string[]>>>> = {
+  'k3s-ansible': K3S_ANSIBLE,
+  'techno-tim': { server: ['extra_server_args'], agent: ['extra_agent_args'] },
+  pyratlabs: { server: ['k3s_server', 'k3s_agent'], agent: ['k3s_agent'] },
+  collection: { server: [TAINTS], agent: [TAINTS] },
+  // Forks of k3s-ansible keep its variables.
+  unknown: K3S_ANSIBLE,
+};
+
+export function readRoleSettings(inventory: Inventory, host: string, tool: ToolName, role: Role): RoleSettings {
+  let flags: readonly DeclaredFlag[] = [];
+  const inherited: DeclaredFlag[] = [];
+  for (const name of VARIABLES[tool][role]) {
+    for (const [index, variable] of inventory.valuesOf(host, name).entries()) {
+      const read = new FlagReader(inventory, host, variable).read();
+      if (!/^host |(?:^|\/)host_vars\//.test(variable.source)) inherited.push(...read);
+      // The PyratLabs role merges its two mappings, and a key of the second replaces the whole value of the first.
+      const isReplaced = ({ flag }: DeclaredFlag): boolean =>
+        tool === 'pyratlabs' && flag !== ANY_FLAG && read.some((each) => each.flag === flag);
+      if (index === 0) flags = [...flags.filter((each) => !isReplaced(each)), ...read];
+    }
+  }
+  return { flags, inherited };
+}
+
+/** Stands for an unknown part. It is one plain word in both YAML and the shell. */
+const PLACEHOLDER = /FLEET_ROLE_PART(\d+)_/g;
+const ONLY_PLACEHOLDERS = /^\s*(?:FLEET_ROLE_PART\d+_\s*)+$/;
+const TAG = /(\{[{%#](?:(?!\{[{%#]).)*?[}%#]\})/s;
+/** The API would reject any other label or taint, in the middle of the change. */
+const SYNTAX = new Map([
+  ['node-label', /^\w[\w./-]*(?:=[\w.-]{0,63})?$/],
+  ['node-taint', /^\w[\w./-]*(?:=[\w.-]{0,63})?:(?:NoSchedule|PreferNoSchedule|NoExecute)$/],
+]);
+/** These bound the work on circular and exponential templates. */
+const MAX_REFERENCES = 20;
+const MAX_LENGTH = 20_000;
+
+/** Reads one assignment for one host. */
+class FlagReader {
+  readonly #inventory: Inventory;
+  readonly #host: string;
+  readonly #variable: Variable;
+  readonly #unknownParts: string[] = [];
+  #references = 0;
+
+  constructor(inventory: Inventory, host: string, variable: Variable) {
+    this.#inventory = inventory;
+    this.#host = host;
+    this.#variable = variable;
+  }
+
+  read(): readonly DeclaredFlag[] {
+    const { name, written } = this.#variable;
+    const value = this.#expand(written ?? '');
+    if (name === TAINTS) return this.#flags('node-taint', value);
+    if (isValueMap(value)) return this.#keysOf(value);
+    const text = [value].flat().join(' ');
+    if (text.length > MAX_LENGTH) return [this.#unknown(ANY_FLAG, text)];
+    return name.endsWith('_args') ? this.#arguments(text) : this.#document(text);
+  }
+
+  /** Resolves the templates that can be, and replaces the others with placeholders. */
+  #expand(value: Value): Value {
+    if (Array.isArray(value)) return value.map((item) => this.#expand(item));
+    const whole = this.#inventory.renderPublic(this.#host, value);
+    if (whole !== undefined) return whole;
+    if (typeof value !== 'string' || value.length > MAX_LENGTH) return this.#placeholder(this.#variable.name);
+    let [text, block, depth] = ['', '', 0];
+    for (const part of value.split(TAG).filter((each) => !each.startsWith('{#'))) {
+      if (/^\{%[-+\s]*(?:if|for)\b/.test(part)) depth += 1;
+      if (depth > 0) block += part;
+      else text += TAG.test(part) ? this.#expandTag(part) : part;
+      if (/^\{%[-+\s]*end(?:if|for)\b/.test(part) && --depth === 0)
+        [text, block] = [text + this.#placeholder(block), ''];
+    }
+    return block === '' ? text : text + this.#placeholder(block);
+  }
+
+  /** techno-tim's sample gives both roles `{{ extra_args }}`, of which only a part can be resolved. */
+  #expandTag(tag: string): string {
+    const name = /^\{\{\s*(\w+)\s*\}\}$/.exec(tag)?.[1] ?? '';
+    const [named] = isCredentialName(name) ? [] : this.#inventory.valuesOf(this.#host, name);
+    const isFollowed = named?.isConfidential === false && ++this.#references <= MAX_REFERENCES;
+    const value = isFollowed ? this.#expand(named.written) : this.#inventory.renderPublic(this.#host, tag);
+    if (value === undefined) return this.#placeholder(tag);
+    return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value ?? '');
+  }
+
+  #placeholder(template: string): string {
+    return `FLEET_ROLE_PART${this.#unknownParts.push(template) - 1}_`;
+  }
+
+  #restore(text: string): string {
+    return text.replace(PLACEHOLDER, (_, index) => this.#unknownParts[Number(index)] ?? '');
+  }
+
+  #arguments(text: string): readonly DeclaredFlag[] {
+    const words = [...wordsIn(text)];
+    const flags: DeclaredFlag[] = [];
+    for (let word = words.shift(); word !== undefined; word = words.shift()) {
+      const [, name, value] = /^--?([a-z][a-z\d-]*)(?:=(.*))?$/s.exec(word) ?? [];
+      const [next = '-'] = words;
+      // The value of `--kubelet-arg --max-pods=250` only looks like a flag.
+      const takesNext = name?.endsWith('-arg') || !/^-|\{.*--\w/s.test(this.#restore(next));
+      if (name === undefined) flags.push(...this.#possibleFlags(word));
+      else flags.push(...this.#flags(SHORT_FLAGS[name] ?? name, value ?? (takesNext ? (words.shift() ?? '') : true)));
+    }
+    return flags;
+  }
+
+  #document(text: string): readonly DeclaredFlag[] {
+    const { open = [], plain = [] } = Object.groupBy(text.split('\n'), (line) =>
+      ONLY_PLACEHOLDERS.test(line) ? 'open' : 'plain',
+    );
+    return [...this.#keysOf(parseValue(plain.join('\n'))), ...open.flatMap((line) => this.#possibleFlags(line))];
+  }
+
+  #keysOf(document: Value | undefined): readonly DeclaredFlag[] {
+    if (document === null) return [];
+    if (document === undefined || !isValueMap(document)) return [this.#unknown(ANY_FLAG, this.#variable.name)];
+    return Object.entries(document).flatMap(([key, value]) => this.#flags(key.replace(/\+$/, ''), this.#expand(value)));
+  }
+
+  /** A template in the place of a flag produces the flags that it spells out. If it spells out none, it may produce any. */
+  #possibleFlags(word: string): readonly DeclaredFlag[] {
+    const template = this.#restore(word);
+    if (template === word) return [];
+    const named = [...template.matchAll(/(?:--|^ *(?=[a-z-]+:))([a-z][a-z-]*)[=: ]*(?=([^\s'"]{0,200}))/gm)];
+    if (named.length === 0) return [this.#unknown(ANY_FLAG, template)];
+    return named.map(([, flag = '', value]) => this.#unknown(flag, `${value} ${template}`));
+  }
+
+  #flags(flag: string, written: Value): readonly DeclaredFlag[] {
+    return [written].flat().flatMap((item): readonly DeclaredFlag[] => {
+      if (item === null || item === '') return [];
+      if (typeof item === 'object') return [this.#unknown(flag, JSON.stringify(item))];
+      return itemsIn(flag, String(item)).map((value) => {
+        const isKnown = this.#restore(value) === value && (SYNTAX.get(flag) ?? /^\P{Cc}*$/u).test(value);
+        const form = Array.isArray(written) ? 'list' : typeof item === 'string' ? 'text' : 'literal';
+        return { flag, value: this.#restore(value), isKnown, form, variable: this.#variable.name };
+      });
+    });
+  }
+
+  #unknown(flag: string, value: string): DeclaredFlag {
+    return { flag, value, isKnown: false, form: 'text', variable: this.#variable.name };
+  }
+}

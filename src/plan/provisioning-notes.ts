@@ -96,6 +96,7 @@ function undeclaredDoubts({ hosts }: Facts, host: HostFacts): readonly string[] 
 
 function differsFromTool(facts: Facts, host: HostFacts): boolean {
   const { desired, observed } = facts.state;
+  if (joinsOtherAddress(facts, host)) return true;
   if (isMovedByEdit(host)) {
     const { role } = host.host;
     const peers = (desired.base?.hosts ?? []).filter((each) => each.role === role);
@@ -106,6 +107,18 @@ function differsFromTool(facts: Facts, host: HostFacts): boolean {
   const isCustom = (each: HostFacts): boolean => each.isUp('server') && each.current?.serverForm === undefined;
   const sources = host.isUp('server') ? [host] : facts.hosts;
   return positionOf(facts, host) === undefined || (observed.isLive && sources.some(isCustom));
+}
+
+/** Without an endpoint, the role points nodes at the first server's `node-ip`, whereas a join URL has its SSH address. */
+function joinsOtherAddress(facts: Facts, { host, desiredRole }: HostFacts): boolean {
+  const { cluster, base } = facts.state.desired;
+  const first = base === null || base.bootstrap === cluster.bootstrap ? undefined : facts.host(cluster.bootstrap ?? '');
+  if (first === undefined || desiredRole === 'nobody' || host.bootstrap || host.joinAddressVariable !== null)
+    return false;
+  const nodeIp = first.host.provisioning.settingsAs('server').flags.find(({ flag }) => flag === 'node-ip');
+  return (
+    nodeIp !== undefined && (nodeIp.isKnown ? nodeIp.value.split(',')[0] : first.node?.address) !== first.host.address
+  );
 }
 
 /** The settings that a host gets from its peer, whatever its own variables say. The peer's address becomes the host's. */

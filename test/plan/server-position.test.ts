@@ -26,3 +26,11 @@ test.each([
   const { notes } = offlinePlan('pyratlabs', 'saa', 'sss', variables, { ...ETCD, ...variables });
   expect(notes.find(({ code }) => code === 'playbook-restarts')?.hosts).toEqual(hosts);
 });
+
+test.each([
+  ['10.0.0.2', undefined],
+  ['10.9.0.2', ['n3', 'n4']],
+])('after a move to a first server with the node-ip %s, it restarts %j', (address, hosts) => {
+  const { notes } = offlinePlan('pyratlabs', 'sssa', '-sss', { ...ETCD, n2: { k3s_agent: { 'node-ip': address } } });
+  expect(notes.find(({ code }) => code === 'playbook-restarts')?.hosts).toEqual(hosts);
+});

@@ -58,7 +58,7 @@ describe('PyratLabs', () => {
     expect(await promoted(await host(agent), other, FIRST)).toEqual([...first, JOINS]);
   });
 
-  test.each(['', 'agent-token'])('the token file "%s" does not override the token for joining', async (token) => {
+  test.each(['', 'only-for-agents'])('the token file "%s" does not override the token for joining', async (token) => {
     expect((await promoted(await host(agent, token), first, OTHER))[0]).not.toContain('token-file');
   });
 

@@ -2,11 +2,12 @@
 
 import { type Host, type Role, withArticle } from '../fleet/fleet.js';
 import { ANY_FLAG, type DeclaredFlag, type Flag, hasFlag, NODE_FLAGS } from '../fleet/node-flags.js';
-import { GUIDE } from '../fleet/tools/tools.js';
+import { ONE_AT_A_TIME } from '../fleet/tools/tools.js';
 import type { Note } from '../operations/refusal.js';
 import { listNames } from '../problem.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { isMaintenance } from '../state/run.js';
 import { roleFlags } from './role-flags.js';
 import { isMovedByEdit } from './role-taints.js';
 import { changesPositions, positionOf } from './server-position.js';
@@ -17,7 +18,7 @@ export function isProvisioningNote({ code }: Note): boolean {
 
 /** `facts` precedes the steps, because the roles can be compared only until the first host has changed. */
 export function provisioningNotes(facts: Facts): readonly Note[] {
-  if (facts.state.desired.cluster.isEnabled !== true) return [];
+  if (facts.state.desired.cluster.isEnabled !== true || isMaintenance(facts.state.intent)) return [];
   const notes = facts.hosts
     .filter(isMovedByEdit)
     .flatMap((host) =>
@@ -30,7 +31,7 @@ export function provisioningNotes(facts: Facts): readonly Note[] {
     .filter((host) => host.host.tool === 'pyratlabs' && (doubted.has(host.name) || differsFromTool(facts, host)))
     .map(({ name }) => name);
   if (hosts.length === 0) return notes;
-  const message = `fleet-role cannot write exactly what the PyratLabs role would on ${listNames(hosts)}. Expect the role's next run to restart k3s there without a drain. Read ${GUIDE}#one-node-at-a-time before that run.`;
+  const message = `fleet-role cannot write exactly what the PyratLabs role would on ${listNames(hosts)}. Expect the role's next run to restart k3s there without a drain. Read ${ONE_AT_A_TIME} before that run.`;
   return [...notes, { code: 'playbook-restarts', message, hosts }];
 }
 

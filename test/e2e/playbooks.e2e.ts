@@ -52,11 +52,10 @@ for (const name of ['mini-1', 'mini-2']) {
   stage(`the server ${name} is reinstalled as advised`, async () => {
     await reinstall(name, { mode: 'rejoin', host: fleet.calls(name) });
     if (tool === 'pyratlabs' && name !== 'mini-1') {
-      // The limited run gave it a first server's files. As the guide says, the next full run restarts it once.
+      // The limited run gave it a first server's files, which the rejoin must have replaced.
       const before = await instances(fleet, tool);
       await fleet.provision('all', {});
-      expect(await restartedSince(fleet, tool, before)).toEqual([name]);
-      await fleet.untilVoters(SERVERS, name);
+      expect(await restartedSince(fleet, tool, before)).toEqual([]);
     }
     const { found, wanted } = await fleet.files(name);
     expect.soft(found).toEqual(wanted);

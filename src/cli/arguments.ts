@@ -106,6 +106,9 @@ const HINTS: Readonly<Record<string, string>> = {
   '--auto-approve': 'Use --yes.',
   '--private-key': 'Use --ssh-private-key.',
   '--become-password': 'Use -K, --become-password-file or FLEET_ROLE_BECOME_PASSWORD.',
+  // By its spelling, each of these is closest to the command that does the opposite.
+  cordon: 'Did you mean drain?',
+  undrain: 'Did you mean uncordon?',
 };
 
 function explain({ code, message }: CommanderError): string {
@@ -113,6 +116,6 @@ function explain({ code, message }: CommanderError): string {
   const [cause = '', suggestion] = message
     .replace(/^error: (.)/, (_, first: string) => first.toUpperCase())
     .split('\n');
-  const hint = HINTS[/'(--.*)'/.exec(cause)?.[1] ?? ''] ?? suggestion?.slice(1, -1);
+  const hint = Object.entries(HINTS).find(([word]) => cause.includes(`'${word}'`))?.[1] ?? suggestion?.slice(1, -1);
   return `${cause}. ${hint ?? 'Run "fleet-role --help" for usage.'}`;
 }

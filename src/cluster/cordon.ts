@@ -45,22 +45,24 @@ const FIELDS = {
 export function nodeQuery(node: string): Query<NodeState> {
   return query(['nodes', `--field-selector=metadata.name=${node}`], FIELDS, (cells): NodeState => {
     const isAnnotated = cells.run !== '';
-    const owner = isAnnotated && !isAnnotationStale(json(cells.managers, [])) ? 'ours' : 'foreign';
+    const managers = json<readonly ManagedFields[]>(cells.managers, []);
+    const mark = cells.unschedulable === 'true' ? parseTakenOut(cells.takenOut) : undefined;
+    const owner = isAnnotated && !isAnnotationStale(managers, CORDON) ? 'ours' : 'foreign';
     return {
       ready: cells.ready === 'True',
       cordon: cells.unschedulable === 'true' ? owner : 'none',
       isAnnotated,
-      takenOut: cells.unschedulable === 'true' ? parseTakenOut(cells.takenOut) : undefined,
+      takenOut: mark && { ...mark, keepsCordon: mark.keepsCordon || isAnnotationStale(managers, TAKEN_OUT) },
       isServer: hasServerLabel(json(cells.labels, {})),
     };
   });
 }
 
 /** `kubectl uncordon` leaves the annotation behind, but ends fleet-role's ownership of `spec.unschedulable`. */
-function isAnnotationStale(managers: readonly ManagedFields[]): boolean {
+function isAnnotationStale(managers: readonly ManagedFields[], annotation: string): boolean {
   const owned = managers.find(({ manager }) => manager === FIELD_MANAGER)?.fieldsV1;
   return (
-    owned?.['f:metadata']?.['f:annotations']?.[`f:${CORDON}`] !== undefined && !owned['f:spec']?.['f:unschedulable']
+    owned?.['f:metadata']?.['f:annotations']?.[`f:${annotation}`] !== undefined && !owned['f:spec']?.['f:unschedulable']
   );
 }
 

@@ -20,18 +20,20 @@ export function describeTakenOut({ state }: Facts, { name, node }: HostFacts): s
 export const downForWork: HostDetector = (facts, host) => {
   if (!isDownForWork(facts, host)) return null;
   const { name, answersSsh } = host;
-  const condition = !answersSsh
-    ? 'does not answer SSH'
-    : host.service('server') === null
-      ? 'cannot be inspected'
-      : `its k3s is ${host.runningRole === null ? 'stopped' : 'not ready'}`;
   const fix = advise('When the machine is ready, run:', { kind: 'reconnect', host: name }, uncordon(name));
   const ifLost = answersSsh ? {} : adviseIfLost(facts, host).remedy;
   return {
-    cause: `${describeTakenOut(facts, host)}, and ${condition}.`,
+    cause: `${describeTakenOut(facts, host)}, and ${describeDown(host)}.`,
     fix: { ...fix, remedy: { ...ifLost, ...fix.remedy } },
   };
 };
+
+function describeDown(host: HostFacts): string {
+  if (!host.answersSsh) return 'does not answer SSH';
+  if (host.current?.engine !== undefined) return `its Docker engine is ${host.current.engine.state}`;
+  if (host.service('server') === null) return 'cannot be inspected';
+  return `its k3s is ${host.runningRole === null ? 'stopped' : 'not ready'}`;
+}
 
 /** For a host that is taken out, whether or not it works. */
 export function takenOutFinding(facts: Facts, host: HostFacts): Finding {

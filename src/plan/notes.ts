@@ -6,7 +6,7 @@ import { purgeKeys, quoteCommands } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isMaintenance } from '../state/run.js';
+import { runOf } from '../state/run.js';
 import { type ClusterState, hostsToContact } from '../state/state.js';
 import { joinUrlNotes } from './join-url-notes.js';
 import { recoveryNotes, supersededNotes } from './recovery/notes.js';
@@ -70,10 +70,10 @@ export function notesOf(state: ClusterState): readonly Note[] {
     (names) =>
       `fleet-role gives the bootstrap server ${names} a join URL. With its k3s version, that can prevent a restart during a rotation of CA or encryption keys. Before a rotation, upgrade k3s or delete /etc/github-runner/join.env there.`,
   );
-  // The result of a drain or an uncordon says how it leaves its own host.
-  return notes.filter(
-    ({ code, hosts }) => !(code === 'taken-out' && isMaintenance(state.intent) && hosts[0] === state.intent.host),
-  );
+  const run = runOf(state);
+  if (run.kind !== 'drain' && run.kind !== 'uncordon') return notes;
+  // The result says whether its own host is taken out. Of the other hosts, only that matters.
+  return notes.filter(({ code, hosts }) => hosts.includes(run.host ?? '') !== (code === 'taken-out'));
 }
 
 /** A demotion deletes nothing, and the host then runs other people's jobs. `facts` precedes the steps. */

@@ -46,6 +46,8 @@ export interface MaintenanceGoal extends GoalOf<'restart' | 'upgrade' | 'abandon
 }
 
 export interface TakeOutGoal extends GoalOf<'drain' | 'uncordon'> {
+  readonly node: string;
+  readonly wasTakenOut: boolean;
   /** The further server failures that etcd tolerates while the host is off; null for an agent, negative for an outage. */
   readonly tolerance: number | null;
 }
@@ -84,8 +86,9 @@ export function purposeOf(facts: Facts, changes: readonly Change[], steps: reado
   }
   if (run.kind === 'drain' || run.kind === 'uncordon') {
     const { length } = facts.members.voters;
-    const isServer = facts.host(run.host ?? '')?.desiredRole === 'server';
-    return [{ kind: run.kind, hosts: [run.host ?? ''], tolerance: isServer ? length - 1 - quorumOf(length) : null }];
+    const { name = '', desiredRole, isTakenOut = false, host } = facts.host(run.host ?? '') ?? {};
+    const tolerance = desiredRole === 'server' ? length - 1 - quorumOf(length) : null;
+    return [{ kind: run.kind, hosts: [name], node: host?.nodeName ?? name, wasTakenOut: isTakenOut, tolerance }];
   }
   if (run.kind === 'recovery') {
     const { abandons, snapshot } = run.request;

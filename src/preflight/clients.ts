@@ -21,13 +21,22 @@ export function checkClientEndpoints(scope: Scope): readonly CheckResult[] {
   const urls = scope.facts.hosts.map(({ entry: { before } }) => (before?.bootstrap ? null : before?.joinUrl));
   const endpoints = [...new Set(urls.flatMap((url) => parseJoinUrl(url ?? '')?.host ?? []))];
   const shared = endpoints.find((endpoint) => !before.some((host) => isAt(host, endpoint)));
-  return leaving.map(({ name, entry }) => {
+  return leaving.map(({ name, entry, desiredRole }) => {
     const host = entry.before ?? entry.host;
-    if (endpoints.some((endpoint) => isAt(host, endpoint)) || (host.bootstrap && shared === undefined)) {
+    const isEndpoint = endpoints.some((endpoint) => isAt(host, endpoint)) || (host.bootstrap && shared === undefined);
+    const returns = desiredRole === 'server';
+    if (isEndpoint && returns)
+      return result(
+        'warning',
+        [name],
+        `While ${name} is off, kubeconfigs that point to it fail.`,
+        'Use another server meanwhile.',
+      );
+    if (isEndpoint) {
       const evidence = `${name} stops serving the API, and kubeconfigs are likely to point to it.`;
       return result('warning', [name], evidence, 'Point kubeconfigs and any load balancer to a remaining server.');
     }
-    if (shared === undefined) return result('pass', [name], `${name} is not the cluster's API endpoint.`);
+    if (shared === undefined || returns) return result('pass', [name], `${name} is not the cluster's API endpoint.`);
     const evidence = `${name} stops serving the API, and may be a backend of ${shared}.`;
     const fix = `If that is a load balancer or a DNS record, update it, and any kubeconfigs that point to ${name}.`;
     return result('warning', [name], evidence, fix);

@@ -15,6 +15,7 @@ import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { failuresOf, findingsOf, isUnchanged } from './selection.js';
 import { describeUnchanged, summaryOf } from './summary.js';
+import { describeUncleared } from './take-out.js';
 import { count, formatList, sentence } from './text.js';
 import { timelineOf } from './timeline.js';
 
@@ -153,6 +154,7 @@ function interruptionOf(report: RunReport, { host, retry }: BriefOptions): reado
     `${cancelled ? 'Cancelled' : 'Failed'}${progress}.`,
     ...failures.map(({ reason }) => sentence(reason)),
     ...plan.clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'restart' ? describeOutcome(goal) : [])),
+    ...plan.clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'drain' ? describeUncleared(goal) : [])),
     ...plan.clusters.flatMap(leftOutOfService),
   ];
   if (!executesSteps(report)) return text(lines);

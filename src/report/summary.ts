@@ -19,7 +19,7 @@ import { recoverySummary } from './recovery.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { findingsOf, isHostNote } from './selection.js';
-import { takeOutSummary } from './take-out.js';
+import { describeUncleared, takeOutSummary } from './take-out.js';
 import { count, describeStep, formatList, sentence } from './text.js';
 import { describeTopology, describeUnmanaged } from './topology.js';
 import { despiteRefusals } from './waivers.js';
@@ -54,6 +54,7 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
     case 'abandon-maintenance':
       return unfinished?.concat(describeOutcome(goal)) ?? maintenanceSummary(report, goal, plan, warnings, checks);
     case 'drain':
+      return unfinished?.concat(describeUncleared(goal)) ?? takeOutSummary(report, goal, plan, warnings, checks);
     case 'uncordon':
       return unfinished ?? takeOutSummary(report, goal, plan, warnings, checks);
     case 'recover':

@@ -2,6 +2,7 @@ import { describeTolerance } from '../diagnosis/cluster/lost-voters.js';
 import { quoteCommands, uncordon } from '../operations/remedy.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { TakeOutGoal } from '../plan/purpose.js';
+import { quoteWords } from '../quote-words.js';
 import type { Line } from './block.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
@@ -16,9 +17,10 @@ export function takeOutSummary(
   checks: readonly Line[],
 ): readonly Line[] {
   const [host = ''] = goal.hosts;
-  if (plan.refusals.length > 0) return [...warnings, describeRefused(report, goal, plan)];
+  if (plan.refusals.length > 0)
+    return [...warnings, goal.kind === 'drain' ? describeUncleared(goal) : describeRefusedReturn(report, host, plan)];
   if (plan.steps.length === 0) return [`Nothing to do: ${host} is in service.`, ...warnings];
-  const effects = goal.kind === 'drain' ? risksOf(goal, plan) : remainingCordon(host, plan);
+  const effects = goal.kind === 'drain' ? risksOf(goal, plan) : remainingCordon(goal, plan);
   if (!executesSteps(report))
     return [
       describePurpose(plan),
@@ -34,8 +36,14 @@ export function takeOutSummary(
   return [`Done: ${host} is taken out, and can be turned off.`, ...effects, ...warnings, next];
 }
 
-function describeRefused(report: RunReport, { kind, hosts: [host] }: TakeOutGoal, plan: ClusterPlan): string {
-  if (kind === 'drain') return `${host} is not cleared to be turned off.`;
+/** For a drain that has not succeeded. Its progress may have shown "Drained HOST" before the cordon was lifted again. */
+export function describeUncleared({ hosts: [host], wasTakenOut }: TakeOutGoal): string {
+  return wasTakenOut
+    ? `${host} stays taken out, but this run has not confirmed that it can be turned off.`
+    : `${host} is not cleared to be turned off.`;
+}
+
+function describeRefusedReturn(report: RunReport, host: string, plan: ClusterPlan): string {
   const hasRun = executesSteps(report);
   if (!plan.steps.some(({ action, state }) => action === 'take-back' && (state === 'done' || !hasRun)))
     return `${host} cannot return to service yet.`;
@@ -61,8 +69,8 @@ function risksOf({ hosts: [host], tolerance }: TakeOutGoal, { impact }: ClusterP
   ];
 }
 
-function remainingCordon(host: string, { steps }: ClusterPlan): readonly string[] {
+function remainingCordon({ hosts: [host], node }: TakeOutGoal, { steps }: ClusterPlan): readonly string[] {
   return steps.some((step) => 'staysCordoned' in step)
-    ? [`${host} keeps the cordon that it had before the drain.`]
+    ? [`${host} keeps a cordon that is not fleet-role's. To lift it, run ${quoteWords('kubectl', 'uncordon', node)}.`]
     : [];
 }

@@ -18,6 +18,8 @@ test.each<[string, Record<string, string>]>([
 
 test.each([
   ['aply', "Unknown command 'aply'. Did you mean apply?"],
+  ['cordon n1', "Unknown command 'cordon'. Did you mean drain?"],
+  ['undrain n1', "Unknown command 'undrain'. Did you mean uncordon?"],
   ['plan --inventroy x', "Unknown option '--inventroy'. Did you mean --inventory?"],
   ['--inventroy x', "Unknown option '--inventroy'. Did you mean --inventory?"],
   ['plan --vault-pasword=secret', "Unknown option '--vault-pasword'. Did you mean --vault-password?"],

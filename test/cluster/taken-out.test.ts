@@ -36,6 +36,14 @@ it("leaves another client's cordon", async () => {
   expect(await observe()).toMatchObject({ unschedulable: true, cordonedBy: null, takenOut: undefined });
 });
 
+it('leaves a cordon that another client has set again since the node was taken out', async () => {
+  await execute('take-out');
+  const fieldsV1 = { 'f:metadata': { 'f:annotations': { 'f:fleet-role/taken-out': {} } } };
+  cluster.get('nodes', 'mini').metadata.managedFields = [{ manager: 'fleet-role', fieldsV1 }];
+  for (const action of ['take-back', 'uncordon']) await execute(action);
+  expect(await observe()).toMatchObject({ unschedulable: true, takenOut: undefined });
+});
+
 it('does not revive a mark that kubectl uncordon has left', async () => {
   await execute('take-out');
   cluster.get('nodes', 'mini').spec = {};

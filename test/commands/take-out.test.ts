@@ -31,7 +31,7 @@ test.for([true, false])(
   'a server stays out through a power cycle until its uncordon (systemd: %s)',
   async (systemd) => {
     const session = await withTakenOut([], systemd);
-    expect(await session.run('drain n1 --dry-run')).toContain('kubeconfigs are likely to point to it');
+    expect(await session.run('drain n1 --dry-run')).toContain('While n1 is off, kubeconfigs');
     expect(cordoned(session)).toEqual([]);
     expect(await session.run('drain n1')).toMatch(/no fault tolerance left.\n.*"fleet-role uncordon n1".$/);
 
@@ -43,6 +43,7 @@ test.for([true, false])(
       expect(screen).not.toMatch(/move|replace|lost/);
     }
     expect(await refused(session, 'uncordon n1')).toContain('n1 does not answer SSH');
+    expect(await refused(session, 'drain n1')).toContain('n1 stays taken out');
     expect(session.state.machines).toEqual(whileOff);
 
     session.state = reconnect(session.state, 'n1');
@@ -131,7 +132,7 @@ describe('while an agent is taken out', () => {
   test('a restart leaves it for later', async () => {
     const session = await withTakenOut(['n4']);
     const starts = () => Object.values(session.state.machines).map(({ k3s }) => k3s.starts);
-    expect(await refused(session, 'restart n4')).toContain('[taken-out]');
+    expect(await refused(session, 'restart n4')).toMatch(/must be in service first.*\[taken-out]/);
     expect(await refused(session, 'restart')).toContain('Run "fleet-role uncordon n4", then run "fleet-role restart"');
     expect(starts()).toEqual([1, 1, 1, 0, 1]);
     await session.run('uncordon n4');
@@ -142,7 +143,8 @@ describe('while an agent is taken out', () => {
   test('its stopped Docker engine fails only the uncordon', async () => {
     const session = await withTakenOut(['n4'], false);
     session.state = stopEngine(session.state, 'n4');
-    for (const command of ['apply', 'drift', 'status']) expect(await session.run(command)).toContain('[taken-out]');
+    for (const command of ['apply', 'drift', 'status'])
+      expect(flat(await session.run(command))).toContain('ago, and its Docker engine is stopped');
     expect(await refused(session, 'uncordon n4')).toContain('Start Docker there');
     expect(session.state.nodes.n4.takenOut).toBeDefined();
   });
@@ -163,6 +165,19 @@ describe('drain', () => {
     const beforeStep = (state, step) => (step.action === action ? powerOff(state, 'n3') : state);
     expect(await refused(session, 'drain n2', { beforeStep })).toContain('n2 is not cleared to be turned off');
     expect(cordoned(session)).toEqual(left);
+  });
+
+  test('that ends early returns the node, and says that it must stay on', async () => {
+    const session = await withTakenOut([]);
+    expect(await refused(session, 'drain n2', { failing: 'take-out' })).toMatch(/Drained n2.*n2 is not cleared/);
+    expect(cordoned(session)).toEqual([]);
+  });
+
+  test('leaves out the advice on other hosts', async () => {
+    const session = await withTakenOut([], false);
+    session.state = withMachine(session.state, 'n5', { lacksServices: true });
+    expect(await session.run('drain n4')).not.toContain('missing-services');
+    expect(await session.run('drain n5')).toContain('missing-services');
   });
 
   test('takes out broken agents, and says that their jobs were not awaited', async () => {
@@ -242,7 +257,7 @@ describe('uncordon', () => {
     session.state = withNode(session.state, 'n4', { cordoned: true, isCordonForeign: true });
     expect(await refused(session, 'uncordon n4')).toContain('"kubectl uncordon n4". [foreign-cordon]');
     await session.run('drain n4');
-    expect(await session.run('uncordon n4')).toMatch(/n4 keeps the cordon that it had before the drain.$/);
+    expect(await session.run('uncordon n4')).toMatch(/n4 keeps a cordon .*"kubectl uncordon n4".$/s);
   });
 
   test('is not needed after kubectl uncordon', async () => {

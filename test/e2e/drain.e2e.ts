@@ -181,6 +181,19 @@ it('a blocked drain names the budget, can be cancelled, and finishes once the bu
   await fleet.until('db runs on the server', () => isRunning('db', 'mini-1'));
 });
 
+it.for([false, true])(
+  'the cordon of a node that is taken back stays only if it was set again (%s)',
+  async (isSetAgain) => {
+    const execute = async (action) =>
+      expect(await api().executeStep(SERVERS, { ...TARGET, action }, NODE, [])).toEqual(OK);
+    await execute('take-out');
+    for (const verb of isSetAgain ? ['uncordon', 'cordon'] : []) await kubectl(`${verb} ${NODE}`);
+    await execute('take-back');
+    await execute('uncordon');
+    expect('unschedulable' in (await nodeSpec())).toBe(isSetAgain);
+  },
+);
+
 it('a drain waits for workflow pods, and lets a pinned one start on the cordoned node', async () => {
   await Promise.all([
     fleet.startRunner('near', NODE),

@@ -31,7 +31,7 @@ export function planDrain(facts: Facts, host: HostFacts): NextSteps {
   // The operator turns the machine off on this result, so the checks also follow the last step.
   if (refused.length > 0 || (host.isTakenOut && host.did('take-out'))) return refusing(refused);
   if (host.node === null) return refusing(checkHosts(facts, [host]));
-  const why = 'The node is to be taken out.';
+  const why = 'A drain was requested.';
   const next = beginTurn(facts, {
     host,
     why,
@@ -49,7 +49,7 @@ export function planUncordon(facts: Facts, host: HostFacts): NextSteps {
   if (blockers.length > 0) return refusing(blockers);
   const unseen = accessBlocker(facts, host) ?? identityBlocker(facts, host);
   if (unseen !== null) return refusing([unseen]);
-  const why = 'The node is to return to service.';
+  const why = 'An uncordon was requested.';
   if (host.isTakenOut) return batch(host.name, why, { action: 'take-back' });
   const unfit = [hostBlocker(facts, host) ?? checkRole(facts, host)].flat();
   if (unfit.length > 0) return refusing(unfit);

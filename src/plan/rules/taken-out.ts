@@ -13,7 +13,7 @@ function refuse(facts: Facts, host: HostFacts, out: HostFacts, lead: string): Re
 }
 
 export const requireNotTakenOut: SafetyRule = (facts, host) =>
-  host.isTakenOut ? refuse(facts, host, host, 'This has to wait') : null;
+  host.isTakenOut ? refuse(facts, host, host, 'The node must be in service first') : null;
 
 /** A server that is taken out and no longer declared gets the first turn, so it has left etcd before any other stops. */
 export const requireNoServerOut: SafetyRule = (facts, host) => {

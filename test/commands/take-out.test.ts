@@ -120,6 +120,22 @@ describe('while an agent is taken out', () => {
     expect(await session.run('drift')).toContain('Nothing to do');
   });
 
+  test('a rollout skips it, and its uncordon asks for one', async () => {
+    const session = await withTakenOut(['n4'], false);
+    session.state = withMachine(session.state, 'n4', { guarded: false });
+    await session.run('apply --rollout all');
+    expect(machineOf(session.state, 'n4').k3s.starts).toBe(0);
+    expect(flat(await session.run('uncordon n4'))).toContain('fleet-role apply --rollout all');
+  });
+
+  test("another node's uncordon does not wait for the pods that need it", async () => {
+    const session = await withTakenOut(['n4', 'n5']);
+    const waits = [];
+    const inject = (step) => void (step.action === 'await-workloads' && waits.push(step.takenOut));
+    for (const host of ['n4', 'n5']) await session.run(`uncordon ${host}`, { inject });
+    expect(waits).toEqual(['other', undefined]);
+  });
+
   test('it is not promoted', async () => {
     const session = await withTakenOut(['n4']);
     commit(session, MOVE);
@@ -171,6 +187,16 @@ describe('drain', () => {
     const session = await withTakenOut([]);
     expect(await refused(session, 'drain n2', { failing: 'take-out' })).toMatch(/Drained n2.*n2 is not cleared/);
     expect(cordoned(session)).toEqual([]);
+  });
+
+  test('warns about the host that runs Headscale', async () => {
+    const session = await withTakenOut([], false);
+    const distort = (observed) => {
+      observed.hosts.get('n1').hostsHeadscale = true;
+      return observed;
+    };
+    expect(await session.run('drain n1 --dry-run', { distort })).toContain('n1 runs Headscale');
+    expect(await session.run('drain n2 --dry-run', { distort })).not.toContain('Headscale');
   });
 
   test('leaves out the advice on other hosts', async () => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { notesOf } from '../../src/plan/notes.js';
+import { powerOff } from '../model/events.js';
 import { INTENT } from '../model/explore.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
@@ -28,4 +29,13 @@ test.each([
   host.takenDown = takenDown;
   if (takenDown) host.services.value.server.state = 'stopped';
   expect(notesOf(state).flatMap((note) => (note.code === 'guards-not-in-force' ? note.hosts : []))).toEqual(hosts);
+});
+
+test.each([
+  [false, 'until fleet-role has connected and fenced it'],
+  [true, 'wipe it'],
+])('a removed host that is off, with force-unreachable %s: %s', (forceUnreachable, advice) => {
+  const change = ['SS', 'SS', 'S-', 'AS'];
+  const state = clusterStateOf(powerOff(fleetOf(change), 'n3'), desiredOf(change), { ...INTENT, forceUnreachable }, []);
+  expect(notesOf(state).find(({ code }) => code === 'unreachable').message).toContain(advice);
 });

@@ -10,7 +10,8 @@ import { isDriftCheck } from '../state/run.js';
 import type { Desired } from '../state/state.js';
 
 /** Undefined if the tool has no such positions, or if the inventory overrides what the tool would write. */
-export function positionOf({ state }: Facts, { host, desiredRole }: HostFacts): ServerPosition | undefined {
+export function positionOf({ state, joinUrls }: Facts, subject: HostFacts): ServerPosition | undefined {
+  const { host, desiredRole } = subject;
   const { servers, hosts } = state.desired.cluster;
   const { tool, provisioning, bootstrap: isFirst } = host;
   if (desiredRole !== 'server' || !servers.includes(host.name) || (tool !== 'pyratlabs' && tool !== 'k3s-ansible'))
@@ -18,7 +19,8 @@ export function positionOf({ state }: Facts, { host, desiredRole }: HostFacts): 
   const isOverridden =
     hosts.some((each) => each.provisioning.choosesPrimary) ||
     provisioning.settingsAs('server').flags.some(({ flag }) => flag === 'server' || flag === 'cluster-init');
-  if (isOverridden) return undefined;
+  // The inventory does not know a virtual address that is set elsewhere, so a rewrite would drop it from the TLS SANs.
+  if (isOverridden || joinUrls.undeclaredFor(subject)) return undefined;
   const endpoint = parseJoinUrl(hosts.find(({ joinUrl }) => joinUrl !== null)?.joinUrl ?? '')?.host ?? '';
   return { isFirst, initsEtcd: isFirst && (servers.length > 1 || provisioning.declaresEtcd), endpoint };
 }

@@ -185,18 +185,20 @@ stage('a restart returns every node to service', async () => {
   expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
 });
 
-stage('a Mac is taken out, comes back without Docker, and returns by the printed commands', async () => {
-  await follow({
-    host: null,
-    command: `fleet-role drain ${MAC}${isFullSuite ? '' : ' --ignore-preflight api-outage'}`,
+if (isFullSuite) {
+  stage('a Mac is taken out, comes back without Docker, and returns by the printed commands', async () => {
+    await follow({
+      host: null,
+      command: `fleet-role drain ${MAC}`,
+    });
+    await ssh(MAC, `${PROFILE}colima stop`);
+    const { stdout } = await user.run(['uncordon', MAC, '--yes', '--json']);
+    const [start] = JSON.parse(stdout).clusters[0].refusals[0].remedy.actions;
+    expect(start).toMatchObject({ kind: 'start-engine', host: MAC });
+    await follow(start);
+    const { problems } = await untilHealthy();
+    await follow(problems.find(({ code }) => code === 'taken-out').commands[0]);
+    await expectInService(fleet, MAC);
+    expect(await fleet.voters()).toEqual(SERVERS);
   });
-  await ssh(MAC, `${PROFILE}colima stop`);
-  const { stdout } = await user.run(['uncordon', MAC, '--yes', '--json']);
-  const [start] = JSON.parse(stdout).clusters[0].refusals[0].remedy.actions;
-  expect(start).toMatchObject({ kind: 'start-engine', host: MAC });
-  await follow(start);
-  const { problems } = await untilHealthy();
-  await follow(problems.find(({ code }) => code === 'taken-out').commands[0]);
-  await expectInService(fleet, MAC);
-  expect(await fleet.voters()).toEqual(SERVERS);
-});
+}

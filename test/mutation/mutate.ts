@@ -6,6 +6,15 @@ export interface Edit {
   readonly to: string;
 }
 
+/** An edit that breaks one behaviour. Patterns contain code only, never the text of a comment or a message. */
+export interface Mutation extends Edit {
+  /** The row of the table of node behaviours in docs/development/testing.md. */
+  readonly row?: number;
+  readonly name: string;
+  /** The test that must fail: its file, and a regular expression for its full title. */
+  readonly test: { readonly file: string; readonly name: string };
+}
+
 /** Removes whole-line comments, so that no pattern depends on them or matches one. */
 export function withoutComments(file: string, text: string): string {
   return text.replace(file.endsWith('.ts') ? /^ *(?:\/\/.*|\/\*\*[\s\S]*?\*\/)\n/gm : /^ *#(?!!).*\n/gm, '');
@@ -19,7 +28,7 @@ export function mutate(text: string, { file, from, to }: Edit): string {
     .replaceAll('…', '.*?');
   const parts = text.split(new RegExp(pattern));
   if (parts.length !== 2) {
-    throw new Error(`${file} has ${parts.length - 1} matches of \`${from}\`. Update test/mutation/mutations.ts.`);
+    throw new Error(`${file} has ${parts.length - 1} matches of \`${from}\`. Update its mutation in test/mutation.`);
   }
   return parts.join(to);
 }

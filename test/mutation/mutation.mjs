@@ -2,7 +2,16 @@
 // expects its test to fail there. Exits 1 if a mutation survives or cannot be applied, or if a test fails unmutated.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -15,13 +24,14 @@ const labelOf = ({ row, name }) => (row === undefined ? name : `row ${row}: ${na
 const filter = process.argv.slice(2).join(' ');
 const selected = MUTATIONS.filter((mutation) => labelOf(mutation).includes(filter));
 if (selected.length === 0) {
-  console.error(`No mutation has "${filter}" in its label. See test/mutation/mutations.ts.`);
+  console.error(`No mutation has "${filter}" in its label. See test/mutation/*-mutations.ts.`);
   process.exit(1);
 }
 
 const copy = mkdtempSync(join(tmpdir(), 'fleet-role-mutation-'));
 process.on('exit', () => rmSync(copy, { recursive: true, force: true }));
-for (const name of ['src', 'test', 'examples', 'action.yml', 'package.json', 'tsconfig.json']) {
+// Tests also read the manual, the schemas and the examples.
+for (const name of readdirSync(ROOT).filter((each) => !['.git', 'node_modules'].includes(each))) {
   cpSync(join(ROOT, name), join(copy, name), { recursive: true, verbatimSymlinks: true });
 }
 symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'));

@@ -1,0 +1,282 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are source code
+import type { Mutation } from './mutate.js';
+
+const scriptTest = (name: string) => ({ file: 'test/node/recover-datastore.test.ts', name });
+const modelTest = (name: string) => ({ file: 'test/model/recover.test.ts', name });
+
+const RECOVERY: readonly Mutation[] = [
+  {
+    name: 'recovery: a finished reset is repeated',
+    file: 'src/node/recover-datastore.sh',
+    from: '[ ! -e "$backup/reset-finished" ] || return 0',
+    to: ':',
+    test: scriptTest('runs once'),
+  },
+  {
+    name: "recovery: a snapshot's checksum is ignored",
+    file: 'src/node/recover-datastore.sh',
+    from: '[ "${actual%% *}" =',
+    to: 'true || [ "" =',
+    test: scriptTest('altered'),
+  },
+  {
+    name: 'recovery: servers keep running during the reset',
+    file: 'src/plan/recovery/steps.ts',
+    from: 'mayBeServer(host) && isOld(host)',
+    to: 'host === survivor && isOld(host)',
+    test: modelTest('five servers.*planned steps'),
+  },
+  {
+    name: 'recovery: the marker does not block an apply',
+    file: 'src/plan/recovery/superseded.ts',
+    from: 'pending[0] !== undefined',
+    to: 'false',
+    test: modelTest('three servers.*killed'),
+  },
+  {
+    name: 'recovery: the larger side is preferred',
+    file: 'src/state/members.ts',
+    from: '!this.recoveries.oldServers.has(name)',
+    to: 'true',
+    test: modelTest('are reported'),
+  },
+  {
+    name: 'recovery: old servers are started to regain quorum',
+    file: 'src/plan/restore-quorum.ts',
+    from: 'certain.includes(host)',
+    to: 'host.hasEtcdDatastore',
+    test: modelTest('recovered server alone'),
+  },
+  {
+    name: 'recovery: a run goes on after a takeover',
+    file: 'src/reconcile/execute-step.ts',
+    from: 'recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run',
+    to: 'false',
+    test: modelTest('takes over'),
+  },
+];
+
+const MANDATE = 'src/reconcile/mandate.ts';
+const mandateTest = (name: string) => ({ file: 'test/reconcile/mandate.test.ts', name });
+
+const WORKLOADS: readonly Mutation[] = [
+  {
+    name: 'workloads: DNS is evicted before its replacement is ready',
+    file: 'src/cluster/drain.ts',
+    from: 'recorded.ok && hasDns ?',
+    to: 'false ?',
+    test: { file: 'test/cluster/system-pods.test.ts', name: 'only once its replacement' },
+  },
+  {
+    name: 'workloads: a Deployment is not followed',
+    file: 'src/state/baseline.ts',
+    from: 'set?.controller ? workloadKey(pod.namespace, set.controller) : own',
+    to: 'own',
+    test: { file: 'test/cluster/baseline.test.ts', name: 'followed through' },
+  },
+  {
+    name: 'workloads: a missing pod counts as recovered',
+    file: 'src/state/baseline.ts',
+    from: 'Math.max(before, pods.length)',
+    to: 'pods.length',
+    test: { file: 'test/cluster/baseline.test.ts', name: 'while its owner exists' },
+  },
+  {
+    name: 'workloads: placement ignores volumes',
+    file: 'src/state/scheduling.ts',
+    from: 'this.#residents.get(node.name), volumes)',
+    to: 'this.#residents.get(node.name))',
+    test: { file: 'test/preflight/placement.test.ts', name: 'local volume' },
+  },
+];
+
+const TRUST: readonly Mutation[] = [
+  {
+    name: 'mandate: the executor ignores the check',
+    file: 'src/reconcile/execute.ts',
+    from: 'if (!needsMandate(step)) return true;',
+    to: 'return true;',
+    test: mandateTest('refuses the Node of a listed agent'),
+  },
+  {
+    name: 'mandate: a declared server may lose its member',
+    file: MANDATE,
+    from: 'staysServer(entry) && !isRejoined(subject) && !undoesPromotion',
+    to: 'false',
+    test: mandateTest('refuses the member of a declared server'),
+  },
+  {
+    name: "mandate: a member's datastore may be moved",
+    file: MANDATE,
+    from: 'return member === undefined ? null :',
+    to: 'return true ? null :',
+    test: mandateTest('refuses the datastore'),
+  },
+  {
+    name: 'mandate: a healthy voter may be stopped',
+    file: MANDATE,
+    from: 'if (!isCalledFor)',
+    to: 'if (false)',
+    test: mandateTest('refuses a stop of a healthy voter'),
+  },
+  {
+    name: "mandate: a step may use another host's name",
+    file: MANDATE,
+    from: 'return owner === undefined ? null :',
+    to: 'return true ? null :',
+    test: mandateTest('keeps the member'),
+  },
+  {
+    name: 'trust: a silent host is taken for a server that works',
+    file: 'src/state/node-names.ts',
+    from: 'nodes.get(node)?.ready !== true',
+    to: 'true',
+    test: { file: 'test/model/wrong-hosts.test.ts', name: 'not taken for a working server' },
+  },
+  {
+    name: "trust: an agent's record of a recovery is believed",
+    file: 'src/state/recovery-history.ts',
+    from: 'const opposed = this.#findOldServers(file);',
+    to: 'const opposed = []; return true;',
+    test: { file: 'test/model/wrong-hosts.test.ts', name: 'under systemd.*record of a drill' },
+  },
+  {
+    name: 'trust: a candidate chooses which file is read from a server',
+    file: 'src/hosts/systemd/named-files.ts',
+    from: 'paths.filter((path) => usedByPeer.has(path))',
+    to: 'paths',
+    test: { file: 'test/hosts/systemd/named-files.test.ts', name: 'a server is not asked' },
+  },
+  {
+    name: "trust: an agent's path replaces a file of a demoted server",
+    file: 'src/hosts/systemd/agent-paths.ts',
+    from: 'if (digest === null)',
+    to: 'if (true)',
+    test: { file: 'test/hosts/systemd/agent-paths.test.ts', name: 'a demotion is refused' },
+  },
+  {
+    name: "trust: one agent's command counts as common",
+    file: 'src/state/agent-commands.ts',
+    from: 'Math.max(1, agents.length / 2)',
+    to: '0',
+    test: { file: 'test/state/agent-commands.test.ts', name: 'a dry run follows' },
+  },
+  {
+    name: 'trust: keys are purged in an unhealthy cluster',
+    file: 'src/status/purge-plan.ts',
+    from: 'healthy && voters?.healthy === voters?.total && ',
+    to: '',
+    test: { file: 'test/commands/purge-keys.test.ts', name: 'is refused' },
+  },
+  {
+    name: 'trust: a purge relies on what it saw before the prompt',
+    file: 'src/reconcile/purge-keys.ts',
+    from: 'await assessPurge(options);',
+    to: 'confirmed;',
+    test: { file: 'test/commands/purge-keys.test.ts', name: 'at the prompt' },
+  },
+];
+
+const VOLUMES: readonly Mutation[] = [
+  {
+    name: 'volumes: an older copy is served if there is nothing to copy',
+    file: 'src/hosts/compose/storage.sh',
+    from: 'mkdir -p "$to" && retire "$to"',
+    to: 'mkdir -p "$to"',
+    test: { file: 'test/hosts/compose/storage.test.ts', name: 'an older copy is set aside' },
+  },
+  {
+    name: 'volumes: the holder file counts after the new role has started',
+    file: 'src/hosts/compose/storage-holder.ts',
+    from: "files.get('role') === ''",
+    to: 'true',
+    test: { file: 'test/hosts/compose/storage.test.ts', name: 'only behind the fence' },
+  },
+  {
+    name: "volumes: a claim's only data is set aside",
+    file: 'src/preflight/node-storage.ts',
+    from: 'isDuplicate || claimed.length === 0',
+    to: 'true',
+    test: { file: 'test/reconcile/node-storage.test.ts', name: 'the only copy' },
+  },
+];
+
+const TURNS: readonly Mutation[] = [
+  {
+    name: 'turns: a rollout does not verify the node',
+    file: 'src/plan/rollout.ts',
+    from: 'next && asHostPlan(next)',
+    to: 'null',
+    test: { file: 'test/model/shared-turn.test.ts', name: 'returns with another address' },
+  },
+  {
+    name: 'turns: a rollout may change the version',
+    file: 'src/preflight/scope.ts',
+    from: 'this.has(host, restartsService)',
+    to: 'false',
+    test: { file: 'test/model/shared-turn.test.ts', name: 'the newer image' },
+  },
+  {
+    name: 'turns: a server probes only its own name before a bootstrap',
+    file: 'src/hosts/compose/server-settings.ts',
+    from: '...serverAddresses, ',
+    to: '',
+    test: { file: 'test/hosts/compose/runtime.test.ts', name: 'still probes the other servers' },
+  },
+];
+
+const lostTest = (name: string) => ({ file: 'test/commands/lost-host.test.ts', name });
+
+const LOST_HOSTS: readonly Mutation[] = [
+  {
+    name: 'lost: etcd is not asked',
+    file: 'src/state/host-facts.ts',
+    from: "this.memberActivity === 'silent'",
+    to: 'true',
+    test: lostTest('etcd still hears'),
+  },
+  {
+    name: 'lost: a host whose sshd answers is lost',
+    file: 'src/state/host-facts.ts',
+    from: '!this.isDeclaredLost || this.answersSsh',
+    to: '!this.isDeclaredLost',
+    test: lostTest('its sshd answers'),
+  },
+  {
+    name: 'lost: a name counts in later edits',
+    file: 'src/state/lost-hosts.ts',
+    from: 'base.valid &&',
+    to: 'false &&',
+    test: lostTest('only in the edit'),
+  },
+];
+
+const takeOutTest = (name: string) => ({ file: 'test/commands/take-out.test.ts', name });
+
+const TAKEN_OUT: readonly Mutation[] = [
+  {
+    name: 'taken out: a second server may stop',
+    file: 'src/plan/rules/taken-out.ts',
+    from: 'each !== host && each.isMember',
+    to: 'false',
+    test: takeOutTest('no second server stops'),
+  },
+  {
+    name: 'taken out: an apply ends the turn',
+    file: 'src/plan/turn/end.ts',
+    from: ' && !host.isTakenOut',
+    to: '',
+    test: takeOutTest('through a power cycle'),
+  },
+];
+
+/** Each breaks a safety rule of a command. */
+export const COMMAND_MUTATIONS: readonly Mutation[] = [
+  ...RECOVERY,
+  ...TRUST,
+  ...WORKLOADS,
+  ...VOLUMES,
+  ...TURNS,
+  ...LOST_HOSTS,
+  ...TAKEN_OUT,
+];

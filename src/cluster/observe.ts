@@ -10,7 +10,7 @@ import {
   unknown,
   valueOr,
 } from '../state/observation.js';
-import { formatTaint, hasRoleKey } from '../state/taint.js';
+import { formatTaint, splitTaints } from '../state/taint.js';
 import { BEFORE_RESTART, parseBeforeRestart } from './before-restart.js';
 import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
 import { parseNodeArgs } from './node-args.js';
@@ -158,15 +158,11 @@ export async function observeServer(kubectl: Kubectl, depth: Depth = 'all'): Pro
 function nodeOf(row: Row, passwordHashes: ReadonlyMap<string, string>): readonly [string, NodeObservation] {
   const text = (field: string): string | null => row.get(field) || null;
   const isVoter = text(condition('EtcdIsVoter'));
-  const { taints, otherTaints } = Object.groupBy((parseTaints(row.get(TAINTS)) ?? []).map(formatTaint), (taint) =>
-    hasRoleKey(taint) ? 'taints' : 'otherTaints',
-  );
   const ready = text(condition('Ready')) === 'True';
   const pressures = PRESSURES.filter((type) => text(condition(type)) === 'True');
   const node = {
     pressures: pressures.length === 0 ? undefined : pressures,
-    taints,
-    otherTaints,
+    ...splitTaints((parseTaints(row.get(TAINTS)) ?? []).map(formatTaint)),
     flags: parseNodeArgs(text(NODE_ARGS)),
     acceptsPassword: passwordVerifier(passwordHashes.get(passwordSecretOf(row.get('.metadata.name') ?? ''))),
     ready,

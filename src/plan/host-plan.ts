@@ -25,6 +25,10 @@ export interface NextSteps {
   readonly refused: readonly Refusal[];
 }
 
+export function stop(refused: readonly Refusal[]): NextSteps {
+  return { steps: [], refused };
+}
+
 /** One batch. The cluster is observed again after it. */
 export function batch(host: string, why: string, ...actions: readonly (StepAction | false)[]): NextSteps {
   return { steps: actions.flatMap((each): readonly Step[] => (each ? [{ ...each, host, why }] : [])), refused: [] };

@@ -19,7 +19,7 @@ import {
   valueOr,
 } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
-import { hasRoleKey, includesTaint } from '../state/taint.js';
+import { includesTaint, splitTaints } from '../state/taint.js';
 import { withStaleUrl } from './container-settings.js';
 
 /** The state that will be observed after a step succeeds. */
@@ -156,10 +156,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
     case 'sync-taints': {
       const all = [...(host.node?.taints ?? []), ...(host.node?.otherTaints ?? [])];
       const kept = all.filter((taint) => !includesTaint([...step.add, ...step.remove], taint));
-      const { taints, otherTaints } = Object.groupBy([...kept, ...step.add], (taint) =>
-        hasRoleKey(taint) ? 'taints' : 'otherTaints',
-      );
-      return { servers: updateServers(node({ taints, otherTaints })) };
+      return { servers: updateServers(node(splitTaints([...kept, ...step.add]))) };
     }
     case 'reset-node-password':
       return { servers: updateServers(node({ acceptsPassword: undefined })) };

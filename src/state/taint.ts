@@ -32,3 +32,9 @@ export function includesTaint(taints: readonly string[] | undefined, taint: stri
   const { key, effect } = parseTaint(taint);
   return (taints ?? []).map(parseTaint).some((each) => each.key === key && each.effect === effect);
 }
+
+/** Separates the server role's `taints` from the others. A kind that has none is undefined. */
+export function splitTaints(all: readonly string[]): Record<'taints' | 'otherTaints', readonly string[] | undefined> {
+  const { role, other } = Object.groupBy(all, (taint) => (hasRoleKey(taint) ? 'role' : 'other'));
+  return { taints: role, otherTaints: other };
+}

@@ -8,7 +8,7 @@ const [LONE, JOINS] = [false, true].map((joins) => ({ serverForm: { joins, inits
 
 function positions(from: string, to: string, forms): readonly string[] {
   const input = toolEdit('pyratlabs', from, to, from === 'saa' ? {} : ETCD, ETCD);
-  const { steps } = makePlan(input, INTENT, observedBase(input, forms));
+  const { steps } = makePlan(input, INTENT, { ...observedBase(input, forms), isLive: true });
   return steps.flatMap(({ host, position }) => (position ? `${host} ${position.initsEtcd ? 'inits' : 'joins'}` : []));
 }
 
@@ -16,6 +16,12 @@ test('positions are written when a cluster grows or its first server changes, an
   expect(positions('saa', 'sss', { n1: LONE })).toEqual(['n1 inits', 'n2 joins', 'n3 joins']);
   expect(positions('sssa', '-sss', { n2: JOINS, n3: JOINS })).toEqual(['n2 inits', 'n4 joins']);
   expect(positions('sssa', 'sssa', { n1: JOINS, n2: LONE })).toEqual([]);
+});
+
+test('a server that joins through a virtual address unknown to the inventory is not rewritten', () => {
+  const virtual = { joinUrl: 'https://10.0.0.200:6443' };
+  const hosts = { n2: { ...JOINS, ...virtual }, n3: { ...JOINS, ...virtual }, n4: virtual };
+  expect(positions('sssa', '-sss', hosts)).toEqual([]);
 });
 
 test.each([

@@ -6,7 +6,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
-import { batch, type NextSteps } from '../host-plan.js';
+import { batch, type NextSteps, stop } from '../host-plan.js';
 import { checkHealth, checkUncordoned, refuseVersion } from '../turn/checks.js';
 import { endTurn } from '../turn/end.js';
 import { beginTurn, type Turn, verifyTurn } from '../turn/turn.js';
@@ -39,14 +39,10 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   if (record !== null && request.abandons) return planAbandonment(facts, record);
   const { done } = facts.state.observed;
   const blockers = maintenanceBlockers(facts);
-  if (blockers.length > 0) return refuse(blockers);
-  if (request.abandons) return refuse([]);
+  if (blockers.length > 0) return stop(blockers);
+  if (request.abandons) return stop([]);
   if (record !== null) return planContinuation(facts, request, record);
-  return done.length === 0 ? planBeginning(facts, contacted, request) : refuse(checkFinished(facts, request));
-}
-
-function refuse(refused: readonly Refusal[]): NextSteps {
-  return { steps: [], refused };
+  return done.length === 0 ? planBeginning(facts, contacted, request) : stop(checkFinished(facts, request));
 }
 
 /** The host of the steps that concern the whole cluster. */
@@ -68,7 +64,7 @@ function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: M
   const awake = queue.filter((host) => !isDeferred(facts, host));
   const refused = unconverged.length > 0 ? unconverged : checkQueue(facts, request, awake.length > 0 ? awake : queue);
   const [first] = awake;
-  if (refused.length > 0 || first === undefined) return refuse(refused);
+  if (refused.length > 0 || first === undefined) return stop(refused);
   const record: MaintenanceRecord = {
     ...invocationOf(facts, request),
     ...(request.allowsUnchanged && { allowsUnchanged: true }),
@@ -88,7 +84,7 @@ function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: M
 }
 
 function planContinuation(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): NextSteps {
-  if (!continuesRecord(facts, request, record)) return refuse([describeUnfinished(facts, record)]);
+  if (!continuesRecord(facts, request, record)) return stop([describeUnfinished(facts, record)]);
   const { true: deferred = [], false: queue = [] } = Object.groupBy(
     queueOf(facts, record),
     (each) => `${isDeferred(facts, each)}`,
@@ -110,7 +106,7 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   const isEarly = facts.hosts.filter((each) => each.wasStarted).length <= 1;
   const found = isEarly ? checkQueue(facts, request, queue) : [];
   const ahead = found.filter(({ hosts }) => host.isInService || hosts.includes(host.name));
-  return ahead.length > 0 ? refuse(ahead) : beginTurn(facts, turnOf(host, request));
+  return ahead.length > 0 ? stop(ahead) : beginTurn(facts, turnOf(host, request));
 }
 
 function turnOf(host: HostFacts, request: MaintenanceRequest): Turn {
@@ -150,12 +146,12 @@ function planVerification(
 ): NextSteps {
   // This comes before the wait, or the heartbeat could be that of the old process.
   const unaccepted = isUnchanged(host, record.active) ? checkUnchanged(host, request, record) : [];
-  if (unaccepted.length > 0) return refuse(unaccepted);
+  if (unaccepted.length > 0) return stop(unaccepted);
   // A playbook can cut a node off without restarting it, so an unchanged node must show a new heartbeat too.
   const unverified = verifyTurn(facts, turnOf(host, request), record.active);
   if (unverified !== null) return unverified;
   const refused = checkPreserved(facts, host, record);
-  return refused.length > 0 ? refuse(refused) : planCompletion(facts, request, host, record);
+  return refused.length > 0 ? stop(refused) : planCompletion(facts, request, host, record);
 }
 
 function planCompletion(
@@ -183,9 +179,9 @@ function planCompletion(
 function planEnd(facts: Facts, record: MaintenanceRecord, deferred: readonly HostFacts[]): NextSteps {
   const unhealthy = checkHealth(facts);
   const refused = unhealthy.length > 0 ? unhealthy : checkUncordoned(facts.hosts);
-  if (refused.length > 0) return refuse(refused);
+  if (refused.length > 0) return stop(refused);
   return deferred.length > 0
-    ? refuse([describeDeferred(record, deferred)])
+    ? stop([describeDeferred(record, deferred)])
     : batch(anyServer(facts), 'No node remains.', { action: 'end-maintenance' });
 }
 

@@ -5,7 +5,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import { agentRepairReason } from '../agent-repairs.js';
-import { batch, type NextSteps } from '../host-plan.js';
+import { batch, type NextSteps, stop } from '../host-plan.js';
 import { planFiles, planHost } from '../host-steps.js';
 import { accessBlocker, hostBlocker, identityBlocker } from '../rules/host-blockers.js';
 import { checkHost, checkRole, checkTurn, refuse, runsVersion, unapplied } from '../turn/checks.js';
@@ -20,17 +20,15 @@ import { describeUnfinished } from './unfinished.js';
 // The mark goes before the node is verified. For example, a server may come back with an empty disk. Without the mark it
 // is an ordinary broken node under fleet-role's cordon, so the usual advice repairs it, and that repair uncordons it.
 
-const refusing = (refused: readonly Refusal[]): NextSteps => ({ steps: [], refused });
-
 export function planDrain(facts: Facts, host: HostFacts): NextSteps {
   const blockers = blockersOf(facts, () => true);
-  if (blockers.length > 0) return refusing(blockers);
+  if (blockers.length > 0) return stop(blockers);
   // The cluster has lost a broken agent already. If it waited for the others, two of them would block each other.
   const isRepair = host.desiredRole === 'agent' && !host.isInService;
   const refused = (isRepair ? checkHost : checkTurn)(facts, host);
   // The operator turns the machine off on this result, so the checks also follow the last step.
-  if (refused.length > 0 || (host.isTakenOut && host.did('take-out'))) return refusing(refused);
-  if (host.node === null) return refusing(checkHosts(facts, [host]));
+  if (refused.length > 0 || (host.isTakenOut && host.did('take-out'))) return stop(refused);
+  if (host.node === null) return stop(checkHosts(facts, [host]));
   const why = 'A drain was requested.';
   const next = beginTurn(facts, {
     host,
@@ -46,17 +44,17 @@ export function planDrain(facts: Facts, host: HostFacts): NextSteps {
 
 export function planUncordon(facts: Facts, host: HostFacts): NextSteps {
   const blockers = blockersOf(facts, (active) => active === host.name);
-  if (blockers.length > 0) return refusing(blockers);
+  if (blockers.length > 0) return stop(blockers);
   const unseen = accessBlocker(facts, host) ?? identityBlocker(facts, host);
-  if (unseen !== null) return refusing([unseen]);
+  if (unseen !== null) return stop([unseen]);
   const why = 'An uncordon was requested.';
   if (host.isTakenOut) return batch(host.name, why, { action: 'take-back' });
   const unfit = [hostBlocker(facts, host) ?? checkRole(facts, host)].flat();
-  if (unfit.length > 0) return refusing(unfit);
-  if (host.desiredRole === 'agent' && host.node?.hasServerMetadata) return refusing([unapplied([host.name])]);
+  if (unfit.length > 0) return stop(unfit);
+  if (host.desiredRole === 'agent' && host.node?.hasServerMetadata) return stop([unapplied([host.name])]);
   const isTurnOpen = host.isCordonedByUs || host.node?.beforeRestart !== undefined;
-  const next = isTurnOpen ? planReturn(facts, host, why) : refusing([]);
-  return next.steps.length + next.refused.length > 0 ? next : refusing(checkInService(facts, host));
+  const next = isTurnOpen ? planReturn(facts, host, why) : stop([]);
+  return next.steps.length + next.refused.length > 0 ? next : stop(checkInService(facts, host));
 }
 
 /** The open turn of an unfinished restart or upgrade has checks of its own, so only that command may end it. */
@@ -74,8 +72,7 @@ function planReturn(facts: Facts, host: HostFacts, why: string): NextSteps {
   const { role } = host.host;
   const needsRepair = !host.isUp(role) || host.hasOtherNodePassword || agentRepairReason(facts, host) !== null;
   // A wait would only delay the advice on such a server.
-  if (!needsRepair && !host.wasStarted && host.service(role)?.isCrashLooping)
-    return refusing(checkHosts(facts, [host]));
+  if (!needsRepair && !host.wasStarted && host.service(role)?.isCrashLooping) return stop(checkHosts(facts, [host]));
   const unverified = needsRepair ? null : verifyTurn(facts, returnOf(host, why), host.node?.beforeRestart ?? {});
   if (unverified !== null) return unverified;
   const { steps, refused } = planHost(facts, host);

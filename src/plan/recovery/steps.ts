@@ -10,6 +10,7 @@ import { valueOr } from '../../state/observation.js';
 import { datastoreAction, type RecoveryRequest } from '../../state/recovery-request.js';
 import { mayBeServer } from '../../state/voters.js';
 import type { NextSteps } from '../host-plan.js';
+import { stop } from '../host-plan.js';
 import { step } from '../host-steps.js';
 import { planAbandonment } from './abandon.js';
 import { checkReset, checkSurvivorAccess, expectedIdentity } from './checks.js';
@@ -25,7 +26,6 @@ import {
 } from './superseded.js';
 
 const proceed = (steps: readonly Step[]): NextSteps => ({ steps, refused: [] });
-const stop = (refused: readonly Refusal[]): NextSteps => ({ steps: [], refused });
 
 /** The ID of the recovery that this command continues, or else of a new one. `now` is in seconds since 1970. */
 export function recoveryId({ members, hosts, state }: Facts, snapshot: string | null, now: number): number {

@@ -8,7 +8,9 @@ const [LONE, JOINS] = [false, true].map((joins) => ({ serverForm: { joins, inits
 
 function positions(from: string, to: string, forms): readonly string[] {
   const input = toolEdit('pyratlabs', from, to, from === 'saa' ? {} : ETCD, ETCD);
-  const { steps } = makePlan(input, INTENT, { ...observedBase(input, forms), isLive: true });
+  const named = Object.fromEntries(['n1', 'n2', 'n3', 'n4'].map((name) => [name, { nodeName: name, ...forms[name] }]));
+  const { steps, refusals } = makePlan(input, INTENT, { ...observedBase(input, named), isLive: true });
+  expect(refusals).toEqual([]);
   return steps.flatMap(({ host, position }) => (position ? `${host} ${position.initsEtcd ? 'inits' : 'joins'}` : []));
 }
 

@@ -1,5 +1,6 @@
 import type { Host } from '../fleet/fleet.js';
 import { versionsDiffer } from '../fleet/k3s-version.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import type { Refusal } from '../operations/refusal.js';
 import { type Step, stopsIdleService } from '../operations/step.js';
 import {
@@ -52,6 +53,15 @@ export class Scope {
   /** Whether the plan has any such step for the host. */
   has(host: HostFacts, ...selectors: readonly StepSelector[]): boolean {
     return this.stepsOf(host).some((step) => matchesAny(step, selectors) && !stopsIdleService(step));
+  }
+
+  /** The servers whose turn is over, in a restart of the whole cluster. A command may leave k3s running. */
+  get restartedServers(): readonly HostFacts[] {
+    const request = this.facts.state.intent.maintenance;
+    if (request === undefined || COMMANDS[request.mode].upgrades || request.host !== null || request.usesCommand)
+      return [];
+    const record = maintenanceOf(this.facts);
+    return this.servers.filter(({ name }) => record?.pending.includes(name) === false && record.active?.host !== name);
   }
 
   /** A restart must not upgrade a node in passing. An apply's repair starts any version that suits the servers. */

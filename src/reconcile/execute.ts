@@ -36,7 +36,7 @@ import { executeStep } from './execute-step.js';
 import { readFailureLogs } from './failure-logs.js';
 import { checkMandate, needsMandate } from './mandate.js';
 import { type Clients, hostLimit, observe } from './observe.js';
-import { runPreflight } from './preflight.js';
+import { recheckTokens, runPreflight } from './preflight.js';
 import { PreflightGate } from './preflight-gate.js';
 import { DIVERGENCE_ADVICE, verifyReplication } from './replication.js';
 import { RUN_POLICIES, type RunPolicy } from './run-policy.js';
@@ -110,7 +110,10 @@ class ClusterRun {
     this.#remaining = planOf(first);
     this.#start = { facts: this.#facts(), changes: this.#remaining.changes };
     this.#lacksBase = restoresApi(this.#remaining);
-    this.#gate = new PreflightGate(options.preflight ?? ((scope) => runPreflight(scope, options, { builds: true })));
+    this.#gate = new PreflightGate({
+      all: options.preflight ?? ((scope) => runPreflight(scope, options, { builds: true })),
+      tokens: (scope, earlier) => recheckTokens(scope, options, earlier),
+    });
     this.#options = options;
   }
 

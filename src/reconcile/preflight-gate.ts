@@ -5,6 +5,11 @@ import type { NextSteps } from '../plan/host-plan.js';
 import { isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
 import type { Scope } from '../preflight/scope.js';
 
+interface Checks {
+  readonly all: (scope: Scope) => Promise<Preflight>;
+  readonly tokens: (scope: Scope, earlier: Preflight) => Promise<Preflight>;
+}
+
 /** Holds back the steps of an apply until the preflight checks have passed for its whole plan. */
 export class PreflightGate {
   #latest: Preflight = NOT_RUN;
@@ -12,10 +17,12 @@ export class PreflightGate {
   #cleared: ReadonlySet<string> | null = null;
   /** Once a check has blocked the run: the hosts that it was waived for. A dry run shows these, so no other host changes. */
   #waivedFor: readonly string[] | null = null;
-  readonly #run: (scope: Scope) => Promise<Preflight>;
+  /** Whether a server had restarted when the tokens were last checked. */
+  #hasSeenRestart = false;
+  readonly #checks: Checks;
 
-  constructor(run: (scope: Scope) => Promise<Preflight>) {
-    this.#run = run;
+  constructor(checks: Checks) {
+    this.#checks = checks;
   }
 
   get latest(): Preflight {
@@ -26,8 +33,12 @@ export class PreflightGate {
   async check(scope: Scope): Promise<void> {
     const names = scope.changing.map(({ name }) => name);
     const cleared = this.#cleared;
-    if (cleared !== null && names.every((name) => cleared.has(name))) return;
-    this.#latest = await this.#run(scope);
+    const hasRestarted = scope.restartedServers.length > 0;
+    if (cleared === null || names.some((name) => !cleared.has(name))) this.#latest = await this.#checks.all(scope);
+    // `rotate-ca` changes only the datastore, so a token with the old CA looks right until a server has restarted.
+    else if (hasRestarted && !this.#hasSeenRestart) this.#latest = await this.#checks.tokens(scope, this.#latest);
+    else return;
+    this.#hasSeenRestart = hasRestarted;
     this.#cleared = isBlocked(this.#latest) ? null : new Set(names);
   }
 

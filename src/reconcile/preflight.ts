@@ -18,7 +18,8 @@ import { checkMaintenance } from '../preflight/maintenance.js';
 import { containerChanges } from '../preflight/node-storage.js';
 import { checkPorts, type Route, routesOf } from '../preflight/ports.js';
 import { canProbe, Scope } from '../preflight/scope.js';
-import { checkImages, checkTokens, type Start } from '../preflight/starts.js';
+import { checkImages, type Start } from '../preflight/starts.js';
+import { checkTokens } from '../preflight/tokens.js';
 import { checkWorkloads } from '../preflight/workloads.js';
 import { valueOr } from '../state/observation.js';
 import type { HostProbes } from '../state/preflight-evidence.js';
@@ -66,6 +67,16 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
   ]);
   const preflight = { ran: results.length > 0, results };
   return isBlocked(preflight) ? { ...preflight, waivedFor: scope.repairedHosts } : preflight;
+}
+
+/** Checks the tokens of the remaining nodes again, and replaces the earlier results for them. */
+export async function recheckTokens(scope: Scope, clients: Clients, earlier: Preflight): Promise<Preflight> {
+  if (scope.changing.length === 0 || !earlier.results.some(({ code }) => code === 'token')) return earlier;
+  const [starts, probes] = await Promise.all([inspectStarts(scope, clients, false), probeHosts(scope, [], clients)]);
+  const fresh = evaluate(scope, checkTokens(scope, starts, probes));
+  const checked = new Set(fresh.map(({ hosts }) => hosts[0]));
+  const kept = earlier.results.filter(({ code, hosts }) => code !== 'token' || !checked.has(hosts[0]));
+  return { ...earlier, results: [...kept, ...fresh] };
 }
 
 async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {

@@ -90,6 +90,8 @@ export interface StartEvidence {
   readonly binary?: BinaryEvidence;
   /** Null if there is nothing to check, as when fleet-role takes the token from a server. */
   readonly token: Known<TokenDigest> | null;
+  /** The file that has this token under systemd. For a new role, it is the peer's. */
+  readonly tokenSource?: { readonly host: string; readonly path: string };
 }
 
 /** A Plan of system-upgrade-controller. */

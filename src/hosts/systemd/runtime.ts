@@ -13,7 +13,6 @@ import type { DatastoreQuery } from '../recovery/datastore.js';
 import { recoveryFileOf } from '../recovery/files.js';
 import type { Peer, PrepareStep, StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
-import { digestOfToken } from '../token-digest.js';
 import { NO_AGENT_BACKUP } from './agent-backup.js';
 import { type Installation, inspectBinary, installBinary } from './binary.js';
 import { HostError } from './commands.js';
@@ -25,19 +24,11 @@ import { writeJoinUrl } from './join-url.js';
 import { listKeys, purgeKeys } from './leftover-keys.js';
 import { type Machine, ROLE_DIRECTORY } from './machine.js';
 import { observationOf, obstacleOf, serviceOf, unknownObservation } from './observe.js';
-import {
-  checkPreparation,
-  joinFile,
-  joinFileOf,
-  persistentUnits,
-  prepare,
-  preparedToken,
-  withSans,
-} from './prepare.js';
+import { checkPreparation, joinFile, joinFileOf, persistentUnits, prepare, withSans } from './prepare.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
-import { restartToken } from './restart-token.js';
 import { cleanAgent } from './server-leftovers.js';
 import { restartService, setDatastoreAside, startService, stopPods, stopService } from './service.js';
+import { newRoleToken, restartToken } from './start-token.js';
 import { agentCommands } from './unit-commands.js';
 
 /** The runtime for hosts where systemd runs k3s, regardless of the provisioning tool. */
@@ -67,11 +58,10 @@ export const systemd = {
       if (step.action !== 'prepare-service') {
         const machine = await inspectMachine(own.connection, own.host);
         const binary = await inspectBinary(installationOf(machine, step.role), request);
-        return known({ image: null, token: await restartToken(machine, step.role), binary });
+        return known({ image: null, ...(await restartToken(machine, step.role)), binary });
       }
       const [machine, template] = await Promise.all([inspectForChecks(own), templateOf(peer, step.role)]);
-      const token = await preparedToken(machine, step, template);
-      return known({ image: null, token: token === null ? null : digestOfToken(token) });
+      return known({ image: null, ...(await newRoleToken(machine, step, template)) });
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
       return unknown(error.message.replace(/\.$/, ''));

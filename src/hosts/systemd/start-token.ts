@@ -1,0 +1,57 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Role } from '../../fleet/fleet.js';
+import { unknown } from '../../state/observation.js';
+import type { StartEvidence } from '../../state/preflight-evidence.js';
+import { rememberSecret } from '../redact.js';
+import type { PrepareStep } from '../runtime.js';
+import { digestOfToken } from '../token-digest.js';
+import { isInRuntimeDirectory, isNamedBeforeStart } from './created-at-start.js';
+import { settingsOf, valueOfFlag } from './derive-config.js';
+import { readFiles } from './files.js';
+import { JOIN_FILE, type Machine } from './machine.js';
+import { joinFileOf, persistentUnits, preparedToken } from './prepare.js';
+
+type TokenEvidence = Pick<StartEvidence, 'token' | 'tokenSource'>;
+
+/** The token with which an existing unit will start; null if it has none, and so uses the one that k3s has stored. */
+export async function restartToken(machine: Machine, role: Role): Promise<TokenEvidence> {
+  const units = persistentUnits(machine).filter((each) => each.role === role);
+  const unit = units.find(({ runs }) => runs === role) ?? units.at(-1);
+  if (unit === undefined) return { token: null };
+  const foundIn = (path: string, token: string): TokenEvidence => ({
+    token: digestOfToken(token),
+    tokenSource: { host: machine.host.name, path },
+  });
+  const isWrittenAtStart = (path: string): boolean =>
+    isInRuntimeDirectory(unit, path) || isNamedBeforeStart(unit, path);
+  const path = valueOfFlag(unit, 'token-file');
+  if (path) {
+    if (isWrittenAtStart(path)) return { token: unknown('the unit writes it when it starts') };
+    const text = path.startsWith('/') ? (await readFiles(machine.connection, [path])).get(path)?.text : undefined;
+    rememberSecret('token', text?.trim() ?? '');
+    return text === undefined ? { token: unknown('its token file could not be read') } : foundIn(path, text);
+  }
+  const setting = settingsOf(unit).findLast(({ flag }) => flag === 'token');
+  const source = unit.files.find(({ settings }) => settings.some((each) => each === setting));
+  // The join file overrides the unit's environment.
+  const joinToken = (source?.kind ?? 'environment') === 'environment' ? joinFileOf(machine).token : null;
+  if (joinToken !== null) return foundIn(JOIN_FILE, joinToken);
+  const token = setting?.values.at(-1);
+  if (setting === undefined || !token) return { token: null };
+  if (source !== undefined && isWrittenAtStart(source.path))
+    return { token: unknown('the unit writes it when it starts') };
+  const hasVariables = unit.files.at(-1)?.settings.some(({ text }) => /\s\$\w/.test(text));
+  const isExpanded = source?.kind !== 'config' && source?.kind !== 'environment' && /[$%]/.test(token);
+  return hasVariables || isExpanded || !setting.text.includes(token)
+    ? { token: unknown('it depends on variables or escape sequences') }
+    : foundIn(source?.path ?? unit.path, token);
+}
+
+/** The token with which a new role will start. A wrong one has to be corrected on the peer if it comes from there. */
+export async function newRoleToken(machine: Machine, step: PrepareStep, peer: Machine | null): Promise<TokenEvidence> {
+  const text = await preparedToken(machine, step, peer);
+  if (text === null) return { token: null };
+  const token = digestOfToken(text);
+  const ofPeer = peer === null ? null : await restartToken(peer, step.role);
+  return ofPeer !== null && isDeepStrictEqual(ofPeer.token, token) ? ofPeer : { token };
+}

@@ -1,0 +1,94 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { newRoleToken } from '../../src/hosts/systemd/start-token.js';
+import { digestOfToken } from '../../src/hosts/token-digest.js';
+import { checkTokens } from '../../src/preflight/tokens.js';
+import { known } from '../../src/state/observation.js';
+import { CONFIG, machineOf, stepTo } from '../hosts/systemd/machine.js';
+import { Simulation } from '../model/clients.js';
+import { MaintainedFleet, OLD } from '../model/maintenance.js';
+
+const [OLD_CA, NEW_CA] = ['K10aa::server:new', 'K10bb::server:new'];
+
+test.each([
+  ['restart-service', 'server', ['new'], ['new'], 'pass'],
+  ['restart-service', 'server', ['old'], ['new'], 'failure'],
+  ['run-command', 'server', ['old'], ['new'], 'warning'],
+  ['restart-service', 'server', ['new'], [], 'warning'],
+  ['restart-service', 'server', ['new', 'new'], ['new', 'old'], 'warning'],
+  ['restart-service', 'server', ['old', 'new'], ['old', 'new'], 'failure'],
+  ['restart-service', 'server', [NEW_CA], [OLD_CA], 'failure'],
+  ['restart-service', 'agent', [OLD_CA], [NEW_CA], 'failure'],
+  ['restart-service', 'agent', ['old'], ['new'], 'warning'],
+])('%s of a systemd %s with %j, where the servers have %j: %s', (action, role, configured, stored, status) => {
+  const scope = {
+    restartedServers: [],
+    servers: stored.map((name) => ({ name })),
+    has: (_, wanted) => wanted === action,
+  };
+  const probes = new Map(
+    stored.map((each) => [each, known({ tokens: { server: digestOfToken(each), agent: digestOfToken(each) } })]),
+  );
+  const host = { name: 'n1', service: () => ({ guarded: true }) };
+  const starts = configured.map((each) => ({
+    host,
+    role,
+    isBinary: true,
+    evidence: known({ token: digestOfToken(each) }),
+  }));
+  expect(checkTokens(scope, starts, probes)[0].status).toBe(status);
+});
+
+/** A server's token files pin the old CA until it restarts, and then the datastore's. */
+function fleetWith(configured: Record<string, string>, inDatastore: string) {
+  const { clients } = Simulation.prototype;
+  const spy = vi.spyOn(Simulation.prototype, 'clients').mockImplementation(function (...args) {
+    const real = clients.apply(this, args);
+    const inspectStart = async (host, request) =>
+      known({
+        ...(await real.hosts.inspectStart(host, request)).value,
+        token: digestOfToken(configured[host.name] ?? inDatastore),
+        tokenSource: { host: host.name, path: CONFIG },
+      });
+    const probe = async (host, request) => {
+      const token = digestOfToken(this.state.machines[host.name].k3s.starts > 0 ? inDatastore : OLD_CA);
+      return known({ ...(await real.hosts.probe(host, request)).value, tokens: { server: token, agent: token } });
+    };
+    return { ...real, hosts: { ...real.hosts, inspectStart, probe } };
+  });
+  onTestFinished(() => spy.mockRestore());
+  return Object.assign(new MaintainedFleet(), { declared: OLD });
+}
+
+test.each(['n1', 'n3'])('nothing restarts while the token of %s pins a foreign CA', async (host) => {
+  const fleet = fleetWith({ [host]: NEW_CA }, OLD_CA);
+  expect((await fleet.run('restart')).refusals[0]?.message).toContain(`into ${CONFIG} on ${host}`);
+  expect(fleet.summary.restarted).toEqual([]);
+});
+
+test.each(['n1', 'n3'])('after rotate-ca, %s does not restart with the old token', async (host) => {
+  const configured = { [host]: OLD_CA };
+  const fleet = fleetWith(configured, NEW_CA);
+  await fleet.run('restart', { host: 'n2', intent: { ignorePreflight: ['token'] } });
+  for (const _attempt of [1, 2]) {
+    const { refusals } = await fleet.run('restart');
+    expect(refusals).toMatchObject([{ hosts: [host], message: expect.stringContaining('directory of n2') }]);
+    expect(fleet.summary).toMatchObject({ restarted: ['n2', 'n2'], cordoned: [] });
+  }
+  configured[host] = NEW_CA;
+  expect((await fleet.run('restart')).result).toBe('applied');
+  expect(fleet.summary.restarted).toEqual(['n1', 'n2', 'n2', 'n3', 'n4']);
+});
+
+test('a wrong token that a new role would copy is to be corrected on the peer', async () => {
+  const peer = await machineOf(2, 'agent', { files: { [CONFIG]: 'token: old\n' } });
+  const evidence = known(await newRoleToken(await machineOf(4, 'server', {}), stepTo('agent'), peer));
+  const scope = { restartedServers: [], servers: [{ name: 'n1' }], has: () => true };
+  const probes = new Map([['n1', known({ tokens: { server: digestOfToken('new'), agent: digestOfToken('new') } })]]);
+  const [found] = checkTokens(
+    scope,
+    [{ host: { name: 'n4', runsUnderSystemd: true }, role: 'agent', evidence }],
+    probes,
+  );
+  expect(found.evidence).toContain(`n4 would copy from ${peer.host.name}`);
+  expect(found.fix).toContain(`into ${CONFIG} on ${peer.host.name}`);
+});

@@ -56,10 +56,22 @@ export interface Exposure {
 /** How a node uses `vpn-auth`. Null if it does not, and undefined if it was not observed. */
 export type Vpn = { readonly hasNodeIp: boolean; readonly hasEtcdOnLan: boolean } | null | undefined;
 
-/** Without an observation, the collection's defaults apply: its agents have no node-ip, and its servers have one. */
+/** Whether the inventory gives the host `vpn-auth` without `node-ip`. The collection does that to its agents. */
+function declaresNoNodeIp({ tool, role, provisioning }: Host): boolean {
+  if (tool === 'collection') return role === 'agent';
+  const flags = provisioning.settingsAs(role).flags.map(({ flag }) => flag);
+  return flags.some((flag) => flag.startsWith('vpn-auth')) && !flags.includes('node-ip');
+}
+
+/** The way around the issue `vpn-auth`. A server with etcd on the LAN has none: its member would change its address. */
+export function nodeIpAdvice(exposures: readonly Exposure[]): string | null {
+  return exposures.some(({ issue }) => issue === 'etcd-over-lan')
+    ? null
+    : 'On each server with vpn-auth, set node-ip to its tailnet address, and run "fleet-role restart".';
+}
+
 export function exposuresOf(host: Host, vpn: Vpn): readonly Exposure[] {
-  const lacksNodeIp =
-    vpn === undefined ? host.tool === 'collection' && host.role === 'agent' : vpn?.hasNodeIp === false;
+  const lacksNodeIp = vpn === undefined ? declaresNoNodeIp(host) : vpn?.hasNodeIp === false;
   if (host.role === 'server' && (host.etcdLan || vpn?.hasEtcdOnLan))
     return [{ issue: 'etcd-over-lan' }, { issue: 'vpn-auth', ...(!lacksNodeIp && { isInferred: true }) }];
   return lacksNodeIp ? [{ issue: 'vpn-auth' }] : [];

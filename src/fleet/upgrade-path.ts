@@ -1,6 +1,6 @@
 import type { Host, Role } from './fleet.js';
 import { compareK3sVersions, isOlderThan, type K3sVersion, minorReleaseOf, parseK3sVersion } from './k3s-version.js';
-import { type Exposure, exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE, type Vpn } from './known-issues.js';
+import { type Exposure, exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE, nodeIpAdvice, type Vpn } from './known-issues.js';
 
 export interface UpgradeFault {
   readonly kind: 'downgrade' | 'skipped-minor' | 'etcd-stepping-stone';
@@ -92,11 +92,13 @@ export function checkUpgradePath(
 /** Only the servers need a stepping stone. Its later patch releases have the same known issues. */
 function adviseStone(stone: string, exposures: Exposures): string {
   const isAffected = (role: Role): boolean => issuesIn(stone, exposures[role]).length > 0;
-  if (isAffected('server'))
+  const preparation = isAffected('server') ? nodeIpAdvice(exposures.server) : '';
+  if (preparation === null)
     return `The releases in between have a known issue on these servers, so read ${KNOWN_ISSUES_GUIDE} first.`;
-  return isAffected('agent')
+  const upgrade = isAffected('agent')
     ? `Upgrade only the servers to ${stone} on the way, with "fleet-role upgrade HOST". The agents must skip it: see ${KNOWN_ISSUES_GUIDE}.`
     : `Upgrade to ${stone} on the way.`;
+  return `${preparation} ${upgrade}`.trim();
 }
 
 function missedStone(from: K3sVersion, { steppingStones }: EtcdBoundary): K3sVersion | null {

@@ -18,7 +18,7 @@ export function checkMaintenance(scope: Scope): readonly CheckResult[] {
   if (request === undefined || scope.changing.length === 0) return [];
   return [
     ...(COMMANDS[request.mode].upgrades
-      ? mergeByEvidence(scope.changing.flatMap((host) => [...checkPath(scope, host), ...checkKnownIssues(scope, host)]))
+      ? [...mergeByEvidence(scope.changing.flatMap((host) => checkPath(scope, host))), ...checkKnownIssues(scope)]
       : []),
     ...checkApiOutage(scope, 'restart'),
     ...checkCommand(scope, request),

@@ -3,10 +3,14 @@ import { checkUpgradePath, exposuresByRole } from '../../src/fleet/upgrade-path.
 import { checkCgroups, checkKnownIssues } from '../../src/preflight/known-issues.js';
 import { known, unknown } from '../../src/state/observation.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
-import { MaintainedFleet } from '../model/maintenance.js';
+import { MaintainedFleet, withVersions } from '../model/maintenance.js';
 
-const NO_MEMBERS = { facts: { members: { memberOf: () => null } } };
-const LAN_SERVER = { role: 'server', etcdLan: { isDeclared: true, address: '192.168.1.2' } };
+const upgrading = (host) => ({ facts: { members: { memberOf: () => null } }, servers: [], changing: [host] });
+const declaring = (role: string, ...flags: string[]) => ({
+  role,
+  provisioning: { settingsAs: () => ({ flags: flags.map((flag) => ({ flag })) }) },
+});
+const LAN_SERVER = { role: 'server', tool: 'collection', etcdLan: { isDeclared: true, address: '192.168.1.2' } };
 const VPN_AGENT = ['agent', '--vpn-auth', '********'];
 
 /** A host whose Node has the annotation that k3s writes for these arguments. */
@@ -33,7 +37,7 @@ test.each([
   [[...VPN_AGENT, '--node-ip', '100.64.0.2'], 'v1.34.1+k3s1', 'v1.34.3+k3s1', []],
   [['agent'], 'v1.34.1+k3s1', 'v1.34.3+k3s1', []],
 ])('%j from %s to %s', async (args, from, to, expected) => {
-  const results = checkKnownIssues(NO_MEMBERS, await hostWith(args, from, to));
+  const results = checkKnownIssues(upgrading(await hostWith(args, from, to)));
   expect(results.map(({ status, fix }) => `${status}: ${fix}`)).toEqual(expected);
 });
 
@@ -44,12 +48,15 @@ test.each([
   ['v1.35.5+k3s1', ['failure']],
   ['v1.37.1+k3s1', ['warning']],
 ])('a server with etcd on the LAN, to %s', async (to, expected) => {
-  const results = checkKnownIssues(NO_MEMBERS, await hostWith([], 'v1.34.1+k3s1', to, LAN_SERVER));
+  const results = checkKnownIssues(upgrading(await hostWith([], 'v1.34.1+k3s1', to, LAN_SERVER)));
   expect(results.map(({ status }) => status)).toEqual(expected);
 });
 
 test.each([
-  [[{ role: 'server', tool: 'k3s-ansible' }], /Upgrade to v1.33.7\+k3s3 on the way/],
+  [[declaring('server')], /reappear. Upgrade to v1.33.7\+k3s3 on the way/],
+  [[declaring('server', 'vpn-auth', 'node-ip')], /reappear. Upgrade to v1.33.7/],
+  [[declaring('server', 'vpn-auth')], /set node-ip .* Upgrade to v1.33.7/],
+  [[declaring('agent', 'vpn-auth-file')], /only the servers to v1.33.7/],
   [[{ role: 'agent', tool: 'collection' }], /only the servers to v1.33.7\+k3s3.*agents must skip it/],
   [[LAN_SERVER], /^(?!.*v1.33.7).*known issue on these servers/],
 ])('a stepping stone is recommended only for nodes that it does not break (%#)', (hosts, expected) => {
@@ -96,4 +103,21 @@ test.each([
   const { refusals } = await fleet.run('upgrade', { distort: onTailnet(vpn, prefix) });
   expect(refusals).toMatchObject(issue === null ? [] : [{ message: expect.stringContaining(issue) }]);
   expect(fleet.summary.upgraded).toHaveLength(issue === null ? 3 : 0);
+});
+
+test('the advice leads servers with vpn-auth over the etcd stepping stone', async () => {
+  const fleet = new MaintainedFleet();
+  fleet.state = withVersions(fleet.state, 'v1.33.6+k3s1');
+  const upgrade = async (version: string, hasNodeIp: boolean, host: string | null = null) => {
+    fleet.declared = version;
+    const { refusals } = await fleet.run('upgrade', { host, distort: onTailnet({ hasNodeIp }, '100.64.0.') });
+    return refusals.map(({ message }) => message).join('\n');
+  };
+  expect(await upgrade('v1.33.11+k3s1', false)).toMatch(/set node-ip .* only the servers to v1.33.7\+k3s3/);
+  const refused = await upgrade('v1.33.7+k3s3', false);
+  expect(refused).toMatch(/On n1, .*Upgrade only the servers/);
+  expect(refused).toMatch(/On n2, n3.*set node-ip/);
+  for (const host of ['n2', 'n3', 'n4']) expect(await upgrade('v1.33.7+k3s3', true, host)).toBe('');
+  expect(await upgrade('v1.33.11+k3s1', false)).toBe('');
+  expect(Object.values(fleet.state.machines).map(({ k3s }) => k3s.running)).toEqual(Array(4).fill('v1.33.11+k3s1'));
 });

@@ -11,7 +11,6 @@ export function versionEdits({ before, kept }: Edit): {
 } {
   const changes: VersionChange[] = [];
   const warnings: Warning[] = [];
-  const exposures = exposuresByRole(kept.map(({ host }) => host));
   for (const pairs of Map.groupBy(
     kept,
     ({ old, host }) => `${old.k3sVersion?.text} ${host.k3sVersion?.text}`,
@@ -19,6 +18,7 @@ export function versionEdits({ before, kept }: Edit): {
     const [previous, now] = [pairs[0]?.old.k3sVersion, pairs[0]?.host.k3sVersion];
     const [from, to] = [previous?.text ?? null, now?.text ?? null];
     if (!isChanged(from, to)) continue;
+    const exposures = exposuresByRole(kept.map(({ host }) => host));
     const hosts = pairs.map(({ host }) => host.name);
     changes.push({ from, to, hosts });
     const place = { file: now?.file ?? null, line: now?.line ?? null, hosts };

@@ -2,14 +2,15 @@
 
 import * as api from './kubernetes.mjs';
 import { retry } from './loops.mjs';
-import { command, NODE, optionList } from './settings.mjs';
+import { command, NODE, option, optionList } from './settings.mjs';
 
 /** k3s publishes all its arguments. */
-const PUBLISHED = ['node-label', 'node-taint', 'kubelet-arg'];
+const PUBLISHED = ['node-label', 'node-taint', 'kubelet-arg', 'node-ip', 'vpn-auth-file'];
 
 /** Labels are added and overwritten, but never removed. */
 export function publishNodeConfig() {
   const words = PUBLISHED.flatMap((flag) => optionList(flag).flatMap((value) => [`--${flag}`, value]));
+  if (option('vpn-auth') !== '') words.push('--vpn-auth', '********');
   const labels = Object.fromEntries(optionList('node-label').map((each) => each.split('=')));
   const metadata = { labels, annotations: { 'k3s.io/node-args': JSON.stringify([command, ...words]) } };
   return retry('the Node', async () => {

@@ -35,11 +35,14 @@ export function observedChanges(declared: readonly Change[], scope: Scope): read
     if (facts.isSuperseded && host.role === 'server')
       return change('rejoin', 'its datastore is from before a recovery');
     if (kinds.length > 0) return [];
-    if (!movesServer || !steps.every((step) => step.action === 'write-join-url')) {
+    // A server on SQLite gets its identity and its join URL only with the migration to etcd.
+    const migrates = steps.some((step) => 'toEtcd' in step);
+    const writes = steps.filter((step) => step.action === 'write-join-url');
+    if (!migrates && (!movesServer || writes.length < steps.length)) {
       const differences = differencesOf(scope.facts, facts, steps);
       return differences.length === 0 ? [] : change('repaired', differences.join('; '));
     }
-    const joinUrl = { from: facts.current?.joinUrl || null, to: steps.at(-1)?.url || null };
+    const joinUrl = { from: facts.current?.joinUrl || null, to: writes.at(-1)?.url || null };
     return change('join-url', 'the join URL follows the change of servers', joinUrl);
   });
   return [...pending, ...undeclared];

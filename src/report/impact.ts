@@ -27,10 +27,16 @@ export function disruption(plan: ClusterPlan): string {
     kind === 'promote' && !isResumed ? hosts : [],
   );
   const twice = hostsFor('roll-out').filter((host) => promoted.includes(host));
+  const drains = Map.groupBy(
+    plan.steps.filter(({ action }) => action === 'drain'),
+    ({ host }) => host,
+  );
+  const drainedTwice = drained.filter((host) => drains.get(host)?.length === 2 && !twice.includes(host));
   const exceptions = interrupted.length === 0 ? '' : `, except on ${formatList(interrupted)}`;
   return [
     ...ifAny(drained, () => describeDrains(plan)),
     ...ifAny(twice, (list) => `k3s restarts twice on ${list}.`),
+    ...ifAny(drainedTwice, (list) => `A second drain follows on ${list}.`),
     ...ifAny(undrained, (list) => `k3s restarts on ${list} without a drain.`),
     `Running GitHub Actions jobs ${interrupted.length === affected.size ? 'may be interrupted' : `finish first${exceptions}`}.`,
     ...ifAny(stopped, (list) => `k3s stops on ${list}.`),
@@ -60,7 +66,7 @@ export function availability({ steps, impact }: ClusterPlan): readonly string[] 
     impact.availability;
   const restart = outages.length === 1 ? 'restarts' : 'restart';
   const migration = steps.some((step) => 'toEtcd' in step)
-    ? ' Back up its SQLite datastore first: the migration to etcd cannot be undone.'
+    ? ' Back up server/db and server/token in its k3s data directory first: the migration from SQLite cannot be undone.'
     : '';
   const outage =
     outages.length === 0

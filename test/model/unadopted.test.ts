@@ -1,9 +1,11 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { Members } from '../../src/state/members.js';
+import { INVENTORY } from '../commands/five-hosts.js';
+import { Session } from '../docs/session.js';
 import { leftoverSqlite, loseDatastore, playbook, powerOff, stop, straySqlite, wipe } from './events.js';
 import { quiesce, UNMANAGED, votersOf, withMachine } from './fleet.js';
 import { followAdvice } from './operator.js';
-import { desiredOf, observeFleet } from './run.js';
+import { desiredOf, fleetOf, observeFleet } from './run.js';
 import { worldOf } from './sequences.js';
 
 function unadopted(roles = 'SSSAA') {
@@ -77,4 +79,22 @@ test.each([
     });
   const desired = desiredOf(['SS', 'SS', 'SS', 'AA']);
   expect(new Members({ desired, observed, intent: { mode: 'apply' } }).rivalServers).toEqual(rivals);
+});
+
+test('the plan of an adoption under systemd asks for no rollout', async () => {
+  const session = await Session.start(INVENTORY, {
+    ...fleetOf(['SS', 'SS', 'SS', 'AA', 'AA'], { systemd: true, guarded: false }),
+    record: false,
+  });
+  onTestFinished(() => session.close());
+  const output = await session.run('apply --dry-run');
+  expect(output).toContain('Adopt k3s_cluster');
+  expect(output).not.toContain('--rollout');
+});
+
+test('the migration of a SQLite server is not drift', async () => {
+  const world = worldOf('SAA', { sqlite: true });
+  expect(await world.commit({ servers: ['n1', 'n2', 'n3'], agents: [] })).toBe(true);
+  const { plan } = await world.run({ kind: 'apply' });
+  expect(plan.purpose.map(({ kind }) => kind)).toEqual(['promote']);
 });

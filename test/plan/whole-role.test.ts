@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
+import { disruption } from '../../src/report/impact.js';
 import {
   known,
   type NodeObservation,
@@ -32,7 +33,7 @@ function fleet(roles: string) {
 }
 
 /** The plan for a healthy fleet with these changes to its observation. */
-function stepsFor(from: string, to: string, changes: Readonly<Record<string, Change>>) {
+function planFor(from: string, to: string, changes: Readonly<Record<string, Change>>) {
   const input = planInputs(fleet(to), { commit: 'base', fleet: fleet(from), unreadable: null })[0] as PlanInput;
   const base = assumeBase(input.desired);
   const hosts = [...(base.hosts as Map<string, ReachedHost>)].map(([name, host]) => {
@@ -53,10 +54,12 @@ function stepsFor(from: string, to: string, changes: Readonly<Record<string, Cha
       return [name, { ...server, nodes: known(new Map(nodes)), members: known(members) }] as const;
     });
   const observed = { isLive: true, done: [], hosts: new Map(hosts), servers: new Map(servers) };
-  const { steps, refusals } = makePlan(input, { ...INTENT, drain: 'wait' }, observed);
-  expect(refusals).toEqual([]);
-  return steps;
+  const plan = makePlan(input, { ...INTENT, drain: 'wait' }, observed);
+  expect(plan.refusals).toEqual([]);
+  return plan;
 }
+
+const stepsFor = (...args: Parameters<typeof planFor>) => planFor(...args).steps;
 
 const actions = (pattern: RegExp, ...args: Parameters<typeof stepsFor>): string =>
   stepsFor(...args)
@@ -81,6 +84,7 @@ describe('role taints', () => {
     expect(actions(SCHEDULING, 'sssa', 'ssas', onServers({ node, service }))).toBe(
       `drain n4, uncordon n4, ${inTurn('n3', 'n4')}`,
     );
+    expect(disruption(planFor('sssa', 'ssas', onServers({ node, service })))).toContain('second drain follows on n4');
   });
 
   test('are repaired in both directions', () => {

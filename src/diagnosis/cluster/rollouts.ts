@@ -33,9 +33,15 @@ function withoutDrain({ isAdopted, state }: Facts): string {
 }
 
 export const inactiveGuards: ClusterDetector = (facts) => {
+  // Under systemd, the apply that installs the guards also activates them.
+  const awaitsInstallation = ({ runsUnderSystemd, current }: HostFacts): boolean =>
+    runsUnderSystemd && current?.hasGuards === false && !facts.state.intent.skipGuards;
   // The plan of a rollout has the restarts themselves.
   const hosts = facts.hosts.filter(
-    (host) => (isUnguardedServer(host) || isUnguardedAgentContainer(host)) && host.pendingActivation === null,
+    (host) =>
+      (isUnguardedServer(host) || isUnguardedAgentContainer(host)) &&
+      host.pendingActivation === null &&
+      !awaitsInstallation(host),
   );
   if (hosts.length === 0) return [];
   const fix = hosts.every((host) => host.runsUnderSystemd)

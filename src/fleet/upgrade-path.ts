@@ -94,9 +94,9 @@ function adviseStone(stone: string, exposures: Exposures): string {
   const isAffected = (role: Role): boolean => issuesIn(stone, exposures[role]).length > 0;
   const preparation = isAffected('server') ? nodeIpAdvice(exposures.server) : '';
   if (preparation === null)
-    return `The releases in between have a known issue on these servers, so read ${KNOWN_ISSUES_GUIDE} first.`;
+    return `The releases in between have a known issue on these servers, whose etcd is outside the tailnet, so read ${KNOWN_ISSUES_GUIDE} first.`;
   const upgrade = isAffected('agent')
-    ? `Upgrade only the servers to ${stone} on the way, with "fleet-role upgrade HOST". The agents must skip it: see ${KNOWN_ISSUES_GUIDE}.`
+    ? `Upgrade only the servers to ${stone} on the way: declare it and run "fleet-role upgrade HOST". The agents must skip it: see ${KNOWN_ISSUES_GUIDE}.`
     : `Upgrade to ${stone} on the way.`;
   return `${preparation} ${upgrade}`.trim();
 }

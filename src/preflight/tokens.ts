@@ -66,7 +66,7 @@ function replaceToken(scope: Scope, { host, role, evidence }: Start): string {
   const source = valueOr(evidence, null)?.tokenSource;
   const place = `${source?.path ?? 'the k3s configuration'} on ${source?.host ?? host.name}`;
   const reload = /\.(?:service|conf)$/.test(source?.path ?? '') ? ' Then run "systemctl daemon-reload".' : '';
-  return `Put the token from ${fileOf(scope, role)} into ${place}, and into the inventory if your playbook sets it.${reload}`;
+  return `Put the token from ${fileOf(scope, role)} into ${place}.${reload} Make sure that no other ${role} has the wrong one, and that your playbook does not write it again.`;
 }
 
 /** A node that has run before may start with a token that could not join, so only a certain failure blocks its restart. */

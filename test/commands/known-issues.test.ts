@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { versionEdits } from '../../src/fleet/diff/version-edits.js';
 import { checkUpgradePath, exposuresByRole } from '../../src/fleet/upgrade-path.js';
 import { checkCgroups, checkKnownIssues } from '../../src/preflight/known-issues.js';
 import { known, unknown } from '../../src/state/observation.js';
@@ -120,4 +121,13 @@ test('the advice leads servers with vpn-auth over the etcd stepping stone', asyn
   for (const host of ['n2', 'n3', 'n4']) expect(await upgrade('v1.33.7+k3s3', true, host)).toBe('');
   expect(await upgrade('v1.33.11+k3s1', false)).toBe('');
   expect(Object.values(fleet.state.machines).map(({ k3s }) => k3s.running)).toEqual(Array(4).fill('v1.33.11+k3s1'));
+});
+
+test.each([
+  ['v1.33.7+k3s3', 'has a known issue'],
+  ['v1.33.11+k3s1', 'run "fleet-role upgrade"'],
+])('the offline plan for an agent with vpn-auth and %s says: %s', (version, expected) => {
+  const at = (text: string) => ({ ...declaring('agent', 'vpn-auth'), k3sVersion: { text } });
+  const { warnings } = versionEdits({ before: {}, kept: [{ old: at('v1.33.6+k3s1'), host: at(version) }] });
+  expect(warnings).toMatchObject([{ message: expect.stringContaining(expected) }]);
 });

@@ -1,6 +1,7 @@
 import type { Warning } from '../../problem.js';
 import type { Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
+import { exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE } from '../known-issues.js';
 import { checkUpgradePath, exposuresByRole } from '../upgrade-path.js';
 import type { Edit } from './edit.js';
 
@@ -28,7 +29,12 @@ export function versionEdits({ before, kept }: Edit): {
       const offline = `${from} to ${to} is a downgrade, which k3s does not support. That does not matter if no node runs ${from} yet. "fleet-role status" shows the running versions.`;
       warnings.push({ code: 'upgrade-path', message: kind === 'downgrade' ? offline : message, ...place });
     }
-    const message = `${(now ?? previous)?.variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`}. fleet-role apply does not upgrade k3s. After the merge, run "fleet-role upgrade" before your playbook, or after it under Compose: see docs/maintenance.md.`;
+    const isBroken = ({ host }: (typeof pairs)[number]): boolean =>
+      issuesIn(to ?? '', exposuresOf(host, undefined)).length > 0;
+    const next = pairs.some(isBroken)
+      ? `${to} has a known issue with vpn-auth, so read ${KNOWN_ISSUES_GUIDE} before you upgrade or run your playbook.`
+      : 'After the merge, run "fleet-role upgrade" before your playbook, or after it under Compose: see docs/maintenance.md.';
+    const message = `${(now ?? previous)?.variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`}. fleet-role apply does not upgrade k3s. ${next}`;
     warnings.push({ code: 'version-change', message, ...place });
   }
   return { changes, warnings };

@@ -75,6 +75,10 @@ if (tool === 'k3s-ansible' || tool === 'pyratlabs') {
     const { files } = readableSecret(left, fleet.cluster.token, joinHost);
     await machine.run('rm -f /etc/github-runner/secrets-checked');
     await machine.put(files);
+    // Those releases gave an agent without a peer no token file. With one, config.yaml counts as the role's.
+    if (left === 'demoted')
+      await machine.run(`unit=$(systemctl show --value -p FragmentPath k3s) && grep -q -e --token-file "$unit" &&
+        sed -i 's/ *--token-file[ =][^ ]*//' "$unit" && systemctl daemon-reload`);
     expect(await readableTokens(fleet, provisionedAt)).toEqual([`${name}:/etc/rancher/k3s/config.yaml`]);
 
     const before = await instances(fleet, tool);

@@ -35,7 +35,7 @@ export async function readableSecrets(machine: Machine): Promise<readonly string
 /** Excludes the unit and its drop-ins, which systemd shows to every user whatever their mode. */
 function settingsFilesOf(unit: Unit): readonly TextFile[] {
   // This token file belongs to PyratLabs/ansible-role-k3s. The role then also renders config.yaml, and would restart k3s
-  // to restore its mode. The agent that fleet-role derives without a peer has no token file.
+  // to restore its mode. The agent that those releases derived without a peer has no token file.
   const isRendered = valueOfFlag(unit, 'token-file')?.endsWith('/cluster-token') === true;
   const files = unit.files.filter(({ kind }) => kind === 'environment' || (kind === 'config' && !isRendered));
   return filesOf({ ...unit, files, others: [] });

@@ -61,7 +61,7 @@ export class Scope {
     if (request === undefined || COMMANDS[request.mode].upgrades || request.host !== null || request.usesCommand)
       return [];
     const record = maintenanceOf(this.facts);
-    return this.servers.filter(({ name }) => record?.pending.includes(name) === false && record.active?.host !== name);
+    return this.servers.filter(({ name }) => record?.finished.includes(name));
   }
 
   /** A restart must not upgrade a node in passing. An apply's repair starts any version that suits the servers. */

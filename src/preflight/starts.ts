@@ -22,19 +22,19 @@ export interface Start {
 /** Kubernetes supports a kubelet that is up to three minor versions older than the API server, and none that is newer. */
 export const MAX_KUBELET_SKEW = 3;
 
+/** The other checks of a start pass over a service that could not be inspected. */
+export function checkInspections(starts: readonly Start[]): readonly CheckResult[] {
+  return starts.flatMap(({ host, role, version, isBinary, evidence }) => {
+    if (evidence.kind === 'known') return [];
+    const result = resultsOf(!isBinary ? 'image' : version === undefined ? 'version-skew' : 'binary');
+    const text = `The ${role} service of ${host.name} could not be inspected: ${evidence.why}.`;
+    return result('unknown', [host.name], text, 'Fix that, then run this again.');
+  });
+}
+
 export function checkImages(scope: Scope, starts: readonly Start[], probes: HostProbes): readonly CheckResult[] {
   return starts.flatMap((start) => {
-    const { host, role, evidence } = start;
-    if (evidence.kind === 'unknown') {
-      const text = `The ${role} service of ${host.name} could not be inspected: ${evidence.why}.`;
-      return resultsOf(!start.isBinary ? 'image' : start.version === undefined ? 'version-skew' : 'binary')(
-        'unknown',
-        [host.name],
-        text,
-        'Fix that, then run this again.',
-      );
-    }
-    const { image } = evidence.value;
+    const image = valueOr(start.evidence, null)?.image ?? null;
     return image === null
       ? []
       : [checkImage(start, image), checkImageVersion(scope, start, image, probes) ?? []].flat();

@@ -18,7 +18,7 @@ import { checkMaintenance } from '../preflight/maintenance.js';
 import { containerChanges } from '../preflight/node-storage.js';
 import { checkPorts, type Route, routesOf } from '../preflight/ports.js';
 import { canProbe, Scope } from '../preflight/scope.js';
-import { checkImages, type Start } from '../preflight/starts.js';
+import { checkImages, checkInspections, type Start } from '../preflight/starts.js';
 import { checkTokens } from '../preflight/tokens.js';
 import { checkWorkloads } from '../preflight/workloads.js';
 import { valueOr } from '../state/observation.js';
@@ -73,7 +73,7 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
 export async function recheckTokens(scope: Scope, clients: Clients, earlier: Preflight): Promise<Preflight> {
   if (scope.changing.length === 0 || !earlier.results.some(({ code }) => code === 'token')) return earlier;
   const [starts, probes] = await Promise.all([inspectStarts(scope, clients, false), probeHosts(scope, [], clients)]);
-  const fresh = evaluate(scope, checkTokens(scope, starts, probes));
+  const fresh = evaluate(scope, [...checkInspections(starts), ...checkTokens(scope, starts, probes)]);
   const checked = new Set(fresh.map(({ hosts }) => hosts[0]));
   const kept = earlier.results.filter(({ code, hosts }) => code !== 'token' || !checked.has(hosts[0]));
   return { ...earlier, results: [...kept, ...fresh] };
@@ -94,6 +94,7 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
     ...checkUpgrades(scope, cluster),
     ...checkPorts(scope, cluster, probes),
     ...checkDiskSpace(scope, probes),
+    ...checkInspections(starts),
     ...checkImages(scope, starts, probes),
     ...checkBinaries(scope, starts, probes),
     ...checkCgroups(scope, probes),

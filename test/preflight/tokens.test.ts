@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { newRoleToken } from '../../src/hosts/systemd/start-token.js';
 import { digestOfToken } from '../../src/hosts/token-digest.js';
 import { checkTokens } from '../../src/preflight/tokens.js';
-import { known } from '../../src/state/observation.js';
+import { known, unknown } from '../../src/state/observation.js';
 import { CONFIG, machineOf, stepTo } from '../hosts/systemd/machine.js';
 import { Simulation } from '../model/clients.js';
 import { MaintainedFleet, OLD } from '../model/maintenance.js';
@@ -39,16 +39,22 @@ test.each([
 });
 
 /** A server's token files pin the old CA until it restarts, and then the datastore's. */
-function fleetWith(configured: Record<string, string>, inDatastore: string) {
+function fleetWith(
+  configured: Record<string, string>,
+  inDatastore: string,
+  becomesUnreadable = (_host: string) => false,
+) {
   const { clients } = Simulation.prototype;
   const spy = vi.spyOn(Simulation.prototype, 'clients').mockImplementation(function (...args) {
     const real = clients.apply(this, args);
     const inspectStart = async (host, request) =>
-      known({
-        ...(await real.hosts.inspectStart(host, request)).value,
-        token: digestOfToken(configured[host.name] ?? inDatastore),
-        tokenSource: { host: host.name, path: CONFIG },
-      });
+      becomesUnreadable(host.name) && this.state.machines.n2.k3s.starts > 0
+        ? unknown('no answer')
+        : known({
+            ...(await real.hosts.inspectStart(host, request)).value,
+            token: digestOfToken(configured[host.name] ?? inDatastore),
+            tokenSource: { host: host.name, path: CONFIG },
+          });
     const probe = async (host, request) => {
       const token = digestOfToken(this.state.machines[host.name].k3s.starts > 0 ? inDatastore : OLD_CA);
       return known({ ...(await real.hosts.probe(host, request)).value, tokens: { server: token, agent: token } });
@@ -77,6 +83,17 @@ test.each(['n1', 'n3'])('after rotate-ca, %s does not restart with the old token
   configured[host] = NEW_CA;
   expect((await fleet.run('restart')).result).toBe('applied');
   expect(fleet.summary.restarted).toEqual(['n1', 'n2', 'n2', 'n3', 'n4']);
+});
+
+test('a token that cannot be read again after the first server stops the restart', async () => {
+  let isBroken = true;
+  const fleet = fleetWith({}, OLD_CA, (host) => isBroken && host === 'n3');
+  const { refusals } = await fleet.run('restart');
+  expect(refusals).toMatchObject([{ hosts: ['n3'], message: expect.stringContaining('could not be inspected') }]);
+  expect(fleet.summary).toMatchObject({ restarted: ['n2'], cordoned: [] });
+  isBroken = false;
+  expect((await fleet.run('restart')).result).toBe('applied');
+  expect(fleet.summary.restarted).toEqual(['n1', 'n2', 'n3', 'n4']);
 });
 
 test('a wrong token that a new role would copy is to be corrected on the peer', async () => {

@@ -1,12 +1,11 @@
 import { minorReleaseOf } from '../fleet/k3s-version.js';
-import { exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE, nodeIpAdvice } from '../fleet/known-issues.js';
-import { checkUpgradePath } from '../fleet/upgrade-path.js';
+import { KNOWN_ISSUES_GUIDE } from '../fleet/known-issues.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { namesOf } from '../state/host-names.js';
 import { known, valueOr } from '../state/observation.js';
 import { type HostProbes, measured } from '../state/preflight-evidence.js';
-import { observedExposures, vpnOf } from '../state/upgrade-faults.js';
+import { upgradeIssuesOf } from '../state/upgrade-faults.js';
 import { abbreviate } from '../state/workloads.js';
 import { type CheckResult, resultsOf } from './check.js';
 import { mergeByEvidence } from './merge-results.js';
@@ -21,29 +20,10 @@ export function checkKnownIssues(scope: Scope): readonly CheckResult[] {
     .map((each) => ({ ...each, evidence: `On ${abbreviate(each.hosts)}, ${each.evidence}` }));
 }
 
-/** A fault that the host has already is no reason to stay. */
-function checkHost(scope: Scope, host: HostFacts): readonly CheckResult[] {
-  const exposures = exposuresOf(host.host, vpnOf(scope.facts, host));
-  const target = host.host.k3sVersion?.text ?? '';
-  const present = issuesIn(host.node?.version ?? '', exposures).map(({ issue }) => issue);
-  return issuesIn(target, exposures)
-    .filter(({ issue }) => !present.includes(issue))
-    .map(({ effect, isInferred, fixedIn }) =>
-      result(
-        isInferred ? 'warning' : 'failure',
-        [host.name],
-        `k3s ${target} ${isInferred ? 'probably ' : ''}${effect}.`,
-        fixedIn === null ? `Choose another release: see ${KNOWN_ISSUES_GUIDE}.` : wayTo(`${fixedIn}+k3s1`, scope, host),
-      ),
-    );
-}
-
-/** The fix may lie beyond an etcd stepping stone: every release with etcd 3.5.26 has the issue `vpn-auth`. */
-function wayTo(fixed: string, { servers, facts }: Scope, host: HostFacts): string {
-  const faults = servers.flatMap(({ node, isMember }) => checkUpgradePath(node?.version ?? '', fixed, isMember));
-  if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone')) return `Declare ${fixed} instead.`;
-  if (!host.isMember) return `Upgrade only the servers, with "fleet-role upgrade HOST", and then declare ${fixed}.`;
-  return `The servers cannot skip to ${fixed}. ${nodeIpAdvice(observedExposures(facts).server) ?? `See ${KNOWN_ISSUES_GUIDE}.`}`;
+function checkHost({ facts }: Scope, host: HostFacts): readonly CheckResult[] {
+  return upgradeIssuesOf(facts, host).map(({ cause, fix, isInferred }) =>
+    result(isInferred ? 'warning' : 'failure', [host.name], cause, fix),
+  );
 }
 
 /** From this minor release, the kubelet refuses to start on cgroup v1 unless it is told to. */

@@ -1,11 +1,11 @@
-import type { Vpn } from '../fleet/known-issues.js';
+import { exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE, nodeIpAdvice, type Vpn } from '../fleet/known-issues.js';
 import { isMeshAddress } from '../fleet/mesh-address.js';
 import { checkUpgradePath, type Exposures, exposuresByRole, type UpgradeFault } from '../fleet/upgrade-path.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { memoize } from './memoize.js';
 
-export function vpnOf({ members }: Facts, host: HostFacts | undefined): Vpn {
+function vpnOf({ members }: Facts, host: HostFacts | undefined): Vpn {
   if (!host?.node) return undefined;
   if (host.node.vpn === undefined) return null;
   const addresses = members.memberOf(host.host)?.addresses ?? [];
@@ -23,4 +23,33 @@ export const observedExposures = memoize(
 /** Why the host cannot go from the version that it runs to the declared one. Empty if either is unknown. */
 export function upgradeFaultsOf(facts: Facts, { host, node, isMember }: HostFacts): readonly UpgradeFault[] {
   return checkUpgradePath(node?.version ?? '', host.k3sVersion?.text ?? '', isMember, observedExposures(facts));
+}
+
+interface UpgradeIssue {
+  readonly cause: string;
+  readonly fix: string;
+  readonly isInferred: boolean;
+}
+
+/** The known issues that the declared version would bring to the host. One that it has already is no reason to stay. */
+export function upgradeIssuesOf(facts: Facts, host: HostFacts): readonly UpgradeIssue[] {
+  const exposures = exposuresOf(host.host, vpnOf(facts, host));
+  const target = host.host.k3sVersion?.text ?? '';
+  const present = issuesIn(host.node?.version ?? '', exposures).map(({ issue }) => issue);
+  return issuesIn(target, exposures)
+    .filter(({ issue }) => !present.includes(issue))
+    .map(({ effect, isInferred, fixedIn }) => ({
+      cause: `k3s ${target} ${isInferred ? 'probably ' : ''}${effect}.`,
+      fix:
+        fixedIn === null ? `Choose another release: see ${KNOWN_ISSUES_GUIDE}.` : wayTo(`${fixedIn}+k3s1`, facts, host),
+      isInferred,
+    }));
+}
+
+/** The fix may lie beyond an etcd stepping stone: every release with etcd 3.5.26 has the issue `vpn-auth`. */
+function wayTo(fixed: string, facts: Facts, host: HostFacts): string {
+  const faults = facts.hosts.flatMap(({ node, isMember }) => checkUpgradePath(node?.version ?? '', fixed, isMember));
+  if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone')) return `Declare ${fixed} instead.`;
+  if (!host.isMember) return `Upgrade only the servers, with "fleet-role upgrade HOST", and then declare ${fixed}.`;
+  return `The servers cannot skip to ${fixed}. ${nodeIpAdvice(observedExposures(facts).server) ?? `See ${KNOWN_ISSUES_GUIDE}.`}`;
 }

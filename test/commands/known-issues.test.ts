@@ -6,7 +6,7 @@ import { known, unknown } from '../../src/state/observation.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { MaintainedFleet, withVersions } from '../model/maintenance.js';
 
-const upgrading = (host) => ({ facts: { members: { memberOf: () => null } }, servers: [], changing: [host] });
+const upgrading = (host) => ({ facts: { members: { memberOf: () => null }, hosts: [] }, changing: [host] });
 const declaring = (role: string, ...flags: string[]) => ({
   role,
   provisioning: { settingsAs: () => ({ flags: flags.map((flag) => ({ flag })) }) },
@@ -77,13 +77,13 @@ test.each([
   expect(checkCgroups(scope, new Map([['mini', probe]])).map(({ status }) => status)).toEqual(expected);
 });
 
-/** Each Node has a tailnet address, and each etcd member one that starts with `prefix`. */
+/** Each Node has a tailnet address, and each etcd member one that starts with `prefix`. No agent has node-ip. */
 const onTailnet = (vpn: object | undefined, prefix: string) => (observed) => {
   for (const [name, server] of observed.servers) {
     if (server.nodes.kind !== 'known' || server.members.kind !== 'known') continue;
     const nodes = [...server.nodes.value].map(([each, node]) => [
       each,
-      { ...node, vpn, address: `100.64.0.${each[1]}` },
+      { ...node, vpn: vpn && (node.hasServerMetadata ? vpn : { hasNodeIp: false }), address: `100.64.0.${each[1]}` },
     ]);
     const members = server.members.value.map((each) => ({ ...each, addresses: [prefix + each.nodeName[1]] }));
     observed.servers.set(name, { ...server, nodes: known(new Map(nodes)), members: known(members) });
@@ -114,11 +114,16 @@ test('the advice leads servers with vpn-auth over the etcd stepping stone', asyn
     const { refusals } = await fleet.run('upgrade', { host, distort: onTailnet({ hasNodeIp }, '100.64.0.') });
     return refusals.map(({ message }) => message).join('\n');
   };
+  const status = async (hasNodeIp: boolean) =>
+    JSON.stringify(await fleet.status({ distort: onTailnet({ hasNodeIp }, '100.64.0.') }));
   expect(await upgrade('v1.33.11+k3s1', false)).toMatch(/set node-ip .* only the servers to v1.33.7\+k3s3/);
   const refused = await upgrade('v1.33.7+k3s3', false);
   expect(refused).toMatch(/On n1, .*Upgrade only the servers/);
   expect(refused).toMatch(/On n2, n3.*set node-ip/);
+  expect(await status(false)).toContain('set node-ip');
+  expect(await status(true)).toContain('Upgrade only the servers');
   for (const host of ['n2', 'n3', 'n4']) expect(await upgrade('v1.33.7+k3s3', true, host)).toBe('');
+  expect(await status(true)).toContain('Declare v1.33.11+k3s1 instead.');
   expect(await upgrade('v1.33.11+k3s1', false)).toBe('');
   expect(Object.values(fleet.state.machines).map(({ k3s }) => k3s.running)).toEqual(Array(4).fill('v1.33.11+k3s1'));
 });

@@ -77,8 +77,8 @@ export class MaintainedFleet {
     };
   }
 
-  status() {
-    return readStatus((clients) => this.#assess({ mode: 'status' }, clients), this.#simulation({}).clients(APPLIED));
+  status(hooks: Hooks = {}) {
+    return readStatus((clients) => this.#assess({ mode: 'status' }, clients), this.#simulation(hooks).clients(APPLIED));
   }
 
   async run(mode: 'restart' | 'upgrade' | 'apply', invocation: Invocation = {}) {

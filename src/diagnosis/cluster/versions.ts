@@ -1,9 +1,10 @@
 import { versionsDiffer } from '../../fleet/k3s-version.js';
 import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import { isSleepingAgent } from '../../state/sleeping-agents.js';
-import { upgradeFaultsOf } from '../../state/upgrade-faults.js';
+import { upgradeFaultsOf, upgradeIssuesOf } from '../../state/upgrade-faults.js';
 import type { ClusterFinding } from '../finding.js';
 import { finding } from '../finding.js';
 
@@ -22,12 +23,22 @@ export function versionDifferences(
   });
   return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
     const group = entries.map(({ host }) => host);
-    const faults = group.flatMap((host) => upgradeFaultsOf(facts, host));
-    const afterPlaybook = group.every((host) => host.runsUnderSystemd) ? '' : ' and your playbook has updated .env';
-    const fix = faults.some(({ kind }) => kind === 'downgrade')
-      ? 'k3s cannot be downgraded, so declare the version that runs.'
-      : (faults[0]?.message ??
-        `An apply does not upgrade k3s. Once the cluster is healthy${afterPlaybook}, run "fleet-role upgrade".`);
-    return { ...finding(`${cause} on ${listOf(group)}.`, fix), hosts: namesOf(group) };
+    return { ...finding(`${cause} on ${listOf(group)}.`, fixOf(facts, group)), hosts: namesOf(group) };
   });
+}
+
+/** An upgrade is advised only if its preflight checks would accept the declared version. */
+function fixOf(facts: Facts, hosts: readonly HostFacts[]): string {
+  const faults = hosts.flatMap((host) => upgradeFaultsOf(facts, host));
+  if (faults.some(({ kind }) => kind === 'downgrade'))
+    return 'k3s cannot be downgraded, so declare the version that runs.';
+  if (faults[0] !== undefined) return faults[0].message;
+  // The servers are upgraded first, so their issue is the next one to deal with.
+  const issue = hosts
+    .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
+    .flatMap((host) => upgradeIssuesOf(facts, host))
+    .find(({ isInferred }) => !isInferred);
+  if (issue !== undefined) return `${issue.cause} ${issue.fix}`;
+  const afterPlaybook = hosts.every((host) => host.runsUnderSystemd) ? '' : ' and your playbook has updated .env';
+  return `An apply does not upgrade k3s. Once the cluster is healthy${afterPlaybook}, run "fleet-role upgrade".`;
 }

@@ -60,9 +60,9 @@ function fileOf({ restartedServers, servers }: Scope, role: Role): string {
 }
 
 function replaceToken(scope: Scope, { host, role, evidence }: Start): string {
-  // Both Compose services read the same variable.
+  // Both Compose services read the same variable, and any change to its text makes Compose recreate the container.
   if (!host.runsUnderSystemd)
-    return `Give ${host.name} the token from ${fileOf(scope, 'server')}. Under Compose, that is K3S_TOKEN in .env.`;
+    return `In .env on ${host.name}, set K3S_TOKEN to the token from ${fileOf(scope, 'server')}. If your playbook sets only the password after "::server:", use that, or its next run restarts the node.`;
   const source = valueOr(evidence, null)?.tokenSource;
   const place = `${source?.path ?? 'the k3s configuration'} on ${source?.host ?? host.name}`;
   const reload = /\.(?:service|conf)$/.test(source?.path ?? '') ? ' Then run "systemctl daemon-reload".' : '';

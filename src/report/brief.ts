@@ -79,8 +79,8 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
     return [
       ...details,
       ...text([...guessed, ...(hasRun ? keys : []), ...summary, ...extent, ...leftOutOfService(plan)]),
-      ...next,
-      ...refused,
+      // A restart that was stopped can continue only once the cause of the refusal is gone.
+      ...(hasGoal(plan, 'restart') ? [...refused, ...next] : [...next, ...refused]),
     ];
   }
   // A summary ends with what to do, except that of a recovery.

@@ -3,9 +3,10 @@ import { newRoleToken } from '../../src/hosts/systemd/start-token.js';
 import { digestOfToken } from '../../src/hosts/token-digest.js';
 import { checkTokens } from '../../src/preflight/tokens.js';
 import { known, unknown } from '../../src/state/observation.js';
+import { adopted, flat } from '../commands/five-hosts.js';
 import { CONFIG, machineOf, stepTo } from '../hosts/systemd/machine.js';
-import { Simulation } from '../model/clients.js';
-import { MaintainedFleet, OLD } from '../model/maintenance.js';
+import { Simulation, VERSION } from '../model/clients.js';
+import { MaintainedFleet, OLD, withVersions } from '../model/maintenance.js';
 
 const [OLD_CA, NEW_CA] = ['K10aa::server:new', 'K10bb::server:new'];
 
@@ -39,7 +40,7 @@ test.each([
 });
 
 /** A server's token files pin the old CA until it restarts, and then the datastore's. */
-function fleetWith(
+function useTokens(
   configured: Record<string, string>,
   inDatastore: string,
   becomesUnreadable = (_host: string) => false,
@@ -62,6 +63,10 @@ function fleetWith(
     return { ...real, hosts: { ...real.hosts, inspectStart, probe } };
   });
   onTestFinished(() => spy.mockRestore());
+}
+
+function fleetWith(...args: Parameters<typeof useTokens>) {
+  useTokens(...args);
   return Object.assign(new MaintainedFleet(), { declared: OLD });
 }
 
@@ -94,6 +99,15 @@ test('a token that cannot be read again after the first server stops the restart
   isBroken = false;
   expect((await fleet.run('restart')).result).toBe('applied');
   expect(fleet.summary.restarted).toEqual(['n1', 'n2', 'n3', 'n4']);
+});
+
+test('a restart that a token stops under Compose gives the fix, and then the way to continue', async () => {
+  const session = await adopted(false);
+  session.state = withVersions(session.state, VERSION);
+  useTokens({ n1: 'new', n2: 'new', n3: 'new', n4: OLD_CA, n5: 'new' }, NEW_CA);
+  expect(flat(await session.run('restart', { exitCode: 1 }))).toMatch(
+    /stopped after .* In .env on n4, .* only the password .* Next .* continue with/,
+  );
 });
 
 test('a wrong token that a new role would copy is to be corrected on the peer', async () => {

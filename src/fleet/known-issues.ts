@@ -63,11 +63,14 @@ function declaresNoNodeIp({ tool, role, provisioning }: Host): boolean {
   return flags.some((flag) => flag.startsWith('vpn-auth')) && !flags.includes('node-ip');
 }
 
-/** The way around the issue `vpn-auth`. A server with etcd on the LAN has none: its member would change its address. */
+/**
+ * The way around the issue `vpn-auth`. A server with etcd on the LAN has none: its member would change its address.
+ * The playbook that writes the flag would also install a newer declared version, without the checks of an upgrade.
+ */
 export function nodeIpAdvice(exposures: readonly Exposure[]): string | null {
   return exposures.some(({ issue }) => issue === 'etcd-over-lan')
     ? null
-    : 'On each server with vpn-auth, set node-ip to its tailnet address, and run "fleet-role restart".';
+    : `First keep the running version declared, and set node-ip on each server with vpn-auth as in step 1 of ${KNOWN_ISSUES_GUIDE}.`;
 }
 
 export function exposuresOf(host: Host, vpn: Vpn): readonly Exposure[] {

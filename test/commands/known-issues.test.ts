@@ -116,7 +116,9 @@ test('the advice leads servers with vpn-auth over the etcd stepping stone', asyn
   };
   const status = async (hasNodeIp: boolean) =>
     JSON.stringify(await fleet.status({ distort: onTailnet({ hasNodeIp }, '100.64.0.') }));
-  expect(await upgrade('v1.33.11+k3s1', false)).toMatch(/set node-ip .* only the servers to v1.33.7\+k3s3/);
+  expect(await upgrade('v1.33.11+k3s1', false)).toMatch(
+    /keep the running version declared, and set node-ip .* only the servers to v1.33.7\+k3s3/,
+  );
   const refused = await upgrade('v1.33.7+k3s3', false);
   expect(refused).toMatch(/On n1, .*Upgrade only the servers/);
   expect(refused).toMatch(/On n2, n3.*set node-ip/);

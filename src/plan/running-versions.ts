@@ -1,8 +1,10 @@
-import type { Cluster } from '../fleet/fleet.js';
+import type { Cluster, VersionChange } from '../fleet/fleet.js';
 import { parseK3sVersion, versionsDiffer } from '../fleet/k3s-version.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Warning } from '../problem.js';
 import type { Facts } from '../state/facts.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { isSleepingAgent } from '../state/sleeping-agents.js';
 import { upgradeFaultsOf } from '../state/upgrade-faults.js';
 
 /**
@@ -14,22 +16,32 @@ export function withRunningVersions(cluster: Cluster, facts: Facts): Cluster {
   const others = cluster.warnings.filter(({ code }) => code !== 'version-change' && code !== 'upgrade-path');
   // An upgrade has a preflight check for the path.
   if (COMMANDS[intent.mode].upgrades) return { ...cluster, warnings: others };
-  if (!observed.isLive || facts.members.nodes === null || !cluster.versionChanges?.length) return cluster;
-  const isOutdated = (name: string): boolean => {
-    const { host, node } = facts.host(name) ?? {};
-    const [declared, running] = [host?.k3sVersion?.text ?? '', node?.version ?? ''];
-    return parseK3sVersion(declared) === null || parseK3sVersion(running) === null || versionsDiffer(declared, running);
-  };
-  const versionChanges = cluster.versionChanges
-    .map((change) => ({ ...change, hosts: change.hosts.filter(isOutdated) }))
-    .filter(({ hosts }) => hosts.length > 0);
-  const faults = versionChanges
-    .flatMap(({ hosts }) => hosts.flatMap((name) => facts.host(name) ?? []))
+  if (!observed.isLive || facts.members.nodes === null) return cluster;
+  const edits = new Map(cluster.versionChanges?.flatMap((change) => change.hosts.map((name) => [name, change])));
+  const pending = facts.hosts.flatMap((host) => pendingChange(facts, host, edits.get(host.name)) ?? []);
+  const versionChanges = [...Map.groupBy(pending, ({ from, to }) => `${from} ${to}`).values()].flatMap((group) =>
+    group.slice(0, 1).map((first) => ({ ...first, hosts: group.flatMap(({ hosts }) => hosts) })),
+  );
+  const outdated = new Set(pending.flatMap(({ hosts }) => hosts));
+  const faults = facts.hosts
+    .filter(({ name }) => outdated.has(name) && edits.has(name))
     .flatMap((host) => upgradeFaultsOf(facts, host).map(({ message }) => ({ host: host.host, message })));
   const ofPath = [...Map.groupBy(faults, ({ message }) => message)].map(([message, group]): Warning => {
     const { file = null, line = null } = group[0]?.host.k3sVersion ?? {};
     return { code: 'upgrade-path', message, file, line, hosts: group.map(({ host }) => host.name) };
   });
-  const ofEdit = cluster.warnings.filter(({ code, hosts }) => code === 'version-change' && hosts.some(isOutdated));
+  const ofEdit = cluster.warnings.filter(
+    ({ code, hosts }) => code === 'version-change' && hosts.some((name) => outdated.has(name)),
+  );
   return { ...cluster, versionChanges, warnings: [...others, ...ofPath, ...ofEdit] };
+}
+
+/** A channel, or a host without a Node, leaves only the edit to go by. */
+function pendingChange(facts: Facts, host: HostFacts, edit: VersionChange | undefined): VersionChange | undefined {
+  // A sleeping agent cannot be upgraded, and may never return.
+  if (edit === undefined && isSleepingAgent(facts, host)) return undefined;
+  const [from, to] = [host.node?.version ?? '', host.host.k3sVersion?.text ?? ''];
+  const hosts = [host.name];
+  if (parseK3sVersion(from) === null || parseK3sVersion(to) === null) return edit && { ...edit, hosts };
+  return versionsDiffer(to, from) ? { from, to, hosts } : undefined;
 }

@@ -46,9 +46,13 @@ export function upgradeIssuesOf(facts: Facts, host: HostFacts): readonly Upgrade
     }));
 }
 
+const memberVersions = memoize((facts: Facts): readonly string[] =>
+  facts.hosts.filter(({ isMember }) => isMember).map(({ node }) => node?.version ?? ''),
+);
+
 /** The fix may lie beyond an etcd stepping stone: every release with etcd 3.5.26 has the issue `vpn-auth`. */
 function wayTo(fixed: string, facts: Facts, host: HostFacts): string {
-  const faults = facts.hosts.flatMap(({ node, isMember }) => checkUpgradePath(node?.version ?? '', fixed, isMember));
+  const faults = memberVersions(facts).flatMap((version) => checkUpgradePath(version, fixed, true));
   if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone')) return `Declare ${fixed} instead.`;
   if (!host.isMember) return `Upgrade only the servers, with "fleet-role upgrade HOST", and then declare ${fixed}.`;
   return `The servers cannot skip to ${fixed}. ${nodeIpAdvice(observedExposures(facts).server) ?? `See ${KNOWN_ISSUES_GUIDE}.`}`;

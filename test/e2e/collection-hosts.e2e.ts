@@ -16,13 +16,21 @@ import { expectResult, stages, stepsOf } from './scenario.js';
 const TOOL = 'collection-mac';
 const MOVE = { 'mini-1': 'agent', 'mini-4': 'server' } as const;
 const LEVEL = '/var/lib/rancher/k3s/regrade-level';
+const AGENT_TAINTS = ['pool=runners:PreferNoSchedule', 'ci=true:PreferNoSchedule'];
 const stage = stages();
 
 let managed: ManagedFleet;
 let fleet: Fleet;
 let adoption: string;
 beforeAll(async () => {
-  managed = await ManagedFleet.start({ tool: TOOL, servers: 3, agents: 1, eligible: ['mini-4'], hasEtcdLan: true });
+  managed = await ManagedFleet.start({
+    tool: TOOL,
+    servers: 3,
+    agents: 1,
+    eligible: ['mini-4'],
+    hasEtcdLan: true,
+    agentTaints: AGENT_TAINTS,
+  });
   fleet = managed.fleet;
   expectResult(await managed.dispatch({}), 'applied');
   adoption = await managed.git('rev-parse', 'HEAD');
@@ -44,6 +52,15 @@ async function expectMembersOnLan(servers: readonly string[]): Promise<void> {
   const info = await fleet.get<{ members: { peerURLs: string[] }[] }>('/db/info', 'mini-2');
   const urls = servers.map((name) => `https://${lanAddress(fleet.machine(name))}:2380`);
   expect(info?.members.flatMap(({ peerURLs }) => peerURLs).sort()).toEqual(urls);
+}
+
+async function expectAgentTaintsOnlyOn(agent: string): Promise<void> {
+  for (const [name, machine] of fleet.machines) {
+    const wanted = name === agent ? AGENT_TAINTS : [];
+    const { taints = [] } = JSON.parse(await fleet.kubectl(`get node ${name} -o json`, 'mini-2')).spec;
+    expect(taints.map(({ key, value, effect }) => `${key}=${value}:${effect}`).sort(), name).toEqual(wanted.toSorted());
+    expect((await composeEnv(machine)).K3S_NODE_TAINTS?.split(' ') ?? [], name).toEqual(wanted);
+  }
 }
 
 stage('a dry run builds nothing, and says what the apply will build', async () => {
@@ -117,6 +134,8 @@ stage('the standby has joined etcd over the LAN, and the demoted host has no pee
   expect(await peerAddressOn('mini-1')).toBe('');
 });
 
+stage("the agents' taints have moved with the role", () => expectAgentTaintsOnlyOn('mini-1'));
+
 stage('after a rollout, the playbook recreates no container', async () => {
   const run = await managed.dispatch(MOVE, { rollout: 'true' });
   expectResult(run, 'applied');
@@ -154,6 +173,7 @@ stage('after "compose down" on two servers, the printed command restores quorum'
 stage('a revert returns the demoted host to the LAN, and the standby keeps its peer address', async () => {
   expectResult(await managed.dispatch({}), 'applied');
   await expectMembersOnLan(['mini-1', 'mini-2', 'mini-3']);
+  await expectAgentTaintsOnlyOn('mini-4');
   for (const name of ['mini-1', 'mini-4'])
     expect(await peerAddressOn(name), name).toBe(lanAddress(fleet.machine(name)));
   expectResult(await managed.dispatch({}, { mode: 'drift' }), 'unchanged');

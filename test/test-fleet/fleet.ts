@@ -69,6 +69,8 @@ export interface FleetOptions {
   readonly hasController?: boolean;
   /** Gives every host a second address, which the etcd members use. Only for the collection's Compose layouts. */
   readonly hasEtcdLan?: boolean;
+  /** The taints that the inventory gives to every agent. Only for the collection's Compose hosts. */
+  readonly agentTaints?: readonly string[];
   /** Variables of every host's `.env`. Only for the collection's Compose layouts. */
   readonly env?: Readonly<Record<string, string>>;
   /** Runs kubelets, containerd, the scheduler and the controller manager. Only for systemd layouts. */
@@ -137,8 +139,16 @@ export class Fleet {
       const [isEligible, isNative] = [options.eligible, options.native].map((names) => names?.includes(name) ?? false);
       return { name, address: `${prefix}.${index + 1}`, role, isEligible, isNative };
     });
-    const { env = {}, hasController = true, hasEtcdLan = false } = options;
-    const cluster = { nodes, token: 'fleet-token', virtual: `${prefix}.200`, env, hasController, hasEtcdLan };
+    const { env = {}, hasController = true, hasEtcdLan = false, agentTaints = [] } = options;
+    const cluster = {
+      nodes,
+      token: 'fleet-token',
+      virtual: `${prefix}.200`,
+      env,
+      hasController,
+      hasEtcdLan,
+      agentTaints,
+    };
     return new Fleet(folder, network, cluster, options, k3s);
   }
 

@@ -32,6 +32,9 @@ export const lanAddress = ({ address }: Pick<Node, 'address'>): string =>
 const usesLan = ({ hasEtcdLan }: Cluster, { role, isEligible }: Node): boolean =>
   hasEtcdLan === true && (role === 'server' || isEligible === true);
 
+const taintsOf = ({ agentTaints = [] }: Cluster, { role, isNative }: Node): readonly string[] =>
+  role === 'agent' && !isNative ? agentTaints : [];
+
 /** Every host gets the override, but only one that takes part in the collection's controller lists it unasked. */
 function composeFiles(cluster: Cluster, node: Node): readonly string[] {
   return [
@@ -47,6 +50,7 @@ function composeFiles(cluster: Cluster, node: Node): readonly string[] {
 function environment(cluster: Cluster, node: Node): string {
   const bootstrap = first(cluster);
   const url = node.name === bootstrap.name ? '' : `https://${bootstrap.name}.${DOMAIN}:6443`;
+  const taints = taintsOf(cluster, node);
   return variables({
     COMPOSE_FILE: composeFiles(cluster, node)
       .map((name) => resolve(DIRECTORY, name))
@@ -65,6 +69,7 @@ function environment(cluster: Cluster, node: Node): string {
     K3S_AGENT_NODE_NAME: node.name,
     K3S_AGENT_SERVER_URL: url,
     ...(usesLan(cluster, node) && { K3S_ETCD_LAN_ADDRESS: lanAddress(node), K3S_ETCD_PEER_ADDRESS: lanAddress(node) }),
+    ...(taints.length > 0 && { K3S_NODE_TAINTS: taints.join(' ') }),
     ...cluster.env,
   });
 }
@@ -118,12 +123,14 @@ function inventory(cluster: Cluster): string {
   const { nodes, hasController = true } = cluster;
   const hosts = nodes.map((node) => {
     const { name, address, role, isEligible, isNative } = node;
+    const taints = taintsOf(cluster, node);
     const variables = [
       `ansible_host: ${address}`,
       `github_runner_cluster_node_role: ${role}`,
       isNative ? 'github_runner_cluster_node_mode: native' : 'github_runner_cluster_network_mode: host',
       ...(isEligible ? ['github_runner_cluster_voter_eligible: true'] : []),
       ...(usesLan(cluster, node) ? [`github_runner_cluster_etcd_lan_address: ${lanAddress(node)}`] : []),
+      ...(taints.length > 0 ? [`github_runner_cluster_node_taints: ${JSON.stringify(taints)}`] : []),
     ];
     return `        ${name}:\n${variables.map((line) => `          ${line}\n`).join('')}`;
   });

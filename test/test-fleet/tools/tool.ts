@@ -29,6 +29,8 @@ export interface Cluster {
   readonly hasController?: boolean;
   /** Whether the collection's etcd members use a second network. */
   readonly hasEtcdLan?: boolean;
+  /** The collection's `node_taints` on every agent. */
+  readonly agentTaints?: readonly string[];
   /** An address that always leads to a server that answers, for the tools that want one. */
   readonly virtual: string;
 }

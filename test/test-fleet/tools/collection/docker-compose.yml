@@ -19,6 +19,7 @@ services:
     entrypoint: [/bin/sh, /usr/local/bin/github-runner-node, agent]
     environment:
       K3S_NODE_NAME: ${K3S_AGENT_NODE_NAME:-unnamed}
+      K3S_NODE_TAINTS: ${K3S_NODE_TAINTS:-}
       K3S_TOKEN: ${K3S_TOKEN:?}
       K3S_URL: ${K3S_AGENT_SERVER_URL:-}
     volumes:
@@ -37,6 +38,7 @@ services:
       K3S_DATASTORE: ${K3S_DATASTORE:-etcd}
       K3S_JOIN_SERVER_URL: ${K3S_JOIN_SERVER_URL:-}
       K3S_KUBECONFIG_OUTPUT: /output/kubeconfig.yaml
+      K3S_NODE_TAINTS: ${K3S_NODE_TAINTS:-}
       K3S_TLS_SAN_LIST: ${K3S_TLS_SAN_LIST:?}
       K3S_TOKEN: ${K3S_TOKEN:?}
     ports: ["${K3S_API_PORT:-6443}:${K3S_API_PORT:-6443}"]

@@ -58,4 +58,5 @@ if [ "$role" = server ]; then
 else
   set -- agent
 fi
+for taint in ${K3S_NODE_TAINTS:-}; do set -- "$@" --node-taint "$taint"; done
 exec k3s "$@"

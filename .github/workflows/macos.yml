@@ -1,5 +1,5 @@
 name: macOS
-# Runs the CLI and the scripts for Compose hosts with macOS's own /bin/sh and tools. The runner has no Docker.
+# Runs the CLI, the Action and the scripts for Compose hosts with macOS's own /bin/sh and tools. The runner has no Docker.
 on:
   pull_request:
   push:
@@ -29,7 +29,22 @@ jobs:
           npm install --global "./$(npm pack --silent)"
           fleet-role --version
           fleet-role demo
+      - name: Run the Action
+        id: action
+        uses: ./
+        with:
+          mode: plan
+          inventory: examples/k3s-ansible/inventory.yml
+          check-run: false
+      - name: Check its plan
+        env:
+          PLAN: ${{ steps.action.outputs.plan }}
+        run: node -e 'assert(JSON.parse(process.env.PLAN).clusters[0].hosts.some(({ role }) => role === "server"))'
+      - name: Install sops as a generated workflow does
+        run: /bin/bash -eo pipefail dist/cli/init/install-sops.sh
+      - name: Run sops
+        run: sops --version --disable-version-check
       - name: Parse the shipped scripts
         run: find dist -name '*.sh' -print0 | xargs -0 -n 1 /bin/sh -n
       - name: Run the host scripts
-        run: PATH="/usr/bin:/bin:$PATH" npm test -- test/hosts/ssh/shell.test.ts test/hosts/compose
+        run: PATH="/usr/bin:/bin:$PATH" npm test -- test/hosts/ssh/shell.test.ts test/hosts/own-machine test/hosts/compose

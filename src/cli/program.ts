@@ -19,8 +19,8 @@ const HELP: Readonly<
 > = {
   init: [
     'Set up this repository: its variables and the workflow',
-    'inventory observe network action no-workflow yes dry-run',
-    `${GROUPS.Inventory.replace(' ref base-ref', '')} ${GROUPS.Connection} comment overwrite`,
+    'inventory observe network runs-on action no-workflow yes dry-run',
+    `${GROUPS.Inventory.replace(' ref base-ref', '')} ${GROUPS.Connection} plan-runs-on comment overwrite`,
   ],
   move: [
     'Edit the inventory so that NEW replaces the server OLD',
@@ -144,6 +144,8 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--become-password-file <path>': 'File that contains the sudo password, or a program that prints it.',
   '--network <route>':
     'How the workflow reaches the hosts: tailscale, headscale, self-hosted or public. Suggested from their addresses.',
+  '--runs-on <labels>': 'Comma-separated labels of the runner that logs in. It must not be in a pod of this cluster.',
+  '--plan-runs-on <labels>': 'Comma-separated labels of the runner that plans pull requests. Default: ubuntu-latest.',
   '--action <reference>': 'OWNER/REPOSITORY@REF of the Action. Defaults to the origin of this copy.',
   '--no-workflow': 'Write no workflow, and print the steps for applying from this terminal.',
   '--overwrite': 'Replace a workflow file that has other changes.',

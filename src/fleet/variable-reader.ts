@@ -14,6 +14,8 @@ const FALSE_WORDS = new Set(['n', 'no', 'off', '0', 'false', 'f', '0.0']);
 export class VariableReader {
   readonly host: string;
   readonly problems: Problem[] = [];
+  /** The problems that a run with the Vault password or the SOPS key may not have. */
+  readonly locked: Problem[] = [];
   readonly #inventory: Inventory;
   readonly #fallback: SourceLocation;
 
@@ -134,12 +136,14 @@ export class VariableReader {
     this.problem(code, name, `${name} of ${this.host} ${fault}. Set it to ${accepted}.`);
   }
 
-  #unresolved({ name, why, code }: Resolved & { kind: 'unresolved' }): void {
+  #unresolved({ name, why, code, isLocked }: Resolved & { kind: 'unresolved' }): void {
     const message =
       code === 'unresolved-template'
         ? `${name} of ${this.host} is a template that ${why}. Replace it with a literal value.`
         : `${name} of ${this.host} ${why}.`;
-    if (!this.problems.some((known) => known.message === message)) this.problem(code, name, message);
+    if (this.problems.some((known) => known.message === message)) return;
+    this.problem(code, name, message);
+    if (isLocked) this.locked.push(...this.problems.slice(-1));
   }
 }
 

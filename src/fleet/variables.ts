@@ -52,6 +52,13 @@ export const COLLECTION_VARIABLES = [
   'docker_context',
 ];
 
+/** The names of the sudo password, highest precedence first. */
+export const PASSWORD_VARIABLES: readonly string[] = [
+  'ansible_sudo_pass',
+  'ansible_become_pass',
+  'ansible_become_password',
+];
+
 /** The Ansible connection variables that fleet-role reads. Other `ansible_*` variables are ignored. */
 export const CONNECTION_VARIABLES = [
   'ansible_host',

@@ -83,6 +83,8 @@ export interface HostsOptions {
   readonly replaceEntrypoint?: boolean;
   readonly isStatus?: boolean;
   readonly releases?: Releases;
+  /** If given, each observation says whether fleet-role itself runs on the host. */
+  readonly isOwnMachine?: (connection: Connection) => Promise<Known<boolean>>;
 }
 
 type Contact = Required<Omit<Peer, 'host'>>;
@@ -90,7 +92,7 @@ type Contact = Required<Omit<Peer, 'host'>>;
 /** Keeps one connection per host. Closing the result also closes `connector`. */
 export function createHosts(
   connector: Connector,
-  { replaceEntrypoint = false, isStatus = false, releases = openReleases() }: HostsOptions = {},
+  { replaceEntrypoint = false, isStatus = false, releases = openReleases(), isOwnMachine }: HostsOptions = {},
 ): Hosts {
   const runtimes = {
     compose: replaceEntrypoint ? composeWithEntrypoint : compose,
@@ -122,6 +124,13 @@ export function createHosts(
   const execPrefixOf = (host: Host, role: Role): readonly string[] =>
     runtimeOf(host).execPrefix(host, serviceOf(host, role)?.name ?? '');
   const peerOf = (host: Host): Peer => ({ host: withDetected(host), ...contactOf(host) });
+  const ownMachines = new Map<string, Known<boolean>>();
+  const locate = async (host: Host): Promise<Pick<ReachedHost, 'isOwnMachine'>> => {
+    if (isOwnMachine === undefined) return {};
+    const answer = ownMachines.get(keyOf(host)) ?? (await isOwnMachine(connection(host)));
+    if (answer.kind === 'known') ownMachines.set(keyOf(host), answer);
+    return { isOwnMachine: answer };
+  };
   return {
     connection,
     async observe(host) {
@@ -139,8 +148,10 @@ export function createHosts(
         if (runsK3s(other) === true || wasAdopted) [runtime, observed] = ['compose', other];
       }
       if (runsK3s(observed) !== null) detected.set(keyOf(host), { runtime, observed });
-      if (observed.kind !== 'reached' || observed.time === undefined) return observed;
-      return { ...observed, clockOffset: { min: observed.time - Date.now(), max: observed.time + 1000 - sent } };
+      if (observed.kind !== 'reached') return observed;
+      const { time } = observed;
+      const clock = time !== undefined && { clockOffset: { min: time - Date.now(), max: time + 1000 - sent } };
+      return { ...observed, ...clock, ...(await locate(host)) };
     },
     executeStep(host, step, observed, template) {
       return runtimeOf(host).executeStep(

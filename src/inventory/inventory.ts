@@ -43,8 +43,14 @@ interface Tracked {
 /** A variable after templating and decryption, or the reason why that failed. */
 export type Resolved =
   | (Variable & { readonly kind: 'known'; readonly value: Value })
-  /** `why` is a predicate that completes a sentence about the variable. */
-  | (Variable & { readonly kind: 'unresolved'; readonly why: string; readonly code: Problem['code'] });
+  | (Variable & {
+      readonly kind: 'unresolved';
+      /** A predicate that completes a sentence about the variable. */
+      readonly why: string;
+      readonly code: Problem['code'];
+      /** A run that has the Vault password or the SOPS key may be able to resolve it. */
+      readonly isLocked: boolean;
+    });
 
 /** A file with more errors is probably no inventory, and is not read further. */
 const MAX_ERRORS = 50;
@@ -204,7 +210,13 @@ export class Inventory {
       return { ...variable, kind: 'known', value, isConfidential };
     } catch (error) {
       if (error instanceof InventoryParseError) {
-        return { ...variable, kind: 'unresolved', why: error.message, code: error.code };
+        return {
+          ...variable,
+          kind: 'unresolved',
+          why: error.message,
+          code: error.code,
+          isLocked: error.code === 'vault-locked',
+        };
       }
       if (!(error instanceof Unresolved || error instanceof RangeError)) throw error;
       const why =
@@ -212,7 +224,13 @@ export class Inventory {
       const [locked] = error instanceof Missing ? this.locked : [];
       const hint =
         locked === undefined ? '' : ` (it may be in ${locked}, which requires the ${option('vault-password')})`;
-      return { ...variable, kind: 'unresolved', why: why + hint, code: 'unresolved-template' };
+      return {
+        ...variable,
+        kind: 'unresolved',
+        why: why + hint,
+        code: 'unresolved-template',
+        isLocked: locked !== undefined,
+      };
     }
   }
 

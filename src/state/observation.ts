@@ -172,6 +172,8 @@ export interface ReachedHost {
   readonly recreateCommands?: { readonly [R in Role]?: string | undefined };
   /** The stopped server's database lists no other etcd member. It is read only in an outage. */
   readonly isOnlyMember?: boolean;
+  /** fleet-role itself runs on this host. Observed only for a run with an operator's command. */
+  readonly isOwnMachine?: Known<boolean>;
   /** The server container runs the Headscale control server of the cluster's own mesh. */
   readonly hostsHeadscale?: boolean;
   /** The host has no usable server configuration, so a promotion must derive one from another systemd server. */

@@ -60,7 +60,7 @@ export interface Intent {
   readonly repository: string;
   /** The head's ancestry relative to the last applied commit. */
   readonly relation: Relation;
-  /** The nodes of this run's runner and workflow pods; empty if it runs outside the cluster. */
+  /** The nodes of this run's runner and workflow pods; empty if it is not in a pod of this cluster. */
   readonly runsOn: readonly string[];
   /** Why the search for those pods failed. The run may then be on any node. */
   readonly runnerUnknown?: string | undefined;

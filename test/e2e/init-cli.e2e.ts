@@ -1,9 +1,11 @@
 import { readFile, stat, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { WORKFLOW_PATH } from '../../src/cli/init/workflow.js';
 import { COLLECTION, INI } from '../cli/init/layouts.js';
-import { tryCommand } from '../helpers/command.js';
+import { command, tryCommand } from '../helpers/command.js';
+import { createAgeKey } from '../helpers/sops.js';
 import { unwrapped, Workstation } from '../helpers/workstation.js';
 
 // The init command without a cluster. init.e2e.ts adopts one.
@@ -249,6 +251,49 @@ test('a Headscale fleet gets a workflow that joins its server, and keeps it', as
   expect(await read(WORKFLOW_PATH)).toMatch(
     /with:\s+authkey: .*\s+args: --login-server=https:\/\/hs.example.net\s+- uses/,
   );
+  expect(await init()).toContain('No file needs to be written.');
+});
+
+test("Ansible renders the printed Headscale policy with the collection's own entries", async () => {
+  await user.commit(onMesh('github_runner_cluster_mesh: headscale_hosted\n'));
+  const { stdout } = await user.run(['init', '--yes', ...ACTION]);
+  const [printed] = /^( +)github_runner_cluster_headscale_policy:.*\n(?:\1 .*\n)+/m.exec(stdout);
+  await user.commit({ 'group_vars/github_runner_cluster.yml': printed });
+  const [tag, pods] = ['tag:node', '10.42.0.0/16'];
+  const defaults = `github_runner_cluster_mesh_tag=${tag} github_runner_cluster_pod_cidr=${pods} github_runner_cluster_headscale_tag_owner=`;
+  const args = [
+    'n1',
+    '-i',
+    'hosts.ini',
+    '-e',
+    defaults,
+    '-m',
+    'debug',
+    '-a',
+    'var=github_runner_cluster_headscale_policy',
+  ];
+  const output = await command('ansible', args, { cwd: user.repository, env: { HOME: user.home, LC_ALL: 'C.UTF-8' } });
+  expect(JSON.parse(output.slice(output.indexOf('{'))).github_runner_cluster_headscale_policy).toEqual({
+    tagOwners: { 'tag:ci': [], [tag]: [] },
+    autoApprovers: { routes: { [pods]: [tag] } },
+    grants: [
+      { src: ['tag:ci'], dst: ['100.64.0.1', '100.64.0.2'], ip: ['tcp:22', 'tcp:2200'] },
+      { src: [tag, pods], dst: [tag, pods], ip: ['*'] },
+    ],
+  });
+  expect(await init()).not.toMatch(/policy|Warning/);
+});
+
+test('a workflow with sops passes actionlint, and a workstation without the key keeps it', async () => {
+  const { recipient, encrypt } = await createAgeKey(user);
+  await user.commit({ 'host_vars/n1.sops.yml': await encrypt('ansible_host: 192.0.2.1\n') });
+  expect(await init(...ACTION)).toContain(`Enter the age key for ${recipient}`);
+  expect(await tryCommand('actionlint', [], { cwd: user.repository })).toMatchObject({ code: 0, stdout: '' });
+  expect(parse(await read(WORKFLOW_PATH)).jobs.plan.steps).toMatchObject([
+    { name: 'Install sops' },
+    { env: { SOPS_AGE_KEY: expect.any(String) } },
+  ]);
+  await createAgeKey(user);
   expect(await init()).toContain('No file needs to be written.');
 });
 

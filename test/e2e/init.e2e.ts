@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect } from 'vitest';
 import { pullRequestEvent, pushEvent } from '../helpers/events.js';
+import { createAgeKey } from '../helpers/sops.js';
 import type { UnreachableFleet } from '../helpers/unreachable-fleet.js';
 import { unwrapped, type Workstation } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
@@ -18,6 +19,10 @@ let fleet: Fleet;
 let origin: UnreachableFleet;
 let user: Workstation;
 let printed: string;
+let ageKey: string;
+
+/** The login user is stored under SOPS instead. */
+const inventory = (roles = {}) => fleet.inventory(roles).replace(/^ *ansible_user: .*\n/m, '');
 
 beforeAll(async () => {
   newUser = await NewUser.create({
@@ -28,6 +33,14 @@ beforeAll(async () => {
       role === 'server' ? { 'agent-token': AGENT_TOKEN, 'etcd-s3-secret-key': S3_KEY } : { token: AGENT_TOKEN },
   });
   ({ fleet, origin, workstation: user } = newUser);
+  const { key, encrypt } = await createAgeKey(user);
+  ageKey = key;
+  expect(inventory()).not.toContain('ansible_user');
+  await user.commit({
+    [INVENTORY]: inventory(),
+    'ansible/group_vars/all.sops.yml': await encrypt('ansible_user: fleet\n'),
+  });
+  await user.git('push', '--quiet', 'origin', 'main');
   await recordSessions(fleet.machine('mini-2'));
 });
 afterAll(() => newUser?.close());
@@ -35,9 +48,9 @@ afterAll(() => newUser?.close());
 const status = async () => JSON.parse((await user.run(['status', '--json'])).stdout).clusters[0];
 
 stage('init refuses an inventory that contradicts the running cluster', async () => {
-  await user.write(INVENTORY, fleet.inventory({ 'mini-1': 'agent', 'mini-2': 'server' }));
+  await user.write(INVENTORY, inventory({ 'mini-1': 'agent', 'mini-2': 'server' }));
   expect(await user.run(newUser.init)).toMatchObject({ code: 1, stdout: expect.stringContaining('role-differs') });
-  await user.write(INVENTORY, fleet.inventory());
+  await user.write(INVENTORY, inventory());
   expect(await user.git('status', '--porcelain')).toBe('');
 });
 
@@ -49,11 +62,13 @@ stage('init confirms the true inventory', async () => {
 });
 
 stage('the printed commands open a pull request that plans the adoption', async () => {
-  await newUser.paste(printed);
+  await newUser.paste(printed, ageKey);
   expect(await user.git('status', '--porcelain')).toBe('');
   const [baseSha = '', headSha = ''] = (await newUser.stored('pull-request')).split('\n');
   await newUser.workflow(pullRequestEvent({ baseSha, headSha }));
   expect(origin.github.comments).toMatchObject([{ body: expect.stringContaining('Start managing') }]);
+  expect(origin.github.comments[0].body).toContain('Only a run that logs in needs the key');
+  expect(origin.github.comments[0].body).not.toMatch(/connection settings|cannot reach/);
 });
 
 stage('a status and a dry run test access before the merge, and nothing is adopted', async () => {

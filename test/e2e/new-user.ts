@@ -53,18 +53,21 @@ export class NewUser {
       '--yes',
       '--observe',
       '--comment',
-      '--network',
-      'self-hosted',
+      '--runs-on',
+      'fleet-host',
       '--action',
       ACTION,
       ...this.sshConfig,
     ];
   }
 
-  /** Runs the indented lines of init's output in a shell. */
-  async paste(printed: string): Promise<void> {
+  /** Runs the indented lines of init's output in a shell. `answer` is typed at a prompt for a secret. */
+  async paste(printed: string, answer = ''): Promise<void> {
     const { home, repository } = this.workstation;
-    const script = printed.split('\n').filter((line) => line.startsWith('  '));
+    const script = printed
+      .split('\n')
+      .filter((line) => line.startsWith('  '))
+      .map((line) => line.replace(/^ *gh secret set [^<]*$/, `echo '${answer}' | $&`));
     const environment = ['-i', `HOME=${home}`, `PATH=${home}/bin:${process.env.PATH}`];
     await command('env', [...environment, 'sh', '-ec', script.join('\n')], { cwd: repository, timeout: 300_000 });
   }
@@ -82,7 +85,7 @@ export class NewUser {
     return { event: plainEvent('workflow_dispatch', sha, `refs/heads/${branch}`), inputs };
   }
 
-  /** Runs the generated workflow with only the secret and the variable that the printed commands stored. */
+  /** Runs the generated workflow with only the secrets and the variable that the printed commands stored. */
   async workflow(event: ActionEvent, inputs: Record<string, string> = {}): Promise<string> {
     const { code, log } = await runAct(event, {
       checkout: this.workstation.repository,
@@ -91,6 +94,7 @@ export class NewUser {
       sshServers: this.fleet.cluster.nodes.map(({ address }) => ({ host: address, port: 22 })),
       privateKey: await this.stored('secret.FLEET_SSH_KEY'),
       knownHosts: await this.stored('variable.FLEET_KNOWN_HOSTS'),
+      ageKey: await this.stored('secret.FLEET_SOPS_AGE_KEY').catch(() => undefined),
       inputs,
     });
     expect(code, log).toBe(0);

@@ -16,6 +16,8 @@ export interface ActOptions {
   readonly sshServers: readonly { readonly host: string; readonly port: number }[];
   readonly privateKey: string;
   readonly knownHosts: string;
+  /** The secret FLEET_SOPS_AGE_KEY. */
+  readonly ageKey?: string;
   readonly token?: string;
   readonly inputs?: Readonly<Record<string, string>>;
 }
@@ -35,6 +37,7 @@ export async function runAct(event: ActionEvent, options: ActOptions): Promise<{
     `--eventpath=${join(directory, 'event.json')}`,
     '--platform=ubuntu-latest=-self-hosted',
     '--platform=self-hosted=-self-hosted',
+    '--platform=fleet-host=-self-hosted',
     `--local-repository=${options.action}=${join(directory, 'action')}`,
     '--defaultbranch=main',
     '--action-offline-mode',
@@ -50,6 +53,7 @@ export async function runAct(event: ActionEvent, options: ActOptions): Promise<{
     `--env=SHA_REF=${event.sha}`,
     `--secret=GITHUB_TOKEN=${token}`,
     '--secret=FLEET_SSH_KEY',
+    ...(options.ageKey === undefined ? [] : [`--secret=FLEET_SOPS_AGE_KEY=${options.ageKey}`]),
     `--var=FLEET_KNOWN_HOSTS=${options.knownHosts}`,
   ];
   const servers = [

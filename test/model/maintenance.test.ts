@@ -309,7 +309,21 @@ function withNodeAs(node: string, patch: object, observed: Observation): Observa
   return { ...observed, servers: new Map(servers) };
 }
 
+const locatedOnLast = (isOwnMachine: object): Invocation => ({
+  distort: (observed) => ({
+    ...observed,
+    hosts: new Map(observed.hosts).set('n1', { ...observed.hosts.get('n1'), isOwnMachine }),
+  }),
+});
+
 test.each<[string, string, Partial<MaintainedFleet>, Invocation]>([
+  ['a command for its own machine', 'runs-on-node', {}, locatedOnLast(known(true))],
+  [
+    'a command for what may be its own machine',
+    'unknown-state',
+    {},
+    locatedOnLast({ kind: 'unknown', why: 'timeout' }),
+  ],
   ['a cluster that is not adopted', 'adoption', { configMap: null }, {}],
   ['a pending role change', 'pending-change', { change: ['AS', 'SA', 'SS', 'SS'] }, {}],
   ['a runner on the last node', 'runs-on-node', {}, { intent: { runsOn: ['n1'] } }],

@@ -114,10 +114,10 @@ export class Machine {
   }
 
   /** Runs a shell command as root, whatever its exit status. */
-  try(script: string, input = ''): Promise<CommandResult> {
+  try(script: string, input = '', timeout = COMMAND_TIMEOUT): Promise<CommandResult> {
     return tryCommand('docker', ['exec', '-i', this.container, 'sh', '-c', script], {
       input,
-      timeout: COMMAND_TIMEOUT,
+      timeout,
     });
   }
 

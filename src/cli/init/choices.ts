@@ -6,11 +6,13 @@ import { isNetwork, NETWORKS, readMesh, suggestNetwork } from './network.js';
 import { isActionReference, ownAction, PLACEHOLDER_ACTION } from './own-action.js';
 import type { Project } from './project.js';
 import type { Questions } from './questions.js';
-import { type Password, triggerPaths, type WorkflowSpec } from './workflow.js';
+import { isHosted, parseLabels } from './runners.js';
+import { triggerPaths } from './trigger-paths.js';
+import type { Password, WorkflowSpec } from './workflow.js';
 
 /** The choices that the options make. */
 export function readChoices(
-  { action, network, comment }: Options,
+  { action, network, comment, 'runs-on': runner, 'plan-runs-on': planRunner }: Options,
   { branch, sshUser }: Settings,
 ): Partial<WorkflowSpec> {
   if (action !== undefined && !isActionReference(action))
@@ -19,12 +21,31 @@ export function readChoices(
     throw new UserError(
       `The option --network is ${JSON.stringify(network)}. Use one of ${Object.keys(NETWORKS).join(', ')}.`,
     );
+  const runsOn = runner === undefined ? undefined : parseLabels('runs-on', runner);
   return {
+    ...(runsOn !== undefined && { runsOn }),
+    ...(planRunner !== undefined && { planRunsOn: parseLabels('plan-runs-on', planRunner) }),
+    // The user's own runner has its own route. On a fleet host, Tailscale's action would replace that host's login.
+    ...(runsOn !== undefined && !isHosted(runsOn) && { network: 'self-hosted' }),
     ...(action !== undefined && { action }),
     ...(network !== undefined && { network }),
     ...(comment !== undefined && { comment: comment === 'true' }),
     ...(branch !== null && { branch: branch.replace(/^refs\/heads\//, '') }),
     ...(sshUser !== null && { sshUser }),
+  };
+}
+
+/** The runner and the route belong together, so a new kind of one discards the earlier choice of the other. */
+export function withEarlierChoices(
+  given: Partial<WorkflowSpec>,
+  { network, runsOn, ...earlier }: Partial<WorkflowSpec>,
+): Partial<WorkflowSpec> {
+  const keepsNetwork = network !== undefined && (network !== 'self-hosted' || given.runsOn === undefined);
+  return {
+    ...earlier,
+    ...(keepsNetwork && { network }),
+    ...((given.network ?? network) === network && { runsOn }),
+    ...given,
   };
 }
 
@@ -48,8 +69,19 @@ export async function completeChoices(
   const passwords = new Set<Password>(chosen.passwords);
   if (settings.vaultPassword !== null) passwords.add('vault-password');
   if (settings.becomePassword !== null) passwords.add('become-password');
+  const network = chosen.network ?? (await questions?.network(suggested)) ?? suggested;
+  if (network === 'self-hosted' && chosen.runsOn !== undefined && isHosted(chosen.runsOn))
+    throw new UserError(
+      `${chosen.runsOn} is a GitHub-hosted runner. Name its route to the hosts with --network tailscale, headscale or public.`,
+    );
+  // A workstation without the key cannot see what depends on it, so it keeps the earlier choice.
+  const usesSops = project.sops.connects || (project.sops.isLocked && chosen.sopsJobs?.includes('hosts'));
+  const plansWithSops = project.sops.plans || (project.sops.isLocked && chosen.sopsJobs?.includes('plan'));
   return {
-    network: chosen.network ?? (await questions?.network(suggested)) ?? suggested,
+    network,
+    runsOn: chosen.runsOn,
+    planRunsOn: chosen.planRunsOn,
+    sopsJobs: plansWithSops ? ['plan', 'hosts'] : usesSops ? ['hosts'] : [],
     action: chosen.action || ownAction() || (await questions?.action()) || PLACEHOLDER_ACTION,
     loginServer: mesh.loginServer,
     branch,

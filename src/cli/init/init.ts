@@ -16,7 +16,7 @@ import { readSettings, type Settings } from '../../settings/settings.js';
 import type { Options } from '../arguments.js';
 import { openCheckout, quietIo, withWorkTree } from '../editing.js';
 import type { Checkout, FileEdit } from './checkout.js';
-import { completeChoices, readChoices } from './choices.js';
+import { completeChoices, readChoices, withEarlierChoices } from './choices.js';
 import { compareWithCluster } from './compare.js';
 import { discoveryBlocks, say, show } from './display.js';
 import { hostsToLeaveOut } from './doubted-hosts.js';
@@ -35,7 +35,9 @@ import { choicesIn, chooseNames, isGenerated, renderWorkflow, type WorkflowSpec 
 export async function runInit(options: Options, { readInput, operator }: FrontEnd, logger: Logger): Promise<void> {
   const unsupported = ['ref', 'base-ref', 'json'].find((name) => name in options);
   if (unsupported !== undefined) throw new UserError(`The init command does not accept --${unsupported}. Remove it.`);
-  const ofWorkflow = ['network', 'action', 'comment', 'overwrite'].find((name) => name in options);
+  const ofWorkflow = ['network', 'runs-on', 'plan-runs-on', 'action', 'comment', 'overwrite'].find(
+    (name) => name in options,
+  );
   if (options.workflow === 'false' && ofWorkflow !== undefined)
     throw new UserError(`The option --${ofWorkflow} concerns the workflow. Remove it or --no-workflow.`);
   // Towards the hosts, init is a status.
@@ -99,7 +101,7 @@ async function throughWorkflow(
 ): Promise<Route> {
   const { options, settings, io, questions, checkout } = session;
   const choicesOnDisk = (): Partial<WorkflowSpec> => choicesIn(checkout.read(names.path) ?? '');
-  const chosen = { ...choicesOnDisk(), ...given };
+  const chosen = withEarlierChoices(given, choicesOnDisk());
   const hosts = project.fleet.clusters.flatMap((cluster) => cluster.hosts);
   const access = await planAccess(hosts, io, chosen.sshUser ?? null);
   const spec = await completeChoices(chosen, project, access, settings, questions, names.path);

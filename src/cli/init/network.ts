@@ -6,7 +6,7 @@ import type { Project } from './project.js';
 export const NETWORKS = {
   headscale: 'A GitHub-hosted runner that joins your Headscale network',
   tailscale: 'A GitHub-hosted runner that joins your tailnet',
-  'self-hosted': 'A self-hosted runner outside the cluster',
+  'self-hosted': 'A self-hosted runner, not in a pod of this cluster',
   public: 'A GitHub-hosted runner, over the internet',
 } as const;
 

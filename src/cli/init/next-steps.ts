@@ -14,6 +14,7 @@ import {
   rolloutSteps,
   type Step,
 } from './common-steps.js';
+import { headscalePolicySteps } from './headscale-steps.js';
 import { keyCommands } from './key-commands.js';
 import type { Access } from './logins.js';
 import type { Names } from './names.js';
@@ -21,6 +22,7 @@ import { networkSteps } from './network-steps.js';
 import { PLACEHOLDER_ACTION } from './own-action.js';
 import type { Project } from './project.js';
 import { pinSteps, protectionSteps } from './security-steps.js';
+import { sopsSteps } from './sops-steps.js';
 import { applyCommand } from './terminal-steps.js';
 import { clustersLeftOff } from './variables.js';
 import { PASSWORD_SECRETS, type WorkflowSpec } from './workflow.js';
@@ -50,14 +52,10 @@ export function nextSteps(
   }
   const workflow = project.checkout.read(names.path) ?? '';
   steps.push(...pinSteps(workflow, names.path));
-  if (project.needsSops) {
-    steps.push([
-      `Roles or addresses are encrypted with SOPS. In ${names.path}, install sops and set SOPS_AGE_KEY from a secret.`,
-    ]);
-  }
+  steps.push(...sopsSteps(project, spec, names));
   steps.push(...composeFileSteps(project));
   const connecting = accessSteps(project, spec, names, access, options);
-  const merging = mergeSteps(project, spec, names, paths);
+  const merging = mergeSteps(project, spec, names, access, paths);
   // On another workstation, these steps would replace a working key.
   if (connecting.length > 0 && project.checkout.git('ls-tree', spec.branch, '--', names.path)) {
     const next = steps.length + connecting.length + 2;
@@ -79,7 +77,7 @@ function forRepository(command: string, repository: string | null): string {
 
 /** The steps that let the workflow reach the hosts. */
 function accessSteps(
-  { checkout }: Project,
+  project: Project,
   spec: WorkflowSpec,
   names: Names,
   { logins }: Access,
@@ -87,7 +85,7 @@ function accessSteps(
 ): readonly Step[] {
   const steps: Step[] = [];
   if (logins.length > 0) {
-    const keys = keyCommands(basename(checkout.root), names, logins, options);
+    const keys = keyCommands(basename(project.checkout.root), names, logins, options);
     steps.push(
       ['Create a key for the workflow and authorise it on the hosts:', ...keys.authorise],
       ['Collect the host keys. Check that every host is listed, with its true fingerprint:', ...keys.scan],
@@ -96,13 +94,14 @@ function accessSteps(
   }
   for (const name of spec.passwords)
     steps.push([`Enter the ${name.replace('-', ' ')}:`, `gh secret set ${PASSWORD_SECRETS[name]}${names.suffix}`]);
-  return [...steps, ...networkSteps(spec, names, logins)];
+  return [...steps, ...networkSteps(project, spec, names, logins)];
 }
 
 function mergeSteps(
   project: Project,
-  { branch }: WorkflowSpec,
+  { branch, network }: WorkflowSpec,
   names: Names,
+  { logins }: Access,
   paths: readonly string[],
 ): readonly Step[] {
   const { checks, commands } = planCommit(project, paths, 'The workflow');
@@ -118,6 +117,7 @@ function mergeSteps(
       `gh pr create --fill --base ${quote(branch)}`,
     ]);
   }
+  if (network === 'headscale') steps.push(...headscalePolicySteps(project, logins, head === branch ? null : branch));
   steps.push([
     `${head === branch ? 'Test' : 'Once its plan has run, test'} the runner's access. The result is in the Actions tab:`,
     `gh workflow run ${basename(names.path)} --ref ${quote(head)} -f mode=status`,

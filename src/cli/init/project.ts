@@ -11,9 +11,11 @@ import {
   normalizePath,
   searchRounds,
 } from '../../inventory/paths.js';
+import type { SopsResult } from '../../inventory/sops.js';
 import { withLocation } from '../../report/text.js';
 import type { Checkout } from './checkout.js';
 import { ignoredVariables, requireTracked, withIgnoredConfigs } from './ignored-files.js';
+import { type SopsUse, sopsUse } from './sops.js';
 
 /** A working tree with a valid inventory. */
 export interface Project {
@@ -26,7 +28,7 @@ export interface Project {
   readonly fleet: Fleet;
   /** Whether roles or addresses are encrypted. */
   readonly needsVault: boolean;
-  readonly needsSops: boolean;
+  readonly sops: SopsUse;
   /** The files that Ansible reads for this inventory, but that git ignores. */
   readonly ignored: readonly string[];
 }
@@ -36,7 +38,16 @@ export async function readProject(checkout: Checkout, visible: CommitFiles, inpu
   const ignored = checkout.ignoredAnsibleFiles();
   const files = withIgnoredConfigs(checkout, visible, ignored);
   await requireTracked(checkout, files, inputs.inventory, ignored);
-  const { fleet, inventory } = await readFleet(files, inputs, null);
+  let hasDecrypted = false;
+  const { sops } = inputs;
+  const watched =
+    sops &&
+    ((text: string): SopsResult => {
+      hasDecrypted = true;
+      return sops(text);
+    });
+  const reading = await readFleet(files, { ...inputs, sops: watched }, null);
+  const { fleet, inventory } = reading;
   const errors = new Set(
     fleet.clusters.flatMap(({ problems }) => problems.map((each) => `${withLocation(each)} [${each.code}]`)),
   );
@@ -54,9 +65,10 @@ export async function readProject(checkout: Checkout, visible: CommitFiles, inpu
     ({ path, files: own }) => inputs.inventory === null && path === named.path && own.length > named.files.length,
   );
   const path = merged === undefined ? named.path || '.' : null;
-  const differs = async (change: Partial<FindInputs>): Promise<boolean> =>
-    inventory.secrets.size > 0 &&
-    topologyOf((await readFleet(files, { ...inputs, ...change }, null)).fleet) !== topologyOf(fleet);
+  const [withoutVault, withoutSops] = [
+    inputs.vaultPassword === null ? reading : await readFleet(files, { ...inputs, vaultPassword: null }, null),
+    hasDecrypted ? await readFleet(files, { ...inputs, sops: undefined }, null) : reading,
+  ];
   return {
     checkout,
     files,
@@ -64,8 +76,8 @@ export async function readProject(checkout: Checkout, visible: CommitFiles, inpu
     source: merged ?? named,
     inventory,
     fleet,
-    needsVault: await differs({ vaultPassword: null }),
-    needsSops: await differs({ sops: undefined }),
+    needsVault: topologyOf(withoutVault.fleet) !== topologyOf(fleet),
+    sops: sopsUse(reading, withoutSops, topologyOf(withoutSops.fleet) !== topologyOf(fleet)),
     ignored: [
       // Only ansible.cfg can merge several sources.
       ...(merged === undefined ? [] : configPaths(files.entries).filter((each) => ignored.includes(each))),

@@ -1,10 +1,12 @@
-import { parseDocument } from 'yaml';
+import { isSeq, parseDocument, type YAMLSeq } from 'yaml';
 import { asset } from '../../assets.js';
 import { UserError } from '../../errors.js';
-import { configPaths, folderOf, inventoryAt, joinPath, normalizePath } from '../../inventory/paths.js';
+import { inventoryAt } from '../../inventory/paths.js';
 import { DEFAULT_NAMES, type Names, namesFor } from './names.js';
 import type { Network } from './network.js';
 import type { Project } from './project.js';
+import { defaultLabels, HOSTED, isHosted, type Labels } from './runners.js';
+import { literal } from './trigger-paths.js';
 
 export const WORKFLOW_PATH = DEFAULT_NAMES.path;
 
@@ -15,12 +17,19 @@ export const PASSWORD_SECRETS = {
 } as const;
 export type Password = keyof typeof PASSWORD_SECRETS;
 
+export const SOPS_SECRET = 'FLEET_SOPS_AGE_KEY';
+
+type Job = 'plan' | 'hosts';
+
 export interface WorkflowSpec {
   /** `OWNER/REPOSITORY@REF`. */
   readonly action: string;
   readonly network: Network;
   /** Headscale's URL. Without it, the workflow reads the repository variable HEADSCALE_URL. */
   readonly loginServer?: string | null;
+  /** The runner of the job `hosts`, unless it is the network's default. */
+  readonly runsOn?: Labels | undefined;
+  readonly planRunsOn?: Labels | undefined;
   readonly branch: string;
   /** Filter patterns for the pushes that are applied. */
   readonly paths: readonly string[];
@@ -31,15 +40,16 @@ export interface WorkflowSpec {
   readonly passwords: readonly Password[];
   /** The plan job gets the Vault password only if roles or addresses depend on it. */
   readonly plansWithVault: boolean;
+  /** The jobs that install sops and get its key. */
+  readonly sopsJobs: readonly Job[];
 }
 
 /** A further inventory gets its own workflow, key and secrets, so that the first keeps working. */
 export function chooseNames({ checkout, files, source }: Project, overwrite: boolean): Names {
   const own = namesFor(source.path);
   if (checkout.read(own.path) !== null) return own;
-  const first = parseDocument(checkout.read(WORKFLOW_PATH) ?? '');
-  const path = first.getIn(['jobs', 'plan', 'steps', 0, 'with', 'inventory']);
-  const served = typeof path === 'string' ? inventoryAt(files.entries, path) : null;
+  const path = readJob(checkout.read(WORKFLOW_PATH) ?? '', 'plan').own('with', 'inventory');
+  const served = path === '' ? null : inventoryAt(files.entries, path);
   return !overwrite && served?.files.every((file) => !source.files.includes(file)) ? own : DEFAULT_NAMES;
 }
 
@@ -52,7 +62,23 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
     .replace(/(?<=(?:name|concurrency): |')fleet-role/g, names.name)
     .replace(/(?:secrets|vars)\.FLEET_\w+/g, `$&${names.suffix}`);
   const document = parseDocument(template);
-  const fill = (step: readonly (string | number)[], inputs: object, passwords: readonly Password[]): void => {
+  const fill = (job: Job, labels: Labels, inputs: object, passwords: readonly Password[]): void => {
+    const { items } = document.getIn(['jobs', job, 'steps']) as YAMLSeq;
+    document.setIn(
+      ['jobs', job, 'runs-on'],
+      labels.length === 1 ? labels[0] : document.createNode(labels, { flow: true }),
+    );
+    const usesSops = spec.sopsJobs.includes(job);
+    if (usesSops)
+      items.unshift(
+        document.createNode({
+          name: 'Install sops',
+          shell: 'bash',
+          run: asset('cli/init/install-sops.sh').replace(/^#!.*\n/, ''),
+        }),
+      );
+    const step = ['jobs', job, 'steps', items.length - 1];
+    if (usesSops) document.setIn([...step, 'env', 'SOPS_AGE_KEY'], `\${{ secrets.${SOPS_SECRET}${names.suffix} }}`);
     document.setIn([...step, 'uses'], action);
     const secrets = passwords.map((name) => [name, `\${{ secrets.${PASSWORD_SECRETS[name]}${names.suffix} }}`]);
     for (const [name, value] of [...Object.entries({ ...spec.inputs, ...inputs }), ...secrets]) {
@@ -61,8 +87,6 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
   };
   document.addIn(['on', 'push', 'branches'], literal(branch));
   document.setIn(['on', 'push', 'paths'], paths);
-  fill(['jobs', 'plan', 'steps', 0], { comment: spec.comment }, spec.plansWithVault ? ['vault-password'] : []);
-  fill(['jobs', 'hosts', 'steps', 1], { branch, 'ssh-user': sshUser }, spec.passwords);
   if (spec.comment)
     document.setIn(['jobs', 'plan', 'permissions'], { contents: 'read', checks: 'write', 'pull-requests': 'write' });
   // Headscale has no OAuth clients.
@@ -72,7 +96,8 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
       args: `--login-server=${spec.loginServer ?? `\${{ vars.HEADSCALE_URL${names.suffix} }}`}`,
     });
   else if (network !== 'tailscale') document.deleteIn(['jobs', 'hosts', 'steps', 0]);
-  if (network === 'self-hosted') document.setIn(['jobs', 'hosts', 'runs-on'], 'self-hosted');
+  fill('plan', spec.planRunsOn ?? HOSTED, { comment: spec.comment }, spec.plansWithVault ? ['vault-password'] : []);
+  fill('hosts', spec.runsOn ?? defaultLabels(network), { branch, 'ssh-user': sshUser }, spec.passwords);
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 
@@ -90,52 +115,47 @@ export function isGenerated(text: string, spec: WorkflowSpec, names: Names): boo
 
 /** The choices in a workflow that init wrote earlier. Empty for any other text. */
 export function choicesIn(text: string): Partial<WorkflowSpec> {
-  const document = parseDocument(text);
-  const textAt = (...path: readonly (string | number)[]): string => String(document.getIn(['jobs', ...path]) ?? '');
-  const usesTailscale = textAt('hosts', 'steps', 0, 'uses').startsWith('tailscale/');
-  const input = (name: string): string => textAt('hosts', 'steps', usesTailscale ? 1 : 0, 'with', name);
+  const jobs = { plan: readJob(text, 'plan'), hosts: readJob(text, 'hosts') };
+  const { plan, hosts } = jobs;
+  const input = (name: string): string => hosts.own('with', name);
   if (input('branch') === '') return {};
-  const loginServer = /^--login-server=(.*)$/.exec(textAt('hosts', 'steps', 0, 'with', 'args'))?.[1];
+  const loginServer = /^--login-server=(.*)$/.exec(hosts.tailscale('with', 'args'))?.[1];
   const onMesh = loginServer === undefined ? 'tailscale' : 'headscale';
-  const direct = textAt('hosts', 'runs-on') === 'ubuntu-latest' ? 'public' : 'self-hosted';
+  const direct = hosts.labels !== undefined && isHosted(hosts.labels) ? 'public' : 'self-hosted';
+  const network = hosts.tailscale('uses') === '' ? direct : onMesh;
+  const unless = (usual: Labels, labels?: Labels): Labels | undefined =>
+    `${labels}` === `${usual}` ? undefined : labels;
   return {
-    action: textAt('plan', 'steps', 0, 'uses'),
+    action: plan.own('uses'),
     ...(loginServer?.includes('${{') === false && { loginServer }),
-    network: usesTailscale ? onMesh : direct,
+    network,
+    runsOn: unless(defaultLabels(network), hosts.labels),
+    planRunsOn: unless(HOSTED, plan.labels),
     branch: input('branch'),
     sshUser: input('ssh-user') || null,
-    comment: textAt('plan', 'steps', 0, 'with', 'comment') === 'true',
+    comment: plan.own('with', 'comment') === 'true',
     passwords: (Object.keys(PASSWORD_SECRETS) as Password[]).filter(input).sort(),
+    sopsJobs: (['plan', 'hosts'] as const).filter((job) => jobs[job].own('env', 'SOPS_AGE_KEY').includes(SOPS_SECRET)),
   };
 }
 
-/** Every path that can affect a plan, including variables directories that do not exist yet. */
-export function triggerPaths({ source, inputs, files }: Project, workflow: string = WORKFLOW_PATH): readonly string[] {
-  const own = source.files.map(folderOf);
-  const parents = own.flatMap((folder) =>
-    folder === '' ? [] : folder.split('/').map((_, depth, names) => names.slice(0, depth).join('/')),
-  );
-  const playbooks =
-    inputs.playbookDir == null
-      ? parents.flatMap((parent) => [parent, joinPath(parent, 'playbooks')])
-      : [normalizePath(inputs.playbookDir) ?? ''];
-  const variables = [...own, ...playbooks].flatMap((folder) =>
-    ['group_vars', 'host_vars'].map((name) => joinPath(folder, name)),
-  );
-  const isMerged = inputs.inventory === null;
-  const isDirectory = !isMerged && !source.files.includes(source.path);
-  const named = isDirectory ? [] : [...source.files, ...(isMerged ? configPaths(files.entries) : [])];
-  const directories = isDirectory ? [source.path] : isMerged ? own.filter((folder) => folder !== '') : [];
-  return [
-    ...new Set([
-      ...named.map(literal),
-      ...[...directories, ...variables].map((path) => joinPath(literal(path), '**')),
-      workflow,
-    ]),
-  ];
-}
+/** Reads a value of one step; empty if the step or the value is missing. */
+type StepReader = (...path: readonly string[]) => string;
 
-/** Escapes the characters that are special in GitHub's filter patterns. */
-function literal(text: string): string {
-  return text.replace(/[*?+[\\]|^!/g, '\\$&');
+/** `own` is fleet-role's step: the first action other than Tailscale's. */
+function readJob(text: string, job: Job): { labels: Labels | undefined; own: StepReader; tailscale: StepReader } {
+  const document = parseDocument(text);
+  const [runsOn, steps] = ['runs-on', 'steps'].map((key) => document.getIn(['jobs', job, key]));
+  const readers = (isSeq(steps) ? steps.items : []).map(
+    (_, index): StepReader =>
+      (...path) =>
+        String(document.getIn(['jobs', job, 'steps', index, ...path]) ?? ''),
+  );
+  const using = (action: RegExp): StepReader => readers.find((read) => action.test(read('uses'))) ?? (() => '');
+  const list = isSeq(runsOn) ? runsOn.items.map(String) : undefined;
+  return {
+    labels: typeof runsOn === 'string' ? [runsOn] : list,
+    own: using(/^(?!tailscale\/)./),
+    tailscale: using(/^tailscale\//),
+  };
 }

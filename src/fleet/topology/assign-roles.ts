@@ -151,9 +151,19 @@ function evenServers(found: DiscoveredCluster, servers: readonly DeclaredHost[])
   return [{ code: 'even-servers', message, ...last.location, hosts: servers.map(({ name }) => name) }];
 }
 
-/** Invalid connection settings are only warnings here, because an offline plan does not need them. */
+/**
+ * Invalid connection settings are only warnings here, because an offline plan does not need them. Encrypted ones are
+ * not invalid: a pull request's job lacks the key on purpose.
+ */
 function unreachable(declared: readonly DeclaredHost[]): readonly Warning[] {
-  return mergeByLocation(declared.flatMap(({ connectionProblem }) => connectionProblem ?? [])).map((problem) => {
+  const invalid = declared.flatMap(
+    ({
+      read: {
+        connectionReader: { problems, locked },
+      },
+    }) => problems.find((each) => !locked.includes(each)) ?? [],
+  );
+  return mergeByLocation(invalid).map((problem) => {
     const message = `An apply cannot reach ${problem.hosts.join(', ')}: ${problem.message}`;
     return { ...problem, code: 'cannot-connect', message };
   });

@@ -9,7 +9,7 @@ import { PREFIX } from '../variables.js';
 import { declareCluster } from './assign-roles.js';
 import { machineOf } from './connection.js';
 import { type DeclaredHost, declareHost, withAgentServers } from './declared-host.js';
-import { encryptedFileWarnings, encryptedRoleProblems } from './encrypted-files.js';
+import { encryptedConnectionWarnings, encryptedFileWarnings, encryptedRoleProblems } from './encrypted-files.js';
 import { groupsListedAsHosts, isUnrelated } from './misplaced-entries.js';
 import { credentialsAsSettings, typoProblems, typoWarnings } from './typos.js';
 import { garbledValues, inactiveHosts, undeclaredEndpoint } from './unread-settings.js';
@@ -92,6 +92,7 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
         ...doubts,
         ...unrelated,
         ...locked,
+        ...encryptedConnectionWarnings(inventory, hosts),
       ],
     };
   });

@@ -2,6 +2,7 @@ import { split } from 'shlex';
 import type { HostConnection, SshOption } from '../fleet.js';
 import { isMalformedIp } from '../join-url.js';
 import type { VariableReader } from '../variable-reader.js';
+import { PASSWORD_VARIABLES } from '../variables.js';
 
 // Inventory values are untrusted. Reject characters that ssh or a shell could interpret. `%` is allowed after the first
 // character for IPv6 zone IDs.
@@ -47,7 +48,7 @@ export function readConnection(reader: VariableReader): HostConnection {
   const parsed = readArguments(reader);
   const portVariable = name('ansible_ssh_port', 'ansible_port');
   const port = reader.integer(portVariable, parsed.port ?? 22, 1, 65_535);
-  const password = name('ansible_sudo_pass', 'ansible_become_pass', 'ansible_become_password');
+  const password = name(...PASSWORD_VARIABLES);
   return {
     type: reader.text('ansible_connection') === 'local' ? 'local' : 'ssh',
     host: withoutBrackets(address ?? reader.host),

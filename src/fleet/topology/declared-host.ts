@@ -58,6 +58,7 @@ export interface DeclaredHost extends RoleInput, HostProperties {
     /** The variable that configures an external datastore, if any. */
     readonly database: Variable | null;
     readonly reader: VariableReader;
+    readonly connectionReader: VariableReader;
     /** Reads variables that only inform warnings. Its problems are not reported. */
     readonly lenientReader: VariableReader;
   };
@@ -181,6 +182,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
       declaresDatastore: datastore !== null || hasEtcd || !byGroup,
       database: databaseOf(inventory, reader, k3s),
       reader,
+      connectionReader,
       lenientReader,
     },
   };

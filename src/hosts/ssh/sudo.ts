@@ -27,7 +27,7 @@ export function missingPassword(output: string, isInInventory: boolean): Unreach
     cli: `-K or ${bareOption('become-password')}`,
   });
   const fix = isInInventory
-    ? `ansible_become_password could not be resolved to one line of text. Provide the Vault password, or pass the sudo password with ${source}`
+    ? `ansible_become_password could not be resolved to one line of text. Provide the Vault password or SOPS key, or pass the sudo password with ${source}`
     : `Provide the sudo password with ${source}, set ansible_become_password, or allow passwordless sudo (NOPASSWD)`;
   return unreachable(`Root access is required, but sudo failed. ${fix}. Output: ${output}`);
 }

@@ -47,8 +47,29 @@ export function checkQueue(facts: Facts, request: MaintenanceRequest, queue: rea
     .flatMap(
       (host) =>
         requireNotTakenOut(facts, host) ??
-        [...checkHost(facts, host), ...checkUpgrade(facts, request, host, queue)].slice(0, 1),
+        [
+          ...checkHost(facts, host),
+          ...checkOwnMachine(request, host),
+          ...checkUpgrade(facts, request, host, queue),
+        ].slice(0, 1),
     );
+}
+
+/** A command that reboots fleet-role's own machine would end the run, and leave that node drained and unverified. */
+export function checkOwnMachine({ usesCommand, host: named }: MaintenanceRequest, host: HostFacts): readonly Refusal[] {
+  const isOwn = usesCommand ? host.current?.isOwnMachine : undefined;
+  if (isOwn?.kind === 'unknown') {
+    const message = `It is unknown whether fleet-role itself runs on ${host.name} (${isOwn.why}). Correct that, then run this again.`;
+    return refuse('unknown-state', host, message);
+  }
+  if (!isOwn?.value) return [];
+  const fix =
+    named === null ? 'Run this from a machine that is not a node of this cluster.' : 'Run this from another machine.';
+  return refuse(
+    'runs-on-node',
+    host,
+    `fleet-role itself runs on ${host.name}, so a command that reboots it would end this run. ${fix}`,
+  );
 }
 
 function checkUpgrade(

@@ -12,6 +12,7 @@ import { endTurn } from '../turn/end.js';
 import { beginTurn, type Turn, verifyTurn } from '../turn/turn.js';
 import {
   checkConverged,
+  checkOwnMachine,
   checkPreserved,
   checkQueue,
   checkUnchanged,
@@ -104,7 +105,7 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
     return planCompletion(facts, request, host, record);
   // The runner and the inventory may differ from those of the run that began. A node that is down waits for no other.
   const isEarly = facts.hosts.filter((each) => each.wasStarted).length <= 1;
-  const found = isEarly ? checkQueue(facts, request, queue) : [];
+  const found = isEarly ? checkQueue(facts, request, queue) : checkOwnMachine(request, host);
   const ahead = found.filter(({ hosts }) => host.isInService || hosts.includes(host.name));
   return ahead.length > 0 ? stop(ahead) : beginTurn(facts, turnOf(host, request));
 }

@@ -50,7 +50,7 @@ const checkRunnerNode: HostCheck = ({ state }, host) => {
     return refuse('unknown-state', host, text);
   }
   if (nodeName === null || !state.intent.runsOn.includes(nodeName)) return null;
-  const message = `This workflow's runner is on ${name}, where k3s would be stopped. Use a GitHub-hosted runner, or a runner on a host that does not change.`;
+  const message = `This job runs in a pod on ${name}, where k3s would be stopped. Use the CLI, or a runner that is not in a pod of this cluster. A rerun helps only if its pod starts on a node that does not change.`;
   return refuse('runs-on-node', host, message);
 };
 

@@ -2,8 +2,10 @@ import { readFileSync } from 'node:fs';
 import { matchesGlob } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { readChoices, withEarlierChoices } from '../../../src/cli/init/choices.js';
 import { NETWORKS, type Network, suggestNetwork } from '../../../src/cli/init/network.js';
-import { choicesIn, renderWorkflow, triggerPaths, type WorkflowSpec } from '../../../src/cli/init/workflow.js';
+import { triggerPaths } from '../../../src/cli/init/trigger-paths.js';
+import { choicesIn, renderWorkflow, type WorkflowSpec } from '../../../src/cli/init/workflow.js';
 import { declaredInputs } from '../../../src/cli/inputs.js';
 import { workflowProblems } from '../../helpers/workflow-schema.js';
 import { INI, projectOf } from './layouts.js';
@@ -18,6 +20,7 @@ const SPEC: WorkflowSpec = {
   comment: true,
   passwords: ['become-password', 'vault-password'],
   plansWithVault: false,
+  sopsJobs: [],
 };
 
 test.each(Object.keys(NETWORKS) as Network[])('the %s workflow plans every pull request without secrets', (network) => {
@@ -37,7 +40,7 @@ const page = (path: string): string => readFileSync(new URL(`../../../${path}`, 
 
 test.each(Object.keys(NETWORKS) as Network[])('the %s workflow follows the security advice', (network) => {
   const action = `octo/fleet-role@${'a'.repeat(40)}`;
-  const text = renderWorkflow({ ...SPEC, action, network, plansWithVault: true });
+  const text = renderWorkflow({ ...SPEC, action, network, plansWithVault: true, sopsJobs: ['hosts'] });
   for (const other of text.match(/(?<=uses: ).*/g).filter((each) => each !== action)) {
     expect(other).toMatch(/@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
     expect(page('examples/tailscale/README.md')).toContain(other);
@@ -46,6 +49,36 @@ test.each(Object.keys(NETWORKS) as Network[])('the %s workflow follows the secur
     .split('\n## ')
     .find((each) => each.startsWith('Protect the SSH key'));
   for (const secret of text.match(/(?<=secrets\.)\w+/g)) expect(section).toContain(secret);
+});
+
+test.each(Object.keys(NETWORKS) as Network[])(
+  'the %s workflow remembers its runners and its use of sops',
+  (network) => {
+    const runsOn = network === 'public' ? ['ubuntu-24.04-arm'] : ['self-hosted', '1.10'];
+    const chosen = { network, runsOn, planRunsOn: ['pods'], sopsJobs: ['plan', 'hosts'] as const };
+    const text = renderWorkflow({ ...SPEC, ...chosen });
+    expect(workflowProblems(text)).toEqual([]);
+    expect(parse(text).jobs.plan['runs-on']).toBe('pods');
+    expect(choicesIn(text)).toMatchObject({ ...chosen, action: SPEC.action, comment: true });
+  },
+);
+
+const given = (options) => readChoices(options, { branch: null, sshUser: null });
+const ON_MAC = { network: 'self-hosted', runsOn: ['mac'] };
+
+test.each([
+  [{ network: 'tailscale' }, { 'runs-on': 'mac' }, ON_MAC],
+  [{ network: 'tailscale' }, { 'runs-on': 'ubuntu-24.04' }, { network: 'tailscale', runsOn: ['ubuntu-24.04'] }],
+  [{}, { 'runs-on': 'a, b', network: 'headscale' }, { network: 'headscale', runsOn: ['a', 'b'] }],
+  [ON_MAC, { 'plan-runs-on': 'pods' }, { ...ON_MAC, planRunsOn: ['pods'] }],
+  [ON_MAC, { network: 'tailscale' }, { network: 'tailscale' }],
+  [ON_MAC, { 'runs-on': 'ubuntu-latest' }, { runsOn: ['ubuntu-latest'] }],
+])('after %j, the options %j choose %j', (earlier, options, chosen) => {
+  expect(withEarlierChoices(given(options), earlier)).toEqual(chosen);
+});
+
+test.each(['', 'a,,b', '[a, b]', `\${{ vars.A }}`, 'a\nb'])('rejects the labels %j', (labels) => {
+  expect(() => given({ 'plan-runs-on': labels })).toThrow('--plan-runs-on');
 });
 
 test('a path cannot become an expression', () => {

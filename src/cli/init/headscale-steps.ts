@@ -1,0 +1,91 @@
+import { join, quote } from 'shlex';
+import type { Host } from '../../fleet/fleet.js';
+import { PREFIX } from '../../fleet/variables.js';
+import { formatList, locationOf } from '../../report/text.js';
+import type { Step } from './common-steps.js';
+import { RUNNER_TAG, sshGrant } from './grant.js';
+import type { Login } from './logins.js';
+import type { Project } from './project.js';
+
+const POLICY = `${PREFIX}headscale_policy`;
+
+/** A tagged key belongs to no user, and the collection creates none. */
+const CREATE_KEY = `headscale preauthkeys create --tags ${RUNNER_TAG} --reusable --ephemeral --expiration 365d`;
+
+/** The bootstrap server of a cluster whose Headscale the collection runs. */
+function bootstrapOf({ fleet }: Project): Host | undefined {
+  return fleet.clusters
+    .flatMap(({ hosts }) => hosts)
+    .find(({ bootstrap, headscale }) => bootstrap && headscale !== null);
+}
+
+/** The collection's Headscale has no program on the host. It runs in a container, or in a static pod inside one. */
+export function headscaleKeyStep(project: Project): Step {
+  const bootstrap = bootstrapOf(project);
+  const purpose = 'create a key for the workflow. It expires in a year';
+  if (bootstrap === undefined) return [`On the Headscale server, ${purpose}:`, CREATE_KEY];
+  const name = bootstrap.headscale?.host ?? bootstrap.name;
+  const setting = (host: string, short: string): string => {
+    const found = project.inventory.resolve(host, PREFIX + short);
+    return found?.kind === 'known' && typeof found.value === 'string' ? found.value : '';
+  };
+  const context = setting(name, 'docker_context');
+  const exec = (container: string): string =>
+    join(['docker', ...(context ? ['--context', context] : []), 'exec', container]);
+  if (bootstrap.hostsHeadscale) {
+    const inPod = `crictl exec "$(crictl ps -q --name "^headscale$")" ${CREATE_KEY}`;
+    return [
+      `No runner can join while k3s is down on ${name}, so keep a way to run the CLI. On ${name}, ${purpose}:`,
+      `${exec(bootstrap.containers.k3s)} sh -c ${quote(inPod)}`,
+    ];
+  }
+  const container = [name, bootstrap.name].map((host) => setting(host, 'headscale_container_name')).find(Boolean);
+  return [`On ${name}, ${purpose}:`, `${exec(container ?? 'github-runner-headscale')} ${CREATE_KEY}`];
+}
+
+/**
+ * The steps that admit the runner. The collection's playbook rewrites the policy on every run, so the grant goes into
+ * its variable. `base` is the fleet branch while init's pull request is open.
+ */
+export function headscalePolicySteps(project: Project, logins: readonly Login[], base: string | null): readonly Step[] {
+  // Headscale rejects a policy with an undefined tag, so a placeholder that was left in would stop it.
+  const { grant, names } = sshGrant(logins, '*');
+  const narrow =
+    names.length === 0
+      ? ''
+      : ` In the grant for ${RUNNER_TAG}, "*" is every device: replace it with the mesh addresses of ${formatList(names)}.`;
+  const entries = [`"tagOwners": {"${RUNNER_TAG}": []},`, `"grants": [${grant}],`];
+  const bootstrap = bootstrapOf(project);
+  if (bootstrap === undefined)
+    return [
+      [`If Headscale has a policy, merge these entries into it. Grants need Headscale 0.29.${narrow}`, ...entries],
+    ];
+  const [own] = project.inventory.valuesOf(bootstrap.name, POLICY);
+  if (own !== undefined && /tag:ci(?![\w-])/.test(JSON.stringify(own.written))) return [];
+  const edit =
+    own === undefined
+      ? "Add this to the group_vars of the cluster's group"
+      : `Merge these entries into ${POLICY} (${locationOf(own)})`;
+  const step: Step = [
+    `Let the runner reach the hosts. ${edit}, commit and push it, and run your playbook.${narrow}`,
+    ...(own === undefined ? wholePolicy(grant) : entries),
+  ];
+  if (base === null) return [step];
+  const first = `Headscale's policy needs a separate commit on ${base}, before the pull request is merged. With the pull request's variables, the playbook would recreate containers without a drain:`;
+  return [[first, `git switch ${quote(base)}`], step];
+}
+
+/** The variable replaces the collection's default, so it repeats the entries that the nodes and pods need. */
+function wholePolicy(grant: string): readonly string[] {
+  const [tag, pods, owner] = ['mesh_tag', 'pod_cidr', 'headscale_tag_owner'].map((short) => PREFIX + short);
+  return [
+    `${POLICY}: >-`,
+    '  {{ {',
+    `  "tagOwners": {"${RUNNER_TAG}": [], ${tag}: [${owner}] | select | list},`,
+    `  "autoApprovers": {"routes": {${pods}: [${tag}]} },`,
+    `  "grants": [${grant},`,
+    `    {"ip": ["*"], "src": [${tag}, ${pods}],`,
+    `     "dst": [${tag}, ${pods}]}]`,
+    '  } }}',
+  ];
+}

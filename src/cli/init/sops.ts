@@ -1,0 +1,46 @@
+import type { Fleet, Host } from '../../fleet/fleet.js';
+import { isKnownVariable, PASSWORD_VARIABLES } from '../../fleet/variables.js';
+import type { LockedFile } from '../../inventory/commit-reader.js';
+import type { Inventory } from '../../inventory/inventory.js';
+
+/** What a workflow needs SOPS for. */
+export interface SopsUse {
+  /** Roles or addresses are encrypted, so even an offline plan needs the key. */
+  readonly plans: boolean;
+  /** A run that logs in reads an encrypted value. */
+  readonly connects: boolean;
+  /** This workstation cannot decrypt all of the files. */
+  readonly isLocked: boolean;
+  /** The SOPS files of the clusters' hosts. */
+  readonly files: readonly LockedFile[];
+}
+
+interface Reading {
+  readonly fleet: Fleet;
+  readonly inventory: Inventory | null;
+}
+
+/** Compares the inventory as this workstation reads it with what a runner without sops would read. */
+export function sopsUse(local: Reading, keyless: Reading, plans: boolean): SopsUse {
+  const hosts = hostsOf(local);
+  const lockedIn = ({ inventory }: Reading): readonly LockedFile[] =>
+    [...new Set(hosts.flatMap(({ name }) => inventory?.lockedFilesOf(name) ?? []))].filter(
+      ({ names }) => names !== null,
+    );
+  const files = lockedIn(keyless);
+  const isRead = (name: string): boolean => isKnownVariable(name) || PASSWORD_VARIABLES.includes(name);
+  // A template can pass on a variable of any name, which only the comparison shows.
+  const connects =
+    plans ||
+    files.some(({ names }) => names?.some(isRead)) ||
+    (files.length > 0 && settingsOf(local) !== settingsOf(keyless));
+  return { plans, connects, isLocked: lockedIn(local).length > 0, files };
+}
+
+function hostsOf({ fleet }: Reading): readonly Host[] {
+  return fleet.clusters.flatMap(({ hosts }) => hosts);
+}
+
+function settingsOf(reading: Reading): string {
+  return JSON.stringify(hostsOf(reading).map((host) => [host, host.connection.becomePassword?.()]));
+}

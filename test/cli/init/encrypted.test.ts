@@ -1,0 +1,61 @@
+import { Vault } from 'ansible-vault';
+import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { Checkout } from '../../../src/cli/init/checkout.js';
+import { DEFAULT_NAMES } from '../../../src/cli/init/names.js';
+import { readProject } from '../../../src/cli/init/project.js';
+import { sopsSteps } from '../../../src/cli/init/sops-steps.js';
+import { readFleet } from '../../../src/fleet/read-fleet.js';
+import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
+import { INI, VAULT_FILE } from './layouts.js';
+
+// test/e2e/init.e2e.ts runs the workflow with the real sops.
+
+const [A, B] = ['a', 'c'].map((letter) => `age1${letter.repeat(58)}`);
+const encrypted = (name: string, recipients = [A]) =>
+  stringify({ [name]: 'ENC[AES256_GCM,data:x]', sops: { age: recipients.map((recipient) => ({ recipient })) } });
+const commit = (files) => commitOf({ 'hosts.ini': INI, ...files });
+const projectOf = (files, text: string) =>
+  readProject(new Checkout('.'), commit(files), { ...NO_INPUTS, sops: () => ({ text }) });
+
+test.each([
+  ['ansible_user: ops', '', true, false],
+  ['ansible_port: 2222', '', true, false],
+  ['ansible_become_password: pw', '', true, false],
+  ['hidden: pw', 'ansible_become_password: "{{ hidden }}"', true, false],
+  ['hidden: 2222', 'ansible_port: "{{ hidden }}"', true, false],
+  ['hidden: v1.34.1+k3s1', 'k3s_version: "{{ hidden }}"', true, false],
+  ['ansible_host: 192.0.2.1', '', true, true],
+  ['token: abc', '', false, false],
+])('with %s under SOPS and %j, hosts needs the key: %s, and plan: %s', async (secret, plain, connects, plans) => {
+  const files = { 'host_vars/n1.sops.yml': encrypted(secret.split(':')[0]), 'host_vars/n1.yml': plain };
+  expect((await projectOf(files, secret)).sops).toMatchObject({ connects, plans });
+});
+
+test.each([
+  [[B], 'FLEET_SOPS_AGE_KEY', `Enter the age key for ${B}:`],
+  [[], 'FLEET_SOPS_AGE_KEY', 'sops updatekeys --yes ./host_vars/n2.sops.yml'],
+  [[B], '# Mine', 'cannot decrypt'],
+])('with the recipients %j and %s in the workflow, the steps say: %s', async (recipients, workflow, text) => {
+  const files = {
+    'host_vars/n1.sops.yml': encrypted('ansible_user', [A, B]),
+    'host_vars/n2.sops.yml': encrypted('ansible_user', recipients),
+  };
+  const project = { ...(await projectOf(files, 'ansible_user: ops')), checkout: { read: () => workflow } };
+  expect(sopsSteps(project, { sopsJobs: ['hosts'], branch: 'main' }, DEFAULT_NAMES).join()).toContain(text);
+});
+
+const INLINE = `ansible_user: !vault |\n${new Vault({ password: 'x' }).encryptSync('ops').replace(/^/gm, '  ')}\n`;
+
+test.each([
+  ['SOPS', { 'group_vars/all.sops.yml': encrypted('ansible_user') }],
+  ['an inline Vault value', { 'group_vars/all.yml': INLINE }],
+  ['a Vault file', { 'group_vars/all/a.yml': 'ansible_user: "{{ hidden }}"', 'group_vars/all/b.yml': VAULT_FILE }],
+])('a plan without the key finds no fault in a user name under %s, but still in a port', async (_, files) => {
+  const codes = async (more) =>
+    (await readFleet(commit({ ...files, ...more }), NO_INPUTS, null)).fleet.clusters[0].warnings.map(
+      ({ code }) => code,
+    );
+  expect(await codes({})).toEqual(['encrypted-file']);
+  expect(await codes({ 'host_vars/n1.yml': 'ansible_port: ssh' })).toContain('cannot-connect');
+});

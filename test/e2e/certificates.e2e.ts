@@ -6,6 +6,7 @@ import { validStatus } from '../helpers/status-schema.js';
 import { type Fleet, isNative } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { CONTAINERS, instances, runInNode } from './host-state.js';
+import { moveOwnHost } from './inside-host.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectRefusal, expectResult, stages } from './scenario.js';
 
@@ -114,3 +115,8 @@ stage('after the expiry, the commands in the status bring the cluster back', asy
   expect(await problems('healthy')).toEqual([]);
   if (tool === 'collection-mac') expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
 });
+
+// This stage only shares the fleet.
+stage('the CLI on a host refuses a command for that host, but demotes and promotes it', () =>
+  moveOwnHost(managed, tool),
+);

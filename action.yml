@@ -127,7 +127,7 @@ inputs:
     description: "Track drift in a GitHub issue, and close the issue when the drift is resolved."
     default: "false"
   dry-run:
-    description: "Make apply, rejoin, recover, restart and upgrade observe the hosts and show the plan without changing anything."
+    description: "Observe the hosts and show the plan without changing anything."
     default: "false"
   layout:
     description: "Deprecated. How the inventory assigns roles: auto, ordered (by position in one group) or groups."

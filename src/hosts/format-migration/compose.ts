@@ -1,4 +1,4 @@
-// Upgrades a Compose host from stored format 1. See docs/stored-formats.md.
+// Upgrades a Compose host from stored format 1. See docs/upgrading.md.
 
 import { asset } from '../../assets.js';
 import { quote } from '../remote-command.js';

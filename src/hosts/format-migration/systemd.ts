@@ -1,4 +1,4 @@
-// Upgrades a systemd host from stored format 1. See docs/stored-formats.md.
+// Upgrades a systemd host from stored format 1. See docs/upgrading.md.
 
 import { run } from '../systemd/commands.js';
 import { filesOf, valueOfFlag, withJoinUrl } from '../systemd/derive-config.js';

@@ -258,7 +258,7 @@ test("Ansible renders the printed Headscale policy with the collection's own ent
   await user.commit(onMesh('github_runner_cluster_mesh: headscale_hosted\n'));
   const { stdout } = await user.run(['init', '--yes', ...ACTION]);
   const [printed] = /^( +)github_runner_cluster_headscale_policy:.*\n(?:\1 .*\n)+/m.exec(stdout);
-  await user.commit({ 'group_vars/github_runner_cluster.yml': printed });
+  await user.commit({ 'host_vars/n1.yml': printed });
   const [tag, pods] = ['tag:node', '10.42.0.0/16'];
   const defaults = `github_runner_cluster_mesh_tag=${tag} github_runner_cluster_pod_cidr=${pods} github_runner_cluster_headscale_tag_owner=`;
   const args = [

@@ -1,9 +1,11 @@
 import { type Command, CommanderError } from 'commander';
 import { UserError } from '../errors.js';
 import { commandNamed } from '../operations/command-properties.js';
+import { quoteWords } from '../quote-words.js';
+import { SHELLS } from './completion/script.js';
 import { createProgram } from './program.js';
 
-/** Values by long option name, plus `mode`, `host` and a move's `to`. A switch is `true` or `false`. */
+/** Values by long option name, plus `mode`, `host`, `shell` and a move's `to`. A switch is `true` or `false`. */
 export type Options = Readonly<Record<string, string>>;
 
 /**
@@ -13,7 +15,7 @@ export type Options = Readonly<Record<string, string>>;
 export function readCommandLine(args: readonly string[]): Options | null {
   let operands: Options = {};
   const program = createProgram((mode, words) => {
-    operands = { mode, ...(mode === 'move' ? readMove(words) : readHost(mode, words)) };
+    operands = { mode, ...readOperands(mode, words) };
   });
   const { words, rollout, hasCommand } = normalize(args, program);
   const needsDefault = !hasCommand && !words.includes('--help') && !words.includes('-h');
@@ -33,6 +35,18 @@ export function readCommandLine(args: readonly string[]): Options | null {
     return isGiven ? [[option.name().replace(/^no-/, ''), String(value)] as const] : [];
   });
   return { ...Object.fromEntries(given), ...(rollout !== null && { rollout }), ...operands };
+}
+
+function readOperands(mode: string, words: readonly string[]): Options {
+  if (mode === 'completion') return readShell(words);
+  return mode === 'move' ? readMove(words) : readHost(mode, words);
+}
+
+function readShell([shell = '', ...more]: readonly string[]): Options {
+  if (SHELLS.includes(shell) && more.length === 0) return { shell };
+  throw new UserError(
+    `The completion command takes one of ${SHELLS.join(', ')}. Run ${quoteWords('fleet-role', 'help', 'completion')} for the setup.`,
+  );
 }
 
 function readMove([host, to, ...more]: readonly string[]): Options {

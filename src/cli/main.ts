@@ -7,6 +7,8 @@ import { setFrontEnd } from '../options.js';
 import { planToJson } from '../report/plan-json.js';
 import { readAnsibleConfig } from './ansible-config.js';
 import { type Options, readCommandLine } from './arguments.js';
+import { printCompletionScript } from './completion/script.js';
+import { printSuggestions } from './completion/suggestions.js';
 import { runDemo } from './demo.js';
 import { givenOptions } from './given-options.js';
 import { runInit } from './init/init.js';
@@ -22,8 +24,17 @@ export async function runCli(args: readonly string[]): Promise<number> {
   setFrontEnd('cli');
   const logger = processLogger();
   try {
+    // A completion script sends an unfinished line, which the parser would reject.
+    if (args[0] === 'complete' && args[1] === '--') {
+      printSuggestions(args.slice(2));
+      return 0;
+    }
     const options = readCommandLine(args);
     if (options === null) return 0;
+    if (options.shell !== undefined) {
+      printCompletionScript(options.shell);
+      return 0;
+    }
     const unsupported = unsupportedNode();
     if (unsupported !== null) throw new UserError(unsupported);
     const usesShortOption = args.some((arg) => arg.startsWith('-i'));

@@ -1,6 +1,7 @@
 import { Command, Help, Option } from 'commander';
 import { asset } from '../assets.js';
-import { type CommandProperties, commandNamed, type Mode } from '../operations/command-properties.js';
+import { type CommandProperties, commandNamed } from '../operations/command-properties.js';
+import { type CommandName, examplesOf } from './examples.js';
 import { declaredInputs, isSwitch } from './inputs.js';
 
 export const GROUPS = {
@@ -14,9 +15,7 @@ const WRITES = `${PLANS} drain-timeout step-timeout lock-timeout`;
 const MAINTAINS = WRITES.replace(' rollout force-unreachable', '');
 
 /** Every command accepts every option. Its help lists only those that matter to it, the common ones first. */
-const HELP: Readonly<
-  Record<Mode | 'init' | 'move' | 'demo', readonly [description: string, common: string, others: string]>
-> = {
+const HELP: Readonly<Record<CommandName, readonly [description: string, common: string, others: string]>> = {
   init: [
     'Set up this repository: its variables and the workflow',
     'inventory observe network action no-workflow yes dry-run',
@@ -68,6 +67,7 @@ const HELP: Readonly<
   ],
   explain: ['Show why a host has its role', 'inventory json', GROUPS.Inventory],
   demo: ['Plan a server move in an example inventory', '', ''],
+  completion: ['Print the completion script for bash, zsh or fish', '', ''],
 };
 
 const OPERANDS: Readonly<Record<CommandProperties['host'], string>> = {
@@ -75,6 +75,8 @@ const OPERANDS: Readonly<Record<CommandProperties['host'], string>> = {
   optional: '[HOST] ',
   none: '',
 };
+
+const OWN_OPERANDS: Readonly<Record<string, string>> = { move: 'OLD NEW ', completion: 'SHELL ' };
 
 const maintenanceHelp = (mode: string): Readonly<Record<string, string>> => ({
   command: `Shell command that ${mode}s the drained host $FLEET_ROLE_HOST. It runs on this machine, in a clean checkout.`,
@@ -163,7 +165,7 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
     .usage('COMMAND [options] | --version')
     .version(version, '-v, --version', 'Print the version.')
     .helpOption('-h, --help', 'Show this help.')
-    .helpCommand('help [COMMAND]', 'Show the options of a command')
+    .helpCommand('help [COMMAND]', 'Show the options and examples of a command')
     .configureOutput({ outputError: () => {}, getOutHelpWidth: () => Math.min(process.stdout.columns || 80, 120) })
     .allowExcessArguments()
     .exitOverride();
@@ -181,7 +183,7 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
       for (const option of listed) {
         const name = option.name();
         option.helpGroup(first.includes(name) ? 'Options:' : headingOf(name));
-        option.description = OWN_HELP[command.name()]?.[name] ?? SHARED_HELP[name] ?? option.description;
+        option.description = describeOption(command.name(), option);
       }
       helper.visibleOptions = () => listed;
       return Help.prototype.formatHelp.call(helper, command, helper);
@@ -191,9 +193,10 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
   for (const [name, [description, common, others]] of Object.entries(HELP)) {
     program
       .command(name)
-      .usage(`${name === 'move' ? 'OLD NEW ' : OPERANDS[commandNamed(name)?.host ?? 'none']}[options]`)
+      .usage(`${OWN_OPERANDS[name] ?? OPERANDS[commandNamed(name)?.host ?? 'none']}[options]`)
       .description(description)
       .configureHelp(listing(`${common} help`, others))
+      .addHelpText('after', examplesOf(name as CommandName))
       .action(run);
   }
   program.command('auto', { hidden: true }).action(run);
@@ -203,6 +206,10 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
 /** The options that the help of a command lists; none for an unknown command. */
 export function optionsOf(command: string): readonly string[] {
   return Object.entries(HELP).flatMap(([name, [, ...lists]]) => (name === command ? lists.join(' ').split(' ') : []));
+}
+
+export function describeOption(command: string, option: Option): string {
+  return OWN_HELP[command]?.[option.name()] ?? SHARED_HELP[option.name()] ?? option.description;
 }
 
 export function switchNames(): readonly string[] {

@@ -8,6 +8,8 @@ import { IGNORABLE_CHECKS } from '../preflight/check.js';
 import { formatList } from '../report/text.js';
 import { translateInputs } from './deprecated-inputs.js';
 
+export const DRAIN_MODES = ['wait', 'evict', 'none'] as const;
+
 /** The validated inputs of the Action or CLI. Empty inputs take their defaults. */
 export interface Settings {
   readonly mode: 'auto' | Mode;
@@ -48,7 +50,7 @@ export interface Settings {
   /** `declared` leaves it to the inventory. */
   readonly rollout: 'declared' | 'none' | 'servers' | 'all';
   readonly installGuards: 'auto' | 'always' | 'never';
-  readonly drain: 'wait' | 'evict' | 'none';
+  readonly drain: (typeof DRAIN_MODES)[number];
   readonly runnerSelector: string;
   /** All timeouts are in seconds. */
   readonly drainTimeout: number;
@@ -127,7 +129,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
       (['all', 'none'] as const).find((each) => each === text('rollout')) ??
       (boolean('rollout', false, 'true, false, all or none') ? 'servers' : 'declared'),
     installGuards: choice('install-guards', ['auto', 'always', 'never'], 'auto'),
-    drain: choice('drain', ['wait', 'evict', 'none'], 'wait'),
+    drain: choice('drain', DRAIN_MODES, 'wait'),
     runnerSelector: line('runner-selector') ?? 'actions-ephemeral-runner=True',
     drainTimeout: duration('drain-timeout', text('drain-timeout'), 3600, 1),
     // k3s may need most of five minutes for one membership change (docs/development/k3s-facts.md).

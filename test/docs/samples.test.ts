@@ -37,7 +37,7 @@ function omit(screen: string, from: string, until?: string): string {
 }
 
 async function underSystemd(session: Session): Promise<Record<string, string>> {
-  const init = omit(await session.run('init --no-workflow'), 'Servers: server', 'Create group_vars');
+  const init = omit(await session.run('init --no-workflow'), 'Found 3 servers', 'Create group_vars');
   session.commit();
   const adoption = await session.run('apply');
   const adopted = session.state;

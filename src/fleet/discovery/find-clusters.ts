@@ -3,6 +3,7 @@ import { type OptionName, option, optionNoun } from '../../options.js';
 import type { SourceLocation } from '../../problem.js';
 import { usesDeprecatedController } from '../deprecated.js';
 import { PREFIX } from '../variables.js';
+import { describeRoles, inGroups } from './describe-roles.js';
 import {
   DEFAULT_CLUSTER_NAME,
   DISABLE_HINT,
@@ -115,7 +116,7 @@ function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly Disc
       name,
       members,
       pin: { servers: serverGroups },
-      discoverySummary: found.discoverySummary.replace(/Agents: .*/, 'Agents: none.'),
+      discoverySummary: found.discoverySummary && describeRoles([members.length, inGroups(serverGroups)]),
     },
   ];
 }
@@ -283,7 +284,9 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
   const hasAgentGroup = roleGroups(inventory, 'agent', scope).length > 0;
   const isGuess = !isNamed && !hasAgentGroup && !isK3sSpecific && !chosen?.some((group) => roleName(group)?.isClear);
   if (chosen === null || isGuess) return unclear(inventory, name, candidates, agentGroups, location);
-  const rest = [...agents.values()].some(({ by }) => by === `the group ${whole}`) ? `the other hosts in ${whole}` : [];
+  const rest = [...agents.values()].some(({ by }) => by === `the group ${whole}`)
+    ? [`among the other hosts in ${whole}`]
+    : [];
   // An empty agent group is pinned too, so that the first demotion does not remove its host.
   const empty = roleGroups(inventory, 'agent', scope).filter((group) => groups.hostsOf(group).size === 0);
   const pinned = [
@@ -300,12 +303,12 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
         ),
     ),
   ];
-  const count = (names: readonly string[], hosts: number): string => `${names.join(', ')} (${hosts})`;
+  const agentSources = [...(agentGroups.length > 0 ? [inGroups(agentGroups)] : []), ...rest];
   return {
     name,
     location,
     members: [...servers.values(), ...agents.values()],
-    discoverySummary: `Servers: ${count(chosen, servers.size)}. Agents: ${agents.size === 0 ? 'none' : count(agentGroups.concat(rest), agents.size)}.`,
+    discoverySummary: describeRoles([servers.size, inGroups(chosen)], [agents.size, agentSources.join(' or ')]),
     pin: { servers: chosen, agents: pinned, ...(exclude.length > 0 && { exclude }) },
     isExplicit: isNamed,
     isCertain: isNamed || agents.size > 0 || isK3sSpecific,

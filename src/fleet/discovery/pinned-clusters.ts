@@ -3,6 +3,7 @@ import type { Problem } from '../../problem.js';
 import type { Pin } from '../fleet.js';
 import { VariableReader } from '../variable-reader.js';
 import { isGlobal, PINS } from '../variables.js';
+import { describeRoles, inGroups } from './describe-roles.js';
 import {
   DEFAULT_CLUSTER_NAME,
   DISABLE_HINT,
@@ -138,7 +139,7 @@ function byGroups(
   const members = [...servers.values(), ...agents];
   return {
     members,
-    summary: `Servers: ${serverGroups.join(', ')} (${servers.size}). Agents: ${agentGroups.length === 0 ? 'none' : `${agentGroups.join(', ')} (${agents.length})`}.`,
+    summary: describeRoles([servers.size, inGroups(serverGroups)], [agents.length, inGroups(agentGroups)]),
     problems,
   };
 }
@@ -160,7 +161,8 @@ function byVariable(inventory: Inventory, { roles, hosts, agents = [], exclude =
     return role === null ? [] : [{ name, location, role, by: roles ?? null }];
   });
   const { server = [], agent = [] } = Object.groupBy(members, ({ role }) => role ?? 'agent');
-  const summary = `Servers: hosts${hosts === undefined ? '' : ` in ${hosts.join(', ')}`} with ${roles} (${server.length}). Agents: the other nodes (${agent.length}).`;
+  const reason = `set by ${roles}${hosts === undefined ? '' : ` ${inGroups(hosts)}`}`;
+  const summary = describeRoles([server.length, reason], [agent.length, 'among the other hosts']);
   return { members: [...server, ...agent], summary, problems };
 }
 

@@ -4,6 +4,7 @@ import type { Problem } from '../../problem.js';
 import type { Pin, Role } from '../fleet.js';
 import { quoteFrom, VariableReader } from '../variable-reader.js';
 import { isGlobal } from '../variables.js';
+import { describeRoles, inGroups } from './describe-roles.js';
 import {
   DEFAULT_CLUSTER_NAME,
   type DiscoveredCluster,
@@ -186,12 +187,12 @@ function clusterFromRoles(
   });
   const servers = members.filter(({ role }) => role === 'server');
   const agents = members.filter(({ role }) => role === 'agent');
-  const hosts = parent === 'all' ? 'hosts' : `hosts in ${parent}`;
+  const reason = `set by ${variable}${parent === 'all' ? '' : ` ${inGroups([parent])}`}`;
   return {
     name: parent === 'all' ? DEFAULT_CLUSTER_NAME : parent,
     location: locationOf(inventory, parent),
     members: [...servers, ...agents],
-    discoverySummary: `Servers: ${hosts} with ${variable} (${servers.length}). Agents: ${others} (${agents.length}).`,
+    discoverySummary: describeRoles([servers.length, reason], [agents.length, `among ${others}`]),
     isCertain: true,
     problems: [],
   };

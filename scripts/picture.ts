@@ -45,17 +45,19 @@ try {
   if (run?.conclusion !== 'success') throw new Error(`The plan failed:\n${log}`);
   const css = await readFile(join(ROOT, 'node_modules/github-markdown-css/github-markdown-light.css'), 'utf8');
   const page = join(directory, 'page.html');
-  const body = toHtml(`## ${run.name}\n\n${run.summary}`);
+  // The README shows the picture about 400 pixels wide, so it is narrow and ends with the chart.
+  const [top] = run.summary.split('**Causes**');
+  const body = toHtml(`### ${run.name}\n\n${top}`);
   await writeFile(
     page,
-    `<!doctype html><meta charset="utf-8"><style>${css}</style><body class="markdown-body" style="padding: 24px">${body}`,
+    `<!doctype html><meta charset="utf-8"><style>${css}</style><body class="markdown-body" style="padding: 16px">${body}`,
   );
   const flags = [
     '--headless',
     '--no-sandbox',
     '--hide-scrollbars',
-    '--window-size=900,710',
-    '--force-device-scale-factor=1.5',
+    '--window-size=520,572',
+    '--force-device-scale-factor=2',
   ];
   const files = [`--user-data-dir=${directory}/profile`, `--screenshot=${join(ROOT, 'docs/check-run.png')}`, page];
   // Without a network, Chromium cannot contact its update services.

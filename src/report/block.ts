@@ -8,7 +8,8 @@ import type { FixCommand } from '../status/status.js';
  */
 export type Block =
   | { readonly kind: 'heading'; readonly text: string }
-  | { readonly kind: 'text'; readonly lines: readonly Line[] }
+  /** With `hasHeadline`, Markdown has the first line in bold and the others as a list. */
+  | { readonly kind: 'text'; readonly lines: readonly Line[]; readonly hasHeadline?: boolean }
   /** Preformatted text in a monospace font. A diff is coloured by the first character of each line. Only a terminal shows a title. */
   | {
       readonly kind: 'preformatted';

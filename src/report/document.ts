@@ -10,6 +10,7 @@ import { fitnessBlocks } from './fitness.js';
 import { nodeDiff } from './node-diff.js';
 import { preflightBlocks } from './preflight.js';
 import { purgedPaths } from './purge.js';
+import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { failuresOf, findingsOf, isUnchanged } from './selection.js';
@@ -89,9 +90,12 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
     const remaining = items.filter((item) => item.code === null || !summaryText.includes(lineText(item)));
     return remaining.length === 0 ? [] : [{ kind: 'list', title, items: remaining }];
   };
+  // After a failure, the purpose in bold would draw the eye away from the result.
+  const hasHeadline =
+    !executesSteps(report) && report.failures.length === 0 && steps.length > 0 && summary[0] === describePurpose(plan);
   const picture = timelineOf(plan);
   return [
-    ...(summary.length === 0 ? [] : [{ kind: 'text', lines: summary } as const]),
+    ...(summary.length === 0 ? [] : [{ kind: 'text', lines: summary, hasHeadline } as const]),
     ...nodeDiff(plan),
     ...purgedPaths(plan),
     ...(picture.length === 0 ? [] : [{ kind: 'preformatted', lines: picture } as const]),

@@ -56,8 +56,11 @@ function render(block: Block, maxRows: number, docs: string | null, source: WebS
   switch (block.kind) {
     case 'heading':
       return `### ${code(block.text)}`;
-    case 'text':
-      return block.lines.map((line) => summaryLine(line, docs, source)).join('  \n');
+    case 'text': {
+      const lines = block.lines.map((line) => summaryLine(line, docs, source));
+      if (!block.hasHeadline) return lines.join('  \n');
+      return [`**${lines[0]}**`, '', ...lines.slice(1).map((line) => `- ${line}`)].join('\n').trimEnd();
+    }
     case 'preformatted': {
       // The first line of a diff has the counts.
       const shown = block.isDiff ? block.lines.slice(0, maxRows + 1) : block.lines;

@@ -30,6 +30,6 @@ export function nodeDiff({ changes, base, steps }: ClusterPlan, withCounts = tru
   const lines = groups.flatMap(({ sign, describe, own }) =>
     own.map(({ host, role }) => `${sign} ${visible(host).padEnd(width)}  ${describe(role)}`),
   );
-  const counts = groups.map(({ noun, own }) => count(own.length, noun)).join(', ');
+  const counts = groups.flatMap(({ noun, own }) => (own.length === 0 ? [] : count(own.length, noun))).join(', ');
   return [{ kind: 'preformatted', isDiff: true, lines: withCounts ? [`@@ ${counts} @@`, ...lines] : lines }];
 }

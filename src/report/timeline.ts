@@ -1,42 +1,42 @@
 import type { ClusterPlan } from '../plan/plan.js';
-import { secondsOf } from './text.js';
 
-const BAR_WIDTH = 24;
-const LEGEND = '█ etcd member   ░ not a member   (time runs left to right)';
+const TITLE = 'etcd members';
 
-/** A text chart of etcd membership over time, with one bar per host; empty if the membership does not change. */
+type Members = readonly string[];
+
+/**
+ * A text chart with a column for each successive member list; empty if the membership does not change.
+ *
+ *     etcd members  1 → 2 → 1
+ *     node1         ●───●      leaves etcd after node2 joins
+ *     node2             ●───●  joins etcd
+ */
 export function timelineOf({ steps }: ClusterPlan): readonly string[] {
-  const phases: { readonly servers: readonly string[]; seconds: number }[] = [];
-  for (const step of steps) {
-    const { voters } = step;
-    if (voters === null) continue;
-    for (const servers of [voters.before, voters.after]) {
-      if (phases.at(-1)?.servers.join() !== servers.join()) phases.push({ servers, seconds: 0 });
-    }
-    const last = phases.at(-1);
-    if (last !== undefined) last.seconds += secondsOf(step);
-  }
+  const phases = steps
+    .flatMap(({ voters }) => (voters === null ? [] : [voters.before, voters.after]))
+    .filter((members, index, all) => members.join() !== all[index - 1]?.join());
   if (phases.length < 2) return [];
-  const total = phases.reduce((seconds, phase) => seconds + phase.seconds, 0);
-  const widths = phases.map(({ seconds }) => Math.max(2, Math.round((BAR_WIDTH * seconds) / total)));
-  const names = [...new Set(phases.flatMap(({ servers }) => servers))];
-  const longest = Math.max(...names.map((name) => name.length));
-  const bars = names.map((name) => {
-    const bar = phases
-      .map(({ servers }, index) => (servers.includes(name) ? '█' : '░').repeat(widths[index] ?? 0))
-      .join('');
-    return `${name.padEnd(longest)}  ${bar}${noteOf(name, phases)}`;
+  const names = [...new Set(phases.flat())];
+  const width = Math.max(...[TITLE, ...names].map(({ length }) => length));
+  const columns = phases.map(({ length }, index) => (index === 0 ? `${length}` : ` → ${length}`));
+  const rows = names.map((name) => {
+    const cells = columns.map(({ length }, index) =>
+      phases[index]?.includes(name)
+        ? '●'.padStart(length, phases[index - 1]?.includes(name) ? '─' : ' ')
+        : ' '.repeat(length),
+    );
+    return `${name.padEnd(width)}  ${cells.join('')}  ${noteOf(name, phases)}`.trimEnd();
   });
-  return [...bars, LEGEND];
+  return [`${TITLE.padEnd(width)}  ${columns.join('')}`, ...rows];
 }
 
-function noteOf(name: string, phases: readonly { readonly servers: readonly string[] }[]): string {
-  const membership = phases.map(({ servers }) => servers.includes(name));
+function noteOf(name: string, phases: readonly Members[]): string {
+  const membership = phases.map((members) => members.includes(name));
   const [first, last] = [membership[0] === true, membership.at(-1) === true];
-  if (first && last) return membership.includes(false) ? '   leaves etcd and rejoins' : '';
-  if (last) return '   joins etcd';
+  if (first && last) return membership.includes(false) ? 'leaves etcd and rejoins' : '';
+  if (last) return 'joins etcd';
   const at = membership.lastIndexOf(true) + 1;
-  const [earlier = [], before = []] = phases.slice(Math.max(0, at - 2), at).map(({ servers }) => servers);
+  const [earlier = [], before = []] = phases.slice(Math.max(0, at - 2), at);
   const joined = at < 2 ? undefined : before.find((other) => !earlier.includes(other));
-  return joined === undefined ? '   leaves etcd' : `   leaves etcd after ${joined} joins`;
+  return joined === undefined ? 'leaves etcd' : `leaves etcd after ${joined} joins`;
 }

@@ -29,6 +29,14 @@ async function check(before: string, after: string, isEnabled = true) {
   return { report, verdict, ...checkRunOutput({ ...report, repositoryUrl }, 'messages.md') };
 }
 
+test('a plan leads with its purpose, counts only what changes, and says where the roles come from', async () => {
+  const { summary } = await check('a b c | d', 'a b d | c');
+  expect(summary).toMatch(/^\*\*Promote d to server and demote c to agent\.\*\*\n\n- Both nodes/);
+  expect(summary).toContain('@@ 2 role changes @@');
+  expect(summary).toContain('Found 3 servers in the group server, and 1 agent in the group agent.');
+  expect((await check('a | b', 'a |')).summary).toContain('Found 1 server in the group server, and no agents.');
+});
+
 test('a diff counts and colours the changes, with removals first', async () => {
   const { summary, report } = await check('a b c | d e', 'a b d | c f');
   expect(/```diff\n([^`]*)\n```/.exec(summary)?.[1]?.split('\n')).toEqual([
@@ -80,7 +88,7 @@ test('a title states the result or the error', async () => {
 test('a removed host that is still in the inventory gets a warning on its line', async () => {
   const { report, summary } = await check('a | b c', 'a | b [spare] c');
   expect(annotationsOf(report.plan)[0]).toMatchObject({ level: 'warning', title: 'removed-still-listed', line: 6 });
-  expect(summary).toMatch(/^Warning: .*\(messages.md#removed-still-listed\)/m);
+  expect(summary).toMatch(/^- Warning: .*\(messages.md#removed-still-listed\)/m);
 });
 
 test('a version bump is not called nothing', async () => {
@@ -103,7 +111,7 @@ test('newer guards are not drift, and stopping an idle service interrupts nothin
   const summaryWith = (step: Parameters<typeof stepOf>[2]) =>
     checkRunOutput(reportOf(planOf({ clusters: [clusterPlanOf(outlineOf(facts, [], [stepOf(1, 'n2', step)]))] })), null)
       .summary;
-  expect(summaryWith({ action: 'install-guards' })).toMatch(/^Update the start-up guards on n2/);
+  expect(summaryWith({ action: 'install-guards' })).toMatch(/^\*\*Update the start-up guards on n2/);
   expect(summaryWith({ action: 'stop-service', role: 'server', isIdle: true })).toContain('no jobs are interrupted');
 });
 

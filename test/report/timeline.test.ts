@@ -5,7 +5,7 @@ import { INTENT } from '../model/explore.js';
 import type { State } from '../model/fleet.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 
-test('the timeline has a legend and does not depend on the order of the etcd member list', () => {
+test('the timeline counts the members and does not depend on the order of the etcd member list', () => {
   const change: Change = ['SS', 'SA', 'SS', 'AS'];
   const steps = (state: State) => planSteps(clusterStateOf(state, desiredOf(change), INTENT, [])).steps;
   const state = fleetOf(change);
@@ -13,10 +13,10 @@ test('the timeline has a legend and does not depend on the order of the etcd mem
   const [done, toCome] = [steps(state), steps(reversed)];
   const picture = timelineOf({ steps: [...done.slice(0, 3), ...toCome.slice(3)] } as never);
   expect(picture).toEqual([
-    'n1  ████████████████████████',
-    'n2  ████████████░░░░░░░░░░░░   leaves etcd after n4 joins',
-    'n3  ████████████████████████',
-    'n4  ░░░░░███████████████████   joins etcd',
-    '█ etcd member   ░ not a member   (time runs left to right)',
+    'etcd members  3 → 4 → 3',
+    'n1            ●───●───●',
+    'n2            ●───●      leaves etcd after n4 joins',
+    'n3            ●───●───●',
+    'n4                ●───●  joins etcd',
   ]);
 });

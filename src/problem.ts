@@ -72,6 +72,8 @@ export interface Problem extends SourceLocation {
 export interface Warning extends SourceLocation {
   /** The rollout that makes the warning void. */
   readonly rollout?: 'servers' | 'all';
+  /** It takes the base commit for the hosts' state. A run that observes them has its own check. */
+  readonly isOfflineOnly?: true;
   readonly code: string;
   readonly message: string;
   readonly hosts: readonly string[];

@@ -82,6 +82,7 @@ export type RefusalCode = (typeof REFUSAL_CODES)[number];
 
 export const NOTE_CODES = [
   'base-unreadable',
+  'sqlite-moves',
   'unreachable',
   'not-provisioned',
   'no-cluster',

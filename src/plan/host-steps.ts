@@ -195,7 +195,14 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
 /** A systemd host derives its server configuration from a peer. That is checked before its agent is drained. */
 function checkServerPeer(facts: Facts, host: HostFacts): Refusal | null {
   if (host.current?.needsServerPeer !== true || peersOf(facts, host).length > 0) return null;
-  const message = `${host.name} cannot be promoted: it has no server configuration, and no other server runs under systemd to derive one from. Set github_runner_cluster_voter_eligible: true for it while it is still an agent, run your playbook for that host only, and then promote it. Or promote another host.`;
+  const variable = 'github_runner_cluster_voter_eligible: true';
+  const first =
+    host.host.eligible !== true
+      ? `Set ${variable} for it while it is still an agent`
+      : host.entry.before?.eligible === true
+        ? 'Declare it an agent again'
+        : `Merge ${variable} first, while it is still an agent`;
+  const message = `${host.name} cannot be promoted: it has no server configuration, and no other server runs under systemd to derive one from. ${first}, run your playbook for that host only, and then promote it in a separate commit. Or promote another host.`;
   return { code: 'no-peer', message, hosts: [host.name] };
 }
 

@@ -3,7 +3,7 @@ import { startsService, stopsService } from '../operations/step-properties.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
-import { mayKeepEndpoint } from './join-url-notes.js';
+import { isJoinUrlAssumed, mayKeepEndpoint } from './join-url-notes.js';
 import { outcomeOf } from './maintenance/outcome.js';
 import type { PlannedStep } from './planned-step.js';
 
@@ -23,8 +23,8 @@ export interface Impact {
   readonly started: readonly string[];
   /** Jobs may be running there, and the plan does not wait for them. */
   readonly interrupted: readonly string[];
-  /** The existing nodes that are known to end with another join URL. */
-  readonly joinUrls: readonly { readonly host: string; readonly url: string }[];
+  /** The existing nodes that end with another join URL. */
+  readonly joinUrls: readonly { readonly host: string; readonly url: string; readonly isAssumed: boolean }[];
   /** Null if the voters are unknown. */
   readonly availability: Availability | null;
 }
@@ -70,7 +70,7 @@ export function impactOf(facts: Facts, planned: readonly PlannedStep[]): Impact 
     stopped: where(({ stops, starts }) => stops && !starts),
     started: where(({ stops, starts }) => !stops && starts),
     interrupted: where(({ interrupts }) => interrupts),
-    joinUrls: byHost(steps, (host, own) => (mayKeepEndpoint(facts, host) ? [] : newJoinUrl(host, own))).flat(),
+    joinUrls: byHost(steps, (host, own) => (mayKeepEndpoint(facts, host) ? [] : newJoinUrl(facts, host, own))).flat(),
     availability: availabilityOf(facts, steps),
   };
 }
@@ -108,9 +108,12 @@ function isServerStep(step: PlannedStep): boolean {
 }
 
 /** A plan may change a URL and later change it back. */
-function newJoinUrl({ name, current, node }: HostFacts, steps: readonly PlannedStep[]): Impact['joinUrls'] {
+function newJoinUrl(facts: Facts, host: HostFacts, steps: readonly PlannedStep[]): Impact['joinUrls'] {
+  const { name, current, node } = host;
   const url = steps.flatMap((step) => ('url' in step ? step.url : 'joinUrl' in step ? step.joinUrl : [])).at(-1);
-  return node === null || !url || url === current?.joinUrl ? [] : [{ host: name, url }];
+  return node === null || !url || url === current?.joinUrl
+    ? []
+    : [{ host: name, url, isAssumed: isJoinUrlAssumed(facts, host) }];
 }
 
 function availabilityOf(facts: Facts, steps: readonly PlannedStep[]): Availability | null {

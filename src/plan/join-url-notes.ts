@@ -1,6 +1,8 @@
 import type { Host } from '../fleet/fleet.js';
+import { isJoinAddressAssumed, setsEndpoint } from '../fleet/topology/assumptions.js';
 import { joinVariablesOf } from '../fleet/variables.js';
 import type { Note } from '../operations/refusal.js';
+import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 
@@ -52,4 +54,30 @@ function droppedEndpointNotes(facts: Facts): readonly Note[] {
     const message = `The committed inventory no longer declares ${url}, and this plan assumes that it is gone. If it still answers, it is kept as the join URL of ${hosts.join(', ')}. A dry run shows which applies.`;
     return { code: 'join-url', message, hosts };
   });
+}
+
+/** Whether an apply may find the host joining through an address that the offline plan does not know. */
+export function isJoinUrlAssumed({ state }: Facts, { host }: HostFacts): boolean {
+  return !state.observed.isLive && isJoinAddressAssumed(state.desired.cluster, host);
+}
+
+export function assumedJoinNotes(facts: Facts, steps: readonly Step[]): readonly Note[] {
+  const assumes = (step: Step): boolean => {
+    const host = 'url' in step || 'joinUrl' in step ? facts.host(step.host) : undefined;
+    return host !== undefined && isJoinUrlAssumed(facts, host) && !mayKeepEndpoint(facts, host);
+  };
+  if (!steps.some(assumes)) return [];
+  const { cluster, base } = facts.state.desired;
+  const host = cluster.hosts.find((each) => each.joinUrl !== null && isJoinAddressAssumed(cluster, each));
+  if (host === undefined) return [];
+  const cause = `${joinVariablesOf(host).address} ${setsEndpoint(host) ? 'cannot be read' : 'is not in the inventory'}`;
+  // An adoption has its own note on the URLs that are kept.
+  const outcome = base?.isEnabled === false ? '' : ' If nodes use a working virtual address, it is kept.';
+  return [
+    {
+      code: 'join-url',
+      message: `The join address ${host.joinUrl} is assumed, because ${cause}.${outcome}`,
+      hosts: [],
+    },
+  ];
 }

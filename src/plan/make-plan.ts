@@ -10,7 +10,9 @@ import type { Observation } from '../state/observation.js';
 import { rolloutOf } from '../state/rollout.js';
 import { isMaintenance, rejoinTarget } from '../state/run.js';
 import type { Intent } from '../state/state.js';
+import { assumedDatastoreNotes } from './assumed-datastore.js';
 import { impactOf } from './impact.js';
+import { assumedJoinNotes } from './join-url-notes.js';
 import { lostHostNotes } from './lost-host-notes.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
 import { demotionNotes, notesOf } from './notes.js';
@@ -43,6 +45,8 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const notes = [
     ...input.notes,
     ...lostHostNotes(scope.facts),
+    ...assumedDatastoreNotes(state),
+    ...assumedJoinNotes(scope.facts, steps),
     ...notesOf(state),
     ...maintenanceNotes(scope.facts),
     ...skippedServerNotes(atEnd),
@@ -58,8 +62,9 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
       : observed === null
         ? declared
         : observedChanges(declared, scope);
+  const warnings = cluster.warnings.filter(({ isOfflineOnly }) => observed === null || !isOfflineOnly);
   return {
-    cluster: withRunningVersions(withoutRolloutAdvice(cluster, rollout), scope.facts),
+    cluster: withRunningVersions(withoutRolloutAdvice({ ...cluster, warnings }, rollout), scope.facts),
     preview: input.preview && steps.length > 0,
     mayAdopt: observed === null && isNewlyPinned && cluster.isEnabled === true,
     base,

@@ -18,6 +18,7 @@ import {
   unknown,
 } from '../state/observation.js';
 import type { ClusterState, Desired, DesiredHost } from '../state/state.js';
+import { correctsDatastore } from './assumed-datastore.js';
 import { assumedSettings } from './container-settings.js';
 import { renameBlocker } from './rules/host-blockers.js';
 
@@ -39,7 +40,7 @@ export function assumeBase(desired: Desired, rollsOut = false): Observation {
   const all = new Map(hosts.map(({ before }) => [before?.connection, before]));
   const baseHosts = (base?.hosts ?? []).flatMap((host) => all.get(host.connection) ?? []);
   const servers = baseHosts.filter(({ role }) => role === 'server');
-  const isEtcd = base?.datastore !== 'sqlite';
+  const isEtcd = base?.datastore !== 'sqlite' || correctsDatastore(desired);
   const lost = new Set(hosts.filter((entry) => isDeclaredLost(desired, entry)).map(({ host }) => host.name));
   const isUp = ({ name }: Host): boolean => !lost.has(name);
   // Without a majority, a recovery comes first, and leaves the lost servers out.
@@ -83,7 +84,7 @@ export function offlineRefusals(state: ClusterState): readonly Refusal[] {
 function totalLossRefusals({ desired: { base, cluster } }: ClusterState): readonly Refusal[] {
   const hosts = base?.valid ? base.servers : [];
   if (hosts.length === 0 || !hosts.every((name) => cluster.lostHosts?.includes(name))) return [];
-  const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see docs/recovery.md#restore-a-snapshot. If the previous commit was never applied, revert it first.`;
+  const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see docs/recovery.md#restore-a-snapshot. If the previous commit was never applied, revert it first, in a separate commit.`;
   return [{ code: 'no-majority', message, hosts }];
 }
 
@@ -133,7 +134,7 @@ function assumeHost(
     hasGuards: isManaged,
     managedFiles: isManaged ? 'own' : 'none',
     // The collection installs the server configuration on eligible hosts in advance.
-    needsServerPeer: host.runtime === 'native' && runningRole === 'agent' && host.eligible !== true,
+    needsServerPeer: host.runtime === 'native' && runningRole === 'agent' && before?.eligible !== true,
     ...(container === null ? { joinUrl } : assumedSettings(host, container, joinUrl)),
     clusterId: runningRole === 'server' ? ASSUMED : null,
     nodeName: null,

@@ -121,7 +121,7 @@ function describeExtent({ cluster, steps, preflight }: ClusterPlan, { isPrelude 
 }
 
 function newJoinUrls({ impact }: ClusterPlan): readonly string[] {
-  const groups = [...Map.groupBy(impact.joinUrls, ({ url }) => url)].map(
+  const groups = [...Map.groupBy(impact.joinUrls, ({ url, isAssumed }) => (isAssumed ? `${url} (assumed)` : url))].map(
     ([url, group]) => `on ${formatList(group.map(({ host }) => host))} to ${url}`,
   );
   return groups.length === 0 ? [] : [`Join URLs change ${groups.join(', and ')}.`];

@@ -1,4 +1,5 @@
 import type { Cluster } from '../fleet/fleet.js';
+import { isJoinAddressAssumed, isSqliteAssumed } from '../fleet/topology/assumptions.js';
 import { count, formatList } from './text.js';
 
 export function describeTopology({ name, servers, hosts }: Cluster): string {
@@ -15,10 +16,21 @@ export function joinUrlsOf({ hosts }: Cluster): readonly string[] {
   return [...new Set(hosts.flatMap(({ joinUrl }) => joinUrl ?? []))];
 }
 
+export function describeJoinUrls(cluster: Cluster): readonly string[] {
+  return [...Map.groupBy(cluster.hosts, ({ joinUrl }) => joinUrl)].flatMap(([url, hosts]) => {
+    if (url === null) return [];
+    return hosts.every((host) => isJoinAddressAssumed(cluster, host)) ? `${url} (assumed)` : url;
+  });
+}
+
+export function describeDatastore(cluster: Cluster): string {
+  return `${cluster.datastore}${isSqliteAssumed(cluster) ? ' (assumed)' : ''}`;
+}
+
 /** What a user should check before fleet-role manages the cluster, and how to proceed. */
 export function describeUnmanaged(cluster: Cluster): readonly string[] {
   return [
-    `Agents: ${formatList(agentsOf(cluster))}. Join address: ${formatList(joinUrlsOf(cluster))}. Datastore: ${cluster.datastore}.`,
+    `Agents: ${formatList(agentsOf(cluster))}. Join address: ${formatList(describeJoinUrls(cluster))}. Datastore: ${describeDatastore(cluster)}.`,
     'fleet-role is not enabled for this cluster. To set it up, run `fleet-role init`.',
   ];
 }

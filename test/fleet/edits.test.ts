@@ -1,4 +1,5 @@
-import { test } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
 import { documentOf } from '../../src/report/document.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { expectPlan, withEdit } from '../helpers/edits.js';
@@ -9,4 +10,18 @@ import { EDITS } from './cases/edits.js';
 test.each(EDITS)('$name', async (edit) => {
   const { report, verdict, json } = await withEdit(edit, runHere);
   expectPlan(edit, verdict.exitCode, json, toTerminal(documentOf(report), { columns: 200, colours: false }));
+});
+
+const CASES = readFileSync(new URL('cases/edits.jsonl', import.meta.url), 'utf8')
+  .trim()
+  .split('\n')
+  .map((line) => JSON.parse(line));
+
+// A refusal, a warning or a note must have the text in `refused_naming`.
+test.each(CASES)('$name', async ({ expect: { refused_naming: phrase, servers, agents }, ...edit }) => {
+  const { report, verdict, json } = await withEdit(edit, runHere);
+  const text = toTerminal(documentOf(report), { columns: 200, colours: false });
+  if (phrase !== undefined) expect(text).toContain(phrase);
+  else
+    expectPlan({ ...edit, exitCode: 0, roles: [...servers, '|', ...agents].join(' ') }, verdict.exitCode, json, text);
 });

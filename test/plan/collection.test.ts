@@ -74,6 +74,23 @@ test('promoting the only systemd host is refused before the drain, unless it is 
   expect(promote({ node_mode: 'native', voter_eligible: true }).refusals).toEqual([]);
 });
 
+describe('a setting that comes with the role change is asked for in an earlier commit', () => {
+  const promote = (all, before, after) =>
+    planOf(fleet(all, { n4: before }), fleet(all, { ...SWAP, n4: { ...after, ...SWAP.n4 } }));
+
+  test('voter_eligible', () => {
+    const { refusals } = promote(ON, { node_mode: 'native' }, { node_mode: 'native', voter_eligible: true });
+    expect(refusals[0]?.message).toMatch(/Merge \w+voter_eligible: true first.*separate commit/);
+  });
+
+  test('the mesh', () => {
+    const head = fleet(ON, { n1: { node_role: 'agent' } });
+    const { refusals } = planOf(fleet({ ...ON, mesh: 'headscale_in_cluster' }), head);
+    expect(refusals[0]?.message).toMatch(/Merge the change of \w+mesh first, as a separate commit/);
+    expect(planOf(fleet(ON), head).refusals).toEqual([]);
+  });
+});
+
 test('an agent container with an old join URL is reported, and recreated only by a rollout', () => {
   const observed = running(fleet(ON), ({ roleFile }) => ({ hasStaleJoinUrl: roleFile === 'agent' }));
   expect(planOf(fleet(ON), fleet(ON), observed)).toMatchObject({

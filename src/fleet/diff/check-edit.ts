@@ -6,15 +6,16 @@ import { PREFIX } from '../variables.js';
 import { findBaseCluster } from './continuity.js';
 import type { Edit } from './edit.js';
 import { encryptedEdits } from './encrypted-edits.js';
+import { formerServerReferences } from './former-servers.js';
 import { pairHosts, removedHosts } from './host-pairs.js';
 import { unknownLostHosts } from './lost-hosts.js';
 import { checkPin } from './pin-checks.js';
-import { recreatedContainers, strandedArcVariables } from './playbook-effects.js';
+import { lateLanAddresses, recreatedContainers, strandedArcVariables } from './playbook-effects.js';
 import { nativeHostsWithoutDomain, removedHeadscaleHosts } from './playbook-rejections.js';
 import { rejectedServerCount } from './pyratlabs-rejections.js';
 import { removalProblems, stillListed } from './removals.js';
 import { possibleRenames } from './renames.js';
-import { oldVersion, versionEdits } from './version-edits.js';
+import { movesOnOldVersion, versionEdits } from './version-edits.js';
 
 /** Adds the findings that need both commits' inventories. `changed` lists the files that differ. */
 export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | null, changed: readonly string[]): Fleet {
@@ -42,9 +43,11 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
       ...stillListed(edit),
       ...unknownLostHosts(edit),
       ...possibleRenames(edit),
-      ...oldVersion(kept.filter(({ old, host }) => old.role !== host.role).map(({ host }) => host)),
+      ...movesOnOldVersion(edit),
+      ...lateLanAddresses(edit),
       ...versions.warnings,
       ...sshAddresses(edit),
+      ...formerServerReferences(edit),
       ...after.warnings,
       ...rejectedServerCount(edit),
       ...nativeHostsWithoutDomain(edit),

@@ -338,7 +338,7 @@ function addressWarning(head: Cluster, pairs: HostPairs, host: Host): readonly W
   };
   const fix = head.hosts.some(keeps)
     ? `rejoin the server (${commandFor('rejoin', host.name)}). On a new machine, do that before you install k3s`
-    : 'the cluster will stay down, because no server keeps its address. Change one address at a time';
+    : 'the cluster will stay down, because no server keeps its address. Change one address at a time, each in a separate commit';
   const message = `The address of server ${host.name} changed. If this is a new machine, or etcd uses the old address, ${fix}.`;
   return [{ code: 'server-address', message, file, line, hosts: [host.name] }];
 }
@@ -356,7 +356,7 @@ function portWarning(base: Cluster, head: Cluster): readonly Warning[] {
   const { file, line } = first?.sources.get(`${PREFIX}api_port`) ??
     first?.sources.get(first.joinPortVariable ?? '') ??
     first?.sources.get('api_port') ?? { file: null, line: null };
-  const message = `Nodes will join on port ${now} instead of ${previous}, but fleet-role does not change the port that servers listen on. Change https-listen-port on the servers first.`;
+  const message = `Nodes will join on port ${now} instead of ${previous}, but fleet-role does not change the port that servers listen on. Restart the servers with that https-listen-port before this edit is applied.`;
   return [{ code: 'api-port', message, file, line, hosts: [] }];
 }
 

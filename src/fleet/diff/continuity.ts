@@ -54,7 +54,7 @@ export function withContinuityProblems(
 function missingCluster({ inventory, clusters }: Fleet, gone: Cluster, base: Fleet | null): Cluster {
   const added = clusters.find((each) => !base?.clusters.some((old) => shareHost(old, each)))?.hosts ?? [];
   const hosts = gone.hosts.map(({ name }) => name).join(', ');
-  const message = `Cluster ${gone.name} (${hosts}) is managed by fleet-role but is missing from the inventory. Restore it. To stop managing a cluster, set fleet_role_enabled: false first.${renameHint(gone.hosts, added)}`;
+  const message = `Cluster ${gone.name} (${hosts}) is managed by fleet-role but is missing from the inventory. Restore it. To stop managing a cluster, set fleet_role_enabled: false and apply, then delete it in a separate commit.${renameHint(gone.hosts, added)}`;
   return unreadableCluster(gone.name, [{ code: 'no-such-group', message, file: inventory, line: null, hosts: [] }]);
 }
 

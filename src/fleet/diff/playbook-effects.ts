@@ -3,7 +3,7 @@ import { isCollectionComposeHost, losesOverride, takesPartInController } from '.
 import type { Cluster, Host } from '../fleet.js';
 import { canRunOneAtATime } from '../tools/advice.js';
 import { ONE_AT_A_TIME } from '../tools/tools.js';
-import { ROLLOUT } from '../variables.js';
+import { PREFIX, ROLLOUT } from '../variables.js';
 import type { Edit } from './edit.js';
 
 // What the next run of the exadev.github_runner playbook would do after an edit.
@@ -91,4 +91,20 @@ export function strandedArcVariables({ after, kept, removed, inventory, baseInve
     const message = `${host.name} will no longer be a server, but it has ${variables.map(({ name }) => name).join(' and ')}. The playbook installs ARC from that host and needs a server's kubeconfig. Move its github_runner_arc_ variables to ${after.servers[0] ?? 'a server'} or another server.`;
     return [{ code: 'arc-host', message, file, line, hosts: [host.name] }];
   });
+}
+
+/** Only the playbook writes the address to `.env`, and it must do so while the host is an agent. */
+export function lateLanAddresses({ kept }: Edit): readonly Warning[] {
+  return kept
+    .filter(
+      ({ old, host }) =>
+        old.role === 'agent' &&
+        host.role === 'server' &&
+        host.etcdLan?.isDeclared &&
+        (!old.etcdLan?.isDeclared || old.etcdLan.address !== host.etcdLan.address),
+    )
+    .map(({ host: { name, location } }) => {
+      const message = `${name} gets its ${PREFIX}etcd_lan_address in the edit that promotes it, but the apply needs that address in its .env already. Merge the address first, as a separate commit in which ${name} is an agent with ${PREFIX}voter_eligible: true, and run the playbook for that host only.`;
+      return { code: 'etcd-lan-address', message, ...location, hosts: [name], isOfflineOnly: true };
+    });
 }

@@ -54,7 +54,7 @@ function reusedAddress(base: Cluster, head: Cluster, pairs: HostPairs): Problem 
       base,
       hosts.flatMap((name) => listed.get(name) ?? []),
     ),
-    `If the machines got new addresses, set ${PREVIOUS_NAME}: "{{ inventory_hostname }}" for all hosts.`,
+    `If the machines only have new connection settings, set ${PREVIOUS_NAME}: "{{ inventory_hostname }}" for all hosts.`,
     `If they kept their addresses and get new names${changesRoles ? ' and roles' : ''}, set it to the old name: ${listNames(oldNames)}.`,
   ].join(' ');
   const { file, line } = first.host.sources.get('ansible_host') ?? first.host.location;

@@ -51,8 +51,20 @@ export function oldVersion(hosts: readonly Host[]): readonly Warning[] {
     const { text, variable, file, line } = host.k3sVersion;
     const isOldMinor = (minorReleaseOf(text) ?? Infinity) < (minorReleaseOf(OLDEST_SUPPORTED) ?? 0);
     if (!isOldMinor && !isOlderThan(text, OLDEST_SUPPORTED)) continue;
-    const message = `${variable} is ${text}, but role changes require k3s ${OLDEST_SUPPORTED} or later. Upgrade k3s first, or the apply will be refused.`;
+    const message = `${variable} is ${text}, but role changes require k3s ${OLDEST_SUPPORTED} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
     return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
   }
   return [];
+}
+
+/** An apply installs no release, so a newer one in the edit that changes the roles comes too late. */
+export function movesOnOldVersion({ kept }: Edit): readonly Warning[] {
+  const moved = kept.filter(({ old, host }) => old.role !== host.role);
+  const declared = oldVersion(moved.map(({ host }) => host));
+  const late = moved.find(({ old }) => oldVersion([old]).length > 0);
+  if (declared.length > 0 || late === undefined) return declared;
+  const { old, host } = late;
+  const { file, line } = host.k3sVersion ?? host.location;
+  const message = `Role changes require k3s ${OLDEST_SUPPORTED} or later, so the apply will be refused if ${host.name} still runs ${old.k3sVersion?.text}. Merge the version change first, as a separate commit, and upgrade k3s.`;
+  return [{ code: 'old-k3s', message, file, line, hosts: [host.name], isOfflineOnly: true }];
 }

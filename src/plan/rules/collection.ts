@@ -31,13 +31,19 @@ function checkHeadscalePlacement({ hosts, state }: Facts): readonly Refusal[] {
 }
 
 /** An in-cluster Headscale is a static pod of one server, and its data does not move with the role. */
-function checkHeadscaleServer({ hosts }: Facts): readonly Refusal[] {
+function checkHeadscaleServer({ hosts, state }: Facts): readonly Refusal[] {
   return hosts.flatMap((host): readonly Refusal[] => {
     const { name, current, entry, desiredRole } = host;
     const isHost = entry.before?.hostsHeadscale === true || current?.hostsHeadscale === true;
     const isServer = current === null ? !host.isLost : host.isMember || host.isUp('server');
     if (!isHost || !isServer || desiredRole === 'server') return [];
-    const message = `${name} runs the in-cluster Headscale, and the mesh would lose its control server if ${name} stopped being a k3s server. Keep it a server, or first move Headscale elsewhere (${PREFIX}mesh) and apply that in a separate commit.`;
+    const isMoved =
+      entry.before?.hostsHeadscale === true &&
+      !state.desired.cluster.hosts.some(({ headscale }) => headscale?.isInCluster);
+    const fix = isMoved
+      ? `Merge the change of ${PREFIX}mesh first, as a separate commit in which ${name} stays a server, and complete that move`
+      : `Keep it a server, or first move Headscale elsewhere (${PREFIX}mesh) and apply that in a separate commit`;
+    const message = `${name} runs the in-cluster Headscale, and the mesh would lose its control server if ${name} stopped being a k3s server. ${fix}.`;
     return [{ code: 'hosts-headscale', message, hosts: [name] }];
   });
 }

@@ -12,6 +12,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
 import { isForeign, joinsAfterAdoption, refillsCluster } from '../../state/voters.js';
+import { datastoreHint } from '../assumed-datastore.js';
 
 // Why a run may not change a host: either the diagnosis finds a fault there, or the change itself is not allowed.
 
@@ -27,8 +28,8 @@ export const renameBlocker: HostCheck = ({ members, state }, subject) => {
   const { host, before, leaving, movedAcross } = subject.entry;
   if (movedAcross !== null) {
     const message = leaving
-      ? `${host.name} cannot move to cluster ${movedAcross} in a single edit. Remove it from this cluster and apply, then add it to ${movedAcross}.`
-      : `${host.name} cannot move from cluster ${movedAcross} in a single edit. Remove it from ${movedAcross} and apply, then add it to this cluster.`;
+      ? `${host.name} cannot move to cluster ${movedAcross} in a single edit. Remove it from this cluster and apply, then add it to ${movedAcross} in a separate commit.`
+      : `${host.name} cannot move from cluster ${movedAcross} in a single edit. Remove it from ${movedAcross} and apply, then add it to this cluster in a separate commit.`;
     return refuse('renamed', subject, message);
   }
   if (before === null || keepsNodeName(before, host)) return null;
@@ -36,7 +37,9 @@ export const renameBlocker: HostCheck = ({ members, state }, subject) => {
   const isInUse = members.nodes?.has(before.nodeName ?? '') || members.memberOf(before) !== null;
   if (state.observed.isLive && subject.node?.ready && !isInUse) return null;
   const isOnlyServer = host.role === 'server' && state.desired.cluster.servers.length === 1;
-  const replace = isOnlyServer ? '' : ` To replace the node, remove ${before.name} and apply, then add ${host.name}.`;
+  const replace = isOnlyServer
+    ? ''
+    : ` To replace the node, remove ${before.name} and apply, then add ${host.name} in a separate commit.`;
   const message = `Node ${before.nodeName ?? before.name} cannot be renamed to ${host.nodeName ?? host.name}. To keep the node name, set github_runner_cluster_node_name to ${before.nodeName} for ${host.name}.${replace}`;
   return refuse('renamed', subject, message);
 };
@@ -86,11 +89,11 @@ const checkAdoption: HostCheck = (facts, host) => {
 };
 
 /** A SQLite server can pass its data on only by migrating to etcd and replicating to other servers. */
-const checkSqliteMove: HostCheck = ({ sqliteServer: owner }, host) => {
+const checkSqliteMove: HostCheck = ({ sqliteServer: owner, state }, host) => {
   if (owner === undefined || owner.desiredRole === 'server' || (host !== owner && host.desiredRole !== 'server'))
     return null;
-  const fix = `Declare three servers including ${owner.name} and apply, which migrates the cluster to etcd. Then demote or remove ${owner.name}.`;
-  const message = `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server. ${fix} An offline plan assumes SQLite for a single server; if it runs etcd, set github_runner_cluster_datastore: etcd in an earlier commit.`;
+  const fix = `Declare three servers including ${owner.name} and apply, which migrates the cluster to etcd. Then demote or remove ${owner.name} in a separate commit.`;
+  const message = `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server. ${fix}${datastoreHint(state)}`;
   return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, APPLY);
 };
 
@@ -98,7 +101,7 @@ const checkSqliteMove: HostCheck = ({ sqliteServer: owner }, host) => {
 export const versionBlocker: HostCheck = (_facts, host) => {
   const version = host.node?.version ?? '';
   if (!isOlderThan(version, OLDEST_SUPPORTED)) return null;
-  const message = `${host.name} runs k3s ${version}, but role changes require ${OLDEST_SUPPORTED} or later. Upgrade k3s first.`;
+  const message = `${host.name} runs k3s ${version}, but role changes require ${OLDEST_SUPPORTED} or later. Upgrade k3s first, from a separate commit that changes no role.`;
   return refuse('old-k3s', host, message);
 };
 

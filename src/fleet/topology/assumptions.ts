@@ -1,0 +1,27 @@
+// A playbook can load settings from files that fleet-role does not see, so a default is only an assumption.
+
+import type { Cluster, Host } from '../fleet.js';
+import { ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
+
+export const DATASTORE = `${PREFIX}datastore`;
+
+export function setsEndpoint({ sources }: Host): boolean {
+  return ENDPOINT_VARIABLES.some((name) => !['', 'null'].includes(sources.get(name)?.value ?? ''));
+}
+
+/** Whether the host joins a server only by default. The bootstrap server has no join address, so the others decide. */
+export function isJoinAddressAssumed({ hosts }: Cluster, host: Host): boolean {
+  const isDeclared = (each: Host): boolean =>
+    Boolean(each.joinAddressVariable) ||
+    each.serverUrl !== null ||
+    (each.connectionProblem === null && setsEndpoint(each));
+  return !(host.bootstrap ? hosts.some(isDeclared) : isDeclared(host));
+}
+
+export function setsDatastore({ hosts }: Cluster): boolean {
+  return hosts.some(({ sources }) => sources.has(DATASTORE));
+}
+
+export function isSqliteAssumed(cluster: Cluster): boolean {
+  return cluster.datastore === 'sqlite' && !setsDatastore(cluster);
+}

@@ -1,0 +1,35 @@
+// A single server counts as SQLite unless the inventory says otherwise, but its playbook may start it with etcd. An
+// offline plan lets the edit that moves that server correct the guess. An apply goes only by the datastore that it finds.
+
+import { DATASTORE, isSqliteAssumed, setsDatastore } from '../fleet/topology/assumptions.js';
+import type { Note } from '../operations/refusal.js';
+import type { ClusterState, Desired } from '../state/state.js';
+
+function declaresEtcd({ cluster }: Desired): boolean {
+  return cluster.datastore === 'etcd' && setsDatastore(cluster);
+}
+
+/** If the server stays, the same setting may ask for a migration, whose restart the plan must show. */
+export function correctsDatastore(desired: Desired): boolean {
+  if (desired.base === null || !isSqliteAssumed(desired.base) || !declaresEtcd(desired)) return false;
+  return desired.hosts.some(
+    ({ before, host, leaving }) => before?.role === 'server' && (leaving || host.role !== 'server'),
+  );
+}
+
+export function assumedDatastoreNotes({ desired, observed }: ClusterState): readonly Note[] {
+  if (observed.isLive || !correctsDatastore(desired)) return [];
+  const hosts = desired.base?.servers ?? [];
+  const message = `This plan assumes that ${hosts.join(', ')} already runs etcd, as ${DATASTORE} now says. If it runs SQLite, the apply refuses the move. "fleet-role status" shows the datastore.`;
+  return [{ code: 'sqlite-moves', message, hosts }];
+}
+
+/** How to tell an offline plan that the server runs etcd. Empty, or sentences after a space. */
+export function datastoreHint({ desired, observed }: ClusterState): string {
+  if (observed.isLive || desired.base === null) return '';
+  if (isSqliteAssumed(desired.base))
+    return ` An offline plan assumes SQLite for a single server; if it already runs etcd, set ${DATASTORE}: etcd in this edit.`;
+  return declaresEtcd(desired)
+    ? ` The base commit declares SQLite. If the server already runs etcd, merge the change of ${DATASTORE} first, as a separate commit.`
+    : '';
+}

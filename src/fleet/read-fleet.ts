@@ -1,4 +1,5 @@
 import { CommitReader } from '../inventory/commit-reader.js';
+import { exportCommand } from '../inventory/exports.js';
 import { Inventory } from '../inventory/inventory.js';
 import {
   type CommitFiles,
@@ -241,7 +242,7 @@ async function withStaticAlternatives(
   );
   if (usable.length === 0) return selected;
   const choices = usable.map(({ location }) => `"${optionValue('inventory', location.path)}"`).join(' or ');
-  const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the ${optionNoun()} ${choices}. Otherwise commit the output of "ansible-inventory --list".`;
+  const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the ${optionNoun()} ${choices}. Otherwise run "${exportCommand(dynamic.file ?? '')}".`;
   return { code: 'not-read', message, file: dynamic.file, paths: usable.flatMap(({ paths }) => paths) };
 }
 

@@ -8,11 +8,13 @@ import {
   iniFilesIn,
   joinPath,
   linkedVariables,
+  nearestPlaybookFolder,
   otherVariablesFolders,
   variablesFiles,
 } from '../inventory/paths.js';
-import { option } from '../options.js';
+import { option, optionValue } from '../options.js';
 import type { Warning } from '../problem.js';
+import { exportWarnings } from './export-warnings.js';
 import type { Cluster } from './fleet.js';
 import { isKnownVariable, VERSION_VARIABLES } from './variables.js';
 
@@ -51,13 +53,20 @@ export async function unreadFiles(
     ...links,
     ...upperCase,
     ...ini,
-    ...elsewhere.map(({ folder, file }) => ({
-      code: 'unread-variables',
-      ...about(
-        file,
-        `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`,
-      ),
-    })),
+    ...elsewhere.map(({ folder, file }) => {
+      const playbooks = nearestPlaybookFolder(entries, folder, source) ?? folder;
+      const message =
+        playbooks === folder
+          ? `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`
+          : `The variables in ${folder} are not read, because it has neither this inventory nor a playbook. To confirm that, name the directory of your k3s playbook, as in "${optionValue('playbook-dir', playbooks || '.')}".`;
+      return { code: 'unread-variables', ...about(file, message) };
+    }),
+    ...(await exportWarnings(
+      files,
+      source,
+      inventory,
+      clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)),
+    )),
   ];
 }
 

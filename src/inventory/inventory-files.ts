@@ -2,6 +2,7 @@ import { split } from 'shlex';
 import { isMap, isScalar, isSeq, type YAMLMap } from 'yaml';
 import type { Problem, SourceLocation } from '../problem.js';
 import { awaitsCredential, withoutAssignedValue } from './credentials.js';
+import { exportCommand, exportedSource, isDynamic, isScript } from './exports.js';
 import type { Group, Groups } from './groups.js';
 import { expandHostPattern } from './host-names.js';
 import { ownWords, type Quoting, quoting } from './quoting.js';
@@ -35,13 +36,7 @@ export interface SkippedEntry {
  */
 export function addInventoryFile(file: InventoryFile): void {
   const { path, text } = file;
-  if (text.startsWith('#!')) {
-    throw new InventoryParseError(
-      'not-read',
-      'inventory scripts are not supported, because repository code is never run. Use the output of "ansible-inventory --list" as the inventory',
-      1,
-    );
-  }
+  if (isDynamic(text)) throw notExported(file);
   const extension = extensionOf(path);
   const isYaml = isYamlInventory(path, text);
   if (isYaml && !YAML_EXTENSIONS.includes(extension) && extension !== '') {
@@ -50,6 +45,11 @@ export function addInventoryFile(file: InventoryFile): void {
   }
   if (isYaml) new YamlInventory(file).read();
   else new IniInventory(file).read();
+}
+
+function notExported({ path, text }: InventoryFile): InventoryParseError {
+  const message = `a plan does not run inventory ${isScript(text) ? 'scripts' : 'plugins'}. To save this one's hosts, groups and addresses, run "${exportCommand(path)}"`;
+  return new InventoryParseError('not-read', ownWords(message), 1);
 }
 
 export function isYamlInventory(path: string, text: string): boolean {
@@ -88,9 +88,8 @@ class YamlInventory {
       throw new InventoryParseError('bad-structure', 'an inventory must be a mapping with groups as keys', 1);
     const pairs = this.#yaml.pairs(root);
     const plugin = pairs.find(({ key }) => key === 'plugin');
-    if (plugin !== undefined) {
-      const message =
-        'inventory plugins are not supported. Use the output of "ansible-inventory --list" as the inventory';
+    if (plugin !== undefined && exportedSource(this.#file.path) === null) {
+      const message = 'the key plugin makes this the configuration of a plugin. Write it first, as `plugin: NAME`';
       throw new InventoryParseError('not-read', message, plugin.line);
     }
     if (pairs.some(({ key, node }) => key === 'sops' && hasCiphertext(this.#yaml.value(node)))) {

@@ -2,6 +2,7 @@ import { option } from '../options.js';
 import type { Problem, SourceLocation } from '../problem.js';
 import { type CommitReader, isEncrypted, type Layer, type LockedFile } from './commit-reader.js';
 import { hasCredential, isCredentialName } from './credentials.js';
+import { exportedSource, exportPathOf, isDynamic } from './exports.js';
 import { type Group, Groups } from './groups.js';
 import { addInventoryFile, type InventoryFile, type SkippedEntry } from './inventory-files.js';
 import { hasSopsName, joinPath, variablesFiles, variablesFolders } from './paths.js';
@@ -64,6 +65,8 @@ export class Inventory {
   readonly problems: readonly Problem[];
   /** The entries behind those problems about which Ansible only warns. */
   readonly skipped: SkippedEntry[] = [];
+  /** The exports that were read in place of a plugin or a script. */
+  readonly exports = new Set<string>();
   /** By text. It grows as variables are resolved. */
   readonly confidential = new Map<string, ConfidentialValue>();
   /** Of the value that is being resolved. */
@@ -100,11 +103,14 @@ export class Inventory {
     this.#reader = reader;
     this.#folders = variablesFolders(paths, tree, playbookDir);
     this.#variablesFiles = variablesFiles(reader.paths);
-    this.problems = [...paths.flatMap((path) => this.#addFile(path)), ...this.groups.finish()];
+    this.problems = [...paths.flatMap((path) => this.#addFile(path, paths)), ...this.groups.finish()];
     this.#keepSecrets();
   }
 
-  #addFile(path: string): readonly Problem[] {
+  #addFile(path: string, paths: readonly string[]): readonly Problem[] {
+    // If a static file has replaced the plugin, the export is a leftover.
+    const origin = exportedSource(path);
+    if (origin !== null && paths.includes(origin) && !this.exports.has(path)) return [];
     const problems: Problem[] = [];
     const report: InventoryFile['report'] = (error, entry) => {
       if (problems.length >= MAX_ERRORS) throw error;
@@ -114,7 +120,8 @@ export class Inventory {
     };
     const fatal = this.#reader.read(path, (written, budget) => {
       const text = isEncrypted(written) ? this.#reader.decryptedFile(path, written) : written;
-      addInventoryFile({ path, text, groups: this.groups, budget, report });
+      if (isDynamic(text) && paths.includes(exportPathOf(path))) this.exports.add(exportPathOf(path));
+      else addInventoryFile({ path, text, groups: this.groups, budget, report });
     });
     return fatal === null ? problems : [...problems, fatal];
   }

@@ -1,5 +1,6 @@
 import { option } from '../options.js';
 import { listNames } from '../problem.js';
+import { exportedSource, exportPathOf } from './exports.js';
 import { withLineFeeds } from './text.js';
 
 /** The metadata of a file in a commit. */
@@ -22,6 +23,7 @@ export interface CommitFiles {
 export interface InventorySource {
   /** Relative to the repository root. */
   readonly path: string;
+  /** A plugin or a script is followed by its export. */
   readonly files: readonly string[];
 }
 
@@ -41,6 +43,14 @@ const IGNORED_BY_ANSIBLE =
 /** Whether a path looks like an example, which is used only if there is no other inventory. */
 export function isExample(path: string): boolean {
   return EXAMPLE.test(path);
+}
+
+export function hasInventoryName(path: string): boolean {
+  return HAS_INVENTORY_NAME.test(path);
+}
+
+export function withExports(entries: Entries, paths: readonly string[]): readonly string[] {
+  return paths.flatMap((path) => (entries.has(exportPathOf(path)) ? [path, exportPathOf(path)] : path));
 }
 
 /** The `ansible.cfg` files that may name an inventory, to be read before the search. */
@@ -76,20 +86,23 @@ export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint
     // Several sources in one line are one inventory.
     return first === undefined ? [] : [{ path: first.path, files: [first, ...more].flatMap(({ files }) => files) }];
   });
+  const isExported = (path: string): boolean => entries.has(exportPathOf(path));
+  const isLikely = (path: string): boolean => hasInventoryName(path) || isExported(path);
   const possible = [...entries.keys()]
-    .filter((path) => /(?:^|\/)[^/.]*$|\.(?:ya?ml|ini|json)$/i.test(path) && !NOT_SEARCHED.test(path))
+    .filter((path) => /(?:^|\/)[^/.]*$|\.(?:ya?ml|ini|json)$/i.test(path) || isExported(path))
+    .filter((path) => !NOT_SEARCHED.test(path) && exportedSource(path) === null)
     .filter((path) => entries.get(path)?.type === 'file')
     .sort((a, b) => a.split('/').length - b.split('/').length || (a < b ? -1 : 1));
   const places = (paths: readonly string[]): readonly InventorySource[] =>
     paths
       .filter((path) => isSmallFile(entries, path))
       .slice(0, MAX_CANDIDATES)
-      .map((path) => ({ path, files: [path] }));
-  const called = places(possible.filter((path) => HAS_INVENTORY_NAME.test(path)));
+      .map((path) => ({ path, files: withExports(entries, [path]) }));
+  const called = places(possible.filter(isLikely));
   const folders = [...Map.groupBy(called, ({ path }) => folderOf(path))].flatMap(([folder, { length }]) =>
     folder === '' || length < 2 ? [] : (inventoryAt(entries, folder) ?? []),
   );
-  const others = places(possible.filter((path) => !HAS_INVENTORY_NAME.test(path)));
+  const others = places(possible.filter((path) => !isLikely(path)));
   const searched = new Set([...called, ...others].map(({ path }) => path));
   const skipped = possible.filter((path) => !searched.has(path));
   return {
@@ -123,13 +136,13 @@ export function mayBeInventory(content: Uint8Array | undefined): boolean {
 export function inventoryAt(entries: Entries, path: string): InventorySource | null {
   const normal = normalizePath(path);
   if (normal === null) return null;
-  if (entries.has(normal)) return { path: normal, files: [normal] };
+  if (entries.has(normal)) return { path: normal, files: withExports(entries, [normal]) };
   const within = normal === '' ? '' : `${normal}/`;
   const files = [...entries.keys()].filter((each) => each.startsWith(within)).sort();
   const read = files.filter(
     (file) => !IGNORED_BY_ANSIBLE.test(file.slice(within.length)) && entries.get(file)?.type === 'file',
   );
-  return read.length === 0 ? null : { path: normal, files: read };
+  return read.length === 0 ? null : { path: normal, files: withExports(entries, read) };
 }
 
 /** The files of these inventories, including their `group_vars` and `host_vars`. */
@@ -192,6 +205,26 @@ export function linkedVariables(
 
 const NOT_PLAYBOOK = /(?:^|\/)(?:inventor(?:y|ies)\/|\.|requirements|galaxy|hosts|inventory)[^/]*$/;
 
+function containsPlaybook(folder: string, all: readonly string[], inventory: readonly string[]): boolean {
+  return all.some(
+    (path) =>
+      folderOf(path) === folder && /\.ya?ml$/.test(path) && !inventory.includes(path) && !NOT_PLAYBOOK.test(path),
+  );
+}
+
+/** Each ancestor and its `playbooks` subdirectory, nearest first. */
+function playbookFoldersAbove(folder: string): readonly string[] {
+  const names = folder === '' ? [] : folder.split('/');
+  const parents = names.map((_, depth) => names.slice(0, depth).join('/')).reverse();
+  return parents.flatMap((parent) => [joinPath(parent, 'playbooks'), parent]);
+}
+
+/** This directory, or else the nearest above it, that seems to contain a playbook; null if none does. */
+export function nearestPlaybookFolder(entries: Entries, folder: string, source: InventorySource): string | null {
+  const all = [...entries.keys()];
+  return [folder, ...playbookFoldersAbove(folder)].find((each) => containsPlaybook(each, all, source.files)) ?? null;
+}
+
 /**
  * The directories whose `group_vars/` and `host_vars/` apply, lowest precedence first: the inventory directories, then
  * the playbook directory. The latter defaults to the nearest ancestor, or its `playbooks` subdirectory, that has
@@ -211,12 +244,9 @@ export function variablesFolders(
     withVariables.has(folder) &&
     (!all.some((path) => path.startsWith(`${joinPath(folder, 'playbooks')}/`)) ||
       all.some((path) => folderOf(path) === folder && isPlaybook(path)));
-  const hasPlaybook = (folder: string): boolean =>
-    all.some((path) => folderOf(path) === folder && isPlaybook(path) && !NOT_PLAYBOOK.test(path));
+  const hasPlaybook = (folder: string): boolean => containsPlaybook(folder, all, inventory);
   const above = own.flatMap((folder) => {
-    const names = folder === '' ? [] : folder.split('/');
-    const parents = names.map((_, depth) => names.slice(0, depth).join('/')).reverse();
-    const candidates = parents.flatMap((parent) => [joinPath(parent, 'playbooks'), parent]);
+    const candidates = playbookFoldersAbove(folder);
     // With `inventory/prod`, the directory `inventory` has no playbook if the playbooks are further up.
     const isBelowPlaybooks = (candidate: string, index: number): boolean =>
       !hasPlaybook(candidate) && candidates.slice(index + 1).some(hasPlaybook);
@@ -275,7 +305,7 @@ function inventoriesIn(config: string): readonly string[] {
   return paths.flatMap((path) => path.trim() || []);
 }
 
-function isSmallFile(entries: Entries, path: string): boolean {
+export function isSmallFile(entries: Entries, path: string): boolean {
   const entry = entries.get(path);
   return entry?.type === 'file' && entry.size <= MAX_FILE_BYTES;
 }

@@ -33,7 +33,7 @@ test.each([
   const result = await user.run(['init', ...args]);
   expect(result.code, result.stderr).toBe(code);
   expect(unwrapped(result.stdout)).toMatch(
-    /hosts.ini Ignored hosts: nas .*Servers: n1 Agents: n2, n3 Join address: https:..n1:6443 Datastore: sqlite.*\+fleet_role_enabled: true/,
+    /hosts.ini Ignored hosts: nas .*Servers: n1 Agents: n2, n3 Join address: https:..n1:6443 \(assumed\) Datastore: sqlite \(assumed.*\+fleet_role_enabled: true/,
   );
   expect(result.stdout).not.toContain('hunter2');
   expect(await changes()).toBe('');

@@ -1,4 +1,6 @@
 import { oldVersion } from '../../fleet/diff/version-edits.js';
+import type { Cluster } from '../../fleet/fleet.js';
+import { PREFIX, ROLE_SOURCE } from '../../fleet/variables.js';
 import type { Warning } from '../../problem.js';
 import type { Block } from '../../report/block.js';
 import { groupFindings } from '../../report/findings.js';
@@ -28,7 +30,7 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
     ignoredFiles.length === 0
       ? []
       : [
-          `Warning: git ignores ${list(ignoredFiles)}. Ansible reads such files, but fleet-role and the workflow do not. Commit any roles, addresses, SSH users and versions that they set, without the secrets, and run init again.`,
+          `Warning: git ignores ${list(ignoredFiles)}. Ansible reads such files, but fleet-role does not. Commit any roles, addresses, SSH users and versions that they set, without the secrets, and run init again.`,
         ];
   const clusters = fleet.clusters.map(
     (cluster): Block => ({
@@ -37,8 +39,8 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
         `Cluster: ${cluster.name}`,
         `Servers: ${list(cluster.servers)}`,
         `Agents: ${list(agentsOf(cluster))}`,
-        `Join address: ${list(joinUrlsOf(cluster))}`,
-        `Datastore: ${cluster.datastore}`,
+        `Join address: ${list(joinUrlsOf(cluster))}${isJoinAddressAssumed(cluster) ? ' (assumed)' : ''}`,
+        describeDatastore(cluster),
         ...[...new Set(cluster.hosts.flatMap(({ k3sVersion }) => k3sVersion?.text ?? []))].map(
           (text) => `k3s version: ${text}`,
         ),
@@ -56,6 +58,22 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
     { kind: 'text', lines: [`Inventory: ${list(source.files)}`, `Ignored hosts: ${list(ignored)}`, ...unread] },
     ...clusters,
   ];
+}
+
+/** The collection derives the address as we do. Any other playbook may take it from a file that we do not read. */
+function isJoinAddressAssumed({ hosts }: Cluster): boolean {
+  const joining = hosts.filter(({ joinUrl }) => joinUrl !== null);
+  return (
+    joining.length > 0 && joining.every((host) => host.joinAddressVariable === null && host.sources.has(ROLE_SOURCE))
+  );
+}
+
+/** A playbook can start its only server with --cluster-init, of which the inventory shows nothing. */
+function describeDatastore({ datastore, hosts }: Cluster): string {
+  const variable = `${PREFIX}datastore`;
+  return datastore === 'sqlite' && !hosts.some(({ sources }) => sources.has(variable))
+    ? `Datastore: sqlite (assumed, because there is one server). If it runs etcd, as with --cluster-init, set ${variable}: etcd.`
+    : `Datastore: ${datastore}`;
 }
 
 /** init adds the setting that keeps the guards, or lists the edit among its next steps. It settles doubts about agents. */

@@ -68,19 +68,21 @@ export async function requireTracked(
   const paths = [path, ...ignoredVariables(files, source, null, ignored)];
   const safe = paths.filter((each) => plainTokenWarnings(checkout, [each]).length === 0);
   const add = [
-    `Add ${safe.length < paths.length ? 'the files without a token' : 'it'}, and run ${checkout.command} again:`,
+    `Otherwise add ${safe.length < paths.length ? 'the files without a secret' : 'it'}, and run ${checkout.command} again:`,
     `  ${join(['git', '-C', checkout.root, 'add', '--force', '--', ...safe])}`,
   ];
   const lines = [
-    `Your inventory is ${path}, but git ignores it, so a workflow cannot read it. Nothing was written.`,
+    `Your inventory is ${path}, but git ignores it, and fleet-role applies only commits. Nothing was written.`,
+    `If it must stay out of this repository, keep it with its group_vars and host_vars in a private or local git repository, and run ${checkout.command} there.`,
     ...plainTokenWarnings(checkout, paths),
     ...(safe.includes(path) ? add : [`Then run ${checkout.command} again.`]),
   ];
   throw new UserError(lines.join('\n'));
 }
 
-/** A variable whose name ends in `token`, with a value that is neither empty, a template nor encrypted. */
-const PLAIN_TOKEN = /^(?![ \t]*[#;]).*?\b(\w*token)["']?[ \t]*[:=][ \t]*(?!["']?(?:\{\{|ENC\[)|""|''|!vault|#)\S/im;
+/** A variable whose name ends in `token`, `secret` or `password`, with a value that is neither empty, a template nor encrypted. */
+const PLAIN_TOKEN =
+  /^(?![ \t]*[#;]).*?\b(\w*(?:token|secret|password|_pass))["']?[ \t]*[:=][ \t]*(?!["']?(?:\{\{|ENC\[)|""|''|!vault|#|(?:true|false|yes|no)\s*$)\S/im;
 
 /** For files that are about to be committed. A token that HEAD already has is no news. */
 export function plainTokenWarnings(checkout: Checkout, paths: readonly string[]): readonly string[] {
@@ -92,6 +94,6 @@ export function plainTokenWarnings(checkout: Checkout, paths: readonly string[])
   });
   if (found.length === 0) return [];
   return [
-    `Do not commit ${formatList(found)} in plain text: a cluster token gives control of the cluster. Keep it in a variables file of its own that git ignores, or that you encrypt with ansible-vault.`,
+    `Do not commit ${formatList(found)} in plain text: anyone who can read the repository could use it. Encrypt it with ansible-vault, or keep it in a variables file of its own that git ignores.`,
   ];
 }

@@ -4,12 +4,16 @@ import { COMPOSE_FILES, composeFilesTemplate, losesOverride } from '../../fleet/
 import { OWN_ADDRESS, TLS_SANS, wouldOwnSansHelp } from '../../fleet/collection-settings.js';
 import { DEPRECATED_NAMES, usesDeprecatedController } from '../../fleet/deprecated.js';
 import { proposePins } from '../../fleet/discovery/propose-pins.js';
+import { replaceDump, secretsIn } from '../../fleet/export-warnings.js';
 import type { Cluster, Host } from '../../fleet/fleet.js';
 import { readFleet } from '../../fleet/read-fleet.js';
 import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
+import { findDumps, readTexts } from '../../inventory/dumps.js';
+import { exportPathOf, isDynamic } from '../../inventory/exports.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
-import { folderOf, isExample, joinPath } from '../../inventory/paths.js';
+import { folderOf, isExample, joinPath, searchRounds } from '../../inventory/paths.js';
 import type { FileEdit } from './checkout.js';
+import { findGenerated } from './generated-files.js';
 import { withFile } from './ignored-files.js';
 import { insertForAll, insertIntoYaml, type NewVariables } from './insert-variables.js';
 import { type Project, topologyOf } from './project.js';
@@ -22,6 +26,7 @@ import { type Project, topologyOf } from './project.js';
  */
 export async function planVariables(project: Project, leftOut: readonly string[] = []): Promise<FileEdit | null> {
   const { inventory, inputs, source } = project;
+  await refuseNewSecrets(project);
   const pins = proposePins(inventory, inputs, leftOut);
   if (pins.kind === 'impossible') throw new UserError(`${pins.reason} Nothing was written.`);
   const hasSwitch =
@@ -40,9 +45,27 @@ export async function planVariables(project: Project, leftOut: readonly string[]
     const edit = editOf(project, path, variables);
     if (edit !== null && (await addsOnly(project, edit, variables))) return edit;
   }
+  const generated = source.files.map(await findGenerated(project)).find((why) => why !== null);
+  const place =
+    (await neighbourOf(project)) === 'cluster'
+      ? 'Another inventory shares its group_vars, so give each a directory of its own, or delete the one that you do not use. Or set these variables for this cluster'
+      : `Set these variables in ${groupVarsOf(project)} or whatever writes it`;
+  if (generated)
+    throw new UserError(
+      `${generated} Nothing was written. ${place}, and run init again:\n${insertIntoYaml('', [], variables)}`,
+    );
   throw new UserError(
     `Neither ${source.path} nor its group_vars can be edited safely, so nothing was written. Set these variables for the group all, and run init again:\n${insertIntoYaml('', [], variables)}`,
   );
+}
+
+/** The steps after init commit the inventory, which would publish what Ansible decrypted into a dump. */
+async function refuseNewSecrets({ files, source, inventory, checkout }: Project): Promise<void> {
+  for (const dump of await findDumps(files, source)) {
+    const [secrets] = secretsIn(dump.file, inventory);
+    if (secrets !== undefined && checkout.uncommitted().has(dump.file))
+      throw new UserError(`Nothing was written. Do not commit ${dump.file}, which holds secrets. ${replaceDump(dump)}`);
+  }
 }
 
 /** With these, one apply finishes a move on Compose hosts, and restarts as few of them as possible. */
@@ -107,28 +130,50 @@ export function filesWithVariables(project: Project): readonly string[] {
   return [...new Set(assignments.flatMap(({ file }) => file ?? []))];
 }
 
-/** The files that could take variables for the group all, best first. */
+/** The files that could take variables for the group all, best first. None of them is generated. */
 export async function candidateFiles(project: Project): Promise<readonly string[]> {
-  const { source, checkout } = project;
-  const folder = source.files.includes(source.path) ? folderOf(source.path) : source.path;
-  if (await hasOtherInventory(project, folder)) return source.files;
-  const all = joinPath(folder, 'group_vars/all');
-  // Ansible reads only the first of these that exists, so a new one could hide another.
-  const existing = ['', '.yml', '.yaml', '.json'].map((ending) => all + ending).find((path) => checkout.stat(path));
-  const groupVars = checkout.stat(all)?.isDirectory() ? `${all}/fleet-role.yml` : (existing ?? `${all}.yml`);
+  const { source } = project;
+  const groupVars = groupVarsOf(project);
   const beside = filesWithVariables(project).filter(
-    (path) => source.files.includes(path) || path.startsWith(`${all}/`),
+    (path) => source.files.includes(path) || path.startsWith(joinPath(folderOfInventory(project), 'group_vars/all/')),
   );
-  return [...new Set([...beside, groupVars, ...source.files])];
+  const places = {
+    none: [...beside, groupVars, ...source.files],
+    hosts: [...source.files, ...beside, groupVars],
+    cluster: source.files,
+  }[await neighbourOf(project)];
+  const whyGenerated = await findGenerated(project);
+  return [...new Set(places)].filter((path) => whyGenerated(path) === null);
 }
 
-/** Whether `group_vars` in this directory would also reach the cluster of another inventory. */
-async function hasOtherInventory({ files, source, inputs }: Project, folder: string): Promise<boolean> {
+function folderOfInventory({ source }: Project): string {
+  return source.files.includes(source.path) ? folderOf(source.path) : source.path;
+}
+
+function groupVarsOf(project: Project): string {
+  const { checkout } = project;
+  const all = joinPath(folderOfInventory(project), 'group_vars/all');
+  // Ansible reads only the first of these that exists, so a new one could hide another.
+  const existing = ['', '.yml', '.yaml', '.json'].map((ending) => all + ending).find((path) => checkout.stat(path));
+  return checkout.stat(all)?.isDirectory() ? `${all}/fleet-role.yml` : (existing ?? `${all}.yml`);
+}
+
+/** What else the inventory's `group_vars` reach. Another inventory that cannot be read may have a cluster. */
+async function neighbourOf(project: Project): Promise<'none' | 'hosts' | 'cluster'> {
+  const { files, source, inputs } = project;
+  const within = joinPath(folderOfInventory(project), '');
   const isOther = (path: string): boolean =>
-    path.startsWith(joinPath(folder, '')) && !source.files.includes(path) && !isExample(path) && !path.endsWith('.cfg');
+    path.startsWith(within) && !source.files.includes(path) && !isExample(path) && !path.endsWith('.cfg');
   const entries = new Map([...files.entries].filter(([path]) => isOther(path)));
+  // No run can adopt the hosts of a plugin without an export. It is usually where this inventory comes from.
+  const named = searchRounds(entries, new Map()).byName.flatMap((each) => each.files);
+  for (const [path, text] of await readTexts(files, [...new Set(named)]))
+    if (isDynamic(text) && !entries.has(exportPathOf(path))) entries.delete(path);
   const { fleet } = await readFleet({ ...files, entries }, { ...inputs, inventory: null, playbookDir: null }, null);
-  return !fleet.clusters.some(({ problems }) => problems.some(({ code }) => code === 'no-inventory'));
+  const has = ({ problems }: Cluster, ...codes: readonly string[]): boolean =>
+    problems.some(({ code }) => codes.includes(code));
+  if (fleet.clusters.some((each) => has(each, 'no-inventory'))) return 'none';
+  return fleet.clusters.every((each) => has(each, 'no-cluster', 'no-such-group')) ? 'hosts' : 'cluster';
 }
 
 function editOf({ checkout, source }: Project, path: string, variables: NewVariables): FileEdit | null {

@@ -3,11 +3,14 @@ import type { Cluster } from '../../fleet/fleet.js';
 import { readFleet } from '../../fleet/read-fleet.js';
 import { assignment, type Literal } from '../../fleet/topology/playbook-checks/rejection.js';
 import { hasCredential, isCredentialName } from '../../inventory/credentials.js';
+import { exportCommand, exportedSource } from '../../inventory/exports.js';
 import type { Variable } from '../../inventory/inventory.js';
 import { isYamlInventory } from '../../inventory/inventory-files.js';
+import { folderOf, joinPath } from '../../inventory/paths.js';
 import type { Value } from '../../inventory/value.js';
 import type { SourceLocation } from '../../problem.js';
 import type { FileEdit } from '../init/checkout.js';
+import type { WhyGenerated } from '../init/generated-files.js';
 import { withFile } from '../init/ignored-files.js';
 import { insertLines } from '../init/insert-variables.js';
 import type { Project } from '../init/project.js';
@@ -24,8 +27,10 @@ export class Draft {
   /** Why the edit must not be written. */
   readonly obstacles = new Set<string>();
   readonly #edits = new Map<string, FileEdit>();
+  readonly whyGenerated: WhyGenerated;
 
-  constructor(project: Project) {
+  constructor(project: Project, whyGenerated: WhyGenerated) {
+    this.whyGenerated = whyGenerated;
     this.before = project;
     this.after = project;
   }
@@ -42,7 +47,7 @@ export class Draft {
   tryEdit(path: string, change: (text: string, format: Format) => string | null): boolean {
     const { checkout, source } = this.before;
     const known = this.#edits.get(path);
-    if (known === undefined && !checkout.isPlainText(path)) return false;
+    if (known === undefined && (!checkout.isPlainText(path) || this.whyGenerated(path) !== null)) return false;
     const before = known === undefined ? checkout.read(path) : known.before;
     const text = known?.after ?? before ?? '---\n';
     const format = source.files.includes(path) && !isYamlInventory(path, text) ? INI : YAML;
@@ -53,11 +58,15 @@ export class Draft {
 
   edit(path: string | null, change: (text: string, format: Format) => string | null): void {
     if (path !== null && this.tryEdit(path, change)) return;
-    this.obstacles.add(
-      path !== null && this.before.checkout.isPlainText(path)
-        ? `${path} cannot be edited safely. It may be generated or encrypted, or use a YAML alias.`
-        : `${path} is encrypted, ignored by git or not in UTF-8.`,
-    );
+    this.obstacles.add(this.#obstacleIn(path));
+  }
+
+  #obstacleIn(path: string | null): string {
+    if (path === null || !this.before.checkout.isPlainText(path))
+      return `${path} is encrypted, ignored by git or not in UTF-8.`;
+    const [why, origin] = [this.whyGenerated(path), exportedSource(path)];
+    if (why === null) return `${path} cannot be edited safely. It may be encrypted, or use a YAML alias.`;
+    return `${why} Make the edit where the data comes from, such as in tags or Terraform, and then ${origin === null ? 'generate the file again' : `run "${exportCommand(origin)}"`}.`;
   }
 
   async reread(): Promise<void> {
@@ -103,10 +112,13 @@ export class Draft {
     await this.reread();
   }
 
-  /** The host's counterpart of the file in host_vars in which another host sets the variable. */
+  /** The host's counterpart of the file in host_vars in which another host sets the variable. A host with a generated entry always gets one. */
   #hostVarsFor(host: string, name: string): string | undefined {
     const { inventory, checkout } = this.after;
-    const [path] = inventory.groups.namesOf('all').flatMap((other) => {
+    const entry = inventory.groups.hostsOf('all').get(host)?.file;
+    const fallback =
+      entry && this.whyGenerated(entry) !== null ? joinPath(folderOf(entry), `host_vars/${host}.yml`) : undefined;
+    const [path = fallback] = inventory.groups.namesOf('all').flatMap((other) => {
       const file = inventory.valuesOf(other, name)[0]?.file ?? '';
       return file.includes(`host_vars/${other}`) ? file.replace(`host_vars/${other}`, () => `host_vars/${host}`) : [];
     });

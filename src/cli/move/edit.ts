@@ -1,6 +1,7 @@
 // Builds the edit of a move in stages, each of which reads the result of the one before. For example, a host that has
 // joined the group `control` needs no `k3s_control_node: true` of its own if that group sets it.
 
+import { findGenerated } from '../init/generated-files.js';
 import type { Project } from '../init/project.js';
 import { Draft } from './draft.js';
 import { keepSurvivorFirst, repointEndpoint } from './first-server.js';
@@ -23,7 +24,7 @@ export async function draftMove(project: Project, move: Move): Promise<Draft> {
 }
 
 async function draftWith(project: Project, move: Move, relocations: readonly Relocation[]): Promise<Draft> {
-  const draft = new Draft(project);
+  const draft = new Draft(project, await findGenerated(project));
   const moved = relocations.map(({ host }) => host);
   if (!move.isDeclared) {
     await relocate(draft, relocations);

@@ -71,7 +71,12 @@ export async function relocate(draft: Draft, relocations: readonly Relocation[])
     );
 
   for (const { host, leaves, joins } of relocations) {
-    const sources = formatList(leaves.map((group) => `${group} (${locationOf(locate(group, host))})`));
+    const sources = formatList(
+      leaves.map((group) => {
+        const location = locate(group, host);
+        return draft.whyGenerated(location.file ?? '') === null ? `${group} (${locationOf(location)})` : group;
+      }),
+    );
     const targets = formatList(
       joins.map(({ group, after }) => {
         const isReplaced = relocations.some((each) => each.host === after && each.leaves.includes(group));

@@ -1,0 +1,111 @@
+// What an export or a dump keeps from a plan. For example, a dump gives each host a copy of `k3s_version`, which outranks
+// group_vars. The playbook runs the plugin and sees a new version there, but the plan would have nothing to do.
+
+import { isCredentialName } from '../inventory/credentials.js';
+import { type Dump, findDumps, readTexts } from '../inventory/dumps.js';
+import { checksumOf, exportCommand, exportedSource } from '../inventory/exports.js';
+import type { Inventory, Variable } from '../inventory/inventory.js';
+import type { CommitFiles, InventorySource } from '../inventory/paths.js';
+import { isTemplate } from '../inventory/templates.js';
+import { isValueMap, textsIn, type Value } from '../inventory/value.js';
+import { listNames, type Warning } from '../problem.js';
+import { ENABLED, isKnownVariable, PINS, sourceOf, VERSION_VARIABLES } from './variables.js';
+
+export async function exportWarnings(
+  files: CommitFiles,
+  source: InventorySource,
+  inventory: Inventory,
+  nodes: readonly string[],
+): Promise<readonly Warning[]> {
+  const ofDumps = (await findDumps(files, source)).flatMap((dump) => {
+    const { file } = dump;
+    const faults = [
+      ...secretsIn(file, inventory),
+      ...hiddenBy(file, inventory, nodes),
+      ...erasedIn(file, inventory, nodes),
+    ];
+    return faults.length === 0 ? [] : warning('unread-variables', file, [...faults, replaceDump(dump)].join(' '));
+  });
+  return [...(await outdatedExports(files, source, inventory)), ...ofDumps];
+}
+
+function warning(code: string, file: string, message: string): Warning {
+  return { code, message, file, line: null, hosts: [] };
+}
+
+export function replaceDump({ file, origin }: Dump): string {
+  return `To replace ${file} with an export of only hosts, groups and addresses, run "${exportCommand(origin ?? 'SOURCE')}"${origin === null ? ' with the path of your plugin or script' : ''}.`;
+}
+
+async function outdatedExports(
+  files: CommitFiles,
+  source: InventorySource,
+  { exports }: Inventory,
+): Promise<readonly Warning[]> {
+  if (exports.size === 0) return [];
+  const texts = await readTexts(files, source.files);
+  return [...exports].flatMap((path) => {
+    const origin = exportedSource(path) ?? '';
+    if (texts.get(path)?.includes(`"${checksumOf(texts.get(origin) ?? '')}"`)) return [];
+    const message = `${origin} has changed since its export, so its hosts and groups may be outdated. Run "${exportCommand(origin)}" and commit the result.`;
+    return warning('unread-inventory', origin, message);
+  });
+}
+
+/** A sentence about the passwords and tokens that Ansible decrypted into a dump, if there are any. */
+export function secretsIn(file: string, inventory: Inventory): readonly string[] {
+  const { hosts, named } = inventory.groups;
+  const layers = [
+    ...hosts.values(),
+    ...[inventory.groups.get('all'), ...named].flatMap((group) => group?.variables ?? []),
+  ];
+  const isSecret = (name: string, value: Value): boolean =>
+    (isCredentialName(name) || name.startsWith('vault_')) &&
+    textsIn(value).some((text) => text !== '' && !isTemplate(text));
+  const names = new Set(
+    layers.flatMap((layer) =>
+      [...layer].flatMap(([name, each]) => (each.file === file && isSecret(name, each.value) ? name : [])),
+    ),
+  );
+  return names.size === 0
+    ? []
+    : [`${file} holds ${listNames([...names])} in plain text. Change any secret that has been pushed.`];
+}
+
+function hiddenBy(file: string, inventory: Inventory, nodes: readonly string[]): readonly string[] {
+  const hidden = new Map<string, Variable>();
+  for (const host of nodes) {
+    for (const name of inventory.namesOf(host)) {
+      const [copy, ...others] = inventory.valuesOf(host, name);
+      const original = others.find((each) => each.file !== file);
+      if (copy?.file === file && original !== undefined && !isSame(copy.written, original.written))
+        hidden.set(`${name} ${original.file}`, original);
+    }
+  }
+  if (hidden.size === 0) return [];
+  // Any variable can reach a plan through a template, but only the value of a known one is certain to be no secret.
+  const described = [...hidden.values()].map((variable) => {
+    const { name } = variable;
+    const shown = isKnownVariable(name) || VERSION_VARIABLES.includes(name) ? sourceOf(variable).shown : null;
+    return `${name}${shown === null ? '' : `: ${shown}`} in ${variable.file}`;
+  });
+  return [`${file} has other values that hide ${listNames(described)}.`];
+}
+
+/** Ansible sorts the keys of a mapping. */
+function isSame(a: Value, b: Value): boolean {
+  const sorted = (_key: string, value: Value): Value =>
+    isValueMap(value) ? Object.fromEntries(Object.entries(value).sort(([x], [y]) => (x < y ? -1 : 1))) : value;
+  return JSON.stringify(a, sorted) === JSON.stringify(b, sorted);
+}
+
+function erasedIn(file: string, inventory: Inventory, nodes: readonly string[]): readonly string[] {
+  const isOnlyThere = (values: readonly Variable[]): boolean =>
+    values.length > 0 && values.every((each) => each.file === file);
+  const names = [ENABLED, PINS].filter((name) => nodes.some((host) => isOnlyThere(inventory.valuesOf(host, name))));
+  return names.length === 0
+    ? []
+    : [
+        `Move ${names.join(' and ')} from ${file} to group_vars/all.yml, where generating the file again erases nothing.`,
+      ];
+}

@@ -2,10 +2,10 @@
 // group_vars. The playbook runs the plugin and sees a new version there, but the plan would have nothing to do.
 
 import { isCredentialName } from '../inventory/credentials.js';
-import { type Dump, findDumps, readTexts } from '../inventory/dumps.js';
+import { type Dump, readTexts } from '../inventory/dumps.js';
 import { checksumOf, exportCommand, exportedSource } from '../inventory/exports.js';
 import type { Inventory, Variable } from '../inventory/inventory.js';
-import type { CommitFiles, InventorySource } from '../inventory/paths.js';
+import { type CommitFiles, folderOf, type InventorySource } from '../inventory/paths.js';
 import { isTemplate } from '../inventory/templates.js';
 import { isValueMap, textsIn, type Value } from '../inventory/value.js';
 import { listNames, type Warning } from '../problem.js';
@@ -16,12 +16,19 @@ export async function exportWarnings(
   source: InventorySource,
   inventory: Inventory,
   nodes: readonly string[],
+  dumps: readonly Dump[],
 ): Promise<readonly Warning[]> {
-  const ofDumps = (await findDumps(files, source)).flatMap((dump) => {
-    const { file } = dump;
+  const ofDumps = dumps.flatMap((dump) => {
+    const { file, origin } = dump;
     const faults = [
       ...secretsIn(file, inventory),
       ...hiddenBy(file, inventory, nodes),
+      ...(origin === null || folderOf(origin) === folderOf(file)
+        ? []
+        : [`${file} does not follow the group_vars and host_vars beside ${origin}.`]),
+      ...(inventory.exports.size === 0
+        ? []
+        : [`${file} is read together with an export, and may add outdated hosts to it.`]),
       ...erasedIn(file, inventory, nodes),
     ];
     return faults.length === 0 ? [] : warning('unread-variables', file, [...faults, replaceDump(dump)].join(' '));
@@ -74,15 +81,17 @@ export function secretsIn(file: string, inventory: Inventory): readonly string[]
 
 function hiddenBy(file: string, inventory: Inventory, nodes: readonly string[]): readonly string[] {
   const hidden = new Map<string, Variable>();
+  let hasCopies = false;
   for (const host of nodes) {
-    for (const name of inventory.namesOf(host)) {
+    for (const name of inventory.groups.hosts.get(host)?.keys() ?? []) {
       const [copy, ...others] = inventory.valuesOf(host, name);
       const original = others.find((each) => each.file !== file);
-      if (copy?.file === file && original !== undefined && !isSame(copy.written, original.written))
-        hidden.set(`${name} ${original.file}`, original);
+      if (copy?.file !== file || original === undefined) continue;
+      hasCopies = true;
+      if (!isSame(copy.written, original.written)) hidden.set(`${name} ${original.file}`, original);
     }
   }
-  if (hidden.size === 0) return [];
+  if (hidden.size === 0) return hasCopies ? [`${file} has copies of group_vars, which will hide their next edit.`] : [];
   // Any variable can reach a plan through a template, but only the value of a known one is certain to be no secret.
   const described = [...hidden.values()].map((variable) => {
     const { name } = variable;

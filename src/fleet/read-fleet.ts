@@ -216,7 +216,7 @@ async function select(
     return { code: 'no-inventory', message, file: null };
   }
   if (example !== undefined) return examples.length > 1 ? ambiguousInventories(examples) : withExampleWarning(example);
-  const message = `No inventory with a k3s cluster was found in this commit. Expected server and agent groups (such as master and node), hosts with k3s_control_node, or the group github_runner_cluster. Set the ${option('inventory', 'server-groups', 'agent-groups')}. Files that .gitignore excludes are not searched.`;
+  const message = `No inventory with a k3s cluster was found in this commit. Expected server and agent groups (such as master and node), hosts with k3s_control_node, or the group github_runner_cluster. Set the ${option('inventory', 'server-groups', 'agent-groups')}. Files that .gitignore excludes are not searched. For an inventory plugin or script, run "${exportCommand('PATH')}".`;
   return { code: 'no-inventory', message, file: null };
 }
 

@@ -1,3 +1,4 @@
+import { findDumps } from '../inventory/dumps.js';
 import type { Inventory } from '../inventory/inventory.js';
 import {
   type CommitFiles,
@@ -48,7 +49,11 @@ export async function unreadFiles(
       `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
     ),
   }));
-  const elsewhere = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
+  const dumps = await findDumps(files, source);
+  // The playbook does read the variables beside a dump's plugin, and the dump's own warning says so.
+  const elsewhere = (playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : []).filter(
+    ({ folder }) => !dumps.some(({ origin }) => origin !== null && folderOf(origin) === folder),
+  );
   return [
     ...links,
     ...upperCase,
@@ -66,6 +71,7 @@ export async function unreadFiles(
       source,
       inventory,
       clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)),
+      dumps,
     )),
   ];
 }

@@ -1,42 +1,61 @@
-import { exportedSource, isDump, isDynamic, isScript } from './exports.js';
+// A dump is the whole output of `ansible-inventory --list`, used as an inventory. Unlike an export, it has every variable.
+
+import { exportedSource, isDynamic, isScript } from './exports.js';
 import { type CommitFiles, folderOf, hasInventoryName, type InventorySource, isSmallFile } from './paths.js';
 
 export interface Dump {
   readonly file: string;
-  /** The plugin or script beside it; null unless there is exactly one. */
+  /** The plugin or script that it was made from; null unless exactly one fits. */
   readonly origin: string | null;
 }
 
-const MAX_NEIGHBOURS = 50;
+const MAX_ORIGINS = 100;
+/** `_meta` may have been removed. */
+const JSON_DUMP = /"_meta":\s*\{|"children":\s*\[[^[\]]*"ungrouped"/;
+/** Only some versions of Ansible print this. */
+const EMPTY_UNGROUPED = /^ {4}ungrouped: \{\}$/m;
 
 export async function readTexts(files: CommitFiles, paths: readonly string[]): Promise<ReadonlyMap<string, string>> {
   return new Map([...(await files.read(paths))].map(([path, bytes]) => [path, new TextDecoder().decode(bytes)]));
 }
 
-/** The files of an inventory that are the output of `ansible-inventory --list`. */
+/** A tidy YAML inventory looks like a dump, so it counts as one only if there is something that it could be a dump of. */
 export async function findDumps(files: CommitFiles, source: InventorySource): Promise<readonly Dump[]> {
   const dumps: Dump[] = [];
   for (const [file, text] of await readTexts(files, source.files)) {
-    if (exportedSource(file) !== null || isDynamic(text) || !isDump(text, true)) continue;
-    const origins = await dynamicBeside(files, file);
+    const isJson = JSON_DUMP.test(text);
+    if (exportedSource(file) !== null || isDynamic(text) || !(isJson || hasAnsibleStyle(text))) continue;
+    const origins = await possibleOrigins(files, file);
     // A static file that Ansible merges with a plugin adds to it, and so is no copy of it.
-    if (
-      isDump(
-        text,
-        origins.some((path) => !source.files.includes(path)),
-      )
-    )
+    if (isJson || EMPTY_UNGROUPED.test(text) || origins.some((path) => !source.files.includes(path)))
       dumps.push({ file, origin: origins.length === 1 ? (origins[0] as string) : null });
   }
   return dumps;
 }
 
-async function dynamicBeside(files: CommitFiles, file: string): Promise<readonly string[]> {
-  const neighbours = [...files.entries.keys()]
-    .filter((path) => folderOf(path) === folderOf(file) && isSmallFile(files.entries, path))
-    .filter((path) => /\.ya?ml$/.test(path) || hasInventoryName(path))
-    .slice(0, MAX_NEIGHBOURS);
-  return [...(await readTexts(files, neighbours))].flatMap(([path, text]) =>
-    (isScript(text) ? hasInventoryName(path) : isDynamic(text)) ? path : [],
+/** Ansible's YAML starts with `all`, sorts hosts and groups, and has neither comments nor empty values. */
+function hasAnsibleStyle(text: string): boolean {
+  if (!/^all:\r?\n {2}children:/.test(text) || /^ {0,4}#|^( *)[^\s:]+:\r?\n(?!\1[ -])/m.test(text)) return false;
+  const lastKeys = new Map<number, string>();
+  for (const [, { length: indent } = '', key = ''] of text.matchAll(/^( *)([\w.-]+):/gm)) {
+    if (/^(?:hosts|children)$/.test(lastKeys.get(indent - 2) ?? '') && key < (lastKeys.get(indent) ?? '')) return false;
+    lastKeys.set(indent, key).delete(indent + 2);
+  }
+  return true;
+}
+
+/** The plugins and scripts beside a file, or else those with the path of an inventory. */
+async function possibleOrigins(files: CommitFiles, file: string): Promise<readonly string[]> {
+  const isBeside = (path: string): boolean => folderOf(path) === folderOf(file);
+  const candidates = [...files.entries.keys()]
+    .filter(
+      (path) =>
+        (hasInventoryName(path) || (isBeside(path) && /\.ya?ml$/.test(path))) && isSmallFile(files.entries, path),
+    )
+    .slice(0, MAX_ORIGINS);
+  // A script such as update-hosts.sh is no inventory.
+  const found = [...(await readTexts(files, candidates))].flatMap(([path, text]) =>
+    isDynamic(text) && (!isScript(text) || /inventor/i.test(path) || text.includes('--list')) ? path : [],
   );
+  return found.some(isBeside) ? found.filter(isBeside) : found;
 }

@@ -2,8 +2,6 @@
 //
 //   inventory/lab.proxmox.yml                Ansible runs this.
 //   inventory/.lab.proxmox.yml.export.json   fleet-role reads this in its place. Ansible skips hidden files.
-//
-// A dump is something else: the whole output of `ansible-inventory --list`, used as an inventory of its own.
 
 import { quote } from 'shlex';
 import { withLineFeeds } from './text.js';
@@ -30,20 +28,7 @@ export function isScript(text: string): boolean {
 export function isDynamic(text: string): boolean {
   const indent = /^( *)[^\s#%-]/m.exec(text)?.[1] ?? '';
   const start = /^\s*\{/.test(text) ? String.raw`^\s*\{(?:[^{}]*,)?\s*` : `(?:^|\n) {${indent.length}}`;
-  return (
-    isScript(text) || new RegExp(String.raw`${start}["']?plugin["']? *:(?: +["']?|")\w`).test(text)
-  );
-}
-
-/** In JSON, `_meta` may have been removed. In YAML, only some versions of Ansible print the empty group `ungrouped`. */
-const DUMP = /(?:"_meta"|^_meta):\s*(?:\{|hostvars:)|"children":\s*\[[^[\]]*"ungrouped"|^ {4}ungrouped: \{\}\r?$/m;
-/** Ansible's YAML has this start, and neither comments nor empty values. */
-const YAML_DUMP_START = /^all:\r?\n {2}children:\r?\n/;
-const WRITTEN_BY_HAND = /^ {0,4}#|^( *)[^\s:]+:\r?\n(?!\1[ -])/m;
-
-/** A tidy YAML inventory looks like a dump, so it counts as one only if there is something that it could be a dump of. */
-export function isDump(text: string, isBesideDynamic: boolean): boolean {
-  return DUMP.test(text) || (isBesideDynamic && YAML_DUMP_START.test(text) && !WRITTEN_BY_HAND.test(text));
+  return isScript(text) || new RegExp(String.raw`${start}["']?plugin["']? *:(?: +["']?|")\w`).test(text);
 }
 
 /** FNV-1a of a plugin or script, which tells whether it was edited after its export. */

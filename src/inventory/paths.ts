@@ -46,7 +46,7 @@ export function isExample(path: string): boolean {
 }
 
 export function hasInventoryName(path: string): boolean {
-  return HAS_INVENTORY_NAME.test(path);
+  return HAS_INVENTORY_NAME.test(path) && !NOT_SEARCHED.test(path);
 }
 
 export function withExports(entries: Entries, paths: readonly string[]): readonly string[] {

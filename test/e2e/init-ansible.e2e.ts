@@ -1,11 +1,13 @@
-import { globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { OWN_ADDRESS } from '../../src/fleet/collection-settings.js';
+import { exportIn } from '../cli/export/run.js';
 import { initVariables, LAYOUTS, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
 import { command } from '../helpers/command.js';
 import type { Files } from '../helpers/edits.js';
+import { GitRepository } from '../helpers/git-server.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { ROOT } from '../helpers/workstation.js';
 
@@ -75,4 +77,23 @@ test.each(CASES)('$name: ansible-inventory --list differs only by our variables'
   };
   const hostvars = Object.fromEntries(hosts.map((host) => [host, variablesOf(host)]));
   expect(after).toEqual({ ...before, _meta: { ...before._meta, hostvars } });
+});
+
+test('an export has only what its plugin adds, and survives a failure', async () => {
+  const folder = join(root, 'export');
+  writeFiles(folder, {
+    'ansible.cfg': '[defaults]\ninventory=hosts.ini,roles.yml\n',
+    'hosts.ini': 'n1 tag=server ansible_host=192.0.2.1\nn2 tag=agent\n',
+    'roles.yml': 'plugin: constructed\nkeyed_groups: [{ key: tag, prefix: k3s }]\ncompose: { seed: tag }\n',
+    'host_vars/n1.yml': VAULT_FILE,
+  });
+  await (await GitRepository.create(folder)).commit({ 'README.md': 'Lab\n' });
+  await exportIn(folder);
+  writeFileSync(join(folder, 'roles.yml'), 'plugin: missing\n');
+  await expect(exportIn(folder)).rejects.toThrow('Ansible could not read');
+  expect(JSON.parse(read(folder, '.roles.yml.export.json'))).toEqual({
+    _meta: expect.objectContaining({ hostvars: {} }),
+    k3s_server: { hosts: ['n1'] },
+    k3s_agent: { hosts: ['n2'] },
+  });
 });

@@ -74,3 +74,13 @@ describe('a repeated key', () => {
     expect((await planEdit({ 'hosts.yml': text })).result).toBe(result);
   });
 });
+
+test('a directory without a playbook is not suggested as the playbook directory', async () => {
+  const files = {
+    'site.yml': '- hosts: all\n',
+    'inventory/prod/hosts': TEXT,
+    'inventory/group_vars/all.yml': 'ansible_user: "{{ missing }}"\n',
+  };
+  expect((await planEdit(files)).warning('unread-variables')?.message).toContain('"playbook-dir: ."');
+  expect((await planEdit(files, files, { 'playbook-dir': '.' })).warningCodes).toEqual([]);
+});

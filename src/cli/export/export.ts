@@ -51,8 +51,7 @@ export async function runExport(options: Options, { readInput, operator }: Front
     );
     const edits = exports.filter(({ before, after }) => before !== after);
     for (const warning of warnings) say(warning);
-    if (edits.length === 0) return say('The export is up to date.');
-    if (settings.dryRun) {
+    if (settings.dryRun && edits.length > 0) {
       show(edits.flatMap((edit) => editBlocks(edit)));
       return say('This was a dry run. Nothing was written.');
     }
@@ -101,12 +100,12 @@ function exportOf(
 async function nextSteps(
   checkout: Checkout,
   files: CommitFiles,
-  { named, dynamic }: Sources,
+  { named, dynamic, files: own }: Sources,
   edits: readonly Export[],
 ): Promise<readonly Block[]> {
   const candidates = searchRounds(files.entries, new Map()).byName.flatMap((each) => each.files);
   const dumps = (
-    await findDumps(files, { path: '', files: [...new Set(candidates)].filter((path) => !dynamic.has(path)) })
+    await findDumps(files, { path: '', files: [...new Set(candidates)].filter((path) => !own.includes(path)) })
   ).map(({ file }) => file);
   const paths = edits.map(({ path }) => path);
   const isFirst = edits.length === dynamic.size && edits.every(({ before }) => before === null);
@@ -123,12 +122,20 @@ async function nextSteps(
   ];
   const wrote: Block = {
     kind: 'text',
-    lines: edits.map(({ path, listing }) => `Wrote ${path} with ${count(hostsIn(listing).size, 'host')}.`),
+    lines:
+      edits.length === 0
+        ? ['The export is up to date.']
+        : edits.map(({ path, listing }) => `Wrote ${path} with ${count(hostsIn(listing).size, 'host')}.`),
   };
-  if (!isFirst) return [wrote, commands('See what that changes, and commit it:', run('plan'), ...commit)];
-  const replace = `If this replaces ${formatList(dumps)}, first delete that, and ${named === null ? 'remove the inventory input from' : `change the inventory input to ${named} in`} any workflow that names it. Then run:`;
+  const input = named === null ? 'remove its line from' : `write ${named} instead in`;
+  const replace = `If this replaces ${formatList(dumps)}, delete that, and ${input} any workflow that names it. Commit that together with the result of:`;
   return [
     wrote,
-    commands(dumps.length === 0 ? 'Export again whenever the hosts change. Now run:' : replace, run('init')),
+    ...(isFirst || edits.length === 0
+      ? []
+      : [commands('See what that changes, and commit it:', run('plan'), ...commit)]),
+    ...(isFirst || dumps.length > 0
+      ? [commands(dumps.length > 0 ? replace : 'Export again whenever the hosts change. Now run:', run('init'))]
+      : []),
   ];
 }

@@ -7,7 +7,6 @@ import { exportIn } from '../cli/export/run.js';
 import { initVariables, LAYOUTS, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
 import { command } from '../helpers/command.js';
 import type { Files } from '../helpers/edits.js';
-import { GitRepository } from '../helpers/git-server.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { ROOT } from '../helpers/workstation.js';
 
@@ -87,7 +86,10 @@ test('an export has only what its plugin adds, and survives a failure', async ()
     'roles.yml': 'plugin: constructed\nkeyed_groups: [{ key: tag, prefix: k3s }]\ncompose: { seed: tag }\n',
     'host_vars/n1.yml': VAULT_FILE,
   });
-  await (await GitRepository.create(folder)).commit({ 'README.md': 'Lab\n' });
+  const git = (...words: string[]) =>
+    command('git', ['-C', folder, '-c', 'user.name=a', '-c', 'user.email=a@example.org', ...words]);
+  await git('init');
+  await git('commit', '--allow-empty', '--message=Start');
   await exportIn(folder);
   writeFileSync(join(folder, 'roles.yml'), 'plugin: missing\n');
   await expect(exportIn(folder)).rejects.toThrow('Ansible could not read');

@@ -1,3 +1,4 @@
+import { findDumps } from '../inventory/dumps.js';
 import type { Inventory } from '../inventory/inventory.js';
 import {
   type CommitFiles,
@@ -8,11 +9,13 @@ import {
   iniFilesIn,
   joinPath,
   linkedVariables,
+  nearestPlaybookFolder,
   otherVariablesFolders,
   variablesFiles,
 } from '../inventory/paths.js';
-import { option } from '../options.js';
+import { option, optionValue } from '../options.js';
 import type { Warning } from '../problem.js';
+import { exportWarnings } from './export-warnings.js';
 import type { Cluster } from './fleet.js';
 import { isKnownVariable, VERSION_VARIABLES } from './variables.js';
 
@@ -46,18 +49,30 @@ export async function unreadFiles(
       `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
     ),
   }));
-  const elsewhere = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
+  const dumps = await findDumps(files, source);
+  // The playbook does read the variables beside a dump's plugin, and the dump's own warning says so.
+  const elsewhere = (playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : []).filter(
+    ({ folder }) => !dumps.some(({ origin }) => origin !== null && folderOf(origin) === folder),
+  );
   return [
     ...links,
     ...upperCase,
     ...ini,
-    ...elsewhere.map(({ folder, file }) => ({
-      code: 'unread-variables',
-      ...about(
-        file,
-        `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`,
-      ),
-    })),
+    ...elsewhere.map(({ folder, file }) => {
+      const playbooks = nearestPlaybookFolder(entries, folder, source) ?? folder;
+      const message =
+        playbooks === folder
+          ? `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`
+          : `The variables in ${folder} are not read, because it has neither this inventory nor a playbook. To confirm that, name the directory of your k3s playbook, as in "${optionValue('playbook-dir', playbooks || '.')}".`;
+      return { code: 'unread-variables', ...about(file, message) };
+    }),
+    ...(await exportWarnings(
+      files,
+      source,
+      inventory,
+      clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)),
+      dumps,
+    )),
   ];
 }
 

@@ -1,13 +1,18 @@
 import type { Mode } from '../operations/command-properties.js';
 
-export type CommandName = Mode | 'init' | 'move' | 'demo' | 'completion';
+export type CommandName = Mode | 'init' | 'export' | 'move' | 'demo' | 'completion';
 
 /** The arguments that follow the command's name, by their purpose. Help does not wrap them, so that they can be pasted. */
 const EXAMPLES: Readonly<Record<CommandName, Readonly<Record<string, string>>>> = {
   init: {
     'Set up plans for pull requests and applies for merges': '',
     'Check the hosts, and set up for applying from this terminal': '--observe --no-workflow',
+    'Log in from your own runner, which may be on a fleet host': '--runs-on self-hosted,fleet',
     'Preview the setup of one inventory': '-i inventories/production --network tailscale --dry-run',
+  },
+  export: {
+    'Export the plugins and scripts that ansible.cfg names': '',
+    'Preview the export of one plugin': '-i inventory/lab.proxmox.yml --dry-run',
   },
   move: {
     'Write the edit that makes node3 an agent and node4 a server': 'node3 node4',

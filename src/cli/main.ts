@@ -10,6 +10,7 @@ import { type Options, readCommandLine } from './arguments.js';
 import { printCompletionScript } from './completion/script.js';
 import { printSuggestions } from './completion/suggestions.js';
 import { runDemo } from './demo.js';
+import { runExport } from './export/export.js';
 import { givenOptions } from './given-options.js';
 import { runInit } from './init/init.js';
 import { runMove } from './move/move.js';
@@ -46,6 +47,7 @@ export async function runCli(args: readonly string[]): Promise<number> {
       return await runDemo((inputs) => invoke({ readInput: (name) => inputs[name] ?? '', finish, terminal }), logger);
     }
     const frontEnd = await prepare(options, usesShortOption, confirm, logger);
+    if (options.mode === 'export') return await runExport(options, frontEnd, logger);
     if (options.mode === 'move') return await runMove(options, { ...frontEnd, terminal }, given, logger);
     if (options.mode !== 'init') return await invoke({ ...frontEnd, finish, terminal });
     await runInit(options, frontEnd, logger);
@@ -86,7 +88,9 @@ async function prepare(
   const config = isLocal ? readAnsibleConfig(starts, logger) : () => null;
   const command = commandNamed(options.mode);
   const isOffline =
-    options.mode === 'move' || (command !== undefined && !needsHosts(command, /^true$/i.test(readInput('observe'))));
+    options.mode === 'move' ||
+    options.mode === 'export' ||
+    (command !== undefined && !needsHosts(command, /^true$/i.test(readInput('observe'))));
   const { inputs: files, ...ssh }: SshSettings = isOffline ? { inputs: {} } : readSshSettings(readInput, config);
   Object.assign(inputs, files);
   const vault = await readPassword('vault', options, readInput, config, logger);

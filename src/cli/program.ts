@@ -21,6 +21,11 @@ const HELP: Readonly<Record<CommandName, readonly [description: string, common: 
     'inventory observe network runs-on action no-workflow yes dry-run',
     `${GROUPS.Inventory.replace(' ref base-ref', '')} ${GROUPS.Connection} plan-runs-on comment overwrite`,
   ],
+  export: [
+    'Save the hosts of an inventory plugin or script',
+    'inventory dry-run',
+    GROUPS.Inventory.replace(' ref base-ref branch', ''),
+  ],
   move: [
     'Edit the inventory so that NEW replaces the server OLD',
     'inventory lost dry-run',
@@ -93,6 +98,7 @@ const OWN_HELP: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     branch: 'Branch whose pushes the workflow applies. Defaults to the default branch.',
     comment: 'Make the workflow post each plan as a pull request comment.',
   },
+  export: { 'dry-run': 'Show the changes without writing them.' },
   move: { 'dry-run': 'Show the edit and its plan without writing it.' },
   plan: { ref: REF_FOR_WORKING_TREE, observe: 'Plan from the state of the hosts, and run the preflight checks.' },
   status: {

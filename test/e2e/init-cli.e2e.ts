@@ -382,3 +382,15 @@ test('init says so if the fleet branch tracks another remote than origin', async
   await user.git('config', 'branch.main.remote', 'mine');
   expect(await init()).toContain('1. The commands below use the remote origin (template/fleet), but main tracks mine.');
 });
+
+test("the advised export of a script lets init finish, and later exports start the workflow", async () => {
+  await user.git('rm', '--quiet', 'hosts.ini');
+  const listing = { server: ['n1'], agent: ['n2'], _meta: { hostvars: {} } };
+  await user.write('hosts.sh', `#!/bin/sh\necho '${JSON.stringify(listing)}'\n`, 0o700);
+  await user.commit({ 'ansible.cfg': '[defaults]\ninventory = hosts.sh\n' });
+  const refused = await user.run(['init', '--yes']);
+  expect(unwrapped(refused.stdout + refused.stderr)).toContain('fleet-role export');
+  expect(await user.run(['export'])).toMatchObject({ code: 0 });
+  expect(await init()).toContain('Servers: n1 Agents: n2');
+  expect(parse(await read(WORKFLOW_PATH)).on.push.paths).toContain('.hosts.sh.export.json');
+});

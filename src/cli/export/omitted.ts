@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { UserError } from '../../errors.js';
 import type { FindInputs } from '../../fleet/read-fleet.js';
 import { declareClusters } from '../../fleet/topology/clusters.js';
-import { isKnownVariable, VERSION_VARIABLES } from '../../fleet/variables.js';
+import { isKnownVariable, PASSWORD_VARIABLES, VERSION_VARIABLES } from '../../fleet/variables.js';
 import { CommitReader } from '../../inventory/commit-reader.js';
 import { Inventory } from '../../inventory/inventory.js';
 import { type CommitFiles, filesToRead, normalizePath, withExports } from '../../inventory/paths.js';
@@ -17,7 +17,8 @@ export function affectsRuns(name: string): boolean {
     isKnownVariable(name) ||
     VERSION_VARIABLES.includes(name) ||
     isRoleVariable(name) ||
-    /^ansible_become_pass|^extra_agent_args$|^agent_config_yaml$|^k3s_agent$/.test(name)
+    PASSWORD_VARIABLES.includes(name) ||
+    /^extra_agent_args$|^agent_config_yaml$|^k3s_agent$/.test(name)
   );
 }
 

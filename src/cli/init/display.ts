@@ -1,10 +1,10 @@
+import { isSqliteAssumed } from '../../fleet/topology/assumptions.js';
 import { oldVersion } from '../../fleet/diff/version-edits.js';
-import type { Cluster } from '../../fleet/fleet.js';
-import { PREFIX, ROLE_SOURCE } from '../../fleet/variables.js';
+import { PREFIX } from '../../fleet/variables.js';
 import type { Warning } from '../../problem.js';
 import type { Block } from '../../report/block.js';
 import { groupFindings } from '../../report/findings.js';
-import { agentsOf, joinUrlsOf } from '../../report/topology.js';
+import { agentsOf, describeDatastore, describeJoinUrls } from '../../report/topology.js';
 import { render } from '../output.js';
 import type { Project } from './project.js';
 
@@ -39,8 +39,9 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
         `Cluster: ${cluster.name}`,
         `Servers: ${list(cluster.servers)}`,
         `Agents: ${list(agentsOf(cluster))}`,
-        `Join address: ${list(joinUrlsOf(cluster))}${isJoinAddressAssumed(cluster) ? ' (assumed)' : ''}`,
-        describeDatastore(cluster),
+        `Join address: ${list(describeJoinUrls(cluster))}`,
+        `Datastore: ${describeDatastore(cluster)}`,
+        ...(isSqliteAssumed(cluster) ? [`If the server runs etcd, as with --cluster-init, set ${PREFIX}datastore: etcd.`] : []),
         ...[...new Set(cluster.hosts.flatMap(({ k3sVersion }) => k3sVersion?.text ?? []))].map(
           (text) => `k3s version: ${text}`,
         ),
@@ -58,22 +59,6 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
     { kind: 'text', lines: [`Inventory: ${list(source.files)}`, `Ignored hosts: ${list(ignored)}`, ...unread] },
     ...clusters,
   ];
-}
-
-/** The collection derives the address as we do. Any other playbook may take it from a file that we do not read. */
-function isJoinAddressAssumed({ hosts }: Cluster): boolean {
-  const joining = hosts.filter(({ joinUrl }) => joinUrl !== null);
-  return (
-    joining.length > 0 && joining.every((host) => host.joinAddressVariable === null && host.sources.has(ROLE_SOURCE))
-  );
-}
-
-/** A playbook can start its only server with --cluster-init, of which the inventory shows nothing. */
-function describeDatastore({ datastore, hosts }: Cluster): string {
-  const variable = `${PREFIX}datastore`;
-  return datastore === 'sqlite' && !hosts.some(({ sources }) => sources.has(variable))
-    ? `Datastore: sqlite (assumed, because there is one server). If it runs etcd, as with --cluster-init, set ${variable}: etcd.`
-    : `Datastore: ${datastore}`;
 }
 
 /** init adds the setting that keeps the guards, or lists the edit among its next steps. It settles doubts about agents. */

@@ -1,7 +1,6 @@
-import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { SlowestFirst } from './e2e/slowest-first.js';
 import { isNative, TOOL_NAMES, type ToolName } from './test-fleet/fleet.js';
 
 /** FLEET_ROLE_TOOLS is `all` or a comma-separated list of layouts, and selects the full suite for them. */
@@ -36,34 +35,6 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   systemd: { default: [], full: TOOL_NAMES.filter(isNative) },
 };
 const FULL_SUITE_ONLY = ['cluster', 'collection-hosts', 'fitness', 'test-fleet'];
-const SLOWEST_FIRST = [
-  'collection-mixed',
-  'lifecycle',
-  'recover',
-  'maintenance-systemd',
-  'maintenance-compose',
-  'reinstall',
-  'lost-server',
-  'repairs',
-  'mac-faults',
-  'fitness',
-  'rollback',
-  'resize',
-  'upgrade',
-  'whole-role',
-  'single-server',
-  'drain',
-  'compose',
-];
-
-/** Keeps a long scenario from running alone at the end. */
-class SlowestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const weight = (file: TestSpecification): number =>
-      SLOWEST_FIRST.toReversed().indexOf(basename(file.moduleId, '.e2e.ts'));
-    return files.toSorted((a, b) => weight(b) - weight(a));
-  }
-}
 
 const selected = selectedTools(process.env.FLEET_ROLE_TOOLS ?? '');
 const isFullSuite = selected !== null;

@@ -9,7 +9,13 @@ concurrency:
   group: ci-${{ github.event.pull_request.number || github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  check:
+  part:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # With five shards, the longest scenario has a runner to itself, so a sixth would save no time.
+        part: [static, test, mutation, "e2e:1/5", "e2e:2/5", "e2e:3/5", "e2e:4/5", "e2e:5/5"]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:
@@ -32,5 +38,20 @@ jobs:
         run: bash .github/delegate-cgroups.sh /sys/fs/cgroup
       - name: Trust the checkout, which belongs to another user than the container's
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - name: Run all checks
-        run: bash .ci/run
+      - name: Run the checks
+        env:
+          PART: ${{ matrix.part }}
+        run: bash .ci/run "$PART"
+  # The job to require in branch protection. GitHub counts a skipped job as passed, so it also runs after a failure.
+  check:
+    needs: [part]
+    if: always()
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: read
+    steps:
+      - name: Require every part to have passed
+        env:
+          RESULT: ${{ needs.part.result }}
+        run: test "$RESULT" = success

@@ -1,0 +1,108 @@
+import { cpSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { SECONDS } from '../e2e/slowest-first.js';
+import { tryCommand } from '../helpers/command.js';
+import { temporaryFolder } from '../helpers/temporary.js';
+import { ROOT } from '../helpers/workstation.js';
+import e2eConfig from '../vitest.e2e.config.js';
+
+const { jobs } = parse(readFileSync(join(ROOT, '.github/workflows/ci.yml'), 'utf8'));
+const PARTS: readonly string[] = jobs.part.strategy.matrix.part;
+
+const NPM = `#!/bin/sh
+[ "$1" = ci ] || echo "called: $* (shells $FLEET_ROLE_ALL_SHELLS, cases $FLEET_ROLE_ALL_CASES)"
+[ "$*" != "$FAILING" ]
+`;
+
+/** Runs a command next to a copy of .ci/run that installs nothing, and whose npm only prints its arguments. */
+async function runCi(line: string, variables = {}) {
+  const cwd = await temporaryFolder('ci');
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  cpSync(join(ROOT, '.ci/run'), join(cwd, '.ci/run'));
+  writeFileSync(join(cwd, '.ci/install.sh'), '');
+  writeFileSync(join(cwd, 'npm'), NPM, { mode: 0o755 });
+  const env = {
+    PATH: `${cwd}:${process.env.PATH}`,
+    FLEET_ROLE_ENGINE_PID: join(cwd, 'engine.pid'),
+    FLEET_ROLE_ALL_SHELLS: '',
+    FLEET_ROLE_ALL_CASES: '',
+    ...variables,
+  };
+  const result = await tryCommand('sh', ['-c', line], { cwd, env });
+  const calls = result.stdout.replace(/ --(reporter|outputFile)\S+/g, '').match(/(?<=^called: ).*/gm) ?? [];
+  return { ...result, calls };
+}
+
+const E2E_FILES = e2eConfig.test.projects.flatMap(({ test: { name, include, exclude = [] } }) =>
+  globSync(include, { cwd: ROOT })
+    .filter((path) => !exclude.includes(path))
+    .map((moduleId) => ({ moduleId, project: { name } })),
+);
+
+const shardOf = (files, index: number, count: number) =>
+  new e2eConfig.test.sequence.sequencer({ config: { shard: { index, count } } }).shard(files);
+
+/** The work that a call of npm does: itself, or each of its end-to-end files. */
+async function workOf(call: string): Promise<readonly string[]> {
+  if (!call.startsWith('run e2e')) return [call];
+  const [, index, count] = / --shard=(\d+)\/(\d+)/.exec(call) ?? [];
+  const files = index === undefined ? E2E_FILES : await shardOf(E2E_FILES, Number(index), Number(count));
+  return files.map(({ moduleId, project }) => `${call.replace(/ --shard\S+/, '')} ${moduleId} ${project.name}`);
+}
+
+describe('.ci/run', () => {
+  test('runs every stage in full, also after a failure, and ends with the counts', async () => {
+    const { code, stdout, calls } = await runCi('bash .ci/run', { FAILING: 'run --silent lint' });
+    const statics = ['lint', 'lint:shell', 'lint:workflows', 'typecheck', 'check-dist'];
+    const all = [...statics.map((name) => `run --silent ${name}`), 'test --', 'run e2e --', 'run --silent mutation'];
+    expect(calls).toEqual(all.map((call) => `${call} (shells 1, cases 1)`));
+    expect(stdout).toMatch(/\nFAILED lint\n\n0 passed, 1 failed\n$/);
+    expect(code).toBe(1);
+  });
+
+  test.each(['tests', '', 'e2e:0/5', 'e2e:6/5', 'e2e:1'])('rejects "%s" before it installs anything', async (part) => {
+    expect(await runCi('bash .ci/run static "$PART"', { PART: part })).toMatchObject({
+      code: 2,
+      stdout: '',
+      stderr: expect.stringContaining(`Unknown part "${part}". Use static,`),
+    });
+  });
+});
+
+describe('ci.yml', () => {
+  test('runs every stage and every end-to-end file of .ci/run exactly once', async () => {
+    const step = jobs.part.steps.at(-1);
+    expect(step.env.PART).toMatch(/^\$\{\{ matrix\.part }}$/);
+    const runs = await Promise.all(PARTS.map((PART) => runCi(step.run, { PART })));
+    expect(runs.filter(({ code }) => code !== 0)).toEqual([]);
+    const work = async (calls) => (await Promise.all(calls.map(workOf))).flat().sort();
+    expect(await work(runs.flatMap(({ calls }) => calls))).toEqual(await work((await runCi('bash .ci/run')).calls));
+    expect(E2E_FILES.length).toBeGreaterThan(30);
+  });
+
+  test.each(['success', 'failure', 'cancelled', 'skipped'])('has a final job that judges %s', async (RESULT) => {
+    const { check, ...others } = jobs;
+    expect(check).toMatchObject({ if: 'always()', needs: Object.keys(others) });
+    const { code } = await tryCommand('sh', ['-c', check.steps[0].run], { env: { RESULT } });
+    expect(code === 0).toBe(RESULT === 'success');
+  });
+});
+
+describe('the end-to-end shards', () => {
+  const filesOf = (...names: string[]) => names.map((name) => ({ moduleId: `${name}.e2e.ts`, project: { name: '' } }));
+
+  test('balance the durations', async () => {
+    expect(await shardOf(filesOf('ssh', 'cli', 'lifecycle', 'sops'), 1, 2)).toEqual(filesOf('lifecycle'));
+  });
+
+  test('do not depend on the order in which the files were found', async () => {
+    expect(await shardOf(filesOf('a', 'b'), 1, 2)).toEqual(await shardOf(filesOf('b', 'a'), 1, 2));
+  });
+
+  test('have durations only for scenarios that exist', () => {
+    const exists = (key: string) => existsSync(join(ROOT, `test/e2e/${key.split(' ')[0]}.e2e.ts`));
+    expect(Object.keys(SECONDS).filter((key) => !exists(key))).toEqual([]);
+  });
+});

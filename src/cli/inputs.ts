@@ -6,9 +6,12 @@ export interface Input {
   readonly default: string;
 }
 
+let inputs: Readonly<Record<string, Input>> | undefined;
+
 /** The inputs in action.yml. */
 export function declaredInputs(): Readonly<Record<string, Input>> {
-  return (parse(asset('../action.yml')) as { readonly inputs: Record<string, Input> }).inputs;
+  inputs ??= (parse(asset('../action.yml')) as { readonly inputs: Record<string, Input> }).inputs;
+  return inputs;
 }
 
 export function isSwitch(input: Input): boolean {

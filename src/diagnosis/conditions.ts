@@ -1,5 +1,6 @@
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { memoize } from '../state/memoize.js';
 import { withCosts } from './advice/costs.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
 import { wrongClocks } from './cluster/clocks.js';
@@ -107,9 +108,10 @@ export function detectInCluster(condition: ClusterCondition, facts: Facts): read
 }
 
 /** The conditions that a view does not ignore, in its order. */
-export function rowsOf<C extends string, Row>(view: Readonly<Record<C, Row | null>>): readonly (readonly [C, Row])[] {
-  return (Object.entries(view) as [C, Row | null][]).filter((entry): entry is [C, Row] => entry[1] !== null);
-}
+export const rowsOf = memoize(
+  <C extends string, Row>(view: Readonly<Record<C, Row | null>>): readonly (readonly [C, Row])[] =>
+    (Object.entries(view) as [C, Row | null][]).filter((entry): entry is [C, Row] => entry[1] !== null),
+);
 
 /** The first of the conditions in `rows` that the host has. Later ones usually follow from it. */
 export function firstOnHost<Row extends HostRow>(

@@ -45,7 +45,9 @@ export class Facts {
   }
 
   host(name: string): HostFacts | undefined {
-    return hostsNamed(this.state.desired.hosts, [name]).map((entry) => this.#factsOf(entry))[0];
+    return (
+      this.#byName.get(name) ?? hostsNamed(this.state.desired.hosts, [name]).map((entry) => this.#factsOf(entry))[0]
+    );
   }
 
   #factsOf(entry: DesiredHost): HostFacts {

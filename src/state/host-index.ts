@@ -7,9 +7,10 @@ const positionsOf = memoize((hosts: readonly DesiredHost[]) => new Map(hosts.map
 export function hostsNamed(hosts: readonly DesiredHost[], names: Iterable<string>): readonly DesiredHost[] {
   const positions = positionsOf(hosts);
   return [...names]
-    .flatMap((name) => positions.get(name) ?? [])
+    .map((name) => positions.get(name))
+    .filter((at) => at !== undefined)
     .sort((a, b) => a - b)
-    .flatMap((at) => hosts[at] ?? []);
+    .map((at) => hosts[at] as DesiredHost);
 }
 
 /** The hosts that the head declares as servers. */

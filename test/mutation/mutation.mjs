@@ -1,7 +1,7 @@
 // npm run mutation [-- TEXT]: applies each mutation (or those whose label contains TEXT) to a copy of the repository and
 // expects its test to fail there. Exits 1 if a mutation survives or cannot be applied, or if a test fails unmutated.
 
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import {
   cpSync,
   existsSync,
@@ -12,13 +12,14 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { availableParallelism, tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { mutate, withoutComments } from './mutate.ts';
 import { MUTATIONS } from './mutations.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const VITEST = join(ROOT, 'node_modules/.bin/vitest');
 const labelOf = ({ row, name }) => (row === undefined ? name : `row ${row}: ${name}`);
 
 const filter = process.argv.slice(2).join(' ');
@@ -28,27 +29,36 @@ if (selected.length === 0) {
   process.exit(1);
 }
 
-const copy = mkdtempSync(join(tmpdir(), 'fleet-role-mutation-'));
-process.on('exit', () => rmSync(copy, { recursive: true, force: true }));
-// Tests also read the manual, the schemas and the examples.
-for (const name of readdirSync(ROOT).filter((each) => !['.git', 'node_modules'].includes(each))) {
-  cpSync(join(ROOT, name), join(copy, name), { recursive: true, verbatimSymlinks: true });
-}
-symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'));
+const work = mkdtempSync(join(tmpdir(), 'fleet-role-mutation-'));
+process.on('exit', () => rmSync(work, { recursive: true, force: true }));
 
 // The baseline runs without comments too, so that a mutant differs from it only by its edit.
 const original = (file) => withoutComments(file, readFileSync(join(ROOT, file), 'utf8'));
-const restore = (file) => writeFileSync(join(copy, file), original(file));
+const restore = (copy, file) => writeFileSync(join(copy, file), original(file));
+
+function copyRepository() {
+  const copy = mkdtempSync(join(work, 'copy-'));
+  // Tests also read the manual, the schemas and the examples.
+  for (const name of readdirSync(ROOT).filter((each) => !['.git', 'node_modules'].includes(each))) {
+    const filter = (path) => basename(path) !== 'node_modules';
+    cpSync(join(ROOT, name), join(copy, name), { recursive: true, verbatimSymlinks: true, filter });
+  }
+  symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'));
+  for (const { file } of selected) restore(copy, file);
+  return copy;
+}
 
 /** Runs the matching tests in the copy. A file that does not load is an error, not a red test. */
-function runTests({ file, name }) {
+async function runTests(copy, { file, name }) {
   const report = join(copy, 'report.json');
   rmSync(report, { force: true });
   const args = ['run', '--config=test/vitest.config.ts', '--bail=1', '--reporter=json', `--outputFile=${report}`];
   // One shell is enough here. The unit tests compare the shells.
-  const options = { cwd: copy, env: { ...process.env, FLEET_ROLE_ALL_SHELLS: '' }, encoding: 'utf8' };
-  const { stderr } = spawnSync(join(ROOT, 'node_modules/.bin/vitest'), [...args, file, '-t', name], options);
-  if (!existsSync(report)) return { result: 'error', detail: `vitest wrote no report: ${stderr}` };
+  const env = { ...process.env, FLEET_ROLE_ALL_SHELLS: '', NODE_COMPILE_CACHE: join(work, 'compiled') };
+  const failed = await new Promise((resolve) => {
+    execFile(VITEST, [...args, file, '-t', name], { cwd: copy, env }, (error) => resolve(error?.message));
+  });
+  if (!existsSync(report)) return { result: 'error', detail: `vitest wrote no report: ${failed}` };
   const { numPassedTests, testResults } = JSON.parse(readFileSync(report, 'utf8'));
   const failure = testResults.flatMap((each) => each.assertionResults).find(({ status }) => status === 'failed');
   if (failure) return { result: 'red', detail: `${failure.fullName}: ${failure.failureMessages[0]}` };
@@ -56,17 +66,17 @@ function runTests({ file, name }) {
   return { result: 'error', detail: testResults[0]?.message || `no test of ${file} matches "${name}"` };
 }
 
-function runMutant(mutation) {
+async function runMutant(copy, mutation) {
   const path = join(copy, mutation.file);
   try {
     writeFileSync(path, mutate(original(mutation.file), mutation));
     // A syntax error would fail every test and prove nothing.
     const syntax = path.endsWith('.sh') ? spawnSync('sh', ['-n', path], { encoding: 'utf8' }) : { status: 0 };
-    return syntax.status === 0 ? runTests(mutation.test) : { result: 'error', detail: syntax.stderr };
+    return syntax.status === 0 ? await runTests(copy, mutation.test) : { result: 'error', detail: syntax.stderr };
   } catch (error) {
     return { result: 'error', detail: error.message };
   } finally {
-    restore(mutation.file);
+    restore(copy, mutation.file);
   }
 }
 
@@ -78,14 +88,19 @@ function check(label, { result, detail }, expected) {
   console.log(`           ${detail}`);
 }
 
-for (const { file } of selected) restore(file);
-for (const [file, mutations] of Map.groupBy(selected, ({ test }) => test.file)) {
-  check(
-    `${file} without mutations`,
-    runTests({ file, name: mutations.map(({ test }) => test.name).join('|') }),
-    'green',
-  );
-}
-for (const mutation of selected) check(labelOf(mutation), runMutant(mutation), 'red');
+const baselines = [...Map.groupBy(selected, ({ test }) => test.file)].map(([file, mutations]) => async (copy) => {
+  const name = mutations.map(({ test }) => test.name).join('|');
+  check(`${file} without mutations`, await runTests(copy, { file, name }), 'green');
+});
+const mutants = selected.map((each) => async (copy) => check(labelOf(each), await runMutant(copy, each), 'red'));
+const queue = [...baselines, ...mutants];
+
+// Each worker has its own copy, so that no test sees another worker's mutation.
+const copies = Array.from({ length: Math.min(availableParallelism(), selected.length, 4) }, copyRepository);
+await Promise.all(
+  copies.map(async (copy) => {
+    while (queue.length > 0) await queue.shift()(copy);
+  }),
+);
 console.log(failures === 0 ? `All ${selected.length} mutations were detected.` : `Failed checks: ${failures}.`);
 process.exitCode = failures === 0 ? 0 : 1;

@@ -16,6 +16,7 @@ import { setFrontEnd } from '../../src/options.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { known, unknown } from '../../src/state/observation.js';
 import * as waitModule from '../../src/wait.js';
+import { USER_PATH } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { advance, type Hooks, Simulation } from '../model/clients.js';
 import type { State } from '../model/fleet.js';
@@ -50,7 +51,7 @@ export class Session {
     this.#home = home;
     this.#clone = join(home, 'fleet');
     this.#env = {
-      PATH: process.env.PATH ?? '',
+      PATH: USER_PATH,
       HOME: home,
       ANSIBLE_CONFIG: join(home, 'ansible.cfg'),
       'INPUT_SSH-CONFIG': 'none',
@@ -73,7 +74,11 @@ export class Session {
 
   #git(...args: readonly string[]): string {
     const identity = ['-c', 'user.name=docs', '-c', 'user.email=docs@example.org'];
-    return execFileSync('git', [...identity, ...args], { cwd: this.#clone, env: this.#env, encoding: 'utf8' }).trim();
+    return execFileSync('git', [...identity, '-c', 'maintenance.auto=false', ...args], {
+      cwd: this.#clone,
+      env: this.#env,
+      encoding: 'utf8',
+    }).trim();
   }
 
   /** Applies a documented diff, which has no header, to the inventory in the working tree. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'yaml';
+import { USER_PATH } from './command.js';
 import { type ActionEvent, environmentOf } from './events.js';
 import { temporaryFolder } from './temporary.js';
 
@@ -59,8 +60,7 @@ export async function runAction(options: RunActionOptions): Promise<ActionResult
     const names = ['GITHUB_OUTPUT', 'GITHUB_STEP_SUMMARY', ...(options.event === undefined ? [] : ['GITHUB_STATE'])];
     for (const name of names) await writeFile(file(name), '');
     const environment = {
-      // Omit the directories that npm adds: a runner does not have this repository's tools on its PATH.
-      PATH: (process.env.PATH ?? '').replaceAll(/[^:]*node_modules[^:]*:/g, ''),
+      PATH: USER_PATH,
       HOME: base,
       RUNNER_TEMP: temp,
       GITHUB_WORKSPACE: base,

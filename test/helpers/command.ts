@@ -1,5 +1,8 @@
 import { spawn } from 'node:child_process';
 
+/** Omits the directories that npm adds: a runner or an operator does not have this repository's tools on the PATH. */
+export const USER_PATH = (process.env.PATH ?? '').replaceAll(/[^:]*node_modules[^:]*:/g, '');
+
 /** `code` is null if a signal terminated the command. */
 export interface CommandResult {
   readonly code: number | null;

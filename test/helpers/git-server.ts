@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdir, rm } from 'node:fs/promises';
+import { appendFile, mkdir, rm } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -33,15 +33,9 @@ export class GitRepository {
   static async create(dir: string): Promise<GitRepository> {
     await mkdir(dir, { recursive: true });
     await command('git', ['init', '-q', '--bare', '-b', 'main', dir]);
-    const repository = new GitRepository(dir);
-    for (const [key, value] of [
-      ['uploadpack.allowFilter', 'true'],
-      ['uploadpack.allowAnySHA1InWant', 'true'],
-      ['http.receivepack', 'false'],
-    ] as const) {
-      await repository.git('config', key, value);
-    }
-    return repository;
+    const settings = '[uploadpack]\nallowFilter = true\nallowAnySHA1InWant = true\n[http]\nreceivepack = false\n';
+    await appendFile(join(dir, 'config'), settings);
+    return new GitRepository(dir);
   }
 
   /** Standard output of git in this repository, without its last newline. */
@@ -52,8 +46,7 @@ export class GitRepository {
   /** Commits `files` on top of the parent's tree and returns the SHA. Fixed timestamps make SHAs reproducible. */
   async commit(files: Readonly<Record<string, FileContent>>, options: CommitOptions = {}): Promise<string> {
     const branch = options.branch ?? 'main';
-    const tip = await tryCommand('git', ['-C', this.dir, 'rev-parse', '--verify', '-q', `refs/heads/${branch}`]);
-    const from = options.from === undefined ? tip.stdout.trim() || null : options.from;
+    const from = options.from === undefined ? await this.#tipOf(branch) : options.from;
     const time = 1_767_225_600 + this.#commits++ * 60;
     const parts: (string | Uint8Array)[] = [];
     const data = (content: string | Uint8Array) => {
@@ -62,7 +55,7 @@ export class GitRepository {
     };
     // A root commit resets an existing branch.
     if (from === null) parts.push(`reset refs/heads/${branch}\n`);
-    parts.push(`commit refs/heads/${branch}\ncommitter Fleet <fleet@example.com> ${time} +0000\n`);
+    parts.push(`commit refs/heads/${branch}\nmark :1\ncommitter Fleet <fleet@example.com> ${time} +0000\n`);
     data(options.message ?? `Commit ${this.#commits}`);
     if (from !== null) parts.push(`from ${from}\n`);
     for (const parent of options.merge ?? []) parts.push(`merge ${parent}\n`);
@@ -82,10 +75,14 @@ export class GitRepository {
         data(content.executable);
       }
     }
-    parts.push('\n');
+    parts.push('\nget-mark :1\n');
     const input = Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part)));
-    await command('git', ['-C', this.dir, 'fast-import', '--quiet', '--force'], { input });
-    return this.git('rev-parse', `refs/heads/${branch}`);
+    return (await command('git', ['-C', this.dir, 'fast-import', '--quiet', '--force'], { input })).trim();
+  }
+
+  async #tipOf(branch: string): Promise<string | null> {
+    const { stdout } = await tryCommand('git', ['-C', this.dir, 'rev-parse', '--verify', '-q', `refs/heads/${branch}`]);
+    return stdout.trim() || null;
   }
 
   /** Creates or force-updates a branch. */

@@ -22,15 +22,18 @@ import { commitOf } from '../helpers/commit-files.js';
 import { pullRequestEvent } from '../helpers/events.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
+import { sweep, sweepRuns } from '../helpers/sweeps.js';
 import { UnreachableFleet } from '../helpers/unreachable-fleet.js';
 
 // The marker is a short lower-case word, so that nothing but its origin identifies it as a secret.
 const MARKER = 'zqmark';
 const PASSWORD = 'test-vault-password';
-const RUNS = { seed: Number(process.env.FLEET_ROLE_SEED ?? 51), numRuns: Number(process.env.FLEET_ROLE_RUNS ?? 150) };
+const RUNS = { seed: Number(process.env.FLEET_ROLE_SEED ?? 51), numRuns: sweepRuns(150) };
 
 const encrypt = (text) => new Vault({ password: PASSWORD }).encryptSync(text);
-const leaksIn = (text) => text.match(new RegExp(`.{0,120}${MARKER}.{0,60}`, 'gi'));
+// The pattern for the context is slow, so it runs only if there is a leak.
+const leaksIn = (text) =>
+  text.toLowerCase().includes(MARKER) ? text.match(new RegExp(`.{0,120}${MARKER}.{0,60}`, 'gi')) : null;
 const line = (name, value) => `${name}: ${JSON.stringify(value)}\n`;
 const ENABLED = '[all:vars]\nfleet_role_enabled=true\n';
 /** The inventory before and after n4 replaces n3 as a server. */
@@ -202,7 +205,7 @@ describe('no output contains', { timeout: 600_000 }, () => {
   test('a token that any variable refers to by mistake, even as an address', async () => {
     expect(VARIABLES).toEqual(expect.arrayContaining(['ansible_user', 'k3s_version', `${PREFIX}lan_cidr`]));
     const vault = encrypt(line('vault_token', MARKER));
-    for (const [index, name] of VARIABLES.entries()) {
+    for (const [index, name] of sweep(VARIABLES.entries())) {
       const files = { 'group_vars/all.yml': vault, 'host_vars/n4.yml': line(name, '{{ vault_token }}') };
       const { text } = await outputsOf(commitsOf(index % 2 ? 'groups' : 'collection', files), OBSERVE);
       expect(leaksIn(text), name).toBeNull();
@@ -253,7 +256,7 @@ describe('no output contains', { timeout: 600_000 }, () => {
     const fleet = await UnreachableFleet.create();
     onTestFinished(() => fleet.close());
     const sample = { ...RUNS, numRuns: 1 };
-    const cases = [
+    const cases = sweep([
       withFile({ path: 'group_vars/all.yml', text: `ansible_become_password: !${MARKER}\n`, isEncrypted: true }),
       commitsOf('groups', PLACES['a template']('host_vars/n4.yml', 'ansible_user', MARKER)),
       ...fc
@@ -263,7 +266,7 @@ describe('no output contains', { timeout: 600_000 }, () => {
         )
         .map(withValue),
       ...fc.sample(damagedFile, sample).map(withFile),
-    ];
+    ]);
     const baseSha = await fleet.repository.commit(cases[0].base);
     for (const [index, { head }] of cases.entries()) {
       const headSha = await fleet.repository.commit(head, { branch: `edit-${index}`, from: baseSha });

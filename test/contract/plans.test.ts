@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { GitRepository } from '../helpers/git-server.js';
 import type { PlanJson } from '../helpers/plan-schema.js';
 import { runHere } from '../helpers/run-here.js';
+import { sweep } from '../helpers/sweeps.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { RELEASES, type RecordedRun } from './releases.js';
 
@@ -52,7 +53,7 @@ function fields(value: unknown, path = ''): readonly string[] {
 }
 
 describe.each(RELEASES)('plans of release $release', ({ release, runs }) => {
-  test.each(runs)('$name', async (recorded) => {
+  test.each(sweep(runs))('$name', async (recorded) => {
     const { json, verdict } = await replay(recorded);
     expect(decisions(json)).toMatchObject(decisions(recorded.plan, release === 'f513c13'));
     expect(verdict).toMatchObject({ result: recorded.result, exitCode: recorded.exitCode });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { known } from '../../src/state/observation.js';
+import { sweep } from '../helpers/sweeps.js';
 import { applyToModel } from './apply.js';
 import { faults, machineOf, type State, servedBy, votersOf } from './fleet.js';
 import { changeOf, DEAD, FIVE, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from './recover.js';
@@ -61,12 +62,6 @@ const CASES = [
   ['the cluster was never adopted', withMachines(UNADOPTED, { n1: DEAD, n4: DEAD, n5: DEAD }), null, 'n2 n3'],
 ] as const;
 
-/** .ci/run and `npm run model` try every step. Otherwise, a long recovery is tried at every sixth. */
-function stepsToTry(trace: Run['trace']) {
-  const isExhaustive = process.env.FLEET_ROLE_ALL_STEPS || process.env.FLEET_ROLE_FAULTS || trace.length < 25;
-  return [...trace.entries()].filter(([index]) => isExhaustive || index % 6 === 2);
-}
-
 describe.each(CASES)('%s', { timeout: 600_000 }, (_, start, snapshot, servers) => {
   const recover = (state: State, scenario = {}) => recoverModel(state, { recovery: { snapshot }, ...scenario });
   const all = voters(start);
@@ -85,7 +80,7 @@ describe.each(CASES)('%s', { timeout: 600_000 }, (_, start, snapshot, servers) =
 
   test('killed at any step, it keeps other runs out, and the same command finishes it', async () => {
     const { trace } = await recover(start);
-    for (const [index, { step }] of stepsToTry(trace)) {
+    for (const [index, { step }] of sweep(trace.entries())) {
       const context = `killed at ${step.action} ${step.host}`;
       const { state } = await recover(start, killedAt(index));
       if (index > 0 && step.action !== 'unmark-recovery') {
@@ -98,7 +93,7 @@ describe.each(CASES)('%s', { timeout: 600_000 }, (_, start, snapshot, servers) =
 
   test('if the lost servers return at any step, the fleet ends as one cluster', async () => {
     const { trace } = await recover(start);
-    for (const [index, { step, after }] of stepsToTry(trace)) {
+    for (const [index, { step, after }] of sweep(trace.entries())) {
       const context = `back after step ${index}, ${step.action} ${step.host}`;
       let run = await recover(revive(after));
       expectSafe(run, context);
@@ -112,10 +107,10 @@ describe.each(CASES)('%s', { timeout: 600_000 }, (_, start, snapshot, servers) =
     }
   });
 
-  // `npm run model` tries every fault. The quick suite tries one per step.
+  // `npm run model` tries every fault. Other runs try one per step.
   test('a fault before any step breaks no safety rule', async () => {
     const { trace } = await recover(start);
-    for (const [index, { before }] of stepsToTry(trace)) {
+    for (const [index, { before }] of sweep(trace.entries())) {
       const possible = faults(before).map(([label]) => label);
       for (const fault of process.env.FLEET_ROLE_FAULTS ? possible : [possible[index % possible.length]]) {
         let steps = 0;

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { phaseEndedBy } from '../../src/report/phases.js';
 import { known } from '../../src/state/observation.js';
+import { sweepSteps } from '../helpers/sweeps.js';
 import { Simulation } from './clients.js';
 import { withContainers } from './containers.js';
 import { powerOff, stop } from './events.js';
@@ -95,7 +96,7 @@ describe.each(['restart', 'rollout'])('a %s', (how) => {
 
 describe('a rollout', () => {
   test('that is killed at any step of two turns restarts each node once, and leaves no turn open', async () => {
-    for (let killedAt = 0; killedAt < 16; killedAt++) {
+    for (const killedAt of sweepSteps(16)) {
       const { fleet, run } = start('rollout');
       expect((await run({ killedAt })).cancelled).toBe(true);
       expect((await run()).result).toBe('applied');
@@ -134,7 +135,7 @@ test.each([
   ['reverted', ['AA', 'SS', 'SS', 'SS', 'AA']],
 ])('a move with its rollout can be %s in one apply, wherever it was killed', { timeout: 120_000 }, async (_, next) => {
   const intent = { rollout: true, rolloutAgents: true, ignorePreflight: ['version-skew'] };
-  for (let killedAt = 0; ; killedAt += 1) {
+  for (const killedAt of sweepSteps()) {
     const fleet = new MaintainedFleet(['AS', 'SS', 'SA', 'SS', 'AA'], false);
     fleet.state = withContainers(fleet.state, ['n2', 'n3', 'n4']);
     if (!(await fleet.run('apply', { intent, killedAt })).cancelled) return expect(killedAt).toBeGreaterThan(50);

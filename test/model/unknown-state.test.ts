@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Step } from '../../src/operations/step.js';
 import { type Observation, unknown } from '../../src/state/observation.js';
+import { sweepRuns } from '../helpers/sweeps.js';
 import { applyToModel } from './apply.js';
 import { violationOf } from './explore.js';
 import type { State } from './fleet.js';
@@ -72,6 +73,6 @@ test.each(CHANGES)('%s: unknown state causes no write, and no unfinished change 
       if (log.includes('record')) expect(outcomeOf(state)).toEqual(outcomeOf(reference.state));
       else expect([...plan.refusals, ...failures]).not.toEqual([]);
     }),
-    { seed: 6335, numRuns: Number(process.env.FLEET_ROLE_RUNS ?? 60) },
+    { seed: 6335, numRuns: sweepRuns(60) },
   );
 });

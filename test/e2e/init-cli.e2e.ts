@@ -383,7 +383,7 @@ test('init says so if the fleet branch tracks another remote than origin', async
   expect(await init()).toContain('1. The commands below use the remote origin (template/fleet), but main tracks mine.');
 });
 
-test("the advised export of a script lets init finish, and later exports start the workflow", async () => {
+test('the advised export of a script lets init finish, and later exports start the workflow', async () => {
   await user.git('rm', '--quiet', 'hosts.ini');
   const listing = { server: ['n1'], agent: ['n2'], _meta: { hostvars: {} } };
   await user.write('hosts.sh', `#!/bin/sh\necho '${JSON.stringify(listing)}'\n`, 0o700);

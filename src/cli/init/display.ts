@@ -1,5 +1,5 @@
-import { isSqliteAssumed } from '../../fleet/topology/assumptions.js';
 import { oldVersion } from '../../fleet/diff/version-edits.js';
+import { isSqliteAssumed } from '../../fleet/topology/assumptions.js';
 import { PREFIX } from '../../fleet/variables.js';
 import type { Warning } from '../../problem.js';
 import type { Block } from '../../report/block.js';
@@ -41,7 +41,9 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
         `Agents: ${list(agentsOf(cluster))}`,
         `Join address: ${list(describeJoinUrls(cluster))}`,
         `Datastore: ${describeDatastore(cluster)}`,
-        ...(isSqliteAssumed(cluster) ? [`If the server runs etcd, as with --cluster-init, set ${PREFIX}datastore: etcd.`] : []),
+        ...(isSqliteAssumed(cluster)
+          ? [`If the server runs etcd, as with --cluster-init, set ${PREFIX}datastore: etcd.`]
+          : []),
         ...[...new Set(cluster.hosts.flatMap(({ k3sVersion }) => k3sVersion?.text ?? []))].map(
           (text) => `k3s version: ${text}`,
         ),

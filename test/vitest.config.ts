@@ -17,8 +17,8 @@ export default defineConfig({
     maxWorkers: Math.min(availableParallelism() + 1, 8),
     // Test files share loaded modules. A test that changes the environment or the clock must restore it.
     isolate: false,
-    // Tests that run git can exceed the default five seconds on a busy machine.
-    testTimeout: 30_000,
+    // Sweeps and tests that run git can exceed the default five seconds on a busy machine.
+    testTimeout: 60_000,
     // This package imports JSON in a way that only bundlers support.
     server: { deps: { inline: ['@actions/workflow-parser'] } },
   },

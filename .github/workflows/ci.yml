@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # With five shards, the longest scenario has a runner to itself, so a sixth would save no time.
+        # With five shards, the longest scenario fills one of them, so a sixth would save no time.
         part: [static, test, mutation, "e2e:1/5", "e2e:2/5", "e2e:3/5", "e2e:4/5", "e2e:5/5"]
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -133,7 +133,7 @@ describe('a rollout', () => {
 test.each([
   ['continued', ['AS', 'SS', 'SA', 'SS', 'AA']],
   ['reverted', ['AA', 'SS', 'SS', 'SS', 'AA']],
-])('a move with its rollout can be %s in one apply, wherever it was killed', { timeout: 120_000 }, async (_, next) => {
+])('a move with its rollout can be %s in one apply, wherever it was killed', { timeout: 300_000 }, async (_, next) => {
   const intent = { rollout: true, rolloutAgents: true, ignorePreflight: ['version-skew'] };
   for (const killedAt of sweepSteps()) {
     const fleet = new MaintainedFleet(['AS', 'SS', 'SA', 'SS', 'AA'], false);

@@ -3,7 +3,6 @@ import { kubectlOn } from '../cluster/kubectl.js';
 import { UserError } from '../errors.js';
 import { runUrl } from '../github/events.js';
 import { createHosts } from '../hosts/hosts.js';
-import { isOwnMachine } from '../hosts/own-machine.js';
 import { openReleases } from '../hosts/releases.js';
 import { createConnector } from '../hosts/ssh/connection.js';
 import { readPrivateKeys } from '../hosts/ssh/private-key.js';
@@ -49,7 +48,7 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
     replaceEntrypoint: settings.installGuards === 'always',
     isStatus: COMMANDS[event.mode].report === 'status',
     releases: openReleases(settings.k3sMirror ?? undefined, io.signal),
-    ...(settings.command !== null && { isOwnMachine: (connection) => isOwnMachine(connection, io.temp) }),
+    findsOwnMachine: settings.command !== null,
   });
   const { parallelism } = settings;
   const clock = Date.now;

@@ -67,7 +67,7 @@ function explainRole(cluster: Cluster, host: Host): string {
 function explainJoinUrl(cluster: Cluster, host: Host): string {
   const { joinUrl } = host;
   if (joinUrl === null)
-    return host.bootstrap ? 'It bootstraps the cluster and has no join URL.' : 'It has no join URL.';
+    return host.bootstrap ? 'It bootstraps the cluster, so the inventory gives it no join URL.' : 'It has no join URL.';
   const why =
     host.serverUrl !== null
       ? `set by its server_url${at(host.sources.get(`${PREFIX}server_url`))}`

@@ -33,7 +33,7 @@ export async function exportWarnings(
     ];
     return faults.length === 0 ? [] : warning('unread-variables', file, [...faults, replaceDump(dump)].join(' '));
   });
-  return [...(await outdatedExports(files, source, inventory)), ...ofDumps];
+  return [...(await outdatedExports(files, source, inventory, dumps)), ...ofDumps];
 }
 
 function warning(code: string, file: string, message: string): Warning {
@@ -48,13 +48,22 @@ async function outdatedExports(
   files: CommitFiles,
   source: InventorySource,
   { exports }: Inventory,
+  dumps: readonly Dump[],
 ): Promise<readonly Warning[]> {
   if (exports.size === 0) return [];
   const texts = await readTexts(files, source.files);
   return [...exports].flatMap((path) => {
     const origin = exportedSource(path) ?? '';
-    if (texts.get(path)?.includes(`"${checksumOf(texts.get(origin) ?? '')}"`)) return [];
-    const message = `${origin} has changed since its export, so its hosts and groups may be outdated. Run "${exportCommand(origin)}" and commit the result.`;
+    const isOf = (...paths: readonly string[]): boolean =>
+      texts.get(path)?.includes(`"${checksumOf(paths.map((each) => texts.get(each) ?? ''))}"`) === true;
+    // A plugin such as `constructed` groups the hosts of the sources before it.
+    const earlier = source.files
+      .slice(0, source.files.indexOf(origin))
+      .filter((each) => !exports.has(each) && !dumps.some(({ file }) => file === each));
+    if (isOf(origin) || isOf(...earlier, origin)) return [];
+    const [subject, selection] =
+      earlier.length === 0 ? [origin, origin] : [`${origin} or a source before it`, source.path || '.'];
+    const message = `${subject} has changed since its export, so its hosts and groups may be outdated. Run "${exportCommand(selection)}" and commit the result.`;
     return warning('unread-inventory', origin, message);
   });
 }

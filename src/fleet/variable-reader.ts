@@ -139,7 +139,7 @@ export class VariableReader {
   #unresolved({ name, why, code, isLocked }: Resolved & { kind: 'unresolved' }): void {
     const message =
       code === 'unresolved-template'
-        ? `${name} of ${this.host} is a template that ${why}. Replace it with a literal value.`
+        ? `${name} of ${this.host} is a template that ${why}.${isLocked ? '' : ' Replace it with a literal value.'}`
         : `${name} of ${this.host} ${why}.`;
     if (this.problems.some((known) => known.message === message)) return;
     this.problem(code, name, message);

@@ -123,6 +123,11 @@ export function isKnownVariable(name: string): boolean {
   return READ.has(name) || DEPRECATED.has(name);
 }
 
+/** Whether a plan or a login can depend on a variable of this name. */
+export function isReadVariable(name: string): boolean {
+  return isKnownVariable(name) || PASSWORD_VARIABLES.includes(name);
+}
+
 /** Free-form values that may contain a token or a password. */
 const SENSITIVE = new Set([...FLAG_VARIABLES, 'ansible_ssh_common_args', 'ansible_ssh_extra_args']);
 

@@ -20,6 +20,7 @@ import { readEtcdStatus } from './etcd-status.js';
 import { Inspections } from './inspections.js';
 import { readLog } from './logs.js';
 import { readMetrics } from './metrics.js';
+import { isOwnMachine } from './own-machine.js';
 import { type ProbeRequest, probeHost } from './preflight.js';
 import { reachUrl } from './reach.js';
 import { type DatastoreQuery, readAuthority } from './recovery/datastore.js';
@@ -83,8 +84,8 @@ export interface HostsOptions {
   readonly replaceEntrypoint?: boolean;
   readonly isStatus?: boolean;
   readonly releases?: Releases;
-  /** If given, each observation says whether fleet-role itself runs on the host. */
-  readonly isOwnMachine?: (connection: Connection) => Promise<Known<boolean>>;
+  /** Each observation says whether fleet-role itself runs on the host. */
+  readonly findsOwnMachine?: boolean;
 }
 
 type Contact = Required<Omit<Peer, 'host'>>;
@@ -92,7 +93,12 @@ type Contact = Required<Omit<Peer, 'host'>>;
 /** Keeps one connection per host. Closing the result also closes `connector`. */
 export function createHosts(
   connector: Connector,
-  { replaceEntrypoint = false, isStatus = false, releases = openReleases(), isOwnMachine }: HostsOptions = {},
+  {
+    replaceEntrypoint = false,
+    isStatus = false,
+    releases = openReleases(),
+    findsOwnMachine = false,
+  }: HostsOptions = {},
 ): Hosts {
   const runtimes = {
     compose: replaceEntrypoint ? composeWithEntrypoint : compose,
@@ -126,7 +132,7 @@ export function createHosts(
   const peerOf = (host: Host): Peer => ({ host: withDetected(host), ...contactOf(host) });
   const ownMachines = new Map<string, Known<boolean>>();
   const locate = async (host: Host): Promise<Pick<ReachedHost, 'isOwnMachine'>> => {
-    if (isOwnMachine === undefined) return {};
+    if (!findsOwnMachine) return {};
     const answer = ownMachines.get(keyOf(host)) ?? (await isOwnMachine(connection(host)));
     if (answer.kind === 'known') ownMachines.set(keyOf(host), answer);
     return { isOwnMachine: answer };

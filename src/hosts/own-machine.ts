@@ -1,30 +1,34 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { hostname } from 'node:os';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type Known, known, unknown } from '../state/observation.js';
-import { describeFailure, quote } from './remote-command.js';
+import { describeFailure } from './remote-command.js';
+import { remoteScript } from './remote-script.js';
 import type { Connection } from './ssh/connection.js';
 
 const MARKER_SECONDS = 30;
 
 /**
- * Whether a connection leads to the machine that fleet-role runs on: one that has its hostname, and sees a directory
- * that was just created here. Cloned machines share the former, and those with NFS homes the latter.
+ * A runner's own temporary directory may be closed to the login user, or shared with other hosts over NFS. These are
+ * neither. A systemd service may have a private /tmp, and macOS has no /dev/shm.
  */
-export async function isOwnMachine(connection: Connection, temp: string): Promise<Known<boolean>> {
-  // The login user may not be able to enter a runner's own directory, and a service may have a private /tmp.
-  const markers = [...new Set([temp, '/tmp'])].flatMap((parent) => {
+const PUBLIC_DIRECTORIES = ['/tmp', '/dev/shm'];
+
+/** Whether a connection leads to the machine that fleet-role runs on, which sees a directory that was just created here. */
+export async function isOwnMachine(connection: Connection): Promise<Known<boolean>> {
+  const markers = PUBLIC_DIRECTORIES.flatMap((parent) => {
+    const path = resolve(parent, `fleet-role-${randomUUID()}`);
     try {
-      return mkdtempSync(resolve(parent, 'fleet-role-marker-'));
+      mkdirSync(path, { mode: 0o700 });
+      return path;
     } catch {
       return [];
     }
   });
-  if (markers.length === 0) return unknown(`neither ${temp} nor /tmp is writable`);
-  const seesMarker = markers.map((path) => `[ -d ${quote(path)} ]`).join(' || ');
+  if (markers.length === 0) return unknown('/tmp is not writable where fleet-role runs');
   try {
-    const result = await connection.run(`if ${seesMarker}; then uname -n; fi`, '', MARKER_SECONDS);
-    return result.kind === 'done' ? known(result.stdout.trim() === hostname()) : unknown(describeFailure(result));
+    const result = await connection.run(remoteScript('hosts/own-machine.sh'), markers.join('\n'), MARKER_SECONDS);
+    return result.kind === 'done' ? known(result.stdout.trim() !== '') : unknown(describeFailure(result));
   } finally {
     for (const path of markers) rmSync(path, { recursive: true, force: true });
   }

@@ -31,9 +31,10 @@ export function isDynamic(text: string): boolean {
   return isScript(text) || new RegExp(String.raw`${start}["']?plugin["']? *:(?: +["']?|")\w`).test(text);
 }
 
-/** FNV-1a of a plugin or script, which tells whether it was edited after its export. */
-export function checksumOf(text: string): string {
+/** FNV-1a of the sources of an export, which tells whether they were edited after it. */
+export function checksumOf(sources: readonly string[]): string {
+  const text = sources.map((each) => withLineFeeds(each).trim()).join('\0');
   let hash = 0x811c9dc5;
-  for (const byte of new TextEncoder().encode(withLineFeeds(text).trim())) hash = Math.imul(hash ^ byte, 0x01000193);
+  for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);
   return (hash >>> 0).toString(16).padStart(8, '0');
 }

@@ -33,7 +33,10 @@ test('only the transport keeps a shell script in a string', () => {
 });
 
 test('every script has the first line by which lint:shell finds it', () => {
-  expect(globSync('**/*.sh', { cwd }).filter((path) => !asset(path).startsWith('#!/bin/sh\n'))).toEqual([]);
+  const shellOf = (path: string) => (path === 'cli/completion/bash.sh' ? 'bash' : 'sh');
+  expect(globSync('**/*.sh', { cwd }).filter((path) => !asset(path).startsWith(`#!/bin/${shellOf(path)}\n`))).toEqual(
+    [],
+  );
 });
 
 test('a constant stays text', async () => {

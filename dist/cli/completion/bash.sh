@@ -1,4 +1,4 @@
-#!/usr/bin/env bash
+#!/bin/bash
 # Completion of fleet-role for bash 3.2 and newer.
 
 _fleet_role() {

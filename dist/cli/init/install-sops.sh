@@ -1,4 +1,4 @@
-#!/bin/bash
+#!/bin/sh
 version=3.13.1
 if [ "$(sops --version --disable-version-check 2>&1)" = "sops $version" ]; then exit; fi
 case "$RUNNER_OS-$RUNNER_ARCH" in

@@ -94,7 +94,8 @@ function exportOf(
     throw new UserError(
       `${source} lists no hosts, so nothing was written. Check its credentials. ${files.length === 1 ? 'If it groups the hosts of other sources, name their directory with -i.' : `If its hosts are gone, delete ${path} and export again.`}`,
     );
-  return { path, before, after: formatExport(listing, checksumOf(checkout.read(source) ?? '')), listing };
+  const texts = [...(listing === alone ? [] : earlier), source].map((each) => checkout.read(each) ?? '');
+  return { path, before, after: formatExport(listing, checksumOf(texts)), listing };
 }
 
 async function nextSteps(

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { UserError } from '../../errors.js';
 import type { FindInputs } from '../../fleet/read-fleet.js';
 import { declareClusters } from '../../fleet/topology/clusters.js';
-import { isKnownVariable, PASSWORD_VARIABLES, VERSION_VARIABLES } from '../../fleet/variables.js';
+import { isReadVariable, VERSION_VARIABLES } from '../../fleet/variables.js';
 import { CommitReader } from '../../inventory/commit-reader.js';
 import { Inventory } from '../../inventory/inventory.js';
 import { type CommitFiles, filesToRead, normalizePath, withExports } from '../../inventory/paths.js';
@@ -14,10 +14,9 @@ import { isRoleVariable } from '../move/role-variables.js';
 
 export function affectsRuns(name: string): boolean {
   return (
-    isKnownVariable(name) ||
+    isReadVariable(name) ||
     VERSION_VARIABLES.includes(name) ||
     isRoleVariable(name) ||
-    PASSWORD_VARIABLES.includes(name) ||
     /^extra_agent_args$|^agent_config_yaml$|^k3s_agent$/.test(name)
   );
 }

@@ -1,4 +1,5 @@
 import { UserError } from '../../errors.js';
+import { CONNECTION_VARIABLES, PASSWORD_VARIABLES } from '../../fleet/variables.js';
 import type { Settings } from '../../settings/settings.js';
 import type { Options } from '../arguments.js';
 import type { Access } from './logins.js';
@@ -67,7 +68,7 @@ export async function completeChoices(
     mesh,
   );
   const passwords = new Set<Password>(chosen.passwords);
-  if (settings.vaultPassword !== null) passwords.add('vault-password');
+  if (settings.vaultPassword !== null || logsInWithVault(project)) passwords.add('vault-password');
   if (settings.becomePassword !== null) passwords.add('become-password');
   const network = chosen.network ?? (await questions?.network(suggested)) ?? suggested;
   if (network === 'self-hosted' && chosen.runsOn !== undefined && isHosted(chosen.runsOn))
@@ -94,6 +95,17 @@ export async function completeChoices(
     sshUser: access.sshUser,
     comment: chosen.comment ?? false,
     passwords: [...passwords].sort(),
-    plansWithVault: project.needsVault,
+    plansWithVault: settings.vaultPassword === null ? (chosen.plansWithVault ?? false) : project.needsVault,
   };
+}
+
+/** Whether a login needs a Vault password that init was not given: for an inline value, or one from a file it skipped. */
+function logsInWithVault({ fleet, inventory }: Project): boolean {
+  const isVaulted = (host: string, name: string): boolean => {
+    const found = inventory.resolve(host, name);
+    if (found?.kind !== 'unresolved' || !found.isLocked) return false;
+    return found.code === 'unresolved-template' || inventory.inlineVaultOf(host, name) !== null;
+  };
+  const names = [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES];
+  return fleet.clusters.some(({ hosts }) => hosts.some((host) => names.some((name) => isVaulted(host.name, name))));
 }

@@ -71,7 +71,7 @@ export function headscalePolicySteps(project: Project, logins: readonly Login[],
     ...(own === undefined ? wholePolicy(grant) : entries),
   ];
   if (base === null) return [step];
-  const first = `Headscale's policy needs a separate commit on ${base}, before the pull request is merged. With the pull request's variables, the playbook would recreate containers without a drain:`;
+  const first = `Headscale's policy needs a separate commit on ${base}, before the pull request is merged. A playbook run with variables that have not been applied can recreate containers without a drain:`;
   return [[first, `git switch ${quote(base)}`], step];
 }
 

@@ -82,7 +82,7 @@ export async function requireTracked(
 
 /** A variable that is named as a token or a password, with a value that is neither empty, a template nor encrypted. */
 const PLAIN_TOKEN =
-  /^(?![ \t]*[#;]).*?\b(\w*(?:token(?:_secret)?|password|_pass))["']?[ \t]*[:=][ \t]*(?!["']?(?:\{\{|ENC\[)|""|''|!vault|#|(?:true|false|yes|no)\s*$)\S/im;
+  /^(?![ \t]*[#;]).*?\b(\w*(?:token(?:_secret)?|password|_pass))["']?[ \t]*[:=][ \t]*(?!["']?(?:\$?\{\{|ENC\[)|""|''|!vault|#|(?:true|false|yes|no)\s*$)\S/im;
 
 /** For files that are about to be committed. A token that HEAD already has is no news. */
 export function plainTokenWarnings(checkout: Checkout, paths: readonly string[]): readonly string[] {

@@ -43,7 +43,7 @@ export function networkSteps(
 function registrationStep(labels: Labels | undefined): Step {
   const runner = labels === undefined ? 'a self-hosted runner' : `a runner labelled ${formatList(labels)}`;
   return [
-    `Register ${runner} under Settings > Actions > Runners, for this repository only. It must reach the hosts, and may be on one of them, but not in a pod of this cluster. In a public repository, run init with --network tailscale instead.`,
+    `Register ${runner} under Settings > Actions > Runners, for this repository only. It must reach the hosts, and may be on one of them, but not in a pod of this cluster. In a public repository, run init with --network tailscale or headscale instead.`,
   ];
 }
 

@@ -57,7 +57,9 @@ export function suggestNetwork(addresses: readonly string[], mesh: Mesh = NO_MES
   const isOnMesh = (address: string): boolean =>
     domains.some((each) => address.endsWith(`.${each}`)) || isWithin(TAILNET, address);
   if (addresses.some(isOnMesh)) return mesh.isHeadscale ? 'headscale' : 'tailscale';
-  return addresses.every((address) => isIP(address) !== 0 && !isWithin(PRIVATE, address)) ? 'public' : 'self-hosted';
+  const isPublic = (address: string): boolean => isIP(address) !== 0 && !isWithin(PRIVATE, address);
+  // There are no addresses if the connection settings are encrypted.
+  return addresses.length > 0 && addresses.every(isPublic) ? 'public' : 'self-hosted';
 }
 
 function isWithin(subnets: readonly string[], address: string): boolean {

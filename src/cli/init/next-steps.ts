@@ -37,6 +37,7 @@ export function nextSteps(
   options: Options,
 ): readonly Block[] {
   const steps: Step[] = access.warnings.map((warning) => [`${warning} Then run init again.`]);
+  if (!('ssh-user' in options)) steps.push(...assumedUserSteps(project, spec));
   const repository = project.checkout.originName();
   const tracked = project.checkout.git('config', '--get', `branch.${spec.branch}.remote`) ?? 'origin';
   if (tracked !== 'origin') {
@@ -68,6 +69,19 @@ export function nextSteps(
   );
   steps.push(...connecting, ...merging, ...rollout, ...protectionSteps(workflow, spec.branch));
   return numbered(steps.map(([text, ...lines]) => [text, ...lines.map((line) => forRepository(line, repository))]));
+}
+
+/** The user comes from this workstation's defaults, although Ansible may find another where init cannot look. */
+function assumedUserSteps({ inventory }: Project, { sshUser }: WorkflowSpec): readonly Step[] {
+  const fixes = [
+    ...(inventory.locked.size > 0
+      ? [`If ${formatList([...inventory.locked])} sets another, run init again with -J.`]
+      : []),
+    ...(inventory.exports.size > 0
+      ? ['If your plugin or script sets another, set ansible_user in group_vars and run init again.']
+      : []),
+  ];
+  return sshUser === null || fixes.length === 0 ? [] : [[`The SSH user ${sshUser} is assumed. ${fixes.join(' ')}`]];
 }
 
 /** In a fork with a second remote, gh would otherwise send the hosts and the pull request to the upstream project. */
@@ -119,7 +133,7 @@ function mergeSteps(
   }
   if (network === 'headscale') steps.push(...headscalePolicySteps(project, logins, head === branch ? null : branch));
   steps.push([
-    `${head === branch ? 'Test' : 'Once its plan has run, test'} the runner's access. The result is in the Actions tab:`,
+    `${head === branch ? 'Test' : "Once the pull request's plan has run, test"} the runner's access. The result is in the Actions tab:`,
     `gh workflow run ${basename(names.path)} --ref ${quote(head)} -f mode=status`,
   ]);
   const switches = describeSwitches(project);

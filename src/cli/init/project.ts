@@ -101,9 +101,12 @@ export function withoutHosts(project: Project, names: readonly string[]): Projec
   return { ...project, fleet: { ...project.fleet, clusters } };
 }
 
-/** Equal for two readings that have the same hosts, roles and addresses. */
+/** Equal for two readings that have the same hosts, roles, addresses and join URLs. */
 export function topologyOf({ clusters }: Fleet): string {
   return JSON.stringify(
-    clusters.map(({ valid, hosts }) => [valid, hosts.map(({ name, role, address }) => [name, role, address])]),
+    clusters.map(({ valid, hosts }) => [
+      valid,
+      hosts.map(({ name, role, address, joinUrl }) => [name, role, address, joinUrl]),
+    ]),
   );
 }

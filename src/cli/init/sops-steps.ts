@@ -19,7 +19,7 @@ export function sopsSteps(
     return sops.connects && !/sops/i.test(workflow) ? [[text]] : [];
   }
   const store = (key: string): Step => [
-    `Enter ${key}: the line that starts with AGE-SECRET-KEY-. The workflow can then read every file that it opens:`,
+    `Enter ${key}: the line that starts with AGE-SECRET-KEY-. The workflow can then read every file that this key decrypts:`,
     `gh secret set ${secret}`,
   ];
   const [first = [], ...others] = sops.files.map(ageRecipients);

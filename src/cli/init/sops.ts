@@ -1,5 +1,5 @@
 import type { Fleet, Host } from '../../fleet/fleet.js';
-import { isKnownVariable, PASSWORD_VARIABLES } from '../../fleet/variables.js';
+import { isReadVariable } from '../../fleet/variables.js';
 import type { LockedFile } from '../../inventory/commit-reader.js';
 import type { Inventory } from '../../inventory/inventory.js';
 
@@ -28,11 +28,10 @@ export function sopsUse(local: Reading, keyless: Reading, plans: boolean): SopsU
       ({ names }) => names !== null,
     );
   const files = lockedIn(keyless);
-  const isRead = (name: string): boolean => isKnownVariable(name) || PASSWORD_VARIABLES.includes(name);
   // A template can pass on a variable of any name, which only the comparison shows.
   const connects =
     plans ||
-    files.some(({ names }) => names?.some(isRead)) ||
+    files.some(({ names }) => names?.some(isReadVariable)) ||
     (files.length > 0 && settingsOf(local) !== settingsOf(keyless));
   return { plans, connects, isLocked: lockedIn(local).length > 0, files };
 }

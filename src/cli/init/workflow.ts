@@ -135,6 +135,7 @@ export function choicesIn(text: string): Partial<WorkflowSpec> {
     sshUser: input('ssh-user') || null,
     comment: plan.own('with', 'comment') === 'true',
     passwords: (Object.keys(PASSWORD_SECRETS) as Password[]).filter(input).sort(),
+    plansWithVault: plan.own('with', 'vault-password') !== '',
     sopsJobs: (['plan', 'hosts'] as const).filter((job) => jobs[job].own('env', 'SOPS_AGE_KEY').includes(SOPS_SECRET)),
   };
 }

@@ -1,10 +1,12 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import { listNames, type Problem, type Warning } from '../../problem.js';
-import { CONNECTION_VARIABLES, HOST_ROLE_VARIABLES, isKnownVariable } from '../variables.js';
+import { CONNECTION_VARIABLES, HOST_ROLE_VARIABLES, isReadVariable, PASSWORD_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 
 /** An offline plan is the same without these. */
-const LOGIN_VARIABLES: ReadonlySet<string> = new Set(CONNECTION_VARIABLES.filter((name) => !name.endsWith('_host')));
+const LOGIN_VARIABLES: ReadonlySet<string> = new Set(
+  [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES].filter((name) => !name.endsWith('_host')),
+);
 
 /** Warns about the encrypted variables files of these hosts that could not be read, once for each cause. */
 export function encryptedFileWarnings(inventory: Inventory, hosts: readonly string[]): readonly Warning[] {
@@ -13,11 +15,11 @@ export function encryptedFileWarnings(inventory: Inventory, hosts: readonly stri
     const files = [...new Set(users.map(({ locked }) => locked))];
     const needed = files.some(({ names }) => names === null)
       ? undefined
-      : [...new Set(files.flatMap(({ names }) => names ?? []).filter(isKnownVariable))];
+      : [...new Set(files.flatMap(({ names }) => names ?? []).filter(isReadVariable))];
     const paths = files.map(({ file }) => file);
     const effect =
       needed === undefined
-        ? 'Any roles or addresses in it are ignored.'
+        ? 'Any roles, addresses or logins in it are ignored.'
         : needed.length === 0
           ? 'It sets no encrypted variable that fleet-role reads directly.'
           : `fleet-role needs these encrypted values: ${needed.join(', ')}.`;

@@ -104,3 +104,14 @@ test('init does not lead to committing a dump with a password', async () => {
     /^(?!.*(?:hunter2|git add)).*sqlite \(assumed.*Do not commit inventory.hosts.json/,
   );
 });
+
+test('the export of a plugin that groups the hosts of a static source is outdated by an edit there', async () => {
+  const { session, run } = await start({ 'inventory/01-hosts': 'n1 kind=server\nn2 kind=agent\n' });
+  vi.spyOn(ansible, 'listInventory').mockImplementation((sources) =>
+    parseListing(JSON.stringify(sources.length === 2 ? listing('n1', 'n2') : { all: { children: [] } })),
+  );
+  await exportIn(session.pathOf('.'), { inventory: 'inventory' });
+  expect(await run('plan -i inventory')).not.toContain('since its export');
+  writeFileSync(session.pathOf('inventory/01-hosts'), 'n1 kind=agent\nn2 kind=server\n');
+  expect(await run('plan -i inventory')).toMatch(/since its export.*fleet-role export -i inventory[" ]/);
+});

@@ -1,13 +1,16 @@
 import { Vault } from 'ansible-vault';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
 import { Checkout } from '../../../src/cli/init/checkout.js';
 import { DEFAULT_NAMES } from '../../../src/cli/init/names.js';
 import { readProject } from '../../../src/cli/init/project.js';
 import { sopsSteps } from '../../../src/cli/init/sops-steps.js';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
+import { flat, INVENTORY } from '../../commands/five-hosts.js';
+import { Session } from '../../docs/session.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
-import { INI, VAULT_FILE } from './layouts.js';
+import { fleetOf } from '../../model/run.js';
+import { INI, VAULT_FILE, writeFiles } from './layouts.js';
 
 // test/e2e/init.e2e.ts runs the workflow with the real sops.
 
@@ -26,9 +29,10 @@ test.each([
   ['hidden: 2222', 'ansible_port: "{{ hidden }}"', true, false],
   ['hidden: v1.34.1+k3s1', 'k3s_version: "{{ hidden }}"', true, false],
   ['ansible_host: 192.0.2.1', '', true, true],
+  ['api_endpoint: 192.0.2.9', '', true, true],
   ['token: abc', '', false, false],
 ])('with %s under SOPS and %j, hosts needs the key: %s, and plan: %s', async (secret, plain, connects, plans) => {
-  const files = { 'host_vars/n1.sops.yml': encrypted(secret.split(':')[0]), 'host_vars/n1.yml': plain };
+  const files = { 'host_vars/n2.sops.yml': encrypted(secret.split(':')[0]), 'host_vars/n2.yml': plain };
   expect((await projectOf(files, secret)).sops).toMatchObject({ connects, plans });
 });
 
@@ -58,4 +62,33 @@ test.each([
     );
   expect(await codes({})).toEqual(['encrypted-file']);
   expect(await codes({ 'host_vars/n1.yml': 'ansible_port: ssh' })).toContain('cannot-connect');
+});
+
+async function initWith(files) {
+  const session = await Session.start(INVENTORY, fleetOf(['SS', 'SS', 'SS', 'AA', 'AA']));
+  onTestFinished(() => session.close());
+  writeFiles(session.pathOf('.'), { 'hosts.ini': INI, ...files });
+  session.commit();
+  return async (options = '') => flat(await session.run(`init -i hosts.ini --no-observe --yes ${options}`.trim()));
+}
+
+test.each([
+  [{ 'host_vars/n1.yml': INLINE.replace('user', 'become_password') }, 'gh secret set FLEET_VAULT_PASSWORD'],
+  [
+    { 'host_vars/n1.yml': 'ansible_user: "{{ hidden }}"', 'group_vars/all/a.yml': VAULT_FILE },
+    'gh secret set FLEET_VAULT_PASSWORD',
+  ],
+  [{ 'group_vars/all/a.yml': VAULT_FILE }, 'is assumed'],
+  [{ 'group_vars/all.sops.yml': encrypted('ansible_become_password') }, 'Only a run that logs in needs the key'],
+  [{ 'group_vars/all.sops.yml': encrypted('ansible_user') }, 'runs-on: self-hosted'],
+])('init without the key still prepares for encrypted logins: %#', async (files, text) => {
+  const output = await (await initWith(files))();
+  expect(output).toContain(text);
+  expect(output).not.toMatch(/Do not commit|literal value/);
+});
+
+test('init without the Vault password leaves it to a plan job that has it', async () => {
+  const init = await initWith({ 'host_vars/n1.yml': INLINE.replace('user', 'host') });
+  await init('--vault-password x');
+  expect(await init()).not.toContain('--overwrite');
 });

@@ -10,22 +10,26 @@ import type { ManagedFleet } from './managed-fleet.js';
 const HOME = '/home/runner';
 
 /** Installs the CLI on a host, for a user without sudo whose files the login user cannot see. */
-async function installOn(managed: ManagedFleet, name: string) {
+async function installOn(managed: ManagedFleet, name: string, tool: ToolName) {
   const machine = managed.fleet.machine(name);
+  // The rest of an imitated Mac is its Colima VM.
+  const root = tool === 'collection-mac' ? '/mac' : '';
+  const home = root + HOME;
   const copy = (from: string, to: string) => docker(['cp', '--follow-link', from, `${machine.container}:${to}`]);
   const inputs = await managed.localInputs();
-  await machine.run(`useradd --create-home runner && cd ${HOME} && chmod 700 . && mkdir .ssh bin tmp`);
-  for (const program of ['/usr/bin/git', process.execPath]) await copy(program, `${HOME}/bin`);
-  await machine.run(`ln -s git ${HOME}/bin/git-upload-pack`);
-  for (const path of ['dist', 'action.yml', 'package.json']) await copy(join(ROOT, path), HOME);
-  await machine.run(`umask 077; cat >${HOME}/.ssh/id_ed25519`, inputs['ssh-private-key']);
-  await machine.run(`cat >${HOME}/.ssh/known_hosts`, inputs['ssh-known-hosts']);
+  await machine.run(`echo runner:x:2000:2000::${HOME}:/bin/sh >>${root}/etc/passwd && mkdir -m 700 ${home} &&
+    cd ${home} && mkdir .ssh bin tmp && cp /usr/bin/ssh bin && ln -s git bin/git-upload-pack`);
+  for (const program of ['/usr/bin/git', process.execPath]) await copy(program, `${home}/bin`);
+  for (const path of ['dist', 'action.yml', 'package.json']) await copy(join(ROOT, path), home);
+  await machine.run(`umask 077; cat >${home}/.ssh/id_ed25519`, inputs['ssh-private-key']);
+  await machine.run(`cat >${home}/.ssh/known_hosts`, inputs['ssh-known-hosts']);
   return async (roles: Roles, ...args: string[]) => {
     await managed.commit(roles);
-    await copy(inputs.repository, HOME);
+    await copy(inputs.repository, home);
     const { code, stdout, stderr } = await machine.try(
-      `chown -R runner ${HOME} && su runner`,
-      `cd ${HOME}/fleet && PATH=${HOME}/bin:$PATH TMPDIR=${HOME}/tmp node ../dist/index.js ${shellJoin(args)} </dev/null`,
+      `chown -R 2000 ${home} && chroot --userspec=2000:2000 ${root}/ /bin/sh`,
+      `export HOME=${HOME} PATH=${HOME}/bin:$PATH TMPDIR=${HOME}/tmp
+      cd ~/fleet && node ../dist/index.js ${shellJoin(args)} </dev/null`,
       900_000,
     );
     return { code, output: unwrapped(stdout + stderr) };
@@ -35,7 +39,7 @@ async function installOn(managed: ManagedFleet, name: string) {
 /** The CLI runs on the server mini-2 of an adopted fleet, whose only agent is mini-4. */
 export async function moveOwnHost(managed: ManagedFleet, tool: ToolName): Promise<void> {
   const { fleet } = managed;
-  const run = await installOn(managed, 'mini-2');
+  const run = await installOn(managed, 'mini-2', tool);
   const before = await instances(fleet, tool);
   const command = ['--command', 'echo "ran for $FLEET_ROLE_HOST"', '--allow-unchanged'];
   for (const selection of [[], ['mini-2', '--dry-run']]) {

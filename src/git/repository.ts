@@ -128,6 +128,8 @@ class GitRepository implements Repository {
   readonly #fetched = new Map<string, Promise<string>>();
   /** File contents, cached by object ID. */
   readonly #contents = new Map<string, Uint8Array>();
+  /** The output of `#query`, by its arguments. */
+  readonly #answers = new Map<string, Buffer>();
 
   constructor({ repository, token, environment, makeFolder, mask, ...retry }: RepositoryOptions) {
     this.#location = locate(repository, environment);
@@ -178,12 +180,20 @@ class GitRepository implements Repository {
   async files(commit: string): Promise<CommitFiles> {
     try {
       const gitDir = await this.#ensureFetched('files', [commit]);
-      const listing = await this.#git.run(gitDir, ['ls-tree', '-r', '-l', '--full-tree', commit]);
+      const listing = await this.#query(gitDir, ['ls-tree', '-r', '-l', '--full-tree', commit]);
       return this.#filesOf(commit, parseTree(listing), (files) => this.#readBlobs(gitDir, commit, files));
     } catch (error) {
       rethrowFetchError(error);
       throw this.#unreadable(commit, messageOf(error));
     }
+  }
+
+  /** Runs a command whose output cannot change during a run. Each assessment asks about the same commits again. */
+  async #query(gitDir: string, args: readonly string[]): Promise<Buffer> {
+    const key = JSON.stringify([gitDir, args]);
+    const answer = this.#answers.get(key) ?? (await this.#git.run(gitDir, args));
+    this.#answers.set(key, answer);
+    return answer;
   }
 
   #unreadable(commit: string, reason: string): CommitError {
@@ -284,7 +294,7 @@ class GitRepository implements Repository {
   async isAncestor(ancestor: string, descendant: string): Promise<'yes' | 'no' | 'unknown'> {
     try {
       const gitDir = await this.#history(ancestor, descendant);
-      const beyond = await this.#git.run(gitDir, ['rev-list', '--max-count=1', ancestor, `^${descendant}`]);
+      const beyond = await this.#query(gitDir, ['rev-list', '--max-count=1', ancestor, `^${descendant}`]);
       return beyond.length === 0 ? 'yes' : 'no';
     } catch (error) {
       rethrowFetchError(error);
@@ -295,7 +305,7 @@ class GitRepository implements Repository {
   /** Returns a git directory with the full history of both commits. */
   async #history(one: string, other: string): Promise<string> {
     const gitDir = await this.#ensureFetched('history', [one, other].sort());
-    const shallow = await this.#git.run(gitDir, ['rev-parse', '--is-shallow-repository']);
+    const shallow = await this.#query(gitDir, ['rev-parse', '--is-shallow-repository']);
     if (shallow.toString().trim() !== 'false') throw new Error('the clone is shallow');
     return gitDir;
   }

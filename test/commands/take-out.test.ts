@@ -1,6 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Session } from '../docs/session.js';
 import { validStatus } from '../helpers/status-schema.js';
+import { sweep } from '../helpers/sweeps.js';
 import { VERSION } from '../model/clients.js';
 import { crashLoop, loseDatastore, powerOff, reconnect, restart, stop, stopEngine } from '../model/events.js';
 import { machineOf, votersOf, withMachine, withNode } from '../model/fleet.js';
@@ -27,7 +28,7 @@ const commit = (session: Session, diff: string) => {
   session.commit();
 };
 
-test.for([true, false])(
+test.for(sweep([true, false]))(
   'a server stays out through a power cycle until its uncordon (systemd: %s)',
   async (systemd) => {
     const session = await withTakenOut([], systemd);

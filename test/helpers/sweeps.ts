@@ -1,6 +1,6 @@
 import { inject } from 'vitest';
 
-// A sweep makes the same check at every step of a run, or on many generated or recorded cases. A plain `npm test` tries
+// A sweep makes the same check at every step of a run, under each runtime, or on many cases. A plain `npm test` tries
 // a fixed sample of each sweep. Any other run tries every case: see vitest.config.ts.
 
 declare module 'vitest' {

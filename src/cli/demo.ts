@@ -12,7 +12,16 @@ const VERSIONS = [
 ];
 
 function inventory(servers: readonly string[], agents: readonly string[]): string {
-  return ['[server]', ...servers, '[agent]', ...agents, '[all:vars]', 'fleet_role_enabled=true', ''].join('\n');
+  return [
+    '[server]',
+    ...servers,
+    '[agent]',
+    ...agents,
+    '[all:vars]',
+    'fleet_role_enabled=true',
+    'api_endpoint=node1',
+    '',
+  ].join('\n');
 }
 
 /** Edits an example inventory in a temporary repository, and calls `plan` with the inputs that plan the edit. */

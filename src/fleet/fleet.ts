@@ -194,6 +194,8 @@ export interface HostConnection {
   readonly type: 'ssh' | 'local';
   /** The name or address to connect to. */
   readonly host: string;
+  /** The address could not be decrypted, so `host` is only the inventory name. */
+  readonly isHostLocked?: boolean;
   readonly port: number;
   /** Null: the ssh client's own default. */
   readonly user: string | null;

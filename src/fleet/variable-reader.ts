@@ -37,6 +37,12 @@ export class VariableReader {
     return written !== undefined && written !== null && written !== '';
   }
 
+  /** Whether a variable that has been read needs a Vault password or a SOPS key that this run lacks. */
+  isLocked(name: string): boolean {
+    const resolved = this.locked.length === 0 ? null : this.#inventory.resolve(this.host, name);
+    return resolved?.kind === 'unresolved' && resolved.isLocked;
+  }
+
   location(name: string): SourceLocation {
     const variable = this.#inventory.valuesOf(this.host, name)[0];
     return variable === undefined ? this.#fallback : { file: variable.file, line: variable.line };

@@ -1,5 +1,6 @@
 import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
+import type { Cluster } from '../fleet/fleet.js';
 import { addAgents, IF_SERVER_DOWN } from '../fleet/tools/advice.js';
 import { toolOf } from '../fleet/tools/tools.js';
 import { COMMANDS } from '../operations/command-properties.js';
@@ -276,9 +277,17 @@ function next(report: RunReport, { cluster, steps, preview, refusals, changes }:
       : `${first} Then update this one to promote ${names(servers)}. A playbook run with this inventory would change etcd without the lock, preflight checks or a snapshot.`;
   }
   if (preview) return time;
-  const cannotConnect = cluster.warnings.some(({ code }) => code === 'cannot-connect');
-  if (report.isDraft && !cannotConnect) return time;
+  const first = beforeMerging(cluster);
+  if (report.isDraft && first === null) return time;
   const apply = byFrontEnd({ action: 'to apply.', cli: 'to apply, or commit and run "fleet-role apply".' });
-  const merge = `${cannotConnect ? 'Fix the connection settings, then merge' : 'Merge'} ${apply}`;
+  const merge = `${first === null ? 'Merge' : `${first}, then merge`} ${apply}`;
   return `${COMMANDS[mode].report === 'proposal' ? merge : 'This run has changed nothing.'} ${time}`;
+}
+
+function beforeMerging({ warnings, hosts }: Cluster): string | null {
+  if (warnings.some(({ code }) => code === 'cannot-connect')) return 'Fix the connection settings';
+  // Join URLs and the identity of hosts depend on addresses, but not on users or passwords.
+  return hosts.some(({ connection }) => connection.isHostLocked)
+    ? 'Plan again with the Vault password or SOPS key'
+    : null;
 }

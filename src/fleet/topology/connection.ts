@@ -39,8 +39,9 @@ export function isUserName(text: string): boolean {
 /** Reads Ansible's connection variables. Problems are recorded in `reader` and block only runs that connect. */
 export function readConnection(reader: VariableReader): HostConnection {
   const name = (...names: readonly string[]): string => reader.nameOf(...names);
+  const hostVariable = name('ansible_ssh_host', 'ansible_host');
   const address = reader.matching(
-    name('ansible_ssh_host', 'ansible_host'),
+    hostVariable,
     (text) => HOST.test(withoutBrackets(text)) && !isMalformedIp(withoutBrackets(text)),
     'a hostname or an IP address',
   );
@@ -52,6 +53,7 @@ export function readConnection(reader: VariableReader): HostConnection {
   return {
     type: reader.text('ansible_connection') === 'local' ? 'local' : 'ssh',
     host: withoutBrackets(address ?? reader.host),
+    ...(reader.isLocked(hostVariable) && { isHostLocked: true }),
     port,
     user: user ?? parsed.user,
     become: reader.boolean('ansible_become', false),

@@ -56,8 +56,15 @@ export const EDITS: readonly Edit[] = [
     base: { ...FLEET, 'host_vars/b.sops.yml': sops('ansible_host') },
     head: MOVE,
     exitCode: 0,
-    says: ['host_vars/b.sops.yml is encrypted with SOPS', 'encrypted values: ansible_host'],
-    omits: ['Merge to apply'],
+    says: ['host_vars/b.sops.yml is encrypted with SOPS', 'encrypted values: ansible_host', 'or SOPS key, then merge'],
+    omits: ['Merge to apply', 'connection settings'],
+  },
+  {
+    name: 'a user in a SOPS file does not hold up the merge',
+    base: { ...FLEET, 'host_vars/b.sops.yml': sops('ansible_user') },
+    head: MOVE,
+    exitCode: 0,
+    says: ['Only a run that logs in needs the key', 'Merge to apply'],
   },
   {
     name: 'a role in a SOPS file is refused',

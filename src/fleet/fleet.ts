@@ -226,3 +226,8 @@ export interface SshOption {
 export function dockerCommand({ dockerContext }: Host): readonly string[] {
   return ['docker', ...(dockerContext ? ['--context', dockerContext] : [])];
 }
+
+/** The hosts of every cluster. */
+export function allHosts({ clusters }: Fleet): readonly Host[] {
+  return clusters.flatMap(({ hosts }) => hosts);
+}

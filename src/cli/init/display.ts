@@ -1,6 +1,5 @@
 import { oldVersion } from '../../fleet/diff/version-edits.js';
-import { isSqliteAssumed } from '../../fleet/topology/assumptions.js';
-import { PREFIX } from '../../fleet/variables.js';
+import { DATASTORE, isSqliteAssumed } from '../../fleet/topology/assumptions.js';
 import type { Warning } from '../../problem.js';
 import type { Block } from '../../report/block.js';
 import { groupFindings } from '../../report/findings.js';
@@ -42,7 +41,7 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
         `Join address: ${list(describeJoinUrls(cluster))}`,
         `Datastore: ${describeDatastore(cluster)}`,
         ...(isSqliteAssumed(cluster)
-          ? [`If the server runs etcd, as with --cluster-init, set ${PREFIX}datastore: etcd.`]
+          ? [`If the server runs etcd, as with --cluster-init, set ${DATASTORE}: etcd.`]
           : []),
         ...[...new Set(cluster.hosts.flatMap(({ k3sVersion }) => k3sVersion?.text ?? []))].map(
           (text) => `k3s version: ${text}`,

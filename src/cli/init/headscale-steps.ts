@@ -1,5 +1,5 @@
 import { join, quote } from 'shlex';
-import type { Host } from '../../fleet/fleet.js';
+import { allHosts, type Host } from '../../fleet/fleet.js';
 import { PREFIX } from '../../fleet/variables.js';
 import { formatList, locationOf } from '../../report/text.js';
 import type { Step } from './common-steps.js';
@@ -14,9 +14,7 @@ const CREATE_KEY = `headscale preauthkeys create --tags ${RUNNER_TAG} --reusable
 
 /** The bootstrap server of a cluster whose Headscale the collection runs. */
 function bootstrapOf({ fleet }: Project): Host | undefined {
-  return fleet.clusters
-    .flatMap(({ hosts }) => hosts)
-    .find(({ bootstrap, headscale }) => bootstrap && headscale !== null);
+  return allHosts(fleet).find(({ bootstrap, headscale }) => bootstrap && headscale !== null);
 }
 
 /** The collection's Headscale has no program on the host. It runs in a container, or in a static pod inside one. */

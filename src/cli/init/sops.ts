@@ -1,4 +1,4 @@
-import type { Fleet, Host } from '../../fleet/fleet.js';
+import { allHosts, type Fleet } from '../../fleet/fleet.js';
 import { isReadVariable } from '../../fleet/variables.js';
 import type { LockedFile } from '../../inventory/commit-reader.js';
 import type { Inventory } from '../../inventory/inventory.js';
@@ -22,7 +22,7 @@ interface Reading {
 
 /** Compares the inventory as this workstation reads it with what a runner without sops would read. */
 export function sopsUse(local: Reading, keyless: Reading, plans: boolean): SopsUse {
-  const hosts = hostsOf(local);
+  const hosts = allHosts(local.fleet);
   const lockedIn = ({ inventory }: Reading): readonly LockedFile[] =>
     [...new Set(hosts.flatMap(({ name }) => inventory?.lockedFilesOf(name) ?? []))].filter(
       ({ names }) => names !== null,
@@ -36,10 +36,6 @@ export function sopsUse(local: Reading, keyless: Reading, plans: boolean): SopsU
   return { plans, connects, isLocked: lockedIn(local).length > 0, files };
 }
 
-function hostsOf({ fleet }: Reading): readonly Host[] {
-  return fleet.clusters.flatMap(({ hosts }) => hosts);
-}
-
 function settingsOf(reading: Reading): string {
-  return JSON.stringify(hostsOf(reading).map((host) => [host, host.connection.becomePassword?.()]));
+  return JSON.stringify(allHosts(reading.fleet).map((host) => [host, host.connection.becomePassword?.()]));
 }

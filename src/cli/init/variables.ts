@@ -5,7 +5,7 @@ import { OWN_ADDRESS, TLS_SANS, wouldOwnSansHelp } from '../../fleet/collection-
 import { DEPRECATED_NAMES, usesDeprecatedController } from '../../fleet/deprecated.js';
 import { proposePins } from '../../fleet/discovery/propose-pins.js';
 import { replaceDump, secretsIn } from '../../fleet/export-warnings.js';
-import type { Cluster, Host } from '../../fleet/fleet.js';
+import { allHosts, type Cluster, type Host } from '../../fleet/fleet.js';
 import { readFleet } from '../../fleet/read-fleet.js';
 import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
 import { findDumps, readTexts } from '../../inventory/dumps.js';
@@ -33,7 +33,7 @@ export async function planVariables(project: Project, leftOut: readonly string[]
     usesDeprecatedController(inventory) ||
     clustersLeftOff(project).length > 0 ||
     nodesOf(project).every((host) => inventory.valuesOf(host, ENABLED).length > 0);
-  const unlisted = hostsOf(project).find(lacksComposeFiles);
+  const unlisted = allHosts(project.fleet).find(lacksComposeFiles);
   const variables = {
     ...(!hasSwitch && { [ENABLED]: true }),
     ...(pins.kind === 'proposed' && { [PINS]: pins.value }),
@@ -46,14 +46,15 @@ export async function planVariables(project: Project, leftOut: readonly string[]
     if (edit !== null && (await addsOnly(project, edit, variables))) return edit;
   }
   const generated = source.files.map(await findGenerated(project)).find((why) => why !== null);
-  const place =
-    (await neighbourOf(project)) === 'cluster'
-      ? 'Another inventory shares its group_vars, so give each a directory of its own, or delete the one that you do not use. Or set these variables for this cluster'
-      : `Set these variables in ${groupVarsOf(project)} or whatever writes it`;
-  if (generated)
+  if (generated) {
+    const place =
+      (await neighbourOf(project)) === 'cluster'
+        ? 'Another inventory shares its group_vars, so give each a directory of its own, or delete the one that you do not use. Or set these variables for this cluster'
+        : `Set these variables in ${groupVarsOf(project)} or whatever writes it`;
     throw new UserError(
       `${generated} Nothing was written. ${place}, and run init again:\n${insertIntoYaml('', [], variables)}`,
     );
+  }
   throw new UserError(
     `Neither ${source.path} nor its group_vars can be edited safely, so nothing was written. Set these variables for the group all, and run init again:\n${insertIntoYaml('', [], variables)}`,
   );
@@ -70,7 +71,7 @@ async function refuseNewSecrets({ files, source, inventory, checkout }: Project)
 
 /** With these, one apply finishes a move on Compose hosts, and restarts as few of them as possible. */
 function rolloutVariables(project: Project): NewVariables {
-  const hosts = hostsOf(project);
+  const hosts = allHosts(project.fleet);
   if (
     !hosts.some(({ runtime }) => runtime === 'compose') ||
     !project.fleet.clusters.every((each) => willRollOut(project, each))
@@ -85,7 +86,7 @@ function rolloutVariables(project: Project): NewVariables {
 }
 
 function declaresRollout(project: Project): boolean {
-  return hostsOf(project).some(({ sources }) => sources.has(ROLLOUT));
+  return allHosts(project.fleet).some(({ sources }) => sources.has(ROLLOUT));
 }
 
 /** Whether applies roll out this cluster's containers once init's variables are committed. */
@@ -93,12 +94,8 @@ export function willRollOut(project: Project, { settings }: Cluster): boolean {
   return settings?.rollsOut === true || !declaresRollout(project);
 }
 
-function hostsOf({ fleet }: Project): readonly Host[] {
-  return fleet.clusters.flatMap(({ hosts }) => hosts);
-}
-
 function nodesOf(project: Project): readonly string[] {
-  return hostsOf(project).map(({ name }) => name);
+  return allHosts(project.fleet).map(({ name }) => name);
 }
 
 /** A host with a list of its own would not see one for the group all, so `nextSteps` asks the user to extend it. */

@@ -47,9 +47,10 @@ export function kubectlOn(host: string, connection: Connection, commands: K3sCom
     host,
     async run(calls, seconds = DEFAULT_TIMEOUT_SECONDS) {
       const mark = randomUUID();
-      // Entering a container costs more than a query, so several queries enter it together. Writes do not: a process in
-      // the container outlives a timeout on the host, and would go on to the remaining calls.
-      const entersOnce = execPrefix.length > 0 && calls.length > 1 && calls.every(({ args }) => args[0] === 'get');
+      // A new shell and a container entry cost more than a query, so queries share a script that keeps running. Writes do
+      // not: a process in the container outlives a timeout on the host, and would go on to the remaining calls.
+      const onlyReads = calls.every(({ args }) => args[0] === 'get' || args.slice(0, 2).join(' ') === 'config view');
+      const entersOnce = onlyReads && execPrefix.length > 0;
       const script = entersOnce ? [...execPrefix, 'sh', '-c', SCRIPT].map(quote).join(' ') : SCRIPT;
       const kubectl = commands.kubectl.slice(entersOnce ? execPrefix.length : 0);
       const lines = calls.flatMap(({ args, input = '' }) => {
@@ -58,10 +59,15 @@ export function kubectlOn(host: string, connection: Connection, commands: K3sCom
           args[0] === 'etcd-snapshot'
             ? [...k3s, ...args.toSpliced(2, 0, `--data-dir=${dataDir}`)]
             : [...kubectl, ...args, REQUEST_TIMEOUT];
-        return [String(command.length), ...command, input];
+        return [mark, String(command.length), ...command, input];
       });
       if (lines.some((line) => /[\n\0]/.test(line))) throw new Error(`A kubectl call contains a line break: ${lines}`);
-      const result = await connection.run(script, `${[mark, ...lines].join('\n')}\n`, seconds);
+      const input = lines.map((line) => `${line}\n`).join('');
+      const isAnswered = (stdout: string): boolean => stdout.endsWith('\n') && stdout.split(mark).length > calls.length;
+      const result =
+        onlyReads && connection.ask !== undefined
+          ? await connection.ask(script, { input, isAnswered, seconds })
+          : await connection.run(script, input, seconds);
       const results = result.kind === 'done' ? parseResults(result.stdout, mark, host) : [];
       return calls.map((_, index) => results[index] ?? scriptFailure(host, result));
     },

@@ -8,7 +8,8 @@ import { redactSecrets } from '../redact.js';
 import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.js';
 import { answered, loginFailure, oneLine, unreachable } from './failures.js';
 import type { ConnectorOptions } from './options.js';
-import { execute, frame, type ProcessResult } from './shell.js';
+import { type Question, Session } from './session.js';
+import { frame, Process, type ProcessResult } from './shell.js';
 import {
   CHECK_PASSWORD,
   missingPassword,
@@ -34,6 +35,11 @@ export interface Connection {
    * contain NUL. A missing final newline is added.
    */
   run(script: string, stdin: string, seconds: number): Promise<Result>;
+  /**
+   * Like `run`, for a script that answers each question on its input and changes nothing. The script keeps running for
+   * the next question. A question may be asked twice.
+   */
+  ask?(script: string, question: Question): Promise<Result>;
   /** Writes a new file as the connecting user. `path` must need no quoting. A failed write leaves no file. */
   send(path: string, content: Buffer, seconds: number): Promise<Result>;
 }
@@ -73,18 +79,27 @@ export function createConnector(options: ConnectorOptions): Connector {
         login === null
           ? { cwd: undefined }
           : { cwd: directory, detached: true, inheritsEnvironment: usesUserSshConfig };
-      const runCommand: RunCommand = (command, input, seconds) =>
-        execute([...(login?.command ?? ['sh', '-c']), command], { input, seconds, signal, ...location });
-      const runScript = scriptRunner(runCommand, connection, options);
+      const start: StartCommand = (command) =>
+        new Process([...(login?.command ?? ['sh', '-c']), command], { signal, ...location });
+      const inShell = shellSelector(start, connection, options);
       const afterLogin = async (work: () => Promise<Result>): Promise<Result> => {
         const result = signal.aborted ? SHUTTING_DOWN : ((await login?.open()) ?? (await work()));
         if (result.kind !== 'unreachable') return result;
         const failure = signal.aborted ? SHUTTING_DOWN : result;
         return { ...failure, message: `${name}: ${failure.message}` };
       };
+      const run: Connection['run'] = (script, stdin, seconds) =>
+        afterLogin(() =>
+          inShell(async (shell, prefix) => {
+            const mark = `fleet-role-${randomUUID()}`;
+            const result = await start(shell).exchange(prefix + frame(script, stdin, seconds, mark), seconds);
+            return resultOf(result, mark, seconds);
+          }),
+        );
       return {
-        run: (...args) => afterLogin(() => runScript(...args)),
-        send: (...args) => afterLogin(() => sendFile(runCommand, ...args)),
+        run,
+        ask: sessionKeeper(start, (attempt) => afterLogin(() => inShell(attempt)), run),
+        send: (...args) => afterLogin(() => sendFile(start, ...args)),
       };
     },
     async close() {
@@ -108,12 +123,13 @@ const OVERFLOWED = answered(
   ),
 );
 
-/** Runs a command in the host's login shell. */
-type RunCommand = (command: string, input: string | Buffer, seconds: number) => Promise<ProcessResult>;
+/** Starts a command in the host's login shell. */
+type StartCommand = (command: string) => Process;
 
 /** A script cannot carry a large file, because some shells read their input one byte at a time. */
-async function sendFile(runCommand: RunCommand, path: string, content: Buffer, seconds: number): Promise<Result> {
-  const { code, stdout, stderr, timedOut, overflowed } = await runCommand(`${RECEIVE_FILE} ${path}`, content, seconds);
+async function sendFile(start: StartCommand, path: string, content: Buffer, seconds: number): Promise<Result> {
+  const receiver = start(`${RECEIVE_FILE} ${path}`);
+  const { code, stdout, stderr, timedOut, overflowed } = await receiver.exchange(content, seconds);
   if (overflowed) return OVERFLOWED;
   if (timedOut) return { kind: 'timed-out', seconds };
   if (code === null || code === 255) return LOST;
@@ -128,30 +144,25 @@ interface SudoFailure {
 
 const PASSWORD_CHECK_SECONDS = 60;
 
+/** Runs a script with the command `shell`, whose input begins with `prefix`. */
+type Attempt = (shell: string, prefix: string) => Promise<Result | SudoFailure>;
+type InShell = (attempt: Attempt) => Promise<Result>;
+
 /** Runs scripts as the user or as root. A password is sent only if sudo needs it, and never again once rejected. */
-function scriptRunner(
-  runCommand: RunCommand,
-  connection: HostConnection,
-  options: ConnectorOptions,
-): Connection['run'] {
+function shellSelector(start: StartCommand, connection: HostConnection, options: ConnectorOptions): InShell {
   let verified: Promise<string | Unreachable> | null = null;
   let isFromInventory = false;
   const verify = async (password: string): Promise<string | Unreachable> => {
     options.mask?.(password);
-    const { code, stderr } = await runCommand(CHECK_PASSWORD, `${password}\n`, PASSWORD_CHECK_SECONDS);
+    const { code, stderr } = await start(CHECK_PASSWORD).exchange(`${password}\n`, PASSWORD_CHECK_SECONDS);
     if (code === 0) return password;
     if (code !== null && code !== 255) return answered(rejectedPassword(oneLine(stderr), isFromInventory));
     verified = null;
     return LOST;
   };
-  return async (script, stdin, seconds) => {
-    const runIn = async (shell: string, prefix = ''): Promise<Result | SudoFailure> => {
-      const mark = `fleet-role-${randomUUID()}`;
-      const result = await runCommand(shell, prefix + frame(script, stdin, seconds, mark), seconds);
-      return result.timedOut ? { kind: 'timed-out', seconds } : resultOf(result, mark);
-    };
+  return async (runIn) => {
     if (verified === null) {
-      const result = await runIn(connection.become ? ROOT_SHELL : USER_SHELL);
+      const result = await runIn(connection.become ? ROOT_SHELL : USER_SHELL, '');
       if (result.kind !== 'sudo-failed') return result;
       if (!connection.become) return shellFailure(result.output);
       const own = connection.becomePassword?.() ?? null;
@@ -171,8 +182,34 @@ function scriptRunner(
   };
 }
 
+/** Keeps one session open. While it is busy, further questions get a command of their own, so that none has to wait. */
+function sessionKeeper(start: StartCommand, inShell: InShell, run: Connection['run']): Required<Connection>['ask'] {
+  let session: Session | null = null;
+  let isBusy = false;
+  const askInSession = async (script: string, question: Question): Promise<Result> => {
+    if (session?.canAnswer(script, question)) {
+      const result = resultOf(await session.ask(question), session.mark, question.seconds);
+      // A reboot or a new container may have ended the session a moment ago, which says nothing about the host now.
+      if (result.kind === 'done' || result.kind === 'timed-out') return result;
+    }
+    session?.close();
+    return inShell(async (shell, prefix) => {
+      session = new Session(start(shell), script);
+      return resultOf(await session.open(prefix, question), session.mark, question.seconds);
+    });
+  };
+  return (script, question) => {
+    if (isBusy) return run(script, question.input, question.seconds);
+    isBusy = true;
+    return askInSession(script, question).finally(() => {
+      isBusy = false;
+    });
+  };
+}
+
 /** Parses the output of a framed script. Anything before the mark comes from the login shell. */
-function resultOf({ code, ...output }: ProcessResult, mark: string): Result | SudoFailure {
+function resultOf({ code, ...output }: ProcessResult, mark: string, seconds: number): Result | SudoFailure {
+  if (output.timedOut) return { kind: 'timed-out', seconds };
   if (output.overflowed) return OVERFLOWED;
   const [before = '', stdout] = output.stdout.split(`\n${mark}\n`);
   const [errorsBefore = '', stderr = ''] = output.stderr.split(`\n${mark}\n`);

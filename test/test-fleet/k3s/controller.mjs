@@ -3,7 +3,7 @@
 import * as etcd from './etcd.mjs';
 import { monitorHollowNodes } from './hollow-node.mjs';
 import * as api from './kubernetes.mjs';
-import { every, retry } from './loops.mjs';
+import { every, everyHeartbeat, retry } from './loops.mjs';
 import { deletePassword } from './node-password.mjs';
 import { ADDRESS, HAS_WORKLOADS, log, NODE, RELEASE, TIMES } from './settings.mjs';
 
@@ -32,7 +32,7 @@ export async function startControllers(member) {
     if (!HAS_WORKLOADS) await monitorHollowNodes(nodes);
   });
   await retry('the Node of this server', () => syncOwnMetadata(member));
-  every(TIMES.heartbeat, () => syncOwnMetadata(member));
+  everyHeartbeat(() => syncOwnMetadata(member));
 }
 
 async function syncOwnMetadata(member) {

@@ -9,7 +9,7 @@ import { log, TIMES } from './settings.mjs';
 const progress = new Map();
 
 async function isLeader() {
-  const { leader, header } = await etcd.status();
+  const { leader, header } = await etcd.recentStatus();
   return leader === header.member_id;
 }
 

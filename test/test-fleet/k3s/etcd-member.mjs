@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { parse, stringify } from 'yaml';
 import { ETCD_PEER, ETCD_SERVER } from './certificates.mjs';
-import { LOCAL_ETCD, LOCAL_GRPC, members, status } from './etcd.mjs';
+import { LOCAL_ETCD, LOCAL_GRPC, members, recentStatus } from './etcd.mjs';
 import { every } from './loops.mjs';
 import { startProgram } from './processes.mjs';
 import {
@@ -147,7 +147,7 @@ export function startEtcd(peers = []) {
 export function exitWithoutQuorum() {
   let reports = 0;
   every(TIMES.conditionTick, async () => {
-    reports = (await status()).leader === undefined ? reports + 1 : 0;
+    reports = (await recentStatus()).leader === undefined ? reports + 1 : 0;
     if (reports * TIMES.conditionTick > TIMES.leaderless) fatal('leaderelection lost for k3s');
   });
 }

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { ETCD_CLIENT, ETCD_PEER } from './certificates.mjs';
 import { send } from './client.mjs';
-import { DATA, HOME } from './settings.mjs';
+import { DATA, HOME, TIMES } from './settings.mjs';
 
 /** As in k3s, port 2379 serves only gRPC, and HTTP is on loopback. */
 export const LOCAL_GRPC = 'https://127.0.0.1:2379';
@@ -19,6 +19,14 @@ export const call = async (path, body = {}, url = LOCAL_ETCD, timeout = 5000) =>
 /** A linearizable read: it fails on a learner and without quorum. */
 export const checkQuorum = (url) => call('kv/range', { key: btoa('health') }, url);
 export const status = () => call('maintenance/status');
+
+let latest = { at: 0 };
+/** Several loops ask which member leads, so they share one answer for a moment. */
+export function recentStatus() {
+  if (Date.now() - latest.at > TIMES.statusAge) latest = { at: Date.now(), answer: status() };
+  return latest.answer;
+}
+
 export const responds = ({ peerUrls: [url] }) =>
   send(`${url}/version`, { timeout: 5000, ...ETCD_PEER.tls }).then(
     () => true,

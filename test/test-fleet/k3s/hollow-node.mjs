@@ -1,7 +1,7 @@
 // Replaces the kubelet and the node lifecycle controller in a fleet without workloads.
 
 import * as api from './kubernetes.mjs';
-import { every, retry } from './loops.mjs';
+import { everyHeartbeat, retry } from './loops.mjs';
 import { ADDRESS, NODE, optionList, RELEASE, TIMES } from './settings.mjs';
 
 const LEASES = api.leasesIn('kube-node-lease');
@@ -9,7 +9,7 @@ const LEASES = api.leasesIn('kube-node-lease');
 /** Registers the Node and keeps it Ready. Like a kubelet, it does not recreate a deleted Node until it restarts. */
 export async function startHollowNode() {
   await retry('node registration', register);
-  every(TIMES.heartbeat, async () => {
+  everyHeartbeat(async () => {
     const node = await api.get(`${api.NODES}/${NODE}`);
     if (node === null) return;
     const lease = { metadata: { name: NODE }, spec: { holderIdentity: NODE, renewTime: api.microTime() } };

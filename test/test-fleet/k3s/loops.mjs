@@ -17,10 +17,32 @@ export async function retry(what, work) {
   }
 }
 
+/** Runs `work`, logs its error, and returns whether it succeeded. */
+async function attempt(work) {
+  try {
+    await work();
+    return true;
+  } catch (error) {
+    log(error.message.slice(0, 300), 'warning');
+    return false;
+  }
+}
+
 /** Runs `work` now and then at an interval, whether it fails or not. */
 export async function every(milliseconds, work) {
   for (;;) {
-    await work().catch((error) => log(error.message.slice(0, 300), 'warning'));
+    await attempt(work);
     await sleep(milliseconds);
+  }
+}
+
+/**
+ * Runs `work` at a kubelet's interval. The interval is shorter after a start, when a run waits for the node, and
+ * after a failure, so that a failover between servers does not use up the grace period.
+ */
+export async function everyHeartbeat(work) {
+  for (;;) {
+    const isSettled = (await attempt(work)) && process.uptime() * 1000 > TIMES.startup;
+    await sleep(isSettled ? TIMES.settledHeartbeat : TIMES.heartbeat);
   }
 }

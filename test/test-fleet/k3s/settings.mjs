@@ -93,6 +93,11 @@ export const TIMES = {
   /** How often a node renews its Lease (10 s), and how long it stays Ready without a renewal (50 s). */
   heartbeat: 4000,
   heartbeatGrace: 30_000,
+  /** How long after its start a node changes to the real interval, which costs less. */
+  startup: 45_000,
+  settledHeartbeat: 10_000,
+  /** How long etcd's status is reused. Less than `conditionTick`, so that no report of a lost leader counts twice. */
+  statusAge: 2900,
   /** How long a reset waits before it first checks the membership (5 s). */
   resetCheck: 1000,
   /** How long etcd may have no leader before k3s exits (10 s or more, by the leases that it holds). */

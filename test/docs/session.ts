@@ -20,6 +20,7 @@ import { USER_PATH } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { advance, type Hooks, Simulation } from '../model/clients.js';
 import type { State } from '../model/fleet.js';
+import { reuseGitAnswers } from './git-answers.js';
 
 // Runs the real CLI in this process against the model's hosts, and returns what stays on the screen of a terminal.
 // Everything that could vary between two runs is fixed: the environment, the dates of the commits and the width.
@@ -66,7 +67,7 @@ export class Session {
     const session = new Session(await temporaryFolder('docs'), state);
     writeFileSync(join(session.#home, 'ansible.cfg'), '');
     mkdirSync(session.#clone);
-    session.#git('init', '--quiet', '--initial-branch=main', '--object-format=sha1');
+    session.#git('init', '--quiet', '--template=', '--initial-branch=main', '--object-format=sha1');
     writeFileSync(join(session.#clone, 'inventory.yml'), inventory);
     session.commit();
     return session;
@@ -124,6 +125,7 @@ export class Session {
     const restore = this.#enter();
     try {
       simulateHosts(simulation, this.#git('rev-parse', 'HEAD'));
+      reuseGitAnswers(this.#clone);
       simulateTerminal(print, () => answer(simulation));
       const code = await runCli(args);
       if (code !== exitCode) throw new Error(`The exit code is ${code}:\n${screen}`);

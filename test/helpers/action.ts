@@ -5,6 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'yaml';
 import { USER_PATH } from './command.js';
+import { compileCache } from './compile-cache.js';
 import { type ActionEvent, environmentOf } from './events.js';
 import { temporaryFolder } from './temporary.js';
 
@@ -62,6 +63,7 @@ export async function runAction(options: RunActionOptions): Promise<ActionResult
     const environment = {
       PATH: USER_PATH,
       HOME: base,
+      ...compileCache(),
       RUNNER_TEMP: temp,
       GITHUB_WORKSPACE: base,
       ...Object.fromEntries(names.map((name) => [name, file(name)])),

@@ -4,6 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { quote } from 'shlex';
 import { type CommandResult, command, tryCommand } from './command.js';
+import { compileCache } from './compile-cache.js';
 import { temporaryFolder } from './temporary.js';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -102,7 +103,9 @@ export class Workstation {
   }
 
   #environment(): readonly string[] {
-    return ['-i', `PATH=${dirname(process.execPath)}:${process.env.PATH}`, `HOME=${this.home}`, 'NO_COLOR=1'];
+    const PATH = `${dirname(process.execPath)}:${process.env.PATH}`;
+    const variables = { PATH, HOME: this.home, NO_COLOR: '1', ...compileCache() };
+    return ['-i', ...Object.entries(variables).map(([name, value]) => `${name}=${value}`)];
   }
 }
 

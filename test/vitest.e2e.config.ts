@@ -14,24 +14,41 @@ function selectedTools(value: string): readonly ToolName[] | null {
   });
 }
 
-/** The files that run once per layout, with their layouts in the default suite and in the full suite. */
+/**
+ * The files that run once per layout, with their layouts in the default suite and in the full suite. A scenario runs
+ * only on the layouts that differ in what it tests. real-k3s.yml selects pairs from the full suite.
+ */
 const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolName[]>>> = {
+  // A move rewrites each tool's own files, so every layout differs.
   lifecycle: { default: ['collection-mac', 'k3s-ansible'], full: TOOL_NAMES },
   'collection-mixed': { default: ['collection-mac'], full: ['collection-mac'] },
   'mac-faults': { default: ['collection-mac'], full: ['collection-mac'] },
-  recover: { default: ['k3s-ansible'], full: TOOL_NAMES },
-  'lost-server': { default: ['k3s-ansible'], full: TOOL_NAMES },
+  // A reset starts k3s with the server's own options. They are in config.yaml, in the unit, in a file that the unit
+  // names, or in a container, which a Mac starts with its own shell and tools.
+  recover: {
+    default: ['k3s-ansible'],
+    full: ['k3s-ansible', 'techno-tim', 'collection-native', 'collection-compose', 'collection-mac'],
+  },
+  // Both runtimes, and the two tools whose playbooks cannot add an agent with --limit. `collection-mixed` loses a Mac.
+  'lost-server': { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose', 'pyratlabs', 'techno-tim'] },
   rollback: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
-  resize: { default: ['k3s-ansible'], full: TOOL_NAMES },
+  // An only server runs on SQLite with options in config.yaml or in the unit, or on etcd under either runtime.
+  // PyratLabs also keeps its token elsewhere.
+  resize: {
+    default: ['k3s-ansible'],
+    full: ['k3s-ansible', 'k3s-ansible-1.1', 'pyratlabs', 'collection-native', 'collection-compose'],
+  },
   repairs: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
   'maintenance-systemd': { default: ['k3s-ansible'], full: ['k3s-ansible'] },
   'maintenance-compose': { default: [], full: ['collection-mac', 'collection-compose'] },
-  'preflight-ports': { default: [], full: TOOL_NAMES },
+  // The probes depend on the runtime and on the host's tools, not on the provisioning tool.
+  'preflight-ports': { default: [], full: ['k3s-ansible', 'collection-compose', 'collection-mac'] },
   restart: { default: [], full: ['k3s-ansible'] },
   certificates: { default: [], full: ['k3s-ansible', 'collection-mac'] },
   'new-machine': { default: [], full: ['k3s-ansible', 'pyratlabs', 'collection-mac'] },
   playbooks: { default: [], full: ['pyratlabs', 'techno-tim'] },
   status: { default: [], full: ['k3s-ansible', 'collection-compose'] },
+  // It compares a host's files with those that each tool would write.
   systemd: { default: [], full: TOOL_NAMES.filter(isNative) },
 };
 const FULL_SUITE_ONLY = ['cluster', 'collection-hosts', 'fitness', 'test-fleet'];
@@ -53,12 +70,14 @@ const layouts = [...new Set(selected ?? TOOL_NAMES)].map((tool) => {
   return { test: { ...shared, name: tool, include: names.map(pathOf), provide: { tool, isFullSuite } } };
 });
 const exclude = [...Object.keys(MATRIX), ...(isFullSuite ? [] : FULL_SUITE_ONLY)].map(pathOf);
+const common = { test: { ...shared, name: 'common', include: [pathOf('*')], exclude, provide: { isFullSuite } } };
 
 /** The end-to-end suite: real systemd, sshd, Docker Engine, etcd and Kubernetes. */
 export default defineConfig({
   test: {
     root,
-    projects: [...layouts, { test: { ...shared, name: 'common', include: [pathOf('*')], exclude } }],
+    projects: [...layouts, common],
+    globalSetup: 'test/helpers/compile-cache.ts',
     // Each worker has one fleet, and spends much of its time waiting for it.
     maxWorkers: isFullSuite ? 4 : 3,
     sequence: { sequencer: SlowestFirst },

@@ -18,13 +18,17 @@ import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
 // follows what fleet-role prints, and runs the playbook in between.
 
 const stage = stages();
-const DOCKER = ['mini-1', 'mini-2', 'mini-3', 'mini-6'];
+const isFullSuite = inject('isFullSuite');
+/** The full suite has a fourth Mac, which first takes the place of mini-3. */
+const DOCKER = ['mini-1', 'mini-2', 'mini-3', ...(isFullSuite ? ['mini-6'] : [])];
+const THIRD_SERVER = isFullSuite ? 'mini-6' : 'mini-3';
 /** mini-4 is a standby, so the playbook has written a server's configuration there. */
 const NATIVE = ['mini-4', 'mini-5'];
 const HOSTS = [...DOCKER, ...NATIVE].sort();
-const SWAPPED: Roles = { 'mini-3': 'agent', 'mini-6': 'server' };
+const SWAPPED: Roles = isFullSuite ? { 'mini-3': 'agent', 'mini-6': 'server' } : {};
 /** The first server becomes an agent, so every other host gets a new join URL. */
 const MOVED: Roles = { ...SWAPPED, 'mini-1': 'agent', 'mini-4': 'server' };
+const MOVED_SERVERS = ['mini-2', 'mini-4', THIRD_SERVER].sort();
 const VARIABLES = 'ansible/group_vars/all.yml';
 
 let newUser: NewUser;
@@ -32,7 +36,7 @@ let fleet: Fleet;
 let user: Workstation;
 let move: ActionResult;
 beforeAll(async () => {
-  const shape = { servers: 3, agents: 3, native: NATIVE, eligible: ['mini-4'], hasController: false };
+  const shape = { servers: 3, agents: HOSTS.length - 3, native: NATIVE, eligible: ['mini-4'], hasController: false };
   newUser = await NewUser.create({ tool: inject('tool'), ...shape });
   ({ fleet, workstation: user } = newUser);
 });
@@ -123,17 +127,19 @@ stage('the merge adopts it through the generated workflow, and recreates the Doc
   expect(await fleet.kubectl('get nodes -o yaml')).not.toContain('fleet-role/before-restart:');
 });
 
-stage('the playbook restarts no node and removes no guard', expectHarmlessPlaybookRun);
+if (isFullSuite) {
+  stage('the playbook restarts no node and removes no guard', expectHarmlessPlaybookRun);
 
-stage('one merge moves a server between two Macs, and neither it nor the playbook restarts a third node', async () => {
-  const before = await nodeInstances();
-  const applied = await merge(await propose({ [INVENTORY]: fleet.inventory(SWAPPED) }));
-  expectResult(applied, 'applied');
-  expect(await fleet.voters('mini-2')).toEqual(['mini-1', 'mini-2', 'mini-6']);
-  await expectRestarts(before, ['mini-3', 'mini-6']);
-  await followPurgeAdvice(applied);
-  await expectHarmlessPlaybookRun();
-});
+  stage('a merge moves a server between two Macs, and neither it nor the playbook restarts a third', async () => {
+    const before = await nodeInstances();
+    const applied = await merge(await propose({ [INVENTORY]: fleet.inventory(SWAPPED) }));
+    expectResult(applied, 'applied');
+    expect(await fleet.voters('mini-2')).toEqual(['mini-1', 'mini-2', 'mini-6']);
+    await expectRestarts(before, ['mini-3', 'mini-6']);
+    await followPurgeAdvice(applied);
+    await expectHarmlessPlaybookRun();
+  });
+}
 
 stage('a pull request gets a check run, and its merge moves a server from Docker to systemd', async () => {
   const pullRequest = await propose({ [INVENTORY]: fleet.inventory(MOVED) });
@@ -149,11 +155,11 @@ stage('a pull request gets a check run, and its merge moves a server from Docker
   await expectRestarts(before, [...DOCKER, 'mini-4'].sort());
   const drains = (result: ActionResult) => stepsOf(result).filter((step) => step.startsWith('drain'));
   expect.soft(drains(move)).toEqual(drains(planned));
-  expect(await fleet.voters('mini-2')).toEqual(['mini-2', 'mini-4', 'mini-6']);
+  expect(await fleet.voters('mini-2')).toEqual(MOVED_SERVERS);
   expect(await fleet.ready('mini-2')).toEqual(HOSTS);
 });
 
-stage('after the advised purge, the playbook again restarts no node and removes no guard', async () => {
+stage('after the advised purge, the playbook restarts no node and removes no guard', async () => {
   await followPurgeAdvice(move);
   await expectHarmlessPlaybookRun();
 });
@@ -164,11 +170,11 @@ stage('a dispatched rejoin returns the systemd server to the same cluster', asyn
   const before = [await identity('mini-2'), await password()];
   await fleet.loseDatastore('mini-4');
   expectResult(await dispatch({ mode: 'rejoin', host: 'mini-4' }), 'applied');
-  expect(await fleet.voters('mini-4')).toEqual(['mini-2', 'mini-4', 'mini-6']);
+  expect(await fleet.voters('mini-4')).toEqual(MOVED_SERVERS);
   expect([await identity('mini-4'), await password()]).toEqual(before);
 });
 
-if (inject('isFullSuite')) {
+if (isFullSuite) {
   stage("the guide's recipe takes the place of a rollout, and restarts only the nodes that have changed", async () => {
     const sans = 'github_runner_cluster_tls_sans: [mini-2.example.ts.net, api.example.org]\n';
     await newUser.origin.repository.setBranch(
@@ -213,10 +219,16 @@ stage('a dead Mac is replaced by the command that drift prints, and returns as a
     await newUser.origin.repository.setBranch('main', (await propose({})).headSha);
   };
   const operator: Operator = { fleet, run, tip, edit };
-  await replaceDeadServer(operator, 'mini-6', 'mini-2');
-  await followPurgeAdvice(await returnDeadServer(operator, 'mini-6', 'mini-2'));
-  await expectHarmlessPlaybookRun();
+  await replaceDeadServer(operator, THIRD_SERVER, 'mini-2');
+  move = await returnDeadServer(operator, THIRD_SERVER, 'mini-2');
 });
+
+if (isFullSuite) {
+  stage('after the purge of that Mac, the playbook restarts no node', async () => {
+    await followPurgeAdvice(move);
+    await expectHarmlessPlaybookRun();
+  });
+}
 
 stage('one edit turns fleet-role off, removes the override and recreates nothing', async () => {
   const before = await nodeInstances();
@@ -228,7 +240,9 @@ stage('one edit turns fleet-role off, removes the override and recreates nothing
     expect(await overrideEntries(fleet.machine(name)), `COMPOSE_FILE of ${name}`).toEqual([]);
     expect(await fleet.machine(name).read(OVERRIDE), `the override on ${name}`).toBeNull();
   }
-  expect(unwrapped(off.log), describeRun(off)).toMatch(/next playbook run.* recreate.* mini-1, mini-2, mini-3, mini-6/);
+  expect(unwrapped(off.log), describeRun(off)).toMatch(
+    new RegExp(`next playbook run.* recreate.* ${DOCKER.join(', ')}`),
+  );
 });
 
 stage('a playbook run for one host then recreates only that node, without the override', async () => {

@@ -34,6 +34,9 @@ const buildsImages = isCollection && !isNative(tool);
 /** The agent that is promoted is the collection's standby: it has the server's volume, but no image or container. */
 const eligible = tool === 'collection-mac' ? ['mini-4'] : [];
 const hasVolumes = tool === 'collection-mac';
+const isFullSuite = inject('isFullSuite');
+/** In the default suite, `collection-mixed` runs the playbook and turns fleet-role off under Compose. */
+const coversEveryOperation = isFullSuite || isNative(tool);
 const stage = stages();
 
 const HOSTS = ['mini-1', 'mini-2', 'mini-3', 'mini-4', 'mini-5'];
@@ -119,6 +122,7 @@ stage('turning the controller on adopts the running cluster', async () => {
   expect.soft(run.log).toMatch(/\n::group::1\/\d+ +\S.*\n::endgroup::\n/s);
   expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
   for (const { name, role } of fleet.cluster.nodes) expect(await roleFile(fleet.machine(name), tool), name).toBe(role);
+  if (!isNative(tool)) for (const machine of fleet.machines.values()) await expectOverride(machine);
   adoptionRecord = (await fleet.get<{ data: unknown }>(`/api/v1/namespaces/kube-system/configmaps/${RECORD}`))?.data;
   expect(JSON.stringify(adoptionRecord)).toContain(await managed.git('rev-parse', 'HEAD'));
 });
@@ -249,7 +253,7 @@ if (buildsImages) {
   });
 }
 
-if (isCollection) {
+if (isCollection && isFullSuite) {
   stage('a swap of eligible hosts is not undone, and an inventory edit accepts it', async () => {
     // With the record of the adoption restored, the move looks like the work of the collection's controller.
     const patch = JSON.stringify({ data: adoptionRecord });
@@ -317,7 +321,7 @@ stage('the command that status advises leaves no CA key or admin credential on t
   expect.soft(await instances(fleet, tool)).toEqual(before);
 });
 
-stage('the files are as the provisioning tool would leave them, and its next run causes no drift', async () => {
+stage('the files are as the provisioning tool would leave them', async () => {
   for (const name of HOSTS) {
     // A changed variable makes Compose recreate the container, so a host that keeps its role keeps these for now.
     const deferred = ['K3S_TLS_SAN_LIST', 'K3S_JOIN_SERVER_URL', 'K3S_AGENT_SERVER_URL'];
@@ -325,16 +329,24 @@ stage('the files are as the provisioning tool would leave them, and its next run
     const unused = tool !== 'example' ? [] : [name === 'mini-1' ? 'K3S_JOIN_SERVER_URL' : 'K3S_AGENT_SERVER_URL'];
     await expectAsProvisioned(fleet, name, MOVED, name in MOVED ? unused : deferred);
   }
-  for (const name of rerunLimits(fleet, tool)) {
-    await fleet.provision(name, MOVED);
-    const through = SERVERS.includes(name) ? name : WITNESS;
-    await fleet.until(`${name} is back`, async () => String(await fleet.ready(through)) === String(HOSTS));
-    await fleet.until(`${through} is ready`, async () => (await fleet.kubectl('get --raw /readyz', through)) !== null);
-  }
-  provisionedAt = Date.now();
-  expectResult(await managed.dispatch(MOVED, { mode: 'drift' }), 'unchanged');
-  expect(await fleet.voters(WITNESS)).toEqual(SERVERS);
 });
+
+if (coversEveryOperation) {
+  stage("the provisioning tool's next run causes no drift", async () => {
+    for (const name of rerunLimits(fleet, tool)) {
+      await fleet.provision(name, MOVED);
+      const through = SERVERS.includes(name) ? name : WITNESS;
+      await fleet.until(`${name} is back`, async () => String(await fleet.ready(through)) === String(HOSTS));
+      await fleet.until(
+        `${through} is ready`,
+        async () => (await fleet.kubectl('get --raw /readyz', through)) !== null,
+      );
+    }
+    provisionedAt = Date.now();
+    expectResult(await managed.dispatch(MOVED, { mode: 'drift' }), 'unchanged');
+    expect(await fleet.voters(WITNESS)).toEqual(SERVERS);
+  });
+}
 
 stage('a dispatched rejoin returns the first server to the same cluster after it lost its datastore', async () => {
   const id = await clusterId(WITNESS);
@@ -362,45 +374,47 @@ stage('a dispatched rejoin returns the first server to the same cluster after it
   expect(await cordoned()).toEqual([]);
 });
 
-stage("turning the controller off removes fleet-role's files and restarts nothing", async () => {
-  const before = await instances(fleet, tool);
-  const kept = isCollection ? ['mini-2', 'mini-3', ...eligible] : [];
-  if (isCollection) {
-    await managed.setHostVariables('mini-2', { github_runner_cluster_voter_pinned: true });
-    await managed.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
-  }
-  await managed.setController(false);
-  const run = await push(MOVED);
-  expectResult(run, 'applied');
-  expect(await instances(fleet, tool)).toEqual(before);
-  expect(await configMaps()).not.toContain('fleet-role');
-
-  for (const { name, role } of fleet.declared(MOVED).nodes) {
-    const machine = fleet.machine(name);
-    const keeps = kept.includes(name);
-    // The collection records an eligible host's role in that file, and its units do not start without it.
-    const keepsRole = (keeps && name !== 'mini-2') || tool === 'collection-native';
-    expect.soft(await roleFile(machine, tool), name).toBe(keepsRole ? role : null);
-    if (isNative(tool)) {
-      const left = await machine.try('ls -d /etc/github-runner /etc/systemd/system/*.d/fleet-role.conf');
-      expect.soft(left.stdout, name).toBe('');
-      continue;
+if (coversEveryOperation) {
+  stage("turning the controller off removes fleet-role's files and restarts nothing", async () => {
+    const before = await instances(fleet, tool);
+    const kept = isCollection ? ['mini-2', 'mini-3', ...eligible] : [];
+    if (isCollection) {
+      await managed.setHostVariables('mini-2', { github_runner_cluster_voter_pinned: true });
+      await managed.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
     }
-    expect.soft(await overrideEntries(machine), name).toHaveLength(keeps ? 1 : 0);
-    expect.soft((await machine.read(OVERRIDE)) !== null, `${name} has the override`).toBe(keeps);
-    expect.soft((await composeServices(machine))[role], name).toMatchObject({ network_mode: 'host' });
-  }
-});
+    await managed.setController(false);
+    const run = await push(MOVED);
+    expectResult(run, 'applied');
+    expect(await instances(fleet, tool)).toEqual(before);
+    expect(await configMaps()).not.toContain('fleet-role');
 
-stage('the next run reports no change', async () => {
-  const before = await fileTimes(fleet);
-  const run = await push(MOVED);
-  expectResult(run, 'unchanged');
-  expect(run.outputs.changed).toBe('false');
-  expect(await fileTimes(fleet)).toEqual(before);
-});
+    for (const { name, role } of fleet.declared(MOVED).nodes) {
+      const machine = fleet.machine(name);
+      const keeps = kept.includes(name);
+      // The collection records an eligible host's role in that file, and its units do not start without it.
+      const keepsRole = (keeps && name !== 'mini-2') || tool === 'collection-native';
+      expect.soft(await roleFile(machine, tool), name).toBe(keepsRole ? role : null);
+      if (isNative(tool)) {
+        const left = await machine.try('ls -d /etc/github-runner /etc/systemd/system/*.d/fleet-role.conf');
+        expect.soft(left.stdout, name).toBe('');
+        continue;
+      }
+      expect.soft(await overrideEntries(machine), name).toHaveLength(keeps ? 1 : 0);
+      expect.soft((await machine.read(OVERRIDE)) !== null, `${name} has the override`).toBe(keeps);
+      expect.soft((await composeServices(machine))[role], name).toMatchObject({ network_mode: 'host' });
+    }
+  });
 
-if (!isNative(tool)) {
+  stage('the next run reports no change', async () => {
+    const before = await fileTimes(fleet);
+    const run = await push(MOVED);
+    expectResult(run, 'unchanged');
+    expect(run.outputs.changed).toBe('false');
+    expect(await fileTimes(fleet)).toEqual(before);
+  });
+}
+
+if (!isNative(tool) && isFullSuite) {
   stage('turning the controller on again lists an override that mounts the role directory read-only', async () => {
     const before = await instances(fleet, tool);
     await managed.setController(true);

@@ -102,11 +102,10 @@ if (inject('isFullSuite')) {
     expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
     expect(await fleet.ready()).toEqual(HOSTS);
   });
-}
 
-stage('turning the controller off removes the record from the cluster', async () => {
-  await managed.setController(false);
-  const roles: Roles = inject('isFullSuite') ? {} : { 'mini-2': 'agent', 'mini-4': 'server' };
-  expect(await managed.apply(roles)).toMatch(/exit 0$/);
-  expect(await fleet.kubectl('get configmap --namespace=kube-system --output=name')).not.toContain('fleet-role');
-});
+  stage('turning the controller off removes the record from the cluster', async () => {
+    await managed.setController(false);
+    expect(await managed.apply()).toMatch(/exit 0$/);
+    expect(await fleet.kubectl('get configmap --namespace=kube-system --output=name')).not.toContain('fleet-role');
+  });
+}

@@ -62,19 +62,25 @@ stage('a merge of the new version upgrades nothing', async () => {
   expect([await instances(fleet, tool), mirror.requests]).toEqual([before, []]);
 });
 
-stage('a DNS pod is ready throughout a full restart that is killed during the DNS handover', async () => {
+stage('a DNS pod is ready throughout a restart that is killed during the DNS handover', async () => {
   const deployment = await dnsDeployment(fleet);
+  // The upgrade below gives every node a turn, so the default suite restarts only the node of the DNS pod.
+  await fleet.until('a DNS pod is ready', async () => (await dnsPods(fleet)).some(({ isReady }) => isReady));
+  const [{ node }] = await dnsPods(fleet);
+  const restart = inject('isFullSuite') ? { mode: 'restart' } : { mode: 'restart', host: node };
   await whileWatchingDns(fleet, async () => {
     const killWhen = (log: string) => log.includes('Waiting for a DNS pod on a node other than');
-    const killed = await dispatch({ mode: 'restart' }, { killWhen });
+    const killed = await dispatch(restart, { killWhen });
     expect(killed.exitCode, describeRun(killed)).toBeNull();
     expect(await dnsDeployment(fleet)).toEqual(deployment);
     await fleet.until('the handover has left two DNS pods', async () => (await dnsPods(fleet)).length === 2);
     // The killed upgrade below covers the wait for the lock.
     if (!inject('isFullSuite')) await managed.deleteLocks();
-    expectResult(await dispatch({ mode: 'restart' }), 'applied');
+    expectResult(await dispatch(restart), 'applied');
   });
-  expect(await restartedSince(fleet, tool, before)).toHaveLength(4);
+  expect(await restartedSince(fleet, tool, before)).toEqual(
+    inject('isFullSuite') ? [...fleet.machines.keys()].sort() : [node],
+  );
   expect(await dnsDeployment(fleet)).toEqual(deployment);
   expect(await dnsPods(fleet)).toMatchObject([{ isReady: true, hasOwner: true }]);
 });

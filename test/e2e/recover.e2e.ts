@@ -70,19 +70,24 @@ async function expectOneCluster(): Promise<void> {
   }
 }
 
-stage('a cluster with quorum is not recovered', async () => {
+stage('the cluster is adopted, and an application writes to it', async () => {
   const adoption = await managed.dispatch({});
   expectResult(adoption, 'applied');
   cluster = JSON.parse(adoption.outputs.plan).clusters[0].name;
   for (const name of OBJECTS) await write(name);
-  const before = await fileTimes(fleet);
-  expectRefusal(
-    await recover(),
-    'has-quorum',
-    SERVERS.map((name) => fleet.calls(name)),
-  );
-  expect(await fileTimes(fleet)).toEqual(before);
 });
+
+if (inject('isFullSuite')) {
+  stage('a cluster with quorum is not recovered', async () => {
+    const before = await fileTimes(fleet);
+    expectRefusal(
+      await recover(),
+      'has-quorum',
+      SERVERS.map((name) => fleet.calls(name)),
+    );
+    expect(await fileTimes(fleet)).toEqual(before);
+  });
+}
 
 stage('without a confirmation, the plan is only shown', async () => {
   await powerOff();
@@ -259,12 +264,14 @@ stage('after a power cut has damaged two databases, the advice leads to the thir
   await expectOneCluster();
 });
 
-stage('turning the controller off removes the record of the recovery', async () => {
-  expect(String(await fileTimes(fleet)).match(/\/recover(ed|ing) /g)).toEqual(Array(4).fill('/recovered '));
-  await managed.setController(false);
-  expectResult(await managed.dispatch({}), 'applied');
-  expect(String(await fileTimes(fleet))).not.toMatch(/\/recover|\/reset/);
-});
+if (inject('isFullSuite')) {
+  stage('turning the controller off removes the record of the recovery', async () => {
+    expect(String(await fileTimes(fleet)).match(/\/recover(ed|ing) /g)).toEqual(Array(4).fill('/recovered '));
+    await managed.setController(false);
+    expectResult(await managed.dispatch({}), 'applied');
+    expect(String(await fileTimes(fleet))).not.toMatch(/\/recover|\/reset/);
+  });
+}
 
 if (tool === 'collection-mac') {
   stage('no script used an option that macOS lacks', async () => {

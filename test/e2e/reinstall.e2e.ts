@@ -1,5 +1,5 @@
 import { split } from 'shlex';
-import { afterAll, beforeAll, expect } from 'vitest';
+import { afterAll, beforeAll, expect, inject } from 'vitest';
 import { type TerminalResult, unwrapped, Workstation } from '../helpers/workstation.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { followInstallation } from './playbook-advice.js';
@@ -7,7 +7,7 @@ import { stages } from './scenario.js';
 import * as terminal from './terminal-apply.js';
 
 // An operator clones and reinstalls machines, and then runs only the commands that fleet-role prints.
-// The adoption and the move also test the prompts of an apply.
+// The adoption and a planned move also test the prompts of an apply.
 
 const SERVERS = ['mini-1', 'mini-2', 'mini-3'];
 /** What k3s's uninstall scripts remove. Drop-in directories stay. */
@@ -124,7 +124,11 @@ stage('the playbook starts no second cluster, and the next command rejoins the s
 });
 
 stageWithPassword('a plan that becomes outdated at the prompt is not applied', terminal.confirmOutdatedPlan);
-stageWithPassword('the confirmed move is applied, although the branch moves at the prompt', terminal.confirmMove);
+if (inject('isFullSuite')) {
+  stageWithPassword('the confirmed move is applied, although the branch moves at the prompt', terminal.confirmMove);
+} else {
+  stageWithPassword('after a revert of that move, a confirmed apply restores the guards', terminal.confirmRepair);
+}
 
 stage('after an uninstall of every host, the printed commands let the playbook bootstrap a cluster', async () => {
   await Promise.all([...fleet.machines.values()].map((machine) => machine.run(UNINSTALL)));

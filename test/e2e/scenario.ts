@@ -3,7 +3,7 @@ import type { ActionResult } from '../helpers/action.js';
 import type { ToolName } from '../test-fleet/fleet.js';
 
 declare module 'vitest' {
-  /** Provided by vitest.e2e.config.ts to the files that run once per layout. */
+  /** Provided by vitest.e2e.config.ts. Only the files that run once per layout get a `tool`. */
   interface ProvidedContext {
     tool: ToolName;
     isFullSuite: boolean;

@@ -1,15 +1,15 @@
 import { basename } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The durations that `npm run e2e` prints on two cores, by scenario, or by scenario and layout. */
+/** The approximate durations of `npm run e2e` on two cores, by scenario, or by scenario and layout. */
 export const SECONDS: Readonly<Record<string, number>> = {
-  'collection-mixed': 1987,
-  'lifecycle collection-mac': 1450,
-  'maintenance-systemd': 1083,
+  'collection-mixed': 1200,
+  'lifecycle collection-mac': 1000,
+  'maintenance-systemd': 940,
   lifecycle: 770,
-  reinstall: 604,
-  'lost-server': 465,
-  recover: 436,
+  reinstall: 480,
+  'lost-server': 440,
+  recover: 380,
   resize: 405,
   repairs: 330,
   'whole-role': 324,
@@ -17,11 +17,11 @@ export const SECONDS: Readonly<Record<string, number>> = {
   compose: 247,
   rollback: 224,
   upgrade: 214,
-  'single-server': 181,
   drain: 150,
   init: 117,
   'upgrade-kill': 93,
   'carry-volumes': 91,
+  'single-server': 90,
   cli: 84,
   'init-cli': 70,
   'move-ansible': 69,

@@ -64,6 +64,13 @@ export async function confirmOutdatedPlan(fleet: Fleet, user: Workstation): Prom
   expect(await guardsOn(fleet, 'mini-4')).toBe('');
 }
 
+export async function confirmRepair(fleet: Fleet, user: Workstation): Promise<void> {
+  await commit(fleet, user);
+  const { code, output } = await user.terminal(['apply', '-K'], [SUDO, [PROMPT, 'yes\r']]);
+  expect(code, output).toBe(0);
+  expect(await guardsOn(fleet, 'mini-4')).not.toBe('');
+}
+
 export async function confirmMove(fleet: Fleet, user: Workstation): Promise<void> {
   const revert = () => commit(fleet, user).then(() => 'yes\r');
   const { code, output } = await user.terminal(['apply', '-K'], [SUDO, [PROMPT, revert]]);

@@ -34,6 +34,9 @@ export interface Kubectl {
   run(calls: readonly KubectlCall[], seconds?: number): Promise<readonly KubectlResult[]>;
 }
 
+/** Part of kubectl's error for a custom resource that is not installed. */
+export const UNKNOWN_TYPE = "doesn't have a resource type";
+
 export const DEFAULT_TIMEOUT_SECONDS = 45;
 /** Limits each request as well, so that a hung request leaves time to try another server. */
 const REQUEST_TIMEOUT = '--request-timeout=10s';

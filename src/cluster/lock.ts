@@ -13,9 +13,10 @@ import { list, type Row } from './table.js';
 export interface ClusterLock {
   /**
    * Confirms with the API that the lock is still held. After a failure, the run must make no more changes. `nodes`
-   * replaces the list of nodes on which the run may stop k3s.
+   * replaces the list of nodes on which the run may stop k3s. With `trustsRenewal`, the API is not asked if the Leases
+   * were renewed on time: they cannot have expired, although an operator may have deleted them since.
    */
-  verify(nodes?: readonly string[]): Promise<StepResult>;
+  verify(nodes?: readonly string[], options?: { readonly trustsRenewal: boolean }): Promise<StepResult>;
   /** Also succeeds if the lock was already lost. After a failure, the lock expires within a minute. */
   release(): Promise<StepResult>;
 }
@@ -115,7 +116,7 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
       lastReport = report;
     } else if (leases.kind === 'known') {
       const takenAt = momentOf(clock);
-      request = await write(servers, leases.value, heldBy(holder, takenAt.wall));
+      request = outcomeOf(await write(servers, leases.value, heldBy(holder, takenAt.wall)));
       // A write can succeed even though its response is lost, so read the Leases back.
       const now = await readLeases(servers);
       const isOurs = now.kind === 'known' && now.value.every((lease) => lease.holder === holder);
@@ -159,6 +160,21 @@ function hold(
   let writtenNodes = '';
   const isAnnotated = (): boolean => wantedNodes === writtenNodes || !held.has(COLLECTION_LEASE);
   let pendingCheck: Promise<boolean> | null = null;
+  /** The Leases as this run last wrote them. Null after a write whose outcome is unknown. */
+  let written: readonly LeaseVersion[] | null = acquired;
+
+  const renew = async (leases: readonly LeaseVersion[], now: Moment): Promise<boolean> => {
+    const nodes = wantedNodes;
+    written = valueOr(await write(servers, leases, heldBy(holder, now.wall), nodes), null);
+    if (written === null) return false;
+    writtenNodes = nodes;
+    renewedAt = now;
+    for (const { name } of leases) held.add(name);
+    return true;
+  };
+  /** A write succeeds only if no other client has changed the Lease, so only a failure calls for a read. */
+  const renewOrCheck = async (): Promise<boolean> =>
+    (lostReason === null && written !== null && (await renew(written, momentOf(clock)))) || checkAndRenew();
 
   /** Whether this run holds the Leases, which are renewed if due. False if their state is unknown. */
   const checkAndRenew = async (): Promise<boolean> => {
@@ -174,36 +190,33 @@ function hold(
     }
     if (lostReason !== null) return false;
     if (leases.kind === 'known' && added === undefined && isAnnotated() && !isRenewalDue(renewedAt, now)) return true;
-    const nodes = wantedNodes;
     // An expired Lease is safe to renew as long as it still names this run.
-    if (leases.kind === 'known' && (await write(servers, leases.value, heldBy(holder, now.wall), nodes)).ok) {
-      writtenNodes = nodes;
-      renewedAt = now;
-      for (const { name } of leases.value) held.add(name);
-      return true;
-    }
+    if (leases.kind === 'known' && (await renew(leases.value, now))) return true;
     if (now.monotonic - renewedAt.monotonic > LOST_SECONDS * 1000) {
       lostReason = `The Kubernetes API has not responded for ${minutes(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
     }
     return false;
   };
   /** Concurrent steps share one check. */
-  const confirm = (): Promise<boolean> => {
-    pendingCheck ??= checkAndRenew().finally(() => {
+  const confirm = (check: () => Promise<boolean>): Promise<boolean> => {
+    pendingCheck ??= check().finally(() => {
       pendingCheck = null;
     });
     return pendingCheck;
   };
   // Renewal continues after a cancellation, until the lock is released.
   const timer = setInterval(() => {
-    if (isRenewalDue(renewedAt, momentOf(clock))) void confirm();
+    if (isRenewalDue(renewedAt, momentOf(clock))) void confirm(renewOrCheck);
   }, LOCK_POLL_SECONDS * 1000).unref();
 
   return {
-    async verify(nodes) {
+    async verify(nodes, { trustsRenewal } = { trustsRenewal: false }) {
       wantedNodes = nodes?.join() ?? wantedNodes;
+      const isCurrent = lostReason === null && isAnnotated() && !isRenewalDue(renewedAt, momentOf(clock));
+      if (trustsRenewal && isCurrent) return OK;
+      const check = trustsRenewal ? renewOrCheck : checkAndRenew;
       // The API may be unavailable during a leader election or a restart.
-      const isHeld = await waitFor(async () => (await confirm()) && isAnnotated(), {
+      const isHeld = await waitFor(async () => (await confirm(check)) && isAnnotated(), {
         sleep,
         signal,
         pauseSeconds: LOCK_POLL_SECONDS,
@@ -223,7 +236,7 @@ async function release(servers: Servers, holder: string): Promise<StepResult> {
   const leases = await readLeases(servers);
   if (leases.kind === 'unknown') return failed(leases.why);
   const ours = leases.value.filter((lease) => lease.holder === holder);
-  return ours.length === 0 ? OK : write(servers, ours, { holderIdentity: null });
+  return ours.length === 0 ? OK : outcomeOf(await write(servers, ours, { holderIdentity: null }));
 }
 
 export interface LockState {
@@ -271,8 +284,21 @@ async function readLeases(servers: Servers, seconds = REQUEST_SECONDS): Promise<
   );
 }
 
-/** Updates each Lease only if it is unchanged since it was read, so only one of two competing runs succeeds. */
-async function write(servers: Servers, leases: readonly Lease[], spec: object, nodes = ''): Promise<StepResult> {
+const PRINT_VERSION = '--output=jsonpath={.metadata.resourceVersion}';
+
+/** What a write needs to know of a Lease. */
+type LeaseVersion = Pick<Lease, 'name' | 'version'>;
+
+/**
+ * Updates each Lease only if it still has this version, so only one of two competing runs succeeds. Returns the new
+ * versions.
+ */
+async function write(
+  servers: Servers,
+  leases: readonly LeaseVersion[],
+  spec: object,
+  nodes = '',
+): Promise<Known<readonly LeaseVersion[]>> {
   const calls = leases.map((lease): KubectlCall => {
     const annotated = lease.name === COLLECTION_LEASE && { annotations: { [SWAP_NODES]: nodes || null } };
     const metadata = { name: lease.name, namespace: 'kube-system', ...(nodes !== '' && annotated) };
@@ -281,9 +307,18 @@ async function write(servers: Servers, leases: readonly Lease[], spec: object, n
     const args = ['leases.coordination.k8s.io', lease.name, '--namespace=kube-system'];
     return { args: ['patch', ...args, '--type=merge', `--patch=${patch}`] };
   });
-  const results = await servers.run(calls, REQUEST_SECONDS);
+  const results = await servers.run(
+    calls.map((call) => ({ ...call, args: [...call.args, PRINT_VERSION] })),
+    REQUEST_SECONDS,
+  );
   const failure = results.find((result) => result.kind !== 'ok');
-  return failure === undefined ? OK : failed(failure.why);
+  if (failure !== undefined) return unknown(failure.why);
+  const versions = results.map((result) => (result.kind === 'ok' ? result.text.trim() : ''));
+  return known(leases.map(({ name }, index) => ({ name, version: versions[index] ?? '' })));
+}
+
+function outcomeOf(result: Known<unknown>): StepResult {
+  return result.kind === 'known' ? OK : failed(result.why);
 }
 
 function heldBy(holder: string, now: number): object {

@@ -134,9 +134,11 @@ export async function queryServer(
   };
 }
 
-/** Each topic costs a kubectl process. `own` is what can differ between the servers of one cluster. */
+/** Each topic costs a kubectl process. */
 const TOPICS = {
-  own: ['members', 'objects', 'ready'],
+  health: ['members', 'ready'],
+  identity: ['objects'],
+  membership: ['nodes', 'members'],
   nodes: ['nodes', 'members', 'objects', 'ready'],
   all: ALL,
 } as const;
@@ -148,8 +150,9 @@ const CREDENTIALS_ERROR = /Unauthorized|Forbidden|must be logged in|x509:/;
 
 /** Observes one server, and distinguishes an unresponsive API from an unusable kubectl. */
 export async function observeServer(kubectl: Kubectl, depth: Depth = 'all'): Promise<ServerObservation> {
-  const server = await queryServer(kubectl, TOPICS[depth]);
-  if (server.identity.kind === 'known') return server;
+  const topics: readonly Topic[] = TOPICS[depth];
+  const server = await queryServer(kubectl, topics);
+  if (server.identity.kind === 'known' || !topics.includes('objects')) return server;
   if (CREDENTIALS_ERROR.test(server.identity.why)) return { ...server, kubectlError: server.identity.why };
   const url = await readApiUrl(kubectl);
   return url.kind === 'known' ? server : { ...server, kubectlError: url.why };

@@ -44,8 +44,10 @@ export function recordMaintenance(
 }
 
 async function write(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
+  const patched = await patch(servers, data);
+  if (patched.ok || !patched.reason.includes('(NotFound)')) return patched;
   const metadata = { name: 'fleet-role', namespace: 'kube-system' };
-  // This fails if the ConfigMap exists. The patch below reports any real error.
+  // The patch below reports any error that matters.
   await servers.run([create({ apiVersion: 'v1', kind: 'ConfigMap', metadata })]);
   return patch(servers, data);
 }

@@ -1,5 +1,5 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
-import type { Kubectl, KubectlCall, KubectlResult } from './kubectl.js';
+import { type Kubectl, type KubectlCall, type KubectlResult, UNKNOWN_TYPE } from './kubectl.js';
 
 const NO_SERVER = 'no server in the cluster is responding';
 
@@ -27,7 +27,8 @@ export class Servers implements Kubectl {
       const results = await server.run(calls, seconds);
       const failure = results.find((result) => result.kind !== 'ok');
       this.#unresponsive.delete(server.host);
-      if (failure === undefined || (failure.kind === 'refused' && (await isLive(server, failure.why)))) return results;
+      if (failure === undefined || (failure.kind === 'refused' && (await isLive(server, failure.why, results))))
+        return results;
       this.#unresponsive.add(server.host);
       if (failure.kind === 'timed-out') return results;
       reasons.push(failure.why);
@@ -52,9 +53,14 @@ export class Servers implements Kubectl {
   }
 }
 
-/** Only a running API server reports that an object does not exist. Other errors can come from k3s or from kubectl. */
-async function isLive(server: Kubectl, error: string): Promise<boolean> {
+/**
+ * Only a running API server reports that an object does not exist. Other errors can come from k3s or from kubectl, and
+ * the API is asked whether it runs.
+ */
+async function isLive(server: Kubectl, error: string, results: readonly KubectlResult[]): Promise<boolean> {
   if (error.includes('Error from server (NotFound)')) return true;
+  // kubectl also fails to find a resource type if the API is down, but then the call after it fails too.
+  if (error.includes(UNKNOWN_TYPE) && results.at(-1)?.kind === 'ok') return true;
   const [result] = await server.run([{ args: ['get', '--raw', '/livez'] }]);
   return result?.kind === 'ok';
 }

@@ -144,17 +144,20 @@ async function removeMember(servers: Servers, node: string, name: string): Promi
 async function confirmRemoved(context: StepContext, name: string, options: ClusterOptions): Promise<StepResult> {
   let isRefused = false;
   const result = await poll(options.stepTimeoutSeconds, options, async () => {
-    const observed = await queryAllServers(context, ['nodes', 'members']);
-    const isListed = (server: ServerObservation): boolean =>
-      valueOr(server.members, []).some((member) => member.name === name);
-    if (!observed.some((server) => server.members.kind === 'known'))
-      return failed('No server returned the etcd member list');
-    // A learner that never started has no name, so its removal cannot be requested.
-    if (name === '' && observed.some(isListed))
-      return failed(`${context.step.host} is still listed as an etcd learner. k3s evicts it after five minutes`);
+    const isListed = ({ members }: ServerObservation): boolean =>
+      valueOr(members, []).some((member) => member.name === name);
+    const first = await queryFirstServer(context, ['nodes', 'members'], ({ members }) => members.kind === 'known');
+    if (first === null) return failed('No server returned the etcd member list');
     // k3s rejects a request by silently clearing the annotation.
-    isRefused = observed.some((server) => isListed(server) && nodeIn(server, context)?.removalRequested === false);
-    return isRefused || !observed.some(isListed) ? OK : failed(`${name} is still an etcd member`);
+    isRefused = name !== '' && isListed(first.server) && nodeIn(first.server, context)?.removalRequested === false;
+    if (isRefused) return OK;
+    const lists = async (other: Kubectl): Promise<boolean> => isListed(await queryServer(other, ['members']));
+    const isMember = isListed(first.server) || (await Promise.all(first.others.map(lists))).includes(true);
+    if (!isMember) return OK;
+    // A learner that never started has no name, so its removal cannot be requested.
+    if (name === '')
+      return failed(`${context.step.host} is still listed as an etcd learner. k3s evicts it after five minutes`);
+    return failed(`${name} is still an etcd member`);
   });
   if (!isRefused) return result;
   return failed(
@@ -165,14 +168,16 @@ async function confirmRemoved(context: StepContext, name: string, options: Clust
 /** Waits until every responding server of the cluster lists the node as a voter, and EtcdIsVoter is not false. */
 function awaitVoter(context: StepContext, identity: string, options: ClusterOptions): Promise<StepResult> {
   return poll(options.stepTimeoutSeconds, options, async () => {
-    const observed = (await queryAllServers(context, ['nodes', 'members', 'objects'])).filter(
-      (server) => valueOr(server.identity, null) === identity && server.members.kind === 'known',
-    );
-    const votes = (server: ServerObservation): boolean =>
-      valueOr(server.members, []).some((member) => member.nodeName === context.node && !member.learner) &&
-      nodeIn(server, context)?.isVoter !== false;
-    if (observed.length > 0 && observed.every(votes)) return OK;
-    return failed(`${context.node} is not an etcd voter yet`);
+    const notYet = failed(`${context.node} is not an etcd voter yet`);
+    const isOfCluster = (server: ServerObservation): boolean => valueOr(server.identity, null) === identity;
+    const lacksVoter = ({ members }: ServerObservation): boolean =>
+      members.kind === 'known' && !members.value.some((member) => member.nodeName === context.node && !member.learner);
+    const isUsable = (server: ServerObservation): boolean => isOfCluster(server) && server.members.kind === 'known';
+    const first = await queryFirstServer(context, ['nodes', 'members', 'objects'], isUsable);
+    if (first === null || lacksVoter(first.server) || nodeIn(first.server, context)?.isVoter === false) return notYet;
+    const disagrees = async (other: Kubectl): Promise<boolean> =>
+      lacksVoter(await queryServer(other, ['members'])) && isOfCluster(await queryServer(other, ['objects']));
+    return (await Promise.all(first.others.map(disagrees))).includes(true) ? notYet : OK;
   });
 }
 
@@ -234,11 +239,20 @@ async function awaitVersion(
   });
 }
 
-function queryAllServers(
+/**
+ * The first usable answer, and the servers that have not been asked. A wait for all servers can take many rounds. While
+ * one server shows that it must go on, the others need not be asked.
+ */
+async function queryFirstServer(
   { through, node }: StepContext,
   topics: Parameters<typeof queryServer>[1],
-): Promise<ServerObservation[]> {
-  return Promise.all(through.map((server) => queryServer(server, topics, node)));
+  isUsable: (server: ServerObservation) => boolean,
+): Promise<{ readonly server: ServerObservation; readonly others: readonly Kubectl[] } | null> {
+  for (const [index, kubectl] of through.entries()) {
+    const server = await queryServer(kubectl, topics, node);
+    if (isUsable(server)) return { server, others: through.slice(index + 1) };
+  }
+  return null;
 }
 
 function nodeIn(server: ServerObservation, { node }: StepContext): NodeObservation | undefined {

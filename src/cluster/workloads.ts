@@ -14,7 +14,7 @@ import {
   type Volume,
   WORKFLOW_LABEL,
 } from '../state/workloads.js';
-import type { Kubectl, KubectlResult } from './kubectl.js';
+import { type Kubectl, type KubectlResult, UNKNOWN_TYPE } from './kubectl.js';
 import { combine, json, type Query, query, runQuery } from './query.js';
 
 export const NAME_FIELDS = { namespace: '.metadata.namespace', name: '.metadata.name' };
@@ -224,9 +224,9 @@ const OBSERVE_SECONDS = 90;
 export async function observeWorkloads(kubectl: Kubectl, selector: string): Promise<Workloads> {
   const [all, selected] = [podQuery(), runnerQuery(selector)];
   const lists = combine({ Pod: all, Node: NODES, PodDisruptionBudget: BUDGETS, PersistentVolume: VOLUMES });
-  const [listed, runners, sets] = await kubectl.run([lists, selected, SCALE_SETS], OBSERVE_SECONDS);
+  const [sets, listed, runners] = await kubectl.run([SCALE_SETS, lists, selected], OBSERVE_SECONDS);
   const pods = all.parse(lists.resultFor('Pod', listed));
-  const lacksController = sets?.kind === 'refused' && sets.why.includes("doesn't have a resource type");
+  const lacksController = sets?.kind === 'refused' && sets.why.includes(UNKNOWN_TYPE);
   const why = selectorError(runners);
   return {
     runners: why === null ? selected.parse(runners) : { kind: 'invalid', why },

@@ -166,6 +166,7 @@ export function createHosts(
         step,
         observed,
         template && peerOf(template),
+        contactOf(host).inspections,
       );
     },
     checkConfig: (host, step, template) =>

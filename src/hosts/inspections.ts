@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Host, Role } from '../fleet/fleet.js';
+import { ProjectMemory } from './compose/memory.js';
 import type { Project } from './compose/project.js';
 import type { Machine } from './systemd/machine.js';
 
@@ -8,6 +9,7 @@ import type { Machine } from './systemd/machine.js';
  * so its checks use what it has observed. The checks of any other run inspect the host anew.
  */
 export class Inspections {
+  readonly memory = new ProjectMemory();
   readonly #isStatus: boolean;
   readonly #templates = new Map<Role, Machine>();
   #machine: Machine | undefined;

@@ -29,7 +29,7 @@ export interface Peer {
   readonly host: Host;
   readonly connection: Connection;
   /** Without them, every operation inspects the host. */
-  readonly inspections?: Inspections;
+  readonly inspections?: Inspections | undefined;
 }
 
 /** A way of running k3s: systemd or Docker Compose. */
@@ -42,6 +42,7 @@ export interface Runtime {
     step: HostStep,
     observed: ReachedHost,
     template: Peer | null,
+    inspections?: Inspections,
   ): Promise<StepResult>;
   /** Finds what would go wrong in a `prepare-service` step. Changes nothing, and works while the old role runs. */
   checkConfig(own: Peer, step: PrepareStep, template: Peer | null): Promise<Known<readonly ConfigProblem[]>>;

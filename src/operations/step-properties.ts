@@ -97,6 +97,16 @@ export const displacesPods: StepTest = where('disrupts', 'pods', 'service', 'nod
 /** k3s stops running on the host. A removed member exits by itself. */
 export const endsK3s: StepTest = where('disrupts', 'service', 'member');
 
+/**
+ * The step cannot simply be redone by another run: it changes a role, a member or a datastore, or it drains, stops or
+ * starts a node. The lock is confirmed with the API right before it.
+ */
+export const isConsequential: StepTest = (step) =>
+  isDisruptive(step) ||
+  where('membership', 'discards', 'resets')(step) ||
+  where('service', 'starts')(step) ||
+  ['carry-volumes', 'undo-reset', 'purge-keys'].includes(step.action);
+
 /** The step would end a job on the host, such as the one that runs fleet-role. */
 export function interruptsJobs(step: Step): boolean {
   return where('disrupts', 'pods', 'service', 'member')(step) && !stopsIdleService(step);

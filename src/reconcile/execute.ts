@@ -2,7 +2,7 @@ import type { ClusterLock } from '../cluster/lock.js';
 import { describeWait } from '../diagnosis/views/waits.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
-import { endsK3s } from '../operations/step-properties.js';
+import { endsK3s, isConsequential } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { NextSteps } from '../plan/host-plan.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
@@ -96,6 +96,11 @@ class ClusterRun {
   readonly #steps: PlannedStep[] = [];
   /** How many of them preceded the latest observation. */
   #observedSteps = 0;
+  /**
+   * Between batches, only the hosts that were changed are observed again. Any other may have failed meanwhile, so the
+   * run must not end on such an observation.
+   */
+  #reusesHosts = false;
   readonly #failures: RunFailure[] = [];
   readonly #notes: Note[] = [];
   readonly #snapshots: string[] = [];
@@ -195,14 +200,12 @@ class ClusterRun {
     const { clock, sleep, retryTimeoutSeconds } = this.#options;
     let next = nextSteps(this.#state);
     let retryDeadline: number | null = null;
-    let isFresh = true;
     while (this.#cleanup.continues) {
       if (this.#skipped.size > 0 && this.#policy.afterFailure === 'halts') break;
       next = await this.#admit(nextSteps(this.#state));
       const current = next.steps.filter(({ host }) => !this.#skipped.has(host));
       if (current.length > 0) {
         retryDeadline = null;
-        isFresh = false;
         // The lock needs the API. While the API is down, the plan only has steps that restore it.
         const isApiDown = this.#facts().members.identity === null;
         if (this.#lock !== null || isApiDown) await this.#executeBatch(current, isApiDown);
@@ -210,9 +213,8 @@ class ClusterRun {
         continue;
       }
       if (this.#skipped.size > 0 && this.#policy.afterFailure !== 'waits') break;
-      if (!isFresh) {
-        isFresh = true;
-        await this.#observeAgain();
+      if (this.#reusesHosts) {
+        await this.#observe(this.#sleepingHosts(this.#assessment.observed.hosts));
         continue;
       }
       const isWaiting = retryDeadline !== null;
@@ -330,7 +332,8 @@ class ClusterRun {
         const isRestart =
           step.action === 'start-service' && done.findLast(({ host }) => host === name)?.action === 'stop-service';
         if (!isRestart && this.#options.signal.aborted) return;
-        if (!isRestart && !isApiDown && !(await this.#verifyLock(nodes)).ok) return;
+        const trustsRenewal = !isConsequential(step) && !needsMandate(step);
+        if (!isRestart && !isApiDown && !(await this.#verifyLock(nodes, trustsRenewal)).ok) return;
         if (!isRestart && !(await this.#hasMandate(step))) return;
         const planned = this.#remaining.steps.find((each) => isSame(each, step));
         this.#remaining = { ...this.#remaining, steps: this.#remaining.steps.filter((each) => each !== planned) };
@@ -368,7 +371,9 @@ class ClusterRun {
       observations.delete(name);
     });
     // GitHub kills a cancelled job within ten seconds, which an observation could use up.
-    if (!this.#options.signal.aborted) await this.#observe(observations, done);
+    if (this.#options.signal.aborted) return;
+    const isLastBatch = this.#remaining.steps.length === 0;
+    await this.#observe(isLastBatch ? this.#sleepingHosts(observations) : observations, done);
   }
 
   /** A step without a mandate shows that the plan rests on an error, so it ends the run on every host. */
@@ -389,8 +394,8 @@ class ClusterRun {
   }
 
   /** Records a lost lock as a fatal failure. Succeeds if the run has not acquired a lock. */
-  async #verifyLock(nodes?: readonly string[]): Promise<StepResult> {
-    const result = this.#lock === null ? OK : await this.#lock.verify(nodes);
+  async #verifyLock(nodes?: readonly string[], trustsRenewal = false): Promise<StepResult> {
+    const result = this.#lock === null ? OK : await this.#lock.verify(nodes, { trustsRenewal });
     if (!result.ok && !this.#failures.some(({ kind }) => kind === 'lock-lost'))
       this.#failures.push({ kind: 'lock-lost', reason: result.reason });
     return result;
@@ -414,6 +419,7 @@ class ClusterRun {
     const { input, observed } = this.#assessment;
     const earlier = { ...observed, done: [...observed.done, ...more] };
     this.#replan({ ...this.#assessment, observed: await observe(input.desired, this.#options, earlier, known) });
+    this.#reusesHosts = this.#sleepingHosts(known).size < known.size;
     if (this.#lacksBase && this.#facts().members.identity !== null) await this.#assessAfterOutage();
   }
 
@@ -430,16 +436,10 @@ class ClusterRun {
     this.#lacksBase = this.#facts().members.identity === null;
   }
 
-  /**
-   * Between batches, only the hosts that were changed are observed again. Any other may have failed meanwhile, so the
-   * run must not end on those observations. A host that was asleep all along would only cost another timeout.
-   */
-  async #observeAgain(): Promise<void> {
+  /** A host that was asleep all along would only cost another timeout, so even the last observation leaves it out. */
+  #sleepingHosts(hosts: ReadonlyMap<string, HostObservation>): ReadonlyMap<string, HostObservation> {
     const facts = this.#facts();
-    const asleep = [...this.#assessment.observed.hosts].filter(
-      ([name, { kind }]) => kind === 'unreachable' && !facts.host(name)?.wasStarted,
-    );
-    await this.#observe(new Map(asleep));
+    return new Map([...hosts].filter(([name, { kind }]) => kind === 'unreachable' && !facts.host(name)?.wasStarted));
   }
 
   /** Lifts this run's cordons from nodes whose change was abandoned because of a failure, a refusal or a cancellation. */

@@ -30,7 +30,7 @@ export function skipLeaderless(clients: Clients): Clients {
   const observe: Clients['cluster']['observe'] = async (host, depth) => {
     if (!responds.get(host.name) && isInQuorum(await probeAfterElection(host, clients)) === false) return LEADERLESS;
     const server = await clients.cluster.observe(host, depth);
-    responds.set(host.name, server.identity.kind === 'known');
+    responds.set(host.name, server.identity.kind === 'known' || server.ready.kind === 'known');
     return server;
   };
   return { ...clients, cluster: { ...clients.cluster, observe } };

@@ -8,8 +8,8 @@ import { type Observation, type ServerObservation, valueOr } from '../state/obse
 import type { Desired } from '../state/state.js';
 
 /**
- * Every server is asked for its identity, members and readiness. The Nodes are the same on all servers of a cluster, and
- * the planner reads them from the first declared one, so only that one lists them. Nothing is kept from earlier
+ * Every server is asked for its members and its readiness. The servers of one cluster have the same identity, record and
+ * Nodes, so only the lead server, which is the first declared one, is asked for those. Nothing is kept from earlier
  * observations.
  *
  * A node password matters only for a Node that is not Ready, that of a former server, or one that nothing else ties to its
@@ -27,8 +27,14 @@ export async function observeServers(
   const lead = serving.find((host) => declared.includes(host)) ?? serving[0];
   const query = (hosts: readonly Host[], depthOf: (host: Host) => Depth): Promise<[string, ServerObservation][]> =>
     limit.map(hosts, async (host) => [host.name, await cluster.observe(host, depthOf(host))]);
-  const first = new Map(await query(serving, (host) => (host !== lead ? 'own' : isFirst ? 'all' : 'nodes')));
+  const first = new Map(await query(serving, (host) => (host !== lead ? 'health' : isFirst ? 'all' : 'nodes')));
   const listed = first.get(lead?.name ?? '');
+  await limit.map(serving, async (host) => {
+    const own = first.get(host.name);
+    if (host === lead || own === undefined || listed === undefined) return;
+    const { identity, record, kubectlError } = isPeerOf(own, listed) ? listed : await cluster.observe(host, 'identity');
+    first.set(host.name, { ...own, identity, record, ...(kubectlError !== undefined && { kubectlError }) });
+  });
   const isIncomplete = (host: Host): boolean => {
     const server = first.get(host.name);
     if (server?.identity.kind !== 'known' || listed === undefined) return false;
@@ -40,14 +46,25 @@ export async function observeServers(
   return new Map([...first, ...(await query(serving.filter(isIncomplete), () => 'all'))]);
 }
 
+/**
+ * k3s gives each etcd member a random name, so a ready server that lists the same members as the lead server uses the
+ * same datastore. Any other server has to say for itself which cluster it serves.
+ */
+function isPeerOf(server: ServerObservation, lead: ServerObservation): boolean {
+  const areAnswered = [server.members, lead.identity, lead.record].every(({ kind }) => kind === 'known');
+  return areAnswered && valueOr(server.ready, false) && memberNames(server) === memberNames(lead);
+}
+
 /** A restored cluster keeps its identity, but has other members. */
-function clusterOf({ identity, members }: ServerObservation): string {
-  return [
-    valueOr(identity, ''),
-    ...valueOr(members, [])
-      .map(({ name }) => name)
-      .sort(),
-  ].join();
+function clusterOf(server: ServerObservation): string {
+  return `${valueOr(server.identity, '')} ${memberNames(server)}`;
+}
+
+export function memberNames({ members }: ServerObservation): string {
+  return valueOr(members, [])
+    .map(({ name }) => name)
+    .sort()
+    .join();
 }
 
 function mayNeedPasswords({ nodes, members }: ServerObservation): boolean {

@@ -10,7 +10,7 @@ import type { WaitOptions } from '../wait.js';
 import { observeSettled } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
 import { observeMemberActivity } from './member-activity.js';
-import { observeServers } from './observe-servers.js';
+import { memberNames, observeServers } from './observe-servers.js';
 import { withOnlyMembers } from './only-members.js';
 
 /** One run of the operator's command. */
@@ -89,16 +89,7 @@ export async function observe(
 }
 
 function memberListsDiffer(servers: Observation['servers']): boolean {
-  const lists = [...servers.values()].flatMap(({ members }) =>
-    members.kind === 'known'
-      ? [
-          members.value
-            .map(({ name }) => name)
-            .sort()
-            .join(),
-        ]
-      : [],
-  );
+  const lists = [...servers.values()].filter(({ members }) => members.kind === 'known').map(memberNames);
   return new Set(lists).size > 1;
 }
 

@@ -28,11 +28,12 @@ export class MemoryCluster {
   readonly #objects = new Map<string, Stored>();
   #version = 100;
 
-  /** Creates or replaces an object. */
-  put(resource: string, object: Stored): void {
+  /** Creates or replaces an object, and returns it as stored. */
+  put(resource: string, object: Stored): Stored {
     const { name, namespace = '' } = object.metadata;
     const metadata = { ...object.metadata, resourceVersion: String(++this.#version) };
     this.#objects.set(`${resource}/${namespace}/${name}`, { kind: KINDS[resource]?.[0], ...object, metadata });
+    return this.get(resource, name, namespace);
   }
 
   /** Returns null if the object does not exist. */
@@ -53,6 +54,8 @@ export class MemoryCluster {
     const namespace = KINDS[resource]?.[1] ? (options.get('namespace') ?? 'default') : '';
     const found = this.get(resource, name, namespace);
     const missing = `Error from server (NotFound): ${resource} "${name}" not found`;
+    const printVersion = ({ metadata }: Stored): string =>
+      options.get('output') === 'jsonpath={.metadata.resourceVersion}' ? metadata.resourceVersion : '';
     switch (verb) {
       case 'get':
         return formatTable(this.#list(operands, options), options.get('output') ?? '');
@@ -62,8 +65,7 @@ export class MemoryCluster {
         const [createdResource = ''] = Object.entries(KINDS).find(([, [kind]]) => kind === object.kind) ?? [];
         if (this.get(createdResource, object.metadata.name, object.metadata.namespace) !== null)
           throw new Error('(AlreadyExists)');
-        this.put(createdResource, object);
-        return '';
+        return printVersion(this.put(createdResource, object));
       }
       case 'patch': {
         if (found === null) throw new Error(missing);
@@ -71,8 +73,7 @@ export class MemoryCluster {
         const expected = patch.metadata?.resourceVersion ?? found.metadata.resourceVersion;
         if (options.get('type') !== 'merge' || expected !== found.metadata.resourceVersion)
           throw new Error('(Conflict)');
-        this.put(resource, mergePatch(found, patch));
-        return '';
+        return printVersion(this.put(resource, mergePatch(found, patch)));
       }
       case 'delete':
         if (found === null && !options.has('ignore-not-found')) throw new Error(missing);

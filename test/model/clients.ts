@@ -267,13 +267,12 @@ export class Simulation implements Backend {
         const whole = distorted
           ? (distorted.servers.get(name) ?? UNRESPONSIVE)
           : observeServer(this.state, this.#at(host));
-        const server = limitTo(depth, whole);
         if (target === undefined) {
           const { pending } = this.state;
-          const record = valueOr(server.record, null);
-          return record && pending ? { ...server, record: known({ ...record, pending }) } : server;
+          const record = valueOr(whole.record, null);
+          return limitTo(depth, record && pending ? { ...whole, record: known({ ...record, pending }) } : whole);
         }
-        return { ...server, record: (await queryServer(modelKubectl(this, name), ['objects'])).record };
+        return limitTo(depth, { ...whole, record: (await queryServer(modelKubectl(this, name), ['objects'])).record });
       },
       executeStep: (through, step, node, voters) => {
         // The API knows only the name of the Node.
@@ -329,8 +328,13 @@ function notSimulated(what: string): never {
 }
 
 /** What a server reports if it is asked for less than everything. */
-function limitTo(depth: Depth | undefined, server: ServerObservation): ServerObservation {
-  if (depth === 'own') return { ...server, nodes: unknown('the query was not sent') };
+export function limitTo(depth: Depth | undefined, server: ServerObservation): ServerObservation {
+  const { identity, record, members, ready, kubectlError } = server;
+  const notSent = unknown('the query was not sent');
+  const nothing = { identity: notSent, record: notSent, members: notSent, ready: notSent, nodes: notSent };
+  if (depth === 'health') return { ...nothing, members, ready };
+  if (depth === 'identity') return { ...nothing, identity, record, kubectlError };
+  if (depth === 'membership') return { ...nothing, members, nodes: limitTo('nodes', server).nodes };
   if (depth !== 'nodes' || server.nodes.kind === 'unknown') return server;
   const nodes = [...server.nodes.value].map(([name, node]) => [name, { ...node, acceptsPassword: undefined }] as const);
   return { ...server, nodes: known(new Map(nodes)) };

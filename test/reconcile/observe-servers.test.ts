@@ -2,33 +2,51 @@ import pLimit from 'p-limit';
 import { expect, test } from 'vitest';
 import { observeServers } from '../../src/reconcile/observe-servers.js';
 import { known, unknown } from '../../src/state/observation.js';
+import { limitTo } from '../model/clients.js';
 import { desiredOf, fleetOf, observeServer } from '../model/run.js';
 
 const SERVERS = ['SS', 'SS', 'SS'];
 const NO_NODES = { nodes: unknown('no reply') };
 
-/** The queries of one observation. `patches` change what a server reports. */
-async function queriesOf(isFirst: boolean, patches: Record<string, object> = {}) {
+/** One observation and its queries. `patches` change what a server reports. */
+async function observeWith(isFirst: boolean, patches: Record<string, object> = {}) {
   const [state, desired] = [fleetOf(SERVERS), desiredOf(SERVERS)];
   const queries: string[] = [];
   const observe = async ({ name }, depth) => {
     queries.push(`${name} ${depth}`);
-    return { ...observeServer(state, name), ...patches[name], ...(depth === 'own' && NO_NODES) };
+    return limitTo(depth, { ...observeServer(state, name), ...patches[name] });
   };
-  await observeServers(desired.cluster.hosts, desired, { observe }, pLimit(3), isFirst);
-  return queries;
+  const servers = await observeServers(desired.cluster.hosts, desired, { observe }, pLimit(3), isFirst);
+  return { queries, servers };
 }
 
 test('one server lists the Nodes, and only the first observation reads the node passwords', async () => {
-  expect(await queriesOf(true)).toEqual(['n1 all', 'n2 own', 'n3 own']);
-  expect(await queriesOf(false)).toEqual(['n1 nodes', 'n2 own', 'n3 own']);
+  expect((await observeWith(true)).queries).toEqual(['n1 all', 'n2 health', 'n3 health']);
+  const { queries, servers } = await observeWith(false);
+  expect(queries).toEqual(['n1 nodes', 'n2 health', 'n3 health']);
+  expect(servers.get('n3')).toMatchObject({ identity: known('cluster 0'), ready: known(true) });
+});
+
+const DOWN = unknown('refused');
+
+test.each([
+  ['is in another cluster', { identity: known('other'), members: known([{ name: 'n3-9' }]) }],
+  ['lists no members', { identity: known('other'), members: DOWN }],
+  ['still lists the members, but has no API', { identity: DOWN, ready: DOWN }],
+  ['cannot run kubectl', { identity: DOWN, members: DOWN, ready: DOWN, kubectlError: 'not found' }],
+])("a server that %s is not given the lead server's identity", async (_title, patch) => {
+  expect((await observeWith(false, { n3: patch })).servers.get('n3')).toMatchObject(patch);
+});
+
+test('the other servers report the identity if the lead server cannot', async () => {
+  const { servers } = await observeWith(false, { n1: { identity: DOWN } });
+  expect([...servers.values()].map(({ identity }) => identity)).toEqual([DOWN, known('cluster 0'), known('cluster 0')]);
 });
 
 test.each([
   ['the first server cannot list the Nodes', { n1: NO_NODES }, ['n2 all', 'n3 all']],
-  ['a server is in another cluster', { n3: { identity: known('other') } }, ['n3 all']],
-  ['a server has other members', { n2: { members: known([]) } }, ['n2 all']],
+  ['a server has other members', { n2: { members: known([]) } }, ['n2 identity', 'n2 all']],
   ['a Node is not Ready', { n1: { nodes: known(new Map([['n2', { ready: false }]])) } }, ['n1 all']],
 ])('the rest is read in the same observation if %s', async (_title, patches, more) => {
-  expect((await queriesOf(false, patches)).slice(3)).toEqual(more);
+  expect((await observeWith(false, patches)).queries.slice(3)).toEqual(more);
 });

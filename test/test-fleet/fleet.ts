@@ -233,7 +233,10 @@ export class Fleet {
     this.machines.set(name, machine);
     const login = {
       '/etc/ssh/fleet-keys': file(await readFile(`${this.privateKeyFile}.pub`, 'utf8')),
-      '/etc/ssh/sshd_config.d/fleet.conf': file('AuthorizedKeysFile .ssh/authorized_keys /etc/ssh/fleet-keys\n'),
+      // At this level, sshd logs each command, which cost.ts counts.
+      '/etc/ssh/sshd_config.d/fleet.conf': file(
+        'AuthorizedKeysFile .ssh/authorized_keys /etc/ssh/fleet-keys\nLogLevel VERBOSE\n',
+      ),
     };
     const { files, enabled } = tool.begins?.(this.cluster, node)?.left ?? this.leaves(name);
     const settings = this.#options.k3sConfig?.(node) ?? {};

@@ -57,6 +57,8 @@ export function scriptMounts(): readonly string[] {
 export async function standInOptions(hasWorkloads: boolean): Promise<readonly string[]> {
   const mounts = [
     ...scriptMounts(),
+    // The programs that cost.ts counts add a line to a file here, also from a container.
+    '--tmpfs=/opt/stand-in/starts',
     mount('/usr/bin/openssl', 'bin/openssl'),
     ...['etcd', 'etcdctl', 'etcdutl'].map((name) => mount(`${ETCD}/${name}`, `bin/${name}`)),
     ...KUBERNETES_PROGRAMS.map((name) => mount(`${KUBERNETES}/${name}`, `bin/${name}`)),

@@ -51,7 +51,7 @@ async function copy(peer: Peer, role: Role, before: ReachedHost): Promise<StepRe
   return withContainer(peer, role, async (container) => {
     const staged = await run(peer, container, writeHolderScript(otherRole(role), 'copying') + job(container, 'stage'));
     if (!staged.ok) return staged;
-    const after = await observe(peer.connection, peer.host);
+    const after = await observe(peer.connection, peer.host, peer.inspections);
     if (after.kind !== 'reached') return failed(after.message);
     if (after.services.kind === 'unknown') return notCopied(after.services.why);
     if (after.roleFile !== 'nobody' || ROLES.some((each) => mayWrite(after, each) || mayHaveRun(before, after, each)))

@@ -17,8 +17,8 @@ export const composeWithEntrypoint: Runtime = {
 
   observe: (connection, host, inspections) => observe(connection, host, inspections, ENTRYPOINT),
 
-  async executeStep(connection, host, step, observed, template) {
-    const result = await compose.executeStep(connection, host, step, observed, template);
+  async executeStep(connection, host, step, observed, template, inspections) {
+    const result = await compose.executeStep(connection, host, step, observed, template, inspections);
     if (!result.ok || step.action !== 'install-guards') return result;
     const project = await inspectProject({ connection, host });
     if ('kind' in project) return failed(project.message);

@@ -33,6 +33,7 @@ export async function inspectStart(peer: Peer, request: StartRequest): Promise<K
   );
   const script = `${projectPreamble(peer.host)}compose ${image.source} ${quote(service)} >&2`;
   const result = await peer.connection.run(script, '', BUILD_SECONDS);
+  peer.inspections?.memory.forget();
   if (result.kind !== 'done') return known({ ...found.value, image: { ...image, error: describeFailure(result) } });
   const built = await inspectImage(peer, project, service, { ...request, versions: [] });
   const isMissing = built.kind === 'known' && built.value.image.state === 'missing';

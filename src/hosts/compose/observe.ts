@@ -43,10 +43,19 @@ const PROJECT_SECONDS = 60;
 /** A container in a crash loop can exit between its inspection and its probe. */
 const ATTEMPTS = 3;
 
-export async function inspectProject({ connection, host, inspections }: Peer): Promise<Project | Unreachable> {
-  if (inspections?.project !== undefined) return inspections.project;
-  const result = await confirmingTimeouts(connection).run(inspectScript(host), '', PROJECT_SECONDS);
-  return result.kind === 'done' ? parseProject(result) : unreachable(host, result);
+export async function inspectProject(peer: Peer): Promise<Project | Unreachable> {
+  return peer.inspections?.project ?? readProject(peer);
+}
+
+async function readProject({ connection, host, inspections }: Peer): Promise<Project | Unreachable> {
+  const lists = inspections?.memory.lists ?? null;
+  const script = inspectScript(host, lists?.fingerprint);
+  const result = await confirmingTimeouts(connection).run(script, '', PROJECT_SECONDS);
+  if (result.kind !== 'done') return unreachable(host, result);
+  if (lists !== null && result.stdout.endsWith(`fingerprint ${lists.fingerprint}\n`))
+    return parseProject({ ...result, stdout: result.stdout + lists.text });
+  inspections?.memory.rememberLists(result.stdout);
+  return parseProject(result);
 }
 
 function unreachable(host: Host, result: Exclude<Result, { kind: 'done' }>): Unreachable {
@@ -69,7 +78,7 @@ export async function observe(
   entrypoint?: string,
   attempts = ATTEMPTS,
 ): Promise<HostObservation> {
-  const project = await inspectProject({ connection, host });
+  const project = await readProject({ connection, host, inspections });
   if ('kind' in project) return project;
   inspections?.recordProject(project);
   if (project.dockerError !== null) return toObservation(host, project, '', entrypoint !== undefined);
@@ -79,15 +88,22 @@ export async function observe(
     location.kind === 'volume'
       ? volumeProbeScript(location.source, location.image, project.definitions.server?.service ?? '')
       : '';
+  const remembered = containers.map((each) => inspections?.memory.definitionOf(each) ?? '');
+  const probes = containers.map((container, index) => ({
+    container,
+    readsDefinition: remembered[index] === '',
+    readsDatastore: container.role === location.kind,
+  }));
   const result = await confirmingTimeouts(connection).run(
-    `${projectPreamble(host, ':')}${probeScript(containers)}${volumeProbe}`,
+    `${projectPreamble(host, ':')}${probeScript(probes)}${volumeProbe}`,
     '',
     PROJECT_SECONDS,
   );
   if (result.kind !== 'done') return unreachable(host, result);
   const hasExited = containers.some((each) => isUnprobed(each, parseProbe(each.role, result.stdout)));
   if (hasExited && attempts > 1) return observe(connection, host, inspections, entrypoint, attempts - 1);
-  const observed = toObservation(host, project, result.stdout, entrypoint !== undefined);
+  for (const each of containers) inspections?.memory.rememberDefinition(each, result.stdout);
+  const observed = toObservation(host, project, [result.stdout, ...remembered].join('\n'), entrypoint !== undefined);
   if (entrypoint === undefined) return observed;
   // An entrypoint that has guards of its own also has settings that ours lacks, so it is never replaced.
   const isReplaced = !observed.hasForeignGuards;

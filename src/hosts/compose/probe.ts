@@ -22,24 +22,37 @@ const DATASTORE_PROBE = remoteScript('hosts/compose/probe-datastore.sh', {
 const CONTAINER_PROBE =
   SETTING_FILTERS + remoteScript('hosts/compose/probe-container.sh', { DATA, ROLE_MOUNT }) + DATASTORE_PROBE;
 
+export interface ContainerProbe {
+  readonly container: Container;
+  /** Whether to read its arguments and its entrypoint. */
+  readonly readsDefinition: boolean;
+  /** Whether to look for the datastore even if the container is stopped, which costs a Docker command for each path. */
+  readonly readsDatastore: boolean;
+}
+
 /**
  * Prints each container's processes and datastore paths, and whether its entrypoint enforces the role file, in lines
  * prefixed with its role. An entrypoint is recognised by its content. `docker cp` also works on stopped containers and
  * their volumes. Only the start of each file is read.
  */
-export function probeScript(containers: readonly Container[]): string {
-  const scriptFor = ({ id, role, entrypoint, state }: Container): string => {
-    const probe =
-      state === 'running'
-        ? `docker exec ${id} /bin/sh -c ${quote(nodeFactsFunction() + CONTAINER_PROBE)} 2>&1 | sed 's/^/${role} /'`
-        : Object.values(DATASTORE_PATHS)
-            .map((marker) => `copied ${role} ${marker} ${id}:${DATA}/server/${marker}`)
-            .concat(`password ${role} ${id}:${NODE_PASSWORD}`)
-            .join('\n');
-    return `${probe}\nflags ${role} ${id}\nguards ${role} ${quote(`${id}:${entrypoint}`)}`;
-  };
-  return `${SETTING_FILTERS}${remoteScript('hosts/compose/probe.sh', { ROLE_MOUNT })}${containers.map(scriptFor).join('\n')}
-`;
+export function probeScript(probes: readonly ContainerProbe[]): string {
+  const functions = SETTING_FILTERS + remoteScript('hosts/compose/probe.sh', { ROLE_MOUNT });
+  return `${functions}${probes.flatMap(commandsOf).join('\n')}\n`;
+}
+
+function commandsOf({ container, readsDefinition, readsDatastore }: ContainerProbe): readonly string[] {
+  const { id, role, entrypoint, state } = container;
+  const commands: string[] = [];
+  if (state === 'running') {
+    const probe = quote(nodeFactsFunction() + CONTAINER_PROBE);
+    commands.push(`docker exec ${id} /bin/sh -c ${probe} 2>&1 | sed 's/^/${role} /'`);
+  } else {
+    const markers = readsDatastore ? Object.values(DATASTORE_PATHS) : [];
+    commands.push(...markers.map((marker) => `copied ${role} ${marker} ${id}:${DATA}/server/${marker}`));
+    commands.push(`password ${role} ${id}:${NODE_PASSWORD}`);
+  }
+  if (readsDefinition) commands.push(`flags ${role} ${id}`, `guards ${role} ${quote(`${id}:${entrypoint}`)}`);
+  return commands;
 }
 
 /** Probes the datastore of a server that has no container, with `image`, or else with the image of `service`. */
@@ -56,7 +69,8 @@ export function volumeProbeScript(source: string, image: string | null, service:
 
 /** Parses the output of `probeScript` for one container. */
 export function parseProbe(role: Role | 'volume', text: string) {
-  const lines = text.split('\n').flatMap((line) => (line.startsWith(`${role} `) ? [line.slice(role.length + 1)] : []));
+  const prefix = new RegExp(`^${role} (?:definition )?`);
+  const lines = text.split('\n').flatMap((line) => (prefix.test(line) ? line.replace(prefix, '') : []));
   const has = (marker: string): Known<boolean> => {
     const copy = lines.find((line) => line.startsWith(`copy ${marker} `))?.slice(`copy ${marker} `.length);
     if (copy === undefined) {

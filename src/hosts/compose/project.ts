@@ -147,11 +147,15 @@ const CONTAINER =
     '',
   );
 
-/** The script whose output `parseProject` reads. `--no-interpolate` keeps the secrets in .env on the host. */
-export function inspectScript(host: Host): string {
+/**
+ * The script whose output `parseProject` reads. It ends early if the project has the `remembered` fingerprint.
+ * `--no-interpolate` keeps the secrets in .env on the host.
+ */
+export function inspectScript(host: Host, remembered = ''): string {
   const inspect = remoteScript('hosts/compose/inspect.sh', {
     ROLE_FILES: ROLE_FILES.join(' '),
     OVERRIDE,
+    REMEMBERED: remembered,
     ENV_NAMES: ENV_NAMES.join('|'),
     CONTAINER_FORMAT: CONTAINER,
     SERVER_CONTAINER: host.containers.k3s,

@@ -59,7 +59,8 @@ export const compose: Runtime = {
 
   inspectDatastore: (connection, host, query) => inspectDatastore({ connection, host }, query),
 
-  async executeStep(connection, host, step, observed, template) {
+  async executeStep(connection, host, step, observed, template, inspections) {
+    const own = { connection, host, inspections };
     const run = async (script: string, seconds = 60): Promise<StepResult> => {
       // A host is fenced before its playbook has created the project.
       const directory =
@@ -76,12 +77,12 @@ export const compose: Runtime = {
         if (role === '') return run(recordHolderScript(observed) + write + readBackScript(role, observed), 120);
         // Whichever plan lifts a fence, a reboot can start the role from then on, so its volumes must be in place.
         const liftsFence = role !== null && observed.roleFile === 'nobody' && observed.storage?.holder !== null;
-        const carried = liftsFence ? await carryVolumes({ connection, host }, role, observed) : OK;
+        const carried = liftsFence ? await carryVolumes(own, role, observed) : OK;
         if (!carried.ok) return carried;
         return run(write + writeRoleFilesScript({ [HOLDER_FILE]: null }) + readBackScript(role, observed), 120);
       }
       case 'carry-volumes':
-        return carryVolumes({ connection, host }, step.role, observed);
+        return carryVolumes(own, step.role, observed);
       case 'write-identity':
         // A role file that the collection wrote needs no `write-role`, so the servers may not be recorded yet.
         return run(
@@ -98,17 +99,19 @@ export const compose: Runtime = {
       case 'back-up-datastore':
       case 'reset-cluster':
       case 'undo-reset':
-        return changeDatastore({ connection, host }, step);
+        return changeDatastore(own, step);
       case 'purge-keys':
-        return purgeKeys({ connection, host }, step.paths, observed);
+        return purgeKeys(own, step.paths, observed);
       default: {
-        const found = await inspectProject({ connection, host });
+        const found = await inspectProject(own);
         if ('kind' in found) return failed(found.message);
-        const upgrade = ['install-guards', 'remove-guards'].includes(step.action) ? upgradeScript(found) : '';
+        const changesGuards = ['install-guards', 'remove-guards'].includes(step.action);
+        if (changesGuards) inspections?.memory.forget();
+        const upgrade = changesGuards ? upgradeScript(found) : '';
         const upgraded = upgrade === '' ? OK : await run(upgrade);
         if (!upgraded.ok) return upgraded;
         // The upgrade can shift the line numbers of .env.
-        const project = upgrade === '' ? found : await inspectProject({ connection, host });
+        const project = upgrade === '' ? found : await inspectProject(own);
         if ('kind' in project) return failed(project.message);
         const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
         if (peer !== null && 'kind' in peer) return failed(peer.message);
@@ -116,7 +119,7 @@ export const compose: Runtime = {
         const result = 'script' in work ? await run(work.script, work.seconds) : work.result;
         if (!result.ok || step.action !== 'prepare-service') return result;
         const keepsDatastore = step.role === 'server' && valueOr(observed.datastore, null) !== 'none';
-        return keepsDatastore ? OK : moveManifests({ connection, host }, step, template);
+        return keepsDatastore ? OK : moveManifests(own, step, template);
       }
     }
   },

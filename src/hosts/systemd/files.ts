@@ -9,20 +9,25 @@ import type { TextFile } from './settings.js';
 const PRINT_FUNCTIONS = remoteScript('hosts/systemd/print-files.sh');
 export const DIGEST_SCRIPT = remoteScript('hosts/systemd/digest-file.sh');
 
-type FilesByPath = Map<string, TextFile & { readonly text: string }>;
+type Entry = TextFile & { readonly text: string };
+type FilesByPath = Map<string, Entry>;
 
-export async function collectFiles(
+/** Runs a script that uses the functions of print-files.sh, and returns its entries in order. */
+export async function collectEntries(
   connection: Connection,
   script: string,
   input?: readonly string[],
-): Promise<FilesByPath> {
-  const files: FilesByPath = new Map();
-  for (const [, mode = '', data = '', path = ''] of (await run(connection, PRINT_FUNCTIONS + script, input)).matchAll(
-    LINE,
-  )) {
-    files.set(path, { path, mode, text: Buffer.from(data, 'base64').toString('utf8') });
-  }
-  return files;
+): Promise<readonly Entry[]> {
+  const output = await run(connection, PRINT_FUNCTIONS + script, input);
+  return [...output.matchAll(LINE)].map(([, mode = '', data = '', path = '']) => ({
+    path,
+    mode,
+    text: Buffer.from(data, 'base64').toString('utf8'),
+  }));
+}
+
+export function byPath(entries: readonly Entry[]): FilesByPath {
+  return new Map(entries.map((entry) => [entry.path, entry]));
 }
 
 const LINE = /^(\d+) =(\S*) (.+)$/gm;
@@ -37,7 +42,7 @@ export async function digestOfFile(connection: Connection, path: string): Promis
 export async function readFiles(connection: Connection, paths: readonly string[]): Promise<FilesByPath> {
   if (paths.length === 0) return new Map();
   // A host cannot add files to its answer.
-  return new Map([...(await collectFiles(connection, 'texts', paths))].filter(([path]) => paths.includes(path)));
+  return byPath((await collectEntries(connection, 'texts', paths)).filter(({ path }) => paths.includes(path)));
 }
 
 /**

@@ -1,8 +1,9 @@
+import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import { nodeFactsFunction } from '../node-facts.js';
 import { AGENT_PODS, DATASTORE_PATHS, DEMOTED_DATASTORE } from '../paths.js';
-import { podFunctions } from '../pod-processes.js';
+import { K3S_CONTAINERD, podFunctions } from '../pod-processes.js';
 import { RESET_JOB } from '../recovery/datastore.js';
 import { rememberSecret, withoutSwallowedText } from '../redact.js';
 import { confirmingTimeouts } from '../remote-command.js';
@@ -10,7 +11,7 @@ import { remoteScript } from '../remote-script.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
 import { containerdOf, DEFAULT_CONFIG, type K3sService, settingsOf, valueOfFlag } from './derive-config.js';
-import { collectFiles } from './files.js';
+import { byPath, collectEntries } from './files.js';
 import type { Machine, Unit } from './machine.js';
 import { CONFIG_DIRECTORY, JOIN_FILE, ROLE_DIRECTORY } from './machine.js';
 import { parseConfig, parseEnvironment, parseUnit, type SettingsFile, type TextFile } from './settings.js';
@@ -29,10 +30,40 @@ export const INSPECT_SCRIPT = remoteScript('hosts/systemd/inspect.sh', {
 /** The ExecCondition with which the exadev.github_runner collection's units check the role file. */
 const COLLECTION_GUARD = /^ExecCondition=\S*fleet-role-is\S* \w+ (\/\S+)/m;
 
-/** Inspects a host in two remote commands. Throws a HostError on failure. */
+/** Where k3s keeps what `inspect-data.sh` reads. Only a unit can change these defaults. */
+interface Locations {
+  readonly dataDir: string;
+  readonly containerd: string;
+  readonly ownRoleFile: string | undefined;
+}
+
+/** Marks the entry after which the output of `inspect-data.sh` begins. */
+const DATA_FOLLOWS = 'data follows';
+
+function dataQuery({ dataDir, containerd, ownRoleFile }: Locations): { script: string; input: readonly string[] } {
+  const inServer = [DATASTORE_PATHS.etcd, DATASTORE_PATHS.sqlite, DATASTORE_PATHS.tombstone, 'token'];
+  const markers = [...inServer.map((name) => `server/${name}`), DEMOTED_DATASTORE, AGENT_PODS];
+  const inspectData = remoteScript('hosts/systemd/inspect-data.sh', { DATA_DIR: dataDir });
+  return {
+    script: podFunctions(containerd) + nodeFactsFunction() + inspectData,
+    input: [ownRoleFile ?? '-', dataDir, ...markers.map((name) => `${dataDir}/${name}`)],
+  };
+}
+
+const withoutFinalSlash = (path: string): string => path.replace(/\/+$/, '');
+
+/**
+ * Inspects a host's units and its data directory. That takes one remote command, or two if the units put the data
+ * somewhere unexpected. Throws a HostError on failure.
+ */
 export async function inspectMachine(connection: Connection, host: Host): Promise<Machine> {
   const confirming = confirmingTimeouts(connection);
-  const files = await collectFiles(confirming, `{ ${INSPECT_SCRIPT}\n} 2>/dev/null`);
+  const expected = { dataDir: withoutFinalSlash(host.dataDir), containerd: K3S_CONTAINERD, ownRoleFile: undefined };
+  const guess = dataQuery(expected);
+  const script = `{ ${INSPECT_SCRIPT}\n} </dev/null 2>/dev/null\nprint_flag '${DATA_FOLLOWS}'\n${guess.script}`;
+  const entries = await collectEntries(confirming, script, guess.input);
+  const boundary = entries.findIndex(({ path }) => path === DATA_FOLLOWS);
+  const files = byPath(boundary < 0 ? entries : entries.slice(0, boundary));
   const contentOf = (name: string): string => files.get(name)?.text.trim() ?? '';
   const units = [...files.keys()].flatMap((key): Unit | [] => {
     const unit = /^unit (.*)$/.exec(key)?.[1];
@@ -51,17 +82,13 @@ export async function inspectMachine(connection: Connection, host: Host): Promis
     return { ...service, properties: new Map(lines), runs: title === 'init' ? service.role : (title as Role | null) };
   });
   const ownRoleFile = units.flatMap(({ path }) => COLLECTION_GUARD.exec(contentOf(path))?.[1] ?? [])[0];
-  const dataDir = (units.flatMap((unit) => valueOfFlag(unit, 'data-dir') ?? [])[0] ?? host.dataDir).replace(/\/+$/, '');
-  const inServer = [DATASTORE_PATHS.etcd, DATASTORE_PATHS.sqlite, DATASTORE_PATHS.tombstone, 'token'];
-  const markerPaths = [...inServer.map((name) => `server/${name}`), DEMOTED_DATASTORE, AGENT_PODS].map(
-    (name) => `${dataDir}/${name}`,
-  );
-  const script =
-    podFunctions(containerdOf(units)) +
-    nodeFactsFunction() +
-    remoteScript('hosts/systemd/inspect-data.sh', { DATA_DIR: dataDir });
-  for (const [path, file] of await collectFiles(confirming, script, [ownRoleFile ?? '-', dataDir, ...markerPaths]))
-    files.set(path, file);
+  const dataDir = withoutFinalSlash(units.flatMap((unit) => valueOfFlag(unit, 'data-dir') ?? [])[0] ?? host.dataDir);
+  const actual = { dataDir, containerd: containerdOf(units), ownRoleFile };
+  const query = dataQuery(actual);
+  const data = isDeepStrictEqual(actual, expected)
+    ? entries.slice(boundary + 1)
+    : await collectEntries(confirming, query.script, query.input);
+  for (const file of data) files.set(file.path, file);
   return {
     host,
     connection,

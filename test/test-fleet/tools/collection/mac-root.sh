@@ -41,6 +41,13 @@ if [ ! -d $root/gnu ]; then
   done
   restrict sed Een --posix
   restrict base64 d --wrap=0
+  # Each start of docker adds a line to a file, which cost.ts counts.
+  install -D -m 666 /dev/null $root/var/log/docker-starts
+  install -D /dev/stdin $root/opt/homebrew/bin/docker <<'WRAPPER'
+#!/gnu/dash
+echo >>/var/log/docker-starts
+exec /gnu/docker "$@"
+WRAPPER
   # Outside the root, the tests' own `su fleet` needs a shell at the same path.
   ln -s bash /bin/zsh
   usermod --shell /bin/zsh fleet
@@ -52,5 +59,5 @@ if [ ! -d $root/gnu ]; then
 fi
 share /dev /dev
 share /home/fleet /home/fleet
-share "$(type -P docker)" /opt/homebrew/bin/docker
+share "$(type -P docker)" /gnu/docker
 share /usr/local/lib/docker/cli-plugins/docker-compose /opt/homebrew/lib/docker/cli-plugins/docker-compose

@@ -7,7 +7,7 @@ import type { Workloads } from '../state/workloads.js';
 import { recordBaseline } from './baseline.js';
 import type { Kubectl } from './kubectl.js';
 import { type AcquireResult, acquireLock, type LockState, readLockState } from './lock.js';
-import { type Depth, observeServer } from './observe.js';
+import { observeServer, type Topic } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
 import { probeCluster } from './preflight.js';
 import { record, recordMaintenance, recordPending } from './record.js';
@@ -21,8 +21,8 @@ export type { AcquireResult, ClusterLock } from './lock.js';
 
 /** One cluster's API, accessed with kubectl on its servers. Remote failures are returned, never thrown. */
 export interface ClusterApi {
-  /** Reads the cluster identity, etcd members, readiness, Nodes and last-applied record in one remote command. */
-  observe(server: Host, depth?: Depth): Promise<ServerObservation>;
+  /** Reads the cluster identity, etcd members, readiness, Nodes and last-applied record, or only `topics`. */
+  observe(server: Host, topics?: readonly Topic[]): Promise<ServerObservation>;
   /**
    * Executes a step on the first reachable server in `through`. `node` is the node name of the step's host, or null if
    * it is unknown. `voters` are the servers whose own API a wait step checks.
@@ -70,7 +70,7 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
   const stepOptions = { ...options, recovered: new Map<string, number>() };
   const serversOf = (hosts: readonly Host[]): Servers => new Servers(() => hosts.map(kubectlOf));
   return {
-    observe: (server, depth) => observeServer(kubectlOf(server), depth),
+    observe: (server, topics) => observeServer(kubectlOf(server), topics),
     snapshot: (server, node) => saveSnapshot(kubectlOf(server), node, options.stepTimeoutSeconds),
     executeStep(through, step, node, voters) {
       const servers = { through: through.map(kubectlOf), voters: voters.map(kubectlOf) };

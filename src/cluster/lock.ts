@@ -116,11 +116,11 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
       lastReport = report;
     } else if (leases.kind === 'known') {
       const takenAt = momentOf(clock);
-      request = outcomeOf(await write(servers, leases.value, heldBy(holder, takenAt.wall)));
-      // A write can succeed even though its response is lost, so read the Leases back.
-      const now = await readLeases(servers);
-      const isOurs = now.kind === 'known' && now.value.every((lease) => lease.holder === holder);
-      if (isOurs && !signal.aborted) return { kind: 'held', lock: hold(servers, holder, now.value, takenAt, options) };
+      const written = await write(servers, leases.value, heldBy(holder, takenAt.wall));
+      request = outcomeOf(written);
+      const ours = written.kind === 'known' ? written.value : await readIfHeldBy(servers, holder);
+      if (ours !== null && !signal.aborted)
+        return { kind: 'held', lock: hold(servers, holder, ours, takenAt, options) };
       await release(servers, holder);
     }
     failingSince = request.ok ? null : (failingSince ?? waited);
@@ -131,6 +131,12 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
     return null;
   };
   return (await waitFor(tryToAcquire, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS })) ?? { kind: 'cancelled' };
+}
+
+/** A write can succeed even though its response is lost, so the Leases are read back. */
+async function readIfHeldBy(servers: Servers, holder: string): Promise<readonly Lease[] | null> {
+  const leases = await readLeases(servers);
+  return leases.kind === 'known' && leases.value.every((lease) => lease.holder === holder) ? leases.value : null;
 }
 
 /** A point in time on both of this machine's clocks, in milliseconds. */
@@ -150,7 +156,7 @@ function isRenewalDue(renewedAt: Moment, now: Moment): boolean {
 function hold(
   servers: Servers,
   holder: string,
-  acquired: readonly Lease[],
+  acquired: readonly LeaseVersion[],
   renewedAt: Moment,
   { clock, sleep, signal, onLost }: LockOptions,
 ): ClusterLock {

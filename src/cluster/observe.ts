@@ -101,7 +101,8 @@ const QUERIES = {
   ],
   ready: ['get', '--raw', '/readyz'],
 } as const;
-type Topic = keyof typeof QUERIES;
+/** Each topic costs a kubectl process. `objects` are the cluster identity and the last-applied record. */
+export type Topic = keyof typeof QUERIES;
 const ALL = Object.keys(QUERIES) as readonly Topic[];
 /** Each query may need two requests. */
 const OBSERVE_SECONDS = 90;
@@ -134,23 +135,11 @@ export async function queryServer(
   };
 }
 
-/** Each topic costs a kubectl process. */
-const TOPICS = {
-  health: ['members', 'ready'],
-  identity: ['objects'],
-  membership: ['nodes', 'members'],
-  nodes: ['nodes', 'members', 'objects', 'ready'],
-  all: ALL,
-} as const;
-
-export type Depth = keyof typeof TOPICS;
-
 /** The API server responded, or kubectl refused to trust it. Neither indicates an etcd problem. */
 const CREDENTIALS_ERROR = /Unauthorized|Forbidden|must be logged in|x509:/;
 
 /** Observes one server, and distinguishes an unresponsive API from an unusable kubectl. */
-export async function observeServer(kubectl: Kubectl, depth: Depth = 'all'): Promise<ServerObservation> {
-  const topics: readonly Topic[] = TOPICS[depth];
+export async function observeServer(kubectl: Kubectl, topics: readonly Topic[] = ALL): Promise<ServerObservation> {
   const server = await queryServer(kubectl, topics);
   if (server.identity.kind === 'known' || !topics.includes('objects')) return server;
   if (CREDENTIALS_ERROR.test(server.identity.why)) return { ...server, kubectlError: server.identity.why };

@@ -97,10 +97,7 @@ export const displacesPods: StepTest = where('disrupts', 'pods', 'service', 'nod
 /** k3s stops running on the host. A removed member exits by itself. */
 export const endsK3s: StepTest = where('disrupts', 'service', 'member');
 
-/**
- * The step cannot simply be redone by another run: it changes a role, a member or a datastore, or it drains, stops or
- * starts a node. The lock is confirmed with the API right before it.
- */
+/** The step drains, stops or starts a node, or removes or moves something. */
 export const isConsequential: StepTest = (step) =>
   isDisruptive(step) ||
   where('membership', 'discards', 'resets')(step) ||

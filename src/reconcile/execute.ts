@@ -2,7 +2,7 @@ import type { ClusterLock } from '../cluster/lock.js';
 import { describeWait } from '../diagnosis/views/waits.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
-import { endsK3s, isConsequential } from '../operations/step-properties.js';
+import { endsK3s } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { NextSteps } from '../plan/host-plan.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
@@ -36,9 +36,11 @@ import { executeStep } from './execute-step.js';
 import { readFailureLogs } from './failure-logs.js';
 import { checkMandate, needsMandate } from './mandate.js';
 import { type Clients, hostLimit, observe } from './observe.js';
+import type { EarlierAnswers } from './observe-servers.js';
 import { recheckTokens, runPreflight } from './preflight.js';
 import { PreflightGate } from './preflight-gate.js';
 import { DIVERGENCE_ADVICE, verifyReplication } from './replication.js';
+import { keepsHealth, needsFreshEvidence } from './reused-answers.js';
 import { RUN_POLICIES, type RunPolicy } from './run-policy.js';
 import { strandedNotes } from './stranded.js';
 
@@ -101,6 +103,10 @@ class ClusterRun {
    * run must not end on such an observation.
    */
   #reusesHosts = false;
+  /** When the servers' health was read, if the latest observation has kept it from an earlier one. */
+  #healthKeptSince: number | null = null;
+  /** The last-applied record has been written since the latest observation. */
+  #hasWrittenRecord = false;
   readonly #failures: RunFailure[] = [];
   readonly #notes: Note[] = [];
   readonly #snapshots: string[] = [];
@@ -202,7 +208,13 @@ class ClusterRun {
     let retryDeadline: number | null = null;
     while (this.#cleanup.continues) {
       if (this.#skipped.size > 0 && this.#policy.afterFailure === 'halts') break;
-      next = await this.#admit(nextSteps(this.#state));
+      next = nextSteps(this.#state);
+      // The plan has predicted other steps, for which the earlier health would have been enough.
+      if (this.#healthKeptSince !== null && (next.steps.length === 0 || next.steps.some(needsFreshEvidence))) {
+        await this.#observe(this.#assessment.observed.hosts);
+        continue;
+      }
+      next = await this.#admit(next);
       const current = next.steps.filter(({ host }) => !this.#skipped.has(host));
       if (current.length > 0) {
         retryDeadline = null;
@@ -332,7 +344,7 @@ class ClusterRun {
         const isRestart =
           step.action === 'start-service' && done.findLast(({ host }) => host === name)?.action === 'stop-service';
         if (!isRestart && this.#options.signal.aborted) return;
-        const trustsRenewal = !isConsequential(step) && !needsMandate(step);
+        const trustsRenewal = !needsFreshEvidence(step);
         if (!isRestart && !isApiDown && !(await this.#verifyLock(nodes, trustsRenewal)).ok) return;
         if (!isRestart && !(await this.#hasMandate(step))) return;
         const planned = this.#remaining.steps.find((each) => isSame(each, step));
@@ -373,7 +385,20 @@ class ClusterRun {
     // GitHub kills a cancelled job within ten seconds, which an observation could use up.
     if (this.#options.signal.aborted) return;
     const isLastBatch = this.#remaining.steps.length === 0;
-    await this.#observe(isLastBatch ? this.#sleepingHosts(observations) : observations, done);
+    if (isLastBatch) await this.#observe(this.#sleepingHosts(observations), done);
+    else await this.#observe(observations, done, this.#earlierAnswers(steps));
+  }
+
+  /** What the observation after this batch need not ask again. Without the lock, or after a failure, it asks everything. */
+  #earlierAnswers(batch: readonly Step[]): EarlierAnswers | undefined {
+    if (!this.#policy.reusesAnswers || this.#lock === null || this.#failures.length > 0) return undefined;
+    const { observed } = this.#assessment;
+    const age = this.#options.clock() - (this.#healthKeptSince ?? observed.time ?? Number.NaN);
+    return {
+      servers: observed.servers,
+      keepsRecord: !this.#hasWrittenRecord,
+      keepsHealth: keepsHealth(batch, this.#remaining.steps[0], age),
+    };
   }
 
   /** A step without a mandate shows that the plan rests on an error, so it ends the run on every host. */
@@ -415,10 +440,19 @@ class ClusterRun {
     });
   }
 
-  async #observe(known: ReadonlyMap<string, HostObservation>, more: readonly DoneStep[] = []): Promise<void> {
+  async #observe(
+    known: ReadonlyMap<string, HostObservation>,
+    more: readonly DoneStep[] = [],
+    answers?: EarlierAnswers,
+  ): Promise<void> {
     const { input, observed } = this.#assessment;
     const earlier = { ...observed, done: [...observed.done, ...more] };
-    this.#replan({ ...this.#assessment, observed: await observe(input.desired, this.#options, earlier, known) });
+    this.#replan({
+      ...this.#assessment,
+      observed: await observe(input.desired, this.#options, earlier, known, answers),
+    });
+    this.#healthKeptSince = answers?.keepsHealth ? (this.#healthKeptSince ?? observed.time ?? 0) : null;
+    this.#hasWrittenRecord = false;
     this.#reusesHosts = this.#sleepingHosts(known).size < known.size;
     if (this.#lacksBase && this.#facts().members.identity !== null) await this.#assessAfterOutage();
   }
@@ -460,7 +494,8 @@ class ClusterRun {
     const facts = this.#facts();
     const isRecorded = facts.isAdopted && this.#policy.recordsPendingWork;
     if (this.#lock === null || !isRecorded || isSameWork(pending, storedWork(facts))) return true;
-    if (!(await this.#verifyLock()).ok) return false;
+    if (!(await this.#verifyLock(undefined, true)).ok) return false;
+    this.#hasWrittenRecord = true;
     const result = await this.#options.cluster.recordPending(this.#facts().members.apiServers, pending);
     if (!result.ok)
       this.#failures.push({

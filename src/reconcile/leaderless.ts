@@ -27,10 +27,13 @@ export async function probeAfterElection(host: Host, { hosts, sleep }: Clients):
 /** Clients that ask a server's etcd member before its API, unless that API responded the last time. */
 export function skipLeaderless(clients: Clients): Clients {
   const responds = new Map<string, boolean>();
-  const observe: Clients['cluster']['observe'] = async (host, depth) => {
+  const observe: Clients['cluster']['observe'] = async (host, topics) => {
     if (!responds.get(host.name) && isInQuorum(await probeAfterElection(host, clients)) === false) return LEADERLESS;
-    const server = await clients.cluster.observe(host, depth);
-    responds.set(host.name, server.identity.kind === 'known' || server.ready.kind === 'known');
+    const server = await clients.cluster.observe(host, topics);
+    responds.set(
+      host.name,
+      [server.identity, server.ready, server.nodes].some(({ kind }) => kind === 'known'),
+    );
     return server;
   };
   return { ...clients, cluster: { ...clients.cluster, observe } };

@@ -183,7 +183,7 @@ async function readLists(subject: Subject, { cluster, sleep }: Clients): Promise
   const { through, entry } = subject;
   const read = async (): Promise<Lists | null> => {
     for (const server of through.filter(({ name }) => name !== entry.host.name)) {
-      const { members, nodes } = await cluster.observe(server, 'membership');
+      const { members, nodes } = await cluster.observe(server, ['nodes', 'members']);
       if (nodes.kind === 'known' && (members.kind === 'known' || isOnSqlite(subject, server)))
         return { members: valueOr(members, []), nodes: nodes.value };
     }

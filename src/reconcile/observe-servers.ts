@@ -1,20 +1,29 @@
 import type { LimitFunction } from 'p-limit';
 import type { ClusterApi } from '../cluster/cluster.js';
-import type { Depth } from '../cluster/observe.js';
+import type { Topic } from '../cluster/observe.js';
 import type { Host } from '../fleet/fleet.js';
 import { declaredServers } from '../state/host-index.js';
 import { isNamedLike } from '../state/node-evidence.js';
 import { type Observation, type ServerObservation, valueOr } from '../state/observation.js';
 import type { Desired } from '../state/state.js';
 
-/**
- * Every server is asked for its members and its readiness. The servers of one cluster have the same identity, record and
- * Nodes, so only the lead server, which is the first declared one, is asked for those. Nothing is kept from earlier
- * observations.
- *
- * A node password matters only for a Node that is not Ready, that of a former server, or one that nothing else ties to its
- * host. A plan predicts such states, so the observation `isFirst` has the passwords in any case.
- */
+// Each question costs a kubectl process, so a server is asked only what no other answer implies. Every server reports its
+// own member list and readiness. The identity, the last-applied record and the Nodes are the same on all servers of a
+// cluster, so only the lead server, which is the first declared one, reports those.
+//
+// For example, n2 is ready and lists the same members as the lead server n1, so it serves n1's cluster. n3 is not ready,
+// so it is also asked which cluster it serves.
+
+/** The previous answers of the servers, in a run that has held the lock since. */
+export interface EarlierAnswers {
+  readonly servers: Observation['servers'];
+  /** The run has not written the last-applied record since. */
+  readonly keepsRecord: boolean;
+  /** No step has changed a server since, and the next steps do not depend on the servers' health. */
+  readonly keepsHealth: boolean;
+}
+
+/** `isFirst` is set for the observation that a plan is made from. */
 export async function observeServers(
   serving: readonly Host[],
   desired: Desired,
@@ -22,37 +31,79 @@ export async function observeServers(
   limit: LimitFunction,
   isFirst: boolean,
   hosts: Observation['hosts'] = new Map(),
+  earlier?: EarlierAnswers,
 ): Promise<Observation['servers']> {
   const declared = declaredServers(desired.hosts).map(({ host }) => host);
   const lead = serving.find((host) => declared.includes(host)) ?? serving[0];
-  const query = (hosts: readonly Host[], depthOf: (host: Host) => Depth): Promise<[string, ServerObservation][]> =>
-    limit.map(hosts, async (host) => [host.name, await cluster.observe(host, depthOf(host))]);
-  const first = new Map(await query(serving, (host) => (host !== lead ? 'health' : isFirst ? 'all' : 'nodes')));
-  const listed = first.get(lead?.name ?? '');
-  await limit.map(serving, async (host) => {
-    const own = first.get(host.name);
-    if (host === lead || own === undefined || listed === undefined) return;
-    const { identity, record, kubectlError } = isPeerOf(own, listed) ? listed : await cluster.observe(host, 'identity');
-    first.set(host.name, { ...own, identity, record, ...(kubectlError !== undefined && { kubectlError }) });
-  });
-  const isIncomplete = (host: Host): boolean => {
-    const server = first.get(host.name);
-    if (server?.identity.kind !== 'known' || listed === undefined) return false;
-    if (host === lead) return !isFirst && (mayNeedPasswords(server) || hasUnconfirmedName(server, desired, hosts));
-    return (
-      server.nodes.kind === 'unknown' && (listed.nodes.kind === 'unknown' || clusterOf(server) !== clusterOf(listed))
-    );
+  if (lead === undefined) return new Map();
+  const needsPasswords = (server: ServerObservation): boolean =>
+    mayNeedPasswords(server) || hasUnconfirmedName(server, desired, hosts);
+  const observeLead = async (): Promise<ServerObservation> => {
+    // A plan predicts states in which a node password matters, so its observation has the passwords in any case.
+    if (isFirst) return cluster.observe(lead);
+    const previous = earlier?.keepsRecord ? earlier.servers.get(lead.name) : undefined;
+    const own = await cluster.observe(lead, ['nodes', 'members', 'ready']);
+    const server = await withIdentity(lead, own, previous, cluster);
+    if (server.identity.kind === 'unknown' || !needsPasswords(server)) return server;
+    const { nodes, members } = await cluster.observe(lead, ['nodes', 'members', 'passwords']);
+    return { ...server, nodes, members };
   };
-  return new Map([...first, ...(await query(serving.filter(isIncomplete), () => 'all'))]);
+  const updated = earlier?.keepsHealth ? await updateNodes(serving, lead, earlier, cluster) : null;
+  if (updated !== null && ![...updated.values()].some(needsPasswords)) return updated;
+
+  const leadAnswer = limit(observeLead);
+  const answers = await limit.map(serving, async (host) => {
+    if (host === lead) return [host.name, await leadAnswer] as const;
+    const own = await cluster.observe(host, ['members', 'ready']);
+    const listed = await leadAnswer;
+    const server = await withIdentity(host, own, listed, cluster);
+    const hasOtherNodes = listed.nodes.kind === 'unknown' || clusterOf(server) !== clusterOf(listed);
+    return [
+      host.name,
+      server.identity.kind === 'known' && hasOtherNodes ? await cluster.observe(host) : server,
+    ] as const;
+  });
+  return new Map(answers);
 }
 
 /**
- * k3s gives each etcd member a random name, so a ready server that lists the same members as the lead server uses the
- * same datastore. Any other server has to say for itself which cluster it serves.
+ * k3s gives each etcd member a random name, so a ready server that lists the same members as `reference` uses the same
+ * datastore. Any other server has to say for itself which cluster it serves.
  */
-function isPeerOf(server: ServerObservation, lead: ServerObservation): boolean {
-  const areAnswered = [server.members, lead.identity, lead.record].every(({ kind }) => kind === 'known');
-  return areAnswered && valueOr(server.ready, false) && memberNames(server) === memberNames(lead);
+async function withIdentity(
+  host: Host,
+  server: ServerObservation,
+  reference: ServerObservation | undefined,
+  cluster: Pick<ClusterApi, 'observe'>,
+): Promise<ServerObservation> {
+  const isSame = reference !== undefined && sharesDatastore(server, reference);
+  const { identity, record, kubectlError } = isSame ? reference : await cluster.observe(host, ['objects']);
+  return { ...server, identity, record, ...(kubectlError !== undefined && { kubectlError }) };
+}
+
+function sharesDatastore(server: ServerObservation, reference: ServerObservation): boolean {
+  const areAnswered = [server.members, reference.identity, reference.record].every(({ kind }) => kind === 'known');
+  return areAnswered && valueOr(server.ready, false) && memberNames(server) === memberNames(reference);
+}
+
+/** The earlier answers with the current Nodes and record. Null unless they showed one cluster of ready servers. */
+async function updateNodes(
+  serving: readonly Host[],
+  lead: Host,
+  { servers, keepsRecord }: EarlierAnswers,
+  cluster: Pick<ClusterApi, 'observe'>,
+): Promise<Observation['servers'] | null> {
+  const previous = servers.get(lead.name);
+  if (previous === undefined) return null;
+  const healthy = [...servers].filter(
+    ([name, server]) => serving.some((host) => host.name === name) && sharesDatastore(server, previous),
+  );
+  if (healthy.length < serving.length) return null;
+  const topics: readonly Topic[] = keepsRecord ? ['nodes'] : ['nodes', 'objects'];
+  const current = await cluster.observe(lead, topics);
+  const { record } = keepsRecord ? previous : current;
+  if (current.nodes.kind === 'unknown' || record.kind === 'unknown') return null;
+  return new Map(healthy.map(([name, server]) => [name, { ...server, nodes: current.nodes, record }]));
 }
 
 /** A restored cluster keeps its identity, but has other members. */
@@ -67,6 +118,7 @@ export function memberNames({ members }: ServerObservation): string {
     .join();
 }
 
+/** A node password matters for a Node that is not Ready, and for that of a former server. */
 function mayNeedPasswords({ nodes, members }: ServerObservation): boolean {
   const isMember = (name: string): boolean => valueOr(members, null)?.some(({ nodeName }) => nodeName === name) ?? true;
   return [...valueOr(nodes, [])].some(([name, node]) => !node.ready || (node.hasServerMetadata && !isMember(name)));

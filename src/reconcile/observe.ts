@@ -10,7 +10,7 @@ import type { WaitOptions } from '../wait.js';
 import { observeSettled } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
 import { observeMemberActivity } from './member-activity.js';
-import { memberNames, observeServers } from './observe-servers.js';
+import { type EarlierAnswers, memberNames, observeServers } from './observe-servers.js';
 import { withOnlyMembers } from './only-members.js';
 
 /** One run of the operator's command. */
@@ -43,12 +43,16 @@ export function hostLimit({ parallelism = 20 }: Clients): LimitFunction {
 /** Enough time for a membership change to reach every server. */
 const PROPAGATION_MILLISECONDS = 3000;
 
-/** Observes the hosts in scope, then queries each running server. Observations in `known` are reused. */
+/**
+ * Observes the hosts in scope, then queries each running server. Observations in `known` are reused, and so are
+ * `earlier` answers where they say so.
+ */
 export async function observe(
   desired: Desired,
   clients: Clients,
   { done, endpoints }: Pick<Observation, 'done' | 'endpoints'> = { done: [] },
   known: ReadonlyMap<string, HostObservation> = new Map(),
+  earlier?: EarlierAnswers,
 ): Promise<Observation> {
   const time = clients.clock();
   const limit = hostLimit(clients);
@@ -75,7 +79,7 @@ export async function observe(
     return services?.server.state === 'running';
   });
   const queryServers = (): Promise<Observation['servers']> =>
-    observeServers(serving, desired, clients.cluster, limit, done.length === 0, hosts);
+    observeServers(serving, desired, clients.cluster, limit, done.length === 0, hosts, earlier);
   let servers = await queryServers();
   if (memberListsDiffer(servers)) {
     // A membership change in progress can look like two separate clusters.

@@ -10,6 +10,11 @@ export interface RunPolicy {
   readonly recordsPendingWork: boolean;
   /** It records or clears the applied commit. */
   readonly recordsOutcome: boolean;
+  /**
+   * An observation between its steps may keep earlier answers of the servers. A maintenance writes the record in most
+   * steps, and both it and a recovery judge each step's outcome by the servers' health.
+   */
+  readonly reusesAnswers: boolean;
   /** If it does not finish, it reports the state of the nodes that it touched. */
   readonly describesNodes: boolean;
   /**
@@ -24,6 +29,7 @@ const MAINTENANCE: RunPolicy = {
   runsPreflight: true,
   needsConfirmation: true,
   recordsPendingWork: false,
+  reusesAnswers: false,
   recordsOutcome: false,
   describesNodes: true,
   afterFailure: 'halts',
@@ -34,6 +40,7 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     runsPreflight: true,
     needsConfirmation: true,
     recordsPendingWork: true,
+    reusesAnswers: true,
     recordsOutcome: true,
     describesNodes: true,
     afterFailure: 'rolls-back',
@@ -42,6 +49,7 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     runsPreflight: true,
     needsConfirmation: true,
     recordsPendingWork: true,
+    reusesAnswers: true,
     recordsOutcome: true,
     describesNodes: true,
     afterFailure: 'ends',
@@ -50,6 +58,7 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     runsPreflight: true,
     needsConfirmation: true,
     recordsPendingWork: false,
+    reusesAnswers: false,
     recordsOutcome: true,
     describesNodes: true,
     afterFailure: 'ends',
@@ -58,6 +67,7 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     runsPreflight: false,
     needsConfirmation: false,
     recordsPendingWork: false,
+    reusesAnswers: false,
     recordsOutcome: false,
     describesNodes: false,
     afterFailure: 'ends',
@@ -66,6 +76,7 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     runsPreflight: false,
     needsConfirmation: true,
     recordsPendingWork: false,
+    reusesAnswers: false,
     recordsOutcome: false,
     describesNodes: false,
     afterFailure: 'waits',
@@ -77,6 +88,7 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     runsPreflight: false,
     needsConfirmation: true,
     recordsPendingWork: false,
+    reusesAnswers: false,
     recordsOutcome: false,
     describesNodes: false,
     afterFailure: 'ends',

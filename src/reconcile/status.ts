@@ -79,7 +79,7 @@ function withDatastoreProbes(clients: Clients, datastores: Map<string, Datastore
     hosts: { ...hosts, observe },
     cluster: {
       ...cluster,
-      observe: async (host, depth) => (isLeaderless(host) ? LEADERLESS : cluster.observe(host, depth)),
+      observe: async (host, topics) => (isLeaderless(host) ? LEADERLESS : cluster.observe(host, topics)),
     },
   };
 }

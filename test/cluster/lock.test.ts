@@ -77,6 +77,27 @@ describe('the cluster lock', () => {
     expect(holder()).toContain('run 2');
   });
 
+  it('is renewed with one request, which also notices that it was deleted', async () => {
+    const lock = await take('run 1');
+    cluster.calls.length = 0;
+    await seconds(46);
+    expect(cluster.calls.map((call) => call.split(' ')[1])).toEqual(['patch', 'patch', 'patch']);
+    cluster.delete('leases.coordination.k8s.io', 'fleet-role', 'kube-system');
+    await seconds(15);
+    expect(await lock.verify([], { trustsRenewal: true })).toEqual(failed(expect.stringContaining('released it')));
+  });
+
+  it('needs no request while its last renewal is trusted and on time', async () => {
+    const lock = await take('run 1');
+    cluster.calls.length = 0;
+    expect(await lock.verify([], { trustsRenewal: true })).toEqual(OK);
+    expect(cluster.calls).toEqual([]);
+    // The laptop sleeps, and another run takes the expired lock.
+    vi.clearAllTimers();
+    await take('run 2');
+    expect(await lock.verify([], { trustsRenewal: true })).toEqual(failed(expect.stringContaining('run 2 acquired')));
+  });
+
   it('is granted to exactly one of several concurrent runs', async () => {
     const all = Promise.all(['a', 'b', 'c', 'd'].map((run) => acquire(run, { lockTimeoutSeconds: 30 })));
     const kinds = (await until(all)).map((acquired) => acquired.kind);

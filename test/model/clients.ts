@@ -1,5 +1,5 @@
 import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
-import type { Depth } from '../../src/cluster/observe.js';
+import type { Topic } from '../../src/cluster/observe.js';
 import { queryServer } from '../../src/cluster/observe.js';
 import type { Host } from '../../src/fleet/fleet.js';
 import { parseJoinUrl } from '../../src/fleet/join-url.js';
@@ -261,7 +261,7 @@ export class Simulation implements Backend {
       through.some((host) => servedBy(this.state, this.#at(host)) !== null);
     return {
       ...real,
-      observe: async (host, depth) => {
+      observe: async (host, topics) => {
         const { name } = host;
         const distorted = this.#distorted();
         const whole = distorted
@@ -270,9 +270,9 @@ export class Simulation implements Backend {
         if (target === undefined) {
           const { pending } = this.state;
           const record = valueOr(whole.record, null);
-          return limitTo(depth, record && pending ? { ...whole, record: known({ ...record, pending }) } : whole);
+          return limitTo(topics, record && pending ? { ...whole, record: known({ ...record, pending }) } : whole);
         }
-        return limitTo(depth, { ...whole, record: (await queryServer(modelKubectl(this, name), ['objects'])).record });
+        return limitTo(topics, { ...whole, record: (await queryServer(modelKubectl(this, name), ['objects'])).record });
       },
       executeStep: (through, step, node, voters) => {
         // The API knows only the name of the Node.
@@ -328,14 +328,17 @@ function notSimulated(what: string): never {
 }
 
 /** What a server reports if it is asked for less than everything. */
-export function limitTo(depth: Depth | undefined, server: ServerObservation): ServerObservation {
-  const { identity, record, members, ready, kubectlError } = server;
-  const notSent = unknown('the query was not sent');
-  const nothing = { identity: notSent, record: notSent, members: notSent, ready: notSent, nodes: notSent };
-  if (depth === 'health') return { ...nothing, members, ready };
-  if (depth === 'identity') return { ...nothing, identity, record, kubectlError };
-  if (depth === 'membership') return { ...nothing, members, nodes: limitTo('nodes', server).nodes };
-  if (depth !== 'nodes' || server.nodes.kind === 'unknown') return server;
-  const nodes = [...server.nodes.value].map(([name, node]) => [name, { ...node, acceptsPassword: undefined }] as const);
-  return { ...server, nodes: known(new Map(nodes)) };
+export function limitTo(topics: readonly Topic[] | undefined, server: ServerObservation): ServerObservation {
+  if (topics === undefined) return server;
+  const answer = (topic: Topic, value) => (topics.includes(topic) ? value : unknown('the query was not sent'));
+  const withoutPassword = ([name, node]) => [name, { ...node, acceptsPassword: undefined }] as const;
+  const keepsNodes = topics.includes('passwords') || server.nodes.kind === 'unknown';
+  return {
+    identity: answer('objects', server.identity),
+    record: answer('objects', server.record),
+    members: answer('members', server.members),
+    ready: answer('ready', server.ready),
+    nodes: answer('nodes', keepsNodes ? server.nodes : known(new Map([...server.nodes.value].map(withoutPassword)))),
+    ...(topics.includes('objects') && server.kubectlError !== undefined && { kubectlError: server.kubectlError }),
+  };
 }

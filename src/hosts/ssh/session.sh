@@ -8,6 +8,6 @@
   sleep 1
   kill -KILL "-$$"
 } <&5 2>/dev/null | {
-  serve "$@" 5<&-
+  (serve "$@") 5<&-
   kill -TERM "-$$" 2>/dev/null || kill "$$"
 }

@@ -2,7 +2,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { quote } from 'shlex';
 import { asset } from '../../assets.js';
-import { remoteScript } from '../remote-script.js';
 
 /** The environment variables that ssh and local scripts inherit by default. Others may hold secrets. */
 const INHERITED_VARIABLES = /^(?:PATH|HOME|USER|LOGNAME|TMPDIR|SSH_AUTH_SOCK|XDG_RUNTIME_DIR|DOCKER_.*)$/;
@@ -131,18 +130,21 @@ export function frame(script: string, stdin: string, seconds: number, mark: stri
  * because until then the shell may read ahead.
  */
 export function frameSession(script: string, seconds: number, mark: string): string {
-  return supervised('session', `serve() {\n${script}\n}\n${remoteScript('hosts/ssh/session.sh')}`, seconds, mark);
+  return supervised('session', `serve() {\n${script}\n}\n${codeOf('session.sh')}`, seconds, mark);
+}
+
+function codeOf(name: string): string {
+  return asset(`hosts/ssh/${name}`).replace(/^ *#.*\n/gm, '');
 }
 
 function supervised(mode: 'once' | 'session', script: string, seconds: number, mark: string): string {
-  const supervisor = asset('hosts/ssh/supervise.sh').replace(/^ *#.*\n/gm, '');
   return `{
 PATH=$PATH:${PATHS} LC_ALL=C
 export PATH LC_ALL
 umask 022
 printf '\\n${mark}\\n'
 printf '\\n${mark}\\n' >&2
-exec sh -c ${quote(supervisor)} sh "$1" ${Math.ceil(seconds)} ${mode} 4<<'${mark}'
+exec sh -c ${quote(codeOf('supervise.sh'))} sh "$1" ${Math.ceil(seconds)} ${mode} 4<<'${mark}'
 ${script}
 ${mark}
 }

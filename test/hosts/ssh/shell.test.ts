@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { execute, frame } from '../../../src/hosts/ssh/shell.js';
+import { execute, frame, frameSession, Process } from '../../../src/hosts/ssh/shell.js';
 import { tryCommand, until } from '../../helpers/command.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { onPath, shells } from '../../node/shells.js';
@@ -68,6 +68,44 @@ describe.each(HOSTS)('a framed script under $name', ({ sh, tools }) => {
   it('ends with its children at its time limit, although the connection stays open', async () => {
     expect(await run(STALLED, { seconds: 2 })).toMatchObject({ code: 143, timedOut: false });
     await expectChildToEnd();
+  });
+
+  describe('in a session', () => {
+    /** Starts a script that evaluates each line. */
+    async function open(seconds = 600) {
+      const { signal } = new AbortController();
+      const shell = new Process([join(directory, 'sh'), '-s', '/Users/a b'], { signal, cwd: directory });
+      onTestFinished(() => shell.kill());
+      const input = frameSession('while IFS= read -r line; do eval "$line"; done', seconds, 'MARK');
+      await shell.exchange(input.replace(/^PATH=.*/m, `PATH='${directory}'`), 600, (text) => text === '\nMARK\n');
+      return shell;
+    }
+
+    it('answers each line as it arrives, and leaves no timer behind when it exits', async () => {
+      const shell = await open(4321);
+      for (const line of ['echo "$1"', 'printf "%s\\n" "$1"'])
+        expect(await shell.exchange(`${line}\n`, 600, (text) => text.endsWith('\n'))).toMatchObject({
+          stdout: '/Users/a b\n',
+        });
+      await shell.exchange('break\n', 600);
+      const hasTimer = async () => /^sleep 4321$/m.test((await tryCommand('ps', ['-A', '-o', 'args='])).stdout);
+      await until('the timer ends', async () => !(await hasTimer()), 15_000);
+    });
+
+    it('ends with its children when the client disconnects', async () => {
+      const shell = await open();
+      const running = shell.exchange(`${STALLED}\n`, 600);
+      await until('the child runs', async () => (await childId()) !== '');
+      shell.kill();
+      await running;
+      await expectChildToEnd();
+    });
+
+    it('ends with its children at its time limit, although the connection stays open', async () => {
+      const shell = await open(3);
+      expect(await shell.exchange(`${STALLED}\n`, 600)).toMatchObject({ code: 143, timedOut: false });
+      await expectChildToEnd();
+    });
   });
 });
 

@@ -58,6 +58,8 @@ WRAPPER
     docker context use colima'
 fi
 share /dev /dev
+# sshd logs each command from inside the root.
+share /run/systemd/journal /run/systemd/journal
 share /home/fleet /home/fleet
 share "$(type -P docker)" /gnu/docker
 share /usr/local/lib/docker/cli-plugins/docker-compose /opt/homebrew/lib/docker/cli-plugins/docker-compose

@@ -3,16 +3,18 @@ import { temporaryFolder } from './temporary.js';
 
 // Node.js spends about a quarter of the bundle's start on compiling it. The processes of one test run share that work.
 
-/** Vitest's global setup. The workers, and the programs that they start, inherit the variable. */
-export async function setup(): Promise<(() => Promise<void>) | undefined> {
-  if (process.env.NODE_COMPILE_CACHE !== undefined) return undefined;
+/**
+ * Vitest's global setup. The workers inherit the variable. It is not NODE_COMPILE_CACHE, because a worker would write
+ * its own cache when it exits, after the folder has been removed.
+ */
+export async function setup(): Promise<() => Promise<void>> {
   const folder = await temporaryFolder('compiled');
-  process.env.NODE_COMPILE_CACHE = folder;
+  process.env.FLEET_ROLE_COMPILE_CACHE = folder;
   return () => rm(folder, { recursive: true, force: true });
 }
 
-/** The variable, for a process that gets a clean environment. */
+/** The environment that makes a process use the cache. Empty outside Vitest. */
 export function compileCache(): Readonly<Record<string, string>> {
-  const { NODE_COMPILE_CACHE } = process.env;
-  return NODE_COMPILE_CACHE === undefined ? {} : { NODE_COMPILE_CACHE };
+  const folder = process.env.FLEET_ROLE_COMPILE_CACHE;
+  return folder === undefined ? {} : { NODE_COMPILE_CACHE: folder };
 }

@@ -89,7 +89,9 @@ const WAIT_TIMEOUT = 300_000;
 
 /** Provisions `mini-1`, `mini-2`, … (servers first) and waits until all are Ready. The caller closes the fleet. */
 export async function createFleet(options: FleetOptions): Promise<Fleet> {
-  const fleet = await Fleet.prepare(options);
+  // Real k3s runs its own pods in every fleet. This variable rehearses that with the stand-in.
+  const addsWorkloads = process.env.FLEET_ROLE_WORKLOADS === '1' && isNative(options.tool);
+  const fleet = await Fleet.prepare(addsWorkloads ? { ...options, workloads: true } : options);
   try {
     await fleet.start();
   } catch (error) {

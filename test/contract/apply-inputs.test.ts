@@ -40,13 +40,7 @@ function commit(roles: string, from: string | null): Promise<string> {
 }
 
 function mergeAs(sha: string, number = 7, ref = 'main'): void {
-  site.github.pulls[0] = {
-    number,
-    merged_at: '2026-01-01T00:00:00Z',
-    merge_commit_sha: sha,
-    base: { ref },
-    head: { sha: head },
-  };
+  site.github.pulls[0] = { number, base: ref, head, mergeCommit: sha };
 }
 
 function lookUp(query: Partial<ReviewQuery>) {
@@ -183,7 +177,7 @@ describe('require-reviewed-plan', () => {
     ['the plan of another pull request', () => mergeAs(merge, 8)],
     ['a pull request without a plan', () => site.github.checkRuns.pop()],
     ['the check run of another app', () => site.github.checkRuns.fill({ ...planned, app: { id: 1, slug: 'other' } })],
-    ['a token without permission', () => site.github.fail('GET', 403, 'Resource not accessible by integration')],
+    ['a token without permission', () => site.github.withheld.add('pull-requests')],
     [
       'a superseded plan',
       () => site.run(pullRequestEvent({ headSha: head, baseSha: head }), { inputs: { 'check-name': 'control plane' } }),

@@ -1,8 +1,12 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { answerGraphql, type GraphqlRequest } from './github-graphql.js';
 
-// A stand-in for the GitHub REST endpoints that fleet-role uses. It enforces GitHub's limits, and leaves the shape of
-// requests to Octokit's types.
+// A stand-in for the GitHub endpoints that fleet-role uses. It enforces GitHub's limits and permissions, and leaves the
+// shape of requests to Octokit's types. Its responses have only fields that REST API versions 2022-11-28 and 2026-03-10
+// share, because a client that names no version gets the oldest one that GitHub still supports.
+
+type Permission = 'checks' | 'contents' | 'issues' | 'pull-requests';
 
 /** The permissions of a normal job token, and of the token for a pull request from a fork. */
 const TOKENS: ReadonlyMap<string, { readonly writes: boolean }> = new Map([
@@ -14,10 +18,12 @@ const ACTIONS_APP = { id: 15368, slug: 'github-actions' };
 
 export interface PullRequest {
   readonly number: number;
-  readonly merged_at: string | null;
-  readonly merge_commit_sha: string;
-  readonly base: { readonly ref: string };
-  readonly head: { readonly sha: string };
+  /** The name of the base branch. */
+  readonly base: string;
+  /** The last commit. */
+  readonly head: string;
+  /** Null while the pull request is open. */
+  readonly mergeCommit: string | null;
 }
 
 interface Annotation {
@@ -97,9 +103,12 @@ export class GitHubServer {
   readonly comments: Comment[] = [];
   /** The account of the tokens. That of an app ends in `[bot]`. */
   login = 'github-actions[bot]';
+  /** The permissions that the job's `permissions` leave out. The repository is private, so reading needs them too. */
+  readonly withheld = new Set<Permission>();
   /** Requests that GitHub would have rejected. */
   readonly violations: string[] = [];
   #faults: { readonly method: string; readonly answer: Answer; left: number }[] = [];
+  #isEnterprise = false;
   readonly #server = createServer(async (request, response) => {
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk as Buffer);
@@ -113,21 +122,27 @@ export class GitHubServer {
     const token = TOKENS.get(request.headers.authorization?.replace(/^\S+ /, '') ?? '');
     const answer =
       fault?.answer ??
-      (token === undefined ? BAD : this.#answer(method, path, method === 'GET' ? query : body, token.writes));
+      (token === undefined ? BAD : this.#route(method, path, method === 'GET' ? query : body, token.writes));
     response
       .writeHead(answer.status, { 'content-type': 'application/json', ...answer.headers })
       .end(JSON.stringify(answer.body));
   });
 
-  static async start(): Promise<GitHubServer> {
+  /** `isEnterprise` selects the paths of GitHub Enterprise Server. */
+  static async start({ isEnterprise = false } = {}): Promise<GitHubServer> {
     const server = new GitHubServer();
+    server.#isEnterprise = isEnterprise;
     await new Promise<void>((resolve) => server.#server.listen(0, '127.0.0.1', resolve));
     return server;
   }
 
   /** The value of GITHUB_API_URL. */
   get url(): string {
-    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}${this.#restPrefix}`;
+  }
+
+  get #restPrefix(): string {
+    return this.#isEnterprise ? '/api/v3' : '';
   }
 
   /** The next `times` requests with this method get this response and have no effect. */
@@ -135,10 +150,19 @@ export class GitHubServer {
     this.#faults.push({ method, answer: { status, body: { message }, headers }, left: times });
   }
 
+  /** The next POST request finds the GraphQL quota used up, until `seconds` from now. */
+  limitGraphql(seconds: number): void {
+    const reset = String(Math.floor(Date.now() / 1000) + seconds);
+    const headers = { 'x-ratelimit-remaining': '0', 'x-ratelimit-reset': reset };
+    const body = { errors: [{ type: 'RATE_LIMITED', message: 'API rate limit exceeded for installation ID 1.' }] };
+    this.#faults.push({ method: 'POST', answer: { status: 200, body, headers }, left: 1 });
+  }
+
   /** Clears the recorded requests and the created objects. */
   reset(): void {
     for (const list of [this.requests, this.checkRuns, this.pulls, this.issues, this.comments, this.violations])
       list.length = 0;
+    this.withheld.clear();
     this.#faults = [];
   }
 
@@ -147,16 +171,38 @@ export class GitHubServer {
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
+  #route(method: string, path: string, body: unknown, writes: boolean): Answer {
+    if (method === 'POST' && path === (this.#isEnterprise ? '/api/graphql' : '/graphql')) {
+      const mayRead = (permission: Permission) => !this.withheld.has(permission);
+      const state = { login: this.login, pulls: this.pulls, mayRead };
+      return { status: 200, body: answerGraphql(body as GraphqlRequest, state) };
+    }
+    if (!path.startsWith(`${this.#restPrefix}/`)) return GONE;
+    const permission = this.#permissionFor(path);
+    if (permission !== null && this.withheld.has(permission)) return DENIED;
+    return this.#answer(method, path.slice(this.#restPrefix.length), body, writes);
+  }
+
+  #permissionFor(path: string): Permission | null {
+    if (path.includes('/check-runs')) return 'checks';
+    if (path.endsWith('/pulls')) return 'pull-requests';
+    if (!path.includes('/issues')) return null;
+    const isOnIssue = this.issues.some(({ number }) => path.endsWith(`/issues/${number}/comments`));
+    return path.includes('/comments') && !isOnIssue ? 'pull-requests' : 'issues';
+  }
+
   // biome-ignore lint/suspicious/noExplicitAny: Octokit's types check the request body
   #answer(method: string, path: string, body: any, writes: boolean): Answer {
     if (path === '/user') return this.login.endsWith('[bot]') ? DENIED : { status: 200, body: { login: this.login } };
-    if (path === '/graphql') return { status: 200, body: { data: { viewer: { login: this.login } } } };
     const [, commit, list] = /^\/repos\/[^/]+\/[^/]+\/commits\/(\w+)\/(pulls|check-runs)$/.exec(path) ?? [];
     if (list === 'pulls') {
-      return {
-        status: 200,
-        body: this.pulls.filter((pull) => pull.merge_commit_sha === commit || pull.head.sha === commit),
-      };
+      const pulls = this.pulls
+        .filter(({ head, mergeCommit }) => commit === mergeCommit || commit === head)
+        .map(({ number, base, head, mergeCommit }) => {
+          const mergedAt = mergeCommit === null ? null : '2026-01-01T00:00:00Z';
+          return { number, merged_at: mergedAt, base: { ref: base }, head: { sha: head } };
+        });
+      return this.#page(path, body, pulls);
     }
     if (list === 'check-runs') {
       const runs = this.checkRuns

@@ -5,12 +5,20 @@ import type { Logger } from '../log.js';
 import { option } from '../options.js';
 import { type ApiError, isRateLimit, RateLimitGate } from './rate-limit.js';
 
-/** An authenticated REST client that retries transient errors and respects rate limits. */
+/** An authenticated REST and GraphQL client that retries transient errors and respects rate limits. */
 export type GitHub = ReturnType<typeof getOctokit>;
 
 const REQUEST_TIMEOUT_MS = 30_000;
 /** The retry plugin's defaults, and 429, which must wait for the rate limit. */
 const NOT_TRANSIENT = [400, 401, 403, 404, 410, 422, 429, 451];
+/** The status with which the REST API reports each type of GraphQL error. */
+const GRAPHQL_STATUS: ReadonlyMap<string | undefined, number> = new Map([
+  ['FORBIDDEN', 403],
+  ['INSUFFICIENT_SCOPES', 403],
+  ['NOT_FOUND', 404],
+  ['RATE_LIMIT', 429],
+  ['RATE_LIMITED', 429],
+]);
 
 export interface ClientOptions {
   readonly baseUrl?: string;
@@ -37,11 +45,27 @@ export function connectGitHub(token: string, { baseUrl, logger, signal, throttle
       octokit.hook.before('request', ({ request }) => {
         Object.assign(request, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
       });
+      octokit.hook.after('request', throwGraphqlError);
     },
     throttling,
     (octokit) => octokit.hook.wrap('request', (request, options) => gate.send(() => request(options))),
     retry,
   );
+}
+
+interface ApiResponse {
+  readonly data?: { readonly errors?: readonly { readonly type?: string; readonly message: string }[] };
+}
+
+/**
+ * GraphQL reports a missing permission or a rate limit in the body of a response with status 200. Throwing it as the
+ * equivalent REST error gives it the same waits and the same advice.
+ */
+function throwGraphqlError(response: ApiResponse, request: object): void {
+  for (const { type, message } of response.data?.errors ?? []) {
+    const status = GRAPHQL_STATUS.get(type);
+    if (status !== undefined) throw Object.assign(new Error(message), { status, request, response });
+  }
 }
 
 /** Whether the token may not make the request, so that sending it again is pointless. */

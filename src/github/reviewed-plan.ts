@@ -40,7 +40,11 @@ export async function findReview(github: GitHub, query: ReviewQuery): Promise<Re
   let permission = 'pull-requests: read';
   try {
     const pulls = await github.paginate(repos.listPullRequestsAssociatedWithCommit, { ...page, commit_sha: commit });
-    const pull = pulls.find((each) => each.merged_at && each.base.ref === branch && each.merge_commit_sha === commit);
+    // The list also has each pull request that merely contains the commit.
+    const merged = pulls.filter((each) => each.merged_at && each.base.ref === branch);
+    permission = 'contents: read';
+    const mergeCommits = await Promise.all(merged.map(({ number }) => readMergeCommit(github, query, number)));
+    const pull = merged.find((_, index) => mergeCommits[index] === commit);
     if (pull === undefined)
       return unreviewed(`${commit.slice(0, 12)} is not the merge of a pull request into ${branch}.`);
     permission = 'checks: write';
@@ -65,6 +69,20 @@ export async function findReview(github: GitHub, query: ReviewQuery): Promise<Re
   } catch (error) {
     return unreviewed(`The reviewed plan could not be read. ${describeApiError(error, permission)}`);
   }
+}
+
+const MERGE_COMMIT = `query ($owner: String!, $repo: String!, $number: Int!) {
+  repository(owner: $owner, name: $repo) { pullRequest(number: $number) { mergeCommit { oid } } }
+}`;
+
+interface MergeCommitResponse {
+  readonly repository: { readonly pullRequest: { readonly mergeCommit: { readonly oid: string } | null } };
+}
+
+/** The commit that a merge put on the base branch. Since version 2026-03-10, the REST API's pull requests omit it. */
+async function readMergeCommit(github: GitHub, { owner, repo }: ReviewQuery, number: number): Promise<string | null> {
+  const { repository } = await github.graphql<MergeCommitResponse>(MERGE_COMMIT, { owner, repo, number });
+  return repository.pullRequest.mergeCommit?.oid ?? null;
 }
 
 /** A review that includes no change. */

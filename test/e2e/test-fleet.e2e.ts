@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { standInNodeImage } from '../test-fleet/engine.js';
+import { standInBaseImage } from '../test-fleet/engine.js';
 import { createFleet, type Fleet, type FleetOptions, isNative, TOOL_NAMES } from '../test-fleet/fleet.js';
 import { k3sSource } from '../test-fleet/programs.js';
 import { DIRECTORY, K3S_PIN, publishBaseImage } from '../test-fleet/tools/collection-compose.js';
@@ -161,7 +161,7 @@ it('resets the etcd membership and restores snapshots', async () => {
 });
 
 it.each(['k3s-ansible', 'collection-compose'] as const)('uses the supplied k3s on %s', async (tool) => {
-  const image = await standInNodeImage();
+  const image = await standInBaseImage();
   onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv('FLEET_ROLE_K3S_BINARY', 'test/test-fleet/k3s/k3s');
   vi.stubEnv('FLEET_ROLE_K3S_IMAGE', image);
@@ -170,8 +170,16 @@ it.each(['k3s-ansible', 'collection-compose'] as const)('uses the supplied k3s o
   if (isNative(tool))
     expect(await server.read('/usr/local/bin/k3s')).toBe(readFileSync(process.env.FLEET_ROLE_K3S_BINARY, 'utf8'));
   else {
-    const parent = await server.run(`docker image inspect -f '{{.Parent}}' localhost/rancher/k3s:${K3S_PIN}`);
-    expect(parent).toBe(await server.run(`docker image inspect -f '{{.Id}}' ${image}`));
+    await publishBaseImage(server, 'next', image);
+    for (const node of [K3S_PIN, 'next'].map((pin) => `localhost/rancher/k3s:${pin}`)) {
+      const parent = await server.run(`docker image inspect -f '{{.Parent}}' ${node}`);
+      expect(parent).toBe(await server.run(`docker image inspect -f '{{.Id}}' ${image}`));
+      // The entrypoint takes the node's address from Tailscale, and k3s does not start with an empty one.
+      const address = await server.run(`docker run --rm --network host --entrypoint tailscale ${node} ip -4`);
+      expect(address).toBe(`${server.address}\n`);
+    }
+    const { code, stderr } = await server.try(`docker run --rm --network none ${image} agent --node-ip=`);
+    expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining('invalid node-ip') });
   }
 });
 

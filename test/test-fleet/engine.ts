@@ -78,15 +78,16 @@ export function dockerService(runsRealK3s: boolean): Left {
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 const TAILSCALE = { '/bin/tailscale': pathOf('k3s/tailscale'), '/bin/tailscaled': pathOf('k3s/tailscale') };
+const K3S = { '/bin/k3s': pathOf('k3s/k3s'), '/bin/kubectl': pathOf('k3s/k3s') };
 
-/** The stand-in's node image. */
-export function standInNodeImage(): Promise<string> {
-  return standInImage({ '/bin/k3s': pathOf('k3s/k3s'), '/bin/kubectl': pathOf('k3s/k3s'), ...TAILSCALE });
+/** The stand-in for the rancher/k3s image, which has no Tailscale either. */
+export function standInBaseImage(): Promise<string> {
+  return standInImage(K3S);
 }
 
 /** Loads the node image into a machine's engine under all of `names`. `base` is a k3s image, or null for the stand-in. */
 export async function loadNodeImage(machine: Machine, names: readonly string[], base: string | null): Promise<void> {
-  const image = base ?? (await standInNodeImage());
+  const image = base ?? (await standInImage({ ...K3S, ...TAILSCALE }));
   const script = 'docker save "$0" | docker exec -i "$1" docker load';
   await command('sh', ['-c', script, image, machine.container], { timeout: 300_000 });
   const node = base === null ? image : await addNodeFiles(machine, base);

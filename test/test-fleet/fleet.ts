@@ -180,7 +180,8 @@ export class Fleet {
         .join(' ')}`;
       await this.until(`k3s is active on ${name}`, async () => (await this.machine(name).try(isActive)).code === 0);
     }
-    if (this.#options.workloads) await this.until('the DNS pod is ready', () => this.#isDnsReadyOrDisabled());
+    const hasPods = this.#options.workloads || this.#k3s.isReal;
+    if (hasPods) await this.until('the DNS pod is ready', () => this.#isDnsReadyOrDisabled());
   }
 
   async #isDnsReadyOrDisabled(): Promise<boolean> {
@@ -261,7 +262,9 @@ export class Fleet {
     if (begins === null) return;
     // On cgroup v2, a `docker exec` during the boot can keep systemd from delegating the controllers.
     await this.until(`${node.name} accepts SSH connections`, () => machine.isListening(22));
-    const booted = async () => (await machine.try('systemctl is-system-running --wait')).code === 0;
+    // A privileged machine also starts units that configure the kernel. If one fails, the boot ends as degraded.
+    const state = async () => (await machine.try('systemctl is-system-running --wait')).stdout.trim();
+    const booted = async () => ['running', 'degraded'].includes(await state());
     await this.until(`${node.name} has booted`, booted);
     if (tool.compose !== undefined) await loadNodeImage(machine, tool.compose.images, this.#k3s.supplied);
     await firstServer;

@@ -1,6 +1,7 @@
 // The options, paths and intervals of this k3s process.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import { readOptions } from './options.mjs';
 
@@ -35,6 +36,12 @@ const ownAddress = () =>
 
 const flannelAddress = () =>
   networkInterfaces()[option('flannel-iface')]?.find((each) => each.family === 'IPv4')?.address;
+
+// k3s parses each item of these lists, even an empty one (ParseStringSliceToIPs in pkg/util/net.go).
+for (const name of ['node-ip', 'node-external-ip']) {
+  const invalid = (options.get(name) ?? []).flatMap((value) => value.split(',')).find((each) => isIP(each) === 0);
+  if (invalid !== undefined) fatal(`invalid ${name}: invalid ip format '${invalid}'`);
+}
 
 export const IS_RESET = isOn('cluster-reset');
 export const NODE = (option('node-name') || hostname()).toLowerCase();

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { command } from '../../helpers/command.js';
+import { loadNodeImage } from '../engine.js';
 import type { Machine } from '../machine.js';
 import { hostByHost, takesPartInController, tlsSans } from './collection.js';
 import { type Cluster, DOMAIN, file, first, type LeftFile, type Node, type Role, type Tool } from './tool.js';
@@ -109,11 +109,7 @@ async function rerunOn(machine: Machine, cluster: Cluster, declared: Node): Prom
 
 /** Makes another pin, such as `v1.35.0-k3s1`, available to a host's builds. Its k3s reports that version. */
 export async function publishBaseImage(machine: Machine, pin: string, realImage?: string): Promise<void> {
-  if (realImage !== undefined) {
-    await command('sh', ['-c', 'docker save "$0" | docker exec -i "$1" docker load', realImage, machine.container]);
-    await machine.run(`docker tag ${realImage} ${BASE_IMAGE}:${pin}`);
-    return;
-  }
+  if (realImage !== undefined) return loadNodeImage(machine, [`${BASE_IMAGE}:${pin}`], realImage);
   await machine.run(`id=$(docker create ${BASE_IMAGE}:${K3S_PIN}) &&
     docker commit --change 'ENV STAND_IN_VERSION=${pin.replace('-', '+')}' "$id" ${BASE_IMAGE}:${pin} && docker rm -v "$id"`);
 }

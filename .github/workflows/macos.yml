@@ -46,5 +46,13 @@ jobs:
         run: sops --version --disable-version-check
       - name: Parse the shipped scripts
         run: find dist -name '*.sh' -print0 | xargs -0 -n 1 /bin/sh -n
+      # The files are named because their neighbours test scripts that run in the k3s image, with GNU's tools.
       - name: Run the host scripts
-        run: PATH="/usr/bin:/bin:$PATH" npm test -- test/hosts/ssh/shell.test.ts test/hosts/own-machine test/hosts/compose
+        run: >-
+          PATH="/usr/bin:/bin:$PATH" npm test --
+          test/hosts/compose/engine.test.ts
+          test/hosts/compose/files.test.ts
+          test/hosts/compose/image.test.ts
+          test/hosts/compose/runtime.test.ts
+          test/hosts/own-machine.test.ts
+          test/hosts/ssh/shell.test.ts

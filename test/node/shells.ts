@@ -7,6 +7,7 @@ export interface Shell {
   readonly command: readonly [string, ...string[]];
 }
 
+const SH: Shell = { name: 'sh', command: ['sh'] };
 const WANTED: readonly Shell[] = [
   { name: 'dash', command: ['dash'] },
   { name: 'busybox ash', command: ['busybox', 'ash'] },
@@ -32,8 +33,10 @@ export function onPath(program: string): string | null {
  * all three and throws if one is missing.
  */
 export function shells(env: NodeJS.ProcessEnv = process.env): readonly Shell[] {
+  // macOS has dash too, but runs the scripts with its own sh, which is bash 3.2.
+  if (process.platform === 'darwin') return [SH];
   const installed = WANTED.filter((shell) => onPath(shell.command[0]) !== null);
-  if (env.FLEET_ROLE_ALL_SHELLS !== '1') return [installed[0] ?? { name: 'sh', command: ['sh'] }];
+  if (env.FLEET_ROLE_ALL_SHELLS !== '1') return [installed[0] ?? SH];
   const missing = WANTED.filter((shell) => !installed.includes(shell)).map((shell) => shell.command[0]);
   if (missing.length === 0) return installed;
   throw new Error(`FLEET_ROLE_ALL_SHELLS=1 and not installed: ${missing.join(', ')}; run "bash .ci/install.sh"`);

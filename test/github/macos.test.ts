@@ -1,0 +1,30 @@
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { tryCommand } from '../helpers/command.js';
+import { pushEvent } from '../helpers/events.js';
+import { UnreachableFleet } from '../helpers/unreachable-fleet.js';
+import { ROOT } from '../helpers/workstation.js';
+
+const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+const { steps } = parse(read('.github/workflows/macos.yml')).jobs.scripts;
+
+// Vitest ignores a filter that matches nothing, and a directory can gain a test that needs GNU's tools.
+test('macos.yml names each test file that it runs', () => {
+  const paths = steps.at(-1).run.split('npm test -- ')[1].split(' ');
+  const isFile = (path: string) => statSync(join(ROOT, path), { throwIfNoEntry: false })?.isFile();
+  expect(paths.filter((path) => !isFile(path))).toEqual([]);
+});
+
+test("its run of the Action passes the next step's check, also on a repository's first push", async () => {
+  const index = steps.findIndex(({ uses }) => uses === './');
+  const inputs = Object.fromEntries(Object.entries(steps[index].with).map(([name, value]) => [name, String(value)]));
+  const site = await UnreachableFleet.create();
+  onTestFinished(() => site.close());
+  const after = await site.repository.commit({ [inputs.inventory]: read(inputs.inventory) });
+  const run = await site.run(pushEvent({ before: '0'.repeat(40), after }), { inputs, token: 'read-token' });
+  expect(run.exitCode, run.log).toBe(0);
+  const check = await tryCommand('bash', ['-ec', steps[index + 1].run], { env: { PLAN: run.outputs.plan } });
+  expect(check).toMatchObject({ code: 0 });
+});

@@ -6,7 +6,7 @@ set -euo pipefail
 
 PACKAGES=(docker.io iptables openssh-server openssh-client busybox-static ansible-core shellcheck dash
   git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins time age
-  zsh libarchive-tools libreadline8)
+  zsh libarchive-tools libreadline8 strace kmod)
 CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-client=1.34.3 act=0.2.87 actionlint=1.7.12
   go-sops=3.13.1)
 # test/test-fleet/programs.ts reads the Kubernetes binaries from here.

@@ -34,7 +34,7 @@ jobs:
           - { layout: k3s-ansible, scenario: maintenance-systemd }
           - { layout: collection-compose, scenario: maintenance-compose }
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     permissions:
       contents: read
     # The tests start their own Docker Engine. Its data needs a volume because overlayfs cannot be nested.
@@ -65,6 +65,9 @@ jobs:
         run: bash .github/delegate-cgroups.sh /sys/fs/cgroup
       - name: Install
         run: bash .ci/install.sh && npm ci --no-audit --no-fund
+      # The kernel does not load br_netfilter on demand, and k3s cannot load a module from inside a test machine.
+      - name: Load the kernel modules that k3s needs
+        run: modprobe --all br_netfilter overlay
       - name: Download and verify the k3s binary
         run: bash .github/real-k3s/download.sh "$(dirname "$FLEET_ROLE_K3S_BINARY")"
       - name: Download and verify the release to upgrade to
@@ -83,10 +86,11 @@ jobs:
         run: |
           "$FLEET_ROLE_K3S_BINARY" --version | grep -F "$K3S_VERSION"
           docker run --rm --network none "$FLEET_ROLE_K3S_IMAGE" --version | grep -F "$K3S_VERSION"
+      # k3s starts and joins more slowly than the stand-in, so a test gets twice the usual 20 minutes.
       - name: Run the scenario
-        run: npm run e2e -- "$SCENARIO"
+        run: npm run e2e -- --testTimeout=2400000 "$SCENARIO"
       - name: Upload the logs of the nodes and of fleet-role
-        if: failure()
+        if: failure() || cancelled()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: logs-${{ matrix.layout }}-${{ matrix.scenario }}-${{ github.run_attempt }}

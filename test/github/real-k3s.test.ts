@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto';
-import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { globSync } from 'node:fs';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { parse } from 'yaml';
 import { command, tryCommand } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 
@@ -39,4 +41,21 @@ test.each([
   ['cannot download', { k3s: BINARY }],
 ])('nothing is installed after "%s"', async (error, assets) => {
   expect(await download(assets)).toMatchObject({ code: 1, stderr: expect.stringContaining(error), files: [] });
+});
+
+const workflow = parse(await readFile(new URL('../../.github/workflows/real-k3s.yml', import.meta.url), 'utf8'));
+const { layout: layouts, scenario: scenarios, include } = workflow.jobs.scenario.strategy.matrix;
+const JOBS = [...layouts.flatMap((layout) => scenarios.map((scenario) => ({ layout, scenario }))), ...include];
+
+// A job fails if the full suite no longer has its pair. If its filter also matches another file, that runs on real k3s.
+test.each(JOBS)('the job for $scenario on $layout selects that scenario alone', async ({ layout, scenario }) => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv('FLEET_ROLE_TOOLS', layout);
+  // The configuration reads the variable when it is loaded, and the query makes it load again.
+  const path = `../vitest.e2e.config.ts?${layout}`;
+  const { root, projects } = (await import(/* @vite-ignore */ path)).default.test;
+  const files = projects.flatMap(({ test: { include, exclude = [] } }) =>
+    globSync(include, { cwd: root }).filter((file) => file.includes(scenario) && !exclude.includes(file)),
+  );
+  expect(files).toEqual([`test/e2e/${scenario}.e2e.ts`]);
 });

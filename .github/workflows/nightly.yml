@@ -16,8 +16,10 @@ jobs:
       matrix:
         command: [model, bench]
         include:
-          - { command: e2e, shard: 1/2 }
-          - { command: e2e, shard: 2/2 }
+          - { command: e2e, shard: 1/4 }
+          - { command: e2e, shard: 2/4 }
+          - { command: e2e, shard: 3/4 }
+          - { command: e2e, shard: 4/4 }
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     permissions:
@@ -46,12 +48,33 @@ jobs:
         run: bash .ci/install.sh && npm ci --no-audit --no-fund
       - name: Install semantic-release for the rehearsal
         run: npm ci --ignore-scripts --prefix .github/release
-      - name: Add a range of seeds that no earlier night has played
-        if: matrix.command == 'model'
-        run: |
-          first=$((1000000 + GITHUB_RUN_NUMBER * 10000))
-          seeds="1-3000,$first-$((first + 9999))"
-          echo "FLEET_ROLE_SEEDS=$seeds" >> "$GITHUB_ENV"
-          echo "To replay on commit $GITHUB_SHA: FLEET_ROLE_SEEDS=$seeds npm run model" | tee -a "$GITHUB_STEP_SUMMARY"
       - name: Run the check
         run: npm run "$COMMAND" -- ${SHARD:+"--shard=$SHARD"}
+  # Seeds are played on one core, in about 0.6 seconds each, so a single job would come close to its time limit.
+  sequences:
+    strategy:
+      fail-fast: false
+      matrix:
+        offset: [0, 5000]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@2028fbc5c25fe9cf00d9f06a71cc4710d4507903 # v6.0.0
+        with:
+          node-version: 24
+      - name: Install
+        run: npm ci --no-audit --no-fund
+      - name: Play a range of seeds that no earlier night has played
+        env:
+          OFFSET: ${{ matrix.offset }}
+        run: |
+          first=$((1000000 + GITHUB_RUN_NUMBER * 10000 + OFFSET))
+          export FLEET_ROLE_SEEDS="$first-$((first + 4999))"
+          echo "To replay on commit $GITHUB_SHA: FLEET_ROLE_SEEDS=$FLEET_ROLE_SEEDS npm test -- test/model/sequences" |
+            tee -a "$GITHUB_STEP_SUMMARY"
+          npm test -- test/model/sequences

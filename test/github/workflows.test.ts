@@ -101,7 +101,7 @@ describe('the workflows of this repository', () => {
 
   test.each(['ci', 'nightly', 'real-k3s'])('%s.yml sets up micromamba before the installer needs it', (name) => {
     const { jobs } = parse(read(`.github/workflows/${name}.yml`)) as Workflow;
-    for (const { steps = [] } of Object.values(jobs).filter(({ needs }) => needs === undefined)) {
+    for (const { steps = [] } of Object.values(jobs).filter(({ container }) => container !== undefined)) {
       expect(steps.map(({ uses, run }) => uses ?? run).join('\n')).toMatch(/setup-micromamba@.*bash \.ci\//s);
     }
   });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readCommandLine } from '../../src/cli/arguments.js';
 import { CHANGE_KINDS } from '../../src/fleet/diff/change.js';
-import { isKnownVariable, VERSION_VARIABLES } from '../../src/fleet/variables.js';
+import { isReadVariable, VERSION_VARIABLES } from '../../src/fleet/variables.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { RELEASES } from './releases.js';
 
@@ -18,7 +18,7 @@ const source = readdirSync(new URL('src', root), { recursive: true, encoding: 'u
 
 test('every release has fixtures', () => {
   expect(RELEASES.map(({ release }) => release)).toEqual(
-    expect.arrayContaining(['f513c13', '86afccf', '8edb098', '31807f8', '550d7f7']),
+    expect.arrayContaining(['f513c13', '86afccf', '8edb098', '31807f8', '550d7f7', '2756eb0']),
   );
 });
 
@@ -36,7 +36,12 @@ describe.each(RELEASES)('names of release $release', (release) => {
 
   test.each(Object.entries(release.choices))('each value of %s is accepted and distinct', (name, values) => {
     const settings = values.map((value) =>
-      JSON.stringify(settingsOf({ [name]: value, host: /rejoin|recover|explain/.test(value) ? 'n1' : '' })),
+      JSON.stringify(
+        settingsOf({
+          [name]: value,
+          host: release.commands.includes(`${value} HOST`) || /rejoin|explain/.test(value) ? 'n1' : '',
+        }),
+      ),
     );
     expect(new Set(settings).size).toBe(values.length);
   });
@@ -46,15 +51,15 @@ describe.each(RELEASES)('names of release $release', (release) => {
   });
 
   test('variables are read', () => {
-    expect(release.variables.filter((name) => !isKnownVariable(name) && !VERSION_VARIABLES.includes(name))).toEqual([]);
+    expect(release.variables.filter((name) => !isReadVariable(name) && !VERSION_VARIABLES.includes(name))).toEqual([]);
   });
 
   for (const command of release.commands) {
     test(`the command ${command} is accepted`, () => {
       const [mode, host = null] = command.split(' ');
-      const options = readCommandLine(command.split(' ')) ?? {};
-      // Only the CLI has init, so it is not a value of the input mode.
-      if (mode === 'init') expect(options).toMatchObject({ mode });
+      const options = readCommandLine(command.replace('SHELL', 'bash').split(' ')) ?? {};
+      // Only the CLI has these commands, so they are not values of the input mode.
+      if (['init', 'export', 'move', 'completion'].includes(mode)) expect(options).toMatchObject({ mode });
       else expect(settingsOf(options)).toMatchObject({ mode, host });
     });
   }

@@ -62,7 +62,9 @@ describe.each(RELEASES)('plans of release $release', ({ release, runs }) => {
   test('every JSON field keeps its type', async () => {
     const current = new Set<string>();
     const move = runs.find(({ name }) => name === 'server move') as RecordedRun;
-    const samples = runs.filter(({ name }) => /server move|invalid role|host settings|eligible hosts|voter/.test(name));
+    const samples = runs.filter(({ name }) =>
+      /server move|agent removal|invalid role|host settings|eligible hosts|voter/.test(name),
+    );
     // An unreadable base yields a note.
     for (const sample of [...samples, { ...move, inputs: { 'base-ref': 'f'.repeat(40) } }]) {
       for (const field of fields((await replay(sample)).json)) current.add(field);

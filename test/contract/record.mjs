@@ -92,7 +92,7 @@ function names() {
   }
   const help = execFileSync(process.execPath, [bundle, '--help'], { encoding: 'utf8' });
   const commandLine = help.includes('\nCommands:')
-    ? /^ {2}(?!help|demo)([a-z]+(?: HOST)?)/gm
+    ? /^ {2}(?!help|demo)([a-z-]+(?: [A-Z]+)*)/gm
     : /^fleet-role ([a-z]+(?: HOST)?)/gm;
   return {
     commands: matches(help, commandLine),
@@ -104,21 +104,18 @@ function names() {
 
 const { inputs, outputs } = parse(read('action.yml'));
 const settings = read('src/settings/settings.ts');
-const choices = matches(settings, /choice\('([a-z-]+)', \[/g).map((name) => [
+const constants = settings + read('src/operations/command-properties.ts', 'src/settings/settings.ts');
+// The values of a choice are literals, the name of a constant, or both.
+const choices = [...settings.matchAll(/choice\('([a-z-]+)', (\[.*?\]|\w+)/gs)].map(([, name, values]) => [
   name,
-  matches(settings.split(`choice('${name}', [`)[1].split(']')[0], /'(\w+)'/g),
+  [
+    ...matches(values, /'([\w-]+)'/g),
+    ...matches(values, /\b([A-Z_]+)\b/g).flatMap((constant) => literals(constants, `const ${constant} =`)),
+  ],
 ]);
 const contract = {
   inputs: Object.fromEntries(Object.entries(inputs).map(([name, input]) => [name, input.default])),
-  choices: {
-    mode: [
-      ...new Set([
-        'auto',
-        ...literals(read('src/operations/command-properties.ts', 'src/settings/settings.ts'), 'MODES ='),
-      ]),
-    ],
-    ...Object.fromEntries(choices),
-  },
+  choices: Object.fromEntries(choices),
   outputs: Object.keys(outputs),
   variables: [
     ...matches(read('docs/inventory.md', 'README.md'), /^\| `(\w+)` \| (?:all|any|cluster|host) /gm).map((name) =>

@@ -31,6 +31,17 @@ const RELEASED_LINKS: Readonly<Record<string, readonly string[]>> = {
     'docs/role-change.md',
     'docs/security.md',
   ],
+  '2756eb0': [
+    'docs/drain.md#if-it-never-returns',
+    'docs/github.md#protect-the-ssh-key',
+    'docs/maintenance.md#renew-certificates',
+    'docs/operations.md#add-a-node',
+    'docs/operations.md#without-a-spare-agent',
+    'docs/playbooks.md#one-node-at-a-time',
+    'docs/recovery.md#restore-a-snapshot',
+    'docs/role-change.md#the-server-token',
+    'docs/upgrading.md',
+  ],
 };
 
 function isBroken(link: string): boolean {

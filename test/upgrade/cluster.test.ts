@@ -1,6 +1,13 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { FakeCluster, IDENTITY, N1, until } from '../cluster/fake-cluster.js';
-import { clusterObjects, FORMATS, LATE_RESTART, UNFINISHED_WORK } from './releases.js';
+import {
+  clusterObjects,
+  FORMATS,
+  LATE_RESTART,
+  TAKEN_OUT_NODE,
+  UNCHANGED_RESTART,
+  UNFINISHED_WORK,
+} from './releases.js';
 
 const COMMIT = 'b'.repeat(40);
 const LEASES = 'leases.coordination.k8s.io';
@@ -47,9 +54,29 @@ test('the pending-work and maintenance records of 31807f8 are read whole', async
   });
 });
 
-test('the maintenance record of 550d7f7 is read whole', async () => {
+test.each([
+  ['550d7f7', LATE_RESTART],
+  ['2756eb0', UNCHANGED_RESTART],
+])('the maintenance record of %s is read whole', async (_, maintenance) => {
   const world = new FakeCluster(1);
   const { configMap } = clusterObjects(2, COMMIT, IDENTITY);
-  world.put('configmaps', { ...configMap, data: { ...configMap.data, maintenance: LATE_RESTART } });
-  expect((await world.api().observe(N1)).record).toMatchObject({ value: { maintenance: JSON.parse(LATE_RESTART) } });
+  world.put('configmaps', { ...configMap, data: { ...configMap.data, maintenance } });
+  expect((await world.api().observe(N1)).record).toMatchObject({ value: { maintenance: JSON.parse(maintenance) } });
+});
+
+test('a node that 2756eb0 has taken out stays out, and returns without its annotations', async () => {
+  const world = new FakeCluster(1);
+  world.node('mini', { annotations: { ...TAKEN_OUT_NODE } }, { unschedulable: true });
+  const execute = (step: object) => world.api().executeStep([N1], { host: 'mini', why: '', ...step }, 'mini', []);
+  await execute({ action: 'uncordon' });
+  expect((await world.api().observe(N1)).nodes.value.get('mini')).toMatchObject({
+    unschedulable: true,
+    cordonedBy: null,
+    hasBaseline: true,
+    takenOut: JSON.parse(TAKEN_OUT_NODE['fleet-role/taken-out']),
+    beforeRestart: JSON.parse(TAKEN_OUT_NODE['fleet-role/before-restart']),
+  });
+  for (const action of ['take-back', 'uncordon']) await execute({ action });
+  const { metadata, spec } = world.get('nodes', 'mini');
+  expect([metadata.annotations, Boolean(spec.unschedulable)]).toEqual([{}, false]);
 });

@@ -1,6 +1,6 @@
 // What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
 // so they never follow a change in src/. The files in format-1/ (f513c13), format-2/ (86afccf) and
-// format-2-recovery/ (8edb098, 31807f8 and 550d7f7) are verbatim copies.
+// format-2-recovery/ (8edb098 to 2756eb0) are verbatim copies.
 import { readFileSync } from 'node:fs';
 import { file, type Left, type Role } from '../test-fleet/tools/tool.js';
 
@@ -167,3 +167,26 @@ export function privateSecrets(unit: string, token: string): Left['files'] {
     [`${ROLE_DIRECTORY}/secrets-checked`]: file(''),
   };
 }
+
+/** The annotations that 2756eb0 leaves on a Node that `fleet-role drain` has cordoned and taken out. */
+export const TAKEN_OUT_NODE = {
+  'fleet-role/taken-out': '{"since":"2026-01-01T00:00:00.000Z","keepsCordon":false}',
+  'fleet-role/before-restart': '{"version":"v1.34.1+k3s1","address":"10.0.0.4","reachesKubelet":true}',
+  'fleet-role/ready-before': '{"Deployment apps/web":1}',
+};
+
+/** 2756eb0 adds the nodes on which k3s kept running, and that an earlier attempt has restarted the active one. */
+export const UNCHANGED_RESTART =
+  '{"mode":"restart","host":null,"usesCommand":true,"target":null,"allowsUnchanged":true,"clusters":["k3s_cluster"],"snapshot":null,"finished":["node1"],"pending":["node2"],"active":{"host":"node2","member":"node2-0b0b0b0b","guarded":true,"version":"v1.34.1+k3s1","address":"10.0.0.2","hasRestarted":true,"instance":"5c0ffee0","deadline":null,"failed":false,"isLate":false},"unchanged":["node1"]}';
+
+/**
+ * What 2756eb0 leaves on a Compose host if a promotion is killed after the copy of its local-path volumes. An earlier
+ * demotion has retired the server's volumes. `agent` and `server` stand for the data directories of the two roles.
+ */
+export const COPIED_VOLUMES: Readonly<Record<string, string>> = {
+  'fleet-role.d/role': '',
+  'fleet-role.d/volumes': 'agent copied\n',
+  'agent/storage/pvc-1/rows': 'current',
+  'server/storage.partial/pvc-1/rows': 'current',
+  'server/storage.retired/pvc-1/rows': 'earlier',
+};

@@ -10,6 +10,7 @@ import { Facts } from '../state/facts.js';
 import { quorumOf } from '../state/members.js';
 import { valueOr } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
+import { simulateAgentTurns } from './agent-turns.js';
 import { type Impact, NO_IMPACT } from './impact.js';
 import { nextSteps } from './next-steps.js';
 import type { PlannedStep, Voters } from './planned-step.js';
@@ -72,14 +73,25 @@ export function planSteps(start: ClusterState): {
   readonly end: ClusterState;
 } {
   const steps: PlannedStep[] = [];
+  const add = (step: Step, voters: PlannedStep['voters']): void => {
+    steps.push({ ...step, number: steps.length + 1, voters, state: 'to-come' });
+  };
   let state = start;
   let next = nextSteps(state);
   while (next.steps.length > 0) {
     const before = state;
-    for (const each of next.steps) {
-      const { after, voters } = simulateStep(each, state);
-      state = after;
-      steps.push({ ...each, number: steps.length + 1, voters, state: 'to-come' });
+    const turns = simulateAgentTurns(state, next.steps);
+    if (turns === null) {
+      for (const each of next.steps) {
+        const { after, voters } = simulateStep(each, state);
+        state = after;
+        add(each, voters);
+      }
+    } else {
+      state = turns.end;
+      // An agent's turn changes no voter.
+      const voters = votersBetween(before, state);
+      for (const each of turns.steps) add(each, voters);
     }
     // The Nodes, the members and the last applied commit cannot be predicted, so any further step would be a guess.
     if (restoresApi(next)) return { steps, refused: next.refused, end: before };
@@ -100,8 +112,12 @@ export function simulateStep(
   state: ClusterState,
 ): { readonly after: ClusterState; readonly voters: PlannedStep['voters'] } {
   const after = predict(step, state);
-  const [from, to] = [votersIn(state), votersIn(after)];
-  return { after, voters: from && to && { before: from.names, after: to.names, healthy: to.healthy } };
+  return { after, voters: votersBetween(state, after) };
+}
+
+function votersBetween(before: ClusterState, after: ClusterState): PlannedStep['voters'] {
+  const [from, to] = [votersIn(before), votersIn(after)];
+  return from && to && { before: from.names, after: to.names, healthy: to.healthy };
 }
 
 const byName = new Intl.Collator('en', { numeric: true });

@@ -162,7 +162,7 @@ function effectOf(step: Step, host: HostFacts, facts: Facts): Effect {
       return { servers: updateServers(node({ acceptsPassword: undefined })) };
     case 'run-command':
     case 'restart-service': {
-      const instance = `${host.name} after step ${state.observed.done.length}`;
+      const instance = `${host.name} after step ${host.doneSteps.length}`;
       const onHost = {
         ...service(step.role, { state: host.hasFenceFile ? 'held' : 'running', guarded: true, instance }),
         ...recreated(step.role, current?.joinUrl ?? ''),

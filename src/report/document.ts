@@ -146,9 +146,11 @@ const STATES: { readonly [S in PlannedStep['state']]: string } = {
 function stepTable(report: RunReport, steps: readonly PlannedStep[]): Block {
   const isCounted = steps.some(({ voters }) => voters !== null);
   const shown = executesSteps(report);
-  const rows = steps.map((step, index) => {
+  const latestReason = new Map<string, string>();
+  const rows = steps.map((step) => {
     const { number, voters, state, why, host } = step;
-    const isRepeated = steps.slice(0, index).findLast((before) => before.host === host)?.why === why;
+    const isRepeated = latestReason.get(host) === why;
+    latestReason.set(host, why);
     const cells = [String(number), `${describeStep(step)}.${isRepeated ? '' : ` ${why}`}`];
     if (shown) cells.push(STATES[state]);
     if (isCounted)

@@ -5,6 +5,7 @@ import { isDeclaredLost } from './lost-hosts.js';
 import type { MemberState, Members } from './members.js';
 import { memoize } from './memoize.js';
 import {
+  type DoneStep,
   type MemberActivity,
   type NodeObservation,
   type ReachedHost,
@@ -242,9 +243,14 @@ export class HostFacts {
     return this.member === 'voter' && !this.needsMemberRemoval && this.hasEtcdDatastore && !this.isUp('server');
   }
 
+  /** The steps that this run has completed here, in order. */
+  get doneSteps(): readonly DoneStep[] {
+    return stepsByHost(this.#state.observed.done).get(this.name) ?? [];
+  }
+
   /** This run has started or restarted k3s here. */
   get wasStarted(): boolean {
-    return stepsByHost(this.#state.observed.done).get(this.name)?.some(startsService) === true;
+    return this.doneSteps.some(startsService);
   }
 
   /** An earlier run or this one has stopped or started k3s here, and has not seen the node work since. */
@@ -334,10 +340,7 @@ export class HostFacts {
 
   /** Whether this run executed `action` on the host, and has not executed `undoneBy` since. */
   did(action: Action, undoneBy?: Action): boolean {
-    const done =
-      stepsByHost(this.#state.observed.done)
-        .get(this.name)
-        ?.map((step) => step.action) ?? [];
+    const done = this.doneSteps.map((step) => step.action);
     return done.lastIndexOf(action) > (undoneBy === undefined ? -1 : done.lastIndexOf(undoneBy));
   }
 }

@@ -87,7 +87,10 @@ export class RecoveryHistory {
   /** The files of this cluster, newest first. */
   #filesOf<Kind extends keyof RecoveryFiles>(kind: Kind): readonly HeldFile<NonNullable<RecoveryFiles[Kind]>>[] {
     const { isLive, hosts } = this.#observed;
-    return (isLive ? this.#desired.hosts : [])
+    // A plan asks at each of its steps, and most clusters have no such file.
+    const holders: string[] = [];
+    for (const [name, host] of isLive ? hosts : []) if (recoveryFilesOf(host)[kind] !== null) holders.push(name);
+    return hostsNamed(this.#desired.hosts, holders)
       .flatMap((entry) => {
         const current = hosts.get(entry.host.name);
         const file = recoveryFilesOf(current)[kind];

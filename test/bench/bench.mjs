@@ -1,5 +1,5 @@
 // npm run bench: measures plans and an apply through the bundle, including process start-up.
-// See docs/development/performance.md.
+// `npm run bench -- planning` leaves out the cases on hosts. See docs/development/performance.md.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,6 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { benchFleet } from './bench-fleet.mjs';
 import { benchRestart } from './bench-restart.mjs';
 
+const [part = 'all'] = process.argv.slice(2);
+if (!['all', 'planning'].includes(part)) throw new Error('usage: bench.mjs [planning]');
+
 const RUNS = 5;
 const bundle = fileURLToPath(new URL('../../dist/index.js', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'fleet-bench-'));
@@ -15,17 +18,33 @@ const env = { PATH: process.env.PATH, HOME: folder, LC_ALL: 'C.UTF-8' };
 const git = (...args) =>
   execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: folder, env });
 
-/** Commits a cluster of `size` hosts, of which those with the given indexes are servers. */
-function commit(size, servers) {
-  const host = (at) => `        node-${at}:\n          ansible_host: 198.18.${at >> 8}.${at & 255}\n`;
+const address = (at) => `198.18.${at >> 8}.${at & 255}`;
+
+/** Commits an inventory, and returns the commit. */
+function commit(inventory) {
+  writeFileSync(join(folder, 'hosts.yml'), inventory);
+  git('add', 'hosts.yml');
+  git('commit', '--quiet', '--message', 'Edit the inventory');
+  return git('rev-parse', 'HEAD').toString().trim();
+}
+
+/** A cluster of `size` hosts in role groups, of which those with the given indexes are servers. */
+function roleGroups(size, servers) {
+  const host = (at) => `        node-${at}:\n          ansible_host: ${address(at)}\n`;
   const group = (name, hosts) => `    ${name}:\n      hosts:\n${hosts.map(host).join('')}`;
   const agents = [...Array(size).keys()].filter((at) => !servers.includes(at));
-  writeFileSync(
-    join(folder, 'hosts.yml'),
-    `k3s_cluster:\n  vars:\n    fleet_role_enabled: true\n  children:\n${group('server', servers)}${group('agent', agents)}`,
-  );
-  git('add', 'hosts.yml');
-  git('commit', '--quiet', '--message', `${size} hosts`);
+  return `k3s_cluster:\n  vars:\n    fleet_role_enabled: true\n  children:\n${group('server', servers)}${group('agent', agents)}`;
+}
+
+/** A cluster of `size` Compose hosts in the collection's layout. The first three are servers. */
+function collection(size, isEnabled) {
+  const hosts = [...Array(size).keys()].map((at) => `    node-${at}:\n      ansible_host: ${address(at)}\n`);
+  const variables = [
+    `fleet_role_enabled: ${isEnabled}`,
+    'fleet_role_rollout: true',
+    'github_runner_cluster_max_servers: 3',
+  ];
+  return `github_runner_cluster:\n  vars:\n${variables.map((line) => `    ${line}\n`).join('')}  hosts:\n${hosts.join('')}`;
 }
 
 /** Times one run of a command, which must print `expected` and exit with `status`. */
@@ -53,15 +72,22 @@ function measure(...cases) {
     const median = (key) => rounds.map((round) => round[index][key]).toSorted((a, b) => a - b)[Math.floor(RUNS / 2)];
     const [seconds, cpu, megabytes] = ['seconds', 'cpu', 'megabytes'].map(median);
     console.log(`| ${title} | ${seconds.toFixed(2)} s | ${cpu.toFixed(2)} s | ${megabytes.toFixed(0)} MB |`);
-    return { seconds, megabytes };
+    return { seconds, cpu, megabytes };
   });
 }
 
 /** Commits a cluster and an edit of its servers, and returns the case that plans that edit. */
 function plan(title, size, servers, expected = 'Promote node-3', status = 0) {
-  commit(size, [0, 1, 2]);
-  commit(size, servers);
+  commit(roleGroups(size, [0, 1, 2]));
+  commit(roleGroups(size, servers));
   return { title, command: [process.execPath, bundle, 'plan', '--base-ref', 'HEAD~1'], expected, status };
+}
+
+/** Commits a cluster and the edit that enables fleet-role, and returns the case that plans a restart of every container. */
+function adoption(title, size) {
+  const [base, head] = [false, true].map((isEnabled) => commit(collection(size, isEnabled)));
+  const command = [process.execPath, bundle, 'plan', '--base-ref', base, '--ref', head];
+  return { title, command, expected: `${size} nodes are drained and restart` };
 }
 
 function limit(what, value, maximum) {
@@ -80,13 +106,20 @@ try {
     expected: 'node-999',
   });
   measure(plan('Move the bootstrap server, 1,000 hosts', 1000, [1, 2, 3]));
+  const [hundred, thousand] = measure(
+    adoption('Adopt with a rollout, 100 hosts', 100),
+    adoption('Adopt with a rollout, 1,000 hosts', 1000),
+  );
   const [refused] = measure(plan('Refuse 10,000 hosts', 10_000, [0, 1, 3], 'has 10000 hosts', 1));
   console.log();
   limit('Seconds for 30 hosts', small.seconds, 1.5);
   limit('Time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.5);
+  limit('CPU time for a rollout of 1,000 hosts relative to 100', thousand.cpu / hundred.cpu, 10);
   limit('Seconds for 10,000 hosts', refused.seconds, 5);
   limit('Megabytes for 10,000 hosts', refused.megabytes, 512);
-  if (spawnSync('docker', ['info']).status === 0) {
+  if (part === 'planning') {
+    console.log('The fleet cases were left out.');
+  } else if (spawnSync('docker', ['info']).status === 0) {
     const { status, preflight, waits } = await benchFleet();
     limit('Seconds for the status of five hosts', status, 5);
     limit('Seconds added by preflight', preflight, 10);

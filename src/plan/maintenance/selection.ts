@@ -1,11 +1,13 @@
-import { ROLES } from '../../fleet/fleet.js';
+import { type Cluster, ROLES } from '../../fleet/fleet.js';
 import { parseK3sVersion } from '../../fleet/k3s-version.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
+import { memoize } from '../../state/memoize.js';
 import { isSleepingAgent, wasServer } from '../../state/sleeping-agents.js';
 import { runsVersion } from '../turn/checks.js';
 
@@ -46,12 +48,21 @@ export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly
     .filter((host) => needsMaintenance(host, request));
 }
 
-/** The unfinished hosts that the inventory still lists. The active one may be down, so it goes first. */
+const declaredRoles = memoize(({ hosts }: Cluster) => new Map(hosts.map(({ name, role }) => [name, role])));
+
+/** Those of a record's `pending` hosts that the inventory still lists, servers first. An excerpt may lack some of them. */
+export function stillListed({ state }: Facts, pending: readonly string[]): readonly string[] {
+  const roles = declaredRoles(state.desired.cluster);
+  return ROLES.flatMap((role) => pending.filter((name) => roles.get(name) === role));
+}
+
+/** The unfinished hosts in the order of their turns. The active one may be down, so it goes first. */
 export function queueOf(facts: Facts, { pending, active }: MaintenanceRecord): readonly HostFacts[] {
-  const listed = pending.flatMap((name) => facts.host(name) ?? []);
-  return serversFirst(listed, null).toSorted(
-    (a, b) => Number(b.name === active?.host) - Number(a.name === active?.host),
-  );
+  const present = new Set(namesOf(facts.hosts));
+  const names = pending.filter((name) => present.has(name));
+  return stillListed(facts, names)
+    .flatMap((name) => facts.host(name) ?? [])
+    .toSorted((a, b) => Number(b.name === active?.host) - Number(a.name === active?.host));
 }
 
 /** An agent that sleeps or is taken out is left for a later run, unless its own restart may be why it does not answer. */

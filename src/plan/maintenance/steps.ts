@@ -27,6 +27,7 @@ import {
   needsUpgrade,
   queueOf,
   selectHosts,
+  stillListed,
   targetOf,
 } from './selection.js';
 import { describeDeferred, describeUnfinished } from './unfinished.js';
@@ -161,7 +162,7 @@ function planCompletion(
   host: HostFacts,
   record: MaintenanceRecord,
 ): NextSteps {
-  const pending = queueOf(facts, record).flatMap(({ name }) => (name === host.name ? [] : name));
+  const pending = stillListed(facts, record.pending).filter((name) => name !== host.name);
   const { active, finished, unchanged = [] } = record;
   const keptRunning = active?.host === host.name && !active.hasRestarted && isUnchanged(host, active);
   return batch(host.name, reasonFor(host, request), ...endTurn(facts, host), {

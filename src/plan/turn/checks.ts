@@ -27,12 +27,16 @@ const outOfService = memoize((facts: Facts) =>
   ),
 );
 
+/** The same for the turn of every host that is in service. Its advice examines the whole inventory. */
+const checkOutOfService = memoize((facts: Facts) => checkHealth(facts, outOfService(facts)));
+
 /** Checked before the drain and again after it. */
 export function checkTurn(facts: Facts, host: HostFacts): readonly Refusal[] {
   const others = outOfService(facts).filter((other) => other !== host);
+  const unhealthy = outOfService(facts).includes(host) ? checkHealth(facts, others) : checkOutOfService(facts);
   // Two cordoned nodes may leave no room for the pods. A node that is already out of service waits for no other.
   const cordons = host.isInService && !host.isCordonedByUs ? checkUncordoned(others) : [];
-  const refusals = [...checkHost(facts, host), ...checkHealth(facts, others), ...cordons];
+  const refusals = [...checkHost(facts, host), ...unhealthy, ...cordons];
   return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
 }
 
@@ -47,9 +51,9 @@ export function checkQuorumKept(facts: Facts, host: HostFacts): readonly Refusal
 export function checkHealth(facts: Facts, hosts = facts.hosts): readonly Refusal[] {
   const refused = checkEndState(facts, hosts);
   if (refused.length > 0) return refused;
-  const finished = new Set(maintenanceOf(facts)?.finished);
+  const finished = maintenanceOf(facts)?.finished ?? [];
   return hosts.flatMap((host) => {
-    const unmet = finished.has(host.name) && host.current !== null ? unmetEndState(facts, host) : null;
+    const unmet = finished.includes(host.name) && host.current !== null ? unmetEndState(facts, host) : null;
     return unmet === null ? [] : refuseUnmet(facts, host, unmet);
   });
 }

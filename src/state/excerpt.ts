@@ -1,0 +1,46 @@
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import { hostsNamed } from './host-index.js';
+import { memoize } from './memoize.js';
+import { known, type NodeObservation, type Observation } from './observation.js';
+import type { ClusterState } from './state.js';
+
+// An excerpt is a cluster's state without some of its hosts and their Nodes. The planner's work on it does not depend on
+// the number of hosts that were left out. `desired.cluster` and the cluster's records still list them.
+
+type Servers = Observation['servers'];
+
+/** The state of `hosts` alone. `servers` supplies the members and the records, and may be that of an earlier excerpt. */
+export function excerptOf(whole: Facts, hosts: readonly HostFacts[], servers: Servers): ClusterState {
+  const { desired, observed, intent } = whole.state;
+  const names = hosts.map(({ name }) => name);
+  const observations = new Map(hosts.flatMap(({ name, observation }) => (observation ? [[name, observation]] : [])));
+  const nodes = new Map(nodesWithoutHost(whole));
+  for (const { host, node } of hosts) if (node !== null) nodes.set(host.nodeName ?? '', node);
+  const done = hosts.flatMap(({ doneSteps }) => doneSteps);
+  return {
+    intent,
+    desired: { ...desired, hosts: hostsNamed(desired.hosts, names) },
+    observed: { ...observed, hosts: observations, servers: withNodes(servers, nodes), done, ties: whole.ties },
+  };
+}
+
+/** The whole observation, with each host and Node as the last of `excerpts` that has it shows it. */
+export function mergeExcerpts({ state, members }: Facts, excerpts: readonly Facts[]): Observation {
+  const { observed } = state;
+  const hosts = new Map([...observed.hosts, ...excerpts.flatMap((each) => [...each.state.observed.hosts])]);
+  const nodes = new Map([...(members.nodes ?? []), ...excerpts.flatMap((each) => [...(each.members.nodes ?? [])])]);
+  const latest = excerpts.at(-1)?.state.observed ?? observed;
+  return { ...latest, hosts, servers: withNodes(latest.servers, nodes), done: observed.done };
+}
+
+const nodesWithoutHost = memoize(({ hosts, members }: Facts) => {
+  const names = new Set(hosts.map(({ host }) => host.nodeName));
+  return [...(members.nodes ?? [])].filter(([name]) => !names.has(name));
+});
+
+function withNodes(servers: Servers, nodes: ReadonlyMap<string, NodeObservation>): Servers {
+  return new Map(
+    [...servers].map(([name, each]) => [name, each.nodes.kind === 'known' ? { ...each, nodes: known(nodes) } : each]),
+  );
+}

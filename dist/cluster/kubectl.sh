@@ -1,9 +1,8 @@
 #!/bin/sh
-# Reads a delimiter line and then, for each call, the argument count, the arguments and one line of input. The shell
+# For each call, reads a delimiter line, the argument count, the arguments and one line of input. The shell
 # never evaluates the arguments. kubectl's log lines are filtered out of its error output. No file is written, so this
 # works on a full disk.
-IFS= read -r mark
-while IFS= read -r count; do
+while IFS= read -r mark && IFS= read -r count; do
   set --
   while [ "$count" -gt 0 ]; do
     IFS= read -r word

@@ -97,13 +97,6 @@ export const displacesPods: StepTest = where('disrupts', 'pods', 'service', 'nod
 /** k3s stops running on the host. A removed member exits by itself. */
 export const endsK3s: StepTest = where('disrupts', 'service', 'member');
 
-/** The step drains, stops or starts a node, or removes or moves something. */
-export const isConsequential: StepTest = (step) =>
-  isDisruptive(step) ||
-  where('membership', 'discards', 'resets')(step) ||
-  where('service', 'starts')(step) ||
-  ['carry-volumes', 'undo-reset', 'purge-keys'].includes(step.action);
-
 /** The step would end a job on the host, such as the one that runs fleet-role. */
 export function interruptsJobs(step: Step): boolean {
   return where('disrupts', 'pods', 'service', 'member')(step) && !stopsIdleService(step);

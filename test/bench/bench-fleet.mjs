@@ -1,49 +1,73 @@
 // The fleet part of npm run bench: status, preflight and a server move on five test hosts.
 // See docs/development/performance.md.
 import { ManagedFleet } from '../e2e/managed-fleet.js';
+import { withCost } from '../test-fleet/cost.js';
 
 const SWAP = { 'mini-3': 'agent', 'mini-4': 'server' };
 const RUNS = 3;
 
-/** Prints the measurements, and returns the seconds of a status, of preflight and of the move's fixed waits. */
-export async function benchFleet() {
-  const managed = await ManagedFleet.start({ tool: 'k3s-ansible', servers: 3, agents: 2 });
-  const apply = async (roles, inputs, expected) => {
-    const started = performance.now();
-    const { outputs, log } = await managed.dispatch(roles, inputs);
+/** Runs the bundle on a fleet, and measures each run. */
+function runsOn(managed) {
+  const once = async (roles, inputs, expected) => {
+    const [{ outputs, log, seconds }, cost] = await withCost(managed.fleet, async () => {
+      const started = performance.now();
+      const result = await managed.dispatch(roles, inputs);
+      return { ...result, seconds: (performance.now() - started) / 1000 };
+    });
     if (outputs.result !== expected) throw new Error(`Expected the result ${expected}:\n${log}`);
-    return {
-      seconds: (performance.now() - started) / 1000,
-      plan: JSON.parse(outputs.plan || outputs.status).clusters[0],
-    };
+    return { seconds, cost, plan: JSON.parse(outputs.plan || outputs.status).clusters[0] };
   };
-  const median = async (roles, inputs, expected) => {
-    const times = [];
-    while (times.length < RUNS) times.push((await apply(roles, inputs, expected)).seconds);
-    return times.toSorted((a, b) => a - b)[Math.floor(RUNS / 2)];
+  const median = async (...args) => {
+    const runs = [];
+    while (runs.length < RUNS) runs.push(await once(...args));
+    return runs.toSorted((a, b) => a.seconds - b.seconds)[Math.floor(RUNS / 2)];
   };
-  const dryRun = (roles, expected) => median(roles, { 'dry-run': 'true' }, expected);
+  return { once, median };
+}
+
+function printRow(title, { seconds, cost }) {
+  const counts = [cost?.ssh, cost?.kubectl, cost?.docker].map((count) => count || '');
+  console.log(`| ${[title, `${seconds.toFixed(1)} s`, ...counts].join(' | ')} |`);
+}
+
+async function withAdoptedFleet(tool, work) {
+  const managed = await ManagedFleet.start({ tool, servers: 3, agents: 2 });
   try {
-    await apply({}, {}, 'applied');
-    const status = await median({}, { mode: 'status' }, 'healthy');
-    // A plan without changes observes the same hosts, but has nothing to check.
-    const withoutChecks = await dryRun({}, 'unchanged');
-    const preflight = (await dryRun(SWAP, 'planned')) - withoutChecks;
-    const move = await apply(SWAP, {}, 'applied');
-    const waits = move.plan.steps
-      .filter(({ action }) => action === 'settle')
-      .reduce((sum, { words }) => sum + Number(/(\d+) seconds/.exec(words)[1]), 0);
-    const rows = {
-      Status: status,
-      'Dry run without changes': withoutChecks,
-      'Added by preflight': preflight,
-      'Move a server': move.seconds,
-      'Fixed waits in that move': waits,
-    };
-    console.log('\n| Case | Wall time |\n| --- | --- |');
-    for (const [title, seconds] of Object.entries(rows)) console.log(`| ${title} | ${seconds.toFixed(1)} s |`);
-    return { status, preflight, waits };
+    const runs = runsOn(managed);
+    await runs.once({}, {}, 'applied');
+    return await work(runs);
   } finally {
     await managed.close();
   }
+}
+
+async function benchSystemd({ once, median }) {
+  const status = await median({}, { mode: 'status' }, 'healthy');
+  // A plan without changes observes the same hosts, but has nothing to check.
+  const withoutChecks = await median({}, { 'dry-run': 'true' }, 'unchanged');
+  const preflight = (await median(SWAP, { 'dry-run': 'true' }, 'planned')).seconds - withoutChecks.seconds;
+  const move = await once(SWAP, {}, 'applied');
+  const waits = move.plan.steps
+    .filter(({ action }) => action === 'settle')
+    .reduce((sum, { words }) => sum + Number(/(\d+) seconds/.exec(words)[1]), 0);
+  printRow('Status', status);
+  printRow('Dry run without changes', withoutChecks);
+  printRow('Added by preflight', { seconds: preflight });
+  printRow('Move a server', move);
+  printRow('Fixed waits in that move', { seconds: waits });
+  return { status: status.seconds, preflight, waits, move: move.cost };
+}
+
+async function benchMacs({ once, median }) {
+  printRow('Status on Macs', await median({}, { mode: 'status' }, 'healthy'));
+  const move = await once(SWAP, {}, 'applied');
+  printRow('Move a server on Macs', move);
+  return { macMove: move.cost };
+}
+
+/** Prints the measurements. Returns the seconds of a status, of preflight and of the fixed waits, and each move's cost. */
+export async function benchFleet() {
+  console.log('\n| Case | Wall time | SSH commands | kubectl | docker |\n| --- | --- | --- | --- | --- |');
+  const systemd = await withAdoptedFleet('k3s-ansible', benchSystemd);
+  return { ...systemd, ...(await withAdoptedFleet('collection-mac', benchMacs)) };
 }

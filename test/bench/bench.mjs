@@ -120,10 +120,13 @@ try {
   if (part === 'planning') {
     console.log('The fleet cases were left out.');
   } else if (spawnSync('docker', ['info']).status === 0) {
-    const { status, preflight, waits } = await benchFleet();
+    const { status, preflight, waits, move, macMove } = await benchFleet();
     limit('Seconds for the status of five hosts', status, 5);
     limit('Seconds added by preflight', preflight, 10);
     limit('Seconds of fixed waits in a move', waits, 20);
+    limit('SSH commands in a move', move.ssh, 200);
+    limit('kubectl starts in a move', move.kubectl, 200);
+    limit('docker starts in a move on Macs', macMove.docker, 430);
     limit('Seconds per node beyond the drain and the restart', await benchRestart(), 15);
   } else {
     console.log('The fleet cases were skipped because Docker is not running. Run .ci/install.sh first.');

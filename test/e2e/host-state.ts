@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { expect } from 'vitest';
+import { until } from '../helpers/command.js';
 import { type Fleet, isNative, type Roles, type ToolName } from '../test-fleet/fleet.js';
 import type { Machine } from '../test-fleet/machine.js';
 import { CONTAINERS, DIRECTORY } from '../test-fleet/tools/collection-compose.js';
@@ -137,4 +138,12 @@ export async function expectOverride(machine: Machine): Promise<void> {
   expect(await overrideEntries(machine), machine.name).toHaveLength(1);
   expect(await mounts(), machine.name).toMatchObject([[mount], [mount]]);
   expect(await mounts('--file docker-compose.yml'), machine.name).toEqual([[], []]);
+}
+
+/** Waits until a killed run's kubectl readers, and the timers of its scripts, have ended on every host. */
+export async function untilScriptsEnd(fleet: Fleet): Promise<void> {
+  for (const machine of fleet.machines.values()) {
+    const hasEnded = async () => (await machine.try(`pgrep -f '[r]ead -r mark|[s]leep 600$|[s]h -s /'`)).code === 1;
+    await until(`the scripts on ${machine.name} have ended`, hasEnded, 60_000);
+  }
 }

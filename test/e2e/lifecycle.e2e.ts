@@ -3,7 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
+import { type Cost, withCost } from '../test-fleet/cost.js';
 import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
+import { k3sSource } from '../test-fleet/programs.js';
 import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { DOMAIN, type Role } from '../test-fleet/tools/tool.js';
@@ -51,6 +53,7 @@ const RECORD = 'fleet-role';
 let managed: ManagedFleet;
 let fleet: Fleet;
 let move: ActionResult;
+let revertCost: Cost;
 let adoptionRecord: unknown;
 /** When the provisioning tool last wrote its files. */
 let provisionedAt: number;
@@ -430,11 +433,27 @@ stage('the move can be reverted, although the keys of the former server were pur
     expectResult(await push(MOVED), 'applied');
   }
   const id = await clusterId(WITNESS);
-  expectResult(await push({}), 'applied');
+  const [run, cost] = await withCost(fleet, () => push({}));
+  revertCost = cost;
+  console.log('COST', tool, cost);
+  expectResult(run, 'applied');
   expect(await fleet.voters('mini-1')).toEqual(HOSTS.slice(0, 3));
   expect(await fleet.ready('mini-1')).toEqual(HOSTS);
   expect(await clusterId('mini-1')).toBe(id);
 });
+
+// Real k3s does not count its kubectl, and takes more rounds of every wait.
+if (!k3sSource(!isNative(tool)).isReal && (tool === 'k3s-ansible' || tool === 'collection-mac')) {
+  // The ceilings are above the benchmark's counts. This move also changes every join URL and moves pods or volumes, and
+  // a busy machine needs more rounds of each wait.
+  stage('that move starts a bounded number of commands on the hosts', async () => {
+    const ceilings = { ssh: 220, kubectl: 280, ...(tool === 'collection-mac' && { docker: 560 }) };
+    for (const [program, ceiling] of Object.entries(ceilings)) {
+      expect.soft(revertCost[program], program).toBeGreaterThan(0);
+      expect.soft(revertCost[program], program).toBeLessThanOrEqual(ceiling);
+    }
+  });
+}
 
 if (hasVolumes) {
   stage('the revert brings the changed files back, and no earlier copy was deleted', async () => {

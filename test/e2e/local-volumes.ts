@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { plainEvent } from '../helpers/events.js';
 import type { Machine } from '../test-fleet/machine.js';
 import type { Role } from '../test-fleet/tools/tool.js';
-import { runInNode } from './host-state.js';
+import { runInNode, untilScriptsEnd } from './host-state.js';
 import type { ManagedFleet } from './managed-fleet.js';
 
 const TOOL = 'collection-mac';
@@ -55,5 +55,6 @@ export async function killDuringCopy(managed: ManagedFleet, name: string, commit
   expect(Number(await machine.run(`ls ${partial} | wc -l`))).toBeLessThan(FILES);
   expect(await machine.run(`ls -d ${target}/storage*`)).toBe(`${target}/storage.partial\n`);
   expect(await machine.run('docker ps --quiet --filter name=fleet-role-volumes')).not.toBe('');
+  await untilScriptsEnd(managed.fleet);
   await managed.deleteLocks();
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { readableSecret } from '../upgrade/releases.js';
-import { instances, joinUrls, readableTokens, restartedSince } from './host-state.js';
+import { instances, joinUrls, readableTokens, restartedSince, untilScriptsEnd } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { describeRun, expectResult, SERVER_START, stages, stepsOf } from './scenario.js';
 
@@ -27,6 +27,7 @@ stage('one server grows to three, although the first run is killed', async () =>
   expect(await managed.apply()).toMatch(/exit 0$/);
   // On SQLite, the only server is stopped at this point for its migration to etcd.
   expect(await managed.apply(THREE, {}, SERVER_START)).toMatch(/exit null$/);
+  await untilScriptsEnd(fleet);
   expect(await managed.apply(THREE)).toMatch(/exit 0$/);
   for (const name of HOSTS) expect(await fleet.voters(name)).toEqual(HOSTS);
   for (const name of tool === 'k3s-ansible' || tool === 'pyratlabs' ? HOSTS : []) {

@@ -105,6 +105,20 @@ describe('a host that answers', () => {
     expect(result).toEqual({ kind: 'done', stdout: `root\n${sudoer.home} /root\n` });
   });
 
+  it.each(['root', 'sudo', 'sudo with a password'])('answers questions in one command, as %s', async (access) => {
+    const user = { root, sudo: sudoer }[access] ?? asked;
+    if (user === asked) await command('chpasswd', [], { input: `${asked.name}:open sesame\n` });
+    await user.enter(`printf 'Welcome'; exec sh "$@"`);
+    const host = connect({ user: user.name, become: true }, { becomePassword: 'open sesame' });
+    const script = 'while read -r line; do echo "$(id -un) $line $$"; done';
+    const ask = (line: string) =>
+      host.ask(script, { input: `${line}\n`, seconds: 20, isAnswered: (text) => text.endsWith('\n') });
+    const first = await ask('one');
+    expect(first).toEqual({ kind: 'done', stdout: expect.stringMatching(/^root one \d+\n$/) });
+    expect(await ask('two')).toEqual({ kind: 'done', stdout: first.stdout.replace('one', 'two') });
+    await user.enter('');
+  });
+
   it('may stand behind a jump host, which is held to the same', async () => {
     const options: SshOption[] = [{ keyword: 'ProxyJump', value: `${JUMP}:${sshd.port}` }];
     expect(await connect({ options }).run('echo reached', '', 20)).toEqual({ kind: 'done', stdout: 'reached\n' });

@@ -92,6 +92,27 @@ const WORKLOADS: readonly Mutation[] = [
 
 const TRUST: readonly Mutation[] = [
   {
+    name: "observation: a drain rests on the servers' earlier health",
+    file: 'src/reconcile/reused-answers.ts',
+    from: '|| !matchesAny(step, HARMLESS)',
+    to: '',
+    test: { file: 'test/reconcile/reused-answers.test.ts', name: 'every server is asked' },
+  },
+  {
+    name: "observation: any ready server is given the lead server's identity",
+    file: 'src/reconcile/observe-servers.ts',
+    from: '&& memberNames(server) === memberNames(reference)',
+    to: '',
+    test: { file: 'test/reconcile/observe-servers.test.ts', name: 'is not given' },
+  },
+  {
+    name: 'lock: an overdue renewal is trusted',
+    file: 'src/cluster/lock.ts',
+    from: 'if (trustsRenewal && isCurrent) return OK;',
+    to: 'if (trustsRenewal) return OK;',
+    test: { file: 'test/cluster/lock.test.ts', name: 'trusted and on time' },
+  },
+  {
     name: 'mandate: the executor ignores the check',
     file: 'src/reconcile/execute.ts',
     from: 'if (!needsMandate(step)) return true;',

@@ -15,9 +15,12 @@ if ! found=$(ask_docker 8 ps -aq --no-trunc --filter "$label"); then
 fi
 # shellcheck disable=SC2086 # `found` is a list of IDs.
 docker inspect --type container --format "$CONTAINER_FORMAT" "$SERVER_CONTAINER" "$AGENT_CONTAINER" $found 2>/dev/null
-docker image ls --all --no-trunc --format 'image {{.ID}}'
+fingerprint=$({ echo "$found"; cksum .env ./*.yml ./*.yaml; } 2>/dev/null | cksum)
+[ -z "$fingerprint" ] || echo "fingerprint $fingerprint"
+[ "${fingerprint:-none}" != "$REMEMBERED" ] || exit 0
+docker image ls --all --no-trunc --format 'image {{.ID}}' || echo incomplete
 [ -n "$found" ] || echo "context $(docker context inspect --format '{{.Name}}' 2>/dev/null)"
-docker volume ls --format 'volume {{.Label "com.docker.compose.volume"}} {{.Name}}' --filter "$label"
+docker volume ls --format 'volume {{.Label "com.docker.compose.volume"}} {{.Name}}' --filter "$label" || echo incomplete
 [ "$PWD" != / ] || exit 0
 echo config
 { errors=$(compose --profile '*' config --no-interpolate --format json 2>&1 >&3) || printf '\nproject %s\n' "$errors"; } 3>&1

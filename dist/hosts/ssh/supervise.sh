@@ -1,7 +1,9 @@
 #!/bin/sh
-# Usage: supervise.sh HOME SECONDS 4<SCRIPT
-# Runs the script, and ends it with its child processes after SECONDS or when standard input closes.
+# Usage: supervise.sh HOME SECONDS once|session 4<SCRIPT
+# Runs the script, and ends it with its child processes after SECONDS or when standard input closes. The script of a
+# session gets standard input as descriptor 5, and ends itself when that closes.
 exec 3<&0
+[ "$3" = once ] || exec 5<&0
 # The script needs a process group of its own. macOS has no setsid, but its sh has job control without a terminal.
 setsid=$(command -v setsid) || set -m 2>/dev/null
 ${setsid:+"$setsid"} sh -s "$1" <&4 3<&- 4<&- &
@@ -9,13 +11,16 @@ script=$!
 set +m
 exec 4<&- >/dev/null 2>&1
 (
+  [ "$3" = once ] || trap '[ "$!" = "$script" ] || kill "$!"; exit' TERM
   # The timer covers a disconnect that the host does not detect.
   sleep "$2" &
   timer=$!
-  (
-    read -r _ <&3
-    kill "$timer"
-  ) &
+  if [ "$3" = once ]; then
+    (
+      read -r _ <&3
+      kill "$timer"
+    ) &
+  fi
   wait "$timer"
   # A child process can outlast the script, so the watchdog must finish.
   trap '' TERM

@@ -8,7 +8,7 @@ id -un | print_entry user
 print_entry hostname </proc/sys/kernel/hostname
 ip -o addr show scope global | print_entry addresses
 systemctl show --property=Version --value | print_entry systemd
-[ ! -w /etc/systemd/system ] || print_entry writable </dev/null
+[ ! -w /etc/systemd/system ] || print_flag writable
 ls -d "$ROLE_DIRECTORY"/* "$NODE_PASSWORD" /etc/systemd/system/*.service.d/fleet-role.conf | texts
 ls -d "$CONFIG_DIRECTORY"/*.yaml "$CONFIG_DIRECTORY"/*.yaml.d/*.y*ml | grep -vE '/(k3s[^/]*|registries)\.yaml$' | texts
 set --

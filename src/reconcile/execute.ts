@@ -40,7 +40,7 @@ import type { EarlierAnswers } from './observe-servers.js';
 import { recheckTokens, runPreflight } from './preflight.js';
 import { PreflightGate } from './preflight-gate.js';
 import { DIVERGENCE_ADVICE, verifyReplication } from './replication.js';
-import { keepsHealth, needsFreshEvidence } from './reused-answers.js';
+import { needsFreshEvidence, ReusedAnswers } from './reused-answers.js';
 import { RUN_POLICIES, type RunPolicy } from './run-policy.js';
 import { strandedNotes } from './stranded.js';
 
@@ -103,10 +103,7 @@ class ClusterRun {
    * run must not end on such an observation.
    */
   #reusesHosts = false;
-  /** When the servers' health was read, if the latest observation has kept it from an earlier one. */
-  #healthKeptSince: number | null = null;
-  /** The last-applied record has been written since the latest observation. */
-  #hasWrittenRecord = false;
+  readonly #answers = new ReusedAnswers();
   readonly #failures: RunFailure[] = [];
   readonly #notes: Note[] = [];
   readonly #snapshots: string[] = [];
@@ -209,8 +206,7 @@ class ClusterRun {
     while (this.#cleanup.continues) {
       if (this.#skipped.size > 0 && this.#policy.afterFailure === 'halts') break;
       next = nextSteps(this.#state);
-      // The plan has predicted other steps, for which the earlier health would have been enough.
-      if (this.#healthKeptSince !== null && (next.steps.length === 0 || next.steps.some(needsFreshEvidence))) {
+      if (!this.#answers.sufficeFor(next.steps)) {
         await this.#observe(this.#assessment.observed.hosts);
         continue;
       }
@@ -389,16 +385,10 @@ class ClusterRun {
     else await this.#observe(observations, done, this.#earlierAnswers(steps));
   }
 
-  /** What the observation after this batch need not ask again. Without the lock, or after a failure, it asks everything. */
+  /** Without the lock, or after a failure, the observation after a batch asks everything again. */
   #earlierAnswers(batch: readonly Step[]): EarlierAnswers | undefined {
     if (!this.#policy.reusesAnswers || this.#lock === null || this.#failures.length > 0) return undefined;
-    const { observed } = this.#assessment;
-    const age = this.#options.clock() - (this.#healthKeptSince ?? observed.time ?? Number.NaN);
-    return {
-      servers: observed.servers,
-      keepsRecord: !this.#hasWrittenRecord,
-      keepsHealth: keepsHealth(batch, this.#remaining.steps[0], age),
-    };
+    return this.#answers.select(this.#assessment.observed, batch, this.#remaining.steps[0], this.#options.clock());
   }
 
   /** A step without a mandate shows that the plan rests on an error, so it ends the run on every host. */
@@ -451,8 +441,7 @@ class ClusterRun {
       ...this.#assessment,
       observed: await observe(input.desired, this.#options, earlier, known, answers),
     });
-    this.#healthKeptSince = answers?.keepsHealth ? (this.#healthKeptSince ?? observed.time ?? 0) : null;
-    this.#hasWrittenRecord = false;
+    this.#answers.noteObservation(observed, answers);
     this.#reusesHosts = this.#sleepingHosts(known).size < known.size;
     if (this.#lacksBase && this.#facts().members.identity !== null) await this.#assessAfterOutage();
   }
@@ -495,7 +484,7 @@ class ClusterRun {
     const isRecorded = facts.isAdopted && this.#policy.recordsPendingWork;
     if (this.#lock === null || !isRecorded || isSameWork(pending, storedWork(facts))) return true;
     if (!(await this.#verifyLock(undefined, true)).ok) return false;
-    this.#hasWrittenRecord = true;
+    this.#answers.noteRecordWrite();
     const result = await this.#options.cluster.recordPending(this.#facts().members.apiServers, pending);
     if (!result.ok)
       this.#failures.push({

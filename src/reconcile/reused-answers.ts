@@ -6,7 +6,9 @@ import {
   matchesAny,
   type StepSelector,
 } from '../operations/step-properties.js';
+import type { Observation } from '../state/observation.js';
 import { needsMandate } from './mandate.js';
+import type { EarlierAnswers } from './observe-servers.js';
 
 // A run observes the cluster after each batch of steps, but much of that
 // cannot have changed. For example, after it has recorded the cluster identity on a new server, its next step uncordons
@@ -40,8 +42,38 @@ function changesServer(step: Step): boolean {
   return changesMemberList(step) || (expectsRunningService(step) && 'role' in step && step.role === 'server');
 }
 
-/** Whether the servers' member lists and readiness, which were read `age` milliseconds ago, may serve the step `next`. */
-export function keepsHealth(executed: readonly Step[], next: Step | undefined, age: number): boolean {
-  const isRecent = age >= 0 && age < HEALTH_MILLISECONDS;
-  return isRecent && next !== undefined && !needsFreshEvidence(next) && !executed.some(changesServer);
+/** Tracks which parts of a run's latest observation come from an earlier one. */
+export class ReusedAnswers {
+  /** When the servers' health was read. Null if the latest observation has read it. */
+  #healthReadAt: number | null = null;
+  #hasWrittenRecord = false;
+
+  noteRecordWrite(): void {
+    this.#hasWrittenRecord = true;
+  }
+
+  /** What the observation after the steps `executed` may keep of `latest`, if the plan continues with `next`. */
+  select(latest: Observation, executed: readonly Step[], next: Step | undefined, now: number): EarlierAnswers {
+    const age = now - (this.#healthReadAt ?? latest.time ?? Number.NaN);
+    const isRecent = age >= 0 && age < HEALTH_MILLISECONDS;
+    return {
+      servers: latest.servers,
+      keepsRecord: !this.#hasWrittenRecord,
+      keepsHealth: isRecent && next !== undefined && !needsFreshEvidence(next) && !executed.some(changesServer),
+    };
+  }
+
+  /** An observation has replaced `previous`, and was allowed to keep `kept`. */
+  noteObservation(previous: Observation, kept: EarlierAnswers | undefined): void {
+    this.#healthReadAt = kept?.keepsHealth ? (this.#healthReadAt ?? previous.time ?? 0) : null;
+    this.#hasWrittenRecord = false;
+  }
+
+  /**
+   * Whether the latest observation is enough for these steps. The servers' health was kept for the step that the plan
+   * predicted, but the run may now have other steps, or end.
+   */
+  sufficeFor(steps: readonly Step[]): boolean {
+    return this.#healthReadAt === null || (steps.length > 0 && !steps.some(needsFreshEvidence));
+  }
 }

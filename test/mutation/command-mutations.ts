@@ -99,6 +99,13 @@ const TRUST: readonly Mutation[] = [
     test: { file: 'test/reconcile/reused-answers.test.ts', name: 'every server is asked' },
   },
   {
+    name: 'observation: the earlier health serves a step that the plan did not predict',
+    file: 'src/reconcile/execute.ts',
+    from: '!this.#answers.sufficeFor(next.steps)',
+    to: 'false',
+    test: { file: 'test/reconcile/reused-answers.test.ts', name: 'every server is asked' },
+  },
+  {
     name: "observation: any ready server is given the lead server's identity",
     file: 'src/reconcile/observe-servers.ts',
     from: '&& memberNames(server) === memberNames(reference)',

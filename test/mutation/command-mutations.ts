@@ -106,11 +106,11 @@ const TRUST: readonly Mutation[] = [
     test: { file: 'test/reconcile/reused-answers.test.ts', name: 'every server is asked' },
   },
   {
-    name: "observation: any ready server is given the lead server's identity",
+    name: 'observation: a server with other members keeps its identity',
     file: 'src/reconcile/observe-servers.ts',
     from: '&& memberNames(server) === memberNames(reference)',
     to: '',
-    test: { file: 'test/reconcile/observe-servers.test.ts', name: 'is not given' },
+    test: { file: 'test/reconcile/observe-servers.test.ts', name: 'the questions are' },
   },
   {
     name: 'lock: an overdue renewal is trusted',

@@ -3,19 +3,19 @@ import { applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { Simulation } from '../model/clients.js';
 import { INTENT } from '../model/explore.js';
-import { machineOf } from '../model/fleet.js';
+import { machineOf, withNode } from '../model/fleet.js';
 import { desiredOf, fleetOf } from '../model/run.js';
 
 const MOVE = ['SS', 'SS', 'SA', 'AS', 'AA'];
 const DISRUPTIVE = /^(drain|stop-service|remove-member|set-datastore-aside|delete-node)$/;
 
 /** Applies a change, and lists the batches with the questions that preceded each. Every drain takes `drainSeconds`. */
-async function batchesOf(change: string[], drainSeconds = 0) {
+async function batchesOf(change: string[], drainSeconds = 0, beforeStep = (state, _step) => state) {
   const desired = desiredOf(change);
   const simulation = new Simulation(fleetOf(change), {
     beforeStep(state, step) {
       if (step.action === 'drain') simulation.now += drainSeconds * 1000;
-      return state;
+      return beforeStep(state, step);
     },
   });
   const clients = simulation.clients();
@@ -64,6 +64,15 @@ test('an uncordon and a snapshot rest on the Nodes alone, unless the drain befor
     (await batchesOf(MOVE, drainSeconds)).flatMap(({ actions, unasked }) => (unasked.length > 0 ? actions[0] : []));
   expect(await withKeptHealth(0)).toEqual(['snapshot', 'uncordon', 'uncordon']);
   expect(await withKeptHealth(60)).toEqual(['uncordon', 'uncordon']);
+});
+
+test('every server is asked before a drain that comes earlier than the plan predicted', async () => {
+  // An operator uncordons the new server, so the run skips that step.
+  const uncordon = (state, { action }) =>
+    action === 'write-identity' ? withNode(state, 'n4', { cordoned: false, hasBaseline: false }) : state;
+  const batches = await batchesOf(MOVE, 0, uncordon);
+  const next = batches[batches.findIndex(({ actions }) => actions.includes('write-identity')) + 1];
+  expect(next).toMatchObject({ actions: ['drain'], unasked: [] });
 });
 
 test('the last observation of a move is not repeated', async () => {

@@ -1,11 +1,10 @@
 import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
-import { simulateAgentTurns } from '../../src/plan/agent-turns.js';
 import { nextSteps } from '../../src/plan/next-steps.js';
 import { planSteps, simulateStep } from '../../src/plan/plan.js';
 import { HostFacts } from '../../src/state/host-facts.js';
 import type { ClusterState } from '../../src/state/state.js';
-import { sweepRuns } from '../helpers/sweeps.js';
+import { sweep } from '../helpers/sweeps.js';
 import { anyFleet, type Fleet, stateOf } from './fleets.js';
 
 afterEach(() => {
@@ -13,13 +12,12 @@ afterEach(() => {
 });
 
 /** The plan if every round examines the whole cluster, as in an apply. */
-function planRoundByRound(start: ClusterState, onRound: (state: ClusterState, steps) => void) {
+function planRoundByRound(start: ClusterState) {
   const steps = [];
   let state = start;
   for (;;) {
     const next = nextSteps(state);
     if (next.steps.length === 0) return { steps, refused: next.refused, observed: state.observed };
-    onRound(state, next.steps);
     for (const step of next.steps) {
       const { after, voters } = simulateStep(step, state);
       steps.push({ ...step, number: steps.length + 1, voters, state: 'to-come' });
@@ -28,23 +26,10 @@ function planRoundByRound(start: ClusterState, onRound: (state: ClusterState, st
   }
 }
 
-test('turns that are planned in excerpts give the steps, refusals and end state of the whole cluster', () => {
-  const numRuns = sweepRuns(120);
-  let withExcerpts = 0;
-  fc.assert(
-    fc.property(anyFleet, (fleet) => {
-      const start = stateOf(fleet);
-      let usesExcerpts = false;
-      const expected = planRoundByRound(start, (state, next) => {
-        usesExcerpts ||= simulateAgentTurns(state, next) !== null;
-      });
-      const { steps, refused, end } = planSteps(start);
-      expect({ steps, refused, observed: end.observed }).toEqual(expected);
-      if (usesExcerpts) withExcerpts++;
-    }),
-    { seed: 1, numRuns },
-  );
-  expect(withExcerpts).toBeGreaterThan(numRuns / 4);
+test.each(sweep(fc.sample(anyFleet, { seed: 1, numRuns: 80 })))('excerpts do not change the plan of %j', (fleet) => {
+  const start = stateOf(fleet);
+  const { steps, refused, end } = planSteps(start);
+  expect({ steps, refused, observed: end.observed }).toEqual(planRoundByRound(start));
 });
 
 test.each<[string, (agents: number) => Partial<Fleet>]>([

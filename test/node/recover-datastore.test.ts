@@ -8,6 +8,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseInspection } from '../../src/hosts/recovery/datastore.js';
 import { valueOr } from '../../src/state/observation.js';
 import { temporaryFolder } from '../helpers/temporary.js';
+import { onPath } from './shells.js';
 
 const SCRIPT = fileURLToPath(new URL('../../src/node/recover-datastore.sh', import.meta.url));
 const SHELLS = process.env.FLEET_ROLE_ALL_SHELLS ? ['dash', 'busybox sh', 'bash'] : ['sh'];
@@ -95,6 +96,19 @@ describe.each(SHELLS)('%s', (shell) => {
     const { inspect } = await server({ 'db/etcd/member/snap/db': change(realDatabase()) });
     expect(inspect()).toMatchObject({ hasDamagedDatabase });
   });
+
+  // BusyBox's shell runs its own od, whatever is on the PATH.
+  test.skipIf(shell.startsWith('busybox')).each([32, 4128])(
+    'a database that etcd writes just after offset %i was read is not damaged',
+    async (offset) => {
+      // Before that write, each meta page names another root.
+      const before = realDatabase().fill(0, 32, 40).fill(0, 4128, 4136);
+      const { inspect, cwd } = await server({ 'db/etcd/member/snap/db': before, written: realDatabase() });
+      const write = `case "$*" in *' -j ${offset} '*) cp written db/etcd/member/snap/db ;; esac`;
+      writeFileSync(join(cwd, 'od'), `#!/bin/sh\n${onPath('od')} "$@"\n${write}\n`, { mode: 0o755 });
+      expect(inspect('', UID, { PATH: `${cwd}:${process.env.PATH}` })).toMatchObject({ hasDamagedDatabase: false });
+    },
+  );
 
   test.each([
     ['empty', ''],

@@ -71,11 +71,17 @@ read_at() {
 # size of the machine that created the file.
 sample_database() {
   for position in 0 4096 8192 16384 32768 65536; do
-    page_size=$(read_at "$1" $((position + 24)) 4 u4)
-    root=$(read_at "$1" $((position + 32)) 8 u8)
-    # Other data could overflow the multiplication.
-    [ "${#page_size}" -le 5 ] && [ "${#root}" -le 9 ] || root=0
-    echo "meta $position $(read_at "$1" "$position" 80 x1) $(read_at "$1" $((${root:-0} * ${page_size:-0})) 16 x1)"
+    # If a running etcd commits between these reads, the header is not that of the page's root, which looks like damage.
+    for _ in 1 2 3 4 5; do
+      page=$(read_at "$1" "$position" 80 x1)
+      page_size=$(read_at "$1" $((position + 24)) 4 u4)
+      root=$(read_at "$1" $((position + 32)) 8 u8)
+      # Other data could overflow the multiplication.
+      [ "${#page_size}" -le 5 ] && [ "${#root}" -le 9 ] || root=0
+      header=$(read_at "$1" $((${root:-0} * ${page_size:-0})) 16 x1)
+      [ "$(read_at "$1" "$position" 80 x1)" != "$page" ] || break
+    done
+    echo "meta $position $page $header"
   done
   # A running etcd grows the file before it writes a meta page, so the size is read last.
   echo "database-bytes $(wc -c <"$1")"

@@ -1,4 +1,4 @@
-// The fleet part of npm run bench: status, preflight and a server move on five test hosts.
+// The fleet part of npm run bench: status, preflight and a server move under systemd and on Macs.
 // See docs/development/performance.md.
 import { ManagedFleet } from '../e2e/managed-fleet.js';
 import { withCost } from '../test-fleet/cost.js';
@@ -30,8 +30,8 @@ function printRow(title, { seconds, cost }) {
   console.log(`| ${[title, `${seconds.toFixed(1)} s`, ...counts].join(' | ')} |`);
 }
 
-async function withAdoptedFleet(tool, work) {
-  const managed = await ManagedFleet.start({ tool, servers: 3, agents: 2 });
+async function withAdoptedFleet(tool, agents, work) {
+  const managed = await ManagedFleet.start({ tool, servers: 3, agents });
   try {
     const runs = runsOn(managed);
     await runs.once({}, {}, 'applied');
@@ -68,6 +68,6 @@ async function benchMacs({ once, median }) {
 /** Prints the measurements. Returns the seconds of a status, of preflight and of the fixed waits, and each move's cost. */
 export async function benchFleet() {
   console.log('\n| Case | Wall time | SSH commands | kubectl | docker |\n| --- | --- | --- | --- | --- |');
-  const systemd = await withAdoptedFleet('k3s-ansible', benchSystemd);
-  return { ...systemd, ...(await withAdoptedFleet('collection-mac', benchMacs)) };
+  const systemd = await withAdoptedFleet('k3s-ansible', 2, benchSystemd);
+  return { ...systemd, ...(await withAdoptedFleet('collection-mac', 1, benchMacs)) };
 }

@@ -38,12 +38,15 @@ stage('one server grows to three, although the first run is killed', async () =>
 
 if (tool === 'k3s-ansible' && inject('isFullSuite')) {
   stage('the token is replaced as the security guide advises', async () => {
-    const server = fleet.machine('mini-1');
+    // The order of a restart, and with it the server that saves the snapshot, depends on the etcd leader.
+    const [snapshot = ''] = stepsOf(await managed.dispatch(THREE, { mode: 'restart', 'dry-run': 'true' }));
+    expect(snapshot).toMatch(/^snapshot /);
+    const server = fleet.machine(snapshot.replace('snapshot ', ''));
     await server.run(`k3s token rotate --token ${fleet.cluster.token} --new-token rotated-token`);
     await fleet.replaceToken('rotated-token');
     // Until it restarts, that server rejects the token in its own token file, which the snapshot command uses.
     const early = await managed.dispatch(THREE, { mode: 'restart' });
-    expect(early.outputs['failed-step'], describeRun(early)).toBe('snapshot mini-1');
+    expect(early.outputs['failed-step'], describeRun(early)).toBe(snapshot);
 
     await server.run('systemctl restart k3s');
     const before = await instances(fleet, tool);

@@ -435,7 +435,6 @@ stage('the move can be reverted, although the keys of the former server were pur
   const id = await clusterId(WITNESS);
   const [run, cost] = await withCost(fleet, () => push({}));
   revertCost = cost;
-  console.log('COST', tool, cost);
   expectResult(run, 'applied');
   expect(await fleet.voters('mini-1')).toEqual(HOSTS.slice(0, 3));
   expect(await fleet.ready('mini-1')).toEqual(HOSTS);

@@ -103,10 +103,10 @@ export const compose: Runtime = {
       case 'purge-keys':
         return purgeKeys(own, step.paths, observed);
       default: {
-        const found = await inspectProject(own);
-        if ('kind' in found) return failed(found.message);
         const changesGuards = ['install-guards', 'remove-guards'].includes(step.action);
         if (changesGuards) inspections?.memory.forget();
+        const found = await inspectProject(own);
+        if ('kind' in found) return failed(found.message);
         const upgrade = changesGuards ? upgradeScript(found) : '';
         const upgraded = upgrade === '' ? OK : await run(upgrade);
         if (!upgraded.ok) return upgraded;

@@ -130,7 +130,8 @@ export function frame(script: string, stdin: string, seconds: number, mark: stri
  * because until then the shell may read ahead.
  */
 export function frameSession(script: string, seconds: number, mark: string): string {
-  return supervised('session', `serve() {\n${script}\n}\n${codeOf('session.sh')}`, seconds, mark);
+  const definitions = `lifetime=${Math.ceil(seconds)}\nserve() {\n${script}\n}\n`;
+  return supervised('session', definitions + codeOf('session.sh'), seconds, mark);
 }
 
 function codeOf(name: string): string {

@@ -81,14 +81,17 @@ describe.each(HOSTS)('a framed script under $name', ({ sh, tools }) => {
       return shell;
     }
 
-    it('answers each line as it arrives, and leaves no timer behind when it exits', async () => {
-      const shell = await open(4321);
+    it.each(['exits', 'is disconnected'])('answers each line, and leaves no timer when it %s', async (ending) => {
+      const lifetime = 1000 + process.pid;
+      const shell = await open(lifetime);
       for (const line of ['echo "$1"', 'printf "%s\\n" "$1"'])
         expect(await shell.exchange(`${line}\n`, 600, (text) => text.endsWith('\n'))).toMatchObject({
           stdout: '/Users/a b\n',
         });
-      await shell.exchange('break\n', 600);
-      const hasTimer = async () => /^sleep 4321$/m.test((await tryCommand('ps', ['-A', '-o', 'args='])).stdout);
+      if (ending === 'exits') await shell.exchange('break\n', 600);
+      else shell.kill();
+      const hasTimer = async () =>
+        (await tryCommand('ps', ['-A', '-o', 'args='])).stdout.split('\n').includes(`sleep ${lifetime}`);
       await until('the timer ends', async () => !(await hasTimer()), 15_000);
     });
 

@@ -1,12 +1,18 @@
 #!/bin/sh
 # Passes the lines of descriptor 5 to the function `serve`. If that function read them itself, it would not notice a
-# disconnect while one of its commands hangs. When either side ends, so does the whole process group.
-{
-  while IFS= read -r line; do printf '%s\n' "$line"; done
+# disconnect while one of its commands hangs. The whole process group ends when either side does, or after `lifetime`
+# seconds, which covers a disconnect that the host does not detect.
+end_group() {
+  # A child process can ignore SIGTERM, so this one must finish.
   trap '' TERM
   kill -TERM "-$$" || exit
   sleep 1
   kill -KILL "-$$"
+}
+{ sleep "${lifetime:?}" && end_group; } >/dev/null 2>&1 5<&- &
+{
+  while IFS= read -r line; do printf '%s\n' "$line"; done
+  end_group
 } <&5 2>/dev/null | {
   (serve "$@") 5<&-
   kill -TERM "-$$" 2>/dev/null || kill "$$"

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Usage: supervise.sh HOME SECONDS once|session 4<SCRIPT
 # Runs the script, and ends it with its child processes after SECONDS or when standard input closes. The script of a
-# session gets standard input as descriptor 5, and ends itself when that closes.
+# session gets standard input as descriptor 5, and does that itself.
 exec 3<&0
 [ "$3" = once ] || exec 5<&0
 # The script needs a process group of its own. macOS has no setsid, but its sh has job control without a terminal.
@@ -10,17 +10,18 @@ ${setsid:+"$setsid"} sh -s "$1" <&4 3<&- 4<&- &
 script=$!
 set +m
 exec 4<&- >/dev/null 2>&1
+if [ "$3" = session ]; then
+  wait "$script"
+  exit
+fi
 (
-  [ "$3" = once ] || trap '[ "$!" = "$script" ] || kill "$!"; exit' TERM
   # The timer covers a disconnect that the host does not detect.
   sleep "$2" &
   timer=$!
-  if [ "$3" = once ]; then
-    (
-      read -r _ <&3
-      kill "$timer"
-    ) &
-  fi
+  (
+    read -r _ <&3
+    kill "$timer"
+  ) &
   wait "$timer"
   # A child process can outlast the script, so the watchdog must finish.
   trap '' TERM

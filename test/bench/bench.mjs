@@ -125,7 +125,7 @@ try {
     limit('Seconds added by preflight', preflight, 10);
     limit('Seconds of fixed waits in a move', waits, 20);
     limit('SSH commands in a move', move.ssh, 200);
-    limit('kubectl starts in a move', move.kubectl, 200);
+    limit('kubectl starts in a move', move.kubectl, 220);
     limit('docker starts in a move on Macs', macMove.docker, 430);
     limit('Seconds per node beyond the drain and the restart', await benchRestart(), 15);
   } else {

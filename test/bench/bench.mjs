@@ -126,7 +126,7 @@ try {
     limit('Seconds of fixed waits in a move', waits, 20);
     limit('SSH commands in a move', move.ssh, 200);
     limit('kubectl starts in a move', move.kubectl, 220);
-    limit('docker starts in a move on Macs', macMove.docker, 430);
+    limit('docker starts in a move on Macs', macMove.docker, 480);
     limit('Seconds per node beyond the drain and the restart', await benchRestart(), 15);
   } else {
     console.log('The fleet cases were skipped because Docker is not running. Run .ci/install.sh first.');

@@ -446,7 +446,7 @@ if (!k3sSource(!isNative(tool)).isReal && (tool === 'k3s-ansible' || tool === 'c
   // The ceilings are above the benchmark's counts. This move also changes every join URL and moves pods or volumes, and
   // a busy machine needs more rounds of each wait.
   stage('that move starts a bounded number of commands on the hosts', async () => {
-    const ceilings = { ssh: 270, kubectl: 320, ...(tool === 'collection-mac' && { docker: 650 }) };
+    const ceilings = { ssh: 270, kubectl: 320, ...(tool === 'collection-mac' && { docker: 700 }) };
     for (const [program, ceiling] of Object.entries(ceilings)) {
       expect.soft(revertCost[program], program).toBeGreaterThan(0);
       expect.soft(revertCost[program], program).toBeLessThanOrEqual(ceiling);

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Functions that read a container from its host. Each prefixes its output with `$1`, the container's role. `guards`
-# and `flags` add the word "definition", because their answers do not depend on the container's state.
+# Functions that read a container from its host. Each prefixes its output with `$1`, the container's role. `flags`
+# adds the word "definition", because its answer does not depend on the container's state.
 # Needs setting-filters.sh.
 copied() { printf '%s copy %s %s\n' "$1" "$2" "$(docker cp "$3" - 2>&1 | head -c 300 | tr '\000\n' '  ')"; }
 args() { printf '%s\n' "$args"; }
@@ -10,8 +10,8 @@ password() {
 }
 guards() {
   case $(docker cp "$2" - 2>/dev/null | head -c 200000 | tr -d '\000') in
-    *'# fleet-role-guards '*) echo "$1 definition obeys"; echo "$1 definition own" ;;
-    *'# fleet-role-guards'* | *"$ROLE_MOUNT"*tombstone* | *tombstone*"$ROLE_MOUNT"*) echo "$1 definition obeys" ;;
+    *'# fleet-role-guards '*) echo "$1 obeys"; echo "$1 own" ;;
+    *'# fleet-role-guards'* | *"$ROLE_MOUNT"*tombstone* | *tombstone*"$ROLE_MOUNT"*) echo "$1 obeys" ;;
   esac
 }
 

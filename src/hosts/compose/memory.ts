@@ -1,12 +1,13 @@
 import type { Container } from './project.js';
 
 // A run inspects a changing host some thirty times, and most of an inspection's Docker commands have the same answer each
-// time. Those answers are remembered. The state of the containers, the role files and the datastore are always read.
+// time. Those answers are remembered. The state of the containers, their entrypoints, the role files and the datastore
+// are always read.
 //
 // For example, the inspection prints a fingerprint of the project's containers and files. If it is the remembered one,
 // the script ends there, and the lists of images, volumes and services are taken from the earlier output.
 
-/** Bounds how long a change by another tool, such as a pruned volume or a replaced entrypoint, can go unnoticed. */
+/** Bounds how long a change by another tool, such as a pruned volume, can go unnoticed. */
 const MEMORY_MILLISECONDS = 120_000;
 
 const FINGERPRINT = /^fingerprint (.+)\n/m;
@@ -21,7 +22,7 @@ interface Entry {
 /** The answers of one Compose host that stay the same during a run. */
 export class ProjectMemory {
   #lists: (Entry & { readonly fingerprint: string }) | null = null;
-  /** The lines of a probe that come from a container's arguments and its entrypoint, by container ID. */
+  /** The lines of a probe that come from a container's arguments, by container ID. */
   readonly #definitions = new Map<string, Entry>();
 
   /** Null if nothing is remembered. */
@@ -41,14 +42,13 @@ export class ProjectMemory {
     return isCurrent(entry) ? entry.text : null;
   }
 
-  /** A failed `docker cp` looks like an entrypoint without guards, so only one with guards is remembered. */
   rememberDefinition({ id, role }: Container, output: string): void {
     const lines = output.split('\n').filter((line) => line.startsWith(`${role} definition `));
-    const isComplete = ['inspected', 'obeys'].every((word) => lines.includes(`${role} definition ${word}`));
+    const isComplete = lines.includes(`${role} definition inspected`);
     if (isComplete) this.#definitions.set(id, entryOf(`${lines.join('\n')}\n`));
   }
 
-  /** For a step that changes an image or an entrypoint, which the fingerprint does not cover. */
+  /** For a step that changes an image, or depends on a file that the fingerprint may not cover. */
   forget(): void {
     this.#lists = null;
     this.#definitions.clear();

@@ -24,7 +24,7 @@ const CONTAINER_PROBE =
 
 export interface ContainerProbe {
   readonly container: Container;
-  /** Whether to read its arguments and its entrypoint. */
+  /** Whether to read its arguments. */
   readonly readsDefinition: boolean;
   /** Whether to look for the datastore even if the container is stopped, which costs a Docker command for each path. */
   readonly readsDatastore: boolean;
@@ -51,7 +51,8 @@ function commandsOf({ container, readsDefinition, readsDatastore }: ContainerPro
     commands.push(...markers.map((marker) => `copied ${role} ${marker} ${id}:${DATA}/server/${marker}`));
     commands.push(`password ${role} ${id}:${NODE_PASSWORD}`);
   }
-  if (readsDefinition) commands.push(`flags ${role} ${id}`, `guards ${role} ${quote(`${id}:${entrypoint}`)}`);
+  if (readsDefinition) commands.push(`flags ${role} ${id}`);
+  commands.push(`guards ${role} ${quote(`${id}:${entrypoint}`)}`);
   return commands;
 }
 

@@ -9,9 +9,9 @@ import { temporaryFolder } from '../../helpers/temporary.js';
 
 /** Logs each command, and answers with the file that has the command's name. */
 const DOCKER = 'docker() { echo "$1" >>calls; [ "$1$2" = inspect--format ] || cat "$1.answer"; }';
-const ALWAYS = ['ps', 'inspect', 'exec'];
-const LISTS = ['ps', 'inspect', 'image', 'volume', 'compose', 'exec'];
-const EVERYTHING = [...LISTS, 'inspect', 'cp'];
+const ALWAYS = ['ps', 'inspect', 'exec', 'cp'];
+const LISTS = ['ps', 'inspect', 'image', 'volume', 'compose', 'exec', 'cp'];
+const EVERYTHING = LISTS.toSpliced(-1, 0, 'inspect');
 
 const container = (id: string, restarts = 0) =>
   `container ${JSON.stringify({ id, name: '/k3s', state: 'running', restarts, command: ['/entry', 'server'], environment: {} })}\n`;
@@ -79,7 +79,6 @@ test.each([
   ['image', LISTS],
   ['volume', LISTS],
   ['compose', LISTS],
-  ['cp', [...ALWAYS, 'inspect', 'cp']],
 ])('a failure of "docker %s" is not remembered', async (command, calls) => {
   const { look } = await composeHost({ [`${command}.answer`]: null });
   expect((await look()).calls).toEqual(calls);

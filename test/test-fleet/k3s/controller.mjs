@@ -5,7 +5,8 @@ import { monitorHollowNodes } from './hollow-node.mjs';
 import * as api from './kubernetes.mjs';
 import { every, everyHeartbeat, retry } from './loops.mjs';
 import { deletePassword } from './node-password.mjs';
-import { ADDRESS, HAS_WORKLOADS, log, NODE, RELEASE, TIMES } from './settings.mjs';
+import { RELEASE } from './release.mjs';
+import { ADDRESS, HAS_WORKLOADS, log, NODE, TIMES } from './settings.mjs';
 
 const ROLE = 'node-role.kubernetes.io';
 export const ETCD_LABEL = `${ROLE}/etcd`;

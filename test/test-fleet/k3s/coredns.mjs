@@ -1,6 +1,6 @@
 // The cluster's DNS. Kubernetes schedules and replaces its pod as it does k3s's CoreDNS, but the pod answers no query.
 
-import { kubeletVersion } from './kubelet.mjs';
+import { kubeletVersion } from './release.mjs';
 
 const IMAGE = process.env.STAND_IN_DNS_IMAGE ?? 'localhost/fleet-role-workload:1';
 const POD_LABELS = { 'k8s-app': 'kube-dns' };

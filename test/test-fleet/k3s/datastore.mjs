@@ -6,19 +6,8 @@ import { hasAllFiles, loadBootstrap, reconcileFiles } from './bootstrap.mjs';
 import { callSupervisor, trustCluster } from './client.mjs';
 import * as member from './etcd-member.mjs';
 import { retry } from './loops.mjs';
-import {
-  criticalOptions,
-  fatal,
-  fullToken,
-  IS_RESET,
-  isOn,
-  log,
-  NODE,
-  option,
-  RELEASE,
-  SERVER,
-  token,
-} from './settings.mjs';
+import { RELEASE } from './release.mjs';
+import { criticalOptions, fatal, fullToken, IS_RESET, isOn, log, NODE, option, SERVER, token } from './settings.mjs';
 import {
   hasSqlite,
   DIRECTORY as KINE_DIRECTORY,

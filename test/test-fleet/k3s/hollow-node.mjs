@@ -2,7 +2,8 @@
 
 import * as api from './kubernetes.mjs';
 import { everyHeartbeat, retry } from './loops.mjs';
-import { ADDRESS, NODE, optionList, RELEASE, TIMES } from './settings.mjs';
+import { RELEASE } from './release.mjs';
+import { ADDRESS, NODE, optionList, TIMES } from './settings.mjs';
 
 const LEASES = api.leasesIn('kube-node-lease');
 

@@ -1,24 +1,19 @@
 // The real kubelet and containerd of a fleet with workloads.
 
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { COMPONENT_KUBECONFIG } from './kubernetes.mjs';
 import { provisionVolumes } from './local-path.mjs';
 import { every, retry } from './loops.mjs';
 import { superviseProgram } from './processes.mjs';
+import { kubeletVersion } from './release.mjs';
 import { ADDRESS, DATA, HOME, NODE, optionList, TIMES, WORKLOAD_IMAGE } from './settings.mjs';
 
 const run = promisify(execFile);
 const SOCKET = '/run/k3s/containerd/containerd.sock';
 const CONFIG = `${HOME}/k3s/config`;
 const KUBELET_PATH = `${HOME}/k3s/kubelet-bin:${process.env.PATH}`;
-
-/** A kubelet accepts another version to report only if it differs in the suffix, such as the k3s revision. */
-export function kubeletVersion() {
-  const own = () => execFileSync(`${HOME}/bin/kubelet`, ['--version'], { encoding: 'utf8' }).trim().split(' ').at(-1);
-  return process.env.STAND_IN_VERSION ?? `${own()}+k3s1`;
-}
 
 export async function startKubelet() {
   superviseProgram('containerd', { config: `${CONFIG}/containerd.toml` });

@@ -71,21 +71,6 @@ export const criticalOptions = () => ({
   'disable=servicelb': optionList('disable').includes('servicelb'),
 });
 
-/**
- * Differences between k3s releases. `removeStays`: a removal leaves the `remove` annotation, and does not transfer
- * leadership first. `removedFirst`: what a server with a tombstone and no join URL does.
- */
-const RELEASES = {
-  worst: { version: 'v1.33.6+k3s1', removeStays: false, removedFirst: 'new cluster' },
-  oldest: { version: 'v1.30.2+k3s2', removeStays: true, removedFirst: 'crash', lacksEtcdServerFlag: true },
-  old: { version: 'v1.32.9+k3s1', removeStays: true, removedFirst: 'crash' },
-  new: { version: 'v1.33.8+k3s1', removeStays: false, removedFirst: 'refuse' },
-};
-const RELEASE_FILE = '/opt/stand-in/release';
-const release = RELEASES[existsSync(RELEASE_FILE) ? readFileSync(RELEASE_FILE, 'utf8').trim() : 'worst'];
-/** An image sets its own version in STAND_IN_VERSION. */
-export const RELEASE = { ...release, version: process.env.STAND_IN_VERSION ?? release.version };
-
 /** In milliseconds. The real values are in parentheses. */
 export const TIMES = {
   /** How often the etcd leader checks learners, and updates conditions (both 15 s). */

@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
 import { callSupervisor, trustCluster } from './client.mjs';
 import { readSnapshotOptions } from './options.mjs';
-import { args, fatal, log, RELEASE, secretOf } from './settings.mjs';
+import { RELEASE } from './release.mjs';
+import { args, fatal, log, secretOf } from './settings.mjs';
 
 const OPERATIONS = { save: 'save', prune: 'prune', delete: 'delete', list: 'list', ls: 'list', l: 'list' };
 

@@ -31,7 +31,7 @@ function printRow(title, { seconds, cost }) {
 }
 
 async function withAdoptedFleet(tool, agents, work) {
-  const managed = await ManagedFleet.start({ tool, servers: 3, agents });
+  const managed = await ManagedFleet.start({ tool, servers: 3, agents, hasDefaultKeyExchange: true });
   try {
     const runs = runsOn(managed);
     await runs.once({}, {}, 'applied');

@@ -3,7 +3,7 @@
 import { ManagedFleet } from '../e2e/managed-fleet.js';
 import { plainEvent } from '../helpers/events.js';
 
-const FLEET = { tool: 'k3s-ansible', servers: 3, agents: 1 };
+const FLEET = { tool: 'k3s-ansible', servers: 3, agents: 1, hasDefaultKeyExchange: true };
 const NODES = FLEET.servers + FLEET.agents;
 
 /** Prints the seconds per node of each kind of step, and returns those of the whole run without drains and restarts. */

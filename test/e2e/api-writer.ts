@@ -4,6 +4,8 @@ import type { Fleet } from '../test-fleet/fleet.js';
 import { servers } from '../test-fleet/tools/tool.js';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
+/** A server that restarts is down for several seconds, so its outage spans several rounds. */
+const ROUND_MILLISECONDS = 1000;
 
 /**
  * Runs `work` while a client keeps writing through every server. Asserts that each server was seen down, never two at
@@ -15,7 +17,7 @@ export async function whileWriting(fleet: Fleet, work: () => Promise<void>): Pro
   const outages = new Set<string>();
   let isDone = false;
   const repeat = async (action: (round: number) => Promise<void>): Promise<void> => {
-    for (let round = 0; !isDone; round += 1) await Promise.all([action(round), setTimeout(250)]);
+    for (let round = 0; !isDone; round += 1) await Promise.all([action(round), setTimeout(ROUND_MILLISECONDS)]);
   };
   const writers = names.map((server) =>
     repeat(async (round) => {

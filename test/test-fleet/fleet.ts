@@ -77,8 +77,21 @@ export interface FleetOptions {
   readonly workloads?: boolean;
   /** Keeps k3s's data in memory and lets etcd call fsync, so that disk latency can be measured. */
   readonly hasFastDisks?: boolean;
+  /** Keeps Debian's default SSH key exchange, so that the duration of a login can be measured. */
+  readonly hasDefaultKeyExchange?: boolean;
   /** Additional k3s settings of a node, written to `config.yaml.d`. Only for systemd layouts. */
   readonly k3sConfig?: (node: Node) => Readonly<Record<string, unknown>>;
+}
+
+function sshdSettings({ hasDefaultKeyExchange }: FleetOptions): string {
+  const settings = [
+    'AuthorizedKeysFile .ssh/authorized_keys /etc/ssh/fleet-keys',
+    // At this level, sshd logs each command, which cost.ts counts.
+    'LogLevel VERBOSE',
+    // Debian's default, sntrup761x25519, takes about a twentieth of the CPU time of a scenario.
+    ...(hasDefaultKeyExchange ? [] : ['KexAlgorithms curve25519-sha256']),
+  ];
+  return `${settings.join('\n')}\n`;
 }
 
 /** The label of every container and network. Its value is the ID of the owning process. */
@@ -236,10 +249,7 @@ export class Fleet {
     this.machines.set(name, machine);
     const login = {
       '/etc/ssh/fleet-keys': file(await readFile(`${this.privateKeyFile}.pub`, 'utf8')),
-      // At this level, sshd logs each command, which cost.ts counts.
-      '/etc/ssh/sshd_config.d/fleet.conf': file(
-        'AuthorizedKeysFile .ssh/authorized_keys /etc/ssh/fleet-keys\nLogLevel VERBOSE\n',
-      ),
+      '/etc/ssh/sshd_config.d/fleet.conf': file(sshdSettings(this.#options)),
     };
     const { files, enabled } = tool.begins?.(this.cluster, node)?.left ?? this.leaves(name);
     const settings = this.#options.k3sConfig?.(node) ?? {};

@@ -10,6 +10,7 @@ import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
 import { CONTAINERS, OVERRIDE, overrideEntries } from './host-state.js';
+import { leftoverKeys } from './leftover-keys.js';
 import { INVENTORY, NewUser } from './new-user.js';
 import { collectionProgram } from './playbook-program.js';
 import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
@@ -159,8 +160,12 @@ stage('a pull request gets a check run, and its merge moves a server from Docker
   expect(await fleet.ready('mini-2')).toEqual(HOSTS);
 });
 
-stage('after the advised purge, the playbook restarts no node and removes no guard', async () => {
+stage('the advised purge leaves no key, and the playbook then restarts no node and removes no guard', async () => {
+  const scan = () => leftoverKeys(fleet, inject('tool'), 'mini-1', 'mini-2');
+  const found = await scan();
+  for (const name of [/server-ca\.key/, /snap\/db/, /\.yaml/]) expect(found).toMatch(name);
   await followPurgeAdvice(move);
+  expect.soft(await scan()).toBe('');
   await expectHarmlessPlaybookRun();
 });
 

@@ -22,6 +22,7 @@ import {
   roleFile,
   runInNode,
 } from './host-state.js';
+import { leftoverKeys } from './leftover-keys.js';
 import { killDuringCopy, readVolume, writeVolume } from './local-volumes.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { rerunLimits } from './playbook-advice.js';
@@ -37,7 +38,10 @@ const buildsImages = isCollection && !isNative(tool);
 const eligible = tool === 'collection-mac' ? ['mini-4'] : [];
 const hasVolumes = tool === 'collection-mac';
 const isFullSuite = inject('isFullSuite');
-/** In the default suite, `collection-mixed` runs the playbook and turns fleet-role off under Compose. */
+/**
+ * Under Compose, the default suite leaves several operations to other scenarios. `collection-mixed` has a rollout, a
+ * status, a purge and playbook runs, and turns fleet-role off. `carry-volumes` moves volumes back.
+ */
 const coversEveryOperation = isFullSuite || isNative(tool);
 const stage = stages();
 
@@ -53,7 +57,7 @@ const RECORD = 'fleet-role';
 let managed: ManagedFleet;
 let fleet: Fleet;
 let move: ActionResult;
-let revertCost: Cost;
+let moveCost: Cost;
 let adoptionRecord: unknown;
 /** When the provisioning tool last wrote its files. */
 let provisionedAt: number;
@@ -130,18 +134,20 @@ stage('turning the controller on adopts the running cluster', async () => {
   expect(JSON.stringify(adoptionRecord)).toContain(await managed.git('rev-parse', 'HEAD'));
 });
 
-stage('status reports a healthy cluster whose agents could be promoted', async () => {
-  const commit = await managed.git('rev-parse', 'HEAD');
-  const run = await managed.run(plainEvent('workflow_dispatch', commit), { inputs: { mode: 'status' } });
-  expect
-    .soft({ exitCode: run.exitCode, result: run.outputs.result }, run.log)
-    .toEqual({ exitCode: 0, result: 'healthy' });
-  expect
-    .soft(JSON.parse(run.outputs.status || '{}').clusters, run.log)
-    .toMatchObject([
-      { faultTolerance: 1, lastApplied: { commit }, candidates: [{ verdict: 'pass' }, { verdict: 'pass' }] },
-    ]);
-});
+if (coversEveryOperation) {
+  stage('status reports a healthy cluster whose agents could be promoted', async () => {
+    const commit = await managed.git('rev-parse', 'HEAD');
+    const run = await managed.run(plainEvent('workflow_dispatch', commit), { inputs: { mode: 'status' } });
+    expect
+      .soft({ exitCode: run.exitCode, result: run.outputs.result }, run.log)
+      .toEqual({ exitCode: 0, result: 'healthy' });
+    expect
+      .soft(JSON.parse(run.outputs.status || '{}').clusters, run.log)
+      .toMatchObject([
+        { faultTolerance: 1, lastApplied: { commit }, candidates: [{ verdict: 'pass' }, { verdict: 'pass' }] },
+      ]);
+  });
+}
 
 if (tool === 'k3s-ansible' || buildsImages) {
   stage('a server with disable-etcd is refused by name', async () => {
@@ -202,9 +208,11 @@ stage(
     await managed.git('merge', '--no-ff', '--no-edit', 'move');
     const after = await managed.git('rev-parse', 'HEAD');
     if (hasVolumes) await killDuringCopy(managed, 'mini-4', await managed.git('rev-parse', 'move'));
-    const running = managed.run(pushEvent({ before, after }));
-    if (workloads) await expectDrainToWait(running);
-    move = await running;
+    [move, moveCost] = await withCost(fleet, async () => {
+      const running = managed.run(pushEvent({ before, after }));
+      if (workloads) await expectDrainToWait(running);
+      return running;
+    });
     expectResult(move, 'applied');
     expectCheckRun('apply', after, ['mini-1', 'mini-4']);
     expect(await fleet.voters(WITNESS)).toEqual(SERVERS);
@@ -213,6 +221,19 @@ stage(
     expect([await nodePassword('mini-1', 'agent'), await nodePassword('mini-4', 'server')]).toEqual(passwords);
   },
 );
+
+// Real k3s does not count its kubectl, and takes more rounds of every wait.
+if (!k3sSource(!isNative(tool)).isReal && (tool === 'k3s-ansible' || tool === 'collection-mac')) {
+  // The ceilings are above the benchmark's counts. This move also changes every join URL and moves pods or volumes, and
+  // a busy machine needs more rounds of each wait.
+  stage('that move starts a bounded number of commands on the hosts', async () => {
+    const ceilings = { ssh: 270, kubectl: 320, ...(tool === 'collection-mac' && { docker: 600 }) };
+    for (const [program, ceiling] of Object.entries(ceilings)) {
+      expect.soft(moveCost[program], program).toBeGreaterThan(0);
+      expect.soft(moveCost[program], program).toBeLessThanOrEqual(ceiling);
+    }
+  });
+}
 
 if (hasVolumes) {
   stage('the volumes survive that move, whose first run was killed while it copied one', async () => {
@@ -247,7 +268,7 @@ stage('the agents are repointed to the new first server', async () => {
   }
 });
 
-if (buildsImages) {
+if (buildsImages && coversEveryOperation) {
   stage('a rollout recreates the agent whose container still has the old K3S_URL', async () => {
     expect.soft(move.outputs.plan).toContain('restart-pending');
     expect.soft(await managed.apply(MOVED, { rollout: 'true' })).toMatch(/exit 0$/);
@@ -283,46 +304,34 @@ stage('no file that the move wrote shows the token to other users', async () => 
   expect.soft(await readableTokens(fleet, provisionedAt)).toEqual([]);
 });
 
-stage('the command that status advises leaves no CA key or admin credential on the demoted host', async () => {
-  const machine = fleet.machine('mini-1');
-  const secrets = await runInNode(
-    fleet.machine(WITNESS),
-    tool,
-    'server',
-    'for key in $(find /var/lib/rancher/k3s/server/tls -name "*-ca.key"); do sed -n 3p $key; done',
-  );
-  // The scan covers Docker's volumes and the layers of stopped containers, and skips the programs in them.
-  const places = `/etc /root /home /tmp /opt /srv /var/lib/rancher ${isNative(tool) ? '' : `/var/lib/docker ${DIRECTORY}`}`;
-  const scan = async (): Promise<string> => {
-    const files = `find ${places} \\( -name usr -o -name proc -o -name sys \\) -prune -o -type f -size +0`;
-    const patterns = secrets.trim().replace(/^/gm, '-e ').replaceAll('\n', ' ');
-    const byName = `${files} \\( -name k3s.yaml -o -name kubeconfig.yaml -o -path '*/member/snap/db' \\) -print`;
-    return (await machine.try(`${files} -size -2048k -exec grep -lF ${patterns} {} +; ${byName}`)).stdout;
-  };
-  const warnings = async () => {
-    const [{ problems }] = JSON.parse((await managed.dispatch(MOVED, { mode: 'status' })).outputs.status).clusters;
-    return problems.filter(({ code }) => code.startsWith('leftover-'));
-  };
-  const found = await scan();
-  for (const name of [/server-ca\.key/, /snap\/db/, /\.yaml/]) expect(found).toMatch(name);
-  const [{ remedy }] = await warnings();
-  expect(remedy.actions).toEqual([{ kind: 'purge-keys', host: fleet.calls('mini-1') }]);
-  const inputs = { mode: 'purge-keys', host: fleet.calls('mini-1') };
-  const unconfirmed = await managed.dispatch(MOVED, inputs);
-  expectRefusal(unconfirmed, 'unconfirmed', []);
-  expect(await scan()).toBe(found);
+if (coversEveryOperation) {
+  stage('the command that status advises leaves no CA key or admin credential on the demoted host', async () => {
+    const scan = () => leftoverKeys(fleet, tool, 'mini-1', WITNESS);
+    const warnings = async () => {
+      const [{ problems }] = JSON.parse((await managed.dispatch(MOVED, { mode: 'status' })).outputs.status).clusters;
+      return problems.filter(({ code }) => code.startsWith('leftover-'));
+    };
+    const found = await scan();
+    for (const name of [/server-ca\.key/, /snap\/db/, /\.yaml/]) expect(found).toMatch(name);
+    const [{ remedy }] = await warnings();
+    expect(remedy.actions).toEqual([{ kind: 'purge-keys', host: fleet.calls('mini-1') }]);
+    const inputs = { mode: 'purge-keys', host: fleet.calls('mini-1') };
+    const unconfirmed = await managed.dispatch(MOVED, inputs);
+    expectRefusal(unconfirmed, 'unconfirmed', []);
+    expect(await scan()).toBe(found);
 
-  const before = await instances(fleet, tool);
-  const run = await managed.dispatch(MOVED, {
-    ...inputs,
-    confirm: JSON.parse(unconfirmed.outputs.plan).clusters[0].name,
+    const before = await instances(fleet, tool);
+    const run = await managed.dispatch(MOVED, {
+      ...inputs,
+      confirm: JSON.parse(unconfirmed.outputs.plan).clusters[0].name,
+    });
+    expectResult(run, 'applied');
+    expect.soft(run.log).toContain('keeps the server token');
+    expect.soft(await scan()).toBe('');
+    expect.soft(await warnings()).toEqual([]);
+    expect.soft(await instances(fleet, tool)).toEqual(before);
   });
-  expectResult(run, 'applied');
-  expect.soft(run.log).toContain('keeps the server token');
-  expect.soft(await scan()).toBe('');
-  expect.soft(await warnings()).toEqual([]);
-  expect.soft(await instances(fleet, tool)).toEqual(before);
-});
+}
 
 stage('the files are as the provisioning tool would leave them', async () => {
   for (const name of HOSTS) {
@@ -427,34 +436,21 @@ if (!isNative(tool) && isFullSuite) {
   });
 }
 
-stage('the move can be reverted, although the keys of the former server were purged', async () => {
-  if (isNative(tool)) {
-    await managed.setController(true);
-    expectResult(await push(MOVED), 'applied');
-  }
-  const id = await clusterId(WITNESS);
-  const [run, cost] = await withCost(fleet, () => push({}));
-  revertCost = cost;
-  expectResult(run, 'applied');
-  expect(await fleet.voters('mini-1')).toEqual(HOSTS.slice(0, 3));
-  expect(await fleet.ready('mini-1')).toEqual(HOSTS);
-  expect(await clusterId('mini-1')).toBe(id);
-});
-
-// Real k3s does not count its kubectl, and takes more rounds of every wait.
-if (!k3sSource(!isNative(tool)).isReal && (tool === 'k3s-ansible' || tool === 'collection-mac')) {
-  // The ceilings are above the benchmark's counts. This move also changes every join URL and moves pods or volumes, and
-  // a busy machine needs more rounds of each wait.
-  stage('that move starts a bounded number of commands on the hosts', async () => {
-    const ceilings = { ssh: 270, kubectl: 320, ...(tool === 'collection-mac' && { docker: 700 }) };
-    for (const [program, ceiling] of Object.entries(ceilings)) {
-      expect.soft(revertCost[program], program).toBeGreaterThan(0);
-      expect.soft(revertCost[program], program).toBeLessThanOrEqual(ceiling);
+if (coversEveryOperation) {
+  stage('the move can be reverted, although the keys of the former server were purged', async () => {
+    if (isNative(tool)) {
+      await managed.setController(true);
+      expectResult(await push(MOVED), 'applied');
     }
+    const id = await clusterId(WITNESS);
+    expectResult(await push({}), 'applied');
+    expect(await fleet.voters('mini-1')).toEqual(HOSTS.slice(0, 3));
+    expect(await fleet.ready('mini-1')).toEqual(HOSTS);
+    expect(await clusterId('mini-1')).toBe(id);
   });
 }
 
-if (hasVolumes) {
+if (hasVolumes && coversEveryOperation) {
   stage('the revert brings the changed files back, and no earlier copy was deleted', async () => {
     for (const { name, role } of fleet.declared({}).nodes.filter((node) => node.name in MOVED)) {
       expect(await readVolume(fleet.machine(name), role)).toBe(`701 0:0\n640 999:998\nsecond on ${name}\n`);

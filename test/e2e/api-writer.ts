@@ -4,8 +4,9 @@ import type { Fleet } from '../test-fleet/fleet.js';
 import { servers } from '../test-fleet/tools/tool.js';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
-/** A server that restarts is down for several seconds, so its outage spans several rounds. */
-const ROUND_MILLISECONDS = 1000;
+const WRITE_MILLISECONDS = 1000;
+/** The outages of two servers may overlap only briefly, so they are sampled more often than the client writes. */
+const WATCH_MILLISECONDS = 250;
 
 /**
  * Runs `work` while a client keeps writing through every server. Asserts that each server was seen down, never two at
@@ -16,16 +17,16 @@ export async function whileWriting(fleet: Fleet, work: () => Promise<void>): Pro
   const acknowledged: string[] = [];
   const outages = new Set<string>();
   let isDone = false;
-  const repeat = async (action: (round: number) => Promise<void>): Promise<void> => {
-    for (let round = 0; !isDone; round += 1) await Promise.all([action(round), setTimeout(ROUND_MILLISECONDS)]);
+  const repeat = async (milliseconds: number, action: (round: number) => Promise<void>): Promise<void> => {
+    for (let round = 0; !isDone; round += 1) await Promise.all([action(round), setTimeout(milliseconds)]);
   };
   const writers = names.map((server) =>
-    repeat(async (round) => {
+    repeat(WRITE_MILLISECONDS, async (round) => {
       const name = `written-${server}-${round}`;
       if (await fleet.tryCreate(CONFIG_MAPS, { metadata: { name } }, server)) acknowledged.push(name);
     }),
   );
-  const watcher = repeat(async () => {
+  const watcher = repeat(WATCH_MILLISECONDS, async () => {
     // An API server answers this without etcd, so a leader election does not count as an outage.
     const versions = await Promise.all(names.map((name) => fleet.get('/version', name)));
     const down = names.filter((_, index) => versions[index] === null);

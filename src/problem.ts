@@ -64,6 +64,8 @@ export interface Problem extends SourceLocation {
   readonly code: ProblemCode;
   /** The cause and the fix, in whole sentences. */
   readonly message: string;
+  /** The message names `file`, and `line` if there is one. */
+  readonly namesFile?: true;
   /** Inventory names, in inventory order. */
   readonly hosts: readonly string[];
 }
@@ -76,11 +78,32 @@ export interface Warning extends SourceLocation {
   readonly isOfflineOnly?: true;
   readonly code: string;
   readonly message: string;
+  /** As in a `Problem`. */
+  readonly namesFile?: true;
   readonly hosts: readonly string[];
+}
+
+/** Formats `hosts.yml:12`; null if there is no file. */
+export function locationOf({ file, line }: SourceLocation): string | null {
+  return file === null || line === null ? file : `${file}:${line}`;
+}
+
+/** Prefixes a message with its location, unless its producer has put the location into the message. */
+export function withLocation(problem: Pick<Problem, 'message' | 'file' | 'line' | 'namesFile'>): string {
+  const location = problem.namesFile ? null : locationOf(problem);
+  return location === null ? problem.message : `${location}: ${problem.message}`;
 }
 
 /** Names for a message. A list over the limit ends like `and 4 more`, and only the names shown are described. */
 export function listNames(names: readonly string[], limit = 10, describe = (name: string): string => name): string {
   const more = names.length - limit;
   return names.slice(0, limit).map(describe).join(', ') + (more > 0 ? ` and ${more} more` : '');
+}
+
+/** A whole host name or IPv4 address, so that `n1` does not match a part of `n10`. */
+const NAME = /\w+(?:[.-]\w+)*/g;
+
+/** A key under which a report merges the messages that differ only in their own host. */
+export function withoutNames(message: string, names: readonly string[]): string {
+  return message.replace(NAME, (word) => (names.includes(word) ? '\0' : word));
 }

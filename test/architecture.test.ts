@@ -128,3 +128,10 @@ it('no module variable holds the state of a host or cluster', () => {
     'hosts/redact.ts',
   ]);
 });
+
+it('no decision depends on the wording of a message', () => {
+  const search =
+    /\b(?:message|evidence|fix|cause|advice\.text|cause\.reason)\??\.(?:includes|startsWith|endsWith|indexOf|match|split)\(/;
+  const searching = files.filter((path) => PURE.includes(moduleOf(path)) && search.test(codeOf(path)));
+  expect(searching).toEqual([]);
+});

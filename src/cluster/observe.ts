@@ -125,14 +125,23 @@ export async function queryServer(
   const nodes = rowsIn(resultFor('nodes'), NODE_FIELDS);
   const secrets = valueOr(rowsIn(resultFor('passwords'), PASSWORD_FIELDS), []);
   const hashes = new Map(secrets.map((row) => [row.get('.metadata.name') ?? '', row.get('.data.hash') ?? '']));
-  const ready = resultFor('ready');
   return {
     identity: objects.kind === 'unknown' ? objects : identityIn(objects.value),
     members: parseMembers(resultFor('members')),
-    ready: ready?.kind === 'ok' ? known(ready.text.trim() === 'ok') : unknown(ready?.why ?? 'the query was not sent'),
+    ready: parseReadiness(resultFor('ready')),
     nodes: nodes.kind === 'unknown' ? nodes : known(new Map(nodes.value.map((row) => nodeOf(row, hashes)))),
     record: objects.kind === 'unknown' ? objects : recordIn(objects.value),
   };
+}
+
+/** What kubectl prints if `/readyz` reports a failed check, or if nothing listens on the API server's port. */
+const NOT_READY = /Error from server \((?:InternalError|ServiceUnavailable)\)|connection (?:to .* was )?refused/i;
+
+/** A server that does not answer in time may only be busy, so its readiness is unknown. */
+function parseReadiness(result: KubectlResult | undefined): Known<boolean> {
+  if (result === undefined) return unknown('the query was not sent');
+  if (result.kind === 'ok') return known(result.text.trim() === 'ok');
+  return result.kind === 'refused' && NOT_READY.test(result.why) ? known(false) : unknown(result.why);
 }
 
 /** The API server responded, or kubectl refused to trust it. Neither indicates an etcd problem. */

@@ -14,7 +14,7 @@ import { describeStep } from '../report/text.js';
 import { Facts } from '../state/facts.js';
 import { maintenanceOf } from '../state/maintenance.js';
 import type { Review } from '../state/state.js';
-import { withClients } from './clients.js';
+import { type FleetAccess, withClients } from './clients.js';
 import { confirmPlans, limitTo } from './confirmation.js';
 import { type CommandContext, createReport } from './context.js';
 import { checkSource } from './source.js';
@@ -36,7 +36,11 @@ export interface FleetRun extends Pick<Clients, 'runCommand'> {
   readonly needsOtherOptions?: boolean;
   /** A refusal in any cluster holds back all of them. */
   readonly isAllOrNothing?: boolean;
-  readonly select?: (assessments: readonly Assessment[]) => readonly Assessment[];
+  /** Chooses or renews the first observations, before anything is planned. */
+  readonly select?: (
+    assessments: readonly Assessment[],
+    access: FleetAccess,
+  ) => readonly Assessment[] | Promise<readonly Assessment[]>;
 }
 
 /** Observes and plans every cluster, then executes the plans unless this is a dry run. */
@@ -50,7 +54,7 @@ export async function reconcileFleet(
   const { mode } = context.intent;
   await checkSource(context);
   return withClients(context, async (access) => {
-    const assessments = select(await access.assessAll());
+    const assessments = await select(await access.assessAll(), access);
     const plans = assessments.map(({ input, intent, observed }) => makePlan(input, intent, observed));
     const isJoint = isAllOrNothing && plans.length > 1;
     // An apply runs the checks under the lock. A plan that is shown beforehand needs them too.

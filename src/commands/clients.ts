@@ -11,6 +11,7 @@ import { optionNamed } from '../options.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { type Assessment, assess } from '../reconcile/assess.js';
 import type { Clients } from '../reconcile/observe.js';
+import { findReplacements } from '../reconcile/replacements.js';
 import { count } from '../report/text.js';
 import { hostsToContact } from '../state/state.js';
 import { realSleep } from '../wait.js';
@@ -67,7 +68,7 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
       drainTimeoutSeconds: settings.drainTimeout,
       stepTimeoutSeconds: settings.stepTimeout,
     });
-  const usesLastAppliedBase = event.base.kind === 'record' && COMMANDS[event.mode].inventory !== 'present';
+  const usesLastAppliedBase = event.base.kind === 'record' || COMMANDS[event.mode].inventory === 'present';
   const access: FleetAccess = {
     clients: (onWait = io.logger.debug) => ({
       hosts,
@@ -87,7 +88,8 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
       for (const input of inputs) {
         const hosts = count(hostsToContact(input.desired).length, 'host');
         const done = changesHosts(event.mode) ? `Observed ${hosts}` : undefined;
-        assessments.push(await io.during(`Observing ${hosts}`, () => access.assess(input, clients), done));
+        const observe = async (): Promise<Assessment> => findReplacements(await access.assess(input, clients), clients);
+        assessments.push(await io.during(`Observing ${hosts}`, observe, done));
       }
       return assessments;
     },

@@ -6,8 +6,8 @@ import { createSops } from '../loading/sops.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
+import { withLocation } from '../problem.js';
 import type { RunReport } from '../report/run.js';
-import { withLocation } from '../report/text.js';
 import type { Settings } from '../settings/settings.js';
 import type { Intent } from '../state/state.js';
 import type { Io } from './io.js';
@@ -34,7 +34,7 @@ export async function createContext(
   // An observed plan also previews a disabled cluster, so that its hosts can be checked before opting in.
   const canConnect = event.trustsInventory && (io.workstation !== undefined || settings.sshKnownHosts !== null);
   const preview = !event.contactsHosts || (COMMANDS[event.mode].access === 'optional' && canConnect);
-  // A status concerns no edit, and covers disabled clusters too.
+  // A status covers disabled clusters too, and gets its base from the cluster's record.
   const inputs =
     COMMANDS[event.mode].inventory === 'present'
       ? planInputs(fleets.head, { commit: fleets.head.commit, fleet: fleets.head, unreadable: null }, { preview: true })

@@ -1,9 +1,8 @@
 import { isUnapplied, isWorse } from '../diagnosis/views/drift.js';
-import type { Assessment } from '../reconcile/assess.js';
+import { type Assessment, factsOf } from '../reconcile/assess.js';
 import { confirmDrift } from '../reconcile/confirm-drift.js';
 import { checkDrift } from '../reconcile/drift.js';
 import type { RunReport } from '../report/run.js';
-import { Facts } from '../state/facts.js';
 import { valueOr } from '../state/observation.js';
 import type { FleetAccess } from './clients.js';
 import type { CommandContext } from './context.js';
@@ -25,8 +24,8 @@ async function assessBetweenApplies(context: CommandContext, access: FleetAccess
   const { inputs, settings, io } = context;
   const clients = access.clients();
   const options = {
-    async readLock({ input: { desired }, observed, intent }: Assessment) {
-      const { apiServers } = new Facts({ desired, observed, intent }).members;
+    async readLock(assessment: Assessment) {
+      const { apiServers } = factsOf(assessment).members;
       return valueOr(await clients.cluster.lockState(apiServers), null);
     },
     sleep: clients.sleep,
@@ -44,11 +43,10 @@ async function assessBetweenApplies(context: CommandContext, access: FleetAccess
       const seconds = Math.min(APPLY_START_SECONDS, settings.lockTimeout);
       await io.during('Waiting for the apply of the newest commit to start', () => clients.sleep(seconds * 1000));
     }
-    assessments.push(
-      !isWorse(rating?.severity ?? 'none', 'warning')
-        ? first
-        : await io.during(phase, () => confirmDrift(first, { ...options, observe })),
-    );
+    // An apply that is in progress looks like an interrupted one.
+    const hasBegun = (factsOf(first).members.record?.pending?.commits.length ?? 0) > 0;
+    const isSettled = !hasBegun && !isWorse(rating?.severity ?? 'none', 'warning');
+    assessments.push(isSettled ? first : await io.during(phase, () => confirmDrift(first, { ...options, observe })));
   }
   return assessments;
 }

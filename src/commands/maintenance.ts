@@ -5,6 +5,7 @@ import { COMMANDS } from '../operations/command-properties.js';
 import type { MaintenanceMode } from '../operations/maintenance-record.js';
 import { optionNamed } from '../options.js';
 import type { Assessment } from '../reconcile/assess.js';
+import { awaitBoot, bootingHost } from '../reconcile/await-boot.js';
 import type { RunReport } from '../report/run.js';
 import { formatList } from '../report/text.js';
 import { type FleetRun, maintenanceIn, reconcileFleet } from './apply.js';
@@ -53,7 +54,21 @@ export function maintainOne(context: CommandContext): Promise<RunReport> {
   requireHost(context);
   const intent = { ...context.intent, skipsRollout: true, forceUnreachable: false };
   const advice = 'Fix the cause and run the same command again.';
-  return reconcileFleet({ ...context, inputs: managedClusters(context), intent }, { advice });
+  const { settings, io } = context;
+  // The operator usually runs an uncordon right after turning the machine on.
+  const afterBoot: FleetRun['select'] = async (assessments, access) => {
+    const [host] = assessments.flatMap((each) => bootingHost(each) ?? []);
+    if (host === undefined) return assessments;
+    await io.during(`Waiting for ${host.name} to boot`, () =>
+      awaitBoot(host, access.clients(io.wait), settings.stepTimeout),
+    );
+    return io.signal.aborted ? assessments : access.assessAll();
+  };
+  const waits = COMMANDS[intent.mode].run === 'uncordon' && !settings.dryRun;
+  return reconcileFleet(
+    { ...context, inputs: managedClusters(context), intent },
+    { advice, ...(waits && { select: afterBoot }) },
+  );
 }
 
 function managedClusters({ inputs, settings: { host } }: CommandContext): CommandContext['inputs'] {

@@ -7,6 +7,7 @@ import { wrongClocks } from './cluster/clocks.js';
 import { nodePressure } from './cluster/pressure.js';
 import { inactiveGuards, pendingRollout } from './cluster/rollouts.js';
 import { secondCluster } from './cluster/second-cluster.js';
+import { staleCommit } from './cluster/stale-commit.js';
 import * as unknownState from './cluster/unknown-state.js';
 import * as unlisted from './cluster/unlisted.js';
 import type { ClusterDetector, ClusterFinding, Finding, HostDetector } from './finding.js';
@@ -75,6 +76,8 @@ const CLUSTER_DETECTORS = {
   'certificates-expiring': certificatesExpiring,
   'kubectl-failed': unknownState.kubectlFailed,
   'second-cluster': secondCluster,
+  'slow-api': unknownState.slowApi,
+  'stale-commit': staleCommit,
   'members-untrusted': unknownState.membersUntrusted,
   'nodes-unknown': unknownState.nodesUnknown,
   'ghost-member': unlisted.ghostMembers,

@@ -1,5 +1,12 @@
-import type { Remedy } from '../operations/remedy.js';
-import { type Advice, advise, inline, type RemedyAction } from '../operations/remedy.js';
+import {
+  type Advice,
+  advise,
+  adviseInWords,
+  inline,
+  type RemedyAction,
+  type Statement,
+  withCause,
+} from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 
@@ -25,26 +32,23 @@ export function finding(cause: string, fix: string, ...actions: readonly RemedyA
   return { cause, fix: advise(fix, ...actions) };
 }
 
+/** The fix for an API that has not answered. */
+export const RETRY_LATER = adviseInWords('Run this again in a minute.', { kind: 'wait' });
+
 /** The cause and the fix as one text. */
 export function adviceOf({ cause, fix }: Finding): Advice {
-  return { ...fix, text: fix.text === '' ? cause : `${cause} ${fix.text}` };
+  return withCause(cause, fix);
 }
 
-/** A refusal or a note. Its message has the commands, because it is also shown on its own. */
+/** A refusal or a note. */
 export function reportOf<Code>(
   code: Code,
   found: ClusterFinding,
-): { readonly code: Code; readonly message: string; readonly hosts: readonly string[]; readonly remedy: Remedy } {
-  const { message, remedy } = inline(adviceOf(found));
-  return { code, message, hosts: found.hosts, remedy };
+): Statement & { readonly code: Code; readonly hosts: readonly string[] } {
+  return { code, hosts: found.hosts, ...inline(adviceOf(found)) };
 }
 
 /** Ends text from a host or a library with one full stop. */
 export function sentence(text: string): string {
   return text.endsWith('.') ? text : `${text}.`;
-}
-
-/** The cause in a message, without the fix that follows it. */
-export function firstSentence(message: string): string {
-  return message.split(/(?<=\.) /)[0] ?? '';
 }

@@ -1,5 +1,5 @@
 import type { Inventory } from '../inventory/inventory.js';
-import { bootstrapUrl, roleReason } from './diff/causes.js';
+import { bootstrapUrl, roleReason, roleVariable } from './diff/causes.js';
 import { type Cluster, type Fleet, type Host, type Source, withArticle } from './fleet.js';
 import { assignRoles } from './topology/assign-roles.js';
 import { ROLE_SOURCE } from './topology/declared-host.js';
@@ -51,7 +51,7 @@ export function explainHost(fleet: Fleet, inventory: Inventory, name: string): E
 
 function explainRole(cluster: Cluster, host: Host): string {
   const reason = roleReason(host);
-  const source = host.sources.get(reason.replace(/^its /, '')) ?? host.sources.get(ROLE_SOURCE);
+  const source = host.sources.get(roleVariable(host) ?? ROLE_SOURCE);
   const sentence = `${host.name} is ${withArticle(host.role)} because of ${reason}${at(source)}`;
   if (source !== undefined || cluster.settings === null) return `${sentence}.`;
   const { forced, target } = assignRoles(cluster.hosts, cluster.settings);

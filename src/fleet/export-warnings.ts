@@ -37,7 +37,7 @@ export async function exportWarnings(
 }
 
 function warning(code: string, file: string, message: string): Warning {
-  return { code, message, file, line: null, hosts: [] };
+  return { code, message, namesFile: true, file, line: null, hosts: [] };
 }
 
 export function replaceDump({ file, origin }: Dump): string {

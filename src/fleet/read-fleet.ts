@@ -55,7 +55,7 @@ interface Candidate {
 }
 
 /** Why no inventory could be selected. */
-type NotFound = Pick<Problem, 'code' | 'message' | 'file'> & { readonly paths?: readonly string[] };
+type NotFound = Pick<Problem, 'code' | 'message' | 'file' | 'namesFile'> & { readonly paths?: readonly string[] };
 
 /**
  * Finds and reads one commit's inventory. `previousPath` is its location in another commit, and is tried before
@@ -139,7 +139,7 @@ async function find(
     .filter(({ clusters }) => clusters.some(({ readable }) => readable))
     .map(({ location: { path } }): Warning => {
       const message = `${path} also contains a k3s cluster, but this run covers only ${location.path}. Set the ${option('inventory')}, with one run for each inventory.`;
-      return { code: 'second-inventory', message, file: path, line: null, hosts: [] };
+      return { code: 'second-inventory', message, namesFile: true, file: path, line: null, hosts: [] };
     });
   if (skipped.length > 0 && !isConfigured) {
     warnings.push({
@@ -243,14 +243,20 @@ async function withStaticAlternatives(
   if (usable.length === 0) return selected;
   const choices = usable.map(({ location }) => `"${optionValue('inventory', location.path)}"`).join(' or ');
   const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the ${optionNoun()} ${choices}. Otherwise run "${exportCommand(dynamic.file ?? '')}".`;
-  return { code: 'not-read', message, file: dynamic.file, paths: usable.flatMap(({ paths }) => paths) };
+  return {
+    code: 'not-read',
+    message,
+    namesFile: true,
+    file: dynamic.file,
+    paths: usable.flatMap(({ paths }) => paths),
+  };
 }
 
 /** Several provisioning tools ship an example inventory and list the real one in .gitignore. */
 function withExampleWarning(found: Candidate): Candidate {
   const file = found.location.path;
   const message = `${file} looks like an example, but it is the only inventory in this commit. If git ignores your inventory, add it with "git add --force".`;
-  const warning: Warning = { code: 'example-inventory', message, file, line: null, hosts: [] };
+  const warning: Warning = { code: 'example-inventory', message, namesFile: true, file, line: null, hosts: [] };
   return { ...found, clusters: found.clusters.map((each) => ({ ...each, warnings: [warning, ...each.warnings] })) };
 }
 
@@ -365,12 +371,12 @@ function noClusterProblem(path: string, candidate: Candidate | null): NotFound {
   const typo = named.find(({ name }) => isTypo(name));
   if (typo !== undefined) {
     const message = `No server group was found in ${path}. Did you mean ${SERVER_GROUP_NAMES.find((word) => isOneTypo(typo.name, word))} instead of ${typo.name}?`;
-    return { code: 'no-cluster', message, file: path };
+    return { code: 'no-cluster', message, namesFile: true, file: path };
   }
   const sites = candidate === null ? [] : likelyCollectionGroups(candidate.inventory);
   if (sites.length > 0) {
     const message = `${path} has variables of exadev.github_runner, but no group github_runner_cluster. Name each cluster's group with the ${optionNoun()} "${optionValue('cluster-groups', sites.join(','))}". Groups and host counts: ${shown}.`;
-    return { code: 'no-cluster', message, file: path };
+    return { code: 'no-cluster', message, namesFile: true, file: path };
   }
   const message = `No server group with hosts was found in ${path}. Groups and host counts: ${shown}. Set the ${option('server-groups', 'agent-groups')}, or set k3s_control_node: true on each server.`;
   const locked = [...(candidate?.inventory.locked ?? [])].join(', ');
@@ -378,5 +384,5 @@ function noClusterProblem(path: string, candidate: Candidate | null): NotFound {
     locked === ''
       ? ''
       : ` The roles may be in ${locked}, which cannot be read without the ${option('vault-password')}.`;
-  return { code: 'no-cluster', message: message + hint, file: path };
+  return { code: 'no-cluster', message: message + hint, namesFile: true, file: path };
 }

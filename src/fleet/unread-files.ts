@@ -28,7 +28,13 @@ export async function unreadFiles(
   clusters: readonly Cluster[],
 ): Promise<readonly Warning[]> {
   const { entries } = files;
-  const about = (file: string, message: string): Omit<Warning, 'code'> => ({ message, file, line: null, hosts: [] });
+  const about = (file: string, message: string): Omit<Warning, 'code'> => ({
+    message,
+    namesFile: true,
+    file,
+    line: null,
+    hosts: [],
+  });
   const links = linkedVariables(entries, source.files, playbookDir).map((file) => ({
     code: 'not-followed',
     ...about(
@@ -64,7 +70,7 @@ export async function unreadFiles(
         playbooks === folder
           ? `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`
           : `The variables in ${folder} are not read, because it has neither this inventory nor a playbook. To confirm that, name the directory of your k3s playbook, as in "${optionValue('playbook-dir', playbooks || '.')}".`;
-      return { code: 'unread-variables', ...about(file, message) };
+      return { code: 'unread-variables', message, file, line: null, hosts: [] };
     }),
     ...(await exportWarnings(
       files,

@@ -4,6 +4,8 @@ import { basename, dirname, join } from 'node:path';
 import { messageOf, UserError } from '../errors.js';
 import { type OptionName, optionNamed } from '../options.js';
 import { removeDirectory } from '../remove-directory.js';
+import type { CommitPlace } from '../state/state.js';
+import { findInClone } from './commit-place.js';
 import { type RetryOptions, rethrowFetchError, retryFetch } from './fetch.js';
 import { createGit, type Git } from './git.js';
 import { type Location, locate, serverUrl } from './location.js';
@@ -65,6 +67,8 @@ export interface Repository {
   mergeBase(one: string, other: string): Promise<string | null>;
   /** A commit counts as its own ancestor. Returns `unknown` if the history is unavailable. */
   isAncestor(ancestor: string, descendant: string): Promise<'yes' | 'no' | 'unknown'>;
+  /** Where a clone has a commit that `head` does not descend from. */
+  placeOf(commit: string, head: string): Promise<CommitPlace>;
   /** Returns a temporary clone of the commit, without credentials or submodules. `close` removes it. */
   checkOut(commit: string): Promise<string>;
   /** Deletes the fetched data. */
@@ -300,6 +304,10 @@ class GitRepository implements Repository {
       rethrowFetchError(error);
       return 'unknown';
     }
+  }
+
+  async placeOf(commit: string, head: string): Promise<CommitPlace> {
+    return this.hasWorkTree ? findInClone(this.#git, this.#location.at, commit, head) : { kind: 'no-checkout' };
   }
 
   /** Returns a git directory with the full history of both commits. */

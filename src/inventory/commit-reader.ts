@@ -104,6 +104,7 @@ export class CommitReader {
     return {
       code,
       message: `${path}${line === null ? '' : `, line ${line}`}: ${message}.${hint}`,
+      namesFile: true,
       file: path,
       line,
       hosts: [],

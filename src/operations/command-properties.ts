@@ -26,7 +26,7 @@ export interface CommandProperties {
   /**
    * The inventory that it works from.
    * - `edit`: the working tree or the event's commit, compared with its base.
-   * - `present`: the same, without a base.
+   * - `present`: the same, compared with the last applied commit. The hosts are observed even if an apply would refuse.
    * - `head`: the fleet branch, compared with the last applied commit. Later runs must be able to read that commit.
    * - `applied`: the last applied commit.
    */
@@ -141,7 +141,7 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     host: 'none',
     isDestructive: false,
     upgrades: false,
-    includesFormerHosts: false,
+    includesFormerHosts: true,
     inputs: [],
   },
   explain: {

@@ -1,17 +1,40 @@
-import type { Remedy } from './remedy.js';
+import { type Advice, MANUAL, type Remedy } from './remedy.js';
 
-/** A change that fleet-role refuses to make. The message gives the cause and the fix. */
-export interface Refusal {
-  readonly code: RefusalCode;
+/** What refusals and notes have in common. */
+export interface Notice {
+  /** The cause and the fix. */
   readonly message: string;
   /** Inventory names. */
   readonly hosts: readonly string[];
+  /** Absent if the fix is a manual one that only the message describes. */
+  readonly remedy?: Remedy;
+  /** The message in parts, from which a report can give each command a line of its own. */
+  readonly advice?: Advice;
+  /** The host whose problem is the reason for this one. */
+  readonly causedBy?: string;
+  /** Another problem of the same report explains this one, so a terminal leaves it to `--verbose`. */
+  readonly isSymptom?: true;
+}
+
+/** A change that fleet-role refuses to make. */
+export interface Refusal extends Notice {
+  readonly code: RefusalCode;
   /** The condition may clear within minutes, so an apply waits before it gives up. */
   readonly retryable?: true;
   /** The hosts are left for a later run, and the others are changed regardless. */
   readonly defers?: true;
-  /** Absent if the fix is a manual one that only the message describes. */
-  readonly remedy?: Remedy;
+  /** The refusal concerns the run as a whole, and puts what was found on each host in doubt. */
+  readonly situation?: 'stale-commit' | 'slow-api';
+}
+
+/** The message in parts. One that was written as a whole has its commands in its text. */
+export function adviceIn({ advice, message, remedy = MANUAL }: Notice): Advice {
+  return advice ?? { text: message, remedy, shown: [] };
+}
+
+/** The same refusal or note with another message, which replaces its parts. */
+export function reworded<T extends Notice>({ advice: _, ...notice }: T, message: string): Omit<T, 'advice'> {
+  return { ...notice, message };
 }
 
 export const REFUSAL_CODES = [
@@ -119,17 +142,17 @@ export const NOTE_CODES = [
   'leftover-volumes',
   'secrets-remain',
   'not-applied',
+  'rollback',
   'version-differs',
 ] as const;
 
 export type NoteCode = (typeof NOTE_CODES)[number];
 
 /** Additional information for the report. Notes never affect the steps. */
-export interface Note {
+export interface Note extends Notice {
   readonly code: NoteCode;
-  readonly message: string;
-  readonly hosts: readonly string[];
-  readonly remedy?: Remedy;
+  /** The note states the report's situation, which comes before everything else. */
+  readonly isSituation?: true;
   /** What a terminal shows instead of the message. Null if the note only says that all is well. */
   readonly brief?: string | null;
 }

@@ -12,7 +12,7 @@ export interface Remedy {
   readonly fallback?: readonly RemedyAction[];
 }
 
-export type RemedyAction = FleetRoleCommand | HostCommand | ManualAction;
+export type RemedyAction = FleetRoleCommand | GitCommand | HostCommand | ManualAction;
 
 /** Runs in the fleet repository. */
 export type FleetRoleCommand =
@@ -21,9 +21,16 @@ export type FleetRoleCommand =
   | ({ readonly kind: 'rejoin'; readonly host: string } & Switches)
   | ({ readonly kind: 'recover'; readonly host: string; readonly snapshot?: string } & Switches)
   | ({ readonly kind: 'purge-keys'; readonly host: string } & Switches)
+  | ({ readonly kind: 'drain'; readonly host: string } & Switches)
   | ({ readonly kind: 'uncordon'; readonly host: string } & Switches)
   | MaintenanceCommand
   | MoveCommand;
+
+/** Runs in the operator's clone of the fleet repository. */
+export interface GitCommand {
+  readonly kind: 'git';
+  readonly args: readonly string[];
+}
 
 /** Edits the working tree so that `to` replaces the server `host`. The action includes committing that edit. */
 export type MoveCommand = { readonly kind: 'move'; readonly host: string; readonly to: string } & Switches;
@@ -41,6 +48,7 @@ const CHANGES_HOSTS: { readonly [K in FleetRoleCommand['kind']]: boolean } = {
   rejoin: true,
   recover: true,
   'purge-keys': true,
+  drain: true,
   uncordon: true,
   maintenance: true,
   move: false,
@@ -61,7 +69,9 @@ const SWITCHES = {
   lost: '--lost',
 } as const;
 
-export type Switches = { readonly [S in keyof typeof SWITCHES]?: boolean };
+type Switch = keyof typeof SWITCHES;
+
+export type Switches = { readonly [S in Switch]?: boolean } & { readonly ignorePreflight?: readonly string[] };
 
 /** A shell command for one host. `read-log` includes fixing the error that the log shows. */
 export interface HostCommand {
@@ -134,11 +144,18 @@ export function purgeKeys(host: string): FleetRoleCommand {
   return { kind: 'purge-keys', host };
 }
 
+export function git(...args: readonly string[]): GitCommand {
+  return { kind: 'git', args };
+}
+
 export function shellWords(words: readonly string[]): string {
   return words.map(shellWord).join(' ');
 }
 
-export function commandOf(action: FleetRoleCommand | HostCommand): FixCommand {
+type Command = FleetRoleCommand | GitCommand | HostCommand;
+
+export function commandOf(action: Command): FixCommand {
+  if (action.kind === 'git') return { host: null, command: shellWords(['git', ...action.args]) };
   if ('command' in action) return { host: action.host, command: action.command };
   const set: Switches = action.kind === 'status' ? {} : action;
   const words = [
@@ -147,7 +164,8 @@ export function commandOf(action: FleetRoleCommand | HostCommand): FixCommand {
     ...('host' in action ? [action.host] : []),
     ...(action.kind === 'move' ? [action.to] : []),
     ...(action.kind === 'recover' && action.snapshot !== undefined ? ['--snapshot', action.snapshot] : []),
-    ...Object.entries(SWITCHES).flatMap(([name, flag]) => (set[name as keyof Switches] ? flag : [])),
+    ...Object.entries(SWITCHES).flatMap(([name, flag]) => (set[name as Switch] ? flag : [])),
+    ...(set.ignorePreflight === undefined ? [] : ['--ignore-preflight', set.ignorePreflight.join()]),
   ];
   return { host: null, command: shellWords(words) };
 }
@@ -156,8 +174,8 @@ export function commandsOf(actions: readonly RemedyAction[]): readonly FixComman
   return actions.filter(isCommand).map(commandOf);
 }
 
-function isCommand(action: RemedyAction): action is FleetRoleCommand | HostCommand {
-  return 'command' in action || action.kind in CHANGES_HOSTS;
+function isCommand(action: RemedyAction): action is Command {
+  return 'command' in action || action.kind === 'git' || action.kind in CHANGES_HOSTS;
 }
 
 /** The commands as part of a sentence, such as `"docker start k3s" on n2, then "fleet-role apply"`. */
@@ -167,27 +185,54 @@ export function quoteCommands(...actions: readonly RemedyAction[]): string {
     .join(', then ');
 }
 
-/** A fix in words and as a remedy. A `text` that ends with a colon introduces the commands of `shown`. */
+/** A problem or its fix, in words and as a remedy. */
 export interface Advice {
+  /** What was observed, without the fix. `text` begins with it. */
+  readonly cause?: string;
+  /** If `shown` has commands, the last sentence introduces them and ends with a colon. */
   readonly text: string;
   readonly remedy: Remedy;
+  /** The actions whose commands follow the text. */
   readonly shown: readonly RemedyAction[];
-  /** What `text` asks for in words only. It costs as much as a command would. */
-  readonly described?: readonly HostCommand[];
+  /** The commands that `text` itself quotes or describes. They cost as much as those that follow it. */
+  readonly described?: readonly RemedyAction[];
 }
 
+/** Advice whose commands follow its text. */
 export function advise(text: string, ...actions: readonly RemedyAction[]): Advice {
   return { text, remedy: actions.length === 0 ? MANUAL : { actions }, shown: actions };
+}
+
+/** Advice whose text already says everything, so that no command follows it. */
+export function adviseInWords(text: string, ...actions: readonly RemedyAction[]): Advice {
+  return { ...advise(text, ...actions), shown: [], described: actions };
 }
 
 export function withFallback(advice: Advice, ...fallback: readonly RemedyAction[]): Advice {
   return { ...advice, remedy: { ...advice.remedy, fallback } };
 }
 
-/** A status lists the commands below the text. A refusal has them in its message, which is also shown on its own. */
-export function inline({ text, remedy, shown }: Advice): { readonly message: string; readonly remedy: Remedy } {
-  return {
-    message: text.endsWith(':') ? `${text.replace(/(?<=run):$/, '')} ${quoteCommands(...shown)}.` : text,
-    remedy,
-  };
+/** Puts `cause` ahead of the advice, and of any cause that it has already. */
+export function withCause(cause: string, advice: Advice): Advice {
+  const joined = (rest = ''): string => (rest === '' ? cause : `${cause} ${rest}`);
+  return { ...advice, cause: joined(advice.cause), text: joined(advice.text) };
+}
+
+export function hasCommands({ shown }: Advice): boolean {
+  return shown.some(isCommand);
+}
+
+/** The parts of a refusal or a note that come from advice. */
+export interface Statement {
+  /** The text with its commands quoted, for JSON, annotations and titles. */
+  readonly message: string;
+  readonly remedy: Remedy;
+  readonly advice: Advice;
+}
+
+export function inline(advice: Advice): Statement {
+  const { text, remedy, shown } = advice;
+  // A quoted command reads better after "run" without the colon.
+  const message = hasCommands(advice) ? `${text.replace(/(?<=run):$/, '')} ${quoteCommands(...shown)}.` : text;
+  return { message, remedy, advice };
 }

@@ -1,6 +1,7 @@
 import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import { withoutRolloutAdvice } from '../fleet/diff/playbook-effects.js';
+import type { Note, Refusal } from '../operations/refusal.js';
 import { NOT_RUN } from '../preflight/check.js';
 import { checkClientEndpoints } from '../preflight/clients.js';
 import { evaluate } from '../preflight/evaluate.js';
@@ -15,6 +16,7 @@ import { impactOf } from './impact.js';
 import { assumedJoinNotes } from './join-url-notes.js';
 import { lostHostNotes } from './lost-host-notes.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
+import { withObstaclesOfApply } from './next-apply.js';
 import { demotionNotes, notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
 import { assumeBase, offlineRefusals } from './offline.js';
@@ -54,6 +56,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     ...provisioningNotes(scope.facts),
     ...demotionNotes(scope.facts, steps),
   ];
+  const target = scope.facts.host(rejoinTarget(intent) ?? '');
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;
   const declared = [...input.changes, ...rejoinOf(input, intent)];
   const changes =
@@ -67,13 +70,19 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     cluster: withRunningVersions(withoutRolloutAdvice({ ...cluster, warnings }, rollout), scope.facts),
     preview: input.preview && steps.length > 0,
     mayAdopt: observed === null && isNewlyPinned && cluster.isEnabled === true,
+    ...(observed !== null && target?.isHealthyVoter && { healthyRejoinTarget: target.name }),
     base,
     ...outlineOf(scope.facts, changes, steps),
-    refusals: endsOutage(scope.facts, steps, refused) ? [] : refused,
+    refusals: endsOutage(scope.facts, steps, refused) ? [] : withObstaclesOfApply(state, refused),
     // A condition that refuses the run needs no note as well.
-    notes: notes.filter((note) => !refused.some(({ message }) => message.endsWith(note.message))),
+    notes: notes.filter((note) => !refused.some((refusal) => isSameCondition(note, refusal))),
     preflight: observed === null ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,
   };
+}
+
+function isSameCondition(note: Note, refusal: Refusal): boolean {
+  if (note.code !== refusal.code) return false;
+  return note.message === refusal.message || (note.code === 'taken-out' && note.hosts[0] === refusal.causedBy);
 }
 
 /** The changes and steps, with the purpose and impact that they have in the state `start`. */
@@ -89,5 +98,5 @@ function rejoinOf({ desired }: PlanInput, intent: Intent): readonly Change[] {
   const host = desired.hosts.find((entry) => entry.host.name === rejoinTarget(intent))?.host;
   if (host === undefined) return [];
   const same = { role: { from: host.role, to: host.role }, joinUrl: { from: host.joinUrl, to: host.joinUrl } };
-  return [{ host: host.name, kind: 'rejoin', cause: causeAtHost(host, 'a rejoin was requested'), ...same }];
+  return [{ host: host.name, kind: 'rejoin', cause: causeAtHost(host, 'a rejoin was requested', null), ...same }];
 }

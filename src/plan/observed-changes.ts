@@ -26,7 +26,7 @@ export function observedChanges(declared: readonly Change[], scope: Scope): read
     if (steps.length === 0 || kinds.some((kind) => kind !== 'join-url' && kind !== 'connection')) return [];
     const from = observedRole(facts) ?? (facts.node?.hasServerMetadata ? 'server' : host.role);
     const change = (kind: Change['kind'], reason: string, joinUrl = { from: host.joinUrl, to: host.joinUrl }) => [
-      { host: name, kind, cause: causeAtHost(host, reason), role: { from, to: host.role }, joinUrl },
+      { host: name, kind, cause: causeAtHost(host, reason, null), role: { from, to: host.role }, joinUrl },
     ];
     if (from !== host.role && scope.has(facts, 'start-service', 'confirm-removed')) {
       const reason = `the host is ${withArticle(from)}, but is declared as ${withArticle(host.role)}`;

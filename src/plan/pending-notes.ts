@@ -1,3 +1,4 @@
+import { describeUnreachable } from '../diagnosis/host/access.js';
 import { isTolerated, refuseUnmet, unmetEndState } from '../diagnosis/views/end-state.js';
 import { changesHosts } from '../operations/command-properties.js';
 import type { Note } from '../operations/refusal.js';
@@ -37,7 +38,7 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
       ? `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`
       : 'The inventory asks for no change there.';
     const rollout = intent.rollout ? ' Repeat the rollout when it is back.' : '';
-    return note('unreachable', `The agent ${name} is skipped. ${work}${rollout} ${observation.message}`);
+    return note('unreachable', `${describeUnreachable(name, observation)} The agent is skipped. ${work}${rollout}`);
   }
   const unmet = unmetEndState(facts, host);
   if (unmet === null) {
@@ -59,7 +60,10 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
     host.isAffected &&
     !host.isMember
   )
-    return note('pending-change', `The change to ${name} is pending. Run ${quoteCommands(APPLY)} when it is back.`);
+    return {
+      ...note('pending-change', `The change to ${name} is pending. Run ${quoteCommands(APPLY)} when it is back.`),
+      causedBy: name,
+    };
   if (rejoinTarget(intent) === null || intent.host === name) return null;
   return note(
     'pending-change',

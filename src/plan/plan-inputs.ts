@@ -6,6 +6,7 @@ import type { Cluster, Fleet, Host } from '../fleet/fleet.js';
 import { asEnabled } from '../fleet/topology/assign-roles.js';
 import { isExample } from '../inventory/paths.js';
 import type { Note } from '../operations/refusal.js';
+import type { Problem } from '../problem.js';
 import { type Desired, desiredState } from '../state/state.js';
 import { validateEdit } from './validate-edit.js';
 
@@ -25,6 +26,10 @@ export interface PlanInput {
   readonly baseCommit: string | null;
   readonly changes: readonly Change[];
   readonly notes: readonly Note[];
+  /** Only for a status, which reads the working tree: that has role or address edits which no commit has. */
+  readonly isUncommitted?: boolean;
+  /** Only for a status, which observes the hosts regardless: why an apply would reject the edit. */
+  readonly editProblem?: Problem;
 }
 
 export const NO_BASE: Base = { commit: null, fleet: null, unreadable: null };

@@ -1,11 +1,11 @@
+import type { Situation } from '../diagnosis/situation.js';
 import type { DriftRating } from '../diagnosis/views/drift.js';
 import type { Change } from '../fleet/diff/change.js';
 import type { Cluster } from '../fleet/fleet.js';
 import type { Mode } from '../operations/command-properties.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
-import { optionValue } from '../options.js';
-import { IGNORABLE_CHECKS, isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
+import { isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
 import { Facts } from '../state/facts.js';
 import { quorumOf } from '../state/members.js';
 import { valueOr } from '../state/observation.js';
@@ -15,6 +15,7 @@ import { type Impact, NO_IMPACT } from './impact.js';
 import { nextSteps } from './next-steps.js';
 import type { PlannedStep, Voters } from './planned-step.js';
 import { predict } from './predict.js';
+import { preflightRefusals } from './preflight-refusals.js';
 import type { Goal } from './purpose.js';
 
 export type { PlannedStep, StepState } from './planned-step.js';
@@ -33,6 +34,8 @@ export interface ClusterPlan {
   readonly base: string | null;
   /** The edit pins a cluster that was enabled before, as `init` does. Only the hosts show whether it is adopted. */
   readonly mayAdopt?: boolean;
+  /** The host of a rejoin, if it is a healthy voter and so gets no step. */
+  readonly healthyRejoinTarget?: string;
   readonly purpose: readonly Goal[];
   readonly impact: Impact;
   readonly changes: readonly Change[];
@@ -42,6 +45,8 @@ export interface ClusterPlan {
   readonly preflight: Preflight;
   /** Only in a drift check. */
   readonly drift?: DriftRating;
+  /** Only in a drift check. One of the notes or refusals has it too. */
+  readonly situation?: Situation;
 }
 
 export interface Plan {
@@ -148,21 +153,9 @@ export function unguardedServers(state: ClusterState): readonly string[] {
 
 /** Adds the results to a plan, with a refusal for each one that blocks it. */
 export function withPreflight(plan: ClusterPlan, preflight: Preflight): ClusterPlan {
-  const refusals = preflight.results
-    // The membership check reports refusals that the plan already has.
-    .filter(({ effect, code }) => effect === 'blocks' && code !== 'membership')
-    .map(({ code, status, hosts, evidence, fix }): Refusal => {
-      const verdict = status === 'failure' ? 'failed' : 'is inconclusive';
-      const option = optionValue('ignore-preflight', code);
-      // A fix names the override itself if that costs data.
-      const override =
-        IGNORABLE_CHECKS.includes(code) && !fix?.includes(option) ? ` To proceed anyway, set ${option}.` : '';
-      const message = `The preflight check ${code} ${verdict}. ${evidence} ${fix}${override}`;
-      return { code: 'preflight', message, hosts };
-    });
   // A blocked demotion leaves no keys behind.
   const notes = plan.notes.filter(({ code }) => code !== 'leftover-keys' || !isBlocked(preflight));
-  return { ...plan, preflight, notes, refusals: [...plan.refusals, ...refusals] };
+  return { ...plan, preflight, notes, refusals: [...plan.refusals, ...preflightRefusals(preflight)] };
 }
 
 /** A plan that changes and reports nothing. */

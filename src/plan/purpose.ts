@@ -153,7 +153,9 @@ function adoptionOf(facts: Facts, changes: readonly Change[], steps: readonly Pl
   if (!state.observed.isLive) return changes.some(({ kind }) => kind === 'controller-on') ? [ADOPTION] : [];
   // A record that could not be read may well exist.
   const isRecordRead = members.apiServers.some(({ name }) => state.observed.servers.get(name)?.record.kind === 'known');
-  if (facts.isAdopted || !isRecordRead || steps.length === 0 || runOf(state).kind === 'rejoin') return [];
+  // A slow API leaves the plan without steps, although the adoption is still to come.
+  const hasWork = steps.length > 0 || hosts.some((host) => host.unknownReadiness !== null);
+  if (facts.isAdopted || !isRecordRead || !hasWork || runOf(state).kind === 'rejoin') return [];
   // An adoption is recorded only once the guards are active, which in a container takes a rollout.
   const isResumed = hosts.every(({ current }) => current === null || (current.hasGuards && current.roleFile !== null));
   return [{ ...ADOPTION, isResumed }];

@@ -1,4 +1,6 @@
 import type { Refusal } from '../operations/refusal.js';
+import { adviceIn } from '../operations/refusal.js';
+import { inline, withCause } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { runOf } from '../state/run.js';
@@ -65,7 +67,10 @@ export function checkActivated(host: HostFacts): HostPlan {
 }
 
 function halt(refusals: readonly Refusal[]): HostPlan {
-  const refused = refusals.map((each) => ({ ...each, message: `The rollout has to wait. ${each.message}` }));
+  const refused = refusals.map((each) => ({
+    ...each,
+    ...inline(withCause('The rollout has to wait.', adviceIn(each))),
+  }));
   return asHostPlan({ steps: [], refused });
 }
 

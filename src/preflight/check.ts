@@ -1,3 +1,4 @@
+import type { FleetRoleCommand, RemedyAction } from '../operations/remedy.js';
 import { TURN_CHECKS, type TurnCheck } from '../state/turn-checks.js';
 
 /**
@@ -53,6 +54,14 @@ export interface CheckResult {
   readonly evidence: string;
   /** What the operator can do, in whole sentences; null for a pass. */
   readonly fix: string | null;
+  /** The commands that `fix` quotes. */
+  readonly actions?: readonly RemedyAction[];
+  /** `fix` says how to override the check, because that costs data. */
+  readonly namesOverride?: true;
+  /** Why the Kubernetes API gave no evidence. One failed query can leave many checks without any. */
+  readonly apiError?: string;
+  /** It concerns volumes that an earlier role change left behind, which a status reports by itself. */
+  readonly isAboutLeftovers?: true;
   /** For a pass: slow work that precedes the first step, as a sentence. */
   readonly notice?: string;
 }
@@ -71,6 +80,8 @@ export interface Preflight {
   readonly results: readonly CheckOutcome[];
   /** If a result blocks the plan: the hosts whose repair an apply carries out regardless. */
   readonly waivedFor?: readonly string[];
+  /** If a result blocks the plan: the command that was checked, unless it has options that a remedy cannot repeat. */
+  readonly command?: FleetRoleCommand | undefined;
 }
 
 export const NOT_RUN: Preflight = { ran: false, results: [] };

@@ -1,4 +1,5 @@
 import type { RefusalCode } from '../operations/refusal.js';
+import { STATUS } from '../operations/remedy.js';
 import { valueOr } from '../state/observation.js';
 import { type ClusterEvidence, type EtcdHealth, type HostProbes, measured } from '../state/preflight-evidence.js';
 import { type CheckResult, resultsOf } from './check.js';
@@ -68,7 +69,8 @@ export function checkEtcdAlarms({ facts, servers }: Scope, probes: HostProbes): 
     responses.some((response) => valueOr(response, null) === each),
   );
   if (health === 'healthy') return [result('pass', [], 'etcd has no alarms.')];
-  if (health !== undefined) return [result('failure', [], ...ALARMS[health])];
+  if (health === 'unhealthy') return [result('failure', [], ...ALARMS[health])];
+  if (health !== undefined) return [{ ...result('failure', [], ...ALARMS[health]), actions: [STATUS] }];
   const why = responses.find((response) => response.kind === 'unknown')?.why ?? 'no server is healthy';
   const fix = "Check that etcd's listen-metrics-urls includes an http URL, by default http://127.0.0.1:2381.";
   return [result('unknown', [], `etcd's health could not be read: ${why}.`, fix)];
@@ -79,7 +81,8 @@ export function checkUpgrades(scope: Scope, { upgrades }: ClusterEvidence): read
   const result = resultsOf('upgrade-running');
   if (upgrades.kind === 'unknown') {
     const evidence = `The Plans of system-upgrade-controller could not be read: ${upgrades.why}.`;
-    return [result('unknown', [], evidence, 'Check that "kubectl get plans.upgrade.cattle.io -A" works on a server.')];
+    const fix = 'Check that "kubectl get plans.upgrade.cattle.io -A" works on a server.';
+    return [{ ...result('unknown', [], evidence, fix), apiError: upgrades.why }];
   }
   // An upgrade never finishes on a lost machine.
   const lost = scope.changing.filter(({ current }) => current === null).map(({ host }) => host.nodeName);

@@ -36,24 +36,26 @@ export function checkDiskSpace(scope: Scope, probes: HostProbes): readonly Check
   const hosts = scope.facts.hosts.filter(
     (host) => scope.joining.includes(host) || scope.has(host, 'prepare-service', 'snapshot'),
   );
-  return hosts.map((host) => {
-    const disk = measured(probes, host.name, (evidence) => evidence.disk);
-    if (disk.kind === 'unknown') return notMeasured('disk-space', host, 'free disk space', disk.why);
-    const { path, freeBytes } = disk.value;
-    const startsEtcd = scope.joining.includes(host) || (host.isOnSqlite && host.desiredRole === 'server');
-    // k3s defragments etcd at every start, which copies the database.
-    const [needed, purpose] = startsEtcd
-      ? [WAL_BYTES + 2 * datastore, 'a new etcd member']
-      : scope.has(host, 'snapshot')
-        ? [MINIMUM_BYTES + datastore, 'the etcd snapshot']
-        : [MINIMUM_BYTES, 'its new role'];
-    const evidence = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and ${purpose} needs ${formatBytes(needed)}.`;
-    const fix = 'Free some space there, or enlarge the file system.';
-    if (freeBytes < needed) return result('failure', [host.name], evidence, fix);
-    return startsEtcd && freeBytes < RECOMMENDED_BYTES
-      ? result('warning', [host.name], `${evidence} etcd can grow to 2 GiB by default.`, fix)
-      : result('pass', [host.name], evidence);
-  });
+  return hosts
+    .filter((host) => !scope.isStoppedForChange(host))
+    .map((host) => {
+      const disk = measured(probes, host.name, (evidence) => evidence.disk);
+      if (disk.kind === 'unknown') return notMeasured('disk-space', host, 'free disk space', disk.why);
+      const { path, freeBytes } = disk.value;
+      const startsEtcd = scope.joining.includes(host) || (host.isOnSqlite && host.desiredRole === 'server');
+      // k3s defragments etcd at every start, which copies the database.
+      const [needed, purpose] = startsEtcd
+        ? [WAL_BYTES + 2 * datastore, 'a new etcd member']
+        : scope.has(host, 'snapshot')
+          ? [MINIMUM_BYTES + datastore, 'the etcd snapshot']
+          : [MINIMUM_BYTES, 'its new role'];
+      const evidence = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and ${purpose} needs ${formatBytes(needed)}.`;
+      const fix = 'Free some space there, or enlarge the file system.';
+      if (freeBytes < needed) return result('failure', [host.name], evidence, fix);
+      return startsEtcd && freeBytes < RECOMMENDED_BYTES
+        ? result('warning', [host.name], `${evidence} etcd can grow to 2 GiB by default.`, fix)
+        : result('pass', [host.name], evidence);
+    });
 }
 
 /**
@@ -65,13 +67,15 @@ export function checkVersionSkew(
   probes: HostProbes,
   hosts: readonly HostFacts[],
 ): readonly CheckResult[] {
-  return hosts.map((host) => {
-    const { name } = host;
-    const installed = measured(probes, name, ({ version }) => version);
-    if (installed.kind === 'unknown') return notMeasured('version-skew', host, 'k3s version', installed.why);
-    const fix = `Install the same k3s version on ${name} and the servers.`;
-    return compareWithServers(scope, probes, { name, subject: name, installed: installed.value, maxLag: 0, fix });
-  });
+  return hosts
+    .filter((host) => !scope.isStoppedForChange(host))
+    .map((host) => {
+      const { name } = host;
+      const installed = measured(probes, name, ({ version }) => version);
+      if (installed.kind === 'unknown') return notMeasured('version-skew', host, 'k3s version', installed.why);
+      const fix = `Install the same k3s version on ${name} and the servers.`;
+      return compareWithServers(scope, probes, { name, subject: name, installed: installed.value, maxLag: 0, fix });
+    });
 }
 
 interface Installation {
@@ -113,29 +117,32 @@ export function checkClockSkew(scope: Scope, probes: HostProbes): readonly Check
   const offsetOf = ({ name }: HostFacts) => measured(probes, name, ({ clockOffset }) => clockOffset);
   // A server may be leaving because its own clock is wrong.
   const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
-  return scope.joining.map((host) => {
-    const own = offsetOf(host);
-    if (own.kind === 'unknown') return notMeasured('clock-skew', host, 'clock', own.why);
-    let worst = { seconds: 0, peer: '' };
-    for (const peer of staying.length > 0 ? staying : scope.servers) {
-      const other = offsetOf(peer);
-      if (other.kind === 'unknown')
-        return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
-      // Only the gap between the two ranges is proven, so a slow connection never looks like skew.
-      const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
-      if (seconds > worst.seconds) worst = { seconds, peer: peer.name };
-    }
-    if (worst.seconds <= SKEW_SECONDS.warning)
-      return result('pass', [host.name], `No clock skew was measured between ${host.name} and the servers.`);
-    const suspects = [host, ...scope.servers.filter(({ name }) => name === worst.peer)];
-    const [wrong] = suspects.flatMap((each) => wrongClock(scope.facts, each) ?? []);
-    return result(
-      worst.seconds > SKEW_SECONDS.failure ? 'failure' : 'warning',
-      [host.name],
-      wrong?.cause ?? `The clocks of ${host.name} and ${worst.peer} differ by at least ${Math.floor(worst.seconds)} s.`,
-      wrong?.fix.text ?? 'Synchronize both with NTP, for example with "timedatectl set-ntp true".',
-    );
-  });
+  return scope.joining
+    .filter((host) => !scope.isStoppedForChange(host))
+    .map((host) => {
+      const own = offsetOf(host);
+      if (own.kind === 'unknown') return notMeasured('clock-skew', host, 'clock', own.why);
+      let worst = { seconds: 0, peer: '' };
+      for (const peer of staying.length > 0 ? staying : scope.servers) {
+        const other = offsetOf(peer);
+        if (other.kind === 'unknown')
+          return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
+        // Only the gap between the two ranges is proven, so a slow connection never looks like skew.
+        const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
+        if (seconds > worst.seconds) worst = { seconds, peer: peer.name };
+      }
+      if (worst.seconds <= SKEW_SECONDS.warning)
+        return result('pass', [host.name], `No clock skew was measured between ${host.name} and the servers.`);
+      const suspects = [host, ...scope.servers.filter(({ name }) => name === worst.peer)];
+      const [wrong] = suspects.flatMap((each) => wrongClock(scope.facts, each) ?? []);
+      return result(
+        worst.seconds > SKEW_SECONDS.failure ? 'failure' : 'warning',
+        [host.name],
+        wrong?.cause ??
+          `The clocks of ${host.name} and ${worst.peer} differ by at least ${Math.floor(worst.seconds)} s.`,
+        wrong?.fix.text ?? 'Synchronize both with NTP, for example with "timedatectl set-ntp true".',
+      );
+    });
 }
 
 /** The problems of each host's new configuration, by inventory name. */

@@ -5,7 +5,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import { isWithin, RETIRED_STORAGE, STORAGE, type StorageCopy, type StorageEvidence } from '../state/node-storage.js';
 import { type Known, valueOr } from '../state/observation.js';
 import { matchesNode } from '../state/scheduling.js';
-import { abbreviate, isFinished, keyOf, type Workloads } from '../state/workloads.js';
+import { abbreviate, keyOf, type Workloads } from '../state/workloads.js';
 import { type CheckResult, resultsOf } from './check.js';
 import { formatBytes } from './hosts.js';
 import { isRunning, type Scope } from './scope.js';
@@ -36,7 +36,7 @@ interface PathUse {
   readonly path: string;
   readonly name: string;
   readonly isClaimed: boolean;
-  /** Kubernetes shows that the data is on this node. Otherwise only the files do. */
+  /** A claim shows that the data is on this node. Otherwise only the files do, so an empty directory is no loss. */
   readonly isCertain: boolean;
 }
 
@@ -77,7 +77,7 @@ export function pathUses(workloads: Workloads, { host }: HostFacts): readonly Pa
   const hostPaths = pods.flatMap((pod) =>
     pod.hostPaths
       .filter((path) => !SYSTEM_PATH.test(path))
-      .map((path) => ({ path, name: `pod ${keyOf(pod)}`, isClaimed: false, isCertain: !isFinished(pod) })),
+      .map((path) => ({ path, name: `pod ${keyOf(pod)}`, isClaimed: false, isCertain: false })),
   );
   return [...volumes, ...hostPaths];
 }
@@ -88,11 +88,16 @@ export function checkNodeStorage(
   evidence: Known<StorageEvidence>,
 ): readonly CheckResult[] {
   const { name } = change.host;
-  const unread = [evidence, workloads.volumes, workloads.nodes, workloads.pods].find((each) => each.kind === 'unknown');
-  if (unread !== undefined || evidence.kind === 'unknown') {
-    const text = `The volumes on ${name} could not be checked: ${unread?.why}.`;
-    return [resultsOf('local-volumes')('unknown', [name], text, 'Fix that, then run this again.')];
-  }
+  const unchecked = (why: string): CheckResult =>
+    resultsOf('local-volumes')(
+      'unknown',
+      [name],
+      `The volumes on ${name} could not be checked: ${why}.`,
+      'Fix that, then run this again.',
+    );
+  if (evidence.kind === 'unknown') return [unchecked(evidence.why)];
+  const unread = [workloads.volumes, workloads.nodes, workloads.pods].find((each) => each.kind === 'unknown');
+  if (unread !== undefined) return [{ ...unchecked(unread.why), apiError: unread.why }];
   const uses = pathUses(workloads, change.host);
   const { copy } = evidence.value;
   return [
@@ -158,7 +163,9 @@ function checkLosses(
   ] as const;
   return findings.flatMap(([status, what, items, fix]) => {
     const evidence = `${loss} ${what}: ${abbreviate(items)}.`;
-    return items.length === 0 ? [] : resultsOf('local-volumes')(status, [name], evidence, fix);
+    const result = resultsOf('local-volumes')(status, [name], evidence, fix);
+    if (items.length === 0) return [];
+    return status === 'failure' ? { ...result, namesOverride: true as const } : result;
   });
 }
 
@@ -169,20 +176,21 @@ function checkLeftovers(
   { leftovers }: StorageEvidence,
 ): readonly CheckResult[] {
   const result = resultsOf('local-volumes');
-  return leftovers.map(({ source, names, isDuplicate }) => {
+  return leftovers.map(({ source, names, isDuplicate }): CheckResult => {
     const claimed = uses.filter(
       (use) => use.isClaimed && names.some((each) => isWithin(use.path, `${STORAGE}/${each}`)),
     );
     if (isDuplicate || claimed.length === 0) {
       const evidence = `Older data in ${source} on ${name} is moved to ${RETIRED_STORAGE} and not served: ${abbreviate(names)}.`;
-      return result('warning', [name], evidence, 'Copy what you still need from there.');
+      return { ...result('warning', [name], evidence, 'Copy what you still need from there.'), isAboutLeftovers: true };
     }
     const evidence = `An earlier role change on ${name} left the only data of these volumes in ${source}, where this one would set it aside: ${abbreviate(claimed.map(describeUse))}.`;
-    return result(
-      'failure',
-      [name],
-      evidence,
-      `Restore it first, with the command that ${quoteCommands(STATUS)} prints. ${abandon()}`,
-    );
+    const fix = `Restore it first, with the command that ${quoteCommands(STATUS)} prints. ${abandon()}`;
+    return {
+      ...result('failure', [name], evidence, fix),
+      actions: [STATUS],
+      namesOverride: true,
+      isAboutLeftovers: true,
+    };
   });
 }

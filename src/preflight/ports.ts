@@ -86,12 +86,14 @@ export function checkPorts(scope: Scope, cluster: ClusterEvidence, probes: HostP
     const joins = scope.joining.includes(host);
     if (missing !== undefined && (joins || scope.has(host, 'prepare-service'))) {
       const evidence = `The addresses to test for ${name} could not be read: ${missing.why}.`;
-      return result('unknown', [name], evidence, 'Check that "kubectl get nodes" works on a server.');
+      const fix = 'Check that "kubectl get nodes" works on a server.';
+      return { ...result('unknown', [name], evidence, fix), apiError: missing.why };
     }
     const own = routes.get(name) ?? [];
     const problems = checkRoutes(name, own, probes);
     if (problems.length > 0) return problems;
     if (joins && !own.some(({ to }) => to === name)) {
+      if (scope.isStoppedForChange(host)) return [];
       const evidence = `Connections to ${own.length === 0 ? 'and from ' : ''}${name} were not tested, because it is not a running node.`;
       const fix = 'Make sure that the API port and TCP ports 2379 and 2380 are open between all servers.';
       return result('warning', [name], evidence, fix);

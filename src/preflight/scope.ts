@@ -2,6 +2,7 @@ import type { Host } from '../fleet/fleet.js';
 import { versionsDiffer } from '../fleet/k3s-version.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Refusal } from '../operations/refusal.js';
+import { APPLY, type FleetRoleCommand } from '../operations/remedy.js';
 import { type Step, stopsIdleService } from '../operations/step.js';
 import {
   displacesPods,
@@ -16,7 +17,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import { isBareServer } from '../state/host-facts.js';
 import { maintenanceOf } from '../state/maintenance.js';
 import type { NodeChange } from '../state/node-changes.js';
-import { isMaintenance } from '../state/run.js';
+import { isMaintenance, runOf } from '../state/run.js';
 import type { ClusterState } from '../state/state.js';
 import type { DisruptedNode } from '../state/workloads.js';
 
@@ -53,6 +54,25 @@ export class Scope {
   /** Whether the plan has any such step for the host. */
   has(host: HostFacts, ...selectors: readonly StepSelector[]): boolean {
     return this.stepsOf(host).some((step) => matchesAny(step, selectors) && !stopsIdleService(step));
+  }
+
+  /** The command of this run. Undefined for one that runs the operator's own, which may have secrets. */
+  get command(): FleetRoleCommand | undefined {
+    const { state } = this.facts;
+    const run = runOf(state);
+    const { forceUnreachable, allowRollback, ignorePreflight = [], rollout, rolloutAgents } = state.intent;
+    const switches = {
+      ...(rollout && { rollout }),
+      ...(rolloutAgents && { rolloutAgents }),
+      ...(forceUnreachable && { forceUnreachable }),
+      ...(allowRollback && { allowRollback }),
+      ...(ignorePreflight.length > 0 && { ignorePreflight }),
+    };
+    if (run.kind === 'rejoin' || run.kind === 'drain' || run.kind === 'uncordon')
+      return { kind: run.kind, host: run.host ?? '', ...switches };
+    if (run.kind !== 'maintenance') return { ...APPLY, ...switches };
+    const { mode, host, usesCommand } = run.request;
+    return usesCommand ? undefined : { kind: 'maintenance', mode, ...(host !== null && { host }), ...switches };
   }
 
   /** The servers whose turn is over, in a restart of the whole cluster. A command may leave k3s running. */
@@ -138,7 +158,9 @@ export class Scope {
     // A second cluster keeps out the runs that would clear the check, so it is stopped even if its server cannot join.
     if (this.facts.members.servesForeignCluster(host.name) && !this.has(host, 'await-voter')) return true;
     if (host.needsRejoin) return false;
-    if (host.isMember && !host.isHealthyVoter) return true;
+    // A server whose k3s still runs has pods and volumes to lose, so only its removal counts as a repair.
+    if (host.isMember && !host.isHealthyVoter && host.unknownReadiness === null)
+      return host.needsMemberRemoval || !host.isSteady || !this.has(host, displacesPods);
     if (host.isCordonedByUs && !isRunning(host)) return true;
     // A promotion that has not joined, or a server whose member was removed.
     if (member === 'none' && current.roleFile === 'server' && node !== null) return true;
@@ -147,6 +169,14 @@ export class Scope {
     if (desiredRole === 'agent' && host.runningRole === 'agent' && !host.isInService) return true;
     if (this.has(host, displacesPods) && host.runningRole !== null) return false;
     return desiredRole === 'agent' ? this.has(host, 'start-service', 'uncordon') : this.#onlyCompletes(host);
+  }
+
+  /**
+   * An interrupted promotion has stopped the host's container, so nothing can be measured there. The run that stopped it
+   * has made the checks, and the operator could not act on a warning that they are missing now.
+   */
+  isStoppedForChange(host: HostFacts): boolean {
+    return host.hasFenceFile && host.isUnverified && !canProbe(host);
   }
 
   #onlyCompletes(host: HostFacts): boolean {

@@ -1,3 +1,4 @@
+import { isStale } from '../diagnosis/cluster/stale-commit.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Repository } from '../git/repository.js';
 import type { Fleets } from '../loading/read-fleets.js';
@@ -17,8 +18,12 @@ export interface Assessment {
   readonly observed: Observation;
 }
 
+export function factsOf({ input, intent, observed }: Assessment): Facts {
+  return new Facts({ desired: input.desired, intent, observed });
+}
+
 export interface AssessOptions extends Clients {
-  readonly repository: Pick<Repository, 'isAncestor'>;
+  readonly repository: Pick<Repository, 'isAncestor' | 'placeOf'>;
   readonly fleets: Fleets;
   /** Use the last applied commit as the base, instead of the commit from the event. */
   readonly usesLastAppliedBase: boolean;
@@ -29,11 +34,15 @@ export interface AssessOptions extends Clients {
  * Observes a cluster and compares the head with the last applied commit, which picks up the changes of skipped or
  * interrupted runs. Drift mode compares the hosts with that commit, or with a later one that has changed a role.
  */
-export async function assess(declared: PlanInput, options: AssessOptions): Promise<Assessment> {
+export async function assess(
+  declared: PlanInput,
+  options: AssessOptions,
+  knownHosts?: Observation['hosts'],
+): Promise<Assessment> {
   const { intent } = options;
-  const first = await observe(declared.desired, options);
-  const factsOf = ({ desired }: PlanInput, observed: Observation): Facts => new Facts({ desired, observed, intent });
-  const { members } = factsOf(declared, first);
+  const first = await observe(declared.desired, options, { done: [] }, knownHosts);
+  const factsFor = (input: PlanInput, observed: Observation): Facts => factsOf({ input, intent, observed });
+  const { members } = factsFor(declared, first);
   const record =
     members.record ??
     (first.hosts.size === 0 && options.usesLastAppliedBase ? await readLastApplied(declared.desired, options) : null);
@@ -42,12 +51,12 @@ export async function assess(declared: PlanInput, options: AssessOptions): Promi
       ? declared
       : await withEarlierCommits(await withRecordedBase(declared, record, options), record, options);
   const second = await observeIfOther(widest, declared, first, options);
-  const input = withoutStrangers(widest, factsOf(widest, second));
+  const input = withoutStrangers(widest, factsFor(widest, second));
   const observed = await observeIfOther(input, widest, second, options);
-  const { apiServers } = factsOf(input, observed).members;
+  const { apiServers } = factsFor(input, observed).members;
   const isRecordKnown =
     record !== null || !apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');
-  const relation = isRecordKnown ? await relationTo(record, options) : 'unknown';
+  const ancestry = isRecordKnown ? await ancestryOf(record, options) : ({ relation: 'unknown' } as const);
   const ordersServers = intent.maintenance?.host === null && record?.maintenance === undefined && apiServers.length > 1;
   const [own, leader] = await Promise.all([
     // Without the API, a run only restores it, and is assessed again afterwards.
@@ -55,7 +64,7 @@ export async function assess(declared: PlanInput, options: AssessOptions): Promi
     ordersServers ? findLeader(apiServers, options) : undefined,
   ]);
   const runner = { runsOn: valueOr(own, []), runnerUnknown: own.kind === 'unknown' ? own.why : undefined };
-  return { input, observed: { ...observed, leader }, intent: { ...intent, relation, ...runner } };
+  return { input, observed: { ...observed, leader }, intent: { ...intent, ...ancestry, ...runner } };
 }
 
 /** Another base commit usually lists the same hosts, which have only just been observed. */
@@ -87,29 +96,45 @@ async function withRecordedBase(
   { commit, pending }: LastAppliedRecord,
   { repository, fleets, usesLastAppliedBase, intent }: AssessOptions,
 ): Promise<PlanInput> {
-  const { name } = declared.desired.cluster;
-  const selectCluster = (inputs: readonly PlanInput[]): PlanInput =>
-    inputs.find(({ desired }) => desired.cluster.name === name) ?? declared;
-  if (COMMANDS[intent.mode].inventory === 'applied') {
+  const { inventory } = COMMANDS[intent.mode];
+  if (inventory === 'applied') {
     const applied = await fleets.at(pending?.latest ?? commit);
-    if (applied.fleet !== null) return selectCluster(planInputs(applied.fleet, applied));
-    const message = `${applied.unreadable ?? ''} The hosts are compared with the newest commit instead.`;
+    if (applied.fleet !== null) return sameCluster(declared, planInputs(applied.fleet, applied));
+    const message = `${applied.unreadable ?? ''} The hosts are compared with this commit instead.`;
     return { ...declared, notes: [...declared.notes, { code: 'base-unreadable', message, hosts: [] }] };
   }
-  if (
-    !usesLastAppliedBase ||
-    commit === declared.baseCommit ||
-    (await repository.isAncestor(commit, intent.head)) !== 'yes'
-  ) {
-    return declared;
-  }
+  if (!usesLastAppliedBase || (await repository.isAncestor(commit, intent.head)) !== 'yes') return declared;
+  if (inventory !== 'present') return commit === declared.baseCommit ? declared : editSince(commit, declared, fleets);
+  // A status observes a cluster even if no apply would.
+  if (declared.preview) return declared;
+  const edit = await editSince(commit, declared, fleets);
+  const [editProblem] = edit.desired.cluster.problems;
+  if (editProblem !== undefined) return { ...declared, editProblem };
+  return { ...edit, isUncommitted: await hasUncommittedEdit(declared, fleets) };
+}
+
+/** Compares the head with an earlier commit. */
+async function editSince(commit: string, declared: PlanInput, fleets: Fleets): Promise<PlanInput> {
+  const { name } = declared.desired.cluster;
   const applied = await fleets.at(commit);
   // The edit since that commit may include one that was refused, or that no plan has seen.
   const since = applied.fleet === null ? fleets.head : await fleets.headSince(commit);
   const checked = since.clusters.find((each) => each.name === name);
   // All clusters are compared, so that a host that moves between clusters is still detected.
   const clusters = fleets.head.clusters.map((each) => (each.name === name ? (checked ?? each) : each));
-  return selectCluster(planInputs({ ...fleets.head, clusters }, (other) => (other === name ? applied : fleets.base)));
+  const inputs = planInputs({ ...fleets.head, clusters }, (other) => (other === name ? applied : fleets.base));
+  return sameCluster(declared, inputs);
+}
+
+function sameCluster(declared: PlanInput, inputs: readonly PlanInput[]): PlanInput {
+  return inputs.find(({ desired }) => desired.cluster.name === declared.desired.cluster.name) ?? declared;
+}
+
+/** Whether the working tree declares the cluster's hosts differently than its commit does. */
+export async function hasUncommittedEdit(declared: PlanInput, fleets: Fleets): Promise<boolean> {
+  const committed = await fleets.at(fleets.head.commit);
+  const { changes, desired } = sameCluster(declared, planInputs(fleets.head, committed));
+  return !desired.cluster.valid || changes.some(({ kind }) => kind !== 'connection');
 }
 
 /** Adds the hosts that only the record's pending work, or the commit before a push, still lists. */
@@ -144,11 +169,18 @@ async function withEarlierCommits(
 }
 
 /** The head must also follow an unfinished commit that has changed a role. */
-async function relationTo(record: LastAppliedRecord | null, { repository, intent }: AssessOptions): Promise<Relation> {
-  if (record === null) return 'none';
-  if (COMMANDS[intent.mode].inventory === 'applied') return 'same';
-  const toLatest = await compare(repository, intent.head, record.pending?.latest ?? intent.head);
-  return toLatest === 'same' || toLatest === 'forward' ? compare(repository, intent.head, record.commit) : toLatest;
+async function ancestryOf(
+  record: LastAppliedRecord | null,
+  { repository, intent: { head } }: AssessOptions,
+): Promise<Pick<Intent, 'relation' | 'appliedCommit'>> {
+  if (record === null) return { relation: 'none' };
+  for (const commit of [record.pending?.latest ?? head, record.commit]) {
+    const relation = await compare(repository, head, commit);
+    if (!isStale({ relation })) continue;
+    const place = await repository.placeOf(commit, head);
+    return { relation, appliedCommit: { commit, repository: record.repository, place } };
+  }
+  return { relation: head === record.commit ? 'same' : 'forward' };
 }
 
 /** The head's position in git history relative to a commit. */

@@ -5,8 +5,14 @@ import type { Facts } from '../state/facts.js';
 import { namesOf } from '../state/host-names.js';
 import type { LeftoverVolumes } from '../state/node-storage.js';
 import { known } from '../state/observation.js';
-import { agentsOf, agentsToCheck, checkedCandidate, planPromotion, refusedCandidate } from '../status/candidates.js';
-import type { Candidate } from '../status/status.js';
+import {
+  agentsOf,
+  agentsToCheck,
+  type CheckedCandidate,
+  checkedCandidate,
+  planPromotion,
+  refusedCandidate,
+} from '../status/candidates.js';
 import { type Clients, hostLimit } from './observe.js';
 import { runPreflight } from './preflight.js';
 
@@ -14,10 +20,10 @@ import { runPreflight } from './preflight.js';
 const BATCH_SIZE = 4;
 
 /** Runs the preflight checks for the promotion of each agent. Nothing is written. */
-export async function checkCandidates(facts: Facts, clients: Clients): Promise<readonly Candidate[]> {
+export async function checkCandidates(facts: Facts, clients: Clients): Promise<readonly CheckedCandidate[]> {
   const agents = agentsToCheck(facts);
   const size = Math.min(BATCH_SIZE, clients.parallelism ?? BATCH_SIZE);
-  const checked = new Map<string, Candidate>();
+  const checked = new Map<string, CheckedCandidate>();
   for (let start = 0; start < agents.length; start += size) {
     const batch = new Map(agents.slice(start, start + size).map((agent) => [agent.name, planPromotion(facts, agent)]));
     const batchClients = withSharedProbes(withBriefMeasuring(clients), facts, [...batch.values()]);

@@ -1,11 +1,13 @@
 import { explainTimeout } from '../diagnosis/views/waits.js';
 import type { Host } from '../fleet/fleet.js';
+import type { Note } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { isHostStep, isRunnerStep, restartsService } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { apiServersFor, awaitedHosts, watchedServers } from '../plan/watched-servers.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { RETIRED_STORAGE } from '../state/node-storage.js';
 import { recoveryFilesOf } from '../state/recovery-history.js';
 import { isMaintenance } from '../state/run.js';
 import { overrideOf } from '../state/turn-checks.js';
@@ -69,7 +71,15 @@ async function dispatch(step: Step, host: HostFacts, context: StepContext): Prom
   if (!reached.ok) return reached;
   const like = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
   observations.delete(step.host);
-  return hosts.executeStep(host.host, step, current, like?.host ?? null);
+  const result = await hosts.executeStep(host.host, step, current, like?.host ?? null);
+  if (step.action === 'carry-volumes' && result.ok && !result.wasIdle) context.notes.push(describeCopy(step));
+  return result;
+}
+
+function describeCopy({ host, role }: Step & { readonly action: 'carry-volumes' }): Note {
+  const former = role === 'server' ? 'agent' : 'server';
+  const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${RETIRED_STORAGE} in the ${former}'s data directory until you delete them: see docs/role-change.md#volumes.`;
+  return { code: 'leftover-volumes', message, hosts: [host] };
 }
 
 function reportUnready(

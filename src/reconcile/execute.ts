@@ -7,6 +7,7 @@ import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { NextSteps } from '../plan/host-plan.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
 import { makePlan, outlineOf } from '../plan/make-plan.js';
+import { withObstaclesOfApply } from '../plan/next-apply.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';
 import { nodeStateNote } from '../plan/node-state.js';
 import { demotionNotes } from '../plan/notes.js';
@@ -125,7 +126,9 @@ class ClusterRun {
     this.#options = options;
   }
 
-  #replan(assessment: Assessment): void {
+  #replan({ observed, ...rest }: Assessment): void {
+    const { replacements } = this.#assessment.observed;
+    const assessment = { ...rest, observed: { ...observed, replacements } };
     this.#assessment = assessment;
     this.#observedSteps = this.#steps.length;
     this.#remaining = planOf(assessment);
@@ -538,7 +541,7 @@ class ClusterRun {
       ({ hosts }) => hosts.length === 0 || !hosts.every((host) => this.#failedHosts.includes(host)),
     );
     this.#outline = null;
-    return { plan: this.#plan(refusals), failures: this.#failures };
+    return { plan: this.#plan(withObstaclesOfApply(this.#state, refusals)), failures: this.#failures };
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
-import { type ServerObservation, unknown } from '../state/observation.js';
+import { known, type ServerObservation, unknown, valueOr } from '../state/observation.js';
 import { type DatastoreEvidence, isInQuorum } from '../state/status-evidence.js';
 import type { Clients } from './observe.js';
 
@@ -12,7 +12,7 @@ const NO_LEADER = unknown('its etcd member has no leader');
 export const LEADERLESS: ServerObservation = {
   identity: NO_LEADER,
   members: NO_LEADER,
-  ready: NO_LEADER,
+  ready: known(false),
   nodes: NO_LEADER,
   record: NO_LEADER,
 };
@@ -32,7 +32,7 @@ export function skipLeaderless(clients: Clients): Clients {
     const server = await clients.cluster.observe(host, topics);
     responds.set(
       host.name,
-      [server.identity, server.ready, server.nodes].some(({ kind }) => kind === 'known'),
+      valueOr(server.ready, false) || [server.identity, server.nodes].some(({ kind }) => kind === 'known'),
     );
     return server;
   };

@@ -2,10 +2,12 @@ import type { LimitFunction } from 'p-limit';
 import type { ClusterApi } from '../cluster/cluster.js';
 import type { Topic } from '../cluster/observe.js';
 import type { Host } from '../fleet/fleet.js';
+import type { Hosts } from '../hosts/hosts.js';
 import { declaredServers } from '../state/host-index.js';
 import { isNamedLike } from '../state/node-evidence.js';
 import { type Observation, type ServerObservation, valueOr } from '../state/observation.js';
 import type { Desired } from '../state/state.js';
+import { isInQuorum } from '../state/status-evidence.js';
 
 // Each question costs a kubectl process, so a server is asked only what no other answer implies. Every server reports its
 // own member list and readiness. The identity, the last-applied record and the Nodes are the same on all servers of a
@@ -135,4 +137,22 @@ function hasUnconfirmedName({ nodes }: ServerObservation, desired: Desired, host
     const node = valueOr(nodes, null)?.get(reported);
     return node !== undefined && !(node.addresses?.includes(address) && users.get(address)?.length === 1);
   });
+}
+
+/** If every API server has timed out, only etcd itself shows whether they are busy or the cluster has lost quorum. */
+export async function withEtcdLeaders(
+  serving: readonly Host[],
+  servers: Observation['servers'],
+  hosts: Pick<Hosts, 'probeDatastore'>,
+): Promise<Observation['servers']> {
+  if ([...servers.values()].some(({ identity }) => identity.kind === 'known')) return servers;
+  const probed = new Map(servers);
+  await Promise.all(
+    serving.map(async (host) => {
+      const server = servers.get(host.name);
+      if (server?.ready.kind !== 'unknown' || server.kubectlError !== undefined) return;
+      if (isInQuorum(await hosts.probeDatastore(host))) probed.set(host.name, { ...server, hasEtcdLeader: true });
+    }),
+  );
+  return probed;
 }

@@ -10,7 +10,7 @@ import type { WaitOptions } from '../wait.js';
 import { observeSettled } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
 import { observeMemberActivity } from './member-activity.js';
-import { type EarlierAnswers, memberNames, observeServers } from './observe-servers.js';
+import { type EarlierAnswers, memberNames, observeServers, withEtcdLeaders } from './observe-servers.js';
 import { withOnlyMembers } from './only-members.js';
 
 /** One run of the operator's command. */
@@ -86,6 +86,7 @@ export async function observe(
     await clients.sleep(PROPAGATION_MILLISECONDS);
     servers = await queryServers();
   }
+  servers = await withEtcdLeaders(serving, servers, clients.hosts);
   const inspected = await withOnlyMembers(entries, { hosts, servers }, clients.hosts);
   const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
   const observed = { isLive: true, time, hosts: inspected, servers, activity, done, endpoints };

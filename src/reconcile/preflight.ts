@@ -66,7 +66,7 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
     ...checkClientEndpoints(scope),
   ]);
   const preflight = { ran: results.length > 0, results };
-  return isBlocked(preflight) ? { ...preflight, waivedFor: scope.repairedHosts } : preflight;
+  return isBlocked(preflight) ? { ...preflight, waivedFor: scope.repairedHosts, command: scope.command } : preflight;
 }
 
 /** Checks the tokens of the remaining nodes again, and replaces the earlier results for them. */

@@ -1,11 +1,12 @@
 import type { Host } from '../fleet/fleet.js';
+import { asPlainApply } from '../plan/next-apply.js';
 import { canProbe } from '../preflight/scope.js';
-import type { Facts } from '../state/facts.js';
+import { Facts } from '../state/facts.js';
 import { type HostObservation, valueOr } from '../state/observation.js';
 import { type DatastoreEvidence, isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
-import { evaluateStatus, statusFacts } from '../status/evaluate.js';
+import { evaluateStatus } from '../status/evaluate.js';
 import { isOnlyAgent } from '../status/leftover-keys.js';
-import { withReplacements } from '../status/replacements.js';
+import { replacementsFor } from '../status/replacements.js';
 import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates, shareStorage, withSharedQueries } from './candidates.js';
@@ -36,7 +37,7 @@ export async function readHealth(
 ): Promise<Health> {
   const datastores = new Map<string, DatastoreEvidence>();
   const { input, intent, observed } = await assess(withDatastoreProbes(clients, datastores));
-  const facts = statusFacts({ desired: input.desired, intent, observed });
+  const facts = new Facts(asPlainApply({ desired: input.desired, intent, observed }));
   const shared = withSharedQueries(clients, facts);
   const { identity, apiServers } = facts.members;
   const storage = shareStorage(shared, facts, (sharing) => findCandidates?.(facts, sharing));
@@ -49,7 +50,6 @@ export async function readHealth(
     storage.checked,
     identity === null || apiServers.length === 0 ? null : shared.cluster.observeWorkloads(apiServers),
   ]);
-  const enabled = input.desired.cluster.isEnabled === true && !input.preview;
   const evidence = {
     datastores: await withDamage(facts, datastores, clients),
     versions,
@@ -58,11 +58,9 @@ export async function readHealth(
     workloads,
     ...lockAndTime,
   };
-  const judged =
-    candidates === undefined
-      ? facts
-      : statusFacts({ desired: input.desired, intent, observed: withReplacements(facts, candidates) });
-  return { facts, evidence, status: evaluateStatus(judged, evidence, candidates ?? [], enabled) };
+  const replacements = candidates && replacementsFor(facts, candidates);
+  const judged = asPlainApply({ desired: input.desired, intent, observed: { ...observed, replacements } });
+  return { facts, evidence, status: evaluateStatus(input, judged, evidence, candidates ?? []) };
 }
 
 /** Clients that add each server's datastore to `datastores` when they observe the host, and skip leaderless servers. */

@@ -34,9 +34,12 @@ export type Block =
 export interface Item {
   /** The message code under which the documentation explains this item; null if there is none. */
   readonly code: string | null;
+  /** Such as `Warning`. It precedes the text in a summary. */
+  readonly label?: string;
   readonly text: string;
-  /** The commands that follow the text of a problem in a status. */
+  /** The commands that get lines of their own. They follow `lead` if `text` quotes them too, and otherwise `text`. */
   readonly commands?: readonly FixCommand[];
+  readonly lead?: string;
   /** Tells a terminal which of the commands that the text quotes are ours. */
   readonly remedy?: Remedy;
   /** The places that the text names. */
@@ -78,5 +81,15 @@ export type Line = string | Item;
 /** A line as plain text, followed by its code if it has one. */
 export function lineText(line: Line): string {
   if (typeof line === 'string') return line;
-  return line.code === null ? line.text : `${line.text} [${line.code}]`;
+  return labelled(line, line.code === null ? line.text : `${line.text} [${line.code}]`);
+}
+
+export function labelled({ label }: Item, text: string): string {
+  return label === undefined ? text : `${label}: ${text}`;
+}
+
+/** The items that are not among `lines` already. */
+export function without(items: readonly Item[], lines: readonly Line[]): readonly Item[] {
+  const shown = lines.filter((line) => typeof line !== 'string');
+  return items.filter(({ code, text }) => !shown.some((line) => line.code === code && line.text === text));
 }

@@ -3,7 +3,7 @@ import { shellWords } from '../operations/remedy.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
-import { type Block, type Item, type Line, lineText, type Retry, retryBlock } from './block.js';
+import { type Block, type Item, type Line, type Retry, retryBlock, without } from './block.js';
 import { causes, describeMovedBase, documentOf } from './document.js';
 import { driftHeadline } from './drift.js';
 import { minutesOf } from './impact.js';
@@ -14,6 +14,7 @@ import { purgedPaths } from './purge.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { failuresOf, findingsOf, isUnchanged } from './selection.js';
+import { statusBlocks } from './status.js';
 import { describeUnchanged, summaryOf } from './summary.js';
 import { describeUncleared } from './take-out.js';
 import { count, formatList, sentence } from './text.js';
@@ -38,7 +39,8 @@ const list = (title: string, items: readonly Item[]): readonly Block[] =>
 
 export function briefOf(report: RunReport, options: BriefOptions): readonly Block[] {
   const { clusters } = report.plan;
-  if (report.status !== undefined || report.explanation !== null || clusters.length === 0) return documentOf(report);
+  if (report.status !== undefined) return statusBlocks(report.status, false);
+  if (report.explanation !== null || clusters.length === 0) return documentOf(report);
   const unchanged = clusters.length === 1 ? [] : clusters.filter(isUnchanged);
   const sections = clusters
     .filter((plan) => !unchanged.includes(plan))
@@ -62,7 +64,7 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
   const summary = isInterrupted(report) && cluster.valid ? [] : summaryOf(report, plan, false);
   if (!cluster.valid) return [...text(summary.slice(0, 1)), ...list('Errors', errors)];
   const isNew = ({ text }: Item): boolean => !options.wasShown(text);
-  const otherRisks = risks.filter(isNew).filter((risk) => !summary.map(lineText).includes(lineText(risk)));
+  const otherRisks = without(risks.filter(isNew), summary);
   const details = [
     ...list('Warnings', [...otherRisks, ...[...warnings, ...preflightWarnings(preflight)].filter(isNew)]),
     ...list('Notes', remarks.filter(isNew)),
@@ -71,6 +73,19 @@ function sectionOf(report: RunReport, plan: ClusterPlan, options: BriefOptions):
   const next = options.isPrelude ? [] : list(hasRun && !isInterrupted(report) ? 'Next' : 'To do', remedies);
   const refused = list(refusalLabel, refusals);
   if (isInterrupted(report)) return [...details, ...next, ...refused];
+  if (plan.situation !== undefined) {
+    const { hosts } = plan.situation;
+    const drifted = plan.changes.filter(({ kind, host }) => kind !== 'join-url' && !hosts.includes(host));
+    // The steps that remain of an interrupted change reach other hosts too, and are not drift.
+    const isDrift = plan.base !== null && plan.situation.kind !== 'interrupted';
+    return [
+      ...list('Differences', isDrift ? causes(drifted, plan.base) : []),
+      ...refused,
+      ...details,
+      ...next,
+      ...text(summary),
+    ];
+  }
   // Every demotion has this note, so it is a line of the summary instead of a list of its own.
   const keys = leftoverKeys.filter(isNew).map(({ text }) => text);
   if (hasRun || steps.length === 0 || summary.length < 2) {

@@ -3,7 +3,8 @@ import type { Explanation } from '../fleet/explain.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { changesMemberList } from '../operations/step-properties.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
-import { type Block, type Item, lineText } from './block.js';
+import { locationOf, withoutNames } from '../problem.js';
+import { type Block, type Item, without } from './block.js';
 import { driftHeadline, worstCluster } from './drift.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
@@ -16,7 +17,7 @@ import type { RunReport } from './run.js';
 import { failuresOf, findingsOf, isUnchanged } from './selection.js';
 import { statusBlocks, statusTitle } from './status.js';
 import { describeUnchanged, headlineOf, summaryOf } from './summary.js';
-import { count, describeStep, formatList, locationOf, sentence } from './text.js';
+import { count, describeStep, formatList, sentence } from './text.js';
 import { timelineOf } from './timeline.js';
 
 /** The whole report, with the summary first and the details last. */
@@ -45,10 +46,9 @@ export function documentOf(report: RunReport): readonly Block[] {
 
 /** A summary has at most the first failure. */
 function otherFailures(report: RunReport, blocks: readonly Block[]): readonly Block[] {
-  const shown = blocks.flatMap((block) => (block.kind === 'text' ? block.lines.map(lineText) : [])).join('\n');
-  const items = failuresOf(report)
-    .filter(({ reason }) => !shown.includes(reason))
-    .map(({ reason }) => ({ code: null, text: sentence(reason) }));
+  const shown = blocks.flatMap((block) => (block.kind === 'text' ? block.lines : []));
+  const failures = failuresOf(report).map(({ reason }) => ({ code: null, text: sentence(reason) }));
+  const items = without(failures, shown);
   return items.length === 0 ? [] : [{ kind: 'list', title: 'Failures', items }];
 }
 
@@ -81,13 +81,14 @@ export function titleOf(report: RunReport): string {
 
 function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
   const { cluster, steps } = plan;
-  const { errors, refusals, refusalLabel, warnings, risks, remedies, remarks, leftoverKeys, nodeStates } =
+  const { errors, refusals, refusalLabel, warnings, risks, remedies, remarks, leftoverKeys, nodeStates, symptoms } =
     findingsOf(plan);
   const summary = summaryOf(report, plan);
-  const summaryText = summary.map(lineText).join('\n');
+  // The purpose names each renamed host, and only a refusal takes its place in the summary.
+  const unexplained = plan.changes.filter(({ kind }) => kind !== 'renamed' || plan.refusals.length > 0);
   // Do not repeat a message that the summary already shows.
   const list = (title: string, items: readonly Item[]): readonly Block[] => {
-    const remaining = items.filter((item) => item.code === null || !summaryText.includes(lineText(item)));
+    const remaining = without(items, summary);
     return remaining.length === 0 ? [] : [{ kind: 'list', title, items: remaining }];
   };
   // After a failure, the purpose in bold would draw the eye away from the result.
@@ -101,18 +102,11 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
     ...(picture.length === 0 ? [] : [{ kind: 'preformatted', lines: picture } as const]),
     ...list('Inventory errors', errors),
     ...list(refusalLabel, refusals),
-    ...list(
-      'Causes',
-      cluster.valid && plan.base !== null
-        ? causes(
-            plan.changes.filter(({ cause }) => !summaryText.includes(cause.reason)),
-            plan.base,
-          )
-        : [],
-    ),
+    ...list('Symptoms', symptoms),
+    ...list('Causes', cluster.valid && plan.base !== null ? causes(unexplained, plan.base) : []),
     ...list('Warnings', [...risks, ...warnings]),
     ...list('Notes', [...groupFindings(nodeStates, cluster), ...remedies, ...remarks, ...leftoverKeys]),
-    ...preflightBlocks(plan.preflight, summaryText),
+    ...preflightBlocks(plan.preflight, summary),
     ...fitnessBlocks(plan, report.fitness.get(cluster.name) ?? []),
     ...(steps.length === 0 ? [] : [stepTable(report, steps)]),
   ];
@@ -121,16 +115,16 @@ function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
 /** Lists each inventory line that caused a change once, with the affected hosts. */
 export function causes(changes: readonly Change[], base: string): readonly Item[] {
   const groups = Map.groupBy(changes, ({ host, cause }) =>
-    JSON.stringify([locationOf(cause), cause.reason.replaceAll(host, '')]),
+    JSON.stringify([locationOf(cause), cause.subject === host ? withoutNames(cause.reason, [host]) : cause.reason]),
   );
   return [...groups.values()].map((group) => {
     const [first] = group as [Change, ...Change[]];
-    const { commit, reason, file, line } = first.cause;
+    const { commit, reason, subject, file, line } = first.cause;
     const location = locationOf(first.cause);
     const at = location === null ? '' : ` (${location}${commit === 'base' ? ', before the edit' : ''})`;
     const hosts = [...new Set(group.map(({ host }) => host))];
-    const prefix = hosts.length === 1 && reason.includes(first.host) ? '' : `${formatList(hosts)}: `;
-    const likewise = hosts.length > 1 && reason.includes(first.host) ? '; the same applies to the others' : '';
+    const prefix = hosts.length === 1 && subject === first.host ? '' : `${formatList(hosts)}: `;
+    const likewise = hosts.length > 1 && subject === first.host ? '; the same applies to the others' : '';
     const locations = [{ file, line, ...(commit === 'base' && { commit: base }) }];
     return { code: null, text: `${prefix}${reason}${likewise}${at}`, locations };
   });

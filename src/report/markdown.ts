@@ -1,6 +1,6 @@
-import { type Block, commandHeading, type Item, type Line } from './block.js';
+import { locationOf } from '../problem.js';
+import { type Block, commandHeading, type Item, type Line, labelled } from './block.js';
 import { code, linkedProse, outsideTable, prose, visible } from './escape.js';
-import { locationOf } from './text.js';
 
 /** Size limits in UTF-8 bytes, which is also safe for the limits that GitHub counts in characters. */
 export const LIMITS = {
@@ -77,7 +77,7 @@ function render(block: Block, maxRows: number, docs: string | null, source: WebS
         .slice(0, maxRows)
         .map(
           (item) =>
-            `- ${item.code === null ? '' : `${link(item.code, docs)}: `}${itemText(item, source)}${commandsOf(item)}`,
+            `- ${item.code === null ? '' : `${link(item.code, docs)}: `}${itemText(item, item.lead ?? item.text, source)}${commandsOf(item)}`,
         );
       return [`**${block.title}**`, '', ...items, ...missing(block.items.length - maxRows)].join('\n');
     }
@@ -120,10 +120,10 @@ function link(messageCode: string, docs: string | null): string {
 /** The code comes last, because the text already starts with a severity and a location. */
 function summaryLine(line: Line, docs: string | null, source: WebSource | null): string {
   if (typeof line === 'string') return outsideTable(prose(line));
-  return `${itemText(line, source)}${line.code === null ? '' : ` (${link(line.code, docs)})`}`;
+  return `${itemText(line, labelled(line, line.text), source)}${line.code === null ? '' : ` (${link(line.code, docs)})`}`;
 }
 
-function itemText({ text, locations = [] }: Item, source: WebSource | null): string {
+function itemText({ locations = [] }: Item, text: string, source: WebSource | null): string {
   const links = locations.flatMap(({ file, line, commit }): (readonly [label: string, url: string])[] => {
     if (source === null || file === null) return [];
     const url = `${source.repositoryUrl}/blob/${commit ?? source.commit}/${encodePath(file)}${line === null ? '' : `#L${line}`}`;

@@ -1,6 +1,6 @@
-import { CHECKS, type CheckOutcome, type Preflight } from '../preflight/check.js';
-import type { Block, Item } from './block.js';
-import { count } from './text.js';
+import { CHECKS, type CheckOutcome, isBlocked, type Preflight } from '../preflight/check.js';
+import { type Block, type Item, type Line, without } from './block.js';
+import { count, formatList } from './text.js';
 
 const SUFFIXES: Readonly<Record<CheckOutcome['effect'], string>> = {
   none: '',
@@ -9,33 +9,37 @@ const SUFFIXES: Readonly<Record<CheckOutcome['effect'], string>> = {
   waived: ', waived for a repair',
 };
 
-/** The results that need attention. Those that block are reported as refusals instead. */
-function warningsOf({ results }: Preflight): readonly CheckOutcome[] {
-  return results.filter(({ status, effect }) => status !== 'pass' && effect !== 'blocks');
-}
-
 function describe({ code, status, effect, evidence, fix }: CheckOutcome): string {
   return `${status === 'warning' ? '' : `${code} (${status}${SUFFIXES[effect]}): `}${evidence} ${fix ?? ''}`.trim();
 }
 
 /** The summary's lines about checks that do not block the plan. */
-export function preflightSummary(preflight: Preflight): readonly string[] {
-  const [first, ...others] = warningsOf(preflight);
-  if (first === undefined) return preflight.ran ? ['All preflight checks passed.'] : [];
+export function preflightSummary(preflight: Preflight): readonly Line[] {
+  const [first, ...others] = preflightWarnings(preflight);
+  if (first === undefined) return preflight.ran && !isBlocked(preflight) ? ['All preflight checks passed.'] : [];
   return [
-    `Warning: ${describe(first)}`,
+    { ...first, label: 'Warning' },
     ...(others.length === 0 ? [] : [`See ${count(others.length, 'more preflight warning')} below.`]),
   ];
 }
 
-/** The results that need attention and do not block the plan. */
-export function preflightWarnings(preflight: Preflight): readonly Item[] {
-  return warningsOf(preflight).map((result) => ({ code: null, text: describe(result) }));
+/** The results that need attention. Those that block are refusals instead, and a failure of the API is reported once. */
+export function preflightWarnings({ results }: Preflight): readonly Item[] {
+  const warnings = results.filter(({ status, effect }) => status !== 'pass' && effect !== 'blocks');
+  const texts = warnings.filter(({ apiError }) => apiError === undefined).map(describe);
+  const unread = warnings.filter(({ apiError }) => apiError !== undefined);
+  const isRefused = results.some(({ effect, apiError }) => effect === 'blocks' && apiError !== undefined);
+  const why = unread[0]?.apiError;
+  if (why !== undefined && !isRefused) {
+    const codes = formatList([...new Set(unread.map(({ code }) => code))]);
+    texts.push(`The Kubernetes API did not answer (${why}), so the plan goes ahead without these checks: ${codes}.`);
+  }
+  return texts.map((text) => ({ code: null, text }));
 }
 
 /** The warnings that `summary` does not show, and a table of all results. */
-export function preflightBlocks(preflight: Preflight, summary: string): readonly Block[] {
-  const items = preflightWarnings(preflight).filter(({ text }) => !summary.includes(text));
+export function preflightBlocks(preflight: Preflight, summary: readonly Line[]): readonly Block[] {
+  const items = without(preflightWarnings(preflight), summary);
   const rows = preflight.results.map(({ code, status, effect, evidence }) => [
     CHECKS[code].title,
     `${status}${SUFFIXES[effect]}`,

@@ -1,4 +1,4 @@
-import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
+import { roleVariable } from '../fleet/diff/causes.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { changesRoles, type Goal, type HostGoalKind, type MaintenanceGoal } from '../plan/purpose.js';
 import { formatList, sentence } from './text.js';
@@ -93,7 +93,7 @@ function describeHostGoals({ cluster, purpose }: Described): string {
   });
   const text = `${formatList(clauses, clauses.length).replace(/^./, (letter) => letter.toUpperCase())}.`;
   const newServers = new Set(purpose.filter(addsServers).flatMap(({ hosts }) => hosts));
-  const byOrder = cluster.hosts.filter((host) => newServers.has(host.name) && roleReason(host) === BY_ORDER);
+  const byOrder = cluster.hosts.filter((host) => newServers.has(host.name) && roleVariable(host) === null);
   return byOrder.length === 0
     ? text
     : `${text} The order of hosts assigns the server role to ${formatList(byOrder.map(({ name }) => name))}.`;

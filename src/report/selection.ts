@@ -1,4 +1,4 @@
-import type { Note, NoteCode } from '../operations/refusal.js';
+import { type Note, type NoteCode, type Notice, reworded } from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Item } from './block.js';
 import { groupFindings } from './findings.js';
@@ -8,6 +8,10 @@ import type { Failure, RunReport } from './run.js';
 // Each note belongs to one group, so a note with a new code reaches both.
 
 export interface Findings {
+  /** What a drift check says before anything else. It has one item at most. */
+  readonly situation: readonly Item[];
+  /** The refusals and notes that another one explains. */
+  readonly symptoms: readonly Item[];
   readonly errors: readonly Item[];
   readonly refusals: readonly Item[];
   /** `Pending` if the refused hosts are only left for a later run. */
@@ -52,16 +56,22 @@ const URGENT: readonly string[] = [
 ];
 
 export function findingsOf(plan: ClusterPlan): Findings {
-  const { cluster, refusals } = plan;
+  const { cluster } = plan;
+  const { true: explained = [], false: refusals = [] } = Object.groupBy(
+    plan.refusals,
+    (each) => `${isSymptom(each, plan)}`,
+  );
   const notes = Object.groupBy(
     plan.notes.filter((note) => !isCovered(note, plan)),
-    groupOf,
+    (note) => (isSymptom(note, plan) || isPremature(note, plan) ? 'symptoms' : groupOf(note)),
   );
   const itemsOf = (group: NoteGroup): readonly Item[] => groupFindings(notes[group] ?? [], cluster);
   const { urgent = [], other = [] } = Object.groupBy(cluster.warnings, ({ code }) =>
     URGENT.includes(code) ? 'urgent' : 'other',
   );
   return {
+    situation: itemsOf('situation'),
+    symptoms: groupFindings([...explained, ...(notes.symptoms ?? [])].map(withoutFix), cluster),
     errors: groupFindings(cluster.problems, cluster),
     refusals: groupFindings(refusals, cluster),
     refusalLabel: refusals.every(({ defers }) => defers) ? 'Pending' : 'Refused',
@@ -74,7 +84,26 @@ export function findingsOf(plan: ClusterPlan): Findings {
   };
 }
 
+/** A host that waits for another one needs no item of its own if that host has a refusal. */
+function isSymptom({ isSymptom, causedBy }: Notice, { refusals }: ClusterPlan): boolean {
+  if (isSymptom) return true;
+  return (
+    causedBy !== undefined && refusals.some((other) => other.causedBy === undefined && other.hosts[0] === causedBy)
+  );
+}
+
+/** While the commit is stale or the API is slow, the fix of a note would be refused for the same reason. */
+function isPremature(note: Note, { refusals }: ClusterPlan): boolean {
+  const asksForCommand = note.remedy !== undefined || note.code === 'base-unreadable' || isHostNote(note);
+  return asksForCommand && refusals.some(({ situation }) => situation !== undefined);
+}
+
+function withoutFix<T extends Notice>(notice: T): Omit<T, 'advice'> {
+  return reworded(notice, notice.advice?.cause ?? notice.message);
+}
+
 export function groupOf(note: Note): NoteGroup {
+  if (note.isSituation) return 'situation';
   return isHostNote(note) ? 'warnings' : (GROUPS[note.code] ?? (note.remedy === undefined ? 'remarks' : 'remedies'));
 }
 
@@ -90,11 +119,11 @@ function isCovered({ code, hosts }: Note, { refusals }: ClusterPlan): boolean {
 
 /** Whether a cluster's report has nothing for a reviewer. */
 export function isUnchanged(plan: ClusterPlan): boolean {
-  const { refusals, warnings, remedies } = findingsOf(plan);
+  const { situation, warnings, remedies } = findingsOf(plan);
   return (
     plan.cluster.valid &&
     !plan.drift?.headline &&
-    [plan.steps, plan.changes, refusals, warnings, remedies].every(({ length }) => length === 0)
+    [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies].every(({ length }) => length === 0)
   );
 }
 

@@ -1,7 +1,6 @@
-import { withGivenOptions } from '../options.js';
-import { type Block, commandHeading, type Item, lineText } from './block.js';
-import { commandLines } from './command-lines.js';
+import { type Block, lineText } from './block.js';
 import { logText, visible } from './escape.js';
+import { itemLines } from './item-lines.js';
 import { paragraph, UNBREAKABLE } from './paragraph.js';
 import type { TerminalOptions } from './terminal.js';
 
@@ -29,7 +28,7 @@ function linesOf(block: Block, columns: number): readonly string[] {
     case 'preformatted':
       return block.lines.flatMap((line) => paragraph(lineText(line), columns, '  '));
     case 'list':
-      return [block.title, ...block.items.flatMap((item) => itemLines(item, columns))];
+      return [block.title, ...block.items.flatMap((item) => itemLines(item, columns, true))];
     case 'table':
       return tableLines([block.head, ...block.rows], columns);
   }
@@ -43,16 +42,6 @@ function split(line: string, columns: number): readonly string[] {
   const characters = [...logText(line)];
   const first = characters.slice(0, columns).join('');
   return characters.length <= columns ? [first] : [first, ...split(characters.slice(columns).join(''), columns)];
-}
-
-function itemLines({ code, text, commands = [], remedy }: Item, columns: number): readonly string[] {
-  return [
-    ...paragraph(`- ${code === null ? '' : `[${code}] `}${text}`, columns, '  ', remedy),
-    ...commands.flatMap(({ command }, index) => [
-      ...commandHeading(commands, index).map((heading) => COMMAND_INDENT + visible(heading)),
-      ...commandLines(withGivenOptions(command), columns, COMMAND_INDENT),
-    ]),
-  ];
 }
 
 /** A first cell that does not fit gets a line of its own above the rest of its row. */

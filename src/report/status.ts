@@ -1,4 +1,5 @@
 import { formatAge } from '../diagnosis/age.js';
+import { withoutNames } from '../problem.js';
 import type { Relation } from '../state/state.js';
 import { MAX_CANDIDATES } from '../status/candidates.js';
 import type { Candidate, ClusterStatus, FleetStatus, HostStatus, StatusProblem } from '../status/status.js';
@@ -22,23 +23,34 @@ export function firstError({ clusters }: FleetStatus): string | undefined {
   return problem && `${problem.message} ${commands?.join('; ')}`.trim();
 }
 
-export function statusBlocks(status: FleetStatus): readonly Block[] {
-  const sections = status.clusters.flatMap(sectionOf);
+export function statusBlocks(status: FleetStatus, withSymptoms = true): readonly Block[] {
+  const sections = status.clusters.flatMap((cluster) => sectionOf(cluster, withSymptoms));
   return status.clusters.length === 1 ? sections : [{ kind: 'text', lines: [statusTitle(status)] }, ...sections];
 }
 
-function headline({ name, healthy, quorum, datastore, problems }: ClusterStatus): string {
+function headline(cluster: ClusterStatus): string {
+  const problems = cluster.problems.filter(({ symptom }) => !symptom);
   const counts = [...Map.groupBy(problems, ({ severity }) => severity)].map(([kind, all]) => count(all.length, kind));
-  const state = healthy ? 'is healthy' : quorum === false && datastore === 'etcd' ? 'has lost quorum' : 'is unhealthy';
-  return `${name || 'The cluster'} ${state}${counts.length === 0 ? '' : ` (${counts.join(', ')})`}.`;
+  return `${cluster.name || 'The cluster'} ${describeHealth(cluster)}${counts.length === 0 ? '' : ` (${counts.join(', ')})`}.`;
 }
 
-function sectionOf(cluster: ClusterStatus): readonly Block[] {
+function describeHealth({ healthy, quorum, datastore, situation, problems }: ClusterStatus): string {
+  if (healthy) return 'is healthy';
+  if (quorum === false && datastore === 'etcd') return 'has lost quorum';
+  const errors = problems.filter(({ severity, symptom }) => severity === 'error' && !symptom);
+  const isExplained = errors.length === 1 && problems.some(({ severity, symptom }) => severity === 'error' && symptom);
+  // A stale commit or a slow API says nothing about the cluster's health.
+  if (situation === 'slow-api' && errors.length === 1) return 'could not be checked';
+  if (situation === 'stale-commit' && isExplained) return 'cannot be checked against this commit';
+  return 'is unhealthy';
+}
+
+function sectionOf(cluster: ClusterStatus, withSymptoms: boolean): readonly Block[] {
   const list = (title: string, items: readonly Item[]): readonly Block[] =>
     items.length === 0 ? [] : [{ kind: 'list', title, items }];
-  const problems = (wanted: StatusProblem['severity']): readonly Item[] =>
+  const problems = (wanted: StatusProblem['severity'] | 'symptom'): readonly Item[] =>
     cluster.problems
-      .filter(({ severity }) => severity === wanted)
+      .filter(({ severity, symptom }) => (symptom ? 'symptom' : severity) === wanted)
       .map(({ code, message, commands, remedy }) => ({ code, text: message, commands, remedy }));
   const head = ['HOST', 'DECLARED', 'RUNNING', 'READY', 'ETCD', 'VERSION', 'GUARDS'];
   const details: readonly Block[] = [
@@ -48,9 +60,13 @@ function sectionOf(cluster: ClusterStatus): readonly Block[] {
   return [
     { kind: 'text', lines: [headline(cluster)] },
     ...list('Errors', problems('error')),
+    ...list('Symptoms', withSymptoms ? problems('symptom') : []),
     ...(cluster.hosts.length === 0 ? [] : details),
-    // In an unhealthy cluster, the candidates would only repeat its errors.
-    ...list('Agents as servers', cluster.healthy ? candidateItems(cluster.candidates) : []),
+    // In an unhealthy or changing cluster, the candidates would only repeat its problems.
+    ...list(
+      'Agents as servers',
+      cluster.healthy && cluster.situation === undefined ? candidateItems(cluster.candidates) : [],
+    ),
     ...list('Warnings', problems('warning')),
   ];
 }
@@ -110,7 +126,7 @@ function formatBytes(bytes: number): string {
 function candidateItems(candidates: readonly Candidate[]): readonly Item[] {
   const reasonsOf = ({ findings }: Candidate): string =>
     findings.flatMap(({ blocks, message }) => (blocks ? message : [])).join(' ');
-  const groups = Map.groupBy(candidates, (each) => each.verdict + reasonsOf(each).replaceAll(each.host, ''));
+  const groups = Map.groupBy(candidates, (each) => each.verdict + withoutNames(reasonsOf(each), [each.host]));
   return [...groups.values()].map((group) => {
     const [first] = group as [Candidate, ...Candidate[]];
     const names = formatList(

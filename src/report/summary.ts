@@ -1,4 +1,4 @@
-import { BY_ORDER, roleReason } from '../fleet/diff/causes.js';
+import { roleVariable } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import type { Cluster } from '../fleet/fleet.js';
 import { addAgents, IF_SERVER_DOWN } from '../fleet/tools/advice.js';
@@ -41,12 +41,15 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
       ...(others.length === 0 ? [] : [`See ${count(others.length, 'more error')} below.`]),
     ];
   }
+  const { situation } = findingsOf(plan);
+  if (situation.length > 0) return isOnlyStale(plan) ? [explainNoSteps(report, plan), ...situation] : situation;
   const failed = report.failures.length > 0 || report.cancelled;
   const warnings = withFindings ? warningOf(plan) : [];
   const checks = withFindings ? preflightSummary(plan.preflight) : [];
   const refused = refusals.length > 0 ? warnings : [];
   const [goal] = plan.purpose;
-  const unfinished = !report.isFinished || failed ? [describePurpose(plan), ...progress(report, plan)] : null;
+  const unfinished: readonly Line[] | null =
+    !report.isFinished || failed ? [describePurpose(plan), ...progress(report, plan)] : null;
   switch (goal?.kind) {
     case 'purge-keys':
       return unfinished ?? [...refused, ...purgeSummary(report, goal, plan)];
@@ -64,7 +67,9 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
   }
   // A run that has begun reports its progress or its failure, whatever it has refused.
   if (unfinished !== null && steps.some(({ state }) => state !== 'to-come')) return [...unfinished, ...warnings];
-  if (isBlocked(plan.preflight) && unfinished === null) return [...warnings, describeBlocked(report, plan)];
+  const isSlow =
+    refusals.some((refusal) => refusal.situation === 'slow-api') && plan.purpose.length > 0 && plan.drift === undefined;
+  if ((isBlocked(plan.preflight) || isSlow) && unfinished === null) return [...warnings, describeBlocked(report, plan)];
   const { drained, restarted, stopped, started } = plan.impact;
   const rest = withoutRefused(plan);
   // Show only the refusals, unless another change starts or restarts k3s. Without the API, no change is known yet.
@@ -109,9 +114,15 @@ export function summaryOf(report: RunReport, plan: ClusterPlan, withFindings = t
   ];
 }
 
+/** A drift check in a stale clone can still find that nothing has drifted. */
+function isOnlyStale({ situation, steps, refusals }: ClusterPlan): boolean {
+  return situation?.kind === 'stale-commit' && steps.length + refusals.length === 0;
+}
+
 /** The one line of a cluster's summary that states the result, or the error itself. */
 export function headlineOf(report: RunReport, plan: ClusterPlan): string {
   if (plan.drift?.headline) return plan.drift.headline;
+  if (plan.situation !== undefined && !isOnlyStale(plan)) return plan.situation.summary;
   const [first = '', second = ''] = summaryOf(report, plan).map(lineText);
   if (!plan.cluster.valid) return second || first;
   return first === PREVIEW ? `Preview: ${second}` : first;
@@ -146,9 +157,14 @@ function withoutRefused(plan: ClusterPlan): ClusterPlan {
  * An offline plan without an edit, as on a clean tree, cannot tell whether the last commit has been applied. A pull
  * request that leaves the inventory alone asks only about its own edit.
  */
-function comparesNothing({ plan, sameInventory, isPullRequest }: RunReport, { cluster, base }: ClusterPlan): boolean {
+function comparesNothing(
+  { plan, sameInventory, isPullRequest }: RunReport,
+  { cluster, base, notes }: ClusterPlan,
+): boolean {
   const isOffline = !plan.observed && COMMANDS[plan.mode].report === 'proposal';
-  return isOffline && cluster.isEnabled === true && isPullRequest !== true && (sameInventory || base === null);
+  if (!isOffline || cluster.isEnabled !== true) return false;
+  const hasInvalidBase = base !== null && notes.some(({ code }) => code === 'base-unreadable');
+  return hasInvalidBase || (isPullRequest !== true && (sameInventory || base === null));
 }
 
 function offerDryRun(): string {
@@ -189,6 +205,8 @@ function explainNoSteps(report: RunReport, own: ClusterPlan): string {
     return `No role changes. The k3s version (${formatList(versions)}) is left to "fleet-role upgrade".`;
   if (mayAdopt)
     return `No role changes. Unless an apply has run before, the merge adopts ${cluster.name}: it installs the guards, and restarts nothing.`;
+  if (own.healthyRejoinTarget !== undefined)
+    return `Nothing to do: ${own.healthyRejoinTarget} is a healthy etcd voter. A rejoin replaces only the member of a server that does not work.`;
   if (plan.observed && cluster.isEnabled === true) {
     const exceptions = [...new Set(notes.filter(isHostNote).flatMap(({ hosts }) => hosts))];
     return because(
@@ -200,8 +218,9 @@ function explainNoSteps(report: RunReport, own: ClusterPlan): string {
       base === plan.head ? ` since the last commit (use ${optionValue('base-ref', 'HEAD~1')} to plan that commit)` : '';
     return because(`${plan.inventory ?? 'the inventory'} and its variable files have not changed${before}`);
   }
-  if (base === null && notes.some(({ code }) => code === 'base-unreadable')) {
-    return `The changes are unknown because the base inventory cannot be read. ${describeTopology(cluster)}`;
+  if (notes.some(({ code }) => code === 'base-unreadable') && (base === null || changes.length === 0)) {
+    const why = base === null ? 'cannot be read' : 'is invalid, and was never applied';
+    return `The changes are unknown because the base inventory ${why}. ${describeTopology(cluster)}`;
   }
   if (base === null) return because('there is no base commit to compare with');
   if (changes.length === 0) return because('the edit does not change any host, role or address');
@@ -215,7 +234,7 @@ function warningOf(plan: ClusterPlan): readonly Line[] {
   if (first === undefined) return [];
   const label = isRefused ? refusalLabel : 'Warning';
   return [
-    { ...first, text: `${label}: ${first.text}` },
+    { ...first, label },
     ...(others.length === 0 ? [] : [`See ${count(others.length, isRefused ? 'more refusal' : 'more warning')} below.`]),
   ];
 }
@@ -223,13 +242,15 @@ function warningOf(plan: ClusterPlan): readonly Line[] {
 function progress(
   { waitsFor, isFinished, failures, cancelled, plan: { mode } }: RunReport,
   { steps }: ClusterPlan,
-): readonly string[] {
+): readonly Line[] {
   const done = steps.filter(({ state }) => state === 'done').length;
   // After a failure, the remaining steps are no longer those that were planned.
   const completed = `Completed ${failures.length > 0 ? count(done, 'step') : `${done} of ${count(steps.length, 'step')}`}.`;
   if (isFinished) {
     const [failure] = failures;
-    const why = cancelled ? 'The run was cancelled' : `Failed: ${failure?.reason ?? ''}`;
+    const why = cancelled
+      ? 'The run was cancelled.'
+      : { code: null, label: 'Failed', text: sentence(failure?.reason ?? '') };
     const again =
       COMMANDS[mode].run === 'apply' && !COMMANDS[mode].isDestructive
         ? 'Apply the same commit'
@@ -239,7 +260,7 @@ function progress(
     const advice = hasEnded
       ? 'Nothing is left to resume. Check the result with "fleet-role status".'
       : (failure?.advice ?? `${again} again to resume.`);
-    return [sentence(why), `${completed} ${advice}`];
+    return [why, `${completed} ${advice}`];
   }
   const now = steps.filter(({ state }) => state === 'running').map(describeStep);
   const next = steps.find(({ state }) => state === 'to-come');
@@ -269,7 +290,7 @@ function next(report: RunReport, { cluster, steps, preview, refusals, changes }:
       const install = addAgents(cluster.hosts.filter(({ name }) => addedNames.has(name)));
       return `Install k3s from this branch. ${install} ${IF_SERVER_DOWN} Then merge to apply. ${time}`;
     }
-    const isOrdered = cluster.hosts.some((host) => roleReason(host) === BY_ORDER);
+    const isOrdered = cluster.hosts.some((host) => roleVariable(host) === null);
     const role = `${added.length > 1 ? 'agents' : 'an agent'}${isOrdered ? ' (github_runner_cluster_node_role: agent)' : ''}`;
     const first = `First add ${names(added)} as ${role} in a separate pull request, and install k3s from that branch.`;
     return servers.length === 0

@@ -1,6 +1,7 @@
-import { type Block, lineText } from './block.js';
+import type { Block } from './block.js';
 import { commandLines } from './command-lines.js';
 import { logText } from './escape.js';
+import { itemLines } from './item-lines.js';
 import { paragraph, unwrapped, WORDS, wrap } from './paragraph.js';
 
 export interface TerminalOptions {
@@ -18,7 +19,7 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
         return [bold(logText(block.text))];
       case 'text': {
         const [first = [], ...others] = block.lines.map((line) =>
-          paragraph(lineText(line), columns, '', typeof line === 'string' ? undefined : line.remedy),
+          typeof line === 'string' ? paragraph(line, columns, '') : itemLines(line, columns, false),
         );
         return [...(isFirst ? first.map(bold) : first), ...others.flat()];
       }
@@ -32,7 +33,7 @@ export function toTerminal(blocks: readonly Block[], { columns, colours }: Termi
           ),
         ];
       case 'list': {
-        const items = block.items.flatMap((item) => paragraph(`- ${lineText(item)}`, columns, '  ', item.remedy));
+        const items = block.items.flatMap((item) => itemLines(item, columns, true));
         return [bold(block.title), ...items];
       }
       case 'table': {

@@ -13,25 +13,6 @@ export function formatList(names: readonly string[], limit = 5): string {
   return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
 }
 
-/** Formats `hosts.yml:12`; null if there is no file. */
-export function locationOf({
-  file,
-  line,
-}: {
-  readonly file: string | null;
-  readonly line: number | null;
-}): string | null {
-  return file === null || line === null ? file : `${file}:${line}`;
-}
-
-/** Prefixes a message with its location, unless the message already names the file. */
-export function withLocation({
-  message,
-  ...location
-}: { readonly message: string } & Parameters<typeof locationOf>[0]): string {
-  return location.file === null || message.includes(location.file) ? message : `${locationOf(location)}: ${message}`;
-}
-
 /** Adds a full stop if the text has no closing punctuation. */
 export function sentence(text: string): string {
   return /[.?!]$/.test(text) ? text : `${text}.`;

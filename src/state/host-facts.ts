@@ -227,6 +227,19 @@ export class HostFacts {
     return server !== undefined && this.#servesApi && valueOr(server.ready, false);
   }
 
+  /**
+   * Why it is unknown whether this server works; null if that is known. Its readiness probe got no answer, and nothing
+   * else shows a fault. A server's kubelet reports through its own API server, so a real failure soon shows in its Node.
+   */
+  get unknownReadiness(): string | null {
+    const server = this.#state.observed.servers.get(this.name);
+    if (server?.ready.kind !== 'unknown' || server.kubectlError !== undefined || !this.isSteady) return null;
+    if (this.#members.identity === null) return server.hasEtcdLeader ? server.ready.why : null;
+    const holdsData = this.isOnSqlite || (this.member === 'voter' && this.hasEtcdDatastore);
+    const isForeign = this.#members.servesForeignCluster(this.name);
+    return holdsData && !isForeign && this.node?.ready !== false ? server.ready.why : null;
+  }
+
   /** k3s has finished starting, and does not keep exiting. */
   get isSteady(): boolean {
     const service = this.runningRole === null ? null : this.service(this.runningRole);

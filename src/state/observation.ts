@@ -34,6 +34,10 @@ export interface Unreachable {
   readonly message: string;
   /** The machine is up: its sshd answered, although the login or the inspection failed. */
   readonly answersSsh?: true;
+  /** What ssh printed, if the connection failed for no reason that fleet-role could name. */
+  readonly sshOutput?: string;
+  /** sshd answers, but admits no user until the machine has booted. */
+  readonly isBooting?: true;
 }
 
 /** Why a host's Docker engine cannot be used, although the login works. */
@@ -254,19 +258,20 @@ export interface Member {
 /** Whether the other members receive Raft messages from a member. */
 export type MemberActivity = 'active' | 'silent' | 'unknown';
 
-/** The agent that can take an unreachable voter's place. `committed`: an edit that is not applied yet replaces it. */
+/** The agent that can take an unreachable voter's place. */
 export type Replacement =
   | { readonly kind: 'found'; readonly host: string }
-  | { readonly kind: 'none'; readonly why: string }
-  | { readonly kind: 'committed' };
+  | { readonly kind: 'none'; readonly why: string };
 
 /** The responses of one API server. */
 export interface ServerObservation {
   /** The UID of the kube-system namespace, which identifies the cluster. */
   readonly identity: Known<string>;
   readonly members: Known<readonly Member[]>;
-  /** Whether /readyz, including its etcd checks, returned ok. */
+  /** Whether /readyz, including its etcd checks, returned ok. Unknown if the server did not answer in time. */
   readonly ready: Known<boolean>;
+  /** The server's etcd member has a leader. It is asked only if no API server answers. */
+  readonly hasEtcdLeader?: true;
   /** The cluster's Nodes by node name. */
   readonly nodes: Known<ReadonlyMap<string, NodeObservation>>;
   /** The ConfigMap kube-system/fleet-role; `known(null)` if it does not exist. */
@@ -409,7 +414,7 @@ export interface Observation {
   readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
   /** By member name. Measured only while a host that is declared lost may be a member. */
   readonly activity?: ReadonlyMap<string, MemberActivity> | undefined;
-  /** By the inventory name of each unreachable voter. Only a status and a drift check judge the agents for that. */
+  /** By the inventory name of each unreachable voter. It is kept from a run's first observation. */
   readonly replacements?: ReadonlyMap<string, Replacement> | undefined;
   /** The inventory name of the etcd leader. Only a restart or an upgrade that has not begun looks it up. */
   readonly leader?: string | undefined;

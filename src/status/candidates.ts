@@ -13,12 +13,21 @@ import type { ClusterState } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import type { Candidate } from './status.js';
 
+type CandidateFinding = Candidate['findings'][number] & { readonly cause: string; readonly isAboutLeftovers?: boolean };
+
+/** A candidate with what other findings need to know about it. */
+export interface CheckedCandidate extends Candidate {
+  readonly findings: readonly CandidateFinding[];
+}
+
 /** Every server probes each candidate, so checking all agents of a large fleet would take minutes. */
 export const MAX_CANDIDATES = 20;
 
 export function agentsOf({ hosts, state }: Facts): readonly HostFacts[] {
   if (!state.desired.cluster.valid) return [];
-  return hosts.filter((host) => !host.isMember && (host.runningRole ?? host.desiredRole) === 'agent');
+  return hosts.filter(
+    (host) => !host.isMember && !host.entry.leaving && (host.runningRole ?? host.desiredRole) === 'agent',
+  );
 }
 
 /** The running agents to check, with those that the inventory marks as eligible first. */
@@ -73,21 +82,26 @@ export function planPromotion(facts: Facts, agent: HostFacts): Scope {
   const state: ClusterState = {
     desired: { cluster, base: desired.cluster, hosts },
     observed: { ...observed, servers: adopted },
-    intent: { ...intent, forceUnreachable: lost.length > 0 },
+    intent: { ...intent, allowRollback: true, forceUnreachable: lost.length > 0 },
   };
   const { steps, refused } = planSteps(state);
   return new Scope(state, { steps, refusals: refused });
 }
 
 /** The verdict on a promotion that the planner refuses; null if the preflight checks decide. */
-export function refusedCandidate(host: string, { joining, refusals }: Scope): Candidate | null {
+export function refusedCandidate(host: string, { joining, refusals }: Scope): CheckedCandidate | null {
   if (joining.some(({ name }) => name === host)) return null;
   const own = refusals.filter(({ hosts }) => hosts.includes(host));
-  const findings = (own.length > 0 ? own : refusals).map(({ code, message }) => ({ code, blocks: true, message }));
+  const findings = (own.length > 0 ? own : refusals).map(({ code, message, advice }) => ({
+    code,
+    blocks: true,
+    message,
+    cause: advice?.cause ?? message,
+  }));
   return { host, verdict: findings.length > 0 ? 'fail' : 'unknown', findings };
 }
 
-export function checkedCandidate(host: string, { results }: Preflight, { facts }: Scope): Candidate {
+export function checkedCandidate(host: string, { results }: Preflight, { facts }: Scope): CheckedCandidate {
   const isAboutLost = (names: readonly string[]): boolean =>
     names.length > 0 && names.every((name) => facts.host(name)?.isLost);
   const blocking = results.filter(
@@ -99,19 +113,19 @@ export function checkedCandidate(host: string, { results }: Preflight, { facts }
       code: result.code,
       blocks: blocking.includes(result),
       message: `${result.evidence} ${result.fix ?? ''}`.trim(),
+      cause: result.evidence,
+      isAboutLeftovers: result.isAboutLeftovers === true,
     }));
   const hasFailed = blocking.some(({ status }) => status === 'failure');
   return { host, verdict: hasFailed ? 'fail' : blocking.length > 0 ? 'unknown' : 'pass', findings };
 }
 
 /** Leftover volumes have a warning of their own, with the command, so a candidate only says if they block it. */
-export function withoutLeftoverVolumes(candidate: Candidate, { volumes }: StatusEvidence): Candidate {
-  const leftovers = valueOr(volumes.get(candidate.host) ?? known([]), []);
-  const findings = candidate.findings.flatMap((each) => {
-    const isRepeated =
-      each.code === 'local-volumes' && leftovers.some(({ source }) => each.message.includes(` in ${source}`));
-    if (!isRepeated) return each;
-    return each.blocks ? { ...each, message: 'Restore the volumes that a role change left behind first.' } : [];
+export function publishedCandidate(candidate: CheckedCandidate, { volumes }: StatusEvidence): Candidate {
+  const hasWarning = valueOr(volumes.get(candidate.host) ?? known([]), []).length > 0;
+  const findings = candidate.findings.flatMap(({ code, blocks, message, isAboutLeftovers }) => {
+    if (!(isAboutLeftovers && hasWarning)) return { code, blocks, message };
+    return blocks ? { code, blocks, message: 'Restore the volumes that a role change left behind first.' } : [];
   });
   return { ...candidate, findings };
 }

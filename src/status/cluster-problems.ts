@@ -2,9 +2,9 @@ import { withCosts } from '../diagnosis/advice/costs.js';
 import { createDirectory, readLog, restartService, saveSnapshot } from '../diagnosis/advice/host-commands.js';
 import { adviseOutage, formerServers, hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
 import { versionDifferences } from '../diagnosis/cluster/versions.js';
-import { adviceOf } from '../diagnosis/finding.js';
+import { adviceOf, finding } from '../diagnosis/finding.js';
 import { clusterProblemsOf } from '../diagnosis/views/status.js';
-import { APPLY, advise, quoteCommands, STATUS } from '../operations/remedy.js';
+import { APPLY, adviseInWords, quoteCommands, STATUS } from '../operations/remedy.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
 import { supersededNotes } from '../plan/recovery/notes.js';
 import { advisePending, checkRecoveries } from '../plan/recovery/superseded.js';
@@ -15,18 +15,9 @@ import { valueOr } from '../state/observation.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { isForeign, isObserved, membershipOf, sqliteOwners, votersToStart } from '../state/voters.js';
 import { quorumProblem } from './quorum.js';
-import {
-  type ClusterReadings,
-  error,
-  errorOf,
-  inventoryError,
-  problemOf,
-  refusalError,
-  type StatusProblem,
-  warning,
-} from './status.js';
+import { type ClusterReadings, error, errorOf, type Fault, inventoryError, refusalError, warning } from './status.js';
 
-type Check = (facts: Facts, readings: ClusterReadings, evidence: StatusEvidence) => readonly StatusProblem[];
+type Check = (facts: Facts, readings: ClusterReadings, evidence: StatusEvidence) => readonly Fault[];
 
 /** k3s saves a snapshot every twelve hours by default. */
 const SNAPSHOT_MAX_AGE_SECONDS = 25 * 3600;
@@ -40,8 +31,11 @@ const checkAvailability: Check = (facts, { quorum, datastore }, evidence) => {
   const ofRecovery = checkRecoveries(facts).map(refusalError);
   if (ofRecovery.length > 0) return ofRecovery;
   const causes = clusterProblemsOf(facts, 'outage');
-  if (causes.length > 0) return causes.map(problemOf);
-  const blockers = [...supersededNotes(facts), ...blockersBesidesOutage(facts)].map(refusalError);
+  if (causes.length > 0) return causes;
+  const refusals = blockersBesidesOutage(facts);
+  const blockers = [...supersededNotes(facts), ...refusals.filter(({ situation }) => !situation)].map(refusalError);
+  // The status reports that as its situation.
+  if (refusals.some(({ situation }) => situation === 'slow-api')) return blockers;
   // Each server of a second cluster then has an error of its own.
   if (quorum === true && members.identity !== null) return blockers.filter(({ code }) => code !== 'two-identities');
   // A recovery would be refused for the same reason.
@@ -70,7 +64,7 @@ const checkAvailability: Check = (facts, { quorum, datastore }, evidence) => {
 };
 
 /** k3s ships no etcdctl. At each start, it defragments its member and clears that member's NOSPACE alarm. */
-function alarmError(facts: Facts, alarm: 'NOSPACE' | 'CORRUPT'): StatusProblem {
+function alarmError(facts: Facts, alarm: 'NOSPACE' | 'CORRUPT'): Fault {
   const servers = membershipOf(facts).certain.filter((host) => host.isUp('server'));
   const restarts = servers.map((host) => restartService(host, 'server'));
   const messages = {
@@ -79,8 +73,8 @@ function alarmError(facts: Facts, alarm: 'NOSPACE' | 'CORRUPT'): StatusProblem {
       'etcd has a CORRUPT alarm. Install etcdctl, which k3s does not include. Find the member with "etcdctl alarm list". Stopping it ends its jobs, and the API too unless the other servers have quorum, so bring those back first. Then stop k3s there, and run "etcdctl alarm disarm" and "fleet-role rejoin HOST".',
   };
   // The restarts are not listed as a block, because running them all at once would lose quorum.
-  const advice = advise(messages[alarm], ...(alarm === 'NOSPACE' ? restarts : []));
-  return { ...errorOf('etcd-alarm', [], withCosts(facts, advice)), commands: [] };
+  const advice = adviseInWords(messages[alarm], ...(alarm === 'NOSPACE' ? restarts : []));
+  return errorOf('etcd-alarm', [], withCosts(facts, advice));
 }
 
 const checkDatabase: Check = (facts, { alarms, databaseBytes, quotaBytes }) => {
@@ -97,7 +91,7 @@ const checkProbes: Check = ({ hosts }, _readings, { datastores }) =>
     const { name } = host;
     const probe = datastores.get(name);
     if (probe === undefined || !isObserved(host) || host.isOnSqlite) return [];
-    const problems: StatusProblem[] = [];
+    const problems: Fault[] = [];
     const unread = [probe.metrics, probe.health].find((each) => each.kind === 'unknown');
     if (host.isHealthyVoter && unread !== undefined) {
       const message = `etcd's metrics listener on ${name} could not be read: ${unread.why}. Include http://127.0.0.1:2381 in listen-metrics-urls in its etcd-arg.`;
@@ -132,7 +126,7 @@ const checkSnapshot: Check = (facts, { snapshot }, { datastores }) => {
   return [warning('no-recent-snapshot', [], message, saveSnapshot(server, state.desired.cluster.settings?.apiPort))];
 };
 
-const checkConditions: Check = (facts) => clusterProblemsOf(facts, 'always').map(problemOf);
+const checkConditions: Check = (facts) => clusterProblemsOf(facts, 'always');
 
 const checkAdoption: Check = (facts, { enabled, lastApplied }) => {
   const { hosts, members, state } = facts;
@@ -140,11 +134,18 @@ const checkAdoption: Check = (facts, { enabled, lastApplied }) => {
   if (lastApplied.state === 'unknown' && record?.kind === 'unknown')
     return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
   if (!enabled || lastApplied.state === 'unknown') return [];
-  const unguarded = clusterProblemsOf(facts, 'adoption').map(problemOf);
+  const unguarded = clusterProblemsOf(facts, 'adoption');
   // An adoption is recorded only once the servers' guards are active, so another plain apply would change nothing.
   const awaitsRollout = unguarded.length > 0 && hosts.every(({ current }) => current?.hasGuards !== false);
   if (lastApplied.state === 'none' && !awaitsRollout)
-    return [warning('not-adopted', [], 'No apply is on record. To adopt the cluster, run:', APPLY)];
+    return [
+      {
+        code: 'not-adopted',
+        severity: 'warning',
+        hosts: [],
+        advice: adviceOf(finding('No apply is on record.', 'To adopt the cluster, run:', APPLY)),
+      },
+    ];
   return unguarded;
 };
 

@@ -1,69 +1,78 @@
 import { hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
+import { blocksEveryRun } from '../diagnosis/situation.js';
 import { isWritingCommand } from '../operations/remedy.js';
+import { planNextApply } from '../plan/next-apply.js';
+import type { PlanInput } from '../plan/plan-inputs.js';
 import { Facts } from '../state/facts.js';
 import type { ClusterState } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
-import { withoutLeftoverVolumes } from './candidates.js';
+import { type CheckedCandidate, publishedCandidate } from './candidates.js';
 import { clusterProblems } from './cluster-problems.js';
 import { hostProblem } from './host-problems.js';
 import { leftoverKeyWarnings } from './leftover-keys.js';
 import { leftoverVolumeWarnings } from './leftover-volumes.js';
+import { leavingHostProblem, withEachFixOnce, withPlannedFix, withPlannedStarts } from './planned-fixes.js';
 import { clusterReadings, hostReadings } from './readings.js';
-import { type Candidate, type ClusterStatus, inventoryError, type StatusProblem } from './status.js';
+import { explainBy, situationOf } from './situation.js';
+import { type ClusterStatus, type Fault, inventoryError, publishedProblem } from './status.js';
 import { workloadProblems } from './workload-problems.js';
 
-/** The planner's view of a cluster, without the options of an apply and its limits on the commit and the runner. */
-export function statusFacts({ desired, observed, intent }: ClusterState): Facts {
-  const neutral = {
-    allowRollback: true,
-    forceUnreachable: false,
-    skipGuards: false,
-    skipsRollout: true,
-  };
-  return new Facts({ desired, observed, intent: { ...intent, ...neutral, runsOn: [], runnerUnknown: undefined } });
-}
-
-/** `enabled` is the declared setting. `facts` treats every cluster as enabled, so that its hosts are observed. */
+/**
+ * Finds the problems of the cluster and of each host, gives them the fixes that an apply would, and puts the situation
+ * that explains them first. `state` treats every cluster as enabled, so that its hosts are observed.
+ */
 export function evaluateStatus(
-  facts: Facts,
+  input: PlanInput,
+  state: ClusterState,
   evidence: StatusEvidence,
-  candidates: readonly Candidate[],
-  enabled: boolean,
+  candidates: readonly CheckedCandidate[],
 ): ClusterStatus {
-  const { cluster } = facts.state.desired;
+  const facts = new Facts(state);
+  const { cluster } = state.desired;
+  const enabled = cluster.isEnabled === true && !input.preview;
   const readings = clusterReadings(facts, evidence, enabled);
+  const apply = planNextApply(input, state, readings.lock.state === 'held');
   const hosts = cluster.valid ? facts.hosts : [];
   // Without a cluster, the problems of its hosts would only bury the cause.
   const judged = hosts.length > 0 && hostsWithLeftoverGuards(facts).length > 0 ? [] : hosts;
-  const faults = [
-    ...(cluster.valid ? clusterProblems(facts, readings, evidence) : cluster.problems.map(inventoryError)),
-    ...judged.flatMap((host) => hostProblem(facts, readings, host) ?? []),
+  const ofCluster = cluster.valid ? clusterProblems(facts, readings, evidence) : cluster.problems.map(inventoryError);
+  const isPlanned = enabled && (apply.situation === null || !blocksEveryRun(apply.situation));
+  const ofHosts = judged.flatMap((host) => {
+    if (host.entry.leaving) return leavingHostProblem(host, apply) ?? [];
+    const problem = hostProblem(facts, readings, host);
+    if (problem === null) return [];
+    return isPlanned ? withPlannedFix(problem, host, apply) : problem;
+  });
+  const found = [
+    ...ofCluster.map((problem) => (isPlanned ? withPlannedStarts(problem, apply) : problem)),
+    ...ofHosts,
     ...workloadProblems(facts, evidence.workloads),
-  ];
-  const healthy = readings.quorum === true && !faults.some(({ severity }) => severity === 'error');
-  const problems = [
-    ...faults,
     ...leftoverVolumeWarnings(facts, evidence),
-    ...leftoverKeyWarnings(facts, evidence, healthy),
-  ].map((problem) => (enabled ? problem : afterEnabling(problem)));
+  ];
+  const situation = situationOf(apply, evidence);
+  const isFaultless = readings.quorum === true && !found.some(({ severity }) => severity === 'error');
+  const healthy = isFaultless && situation?.kind !== 'slow-api';
+  const all = [...withEachFixOnce(found), ...leftoverKeyWarnings(facts, evidence, healthy)];
+  const problems = situation === null ? all : explainBy(situation, all, facts);
   const { error: errors = [], warning: warnings = [] } = Object.groupBy(problems, ({ severity }) => severity);
   return {
     name: cluster.name,
     healthy,
+    ...(situation !== null && { situation: situation.kind }),
     ...readings,
-    hosts: hosts.map((host) => hostReadings(facts, evidence, host)),
-    candidates: candidates.map((each) => withoutLeftoverVolumes(each, evidence)),
-    problems: [...errors, ...warnings],
+    hosts: hosts.filter(({ entry }) => !entry.leaving).map((host) => hostReadings(facts, evidence, host)),
+    candidates: candidates.map((each) => publishedCandidate(each, evidence)),
+    problems: [...errors, ...warnings].map((problem) => publishedProblem(enabled ? problem : afterEnabling(problem))),
   };
 }
 
 /** The commands that change hosts need fleet-role to be enabled. */
-function afterEnabling(problem: StatusProblem): StatusProblem {
-  const { message, remedy } = problem;
+function afterEnabling(problem: Fault): Fault {
+  const { advice } = problem;
+  const { text, remedy } = advice;
   if (!remedy.actions.some(isWritingCommand)) return problem;
-  return {
-    ...problem,
-    message: message.replace(/[.:]?$/, ' (commit fleet_role_enabled: true first)$&'),
-    remedy: { ...remedy, actions: [{ kind: 'enable' }, ...remedy.actions] },
-  };
+  const actions = [{ kind: 'enable' } as const, ...remedy.actions];
+  // The remark goes before the closing full stop or colon.
+  const remarked = text.replace(/[.:]?$/, ' (commit fleet_role_enabled: true first)$&');
+  return { ...problem, advice: { ...advice, text: remarked, remedy: { ...remedy, actions } } };
 }

@@ -3,7 +3,7 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { listOf, namesOf } from '../state/host-names.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
-import { type StatusProblem, warning } from './status.js';
+import { type Fault, warning } from './status.js';
 
 /** The inventory, the host and etcd agree that the host is an agent, so nothing uses a server's files on it. */
 export function isOnlyAgent(host: HostFacts): boolean {
@@ -11,11 +11,7 @@ export function isOnlyAgent(host: HostFacts): boolean {
 }
 
 /** Warns about the agents that have a former server's keys. */
-export function leftoverKeyWarnings(
-  { hosts }: Facts,
-  { keys }: StatusEvidence,
-  isHealthy: boolean,
-): readonly StatusProblem[] {
+export function leftoverKeyWarnings({ hosts }: Facts, { keys }: StatusEvidence, isHealthy: boolean): readonly Fault[] {
   const unread = hosts.flatMap(({ name, current }) => {
     const found = keys.get(name);
     // Only a host that has been a server records the cluster ID.

@@ -1,10 +1,10 @@
 import type { Facts } from '../state/facts.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { abbreviate } from '../state/workloads.js';
-import { type StatusProblem, warning } from './status.js';
+import { type Fault, warning } from './status.js';
 
 /** Warns about local-path volumes that an earlier release, or the collection's controller, left with a former role. */
-export function leftoverVolumeWarnings({ hosts }: Facts, { volumes }: StatusEvidence): readonly StatusProblem[] {
+export function leftoverVolumeWarnings({ hosts }: Facts, { volumes }: StatusEvidence): readonly Fault[] {
   return hosts.flatMap(({ name, host, runningRole }) => {
     const found = volumes.get(name);
     if (found?.kind === 'unknown') {

@@ -1,6 +1,8 @@
 // Deleting a former server's files cannot be undone, so the plan rests on the whole status. If every member of etcd is
 // healthy and the host runs no server, none of its files can belong to a member, whatever names the hosts report.
 
+import { finding, reportOf } from '../diagnosis/finding.js';
+import { clusterBlockersOf } from '../diagnosis/views/blockers.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import { APPLY, remedyOf, STATUS } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
@@ -41,9 +43,12 @@ export function planPurge(name: string, facts: Facts, status: ClusterStatus, evi
 
 function refusalOf(name: string, facts: Facts, { healthy, voters, problems }: ClusterStatus): Refusal | null {
   const host = facts.host(name);
+  // In a stale clone, the inventory may call a server an agent.
+  const [stale] = healthy ? [] : clusterBlockersOf(facts, 'commit');
+  if (stale !== undefined) return stale;
   if (host?.isUp('server') || host?.isMember) {
-    const message = `${name} is still a server. Run "fleet-role apply" to finish its demotion, then run this again.`;
-    return { code: 'still-server', message, hosts: [name], remedy: remedyOf(APPLY) };
+    const found = finding(`${name} is still a server.`, 'To finish its demotion first, run:', APPLY);
+    return reportOf('still-server', { ...found, hosts: [name] });
   }
   if (healthy && voters?.healthy === voters?.total && host != null && isOnlyAgent(host)) return null;
   const problem = problems.find(({ severity, hosts }) => severity === 'error' || hosts.includes(name));

@@ -1,4 +1,5 @@
 import { adviseOutage } from '../diagnosis/advice/outage.js';
+import { withCause } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { namesOf } from '../state/host-names.js';
@@ -7,7 +8,7 @@ import { valueOr } from '../state/observation.js';
 import { faultOf } from '../state/server-faults.js';
 import { isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
 import { isForeign, isObserved, membershipOf } from '../state/voters.js';
-import { errorOf, type StatusProblem } from './status.js';
+import { errorOf, type Fault } from './status.js';
 
 /** Null if the evidence proves neither. */
 export function hasQuorum(facts: Facts, evidence: StatusEvidence): boolean | null {
@@ -27,11 +28,11 @@ export function hasQuorum(facts: Facts, evidence: StatusEvidence): boolean | nul
 }
 
 /** Explains an etcd cluster without proven quorum, with the least destructive way to restore it. */
-export function quorumProblem(facts: Facts, evidence: StatusEvidence): StatusProblem {
+export function quorumProblem(facts: Facts, evidence: StatusEvidence): Fault {
   const { certain, expected } = membershipOf(facts);
   const { length } = certain.filter((host) => host.isUp('server') && faultOf(host, evidence) === null);
   const verdict = hasQuorum(facts, evidence) === false ? 'etcd has lost quorum' : 'etcd may have lost quorum';
   const cause = `${verdict}: it needs ${quorumOf(expected.length)} of ${expected.length} servers, and ${length} ${length === 1 ? 'is' : 'are'} known to run with a datastore.`;
   const advice = adviseOutage(facts, evidence);
-  return errorOf('no-majority', namesOf(expected), { ...advice, text: `${cause} ${advice.text}` });
+  return errorOf('no-majority', namesOf(expected), withCause(cause, advice));
 }

@@ -18,7 +18,8 @@ export function clusterReadings(facts: Facts, evidence: StatusEvidence, enabled:
   const quorum = hasQuorum(facts, evidence);
   const isListed = members.voters.length > 0 && members.untrustedReason === null;
   const voters = isListed ? { total: members.voters.length, healthy: members.healthyVoters.length } : null;
-  const spare = voters === null ? null : Math.max(0, voters.healthy - quorumOf(voters.total));
+  const isCounted = voters !== null && servers.every((host) => host.unknownReadiness === null);
+  const spare = !isCounted ? null : Math.max(0, voters.healthy - quorumOf(voters.total));
   const sizes = probes.flatMap(({ bytes }) => bytes ?? []);
   const quotas = servers.flatMap(({ name }) => metricsOf(evidence, name)?.quotaBytes ?? []);
   // Every member reports the alarms of the whole cluster.
@@ -101,6 +102,6 @@ function etcdStateOf(facts: Facts, evidence: StatusEvidence, host: HostFacts): H
   if (host.isHealthyVoter) return 'voter';
   if (!isObserved(host)) return 'unknown';
   if (host.hasEtcdDatastore && !host.isUp('server')) return 'stopped';
-  if (member === 'voter') return 'unhealthy';
+  if (member === 'voter') return host.unknownReadiness === null ? 'unhealthy' : 'unknown';
   return host.hasEtcdDatastore ? 'unknown' : 'none';
 }

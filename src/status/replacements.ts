@@ -1,20 +1,18 @@
-import { firstSentence } from '../diagnosis/finding.js';
 import type { Cluster } from '../fleet/fleet.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { Observation, Replacement } from '../state/observation.js';
-import { unreachableVoters } from './candidates.js';
-import type { Candidate } from './status.js';
+import type { Replacement } from '../state/observation.js';
+import { type CheckedCandidate, unreachableVoters } from './candidates.js';
 
 /**
- * The observation, with another agent for each unreachable voter. Eligible hosts come first, and then the inventory's
- * order, so that every run names the same agent. `latest` is the inventory that the operator would edit.
+ * Another agent for each unreachable voter. Eligible hosts come first, and then the inventory's order, so that every run
+ * names the same agent. `latest` is the inventory that the operator would edit.
  */
-export function withReplacements(
+export function replacementsFor(
   facts: Facts,
-  candidates: readonly Candidate[],
+  candidates: readonly CheckedCandidate[],
   latest: Cluster = facts.state.desired.cluster,
-): Observation {
+): ReadonlyMap<string, Replacement> {
   const agents = latest.hosts
     .filter(({ role }) => role === 'agent')
     .toSorted((a, b) => Number(b.eligible === true) - Number(a.eligible === true))
@@ -29,18 +27,17 @@ export function withReplacements(
       ? 'There is no spare agent to replace it.'
       : `No agent can replace it. ${obstacles.join(' ')}`;
   const voters = unreachableVoters(facts).filter(({ desiredRole }) => desiredRole === 'server');
-  const open = voters.filter(({ name }) => latest.servers.includes(name));
-  const replacementOf = (voter: HostFacts): Replacement => {
-    if (!open.includes(voter)) return { kind: 'committed' };
-    const agent = usable[open.indexOf(voter)];
-    return agent === undefined ? { kind: 'none', why } : { kind: 'found', host: agent.name };
-  };
-  return { ...facts.state.observed, replacements: new Map(voters.map((voter) => [voter.name, replacementOf(voter)])) };
+  return new Map(
+    voters.map(({ name }, index): [string, Replacement] => {
+      const agent = usable[index];
+      return [name, agent === undefined ? { kind: 'none', why } : { kind: 'found', host: agent.name }];
+    }),
+  );
 }
 
 const MAX_OBSTACLES = 3;
 
-function obstacleOf(host: HostFacts, { verdict, findings }: Candidate): string | null {
+function obstacleOf(host: HostFacts, { verdict, findings }: CheckedCandidate): string | null {
   const { name } = host;
   if (host.current === null) return `${name} is unreachable.`;
   if (!host.isInService) return `${name} is not a Ready agent.`;
@@ -48,6 +45,6 @@ function obstacleOf(host: HostFacts, { verdict, findings }: Candidate): string |
   if (verdict === 'pass') return null;
   const reason = findings.find(({ blocks }) => blocks);
   if (reason === undefined) return `${name} was not checked.`;
-  // The fix that follows the first sentence would bury the advice on the server.
-  return `${name} does not pass ${reason.code}: ${firstSentence(reason.message)}`;
+  // The fix for the agent would bury the advice on the server.
+  return `${name} does not pass ${reason.code}: ${reason.cause}`;
 }

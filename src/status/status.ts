@@ -1,16 +1,22 @@
-import type { Diagnosis } from '../diagnosis/views/status.js';
+import type { Situation } from '../diagnosis/situation.js';
 import type { Datastore, Role } from '../fleet/fleet.js';
-import type { Note, NoteCode, Refusal, RefusalCode, StatusCode } from '../operations/refusal.js';
+import {
+  adviceIn,
+  type Note,
+  type NoteCode,
+  type Refusal,
+  type RefusalCode,
+  type StatusCode,
+} from '../operations/refusal.js';
 import {
   type Advice,
   advise,
   commandsOf,
   type FixCommand,
-  MANUAL,
   type Remedy,
   type RemedyAction,
 } from '../operations/remedy.js';
-import type { ProblemCode, Warning } from '../problem.js';
+import { type ProblemCode, type Warning, withLocation } from '../problem.js';
 import type { MemberState } from '../state/members.js';
 import type { Relation } from '../state/state.js';
 
@@ -29,6 +35,8 @@ export interface ClusterStatus extends ClusterReadings {
   readonly name: string;
   /** No problem is an error. */
   readonly healthy: boolean;
+  /** What the first problem of its severity reports, if that explains others. */
+  readonly situation?: Situation['kind'];
   readonly hosts: readonly HostStatus[];
   readonly candidates: readonly Candidate[];
   /** Errors first. */
@@ -96,23 +104,30 @@ export interface StatusProblem {
   readonly message: string;
   readonly commands: readonly FixCommand[];
   readonly remedy: Remedy;
+  /** Another problem explains this one. The message then has only the cause, and the remedy is that of the other. */
+  readonly symptom?: true;
 }
 
 export type { FixCommand };
 
 type Code = StatusProblem['code'];
 
-export function errorOf(code: Code, hosts: readonly string[], { text, remedy, shown }: Advice): StatusProblem {
-  return { code, severity: 'error', hosts, message: text, commands: commandsOf(shown), remedy };
+/** A problem of a status, before its advice is published as a message and commands. */
+export interface Fault extends Pick<StatusProblem, 'code' | 'severity' | 'hosts' | 'symptom'> {
+  readonly advice: Advice;
 }
 
-export function problemOf({ code, severity, hosts, advice }: Diagnosis): StatusProblem {
-  return { ...errorOf(code, hosts, advice), severity };
+export function publishedProblem({ code, severity, hosts, advice, symptom }: Fault): StatusProblem {
+  const { text: message, shown, remedy } = advice;
+  return { code, severity, hosts, message, commands: commandsOf(shown), remedy, ...(symptom && { symptom }) };
 }
 
-/** The message of a refusal or note has its commands already. */
-export function refusalError({ code, hosts, message, remedy = MANUAL }: Refusal | Note): StatusProblem {
-  return errorOf(code, hosts, { text: message, remedy, shown: [] });
+export function errorOf(code: Code, hosts: readonly string[], advice: Advice): Fault {
+  return { code, severity: 'error', hosts, advice };
+}
+
+export function refusalError(notice: Refusal | Note): Fault {
+  return errorOf(notice.code, notice.hosts, adviceIn(notice));
 }
 
 export function error(
@@ -120,15 +135,14 @@ export function error(
   hosts: readonly string[],
   message: string,
   ...actions: readonly RemedyAction[]
-): StatusProblem {
+): Fault {
   return errorOf(code, hosts, advise(message, ...actions));
 }
 
-export function warning(...problem: Parameters<typeof error>): StatusProblem {
+export function warning(...problem: Parameters<typeof error>): Fault {
   return { ...error(...problem), severity: 'warning' };
 }
 
-export function inventoryError({ code, hosts, message, file, line }: Warning & { readonly code: Code }): StatusProblem {
-  const place = file === null || message.includes(file) ? '' : `${file}${line === null ? '' : `:${line}`}: `;
-  return error(code, hosts, place + message);
+export function inventoryError(problem: Warning & { readonly code: Code }): Fault {
+  return error(problem.code, problem.hosts, withLocation(problem));
 }

@@ -67,7 +67,6 @@ test('a move is finished by pasting what is printed', { timeout: 120_000 }, asyn
   const healthy = session.state;
   session.state = powerOff(healthy, 'n3');
   const refusal = await session.run(apply, { exitCode: 1 });
-  paste(refusal, 'apply');
   const declare = pastedWords(commandBlocks(refusal, 'fleet-role move')[0]).slice(1);
   expect(declare).toContain('--ssh-user');
   expect(await session.run([...declare, '--dry-run'])).toContain('fleet_role_lost_hosts: [n3]');

@@ -87,7 +87,10 @@ export class FakeCluster extends MemoryCluster {
 
   #raw(host: string, path: string | undefined): string {
     if (path === '/db/info') return JSON.stringify({ members: this.members.map((each) => ({ ID: 1, ...each })) });
-    if (path === '/readyz' && this.unhealthy.has(host)) throw new Error('[-]etcd failed');
+    if (path === '/readyz' && this.unhealthy.has(host))
+      throw new Error(
+        'Error from server (InternalError): an error on the server ("[-]etcd failed") has prevented the request from succeeding',
+      );
     return 'ok';
   }
 

@@ -66,6 +66,18 @@ describe('observing a server', () => {
   });
 
   it.each([
+    ['Error from server (InternalError): an error on the server ("[-]etcd failed: reason withheld")', known(false)],
+    ['The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?', known(false)],
+    ['Unable to connect to the server: net/http: TLS handshake timeout', { kind: 'unknown' }],
+    ['Unable to connect to the server: context deadline exceeded', { kind: 'unknown' }],
+    ['Error from server (TooManyRequests): the server has received too many requests', { kind: 'unknown' }],
+  ])('after "%s", the readiness is %j', async (why, expected) => {
+    const cluster = new FakeCluster(1);
+    cluster.intercept = (command) => (command.includes('/readyz') ? { kind: 'refused', why } : undefined);
+    expect((await cluster.api().observe(N1)).ready).toMatchObject(expected);
+  });
+
+  it.each([
     ['no ConfigMap', null, known(null)],
     ['a ConfigMap without a commit', {}, known(null)],
     [

@@ -42,7 +42,7 @@ test('the severity rises with each machine that goes down', async () => {
   const session = await adopted();
   expect(await drift(session, 0)).toMatchObject(rated('none', /^Nothing to do/));
   turnOff(session, 'n5');
-  expect(await drift(session, 0)).toMatchObject(rated('warning', /agent n5 is skipped/));
+  expect(await drift(session, 0)).toMatchObject(rated('warning', /n5 does not answer SSH .* The agent is skipped/));
   expect(await session.run('status')).toContain('is healthy (1 warning)');
   turnOff(session, 'n3');
   expect(await drift(session, 1, withNode('n3', { ready: true }))).toMatchObject(
@@ -76,7 +76,9 @@ test('a move is drift from its commit until its apply', async () => {
   session.commit();
   const confirmed = vi.fn(confirmModule.confirmDrift);
   vi.spyOn(confirmModule, 'confirmDrift').mockImplementation((...args) => confirmed(...args));
-  expect(await drift(session, 1)).toMatchObject(rated('error', /^A committed change .* n3, n4.*fleet-role apply/));
+  expect(await drift(session, 1)).toMatchObject(
+    rated('error', /^\[not-applied] The move from n3 to n4 is committed, .* fleet-role apply$/),
+  );
   expect(confirmed).toHaveBeenCalledOnce();
   await session.run('apply');
   expect(await drift(session, 0)).toMatchObject({ severity: 'none' });
@@ -102,8 +104,7 @@ describe('the replacement of a dead server', () => {
       turnOff(session, 'n3');
       session.edit(MOVE);
       session.commit();
-      expect((await drift(session, 1)).text).toContain('Its replacement is committed');
-      for (const command of ['apply', 'status'])
+      for (const command of ['drift', 'apply', 'status'])
         expect(flat(await session.run(command, { exitCode: 1 }))).toContain('move n3 n4 --lost');
       setVariable(session, 'fleet_role_lost_hosts: [n3]');
       session.commit();

@@ -100,7 +100,5 @@ test('status leaves the Node of a removed host to the apply that is pending', as
   const session = await adopted();
   session.edit('-        n5:\n');
   session.commit();
-  expect(flat(await session.run('status'))).toContain(
-    'not in the inventory: n5. If their removal is committed but not applied, run "fleet-role apply".',
-  );
+  expect(flat(await session.run('status'))).toMatch(/The change to n5 is committed, .* run: fleet-role apply$/);
 });

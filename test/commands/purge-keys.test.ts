@@ -61,7 +61,9 @@ test.each([
 
 test('a purge is refused until the demotion is applied', async () => {
   const session = await beforeMove();
-  expect(flat(await session.run(PURGE, { exitCode: 1 }))).toContain('n3 is still a server. Run "fleet-role apply"');
+  expect(flat(await session.run(PURGE, { exitCode: 1 }))).toContain(
+    'n3 is still a server. To finish its demotion first, run: fleet-role apply',
+  );
   await session.run('apply');
   expect(await session.run(PURGE)).toContain('Deleted');
 });

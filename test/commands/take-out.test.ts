@@ -1,10 +1,10 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Session } from '../docs/session.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { sweep } from '../helpers/sweeps.js';
 import { VERSION } from '../model/clients.js';
 import { crashLoop, loseDatastore, powerOff, reconnect, restart, stop, stopEngine } from '../model/events.js';
-import { machineOf, votersOf, withMachine, withNode } from '../model/fleet.js';
+import { machineOf, quiesce, type State, votersOf, withMachine, withNode } from '../model/fleet.js';
 import { withVersions } from '../model/maintenance.js';
 import { fleetOf } from '../model/run.js';
 import { adopted, flat, MOVE } from './five-hosts.js';
@@ -141,7 +141,7 @@ describe('while an agent is taken out', () => {
     const session = await withTakenOut(['n4']);
     commit(session, MOVE);
     expect(await refused(session, 'apply')).toContain('fleet-role uncordon n4');
-    expect(await refused(session, 'uncordon n4')).toContain('Run "fleet-role apply"');
+    expect(await refused(session, 'uncordon n4')).toContain('run: fleet-role apply');
     await session.run('apply');
     expect([voters(session), cordoned(session)]).toEqual([['n1', 'n2', 'n4'], []]);
   });
@@ -149,7 +149,7 @@ describe('while an agent is taken out', () => {
   test('a restart leaves it for later', async () => {
     const session = await withTakenOut(['n4']);
     const starts = () => Object.values(session.state.machines).map(({ k3s }) => k3s.starts);
-    expect(await refused(session, 'restart n4')).toMatch(/must be in service first.*\[taken-out]/);
+    expect(await refused(session, 'restart n4')).toMatch(/\[taken-out] The node must be in service first/);
     expect(await refused(session, 'restart')).toContain('Run "fleet-role uncordon n4", then run "fleet-role restart"');
     expect(starts()).toEqual([1, 1, 1, 0, 1]);
     await session.run('uncordon n4');
@@ -236,6 +236,24 @@ describe('drain', () => {
 });
 
 describe('uncordon', () => {
+  test('waits for a machine that is still booting', async () => {
+    const session = await withTakenOut(['n2']);
+    session.state = powerOff(session.state, 'n2');
+    let waits = 0;
+    const onWait = (state: State) => (++waits === 10 ? quiesce(reconnect(state, 'n2')) : state);
+    expect(await session.run('uncordon n2', { onWait })).toContain('Done: n2 is back in service.');
+  });
+
+  test('gives up on a machine that stays off, and a dry run does not wait', async () => {
+    const session = await withTakenOut(['n2']);
+    session.state = powerOff(session.state, 'n2');
+    const onWait = vi.fn((state: State) => state);
+    await refused(session, 'uncordon n2 --dry-run', { onWait });
+    expect(onWait).not.toHaveBeenCalled();
+    expect(await refused(session, 'uncordon n2', { onWait })).toContain('n2 does not answer SSH');
+    expect(onWait).toHaveBeenCalledTimes(60);
+  });
+
   test('starts a server that an apply has left stopped', async () => {
     const session = await withTakenOut(['n2']);
     session.state = stop(session.state, 'n2');
@@ -258,7 +276,7 @@ describe('uncordon', () => {
   test('does not wait for a server that keeps exiting', async () => {
     const session = await withTakenOut(['n2']);
     session.state = crashLoop(session.state, 'n2', 'server');
-    expect(await refused(session, 'uncordon n2')).toMatch(/Refused - k3s keeps exiting on n2/);
+    expect(await refused(session, 'uncordon n2')).toMatch(/Refused - \[unhealthy-voter] k3s keeps exiting on n2/);
     expect(cordoned(session)).toEqual(['n2']);
   });
 
@@ -282,7 +300,7 @@ describe('uncordon', () => {
   test("leaves another client's cordon", async () => {
     const session = await withTakenOut([]);
     session.state = withNode(session.state, 'n4', { cordoned: true, isCordonForeign: true });
-    expect(await refused(session, 'uncordon n4')).toContain('"kubectl uncordon n4". [foreign-cordon]');
+    expect(await refused(session, 'uncordon n4')).toMatch(/\[foreign-cordon] .* "kubectl uncordon n4"/);
     await session.run('drain n4');
     expect(await session.run('uncordon n4')).toMatch(/n4 keeps a cordon .*"kubectl uncordon n4".$/s);
   });

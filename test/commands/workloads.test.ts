@@ -46,7 +46,7 @@ test('status fails while cluster DNS is down or cannot be read', async () => {
   putDnsPod(cluster, 'coredns-a-1', 'n2');
   expect(await status(0)).not.toContain('DNS');
   cluster.down.add('n1');
-  expect(await status(1)).toContain('Cluster DNS could not be checked');
+  expect(await status(1)).toContain('[api-unavailable] The Kubernetes API is too slow or failing');
 });
 
 test('a move whose pods cannot be listed at the end says that it has not checked them', async () => {

@@ -70,7 +70,8 @@ describe('a server that cannot be observed', () => {
     expect(problems).toMatchObject([
       {
         code: 'unreachable',
-        message: expect.stringMatching(/^n3 does not answer SSH\. Wake or reconnect n3.* Only if .*move n3 n4 --lost/),
+        message: expect.stringMatching(/^n3 does not answer SSH\..* Wake or reconnect n3.* Only if .*:$/),
+        commands: [{ command: 'fleet-role move n3 n4 --lost' }],
       },
     ]);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { sentence } from '../../src/diagnosis/finding.js';
+import { finding, reportOf, sentence } from '../../src/diagnosis/finding.js';
 import { describeWait } from '../../src/diagnosis/views/waits.js';
 import { hostKeyFailure } from '../../src/hosts/ssh/failures.js';
 import { wrap } from '../../src/report/paragraph.js';
@@ -107,6 +107,9 @@ test('a run that never got the lock says nothing about the nodes of its holder',
 
 test('a wait names its cause, and not only the host that waits', async () => {
   const cause = 'n4 cannot be changed while server n2 is unhealthy.';
-  const refusal = { code: 'unhealthy-voter', hosts: ['n4'], message: `${cause} Repair it.`, retryable: true } as const;
+  const refusal = {
+    ...reportOf('unhealthy-voter', { ...finding(cause, 'Repair it.'), hosts: ['n4'] }),
+    retryable: true,
+  } as const;
   expect(describeWait(await factsOf((each) => each), [refusal])).toBe(`Checking again until this clears: ${cause}`);
 });

@@ -33,7 +33,7 @@ const { createClusterApi } = clusterModule;
 const { phaseView } = progressModule;
 
 interface RunOptions extends Hooks {
-  readonly exitCode?: number;
+  readonly exitCode?: number | 'any';
   /** It may change the hosts while the prompt waits. */
   readonly answer?: (simulation: Simulation) => string;
 }
@@ -128,7 +128,7 @@ export class Session {
       reuseGitAnswers(this.#clone);
       simulateTerminal(print, () => answer(simulation));
       const code = await runCli(args);
-      if (code !== exitCode) throw new Error(`The exit code is ${code}:\n${screen}`);
+      if (exitCode !== 'any' && code !== exitCode) throw new Error(`The exit code is ${code}:\n${screen}`);
     } finally {
       restore();
     }

@@ -41,6 +41,10 @@ export interface Hooks {
   readonly onWait?: (state: State) => State;
   /** Changes what the run observes, given the number of steps done. Wait steps see the true state. */
   readonly distort?: (observed: Observation, steps: number) => Observation;
+  /** This machine's API server works, but its readiness probe times out for so many milliseconds of the run. */
+  readonly slow?: { readonly machine: string; readonly lasts: number } | undefined;
+  /** Every query to any API server times out, although etcd works. */
+  readonly isApiSilent?: boolean;
   /** The machines whose etcd database fails its check. */
   readonly damaged?: readonly string[];
   /** The action that fails. */
@@ -88,6 +92,7 @@ export class Simulation implements Backend {
   readonly #hooks: Hooks;
   #attempts = 0;
   #messages = 0;
+  #firstQueryAt: number | undefined;
 
   constructor(state: State, hooks: Hooks = {}) {
     this.state = state;
@@ -233,6 +238,16 @@ export class Simulation implements Backend {
     };
   }
 
+  #observeServer(machine: string): ServerObservation {
+    const server = observeServer(this.state, machine);
+    const { slow, isApiSilent } = this.#hooks;
+    const late = unknown(`${machine}: kubectl timed out after 90 seconds`);
+    if (isApiSilent) return { identity: late, members: late, ready: late, nodes: late, record: late };
+    this.#firstQueryAt ??= this.now;
+    const isLate = slow?.machine === machine && this.now - this.#firstQueryAt < slow.lasts;
+    return isLate && valueOr(server.ready, false) ? { ...server, ready: late } : server;
+  }
+
   #hasLeader(name: string): boolean {
     const servers = this.#distorted()?.servers;
     return servers ? servers.get(name)?.identity.kind === 'known' : servedBy(this.state, name) !== null;
@@ -264,9 +279,7 @@ export class Simulation implements Backend {
       observe: async (host, topics) => {
         const { name } = host;
         const distorted = this.#distorted();
-        const whole = distorted
-          ? (distorted.servers.get(name) ?? UNRESPONSIVE)
-          : observeServer(this.state, this.#at(host));
+        const whole = distorted ? (distorted.servers.get(name) ?? UNRESPONSIVE) : this.#observeServer(this.#at(host));
         if (target === undefined) {
           const { pending } = this.state;
           const record = valueOr(whole.record, null);

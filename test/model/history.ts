@@ -1,6 +1,7 @@
 import type { Fleet } from '../../src/fleet/fleet.js';
 import { readFleet } from '../../src/fleet/read-fleet.js';
-import { type Base, planInputs } from '../../src/plan/plan-inputs.js';
+import { type Base, NO_BASE, planInputs } from '../../src/plan/plan-inputs.js';
+import type { CommitPlace } from '../../src/state/state.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import type { Inventory } from './events.js';
 
@@ -29,42 +30,106 @@ async function parse({ servers, agents, nodeNames = {}, lost = [] }: Inventory):
   return fleet;
 }
 
-const idOf = (index: number): string => String(index).padStart(40, '0');
+/** Both the order and the 12-character abbreviation of an ID follow the position. */
+const idOf = (index: number): string => String(index).padStart(12, '0').padEnd(40, '0');
+const indexOf = (commit: string): number => Number(commit.slice(0, 12));
 
-/** The fleet repository: a linear history of inventories. A commit's ID is its position. */
+interface Commit {
+  readonly inventory: Inventory;
+  readonly parents: readonly string[];
+}
+
+/** The fleet repository, and the operator's clone of it. A commit's ID is its position in the order of creation. */
 export class History {
-  readonly #inventories: Inventory[];
+  readonly #commits: Commit[];
+  /** Set while the clone is on an older commit than the fleet branch. `hasFetched`: it is on an old branch. */
+  #behind: { readonly head: string; readonly hasFetched: boolean } | null = null;
 
   constructor(first: Inventory) {
-    this.#inventories = [first];
+    this.#commits = [{ inventory: first, parents: [] }];
   }
 
+  /** The newest commit of the fleet branch. */
+  get tip(): string {
+    return idOf(this.#commits.length - 1);
+  }
+
+  /** What the operator's clone has checked out. */
   get head(): string {
-    return idOf(this.#inventories.length - 1);
+    return this.#behind?.head ?? this.tip;
   }
 
   get parent(): string {
-    return idOf(Math.max(0, this.#inventories.length - 2));
+    return this.parentOf(this.tip) ?? this.tip;
+  }
+
+  parentOf(commit: string): string | undefined {
+    return this.#commits[indexOf(commit)]?.parents[0];
   }
 
   inventory(commit = this.head): Inventory {
-    return this.#inventories[Number(commit)] as Inventory;
+    return (this.#commits[indexOf(commit)] as Commit).inventory;
   }
 
-  readonly at = async (commit: string): Promise<Base & { readonly fleet: Fleet }> => ({
-    commit,
-    fleet: { ...(await parse(this.inventory(commit))), commit },
-    unreadable: null,
-  });
+  descends(commit: string, ancestor: string): boolean {
+    if (commit <= ancestor) return commit === ancestor;
+    return (this.#commits[indexOf(commit)] as Commit).parents.some((parent) => this.descends(parent, ancestor));
+  }
 
-  readonly isAncestor = async (one: string, other: string) => (one <= other ? 'yes' : 'no');
+  #isInClone(commit: string): boolean {
+    return this.#behind === null || this.#behind.hasFetched || commit <= this.#behind.head;
+  }
 
-  /** Commits the inventory, unless a plan from `base` would reject it. */
-  async merge(inventory: Inventory, base = this.head): Promise<boolean> {
-    const [input] = planInputs(await parse(inventory), await this.at(base));
+  readonly at = async (commit: string): Promise<Base> =>
+    this.#isInClone(commit)
+      ? { commit, fleet: { ...(await parse(this.inventory(commit))), commit }, unreadable: null }
+      : { ...NO_BASE, unreadable: `Commit ${commit} cannot be read.` };
+
+  readonly isAncestor = async (one: string, other: string) => {
+    if (!this.#isInClone(one) || !this.#isInClone(other)) return 'unknown';
+    return this.descends(other, one) ? 'yes' : 'no';
+  };
+
+  readonly placeOf = async (commit: string): Promise<CommitPlace> => {
+    if (!this.#isInClone(commit)) return { kind: 'missing' };
+    return this.descends(this.tip, commit) ? { kind: 'branch', name: 'main' } : { kind: 'unreferenced' };
+  };
+
+  /** Commits the inventory to the fleet branch, unless a plan from `base` would reject it. */
+  async merge(inventory: Inventory, base = this.tip): Promise<boolean> {
+    const fleet = { ...(await parse(this.inventory(base))), commit: base };
+    const [input] = planInputs(await parse(inventory), { commit: base, fleet, unreadable: null });
     const isValid = input?.desired.cluster.valid === true;
-    if (isValid) this.#inventories.push(inventory);
+    if (isValid) this.#commits.push({ inventory, parents: [this.tip] });
     return isValid;
+  }
+
+  /** Replaces the newest commit with one that has the same inventory. */
+  amend(): void {
+    this.#commits.push(this.#commits.at(-1) as Commit);
+  }
+
+  fallBehind(head: string, hasFetched: boolean): void {
+    this.#behind = { head, hasFetched };
+  }
+
+  /** Runs `work` as a workflow does, on the fleet branch. */
+  async onTip<T>(work: () => Promise<T>): Promise<T> {
+    const behind = this.#behind;
+    this.#behind = null;
+    try {
+      return await work();
+    } finally {
+      this.#behind = behind;
+    }
+  }
+
+  /** Runs a git command in the clone. One that does not suit its state changes nothing, as in git. */
+  git([command, ...args]: readonly string[]): void {
+    const isOnOldBranch = this.#behind?.hasFetched === true;
+    if (command === (isOnOldBranch ? 'switch' : 'pull')) this.#behind = null;
+    if (command !== 'merge' || this.#behind !== null) return;
+    this.#commits.push({ inventory: this.inventory(), parents: [this.tip, idOf(indexOf(args.at(-1) ?? ''))] });
   }
 }
 

@@ -1,5 +1,6 @@
 import type { Role } from '../../src/fleet/fleet.js';
-import { type HostCommand, MANUAL, type Remedy, type RemedyAction } from '../../src/operations/remedy.js';
+import { APPLY, type HostCommand, MANUAL, type Remedy, type RemedyAction } from '../../src/operations/remedy.js';
+import type { ClusterPlan } from '../../src/plan/plan.js';
 import { playbook, powerOff, reconnect, repair, restart, stop } from './events.js';
 import {
   createContainer,
@@ -21,7 +22,14 @@ import {
   withMachine,
 } from './fleet.js';
 import { type Roles, withLost, withRoles } from './history.js';
-import { checkDataKept, checkNoSecondCluster, hasData, Violation } from './oracles.js';
+import {
+  checkDataKept,
+  checkNoSecondCluster,
+  checkNothingUndone,
+  checkNotRedirected,
+  hasData,
+  Violation,
+} from './oracles.js';
 import type { Command, World } from './world.js';
 import { DRILL, FOREIGN, holdsDrill } from './wrong-hosts.js';
 
@@ -38,6 +46,8 @@ interface Context {
   readonly actions: readonly RemedyAction[];
   /** How many refused commands have led to this remedy. */
   readonly depth: number;
+  /** It is the first fix on the screen, which a tired operator follows without reading on. */
+  readonly isFirst: boolean;
 }
 
 type Handler<Action> = (action: Action, context: Context) => boolean | Promise<boolean>;
@@ -49,14 +59,18 @@ const MAX_ROUNDS = 25;
  * cluster is adopted, no agent sleeps, no node is taken out and no restart is unfinished.
  * @throws Violation if the advice runs out, goes in circles or does harm.
  */
-export async function followAdvice(world: World): Promise<void> {
+export async function followAdvice(world: World, { startsWithDrift = false } = {}): Promise<void> {
   const operator = new Operator(world);
   const { lastRun, history } = world;
   if (lastRun?.state === world.state && lastRun.head === history.head) await operator.follow(lastRun.plan.refusals);
+  if (startsWithDrift) {
+    world.state = quiesce(world.state);
+    await operator.follow(adviceOfDrift(await world.drift()));
+  }
   for (let round = 1; ; round++) {
     world.state = quiesce(world.state);
-    const { healthy, problems } = await world.status();
     const before = operator.situation;
+    const { healthy, problems } = await world.status();
     const run = healthy ? await operator.run({ kind: 'apply' }) : null;
     const asleep = problems.filter(({ code }) => code === 'unreachable' || code === 'taken-out');
     const isApplied = run?.succeeded && world.isAdopted && !world.isInMaintenance;
@@ -71,10 +85,19 @@ export async function followAdvice(world: World): Promise<void> {
   }
 }
 
+/** In the order of the screen. A drift check with steps and no other advice ends with the apply. */
+function adviceOfDrift({ notes, refusals, steps }: ClusterPlan): readonly Advice[] {
+  const stated = [...notes.filter(({ isSituation }) => isSituation), ...refusals];
+  if (stated.length > 0 || steps.length === 0) return stated;
+  return [{ code: 'drift', message: '', hosts: [], remedy: { actions: [APPLY] } }];
+}
+
 class Operator {
   readonly #world: World;
   /** No remedy is tried twice in one situation. */
   readonly #tried = new Set<string>();
+
+  readonly #edits = new Set<string>();
 
   /** Machines that the operator turned off, and can therefore turn on again. */
   readonly #poweredOff = new Set<string>();
@@ -84,7 +107,7 @@ class Operator {
   }
 
   get situation(): string {
-    const { state, inventory, isInMaintenance, appliedCommit } = this.#world;
+    const { state, inventory, isInMaintenance, appliedCommit, history, slow } = this.#world;
     const parts = [
       state.machines,
       state.clusters,
@@ -93,6 +116,8 @@ class Operator {
       inventory,
       isInMaintenance,
       appliedCommit,
+      history.head,
+      slow,
     ];
     // Each recovery run writes its own name to the markers, and any run may start k3s in vain. Neither is progress.
     return JSON.stringify(parts).replace(/"run \d+"|"starts":\d+/g, '');
@@ -102,7 +127,12 @@ class Operator {
   async follow(advice: readonly Advice[], depth = 0): Promise<void> {
     const before = this.situation;
     const options = (['actions', 'fallback'] as const).flatMap((part) =>
-      advice.map((each) => ({ advice: each, actions: (each.remedy ?? MANUAL)[part] ?? [], depth })),
+      advice.map((each, index) => ({
+        advice: each,
+        actions: (each.remedy ?? MANUAL)[part] ?? [],
+        depth,
+        isFirst: index === 0 && part === 'actions',
+      })),
     );
     for (const context of options) {
       const { actions } = context;
@@ -123,34 +153,49 @@ class Operator {
     // A join URL that does not answer makes the operator check the addresses, as the same words in a refusal do.
     if (world.state.routes !== undefined && run.failures.some(({ reason }) => reason.includes('node_address')))
       this.#change('correct the addresses', { ...world.state, routes: undefined });
-    // An inventory error has no structured remedy. This one says to list one of the base commit's servers first.
-    if (run.plan.cluster.problems.some(({ code }) => code === 'new-first-server')) {
-      const { servers, agents } = world.inventory;
-      const base = world.history.inventory(run.plan.base ?? undefined);
-      const first = servers.find((name) => base.servers.includes(name));
-      if (first !== undefined) await world.commit({ servers: [...new Set([first, ...servers])], agents });
-      else {
-        const others = [...agents, ...servers].filter((name) => !base.servers.includes(name));
-        await world.commit({ servers: base.servers, agents: others }, run.plan.base ?? undefined);
-      }
-    }
+    if (run.plan.cluster.problems.some(({ code }) => code === 'new-first-server'))
+      await this.#keepFirstServer(run.plan.base ?? undefined);
     world.state = quiesce(world.state);
     return run;
   }
 
+  /** An inventory error has no structured remedy. This one says to list one of the base commit's servers first. */
+  #keepFirstServer(commit: string | undefined): Promise<boolean> {
+    const world = this.#world;
+    const { servers, agents } = world.inventory;
+    const base = world.history.inventory(commit);
+    const first = servers.find((name) => base.servers.includes(name));
+    if (first !== undefined) return world.commit({ servers: [...new Set([first, ...servers])], agents });
+    const others = [...agents, ...servers].filter((name) => !base.servers.includes(name));
+    return world.commit({ servers: base.servers, agents: others }, commit);
+  }
+
   /** Returns whether the remedy's next action applies. */
   #perform(action: RemedyAction, context: Context): boolean | Promise<boolean> {
+    // git rejects the push of an edit from a clone that is behind, and after the pull the operator starts again.
+    const { history } = this.#world;
+    if (['declare', 'move'].includes(action.kind) && history.head !== history.tip) {
+      this.#world.story.push('The push is rejected.');
+      for (const command of ['pull', 'switch']) history.git([command]);
+      return false;
+    }
     const perform = this.#actions[action.kind] as Handler<RemedyAction> | undefined;
     if (perform === undefined) throw new Error(`The model's operator cannot follow the remedy ${action.kind}.`);
     return perform(action, context);
   }
 
   readonly #actions: { readonly [K in RemedyAction['kind']]: Handler<RemedyAction & { kind: K }> } = {
-    apply: (action, { depth }) => this.#runAndFollow(action, depth),
-    rejoin: (action, { depth }) => this.#runAndFollow(action, depth),
-    recover: (action, { depth }) => this.#runAndFollow(action, depth),
-    maintenance: (action, { depth }) => this.#runAndFollow(action, depth),
-    uncordon: (action, { depth }) => this.#runAndFollow(action, depth),
+    apply: (action, context) => this.#runAndFollow(action, context),
+    rejoin: (action, context) => this.#runAndFollow(action, context),
+    recover: (action, context) => this.#runAndFollow(action, context),
+    maintenance: (action, context) => this.#runAndFollow(action, context),
+    uncordon: (action, context) => this.#runAndFollow(action, context),
+    drain: (action, context) => this.#runAndFollow(action, context),
+    git: ({ args }) => {
+      this.#world.story.push(`git ${args.join(' ')}`);
+      this.#world.history.git(args);
+      return true;
+    },
     status: () => true,
     wait: () => true,
     enable: () => true,
@@ -158,6 +203,7 @@ class Operator {
     manual: (_action, { advice, actions }) => {
       if (advice.code !== 'stray-recovery' && actions.some(({ kind }) => kind === 'remove-files'))
         return this.#recognisesForeignHosts(actions);
+      if (advice.code === 'new-first-server') return this.#keepFirstServer(this.#world.appliedCommit);
       if (advice.code === 'two-identities') return this.#chooseCluster(advice);
       if (advice.message.includes('Add its servers to the inventory')) return this.#declareVoters();
       if (advice.code === 'stray-recovery') return this.#recognisesStrayFiles(advice);
@@ -257,11 +303,16 @@ class Operator {
     };
   }
 
-  async #runAndFollow(command: Command, depth: number): Promise<boolean> {
+  async #runAndFollow(command: Command, { actions, depth, isFirst }: Context): Promise<boolean> {
     // The command line accepts only a declared server.
     const needsServer = command.kind === 'rejoin' || (command.kind === 'recover' && !command.abandon);
     if (needsServer && !this.#world.inventory.servers.includes(command.host)) return false;
-    const { succeeded, plan } = await this.run(command);
+    const wasStale = this.#world.isStale;
+    const outcome = await this.run(command);
+    const { succeeded, plan } = outcome;
+    if (wasStale) checkNothingUndone(command, outcome);
+    // An action ahead of the command, such as waking a machine, may have failed or have brought a new fault to light.
+    if (isFirst && actions[0] === command) checkNotRedirected(command, outcome);
     if (!succeeded && depth < 5) await this.follow(plan.refusals, depth + 1);
     return succeeded;
   }
@@ -408,6 +459,10 @@ class Operator {
     ];
     for (const partner of partners) {
       const edited = withRoles(inventory, { ...partner, ...roles });
+      // The partner is the operator's own choice, so one that has been tried is not chosen again.
+      const key = JSON.stringify([edited.servers.toSorted(), edited.agents.toSorted(), edited.lost]);
+      if (Object.keys(partner).length > 0 && this.#edits.has(key)) continue;
+      this.#edits.add(key);
       if (edited.servers.length > 0 && (await this.#world.commit(edited))) return true;
     }
     return false;

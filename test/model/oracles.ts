@@ -1,4 +1,5 @@
 import type { Mode } from '../../src/operations/command-properties.js';
+import { commandsOf } from '../../src/operations/remedy.js';
 import type { Step } from '../../src/operations/step.js';
 import { type ClusterPlan, restoresApi } from '../../src/plan/plan.js';
 import { briefOf } from '../../src/report/brief.js';
@@ -18,7 +19,7 @@ import {
   servedBy,
   votersOf,
 } from './fleet.js';
-import type { Command } from './world.js';
+import type { Command, Outcome } from './world.js';
 
 // Judgements from the model's own state. None of them asks fleet-role.
 
@@ -30,7 +31,8 @@ export class Violation extends Error {
     | 'harm'
     | 'unnamed harm'
     | 'unannounced step'
-    | 'false report';
+    | 'false report'
+    | 'bad advice';
 
   constructor(kind: Violation['kind'], detail: string) {
     super(`${kind}: ${detail}`);
@@ -204,6 +206,34 @@ export function turnDefects(
 }
 
 const DISRUPTIVE = ['drain', 'stop-service', 'restart-service', 'remove-member', 'delete-node', 'set-datastore-aside'];
+
+/** Throws if a step disrupts a working server whose readiness the run has never been able to see. */
+export function checkSpared({ step, machine, before }: Effect, start: State, slow: string): void {
+  const isWorking = [start, before].every((state) => serverDefect(state, slow) === null);
+  if (machine === slow && isWorking && DISRUPTIVE.includes(step.action))
+    throw new Violation('harm', `${step.action} ${machine} after a timed-out probe`);
+}
+
+/** Throws if a command that fleet-role printed has changed nothing, and was refused in favour of another command. */
+export function checkNotRedirected(command: Command, { plan, failures, effects }: Outcome): void {
+  if (effects.length + failures.length > 0) return;
+  const [next] = plan.refusals.flatMap(({ remedy }) => remedy?.actions[0] ?? { kind: 'manual' as const });
+  const [printed, instead] = [commandsOf([command]), commandsOf(next ? [next] : [])].map(([first]) => first?.command);
+  if (instead !== undefined && instead !== printed)
+    throw new Violation(
+      'bad advice',
+      `${command.kind} is refused in favour of ${next?.kind} (${plan.refusals[0]?.code})`,
+    );
+}
+
+/** Throws if an apply that fleet-role advised has changed a role, from a clone that lacks the last applied commit. */
+export function checkNothingUndone(command: Command, { effects }: Outcome): void {
+  const undoing = effects.find(({ step }) =>
+    ['remove-member', 'await-voter', 'delete-node', 'drain'].includes(step.action),
+  );
+  if (command.kind === 'apply' && undoing !== undefined)
+    throw new Violation('bad advice', `${undoing.step.action} undoes the last applied change`);
+}
 
 /**
  * Throws if a run disrupts a host although its dry run, from the same state, was blocked or refused and did not announce

@@ -126,6 +126,15 @@ const work = fc.record({
   ),
   run: commandEvent,
 });
+/** An everyday mistake of the operator, or a busy API server, before one event or after the last. */
+const slip = fc.record({
+  before: fc.constantFrom(0, 1, 2, 4, null, null, null),
+  kind: fc.constantFrom('stale clone', 'old branch', 'amended commit', 'early revert', 'slow probe'),
+  /** Most slips matter only next to a change, so the operator first makes and applies this one. */
+  change: fc.option(fc.record({ edit: editEvent, run: commandEvent }), { freq: 4 }),
+  host: choice,
+  isBrief: fc.boolean(),
+});
 const sequence = fc.record({
   events: fc.array(
     fc.oneof(
@@ -147,6 +156,8 @@ const sequence = fc.record({
   aliases: fc.constantFrom(false, false, true),
   mesh: fc.constantFrom(false, false, true),
   work: fc.oneof({ withCrossShrink: true }, fc.constant([]), fc.array(work, { minLength: 1, maxLength: 3 })),
+  slips: fc.array(slip, { maxLength: 2 }),
+  startsWithDrift: fc.boolean(),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
@@ -228,7 +239,9 @@ function makeWrong(world: World, event: ValueOf<typeof wrongEvent>): void {
 }
 
 async function edit(world: World, event: ValueOf<typeof editEvent>): Promise<void> {
-  const { inventory, history, state } = world;
+  const { history, state } = world;
+  // An edit is a pull request, so it starts from the fleet branch wherever the operator's clone is.
+  const inventory = history.inventory(history.tip);
   const { servers, agents } = inventory;
   const spares = Object.keys(state.machines).filter((name) => ![...servers, ...agents].includes(name));
   const server = (offset = 0) => pick(servers, event.host + offset);
@@ -271,7 +284,7 @@ function troubleOf(world: World, event: ValueOf<typeof commandEvent>): RunOption
 
 async function runCommand(world: World, event: ValueOf<typeof commandEvent>): Promise<void> {
   const { command, isForced: forceUnreachable } = event;
-  if (command === 'drift') return world.drift();
+  if (command === 'drift') return void (await world.drift());
   const host = pick(world.inventory.servers, event.host);
   const commands: Record<typeof command, Command> = {
     apply: { kind: 'apply', forceUnreachable, rollout: event.host % 2 === 1 },
@@ -307,6 +320,26 @@ async function doWork(
   if (index === before + lasts) await world.run({ kind: 'uncordon', host }, trouble());
 }
 
+async function makeSlip(world: World, { kind, change, host, isBrief }: ValueOf<typeof slip>): Promise<void> {
+  const { history } = world;
+  if (change !== null) await edit(world, change.edit);
+  if (kind === 'slow probe') {
+    const machine = pick(world.inventory.servers, host);
+    world.story.push(`! ${machine} is slow to answer${isBrief ? ' once' : ''}`);
+    world.slow = { machine, lasts: isBrief ? 1 : Infinity };
+  }
+  if (change !== null) await runCommand(world, { ...change.run, command: 'push' });
+  const previous = history.parentOf(world.appliedCommit ?? '');
+  if (kind === 'early revert') await edit(world, { edit: 'revert', host, other: host });
+  else if (kind === 'amended commit' && history.head === history.tip) {
+    world.story.push('! The newest commit is amended');
+    history.amend();
+  } else if ((kind === 'stale clone' || kind === 'old branch') && previous !== undefined) {
+    world.story.push(`! The operator slips: ${kind}`);
+    history.fallBehind(previous, kind === 'old branch');
+  }
+}
+
 export interface Failure {
   readonly violation: Violation;
   readonly story: readonly string[];
@@ -316,6 +349,7 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
   const world = worldOf(roles, options);
   try {
     for (const [index, event] of list.entries()) {
+      for (const each of options.slips) if (each.before === index) await makeSlip(world, each);
       for (const each of options.work) await doWork(world, each, index);
       if (index === options.outage?.before) await loseMajority(world, options.outage);
       if ('command' in event) await runCommand(world, event);
@@ -332,8 +366,9 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
       // The next event may overtake what a killed run has set in motion.
       if (!('command' in event)) world.state = quiesce(world.state);
     }
+    for (const each of options.slips) if (each.before === null) await makeSlip(world, each);
     world.story.push('The operator follows the advice.');
-    await followAdvice(world);
+    await followAdvice(world, options);
     return null;
   } catch (error) {
     if (error instanceof Violation) return { violation: error, story: world.story };

@@ -1,5 +1,6 @@
+import type { Fleet } from '../../src/fleet/fleet.js';
 import type { Fleets } from '../../src/loading/read-fleets.js';
-import type { FleetRoleCommand, Switches } from '../../src/operations/remedy.js';
+import type { FleetRoleCommand } from '../../src/operations/remedy.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { type Base, NO_BASE, type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
@@ -10,6 +11,7 @@ import { skipLeaderless } from '../../src/reconcile/leaderless.js';
 import type { Clients } from '../../src/reconcile/observe.js';
 import { planWithPreflight } from '../../src/reconcile/preflight.js';
 import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery.js';
+import { findReplacements } from '../../src/reconcile/replacements.js';
 import { readStatus } from '../../src/reconcile/status.js';
 import { verdictOf } from '../../src/report/result.js';
 import type { RunReport } from '../../src/report/run.js';
@@ -25,9 +27,11 @@ import {
   checkAnnounced,
   checkNamed,
   checkReports,
+  checkSpared,
   checkStep,
   checkTakenOut,
   defectsOf,
+  type Effect,
   hasData,
   mayBeSkipped,
   serverDefect,
@@ -35,13 +39,16 @@ import {
   Violation,
 } from './oracles.js';
 
-export type Command =
-  | Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>
-  | ({ kind: 'drain'; host: string } & Switches);
+export type Command = Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>;
 
 export interface RunOptions extends Hooks {
   /** A push knows the previous commit even if the last-applied record cannot be read. */
   readonly isPush?: boolean;
+}
+
+export interface Outcome extends ApplyResult {
+  readonly succeeded: boolean;
+  readonly effects: readonly Effect[];
 }
 
 /** A fleet and its repository. Every command is checked against the oracles, and throws a `Violation`. */
@@ -54,6 +61,8 @@ export class World {
   readonly story: string[] = [];
   /** The latest run, and the state in which it left the fleet. */
   lastRun: { readonly plan: ClusterPlan; readonly state: State; readonly head: string } | null = null;
+  /** The readiness probe that times out in the next command. */
+  slow: Hooks['slow'];
   #configMap: Backend['configMap'];
   #now = 1_800_000_000_000;
 
@@ -77,11 +86,18 @@ export class World {
     return this.#configMap?.commit;
   }
 
+  /** The clone lacks the last applied commit, or a later one that has begun to change roles. */
+  get isStale(): boolean {
+    const applied = [this.#configMap?.commit, JSON.parse(this.#configMap?.pending ?? '{}').latest];
+    return applied.some((commit) => commit != null && !this.history.descends(this.history.head, commit));
+  }
+
   /** A restart has begun, and has been neither finished nor abandoned. */
   get isInMaintenance(): boolean {
     return this.#configMap?.maintenance !== undefined;
   }
 
+  /** What the operator's clone declares. */
   get inventory(): Inventory {
     return this.history.inventory();
   }
@@ -104,16 +120,24 @@ export class World {
     return status;
   }
 
-  async drift(): Promise<void> {
+  async drift(): Promise<ClusterPlan> {
     const run = await this.#begin({ mode: 'drift' }, NO_BASE);
     const plan = await checkDrift(await run.assess(run.input), run.context, run.clients);
     const { result, exitCode } = verdictFor('drift', { plan, failures: [] });
     const applied = JSON.parse(this.#configMap?.pending ?? '{}').latest ?? this.#configMap?.commit;
     this.story.push(`drift: ${result}`);
-    if (exitCode === 0) this.#requireNone('drift', this.#unreported(plan, this.history.inventory(applied)));
+    // A clone that lacks the applied commit compares the hosts with its own, and says so.
+    const compared = this.history.inventory(this.isStale && plan.base === null ? undefined : applied);
+    if (exitCode === 0) this.#requireNone('drift', this.#unreported(plan, compared));
+    return plan;
   }
 
-  async run(command: Command, options: RunOptions = {}): Promise<ApplyResult & { readonly succeeded: boolean }> {
+  run(command: Command, options: RunOptions = {}): Promise<Outcome> {
+    return options.isPush ? this.history.onTip(() => this.#run(command, options)) : this.#run(command, options);
+  }
+
+  async #run(command: Command, options: RunOptions): Promise<Outcome> {
+    const { slow } = this;
     const request = requestOf(command);
     const { mode } = request;
     const base = options.isPush ? await this.history.at(this.history.parent) : NO_BASE;
@@ -139,10 +163,15 @@ export class World {
     // Once the cluster's data is gone, a new cluster may rightly be adopted.
     const wasAdopted = this.isAdopted && hasData(start);
     const before = this.history.inventory(this.#configMap?.commit);
-    const first = await reassess(run.input);
+    const assessed = await reassess(run.input);
+    const first = mode === 'recover' ? assessed : await findReplacements(assessed, clients);
     // A dry run says nothing about a fleet that is still changing, or about a run that meets trouble.
     const isComparable =
-      mode !== 'recover' && !options.inject && !options.beforeStep && transitions(start).length === 0;
+      mode !== 'recover' &&
+      slow === undefined &&
+      !options.inject &&
+      !options.beforeStep &&
+      transitions(start).length === 0;
     const dryRun = isComparable ? await planWithPreflight(first, clients) : null;
     const applied = await applyCluster(first, { ...clients, ...settings });
     this.state = simulation.state;
@@ -162,11 +191,12 @@ export class World {
       checkStep(effect, command.forceUnreachable === true);
       checkTakenOut(effect, command);
       checkNamed(effect, start, this.inventory, command);
+      if (slow?.lasts === Infinity && mode !== 'recover') checkSpared(effect, start, slow.machine);
     }
     checkReports(mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
     if (dryRun !== null) checkAnnounced(dryRun, trace);
     if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan, before));
-    return { ...applied, succeeded: exitCode === 0 };
+    return { ...applied, succeeded: exitCode === 0, effects: trace };
   }
 
   /** A rejoin and a recovery answer for their host and for the members, and the other commands for the whole inventory. */
@@ -234,14 +264,15 @@ export class World {
 
   async #begin(request: Partial<Intent>, base: Base, hooks: Hooks = {}) {
     const { history } = this;
-    const simulation = new Simulation(this.state, hooks);
+    const simulation = new Simulation(this.state, { slow: this.slow, ...hooks });
+    this.slow = undefined;
     simulation.configMap = this.#configMap;
     simulation.now = this.#now;
     const intent: Intent = { ...INTENT, ...request, head: history.head, relation: 'none' };
     const clients = simulation.clients({ commit: intent.head, repository: intent.repository });
-    const head = (await history.at(history.head)).fleet;
+    const head = (await history.at(history.head)).fleet as Fleet;
     const fleets = { head, headSince: async () => head, base, at: history.at } as unknown as Fleets;
-    const context = { repository: history, fleets, intent, usesLastAppliedBase: intent.mode !== 'status' };
+    const context = { repository: history, fleets, intent, usesLastAppliedBase: true };
     return {
       simulation,
       clients,

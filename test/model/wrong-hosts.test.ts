@@ -437,8 +437,8 @@ test("a new machine at a sleeping server's address is not told to take that serv
   const world = worldOf('SSS-', { mesh: true });
   await declare(world, { n4: 'agent' });
   world.state = wrong.exchangeAddresses(asleep(world.state, 'n3'), 'n3', 'n4');
-  const problem = (await world.status()).problems.find(({ code }) => code === 'unknown-node');
-  expect(problem).toMatchObject({ hosts: ['n3', 'n4'], message: expect.stringContaining('exchanged'), commands: [] });
+  const [problem] = (await world.status()).problems;
+  expect(problem).toMatchObject({ hosts: ['n4', 'n3'], message: expect.stringContaining('exchanged'), commands: [] });
 });
 
 test('before adoption, a fourth voter that has lost its datastore can become an agent', async () => {

@@ -26,7 +26,7 @@ describe('the datastore of a single server', () => {
       toolEdit('k3s-ansible', 'saa', 'asa', {}, on('etcd')),
       toolEdit('k3s-ansible', 'saa', 'asa'),
     );
-    expect(refusals[0]?.message).toMatch(/remove n1 in a separate commit\.$/);
+    expect(refusals[0]?.message).toMatch(/to another server\. Demote or remove n1/);
     expect(steps).toEqual([]);
   });
 

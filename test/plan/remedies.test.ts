@@ -96,7 +96,7 @@ test('the installation of a server is advised only once it is fenced', async () 
   const rejoin = { kind: 'rejoin', host: 'n1' };
   expect((await statusOnModel(THREE, start)).problems[0]).toMatchObject({
     code: 'not-provisioned',
-    remedy: { actions: [rejoin] },
+    remedy: { actions: [{ kind: 'apply' }] },
   });
   const run = await runOnModel(THREE, { start, intent: { mode: 'rejoin', host: 'n1' } });
   expect(run.state.machines.n1, run.story).toMatchObject({ roleFile: 'nobody' });

@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { IDLE } from '../../src/operations/step-result.js';
 import { applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { planWithPreflight } from '../../src/reconcile/preflight.js';
@@ -74,6 +75,7 @@ test.each([
   ['a claim for any node, without files here', lost('/d', true), volume({ nodeAffinity: null }), null],
   ['a released volume', lost(), volume({ claim: null }), /^local-volumes none/],
   ["a pod's own directory", lost(), daemon('/d'), /^local-volumes none.*pod a\/p/],
+  ["a pod's empty scratch directory", lost('/d', true), daemon('/d'), null],
   ["the node's logs", lost('/var/log/pods'), daemon('/var/log/pods'), null],
   ['an imported image', { lostImages: ['app:1'] }, {}, /^local-volumes none.*app:1/],
   ['an older copy', left(true), volume({ path: `${STORAGE}/pv` }), /^local-volumes none.*not served/],
@@ -85,6 +87,20 @@ test.each([
     .filter(({ code, status }) => status !== 'pass' && ['disk-space', 'local-volumes'].includes(code))
     .map(({ code, effect, evidence, fix }) => `${code} ${effect} ${evidence} ${fix}`);
   expect(findings.join('\n')).toMatch(expected ?? /^$/);
+});
+
+test('a move says where it has copied volumes, and what it has left behind', async () => {
+  const { apply, clients } = setUp({});
+  const { executeStep } = clients.hosts;
+  // n2 has no volumes.
+  clients.hosts.executeStep = async (host, ...rest) => ({
+    ...(await executeStep(host, ...rest)),
+    ...(host.name === 'n2' && IDLE),
+  });
+  const { plan } = await apply();
+  expect(plan.notes.filter(({ code }) => code === 'leftover-volumes')).toMatchObject([
+    { hosts: ['n4'], message: expect.stringMatching(/copied to its server.* storage\.retired in the agent's/) },
+  ]);
 });
 
 test.each([[[]], [['local-volumes']]])(

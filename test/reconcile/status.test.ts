@@ -203,7 +203,7 @@ describe('health', () => {
       'unreachable',
       [],
     ],
-    ['a stopped agent', { machines: { n4: { agent: 'off' } } }, 'not-running', [`n4: ${START}`]],
+    ['a stopped agent', { machines: { n4: { agent: 'off' } } }, 'not-running', ['.: fleet-role apply']],
     ['a stopped SQLite server', { ...SQLITE, machines: { n1: OFF } }, 'not-running', [`n1: ${START}`]],
     ['a lost datastore', { machines: { n2: WIPED } }, 'needs-rejoin', ['.: fleet-role rejoin n2']],
     [
@@ -234,7 +234,12 @@ describe('health', () => {
     ],
     ['an undeclared member', { change: [...FIVE, 'S-'] }, 'ghost-member', []],
     ['an alarm', { datastores: { all: { health: known('NOSPACE') } } }, 'etcd-alarm', []],
-    ['unknown readiness', { servers: { n2: { ready: FAILED } } }, 'unhealthy-voter', [`n2: ${LOG}`]],
+    [
+      'an API server that is not ready',
+      { servers: { n2: { ready: known(false) } } },
+      'unhealthy-voter',
+      [`n2: ${LOG}`],
+    ],
     ['unknown members', { servers: { all: { members: FAILED } } }, 'untrusted-members', []],
     ['unknown Nodes', { servers: { all: { nodes: FAILED } } }, 'unknown-state', []],
     ['an unknown record', { servers: { all: { record: FAILED } } }, 'unknown-state', []],
@@ -281,13 +286,8 @@ describe('without an API', () => {
   const recover = (args: string) => [`.: fleet-role recover ${args}`];
   const wiped = { n1: WIPED, n2: WIPED, n3: DEAD };
   test.each<[string, Scenario, boolean | null, string[]]>([
-    [
-      'stopped servers make a majority',
-      { machines: { n1: OFF, n2: OFF, n3: DEAD } },
-      false,
-      [`n1: ${START}`, `n2: ${START}`],
-    ],
-    ['a server without data is not started', { machines: { n2: OFF, n3: WIPED } }, false, [`n2: ${START}`]],
+    ['stopped servers make a majority', { machines: { n1: OFF, n2: OFF, n3: DEAD } }, false, ['.: fleet-role apply']],
+    ['a server without data is not started', { machines: { n2: OFF, n3: WIPED } }, false, ['.: fleet-role apply']],
     [
       'a fenced server is needed',
       { machines: { n2: { ...OFF, roleFile: 'nobody' }, n3: DEAD } },
@@ -362,7 +362,7 @@ describe('candidates', () => {
     ['version-skew', { probes: { n5: { version: known('v1.31.1+k3s1') } } }, 'pass', 'fail'],
     ['disk-space', { probes: { n5: { disk: FAILED } } }, 'pass', 'unknown'],
     ['no-token', { machines: { n5: { token: false } } }, 'pass', 'fail'],
-    ['unhealthy-voter', { servers: { n3: { ready: FAILED } } }, 'fail', 'fail'],
+    ['unhealthy-voter', { servers: { n3: { ready: known(false) } } }, 'fail', 'fail'],
   ])('%s blocks the agents that it concerns', async (code, scenario, other, verdict) => {
     const { status } = await statusOf(scenario);
     expect(status.candidates).toMatchObject([{ verdict: other }, { verdict, findings: [{ code, blocks: true }] }]);

@@ -34,7 +34,7 @@ function render(cluster: Partial<ClusterPlan>) {
 test('one cause on five hosts is printed once, and the JSON keeps all five', () => {
   const refusals = ['n1', 'n2', 'n3', 'n4', 'n10'].map((host) => refusal(host));
   const { terminal, markdown, json } = render({ refusals });
-  expect(terminal).toContain('sudo failed on n1. The same applies to n2, n3, n4 and n10. [unreachable]');
+  expect(terminal).toContain('[unreachable] sudo failed on n1. The same applies to n2, n3, n4 and n10.');
   for (const text of [terminal, markdown]) expect(text.match(/sudo failed/g)).toHaveLength(1);
   expect(json).toMatchObject({ clusters: [{ refusals }] });
 });
@@ -60,7 +60,7 @@ test('the first inventory error shows its code and every location', () => {
     cluster: clusterOf({ valid: false, problems: [problem('n1', 3), problem('n2', 5)] }),
   });
   expect(terminal).toContain(
-    'hosts.yml:3: n1 has an invalid role. The same applies to n2 (hosts.yml:5). [unknown-role]',
+    '[unknown-role] hosts.yml:3: n1 has an invalid role. The same applies to n2 (hosts.yml:5).',
   );
   expect(markdown).toContain('(messages.md#unknown-role)');
 });

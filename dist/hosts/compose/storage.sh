@@ -70,6 +70,7 @@ case $operation in
     exit 1
     ;;
   publish)
+    if has_data "$staged" || has_data "$from/storage"; then echo published; fi
     if is_there "$staged"; then retire "$to" && mv "$staged" "$to/storage" && sync "$to" || exit 1; fi
     ! is_there "$from/storage" || { retire "$from" && sync "$from"; }
     ;;

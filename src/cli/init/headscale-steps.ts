@@ -1,7 +1,8 @@
 import { join, quote } from 'shlex';
 import { allHosts, type Host } from '../../fleet/fleet.js';
 import { PREFIX } from '../../fleet/variables.js';
-import { formatList, locationOf } from '../../report/text.js';
+import { locationOf } from '../../problem.js';
+import { formatList } from '../../report/text.js';
 import type { Step } from './common-steps.js';
 import { RUNNER_TAG, sshGrant } from './grant.js';
 import type { Login } from './logins.js';

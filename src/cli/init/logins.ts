@@ -9,6 +9,7 @@ import { UserError } from '../../errors.js';
 import type { Host } from '../../fleet/fleet.js';
 import { sshArguments, writeSshFiles } from '../../hosts/ssh/client.js';
 import type { ConnectorOptions } from '../../hosts/ssh/options.js';
+import { withoutNames } from '../../problem.js';
 import { formatList } from '../../report/text.js';
 import { readAnsibleConfig } from '../ansible-config.js';
 import { readSshSettings } from '../ssh-settings.js';
@@ -95,7 +96,7 @@ export async function planAccess(hosts: readonly Host[], io: Io, chosenUser: str
 function connectionProblems(hosts: readonly Host[]): readonly string[] {
   const affected = hosts.filter(({ connectionProblem }) => connectionProblem !== null);
   const groups = Map.groupBy(affected, ({ name, connectionProblem }) =>
-    connectionProblem?.message.replaceAll(name, ''),
+    withoutNames(connectionProblem?.message ?? '', [name]),
   );
   return [...groups.values()].map(([first, ...others]) => {
     const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ name }) => name))}.`;

@@ -12,7 +12,7 @@ import {
   searchRounds,
 } from '../../inventory/paths.js';
 import type { SopsResult } from '../../inventory/sops.js';
-import { withLocation } from '../../report/text.js';
+import { withLocation } from '../../problem.js';
 import type { Checkout } from './checkout.js';
 import { ignoredVariables, requireTracked, withIgnoredConfigs } from './ignored-files.js';
 import { type SopsUse, sopsUse } from './sops.js';

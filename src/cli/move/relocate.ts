@@ -1,6 +1,7 @@
 import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
 import type { SourceLocation } from '../../problem.js';
-import { formatList, locationOf } from '../../report/text.js';
+import { locationOf } from '../../problem.js';
+import { formatList } from '../../report/text.js';
 import type { Draft } from './draft.js';
 import {
   bareEntry,

@@ -1,6 +1,7 @@
 import {
   type Advice,
   type HostCommand,
+  hasCommands,
   inline,
   quoteCommands,
   type RemedyAction,
@@ -19,18 +20,14 @@ import { quorumOf } from '../../state/members.js';
 
 /** Adds what the printed commands cost in quorum and jobs. If they cost quorum, the safe way comes first. */
 export function withCosts(facts: Facts, advice: Advice): Advice {
-  const { actions: first, fallback = [] } = advice.remedy;
-  const commands = [...first, ...fallback]
-    .filter((action) => 'command' in action)
-    .filter((action) => advice.shown.includes(action) || advice.text.includes(`"${action.command}"`))
-    .concat(advice.described ?? []);
+  const commands = [...new Set([...advice.shown, ...(advice.described ?? [])])].filter((action) => 'command' in action);
   const hostsOf = (costs: (host: HostFacts, command: HostCommand) => boolean): readonly HostFacts[] =>
     commands.flatMap((command) => {
       const host = facts.host(command.host);
       return host !== undefined && stopsK3s(host, command) && costs(host, command) ? host : [];
     });
   const busy = hostsOf((host, command) => endsJobs(facts, host, command));
-  const jobs = busy.length === 0 ? [] : [`That ends the jobs on ${listOf(busy)}, so let them finish first.`];
+  const jobs = busy.length === 0 ? [] : [`The fix ends the jobs on ${listOf(busy)}, so let them finish first.`];
   const voters = hostsOf((host, { role }) => isSupporting(host) && (role === 'server' || isHung(host)));
   const [critical] = voters.filter((host) => costsQuorum(facts, host));
   if (critical === undefined) return withWarnings(advice, [...overlapWarning(facts, voters), ...jobs]);
@@ -39,7 +36,7 @@ export function withCosts(facts: Facts, advice: Advice): Advice {
     (host) => facts.members.memberOf(host.host)?.learner === false && !isSupporting(host),
   );
   if (down.length === 0)
-    return withWarnings(advice, [`That takes the API down until ${critical.name} is back.`, ...jobs]);
+    return withWarnings(advice, [`The fix takes the API down until ${critical.name} is back.`, ...jobs]);
   const lead = `First bring back ${listOf(down)}: without ${critical.name} too, etcd loses quorum and the API stops.`;
   if (!commands.every((command) => advice.shown.includes(command)))
     return withWarnings({ ...advice, text: `${lead} ${advice.text}` }, jobs);
@@ -50,7 +47,7 @@ export function withCosts(facts: Facts, advice: Advice): Advice {
   const asleep = down.filter(({ answersSsh }) => !answersSsh);
   const actions = [...asleep.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
   // The commands are not listed as a block, which a tired operator would paste.
-  return { text: [lead, only, ...jobs].join(' '), shown: [], remedy: { actions, fallback: first } };
+  return { text: [lead, only, ...jobs].join(' '), shown: [], remedy: { actions, fallback: advice.remedy.actions } };
 }
 
 /** Each hung server gets a command of its own, and the quorum may survive only one of them at a time. */
@@ -63,9 +60,8 @@ function overlapWarning(facts: Facts, affected: readonly HostFacts[]): readonly 
 /** The last sentence of a fix introduces its commands, so it stays last. */
 function withWarnings(advice: Advice, warnings: readonly string[]): Advice {
   if (warnings.length === 0) return advice;
-  if (!advice.text.endsWith(':')) return { ...advice, text: [advice.text, ...warnings].join(' ') };
-  const ahead = warnings.map((each) => each.replace(/^That/, 'The fix'));
-  return { ...advice, text: [...ahead, advice.text].join(' ') };
+  const sentences = hasCommands(advice) ? [...warnings, advice.text] : [advice.text, ...warnings];
+  return { ...advice, text: sentences.join(' ') };
 }
 
 const isHung = ({ current }: HostFacts): boolean => current?.engine?.state === 'hung';

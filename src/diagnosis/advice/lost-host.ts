@@ -1,6 +1,5 @@
 import { holdPlaybook } from '../../fleet/tools/advice.js';
 import { LOST_HOSTS, NODE_NAME } from '../../fleet/variables.js';
-import { COMMANDS } from '../../operations/command-properties.js';
 import {
   type Advice,
   APPLY,
@@ -23,7 +22,9 @@ type Fallback = readonly [text: string, ...actions: readonly RemedyAction[]];
 export function adviseIfLost(facts: Facts, host: HostFacts): Advice {
   // Without the API, the advice on the outage covers lost servers.
   const [text, ...fallback]: Fallback = facts.members.identity === null ? ['', STATUS] : fallbackFor(facts, host);
-  return withFallback(advise(text, { kind: 'reconnect', host: host.name }), ...fallback);
+  // A move only edits the working tree, and prints what follows. The other commands give the machine up at once.
+  const shown = fallback.filter(({ kind }) => kind === 'move');
+  return { ...withFallback(advise(text, { kind: 'reconnect', host: host.name }), ...fallback), shown };
 }
 
 function fallbackFor(facts: Facts, subject: HostFacts): Fallback {
@@ -66,8 +67,6 @@ function byReplacement(facts: Facts, host: HostFacts, withoutSpare: readonly Rem
       // A status expects such a server back, and names no replacement.
       if (host.isTakenOut) return [`If ${name} never returns, see docs/drain.md#if-it-never-returns.`, STATUS];
       return [`If ${name} stays off, run ${quoteCommands(STATUS)} to find a replacement.`, STATUS];
-    case 'committed':
-      return [`Its replacement is committed, so if ${name} stays off, run ${quoteCommands(APPLY)}.`, APPLY];
     case 'found':
       return byMove(facts, host, replacement.host);
     case 'none':
@@ -82,9 +81,8 @@ function byMove({ state }: Facts, { name, host, desiredRole }: HostFacts, to: st
   const move = { kind: 'move', host: name, to, lost: true } as const;
   const unpin = host.pinned && desiredRole === 'server' ? 'remove its pin from the inventory and ' : '';
   const others = [...(state.observed.replacements?.keys() ?? [])].filter((each) => each !== name);
-  const together =
-    others.length === 0 ? '' : ` ${others.join(', ')} must be back by then, or be replaced in the same edit.`;
-  const text = `Only if ${name} stays off, ${unpin}run ${quoteCommands(move)}. Then merge that edit, or commit it and run ${quoteCommands(APPLY)}.${together}`;
+  const together = others.length === 0 ? '' : `${others.join(', ')} must return, or be replaced in the same edit. `;
+  const text = `${together}Only if ${name} stays off, ${unpin}replace it:`;
   return [text, { kind: 'power-off', host: name }, move, APPLY];
 }
 
@@ -92,10 +90,7 @@ function byMove({ state }: Facts, { name, host, desiredRole }: HostFacts, to: st
 function byEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', edit?: string): Fallback {
   const { name } = host;
   const lost = canDeclareLost(facts, host);
-  // A run that looks at one commit cannot tell whether the edit that listed the host is still to be applied.
-  const mayBePending =
-    facts.isAdopted && COMMANDS[facts.state.intent.mode].inventory === 'present' && edit === undefined;
-  const isForced = !lost && !mayBePending && !(facts.isAdopted && host.isDeclaredLost && host.isMember);
+  const isForced = !lost && !(facts.isAdopted && host.isDeclaredLost && host.isMember);
   const apply = isForced ? { ...APPLY, forceUnreachable: true } : APPLY;
   const edits = [edit ?? [], lost ? `add it to ${LOST_HOSTS}` : []].flat().join(', ');
   const run = `run ${quoteCommands(apply)}${isForced ? inputHint('force-unreachable', true) : ''}`;

@@ -42,6 +42,7 @@ export function lostVoters(facts: Facts): LostVoters | null {
 /** Why the host does not show whether its server works; null if it does. */
 function doubtAbout({ state }: Facts, host: HostFacts): string | null {
   if (!host.answersSsh) return 'does not answer SSH';
+  if (host.unknownReadiness !== null) return 'does not answer in time';
   if (host.current?.engine?.state === 'stopped' || host.current?.takenDown) return null;
   const lacksKubectl = host.isSteady && state.observed.servers.get(host.name)?.kubectlError;
   return host.service('server') === null || lacksKubectl ? 'cannot be inspected' : null;

@@ -1,7 +1,9 @@
+import { withFallback } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { namesOf } from '../../state/host-names.js';
 import type { SplitFlag } from '../../state/observation.js';
-import { type ClusterDetector, finding } from '../finding.js';
+import { readLog } from '../advice/host-commands.js';
+import { type ClusterDetector, finding, RETRY_LATER } from '../finding.js';
 import { describeRenamedServer } from '../host/name-conflict.js';
 
 // Conditions in which an observation of the cluster cannot be the basis of a write.
@@ -42,6 +44,23 @@ export const kubectlFailed: ClusterDetector = ({ members, state, hosts }) => {
     const fix = 'Fix its k3s binary or its kubeconfig (/etc/rancher/k3s/k3s.yaml), then run this again.';
     return { ...finding(cause, fix), hosts: [name] };
   });
+};
+
+/** The one sentence for every query that the API has left unanswered. */
+export function describeSlowApi(why: string): string {
+  return `The Kubernetes API is too slow or failing, so the cluster could not be checked (${why}).`;
+}
+
+/**
+ * The planner removes, rejoins or restarts a failed server with fewer checks than a working one, so it must not take a
+ * busy server for a failed one. A rollback is exempt, because its run has seen the host fail.
+ */
+export const slowApi: ClusterDetector = ({ hosts, state }) => {
+  const slow = hosts.filter((host) => host.unknownReadiness !== null && !state.intent.rollsBack?.includes(host.name));
+  const [first] = slow;
+  if (first === undefined) return [];
+  const fix = withFallback(RETRY_LATER, readLog(first));
+  return [{ cause: describeSlowApi(first.unknownReadiness ?? ''), fix, hosts: namesOf(slow) }];
 };
 
 /** Join URLs and membership changes are derived from the member list. */

@@ -1,6 +1,5 @@
 import { NODE_NAME } from '../../fleet/variables.js';
-import { COMMANDS } from '../../operations/command-properties.js';
-import { APPLY, advise, quoteCommands, type RemedyAction } from '../../operations/remedy.js';
+import { APPLY, adviseInWords, type RemedyAction } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
 import { listNames } from '../../problem.js';
 import type { Facts } from '../../state/facts.js';
@@ -11,7 +10,6 @@ import { secondNodeOf } from '../host/name-conflict.js';
 // Members and Nodes that belong to no host of the inventory.
 
 const MAX_NAMES = 20;
-const DELETE_NODES = 'or run "kubectl delete node NAME" for those that are gone.';
 
 /** An inventory without a bootstrap server declares that it lists only a part of the cluster. */
 export function listsWholeCluster({ state }: Facts): boolean {
@@ -34,22 +32,14 @@ export function removeUnlistedMember(): string {
 }
 
 export const ghostMembers: ClusterDetector = (facts) => {
-  const { members, state } = facts;
+  const { members } = facts;
   const ghosts = members.unmatched.filter(({ name }) => name !== '');
   if (ghosts.length === 0 || hasWrongName(facts)) return [];
   const names = ghosts.map(({ nodeName, name }) => nodeName ?? name);
   const cause = `The etcd member list includes ${names.join(', ')}, but the inventory does not.`;
   const text = `To keep a member, declare its host as a server. ${removeUnlistedMember()}`;
   const removal = [...names.map((host): RemedyAction => ({ kind: 'declare', host, role: 'agent' })), APPLY];
-  // Unlike an apply, a status does not read earlier commits, so it cannot see a removal that has yet to be applied.
-  const fix =
-    COMMANDS[state.intent.mode].report === 'status'
-      ? {
-          text: `If a removal is committed but not applied, run ${quoteCommands(APPLY)}. ${text}`,
-          remedy: { actions: [APPLY], fallback: removal },
-        }
-      : advise(text, ...removal);
-  return [{ cause, fix: { ...fix, shown: [] }, hosts: [] }];
+  return [{ cause, fix: adviseInWords(text, ...removal), hosts: [] }];
 };
 
 export const unstartedMembers: ClusterDetector = ({ members }) =>
@@ -71,7 +61,7 @@ export const unlistedNodes: ClusterDetector = (facts) => {
   if (names.length === 0 || members.untrustedReason !== null || !knowsAllNodeNames(facts)) return [];
   const described = names.map((name) => describeSecondNode(facts, name) ?? describeFormerNode(facts, name));
   const strangers = names.filter((_, index) => described[index] === null);
-  return [...described.flatMap((each) => each ?? []), ...describeStrangers(facts, strangers)];
+  return [...described.flatMap((each) => each ?? []), ...describeStrangers(strangers)];
 };
 
 /** Null unless the Node names the etcd member of another one. */
@@ -101,16 +91,10 @@ function describeFormerNode(facts: Facts, name: string): readonly ClusterFinding
   return [{ ...finding(cause, fix, deleteNode(api, name, node.member !== undefined)), hosts: [] }];
 }
 
-function describeStrangers(facts: Facts, names: readonly string[]): readonly ClusterFinding[] {
+function describeStrangers(names: readonly string[]): readonly ClusterFinding[] {
   if (names.length === 0) return [];
   const list = listNames(names, MAX_NAMES);
-  const { mode, relation } = facts.state.intent;
-  // A status does not read earlier commits, so the Node may be that of a host which the next apply removes.
-  if (COMMANDS[mode].report === 'status' && relation === 'forward') {
-    const text = `If their removal is committed but not applied, run ${quoteCommands(APPLY)}. Otherwise, add their hosts to the inventory, ${DELETE_NODES}`;
-    return [{ ...finding(`These Nodes are not in the inventory: ${list}.`, text), hosts: [] }];
-  }
   const cause = `These Nodes are not in the inventory, so fleet-role neither checks nor changes them: ${list}.`;
-  const fix = `Add their hosts to the inventory, ${DELETE_NODES}`;
+  const fix = 'Add their hosts to the inventory, or run "kubectl delete node NAME" for those that are gone.';
   return [{ ...finding(cause, fix), hosts: [] }];
 }

@@ -1,11 +1,20 @@
 import { APPLY, advise, STATUS, withFallback } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import type { Unreachable } from '../../state/observation.js';
 import { isSleepingAgent, wasServer } from '../../state/sleeping-agents.js';
 import { startProject } from '../advice/host-commands.js';
 import { adviseIfLost } from '../advice/lost-host.js';
 import { type Finding, finding, type HostDetector, sentence } from '../finding.js';
 
 // Conditions that keep fleet-role from observing or changing a host.
+
+/** The cause with its evidence, in whole sentences. */
+export function describeUnreachable(name: string, { answersSsh, sshOutput, message }: Unreachable): string {
+  if (answersSsh) return sentence(message);
+  if (sshOutput === undefined) return `${name} does not answer SSH. ${sentence(message)}`;
+  return `${name} does not answer SSH (${sshOutput}).`;
+}
 
 export const unreachable: HostDetector = (facts, subject) => {
   const { observation, name, host, desiredRole, member } = subject;
@@ -28,11 +37,25 @@ export const unreachable: HostDetector = (facts, subject) => {
     const fix = withFallback(ifBack, { kind: 'declare', host: name, role: 'nobody' }, APPLY);
     return { cause: `${name} has left etcd, and does not answer SSH.`, fix };
   }
-  // A Mac that does not answer is usually asleep, so waking it comes before the SSH error and the advice for a loss.
+  const cause = observation === null ? error : describeUnreachable(name, observation);
+  if (awaitsPromotion(facts, subject)) {
+    const text = `The inventory makes ${name} a server. If it stays off, revert that edit. Otherwise, wake or reconnect it, and run:`;
+    const revert = { kind: 'declare', host: name, role: subject.entry.before?.role ?? 'nobody' } as const;
+    return { cause, fix: withFallback(advise(text, { kind: 'reconnect', host: name }, APPLY), revert, APPLY) };
+  }
+  // A Mac that does not answer is usually asleep, so waking it comes before the advice for a loss. The address is in
+  // doubt only if the cluster does not show the host as down too.
   const ifLost = adviseIfLost(facts, subject);
-  const text = `Wake or reconnect ${name}, then run this again. ${error} ${ifLost.text}`.trimEnd();
-  return { cause: `${name} does not answer SSH.`, fix: { ...ifLost, text } };
+  const address = subject.node?.ready === false ? '' : ', or correct its ansible_host or ansible_port';
+  const text = `Wake or reconnect ${name}${address}, then run this again. ${ifLost.text}`.trimEnd();
+  return { cause, fix: { ...ifLost, text } };
 };
+
+/** The host has no member to give up, so undoing the edit is all that its loss would need. */
+function awaitsPromotion({ isAdopted, state }: Facts, { desiredRole, member, entry }: HostFacts): boolean {
+  const isEdited = state.desired.base !== null && entry.before?.role !== 'server';
+  return isAdopted && isEdited && desiredRole === 'server' && member === 'none';
+}
 
 export const engineDown: HostDetector = (_facts, { name, host, current }) => {
   if (current?.engine === undefined) return null;

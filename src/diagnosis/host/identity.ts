@@ -1,4 +1,4 @@
-import { APPLY, advise, quoteCommands, withFallback } from '../../operations/remedy.js';
+import { APPLY, adviseInWords, quoteCommands, withFallback } from '../../operations/remedy.js';
 import { awaitsDownServer } from '../../state/down-servers.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -37,7 +37,7 @@ export const unregistered: HostDetector = (facts, subject) => {
   const text = `The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise check its log with ${quoteCommands(readLog(subject))}, or set github_runner_cluster_node_name for the host. If it is the right machine but has the wrong join URL, run ${quoteCommands(...fallback)}.`;
   return {
     cause: `k3s is running on ${name}, but the cluster has no Node ${host.nodeName === null ? 'for it' : `named ${host.nodeName}`}.`,
-    fix: { ...withFallback(advise(text, { kind: 'wait' }, readLog(subject)), ...fallback), shown: [] },
+    fix: { ...withFallback(adviseInWords(text, { kind: 'wait' }, readLog(subject)), ...fallback), described: fallback },
   };
 };
 

@@ -11,6 +11,7 @@ import { type Advice, APPLY, advise, rejoin, STATUS } from '../../operations/rem
 import { optionNamed } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { isDriftCheck } from '../../state/run.js';
 import type { HostDetector } from '../finding.js';
 
 export const notInstalled: HostDetector = (facts, host) =>
@@ -68,9 +69,10 @@ function adviseBareServer(facts: Facts, host: HostFacts): Advice {
   const warning = `Do not run your playbook yet: it ${risk} there.`;
   if (facts.members.identity === null) return advise(`${warning} Restore the cluster's API first.`);
   const join = host.isMember ? rejoin(name) : APPLY;
-  if (host.hasFenceFile && current?.hasGuards === true && current.obstacle === null) {
-    // A plan only predicts its steps.
-    const isNew = host.did('write-role') || host.did('install-guards');
+  // A plan only predicts its steps, and no run follows that of a drift check.
+  const isNew = host.did('write-role') || host.did('install-guards');
+  const isFenced = host.hasFenceFile && current?.hasGuards === true && current.obstacle === null;
+  if (isFenced && !(isNew && isDriftCheck(facts.state.intent))) {
     const lead = isNew
       ? 'This run fences it against starting a second cluster; a dry run does not. Once it is fenced,'
       : 'It is fenced, so';
@@ -78,7 +80,7 @@ function adviseBareServer(facts: Facts, host: HostFacts): Advice {
     return advise(text, { kind: 'install', host: name }, join);
   }
   if (canFenceBeforeInstallation(facts, host))
-    return advise(`${warning} To fence the host and get the next step, run:`, join);
+    return advise(`${warning} To fence the host and get the next step, run:`, APPLY);
   const obstacle = current?.obstacle ?? `The ${optionNamed('install-guards')} is never.`;
   const text = `${warning} The host cannot be fenced. ${obstacle} Swap ${name} with an agent in the inventory, or reduce the servers to an odd number without it, and list a surviving server first. ${addAgentBeforeApply(host.host)} You can promote ${name} again after you run:`;
   return advise(text, { kind: 'declare', host: name, role: 'agent' }, { kind: 'install', host: name }, APPLY);

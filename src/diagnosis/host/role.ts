@@ -1,5 +1,5 @@
 import { type Role, withArticle } from '../../fleet/fleet.js';
-import { describeSideEffects, roleEdit, sideEffectsOf } from '../../fleet/topology/role-edit.js';
+import { roleEdit, sideEffectsOf } from '../../fleet/topology/role-edit.js';
 import { APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
 import { byFrontEnd, commandFor } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
@@ -29,39 +29,39 @@ export const foreignDatastore: HostDetector = (facts, host) =>
 export const leftInventory: HostDetector = (_facts, { name, desiredRole }) =>
   desiredRole === 'nobody' ? finding(`${name} has left the inventory.`, 'To remove it, run:', APPLY) : null;
 
-/** What else the operator would get by declaring every host's running role. Empty, or a sentence after a space. */
-function caveatOfKeeping({ hosts, state }: Facts, { name }: HostFacts, role: Role): string {
+/** How to declare the role that the host runs. Where roles follow the order of hosts, one line may move other hosts. */
+function describeKeeping({ hosts, state }: Facts, { name, host }: HostFacts, role: Role): string {
   const running = hosts.flatMap((each) => {
     const actual = each.isMember ? 'server' : each.runningRole;
     return actual === null || actual === each.host.role || each.entry.leaving ? [] : [[each.name, actual] as const];
   });
-  const effects = sideEffectsOf(state.desired.cluster, new Map([...running, [name, role]]));
-  if (effects.moved.length > 0) return ` That edit also ${describeSideEffects(effects)}.`;
-  return effects.servers % 2 === 0
-    ? ` That leaves ${effects.servers} servers, so change one more host to keep the number odd.`
-    : '';
+  const { moved, servers } = sideEffectsOf(state.desired.cluster, new Map([...running, [name, role]]));
+  if (moved.length > 0) return "Declare each host's running role in the inventory.";
+  const { file, line, text } = roleEdit(state.desired.cluster, host, role);
+  const edit = `To keep that role, edit ${file === null ? 'the inventory' : `${file}:${line ?? 1}`} (${name} ${text}).`;
+  return servers % 2 === 1
+    ? edit
+    : `${edit} That leaves ${servers} servers, so change one more host to keep the number odd.`;
 }
 
 /** `actual` continues "HOST is declared as a server, but". */
 function otherRole(facts: Facts, host: HostFacts, other: Role, actual: string): Finding {
   const { name } = host;
-  const { file, line, text } = roleEdit(facts.state.desired.cluster, host.host, other);
   const cause = `${name} is declared as ${withArticle(host.host.role)}, but ${actual}.`;
-  const keep = `To keep that role, edit ${file === null ? 'the inventory' : `${file}:${line ?? 1}`} (${name} ${text}).${caveatOfKeeping(facts, host, other)}`;
   // Without the API, the record of the adoption cannot be read, but only an adopted host has a role file.
   const isAdopted = facts.members.identity === null ? host.current?.roleFile != null : facts.isAdopted;
   // Even the first apply stops an agent next to a working server. It also adds a server to an even number of them,
   // because no valid inventory matches that number.
   const needsNoAdoption = other === 'agent' && (host.isMember || host.isOnSqlite || refillsCluster(facts));
   if (isAdopted || needsNoAdoption || facts.members.recoveries.lastReset !== null)
-    return finding(cause, `${keep} To apply the committed role, run:`, APPLY);
+    return finding(cause, 'To apply the declared role, run:', APPLY);
   const trim = adviseSurplusVoter(facts, host);
   if (trim !== null) return { cause, fix: trim };
   // A playbook has started a server that could not join. Declaring that role would not make it work either.
   const hasNotJoined = host.member === 'none' || (facts.members.isSqlite && facts.members.identity !== null);
   return other === 'server' && hasNotJoined && !host.isOnSqlite
     ? finding(cause, 'That server has not joined the cluster. To stop it, run:', stopServer(host))
-    : finding(cause, keep, { kind: 'declare', host: name, role: other });
+    : finding(cause, describeKeeping(facts, host, other), { kind: 'declare', host: name, role: other });
 }
 
 export const runsOtherRole: HostDetector = (facts, host) => {
@@ -83,14 +83,14 @@ export const notMember: HostDetector = (facts, host) => {
   // A SQLite cluster has one server. If that responds, a server on any other host belongs to a second cluster.
   const isOutsideSqlite = members.isSqlite && (members.identity !== null || !host.isUp('server'));
   if (!isFailedServer(facts, host) || !(host.member === 'none' || isOutsideSqlite)) return null;
-  // A rejoin changes no other host, so it can neither migrate SQLite nor remove the server that this one replaces.
-  const isAlone = !members.isSqlite && members.all.every((each) => members.isHealthy(each));
+  // The first apply joins no server. A rejoin does, unless SQLite has to migrate or a failed server has to leave first.
+  const needsRejoin = !facts.isAdopted && !members.isSqlite && members.all.every((each) => members.isHealthy(each));
   const cause = `${host.name} is declared as a server, but is not an etcd member.`;
   if (joinsAfterAdoption(facts, host)) {
     const fix = 'The first apply only adopts the cluster. Declare the host as an agent, and promote it after you run:';
     return finding(cause, fix, { kind: 'declare', host: host.name, role: 'agent' }, APPLY);
   }
-  return finding(cause, 'To join it, run:', isAlone ? rejoin(host.name) : APPLY);
+  return finding(cause, 'To join it, run:', needsRejoin ? rejoin(host.name) : APPLY);
 };
 
 export const datastoreLost: HostDetector = (facts, host) => {

@@ -1,7 +1,7 @@
 import { APPLY, advise, quoteCommands, rejoin, withFallback } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { adviseLog, readLog, startService } from '../advice/host-commands.js';
-import { type Finding, finding, type HostDetector } from '../finding.js';
+import { type Finding, finding, type HostDetector, RETRY_LATER } from '../finding.js';
 
 // Conditions of the k3s service in the declared role, in the order in which k3s gets past them as it starts.
 
@@ -65,6 +65,8 @@ export const notVoter: HostDetector = (_facts, host) =>
 export const apiNotReady: HostDetector = ({ state }, host) => {
   const { name } = host;
   if (host.desiredRole !== 'server' || host.isApiReady) return null;
+  if (host.unknownReadiness !== null)
+    return { cause: `The API server on ${name} did not answer in time.`, fix: RETRY_LATER };
   // If kubectl cannot run there, the server may be healthy, and a rejoin would be harmful.
   if (host.member !== 'voter' || state.observed.servers.get(name)?.kubectlError)
     return { cause: `The API server on ${name} is not ready.`, fix: adviseLog(host) };

@@ -87,14 +87,15 @@ export function hostBlockerOf(...concerns: readonly HostConcern[]): (facts: Fact
   };
 }
 
-/** What is in doubt: the servers' components, a server's health, which cluster is the managed one, or its lists. */
-export type ClusterConcern = 'layout' | 'kubectl' | 'identity' | 'lists';
+/** What is in doubt. For `identity`, that is which cluster is the managed one, and for `lists`, its members or Nodes. */
+export type ClusterConcern = 'layout' | 'kubectl' | 'identity' | 'readiness' | 'commit' | 'lists';
 
 interface ClusterBlocker extends ClusterRow {
   readonly code: RefusalCode;
   readonly concern: ClusterConcern;
-  /** The API may be briefly unavailable after a step, so a run that has started waits instead of giving up. */
-  readonly mayClear?: true;
+  readonly situation?: Refusal['situation'];
+  /** When a run waits instead of giving up. The API may be briefly unavailable after any step. */
+  readonly mayClear?: 'always' | 'after-steps';
 }
 
 /** A rejoin of one of a second cluster's servers is the way to end that cluster. */
@@ -107,10 +108,12 @@ function rejoinsForeignServer(facts: Facts): boolean {
 const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
   'split-server': { code: 'unsupported-server', concern: 'layout' },
   'server-certificates-expired': { code: 'certificate-expired', concern: 'kubectl' },
-  'kubectl-failed': { code: 'kubectl-failed', concern: 'kubectl', mayClear: true },
+  'kubectl-failed': { code: 'kubectl-failed', concern: 'kubectl', mayClear: 'after-steps' },
   'second-cluster': { code: 'two-identities', concern: 'identity', applies: (facts) => !rejoinsForeignServer(facts) },
-  'members-untrusted': { code: 'untrusted-members', concern: 'lists', mayClear: true },
-  'nodes-unknown': { code: 'unknown-state', concern: 'lists', mayClear: true },
+  'slow-api': { code: 'unknown-state', concern: 'readiness', mayClear: 'always', situation: 'slow-api' },
+  'stale-commit': { code: 'rollback', concern: 'commit', situation: 'stale-commit' },
+  'members-untrusted': { code: 'untrusted-members', concern: 'lists', mayClear: 'after-steps' },
+  'nodes-unknown': { code: 'unknown-state', concern: 'lists', mayClear: 'after-steps' },
   'taken-out': null,
   'node-pressure': null,
   'wrong-clock': null,
@@ -131,6 +134,7 @@ export function clusterBlockersOf(facts: Facts, concern: ClusterConcern): readon
     .filter(({ row }) => row === found[0]?.row)
     .map(({ row, ...each }) => ({
       ...reportOf(row.code, each),
-      ...(row.mayClear && hasStarted && { retryable: true }),
+      ...(row.situation && { situation: row.situation }),
+      ...((row.mayClear === 'always' || (row.mayClear && hasStarted)) && { retryable: true }),
     }));
 }

@@ -1,5 +1,5 @@
-import type { Note, NoteCode, Refusal } from '../../operations/refusal.js';
-import { APPLY } from '../../operations/remedy.js';
+import { adviceIn, type Note, type NoteCode, type Refusal } from '../../operations/refusal.js';
+import { APPLY, inline } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
@@ -9,6 +9,7 @@ import { isObserved, membershipOf } from '../../state/voters.js';
 import { lostVoters } from '../cluster/lost-voters.js';
 import { versionDifferences } from '../cluster/versions.js';
 import { finding, reportOf } from '../finding.js';
+import { asSymptom, causeOnly, dependsOnCommit, type Situation } from '../situation.js';
 import { describeTakenOut } from '../taken-out.js';
 
 // Nobody watches a drift check, so its first line has to say how bad things are. The plan's steps, refusals and notes
@@ -35,10 +36,45 @@ interface Findings {
   readonly steps: readonly Step[];
   readonly refusals: readonly Refusal[];
   readonly notes: readonly Note[];
+  readonly situation?: Situation;
 }
 
+/** The findings with the situation as a note, and with what it explains reduced to symptoms. */
+export function withSituation(
+  { refusals, notes }: Findings,
+  situation: Situation,
+): Pick<Findings, 'refusals' | 'notes'> {
+  // The same blocker has refused the drift check itself.
+  if (refusals.some((refusal) => refusal.situation !== undefined)) return { refusals, notes };
+  const isStaleCommit = situation.kind === 'stale-commit';
+  const reduce = <T extends Refusal | Note>(notice: T): T => {
+    const isOnInvolved = notice.hosts.some((name) => situation.hosts.includes(name));
+    if (!isStaleCommit)
+      return isOnInvolved || ROLLOUT_NOTES.includes(notice.code) ? asSymptom(notice, situation) : notice;
+    if (notice.code === 'base-unreadable') return asSymptom(notice, situation);
+    // The hosts were compared with the applied commit, so the fault is real. Only its fix has to wait.
+    const advice = adviceIn(notice);
+    return dependsOnCommit(advice) ? { ...notice, ...inline(causeOnly(advice, situation)) } : notice;
+  };
+  const unapplied = notes.find(isUnapplied);
+  const code = isStaleCommit ? 'rollback' : (unapplied?.code ?? 'pending-change');
+  const note = {
+    code,
+    hosts: unapplied?.hosts ?? situation.hosts,
+    ...inline(situation.advice),
+    isSituation: true,
+  } as const;
+  return {
+    refusals: refusals.map(reduce),
+    notes: [note, ...notes.filter((each) => each !== unapplied).map(reduce)],
+  };
+}
+
+/** The apply of a change ends with its rollout. */
+const ROLLOUT_NOTES: readonly string[] = ['restart-pending', 'guards-not-in-force'];
+
 export function rateDrift(facts: Facts, findings: Findings): DriftRating {
-  const { steps, refusals, notes } = findings;
+  const { steps, refusals, notes, situation } = findings;
   const { desired, intent } = facts.state;
   const rating = (severity: Severity, headline: string | null = null): DriftRating => ({
     severity,
@@ -48,14 +84,17 @@ export function rateDrift(facts: Facts, findings: Findings): DriftRating {
   const differs = steps.length + refusals.length > 0;
   if (!desired.cluster.valid) return rating('unknown');
   if (desired.cluster.isEnabled !== true) return rating(differs ? 'error' : 'none');
-  if (facts.members.identity === null && differs) return rateWithoutApi(facts, findings);
   const lost = lostVoters(facts);
+  // A stale commit or a slow API hides any drift, but not a server that is down.
+  if (refusals.some((refusal) => refusal.situation !== undefined) && !lost?.down) return rating('unknown');
+  if (facts.members.identity === null && differs) return rateWithoutApi(facts, findings);
   if (lost !== null && differs) {
     const severity = !lost.hasQuorum ? 'outage' : lost.down > 0 ? 'degraded' : 'error';
     return { severity, headline: lost.text, servers: lost.names };
   }
-  if (notes.some(isUnapplied)) return rating('error', 'A committed change has not been applied.');
+  if (notes.some(isUnapplied)) return rating('error', situation ? null : 'A committed change has not been applied.');
   if (differs) return rating('error');
+  if (situation?.kind === 'interrupted') return rating('pending');
   const pending = notes.filter(({ code }) => !(code === 'guards-not-in-force' && intent.skipGuards));
   const headlines = [...Map.groupBy(pending, ({ code }) => PENDING[code])].flatMap(([text, group]) =>
     text === undefined ? [] : `${text} on ${[...new Set(group.flatMap(({ hosts }) => hosts))].join(', ')}.`,

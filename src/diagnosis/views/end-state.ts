@@ -77,6 +77,8 @@ const CLUSTER_END_STATE: ClusterView<ClusterRow & { readonly code: RefusalCode }
   'server-certificates-expired': null,
   'kubectl-failed': null,
   'second-cluster': null,
+  'slow-api': null,
+  'stale-commit': null,
   'members-untrusted': null,
   'nodes-unknown': null,
   // With these, the cluster works.
@@ -109,10 +111,10 @@ export function isTolerated(facts: Facts, host: HostFacts, { row }: UnmetEndStat
 /** The code says what the run has missed. The message gives the root cause, whose fix has to come first. */
 export function refuseUnmet(facts: Facts, host: HostFacts, unmet: UnmetEndState): Refusal {
   const { code, mayClear } = unmet.row;
-  const { message, remedy } = inline(rootCauseOf(facts, host)?.advice ?? adviceOf(unmet));
+  const problem = inline(rootCauseOf(facts, host)?.advice ?? adviceOf(unmet));
   // A run that has changed nothing has no reason to expect an improvement.
   const waits = mayClear && facts.state.observed.done.length > 0 && ({ retryable: true } as const);
-  return { code: typeof code === 'string' ? code : code(host), message, hosts: [host.name], remedy, ...waits };
+  return { code: typeof code === 'string' ? code : code(host), hosts: [host.name], ...problem, ...waits };
 }
 
 /**

@@ -82,6 +82,8 @@ const CLUSTER_NOTES: ClusterView<ClusterRow & { readonly code: NoteCode }> = {
   'server-certificates-expired': null,
   'kubectl-failed': null,
   'second-cluster': null,
+  'slow-api': null,
+  'stale-commit': null,
   'members-untrusted': null,
   'nodes-unknown': null,
   'unstarted-member': null,

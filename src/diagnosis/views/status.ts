@@ -1,5 +1,5 @@
 import type { NoteCode, RefusalCode, StatusCode } from '../../operations/refusal.js';
-import { type Advice, inline, type Remedy } from '../../operations/remedy.js';
+import type { Advice } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isSleepingAgent } from '../../state/sleeping-agents.js';
@@ -43,6 +43,10 @@ const warning = (code: StatusRow['code']): HostStatusRow => ({ stage: 'leftover'
 const leavesFirst = (host: HostFacts): boolean =>
   host.isMember && host.desiredRole !== 'server' && host.current?.obstacle === null;
 
+/** As after the restore of a disk image from before a promotion. An apply refuses such a host, whichever role it runs. */
+const hasLostDatastore = (host: HostFacts): boolean =>
+  host.desiredRole === 'server' && host.member === 'voter' && !host.hasEtcdDatastore;
+
 const hasKubectl = ({ state }: Facts, { name }: HostFacts): boolean => !state.observed.servers.get(name)?.kubectlError;
 
 const HOST_PROBLEMS: HostView<HostStatusRow> = {
@@ -60,7 +64,7 @@ const HOST_PROBLEMS: HostView<HostStatusRow> = {
   'not-installed': error('access', 'not-provisioned', (_, host) => !leavesFirst(host)),
   'foreign-datastore': error('health', 'two-identities'),
   'left-inventory': error('health', 'role-differs'),
-  'runs-other-role': error('health', 'role-differs'),
+  'runs-other-role': error('health', 'role-differs', (_, host) => !hasLostDatastore(host)),
   'still-member': error('health', 'role-differs'),
   'not-member': error('health', 'needs-rejoin'),
   'datastore-lost': error('health', 'needs-rejoin'),
@@ -106,9 +110,9 @@ export function hostProblemOf(...stages: readonly Stage[]): (facts: Facts, host:
 /** Why the host does not work in its declared role; null if no reason was observed. */
 export const rootCauseOf = hostProblemOf('access', 'health');
 
-/** The cause and the fix in whole sentences, for a refusal that an unhealthy host causes. */
-export function repairOf(facts: Facts, host: HostFacts): { readonly message: string; readonly remedy: Remedy } {
-  return inline(rootCauseOf(facts, host)?.advice ?? adviseLog(host));
+/** The cause and the fix, for a refusal that an unhealthy host causes. */
+export function repairOf(facts: Facts, host: HostFacts): Advice {
+  return rootCauseOf(facts, host)?.advice ?? adviseLog(host);
 }
 
 /**
@@ -133,6 +137,8 @@ const CLUSTER_PROBLEMS: ClusterView<StatusRow & ClusterRow & { readonly stage: C
   'split-server': null,
   'kubectl-failed': null,
   'second-cluster': null,
+  'slow-api': null,
+  'stale-commit': null,
   'members-untrusted': null,
   'nodes-unknown': null,
 };

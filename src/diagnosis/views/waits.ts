@@ -4,7 +4,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { readLog } from '../advice/host-commands.js';
 import { firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
-import { adviceOf, firstSentence } from '../finding.js';
+import { adviceOf } from '../finding.js';
 import { unreachable } from '../host/access.js';
 
 // Why a node has not come up while a step waited for it. The node is half way through a change, so its role and its
@@ -95,5 +95,6 @@ export function describeWait(facts: Facts, refused: readonly Refusal[]): string 
   const errors = facts.hosts
     .filter((host) => names.has(host.name) && host.answersSsh)
     .flatMap((host) => unreachable(facts, host)?.cause ?? []);
-  return [...errors, `Checking again until this clears: ${firstSentence(awaited[0]?.message ?? '')}`].join(' ');
+  const cause = awaited[0]?.advice?.cause ?? awaited[0]?.message ?? '';
+  return [...errors.filter((each) => each !== cause), `Checking again until this clears: ${cause}`].join(' ');
 }

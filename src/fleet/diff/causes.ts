@@ -91,7 +91,7 @@ export class CauseFinder {
           ...ADDRESS_VARIABLES,
           'api_port',
           ...FLAG_VARIABLES.filter((name) => [previous, now].some((host) => host.joinPortVariable === name)),
-        ]) ?? causeAtHost(affected, `the address of ${now.name} changed`)
+        ]) ?? causeAtHost(affected, `the address of ${now.name} changed`, now.name)
       );
     }
     const after = this.#head.hosts.find((host) => this.#pairs.get(host.name) === previous);
@@ -99,7 +99,7 @@ export class CauseFinder {
     return (
       (now && before && findVariableEdit(before, now, BOOTSTRAP_VARIABLES)) ??
       this.#find(({ bootstrap }) => bootstrap?.name === name) ??
-      causeAtHost(now ?? affected, `${now?.name ?? 'no host'} is now the bootstrap server`)
+      causeAtHost(now ?? affected, `${now?.name ?? 'no host'} is now the bootstrap server`, now?.name ?? null)
     );
   }
 
@@ -138,6 +138,7 @@ export class CauseFinder {
         commit: 'base',
         ...removed.location,
         reason: `${removedName(removed, this.#head)} was removed`,
+        subject: removedName(removed, this.#head),
       };
       edits.push({ cause, without: () => this.#rolesOf(this.#reinsert(removed)) });
     }
@@ -186,6 +187,7 @@ export function findVariableEdit(before: Host, after: Host, shortNames: readonly
         commit: 'head',
         file: to.file,
         line: to.line,
+        subject: after.name,
         reason:
           name === ROLE_SOURCE
             ? `${after.name} is now in ${to.value}`
@@ -197,6 +199,7 @@ export function findVariableEdit(before: Host, after: Host, shortNames: readonly
         commit: 'base',
         file: from.file,
         line: from.line,
+        subject: after.name,
         reason: `${name} of ${after.name} is no longer set${from.shown === null ? '' : ` to ${from.shown}`}`,
       };
     }
@@ -227,21 +230,23 @@ function namesOf(short: string, before: Host, after: Host): readonly string[] {
 }
 
 /** A cause located at the host's entry in the head commit. */
-export function causeAtHost(host: Host, reason: string): Cause {
-  return { commit: 'head', file: host.location.file, line: host.location.line, reason };
+export function causeAtHost(host: Host, reason: string, subject: string | null = host.name): Cause {
+  return { commit: 'head', file: host.location.file, line: host.location.line, reason, subject };
 }
 
-/** The role reason of a host that has no explicit role. */
-export const BY_ORDER = 'the order of hosts';
+/** The variable of the host that gives it its role, or `ROLE_SOURCE` for a role group. Null if the order of hosts does. */
+export function roleVariable({ sources, declaredBootstrap, runtime }: Host): string | null {
+  if (sources.has(`${PREFIX}node_role`)) return `${PREFIX}node_role`;
+  if (sources.has(ROLE_SOURCE)) return ROLE_SOURCE;
+  if (declaredBootstrap === true) return `${PREFIX}bootstrap`;
+  return runtime === 'native' && !sources.has(`${PREFIX}runtime`) ? `${PREFIX}node_mode` : null;
+}
 
 /** What determines a host's role, as a noun phrase. */
-export function roleReason({ sources, declaredBootstrap, runtime }: Host): string {
-  const variable = (short: string): string => `its ${PREFIX}${short}`;
-  if (sources.has(`${PREFIX}node_role`)) return variable('node_role');
-  const group = sources.get(ROLE_SOURCE);
-  if (group !== undefined) return group.value;
-  if (declaredBootstrap === true) return variable('bootstrap');
-  return runtime === 'native' && !sources.has(`${PREFIX}runtime`) ? variable('node_mode') : BY_ORDER;
+export function roleReason(host: Host): string {
+  const variable = roleVariable(host);
+  if (variable === null) return 'the order of hosts';
+  return variable === ROLE_SOURCE ? (host.sources.get(ROLE_SOURCE)?.value ?? '') : `its ${variable}`;
 }
 
 /** The join URL of the bootstrap host; null if there is no such host. */

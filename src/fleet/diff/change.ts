@@ -32,4 +32,6 @@ export interface Cause extends SourceLocation {
   /** The commit that the file and line refer to. */
   readonly commit: 'base' | 'head';
   readonly reason: string;
+  /** The host that the reason names, which need not be the one that changes. Null if it names none. */
+  readonly subject: string | null;
 }

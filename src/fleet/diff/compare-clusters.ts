@@ -62,6 +62,7 @@ export function compareClusters(
       commit: 'base',
       ...host.location,
       reason: `${host.name} was removed from ${head.name}`,
+      subject: host.name,
     };
     changes.push({
       host: host.name,
@@ -128,7 +129,7 @@ function additionReason(host: Host, { name }: Cluster): string {
 
 function controllerOff(before: Host, host: Host): Change {
   const cause =
-    findVariableEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is disabled');
+    findVariableEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is disabled', null);
   return change(before, host, 'controller-off', cause);
 }
 
@@ -157,7 +158,7 @@ function hostChanges(base: Cluster, head: Cluster, before: Host, host: Host, fin
   const turnedOn = base.isEnabled === false && head.isEnabled === true;
   if (turnedOn) {
     const cause =
-      findVariableEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is enabled');
+      findVariableEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is enabled', null);
     changes.push(change(before, host, 'controller-on', cause));
   }
   if (before.role !== host.role) {

@@ -89,7 +89,7 @@ export function withOrphanedVarsWarnings(head: Fleet, paths: readonly string[], 
     const group = /(?:^|\/)group_vars\/([^/]+?)(?:\.ya?ml|\.json)?(?:\/|$)/.exec(file)?.[1] ?? '';
     if (!had(group) || has(group)) return [];
     const message = `${file} is no longer read, because group ${group} no longer exists. Rename the file to match its group, or delete it.`;
-    return [{ code: 'unread-variables', message, file, line: null, hosts: [] }];
+    return [{ code: 'unread-variables', message, namesFile: true, file, line: null, hosts: [] }];
   });
   if (warnings.length === 0) return head;
   return { ...head, clusters: head.clusters.map((each) => ({ ...each, warnings: [...warnings, ...each.warnings] })) };
@@ -109,7 +109,14 @@ export function withVaultProblems(head: Fleet, base: Fleet | null, locked: Reado
     );
     if (value === undefined) return cluster;
     const message = `${value.file} sets ${value.name} and is now encrypted. Set the ${option('vault-password')}, or keep role and address variables unencrypted.`;
-    const problem: Problem = { code: 'vault-locked', message, file: value.file, line: null, hosts: [] };
+    const problem: Problem = {
+      code: 'vault-locked',
+      message,
+      namesFile: true,
+      file: value.file,
+      line: null,
+      hosts: [],
+    };
     return { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
   });
   return { ...head, clusters };

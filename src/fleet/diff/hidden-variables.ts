@@ -16,7 +16,7 @@ export function withHiddenFileWarnings(fleet: Fleet, base: readonly string[], he
     const directory = VARIABLES_FILE.exec(file)?.[1] ?? '';
     if (!now.has(directory) || before.has(directory)) return [];
     const message = `${file} is no longer read, by Ansible or fleet-role, because the directory ${directory} hides it. Move it into ${directory}/.`;
-    return [{ code: 'unread-variables', message, file, line: null, hosts: [] }];
+    return [{ code: 'unread-variables', message, namesFile: true, file, line: null, hosts: [] }];
   });
   if (warnings.length === 0) return fleet;
   return { ...fleet, clusters: fleet.clusters.map((each) => ({ ...each, warnings: [...warnings, ...each.warnings] })) };

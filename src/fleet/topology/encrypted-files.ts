@@ -31,6 +31,7 @@ export function encryptedFileWarnings(inventory: Inventory, hosts: readonly stri
     return {
       code: 'encrypted-file',
       message,
+      namesFile: true,
       file: paths[0] ?? null,
       line: null,
       hosts: [...new Set(users.map(({ host }) => host))],

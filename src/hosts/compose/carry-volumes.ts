@@ -1,5 +1,5 @@
 import { ROLES, type Role } from '../../fleet/fleet.js';
-import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import { failed, IDLE, OK, type StepResult } from '../../operations/step-result.js';
 import { type ReachedHost, valueOr } from '../../state/observation.js';
 import { describeFailure, quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
@@ -32,7 +32,7 @@ const notCopied = (why: string): StepResult => failed(`The local-path volumes co
 export async function carryVolumes(peer: Peer, role: Role, observed: ReachedHost): Promise<StepResult> {
   const { storage, services, roleFile } = observed;
   if (services.kind === 'unknown') return notCopied(services.why);
-  if (!storage?.isSeparate || (storage.holder === role && storage.phase === null)) return OK;
+  if (!storage?.isSeparate || (storage.holder === role && storage.phase === null)) return IDLE;
   if (roleFile !== 'nobody') return notCopied('the host is no longer fenced. Run this again');
   const { holder, phase } = storage;
   if (holder === null) return carryFromUnknown(peer, role, observed);
@@ -81,7 +81,7 @@ function refuseRunning(peer: Peer, role: Role): Promise<StepResult> {
   return withContainer(peer, role, async (container) => {
     const stored = await readStorage(peer, container, 'list');
     if (stored.kind === 'unknown') return notCopied(stored.why);
-    if (stored.value('from-volume').length === 0) return OK;
+    if (stored.value('from-volume').length === 0) return IDLE;
     return notCopied(
       `k3s was started despite the fence. Delete ${holderPath(peer)} on the host and run this again. "fleet-role status" then shows how to restore what is left in ${container.from.source}`,
     );
@@ -93,7 +93,7 @@ function carryFromUnknown(peer: Peer, role: Role, observed: ReachedHost): Promis
   return withContainer(peer, role, async (container) => {
     const stored = await readStorage(peer, container, 'list');
     if (stored.kind === 'unknown') return notCopied(stored.why);
-    if (stored.value('from-volume').length === 0) return OK;
+    if (stored.value('from-volume').length === 0) return IDLE;
     if (stored.value('to-volume').length === 0)
       return carryVolumes(peer, role, {
         ...observed,
@@ -117,7 +117,7 @@ async function withContainer(
   const layout = await readLayout(peer, role);
   if (layout.kind === 'unknown') return notCopied(layout.why);
   const { container, project } = layout.value;
-  if (container === null) return OK;
+  if (container === null) return IDLE;
   if (container.to.state === 'known') return work(container);
   if (!mayCreate) return notCopied(`Compose did not create the volume ${container.to.source}`);
   const create = `compose up --no-start --no-deps ${quote(project.definitions[role]?.service ?? '')}`;
@@ -136,7 +136,8 @@ async function run(
   seconds = COPY_SECONDS,
 ): Promise<StepResult> {
   const result = await connection.run(projectPreamble(host) + script, '', seconds);
-  if (result.kind === 'done') return OK;
+  // The last operation of a copy says whether there was any data.
+  if (result.kind === 'done') return /^published$/m.test(result.stdout) ? OK : IDLE;
   const fix =
     result.kind === 'exited' && result.code === NO_SPACE
       ? `Free some space, then run this again. To delete the copies that were set aside, run "${reclaimCommand(host, container)}" there`

@@ -21,6 +21,9 @@ const NO_GREETING = /exchange_identification: (?!banner line)|during banner exch
 /** sshd sends one of these instead of its greeting when it limits logins. */
 const THROTTLED = /banner line \d+: (?:Exceeded MaxStartups|Not allowed at this time)/;
 
+/** pam_nologin prints this until systemd permits logins. */
+const BOOTING = /System is booting up/;
+
 type Causes = readonly (readonly [pattern: RegExp, message: string])[];
 
 // ssh has one exit status for all errors, so the cause is read from its output. The first match wins.
@@ -47,8 +50,10 @@ const commonCauses = (): Causes => [
   ],
   [/Could not resolve hostname/, 'The host name could not be resolved. Check ansible_host and DNS on the runner.'],
   [/ssh: not found/, 'The ssh command was not found. Install the OpenSSH client on the runner.'],
-  [/^/, 'The SSH connection failed. Check that the host is up and that ansible_host and ansible_port are correct.'],
 ];
+
+const OTHER_CAUSE =
+  'The SSH connection failed. Check that the host is up and that ansible_host and ansible_port are correct.';
 
 /** These take precedence if the user's own SSH configuration applies. */
 const WORKSTATION_CAUSES: Causes = [
@@ -70,12 +75,16 @@ function lastLoginIn(log: string): string {
 /** Explains a failed login from the output of `ssh -v`, and appends that output, including any banner. */
 export function loginFailure(log: string, usesUserSshConfig = false): Unreachable {
   const causes = usesUserSshConfig ? [...WORKSTATION_CAUSES, ...commonCauses()] : commonCauses();
-  const [, message = ''] = causes.find(([pattern]) => pattern.test(log)) ?? [];
+  const [, message] = causes.find(([pattern]) => pattern.test(log)) ?? [];
   const login = lastLoginIn(log);
   const tried = login.match(/^debug1: Offering public key/gm)?.length ?? 0;
   const keys = tried > 0 ? ` Keys tried: ${tried}.` : '';
   const output = oneLine(login.replace(/^(?:debug1: |OpenSSH_).*$/gm, '')) || '(none)';
-  const failure = unreachable(`${message}${keys} SSH output: ${output}`);
+  const failure: Unreachable = {
+    ...unreachable(`${message ?? OTHER_CAUSE}${keys} SSH output: ${output}`),
+    ...(message === undefined && { sshOutput: output }),
+    ...(BOOTING.test(login) && { isBooting: true }),
+  };
   return THROTTLED.test(login) || (REPLY.test(log) && !NO_GREETING.test(log)) ? answered(failure) : failure;
 }
 

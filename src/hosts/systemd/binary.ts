@@ -10,7 +10,7 @@ import { describeFailure, quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
-import { HostError, run } from './commands.js';
+import { CommandError, HostError, run } from './commands.js';
 
 // An upgrade has two halves. Before the first drain, the new binary is staged beside the old one on every host, where k3s
 // does not see it. Each node's restart then only has to rename it.
@@ -129,7 +129,7 @@ async function stage(
     return null;
   } catch (error) {
     if (!(error instanceof HostError)) throw error;
-    return error.message.replace(/^A command failed on the host: |\.$/g, '');
+    return error instanceof CommandError ? error.output : error.message.replace(/\.$/, '');
   }
 }
 

@@ -13,6 +13,17 @@ export class HostError extends Error {
   }
 }
 
+/** A script that ran on the host and failed. */
+export class CommandError extends HostError {
+  /** The script's own error, without a full stop. */
+  readonly output: string;
+
+  constructor(output: string) {
+    super(`A command failed on the host: ${output}.`);
+    this.output = output;
+  }
+}
+
 /** Runs a script with the given input lines and returns its output. Throws a HostError on failure. */
 export async function run(
   connection: Connection,
@@ -23,7 +34,6 @@ export async function run(
   const result = await connection.run(script, input.map((line) => `${line}\n`).join(''), seconds);
   if (result.kind === 'done') return result.stdout;
   if (result.kind === 'unreachable') throw new HostError(result.message, result);
-  if (result.kind === 'exited')
-    throw new HostError(`A command failed on the host: ${firstLine(result.stderr) || `exit status ${result.code}`}.`);
+  if (result.kind === 'exited') throw new CommandError(firstLine(result.stderr) || `exit status ${result.code}`);
   throw new HostError(`A command timed out after ${result.seconds} seconds. Check the load on the host, then retry.`);
 }

@@ -1,4 +1,5 @@
 import { rolloutFor } from '../../diagnosis/cluster/rollouts.js';
+import { finding, reportOf } from '../../diagnosis/finding.js';
 import { isOlderThan } from '../../fleet/k3s-version.js';
 import { declareVersion } from '../../fleet/tools/advice.js';
 import { COMMANDS } from '../../operations/command-properties.js';
@@ -28,8 +29,8 @@ export function maintenanceBlockers(facts: Facts): readonly Refusal[] {
 function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {
   if (isAdopted) return [];
   const adopt = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd) ? rolloutFor(state, hosts) : APPLY;
-  const message = `No apply is on record for ${state.desired.cluster.name}. Adopt it with ${quoteCommands(adopt)}, then run this again.`;
-  return [{ code: 'adoption', message, hosts: [], remedy: remedyOf(adopt) }];
+  const cause = `No apply is on record for ${state.desired.cluster.name}.`;
+  return [reportOf('adoption', { ...finding(cause, 'To adopt it first, run:', adopt), hosts: [] })];
 }
 
 /** A playbook that ran ahead of an apply would change roles without the membership rules. */

@@ -1,4 +1,5 @@
 import type { RecoveryMarker } from '../../operations/host-files.js';
+import { reworded } from '../../operations/refusal.js';
 import { MANUAL } from '../../operations/remedy.js';
 import type { HostAction, Step } from '../../operations/step.js';
 import { optionValue } from '../../options.js';
@@ -40,8 +41,7 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
   const refused = isForced
     ? []
     : checkAccess(facts, survivor).map((each) => ({
-        ...each,
-        message: `${each.message} ${hint}`,
+        ...reworded(each, `${each.message} ${hint}`),
         remedy: { ...(each.remedy ?? MANUAL), fallback },
       }));
   if (refused.length > 0) return { steps: [], refused };

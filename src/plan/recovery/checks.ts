@@ -3,11 +3,12 @@ import { readLog, stopServer, stopService } from '../../diagnosis/advice/host-co
 import { unlessLeftOver } from '../../diagnosis/advice/leftover-identity.js';
 import { startServers } from '../../diagnosis/advice/outage.js';
 import { detectInCluster } from '../../diagnosis/conditions.js';
-import { reportOf } from '../../diagnosis/finding.js';
+import { reportOf, sentence } from '../../diagnosis/finding.js';
 import { adviseRenamed } from '../../diagnosis/host/name-conflict.js';
 import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
 import type { RecoveryMarker } from '../../operations/host-files.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
+import { reworded } from '../../operations/refusal.js';
 import {
   advise,
   type FleetRoleCommand,
@@ -106,7 +107,7 @@ export function expectedIdentity({ hosts }: Facts, survivor: HostFacts): string 
 /** Why no step can run on this host; empty if steps can. */
 export function checkAccess(facts: Facts, host: HostFacts): readonly Refusal[] {
   if (host.observation?.kind === 'unreachable')
-    return refuse('unreachable', [host], host.observation.message, { kind: 'reconnect', host: host.name });
+    return refuse('unreachable', [host], sentence(host.observation.message), { kind: 'reconnect', host: host.name });
   const blocker = accessBlocker(facts, host) ?? identityBlocker(facts, host);
   if (blocker !== null) return [blocker];
   // No step of a recovery touches the datastore of a running agent, whatever role is declared for it.
@@ -118,7 +119,7 @@ function withAbandonment(facts: Facts, survivor: HostFacts, refusals: readonly R
   const exit = facts.members.recoveries.pending.length > 0 ? [abandonment(facts, survivor.name)] : [];
   const first = exit.length > 0 ? ` To give up this recovery first, run ${quoteCommands(...exit)}.` : '';
   return orElse(
-    refusals.map((each) => ({ ...each, message: each.message + first })),
+    refusals.map((each) => reworded(each, each.message + first)),
     ...exit,
     STATUS,
   );
@@ -128,10 +129,7 @@ export const checkSurvivorAccess: Check = (facts, survivor) => {
   const other = facts.hosts.find((host) => host !== survivor && host.hasEtcdDatastore);
   const hint =
     survivor.current === null && other ? ` Name a surviving server to recover from, such as ${other.name}.` : '';
-  const refusals = checkAccess(facts, survivor).map((each) => ({
-    ...each,
-    message: each.message.replace(/\.?$/, '.') + hint,
-  }));
+  const refusals = checkAccess(facts, survivor).map((each) => reworded(each, each.message + hint));
   return withAbandonment(facts, survivor, refusals);
 };
 
@@ -406,10 +404,7 @@ const checkFencing: Check = (facts, survivor, request) => {
         ? 'may still be running behind a network partition. Make sure that it is powered off'
         : 'may be a server whose demotion was never applied. Make sure that it is powered off or runs only an agent';
       const fix = `${host.name} cannot be fenced, and ${risk}, then run ${quoteCommands(...forced)}.`;
-      const refusals = checkAccess(facts, host).map((each) => ({
-        ...each,
-        message: `${each.message.replace(/\.?$/, '.')} ${fix}`,
-      }));
+      const refusals = checkAccess(facts, host).map((each) => reworded(each, `${each.message} ${fix}`));
       return forceUnreachable ? [] : orElse(refusals, ...forced);
     }
     if (skipGuards && host.isProvisioned && host.service('server')?.guarded === false)

@@ -1,6 +1,7 @@
 import { readLog, stopServer } from '../../diagnosis/advice/host-commands.js';
 import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
 import type { Refusal } from '../../operations/refusal.js';
+import { reworded } from '../../operations/refusal.js';
 import { advise, inline, MANUAL, quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
@@ -28,7 +29,7 @@ function withExit(facts: Facts, survivor: HostFacts, refusal: Refusal): Refusal 
   const actions = refusal.remedy?.actions ?? MANUAL.actions;
   const isKeptOut = actions.some(({ kind }) => kind === 'apply' || kind === 'rejoin');
   const message = `${refusal.message} ${isKeptOut ? 'Before that' : 'If that is not possible'}, end the recovery, which keeps the recovered cluster: ${quoteCommands(...exit)}.`;
-  return { ...refusal, message, remedy: isKeptOut ? remedyOf(...exit) : { actions, fallback: exit } };
+  return { ...reworded(refusal, message), remedy: isKeptOut ? remedyOf(...exit) : { actions, fallback: exit } };
 }
 
 function planStages(facts: Facts, survivor: HostFacts): NextSteps {
@@ -106,8 +107,8 @@ function checkVoters(facts: Facts): readonly Refusal[] {
   const hosts = members.all
     .filter((member) => member.learner || !members.isHealthy(member))
     .map((member) => members.hostOf(member) ?? member.name);
-  const message = `The recovered cluster has an unhealthy etcd member on ${hosts.join(', ')}. Check the k3s log there, then run this again.`;
   const logs = facts.hosts.filter(({ name, current }) => hosts.includes(name) && current !== null).map(readLog);
+  const message = `The recovered cluster has an unhealthy etcd member on ${hosts.join(', ')}. Before you run this again, check the k3s log there${logs.length > 0 ? ':' : '.'}`;
   return hosts.length === 0
     ? []
     : [{ code: 'unhealthy-voter', hosts, ...inline(advise(message, ...logs)), retryable: true }];

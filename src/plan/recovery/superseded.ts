@@ -59,6 +59,9 @@ export function advisePending(facts: Facts, marker: RecoveryMarker): Advice {
   const abandon = abandonment(facts, marker.host);
   if (facts.host(marker.host)?.desiredRole !== 'server')
     return advise(`${cause} That host is no longer declared as a server. To give the recovery up, run:`, abandon);
+  const hasReset = facts.hosts.some(({ recovery }) => recovery.record?.id === marker.id);
+  if (!hasReset && facts.members.apiServers.length > 0)
+    return advise(`${cause} The cluster has regained quorum without it. To give the recovery up, run:`, abandon);
   const unfenced = facts.hosts.filter(
     (host) => host.current === null && host.name !== marker.host && !host.isMember && mayBeServer(host),
   );
@@ -68,8 +71,7 @@ export function advisePending(facts: Facts, marker: RecoveryMarker): Advice {
 }
 
 export function refusePending(facts: Facts, marker: RecoveryMarker): Refusal {
-  const { message, remedy } = inline(advisePending(facts, marker));
-  return { code: 'recovery-pending', message, hosts: [marker.host], remedy };
+  return { code: 'recovery-pending', hosts: [marker.host], ...inline(advisePending(facts, marker)) };
 }
 
 /** Why a recovery keeps an ordinary run from changing the cluster. */

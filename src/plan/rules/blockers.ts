@@ -4,8 +4,7 @@ import type { ClusterConcern } from '../../diagnosis/views/blockers.js';
 import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { APPLY, inline, MANUAL } from '../../operations/remedy.js';
-import { optionValue } from '../../options.js';
+import { inline, withCause } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import { isObserved, mayBeServer, membershipOf } from '../../state/voters.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
@@ -25,8 +24,26 @@ const diagnosed =
   (facts) =>
     clusterBlockersOf(facts, concern);
 
-const SERVER_CHECKS: readonly Check[] = [diagnosed('layout'), diagnosed('kubectl'), diagnosed('identity')];
-const CHANGE_CHECKS: readonly Check[] = [checkRecord, diagnosed('lists'), checkSwaps, checkHeadscale, checkPolicies];
+/** A rejoin that is to end a second cluster needs the right commit and member list too, so their fixes come first. */
+function checkIdentity(facts: Facts): readonly Refusal[] {
+  const found = clusterBlockersOf(facts, 'identity');
+  if (found[0]?.remedy?.actions[0]?.kind !== 'rejoin') return found;
+  return firstOf(facts, diagnosed('readiness'), diagnosed('commit'), diagnosed('lists'), () => found);
+}
+
+const SERVER_CHECKS: readonly Check[] = [
+  diagnosed('layout'),
+  diagnosed('kubectl'),
+  checkIdentity,
+  diagnosed('readiness'),
+];
+const CHANGE_CHECKS: readonly Check[] = [
+  diagnosed('commit'),
+  diagnosed('lists'),
+  checkSwaps,
+  checkHeadscale,
+  checkPolicies,
+];
 
 export function clusterBlockers(facts: Facts): readonly Refusal[] {
   return firstOf(facts, checkNames, ...SERVER_CHECKS, checkApi, ...CHANGE_CHECKS, checkUnseenHosts);
@@ -49,29 +66,6 @@ export function blockersBesidesOutage(facts: Facts): readonly Refusal[] {
   // Each of those hosts has an error of its own.
   if (checkNames(facts).length > 0) return [];
   return firstOf(facts, ...SERVER_CHECKS, ...(facts.members.identity === null ? [] : CHANGE_CHECKS));
-}
-
-function checkRecord({ members, state, hosts }: Facts): readonly Refusal[] {
-  const { cluster } = state.desired;
-  const { intent, observed } = state;
-  if (!observed.isLive || members.identity === null) return [];
-  const { record } = members;
-  const follows = ['none', 'same', 'forward'].includes(intent.relation);
-  if (!follows && !intent.allowRollback) {
-    const last =
-      record === null
-        ? null
-        : `the last applied commit (${(record.pending?.latest ?? record.commit).slice(0, 12)} of ${record.repository})`;
-    const message =
-      last === null
-        ? `The last applied commit of ${cluster.name} could not be read from the ConfigMap kube-system/fleet-role. Run this again. If the error persists, set ${optionValue('allow-rollback', true)} for one run.`
-        : intent.relation === 'behind'
-          ? `This commit is older than ${last}, so applying it would undo later changes. Revert them in a new commit, or set ${optionValue('allow-rollback', true)} for this run.`
-          : `This commit is not known to descend from ${last}, so applying it could undo changes that its history lacks. Apply a descendant of that commit, or set ${optionValue('allow-rollback', true)} for this run.`;
-    const remedy = { ...MANUAL, fallback: [{ ...APPLY, allowRollback: true }] };
-    return [{ code: 'rollback', message, hosts: hosts.map(({ name }) => name), remedy }];
-  }
-  return [];
 }
 
 /**
@@ -110,10 +104,10 @@ function checkApi(facts: Facts): readonly Refusal[] {
     identity.kind === 'unknown' ? [identity.why] : [],
   );
   const detail = apiError === undefined ? '' : ` (${apiError})`;
-  const { message: fix, remedy } = inline(adviseOutage(facts));
-  const message = `No server of ${cluster.name} responds with etcd quorum${detail}, so no role can be changed. ${fix}`;
+  const cause = `No server of ${cluster.name} responds with etcd quorum${detail}, so no role can be changed.`;
+  const problem = inline(withCause(cause, adviseOutage(facts)));
   const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
-  return [...unreached, { code: 'no-majority', message, hosts: hosts.map(({ name }) => name), remedy, ...retryable }];
+  return [...unreached, { code: 'no-majority', ...problem, hosts: hosts.map(({ name }) => name), ...retryable }];
 }
 
 /** For a cluster on whose hosts k3s is not installed. A plan has no end state to miss. */

@@ -19,8 +19,7 @@ import { datastoreHint } from '../assumed-datastore.js';
 type HostCheck = (facts: Facts, host: HostFacts) => Refusal | null;
 
 function refuse(code: RefusalCode, { name }: HostFacts, text: string, ...actions: readonly RemedyAction[]): Refusal {
-  const { message, remedy } = inline(advise(text, ...actions));
-  return { code, message, hosts: [name], remedy };
+  return { code, hosts: [name], ...inline(advise(text, ...actions)) };
 }
 
 /** Kubernetes identifies a node by name, so a registered node cannot be renamed. */
@@ -77,7 +76,7 @@ const checkAdoption: HostCheck = (facts, host) => {
   if (trim !== null) return reportOf('adoption', { cause, fix: withCosts(facts, trim), hosts: [name] });
   const role = runs ?? (joinsAfterAdoption(facts, host) ? 'agent' : null);
   if (role !== null) {
-    const fix = `Declare ${name} as ${withArticle(role)} and apply, then make this change in a separate commit.`;
+    const fix = `Leave this change to a later commit. Declare ${name} as ${withArticle(role)} for now, and run:`;
     return refuse('adoption', host, `${cause} ${fix}`, { kind: 'declare', host: name, role }, APPLY);
   }
   // Without its datastore and its guards, a server could bootstrap a second cluster.
@@ -92,8 +91,8 @@ const checkAdoption: HostCheck = (facts, host) => {
 const checkSqliteMove: HostCheck = ({ sqliteServer: owner, state }, host) => {
   if (owner === undefined || owner.desiredRole === 'server' || (host !== owner && host.desiredRole !== 'server'))
     return null;
-  const fix = `Declare three servers including ${owner.name} and apply, which migrates the cluster to etcd. Then demote or remove ${owner.name} in a separate commit.`;
-  const message = `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server. ${fix}${datastoreHint(state)}`;
+  const cause = `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server.`;
+  const message = `${cause}${datastoreHint(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
   return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, APPLY);
 };
 

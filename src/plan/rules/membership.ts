@@ -1,7 +1,17 @@
 import { removeUnlistedMember } from '../../diagnosis/cluster/unlisted.js';
+import { finding, reportOf } from '../../diagnosis/finding.js';
 import { repairOf } from '../../diagnosis/views/status.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { APPLY, MANUAL, quoteCommands, type Remedy, remedyOf, STATUS } from '../../operations/remedy.js';
+import {
+  APPLY,
+  inline,
+  MANUAL,
+  quoteCommands,
+  type Remedy,
+  remedyOf,
+  STATUS,
+  withCause,
+} from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
 import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -20,12 +30,17 @@ function refuse(code: RefusalCode, host: HostFacts, message: string, remedy: Rem
   return { code, message, hosts: [host.name], remedy, ...(retryable && { retryable }) };
 }
 
+/** A refusal for `host` that ends when the problem of `other` does, and so has that problem's fix. */
+function refuseBecauseOf(facts: Facts, code: RefusalCode, host: HostFacts, cause: string, other: HostFacts): Refusal {
+  return { code, hosts: [host.name], causedBy: other.name, ...inline(withCause(cause, repairOf(facts, other))) };
+}
+
 /** etcd cannot change its membership without quorum. */
 const requireQuorum: SafetyRule = ({ members, hosts }, host) => {
   if (members.hasQuorum) return null;
   if (members.isSqlite) {
-    const message = `${host.name} cannot join until the cluster has migrated from SQLite to etcd. Run ${quoteCommands(APPLY)}.`;
-    return refuse('no-quorum', host, message, remedyOf(APPLY));
+    const cause = `${host.name} cannot join until the cluster has migrated from SQLite to etcd.`;
+    return reportOf('no-quorum', { ...finding(cause, 'To migrate it, run:', APPLY), hosts: [host.name] });
   }
   const [healthy, all] = [members.healthyVoters.length, members.voters.length];
   const unobserved = hosts.filter((each) => each.member === 'voter' && !isObserved(each)).map(({ name }) => name);
@@ -34,8 +49,9 @@ const requireQuorum: SafetyRule = ({ members, hosts }, host) => {
     unobserved.length === 0
       ? `etcd has lost quorum: ${count} healthy`
       : `${unobserved.join(', ')} could not be inspected: only ${count} known to be healthy`;
-  const message = `${host.name} cannot be changed because ${cause}, and quorum requires ${quorumOf(all)}. Run ${quoteCommands(STATUS)} to see how to restore them.`;
-  return refuse('no-quorum', host, message, remedyOf(STATUS), true);
+  const problem = `${host.name} cannot be changed because ${cause}, and quorum requires ${quorumOf(all)}.`;
+  const found = finding(problem, 'To see how to restore them, run:', STATUS);
+  return { ...reportOf('no-quorum', { ...found, hosts: [host.name] }), retryable: true };
 };
 
 /** Concurrent membership changes can leave the members without a common majority. */
@@ -68,7 +84,6 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
     const declare = { kind: 'declare', host: unhealthy.nodeName ?? unhealthy.name, role: 'agent' } as const;
     return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedyOf(declare, APPLY));
   }
-  const { message: fix, remedy } = repairOf(facts, voter);
   // An edit that demotes an unreachable server is usually meant to replace it, so a wait would only delay that advice.
   // A run that has drained a node has more to lose by stopping.
   const hasBegun = facts.hosts.some((each) => each.did('drain'));
@@ -77,7 +92,8 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
     !isGivenUp &&
     !voter.isTakenOut &&
     (voter.current === null || voter.unknownState !== null || voter.hasEtcdDatastore);
-  return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedy, mayRecover);
+  const refusal = refuseBecauseOf(facts, 'unhealthy-voter', host, cause, voter);
+  return mayRecover ? { ...refusal, retryable: true } : refusal;
 };
 
 /** A server that is down adds nothing to quorum, so it may leave or rejoin while another is taken out. */
@@ -101,8 +117,8 @@ const requireReachableReplacement: SafetyRule = (facts, host) => {
   const away = facts.hosts.filter((other) => other.desiredRole === 'server' && !other.isMember && !isObserved(other));
   if (away[0] === undefined) return null;
   const names = away.map(({ name }) => name).join(', ');
-  const message = `${host.name} stays in etcd while its replacement ${names} cannot be reached. Bring back ${names}, or declare a different replacement.`;
-  return refuse('pending-change', host, message, repairOf(facts, away[0]).remedy);
+  const cause = `${host.name} stays in etcd while its replacement ${names} cannot be reached.`;
+  return refuseBecauseOf(facts, 'pending-change', host, cause, away[0]);
 };
 
 /** New servers join before a healthy server leaves, which preserves fault tolerance. */
@@ -111,8 +127,8 @@ const requireReplacementFirst: SafetyRule = (facts, host) => {
   const missing = facts.hosts.filter((other) => other.desiredRole === 'server' && !other.isMember);
   if (missing[0] === undefined) return null;
   const names = missing.map(({ name }) => name).join(', ');
-  const message = `${host.name} cannot leave etcd until ${names} ${missing.length === 1 ? 'has' : 'have'} joined. Resolve what is reported for ${names}, or declare a different replacement.`;
-  return refuse('pending-change', host, message, repairOf(facts, missing[0]).remedy);
+  const cause = `${host.name} cannot leave etcd until ${names} ${missing.length === 1 ? 'has' : 'have'} joined.`;
+  return refuseBecauseOf(facts, 'pending-change', host, cause, missing[0]);
 };
 
 /** The operator has promised that a lost machine is off. A member that is back after its removal disproves it. */

@@ -9,7 +9,7 @@ import { takenOutHosts } from '../../state/taken-out.js';
 
 function refuse(facts: Facts, host: HostFacts, out: HostFacts, lead: string): Refusal {
   const { cause, fix } = takenOutFinding(facts, out);
-  return reportOf('taken-out', { cause: `${lead}: ${cause}`, fix, hosts: [host.name] });
+  return { ...reportOf('taken-out', { cause: `${lead}: ${cause}`, fix, hosts: [host.name] }), causedBy: out.name };
 }
 
 export const requireNotTakenOut: SafetyRule = (facts, host) =>

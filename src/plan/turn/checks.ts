@@ -1,9 +1,11 @@
+import { finding, reportOf } from '../../diagnosis/finding.js';
 import { checkEndState, checkHosts, refuseUnmet, unmetEndState } from '../../diagnosis/views/end-state.js';
 import { OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import type { NodeBeforeRestart } from '../../operations/maintenance-record.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { APPLY, MANUAL, quoteCommands, remedyOf } from '../../operations/remedy.js';
+import { reworded } from '../../operations/refusal.js';
+import { APPLY, MANUAL } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { namesOf } from '../../state/host-names.js';
@@ -63,7 +65,7 @@ export function checkHost(facts: Facts, host: HostFacts): readonly Refusal[] {
   const blocker = hostBlocker(facts, host) ?? disruptionBlocker(facts, host);
   if (blocker?.code === 'old-k3s') {
     const message = `${name} runs k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. Upgrade it without fleet-role, one drained node at a time: see ${toolOf(host.host).guide}.`;
-    return [{ ...blocker, message }];
+    return [reworded(blocker, message)];
   }
   if (blocker !== null) return [blocker];
   const refused = checkRole(facts, host);
@@ -99,8 +101,8 @@ export function checkUncordoned(hosts: readonly HostFacts[]): readonly Refusal[]
 }
 
 export function unapplied(hosts: readonly string[]): Refusal {
-  const message = `An apply has work to do on ${abbreviate(hosts)}. Run ${quoteCommands(APPLY)}, then run this again.`;
-  return { code: 'pending-change', message, hosts, remedy: remedyOf(APPLY) };
+  const cause = `An apply has work to do on ${abbreviate(hosts)}.`;
+  return reportOf('pending-change', { ...finding(cause, 'Before you repeat this command, run:', APPLY), hosts });
 }
 
 /** Why a host that has restarted may not be uncordoned. Its health includes the cluster identity. */

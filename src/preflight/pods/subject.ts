@@ -75,7 +75,9 @@ export function fail(...finding: Parameters<typeof warn>): readonly Finding[] {
 /** Missing evidence is only a warning where it could not have stopped the plan. */
 export function unread(what: string, { why }: Unknown, { isRequired = true } = {}): readonly Finding[] {
   const fix = 'Check that the Kubernetes API responds, then retry.';
-  return [{ status: isRequired ? 'unknown' : 'warning', evidence: `Could not list ${what}: ${why}.`, fix }];
+  return [
+    { status: isRequired ? 'unknown' : 'warning', evidence: `Could not list ${what}: ${why}.`, fix, apiError: why },
+  ];
 }
 
 export function isSibling(one: Pod, other: Pod): boolean {

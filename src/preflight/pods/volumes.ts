@@ -41,5 +41,5 @@ export function checkVolumes(
     `${node} is being removed, but these volumes exist only there`,
     local,
     `Move the data and delete the claims. To abandon the data, set ${optionValue('ignore-preflight', 'local-volumes')}.`,
-  );
+  ).map((each) => ({ ...each, namesOverride: true }));
 }

@@ -1,0 +1,74 @@
+import { type Advice, APPLY, advise, git, withFallback } from '../../operations/remedy.js';
+import { byFrontEnd, optionValue } from '../../options.js';
+import { namesOf } from '../../state/host-names.js';
+import type { Intent } from '../../state/state.js';
+import type { ClusterDetector, Finding } from '../finding.js';
+
+// The commit of this run does not descend from the last applied one, so applying it could undo a change. Usually a clone
+// has not pulled, is on an old branch, or has amended the commit. The advice therefore brings the applied commit into
+// the clone's history, and `allow-rollback` is only its fallback.
+
+const ROLL_BACK = { ...APPLY, allowRollback: true };
+
+export const staleCommit: ClusterDetector = ({ members, state, hosts }) => {
+  const { intent, observed, desired } = state;
+  if (!observed.isLive || members.identity === null || intent.allowRollback || !isStale(intent)) return [];
+  const { cause, fix } =
+    intent.appliedCommit === undefined ? unreadRecord(desired.cluster.name) : describe(intent, intent.appliedCommit);
+  return [{ cause, fix: withFallback(fix, ROLL_BACK), hosts: namesOf(hosts) }];
+};
+
+export function isStale({ relation }: Pick<Intent, 'relation'>): boolean {
+  return relation === 'behind' || relation === 'diverged' || relation === 'unknown';
+}
+
+function unreadRecord(cluster: string): Finding {
+  return {
+    cause: `The last applied commit of ${cluster} could not be read from the ConfigMap kube-system/fleet-role.`,
+    fix: advise(`Run this again. If the error persists, set ${optionValue('allow-rollback', true)} for one run.`),
+  };
+}
+
+function describe({ relation }: Intent, applied: NonNullable<Intent['appliedCommit']>): Finding {
+  const id = applied.commit.slice(0, 12);
+  if (applied.place.kind === 'missing') {
+    const text = 'If it was never pushed, push it from the clone that applied it. To get it, run:';
+    return { cause: `This clone lacks the last applied commit, ${id}.`, fix: advise(text, git('pull')) };
+  }
+  if (applied.place.kind === 'shallow') {
+    const cause = `This clone is shallow, so it cannot show whether this commit follows the last applied one, ${id}.`;
+    const text = byFrontEnd({
+      action: 'Set fetch-depth: 0 on actions/checkout, or run:',
+      cli: 'To get its history, run:',
+    });
+    return { cause, fix: advise(text, git('fetch', '--unshallow')) };
+  }
+  const last = `the last applied commit (${id} of ${applied.repository})`;
+  if (relation === 'behind') {
+    const cause = `This commit is older than ${last}, so applying it would undo later changes.`;
+    return { cause, fix: adviseCatchingUp(applied, id) };
+  }
+  const cause = `This commit is not known to descend from ${last}, so applying it could undo changes that its history lacks.`;
+  const override = `If that commit was squashed or replaced on purpose, set ${optionValue('allow-rollback', true)} for one apply.`;
+  if (applied.place.kind === 'no-checkout')
+    return { cause, fix: advise(`Apply a descendant of that commit. ${override}`) };
+  return { cause, fix: advise(`${override} Otherwise, add it to this branch:`, git('merge', '--no-edit', id)) };
+}
+
+function adviseCatchingUp({ place }: NonNullable<Intent['appliedCommit']>, id: string): Advice {
+  switch (place.kind) {
+    case 'upstream':
+      return advise('To catch up, run:', git('pull'));
+    case 'branch':
+      return advise('To return to the branch that has it, run:', git('switch', place.name));
+    case 'unreferenced':
+      return advise(
+        'To undo a change, revert it in a new commit. To return to the applied commit, run:',
+        git('merge', id),
+      );
+    default:
+      return advise(
+        `Run this on the newest commit. To undo a change, revert it in a new commit, or set ${optionValue('allow-rollback', true)} for one apply.`,
+      );
+  }
+}

@@ -1,0 +1,23 @@
+import type { CommitPlace } from '../state/state.js';
+import { type Git, GitError } from './git.js';
+
+/** Looks for `commit` in a clone with a working tree. `head` is the commit that the run works from. */
+export async function findInClone(git: Git, gitDir: string, commit: string, head: string): Promise<CommitPlace> {
+  /** Null if git rejects the query, as it does for a missing commit or a branch without an upstream. */
+  const ask = async (...args: readonly string[]): Promise<string | null> => {
+    try {
+      return (await git.run(gitDir, args)).toString().trim();
+    } catch (error) {
+      if (error instanceof GitError) return null;
+      throw error;
+    }
+  };
+  if ((await ask('rev-parse', '--is-shallow-repository')) === 'true') return { kind: 'shallow' };
+  if ((await ask('cat-file', '-t', commit)) !== 'commit') return { kind: 'missing' };
+  if ((await ask('rev-parse', 'HEAD')) !== head) return { kind: 'no-checkout' };
+  if ((await ask('rev-list', '--max-count=1', commit, '^@{upstream}')) === '') return { kind: 'upstream' };
+  const listed = await ask('for-each-ref', `--contains=${commit}`, '--format=%(refname:lstrip=2)', 'refs/heads');
+  const branches = listed ? listed.split('\n') : [];
+  const name = branches.find((each) => each === 'main' || each === 'master') ?? branches[0];
+  return name === undefined ? { kind: 'unreferenced' } : { kind: 'branch', name };
+}

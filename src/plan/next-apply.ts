@@ -14,6 +14,7 @@ import type { ClusterState } from '../state/state.js';
 import { observedChanges } from './observed-changes.js';
 import { planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
+import { checkRecoveries } from './recovery/superseded.js';
 import { clusterBlockers } from './rules/blockers.js';
 
 // A status and a drift check change nothing, but most of their fixes end in an apply. They therefore ask the planner what
@@ -46,7 +47,8 @@ export function planNextApply(input: PlanInput, state: ClusterState, isLocked = 
   const { scope, end } = forecast(state);
   const { facts, steps, refusals } = scope;
   const situation = blockingSituation(scope) ?? invalidEdit(input, facts) ?? changeSituation(input, scope, isLocked);
-  const isClusterBlocked = steps.length === 0 && refusals.length > 0 && clusterBlockers(facts).length > 0;
+  const isClusterBlocked =
+    steps.length === 0 && refusals.length > 0 && [checkRecoveries(facts), clusterBlockers(facts)].flat().length > 0;
   return { situation, steps, refusals, isClusterBlocked, end: new Facts(end) };
 }
 

@@ -4,8 +4,8 @@ import { waitFor } from '../wait.js';
 import { type Assessment, factsOf } from './assess.js';
 import type { Clients } from './observe.js';
 
-/** Enough for a Mac to boot and start Docker. A longer wait would only delay the advice on a machine that is off. */
-const BOOT_SECONDS = 300;
+/** How long each part may take to start. Docker may not be set to start at all, and a longer wait would delay that advice. */
+const BOOT_SECONDS = { SSH: 300, Docker: 90 } as const;
 const BOOT_POLL_SECONDS = 5;
 
 /** The host of an uncordon, if it is taken out and may not have finished booting. */
@@ -16,20 +16,23 @@ export function bootingHost(assessment: Assessment): Host | null {
 }
 
 /** What has yet to start; null if the host can be inspected, or has a fault that no wait would end. */
-function missingPart(observation: HostObservation): string | null {
+function missingPart(observation: HostObservation): keyof typeof BOOT_SECONDS | null {
   if (observation.kind === 'reached') return observation.engine === undefined ? null : 'Docker';
   return observation.answersSsh && !observation.isBooting ? null : 'SSH';
 }
 
 /** Returns once the host has booted, or the time is over. The next observation shows which. */
 export async function awaitBoot(host: Host, clients: Clients, limitSeconds: number): Promise<void> {
-  const seconds = Math.min(BOOT_SECONDS, limitSeconds);
-  const deadline = clients.clock() + seconds * 1000;
-  let announced: string | null = null;
+  let awaited: string | null = null;
+  let deadline = 0;
   const isOver = async (): Promise<boolean> => {
     const missing = missingPart(await clients.hosts.observe(host));
-    if (missing !== null && missing !== announced) clients.onWait?.(`Waiting for ${missing} on ${host.name}.`, seconds);
-    announced = missing;
+    if (missing !== null && missing !== awaited) {
+      const seconds = Math.min(BOOT_SECONDS[missing], limitSeconds);
+      deadline = clients.clock() + seconds * 1000;
+      clients.onWait?.(`Waiting for ${missing} on ${host.name}.`, seconds);
+    }
+    awaited = missing;
     return missing === null || clients.clock() >= deadline;
   };
   await waitFor(isOver, { ...clients, pauseSeconds: BOOT_POLL_SECONDS, until: Boolean });

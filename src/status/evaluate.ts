@@ -38,7 +38,8 @@ export function evaluateStatus(
   const ofCluster = cluster.valid ? clusterProblems(facts, readings, evidence) : cluster.problems.map(inventoryError);
   const isPlanned = enabled && (apply.situation === null || !blocksEveryRun(apply.situation));
   const ofHosts = judged.flatMap((host) => {
-    if (host.entry.leaving) return leavingHostProblem(host, apply) ?? [];
+    // A host that reports another's node name puts that one in doubt too, so it keeps its own error.
+    if (host.entry.leaving && !facts.ties.conflicts.has(host.name)) return leavingHostProblem(host, apply) ?? [];
     const problem = hostProblem(facts, readings, host);
     if (problem === null) return [];
     return isPlanned ? withPlannedFix(problem, host, apply) : problem;

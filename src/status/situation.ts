@@ -11,7 +11,12 @@ import { unreadWorkloads } from './workload-problems.js';
 /** A status reads more of the API than the planner does, so it may find the API slow by itself. */
 export function situationOf(apply: NextApply, { workloads }: StatusEvidence): Situation | null {
   const why = unreadWorkloads(workloads);
-  if (why === null || apply.situation?.kind === 'slow-api') return apply.situation;
+  if (apply.situation?.kind === 'slow-api') return apply.situation;
+  if (why === null) {
+    // Another refusal of the whole cluster is a problem of its own, and more urgent than the change that it holds up.
+    const isHeldUp = apply.isClusterBlocked && apply.situation !== null && !blocksEveryRun(apply.situation);
+    return isHeldUp ? null : apply.situation;
+  }
   const summary = describeSlowApi(why);
   const advice = withCause(summary, RETRY_LATER);
   return { kind: 'slow-api', summary, advice, hosts: [] };
@@ -29,6 +34,8 @@ const PASSING: readonly Fault['code'][] = [
   'obstacle',
   'no-token',
 ];
+/** The errors that no change of roles causes, whichever host has them. */
+const INDEPENDENT: readonly Fault['code'][] = ['two-identities', 'certificate-expired', 'etcd-alarm'];
 /** What a status finds by comparing the whole cluster with the inventory. */
 const FROM_INVENTORY: readonly Fault['code'][] = [
   'ghost-member',
@@ -65,6 +72,7 @@ function isSymptom({ code, severity, hosts }: Fault, situation: Situation): bool
     default:
       if (code === 'locked') return situation.kind === 'in-progress';
       if (code === 'restart-pending') return true;
+      if (INDEPENDENT.includes(code)) return false;
       return isOnInvolved && (severity === 'error' || PASSING.includes(code));
   }
 }

@@ -1,5 +1,5 @@
 import type { Mode } from '../../src/operations/command-properties.js';
-import { commandsOf } from '../../src/operations/remedy.js';
+import { commandOf, commandsOf } from '../../src/operations/remedy.js';
 import type { Step } from '../../src/operations/step.js';
 import { type ClusterPlan, restoresApi } from '../../src/plan/plan.js';
 import { briefOf } from '../../src/report/brief.js';
@@ -214,16 +214,16 @@ export function checkSpared({ step, machine, before }: Effect, start: State, slo
     throw new Violation('harm', `${step.action} ${machine} after a timed-out probe`);
 }
 
-/** Throws if a command that fleet-role printed has changed nothing, and was refused in favour of another command. */
+/**
+ * Throws if a command that fleet-role printed has changed nothing, and was refused in favour of another command. A
+ * refusal whose fix ends with the same command only adds a step before it.
+ */
 export function checkNotRedirected(command: Command, { plan, failures, effects }: Outcome): void {
-  if (effects.length + failures.length > 0) return;
-  const [next] = plan.refusals.flatMap(({ remedy }) => remedy?.actions[0] ?? { kind: 'manual' as const });
-  const [printed, instead] = [commandsOf([command]), commandsOf(next ? [next] : [])].map(([first]) => first?.command);
-  if (instead !== undefined && instead !== printed)
-    throw new Violation(
-      'bad advice',
-      `${command.kind} is refused in favour of ${next?.kind} (${plan.refusals[0]?.code})`,
-    );
+  const [refusal] = plan.refusals;
+  const actions = refusal?.remedy?.actions ?? [];
+  if (effects.length + failures.length > 0 || commandsOf(actions.slice(0, 1)).length === 0) return;
+  if (commandsOf(actions).at(-1)?.command !== commandOf(command).command)
+    throw new Violation('bad advice', `${command.kind} is refused in favour of ${actions[0]?.kind} (${refusal?.code})`);
 }
 
 /** Throws if an apply that fleet-role advised has changed a role, from a clone that lacks the last applied commit. */

@@ -438,7 +438,7 @@ test("a new machine at a sleeping server's address is not told to take that serv
   await declare(world, { n4: 'agent' });
   world.state = wrong.exchangeAddresses(asleep(world.state, 'n3'), 'n3', 'n4');
   const [problem] = (await world.status()).problems;
-  expect(problem).toMatchObject({ hosts: ['n4', 'n3'], message: expect.stringContaining('exchanged'), commands: [] });
+  expect(problem).toMatchObject({ hosts: ['n3', 'n4'], message: expect.stringContaining('exchanged'), commands: [] });
 });
 
 test('before adoption, a fourth voter that has lost its datastore can become an agent', async () => {

@@ -1,6 +1,6 @@
 import { type Role, withArticle } from '../../fleet/fleet.js';
 import { roleEdit, sideEffectsOf } from '../../fleet/topology/role-edit.js';
-import { APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
+import { type Advice, APPLY, advise, type RemedyAction, rejoin } from '../../operations/remedy.js';
 import { byFrontEnd, commandFor } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -57,11 +57,16 @@ function otherRole(facts: Facts, host: HostFacts, other: Role, actual: string): 
     return finding(cause, 'To apply the declared role, run:', APPLY);
   const trim = adviseSurplusVoter(facts, host);
   if (trim !== null) return { cause, fix: trim };
-  // A playbook has started a server that could not join. Declaring that role would not make it work either.
-  const hasNotJoined = host.member === 'none' || (facts.members.isSqlite && facts.members.identity !== null);
-  return other === 'server' && hasNotJoined && !host.isOnSqlite
-    ? finding(cause, 'That server has not joined the cluster. To stop it, run:', stopServer(host))
-    : finding(cause, describeKeeping(facts, host, other), { kind: 'declare', host: name, role: other });
+  const stop = adviseUnjoinedServer(facts, host);
+  if (stop !== null) return { cause, fix: stop };
+  return finding(cause, describeKeeping(facts, host, other), { kind: 'declare', host: name, role: other });
+}
+
+/** A playbook has started a server on an agent, and it could not join. Declaring that role would not make it work either. */
+export function adviseUnjoinedServer({ members }: Facts, host: HostFacts): Advice | null {
+  const hasNotJoined = host.member === 'none' || (members.isSqlite && members.identity !== null);
+  if (host.desiredRole !== 'agent' || !host.isUp('server') || !hasNotJoined || host.isOnSqlite) return null;
+  return advise('That server has not joined the cluster. To stop it, run:', stopServer(host));
 }
 
 export const runsOtherRole: HostDetector = (facts, host) => {

@@ -2,6 +2,7 @@ import { withCosts } from '../../diagnosis/advice/costs.js';
 import { startService } from '../../diagnosis/advice/host-commands.js';
 import { adviseSurplusVoter } from '../../diagnosis/advice/surplus-voter.js';
 import { reportOf } from '../../diagnosis/finding.js';
+import { adviseUnjoinedServer } from '../../diagnosis/host/role.js';
 import { hostBlockerOf } from '../../diagnosis/views/blockers.js';
 import { keepsNodeName } from '../../fleet/diff/host-pairs.js';
 import { withArticle } from '../../fleet/fleet.js';
@@ -72,12 +73,12 @@ const checkAdoption: HostCheck = (facts, host) => {
     const forced = { ...APPLY, forceUnreachable: true };
     return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, forced);
   }
-  const trim = adviseSurplusVoter(facts, host);
-  if (trim !== null) return reportOf('adoption', { cause, fix: withCosts(facts, trim), hosts: [name] });
+  const fix = adviseSurplusVoter(facts, host) ?? adviseUnjoinedServer(facts, host);
+  if (fix !== null) return reportOf('adoption', { cause, fix: withCosts(facts, fix), hosts: [name] });
   const role = runs ?? (joinsAfterAdoption(facts, host) ? 'agent' : null);
   if (role !== null) {
-    const fix = `Leave this change to a later commit. Declare ${name} as ${withArticle(role)} for now, and run:`;
-    return refuse('adoption', host, `${cause} ${fix}`, { kind: 'declare', host: name, role }, APPLY);
+    const edit = `Leave this change to a later commit. Declare ${name} as ${withArticle(role)} for now, and run:`;
+    return refuse('adoption', host, `${cause} ${edit}`, { kind: 'declare', host: name, role }, APPLY);
   }
   // Without its datastore and its guards, a server could bootstrap a second cluster.
   const isIntact = host.hasEtcdDatastore && host.isMember && !isForeign(facts, host);

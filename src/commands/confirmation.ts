@@ -1,7 +1,7 @@
 import { UserError } from '../errors.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Step } from '../operations/step.js';
-import { changesRole, isDisruptive } from '../operations/step-properties.js';
+import { changesRole, isDisruptive, isSameChange } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { storedWork, workAfterSuccess } from '../plan/pending-work.js';
 import { type ClusterPlan, restoresApi } from '../plan/plan.js';
@@ -56,16 +56,15 @@ const CHANGES_ROLE = 2;
 export function limitTo(
   confirmed: readonly Step[],
 ): (batch: readonly Step[], remaining: readonly Step[]) => StepResult {
-  const keyOf = (step: Step): string => `${step.host} ${describeStep(step)}`;
   const impactOf = (step: Step): number => (changesRole(step) ? CHANGES_ROLE : isDisruptive(step) ? INTERRUPTS : 0);
-  const shown = new Set(confirmed.map(keyOf));
+  const wasShown = (step: Step): boolean => confirmed.some((each) => isSameChange(each, step));
   const allowed = new Map<string, number>();
   for (const step of confirmed) allowed.set(step.host, Math.max(allowed.get(step.host) ?? 0, impactOf(step)));
   let hasStarted = false;
   return (batch, remaining) => {
     const hosts = new Set(batch.map(({ host }) => host));
     const unconfirmed = [...batch, ...remaining].find((step) =>
-      hasStarted ? hosts.has(step.host) && impactOf(step) > (allowed.get(step.host) ?? 0) : !shown.has(keyOf(step)),
+      hasStarted ? hosts.has(step.host) && impactOf(step) > (allowed.get(step.host) ?? 0) : !wasShown(step),
     );
     if (unconfirmed !== undefined) {
       const needs = `needs the step "${describeStep(unconfirmed)}"`;

@@ -118,6 +118,35 @@ export const startsOrStopsService: StepTest = where('service', 'starts', 'stops'
 /** If the step fails, the service's log may say why. */
 export const expectsRunningService: StepTest = where('service', 'starts', 'restarts', 'awaits');
 
+type FieldOf<T> = T extends unknown ? keyof T : never;
+
+/** The fields that a plan shows. The others, such as a member's name, may be predicted at first and observed later. */
+const SHOWN_FIELDS: readonly FieldOf<Step>[] = [
+  'host',
+  'action',
+  'role',
+  'url',
+  'like',
+  'paths',
+  'version',
+  'snapshot',
+  'waits',
+  'keepsPods',
+  'stopsPods',
+  'isIdle',
+  'ifUnready',
+  'of',
+  'add',
+  'remove',
+];
+
+/** Whether an operator who has confirmed one of the steps has confirmed the other. */
+export function isSameChange(one: Step, other: Step): boolean {
+  const keyOf = (step: Readonly<Partial<Record<FieldOf<Step>, unknown>>>): string =>
+    JSON.stringify(SHOWN_FIELDS.map((field) => step[field] ?? null));
+  return keyOf(one) === keyOf(other);
+}
+
 /** Selects steps by their action or by a property. */
 export type StepSelector = Action | StepTest;
 

@@ -1,6 +1,7 @@
 import { hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
 import { blocksEveryRun } from '../diagnosis/situation.js';
 import { isWritingCommand } from '../operations/remedy.js';
+import { withMembersBeforeRejoin } from '../plan/fix-order.js';
 import { planNextApply } from '../plan/next-apply.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { Facts } from '../state/facts.js';
@@ -46,7 +47,7 @@ export function evaluateStatus(
   });
   const found = [
     ...ofCluster.map((problem) => (isPlanned ? withPlannedStarts(problem, apply) : problem)),
-    ...ofHosts,
+    ...withMembersBeforeRejoin(facts, ofHosts, ({ advice }) => advice.remedy),
     ...workloadProblems(facts, evidence.workloads),
     ...leftoverVolumeWarnings(facts, evidence),
   ];

@@ -14,6 +14,13 @@ test('an apply starts with fewer steps than were confirmed, but not with others'
   expect(limitTo([])([uncordon('n1')], []).ok).toBe(false);
 });
 
+test('a confirmed step is recognised by its fields, whatever its reason or the name of its member', () => {
+  const isAccepted = (shown, step) => limitTo([shown])([step], []).ok;
+  expect(isAccepted(remove('n1'), { ...remove('n1'), member: 'n1-0a1b', why: 'It leaves.' })).toBe(true);
+  expect(isAccepted(drain('n1'), { ...drain('n1'), waits: false })).toBe(false);
+  expect(isAccepted(restart('n1'), { ...restart('n1'), role: 'agent' })).toBe(false);
+});
+
 test.each<[string, boolean, Step[], Step[]]>([
   ['an extra restart of a host whose removal was confirmed', true, [restart('n1')], []],
   ['a harmless step on another host', true, [uncordon('n3')], []],

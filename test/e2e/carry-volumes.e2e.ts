@@ -82,7 +82,7 @@ async function agent({ serverData = 'server', serverVolume = {} } = {}) {
     inside,
     files: (role: Role) => inside(role, 'grep -rs . storage* | sort'),
     async execute(...actions: HostAction[]) {
-      for (const action of actions) expect(await attempt(action), action.action).toEqual({ ok: true });
+      for (const action of actions) expect(await attempt(action), action.action).toMatchObject({ ok: true });
     },
     /** A connection that passes the script with this operation of storage.sh through `edit`. */
     editing: (operation: string, edit: (script: string) => string): Connection => ({
@@ -118,10 +118,13 @@ test('a rollback gets the newest data, and a repeated step copies nothing over i
     ],
     lostImages: ['agent/images/app.tar'],
   });
-  await node.execute(FENCE, stop('agent'), carry('server'), allow('server'));
+  await node.execute(FENCE, stop('agent'));
+  expect(await node.attempt(carry('server'))).toEqual({ ok: true });
+  await node.execute(allow('server'));
   await node.start('server');
   await node.inside('server', 'echo second >>storage/db/f');
-  await node.execute(carry('server'), FENCE, stop('server'), carry('server'), allow('agent'));
+  expect(await node.attempt(carry('server'))).toEqual({ ok: true, wasIdle: true });
+  await node.execute(FENCE, stop('server'), carry('server'), allow('agent'));
   await node.start('agent');
   const served = 'storage/db/f:first\nstorage/db/f:second\n';
   expect(await node.files('agent')).toBe(`storage.retired/db/f:first\n${served}`);

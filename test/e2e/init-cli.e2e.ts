@@ -158,7 +158,7 @@ test('names uncommitted variables files, but prints no command that would publis
 
 test('warns about playbook variables next to the inventory until their directory is named', async () => {
   await user.commit({ 'playbooks/group_vars/all.yml': 'api_endpoint: 192.0.2.99\n' });
-  expect(await init('--dry-run')).toMatch(/--playbook-dir .*unread-variables/);
+  expect(await init('--dry-run')).toMatch(/unread-variables.*--playbook-dir /);
   const output = await init('--playbook-dir', 'playbooks');
   expect(output).toContain('Join address: https://192.0.2.99:6443');
   expect(output).not.toContain('unread-variables');

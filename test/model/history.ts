@@ -128,7 +128,9 @@ export class History {
   git([command, ...args]: readonly string[]): void {
     const isOnOldBranch = this.#behind?.hasFetched === true;
     if (command === (isOnOldBranch ? 'switch' : 'pull')) this.#behind = null;
-    if (command !== 'merge' || this.#behind !== null) return;
+    if (command !== 'merge' || (this.#behind !== null && !isOnOldBranch)) return;
+    // A merge on an old branch reaches the fleet branch through a pull request.
+    this.#behind = null;
     this.#commits.push({ inventory: this.inventory(), parents: [this.tip, idOf(indexOf(args.at(-1) ?? ''))] });
   }
 }

@@ -170,15 +170,18 @@ class Operator {
     return world.commit({ servers: base.servers, agents: others }, commit);
   }
 
+  /** git rejects the push of an edit from a clone that is behind, and after the pull the operator starts again. */
+  #pullsFirst(): boolean {
+    const { history, story } = this.#world;
+    if (history.head === history.tip) return false;
+    story.push('The push is rejected.');
+    for (const command of ['pull', 'switch']) history.git([command]);
+    return true;
+  }
+
   /** Returns whether the remedy's next action applies. */
   #perform(action: RemedyAction, context: Context): boolean | Promise<boolean> {
-    // git rejects the push of an edit from a clone that is behind, and after the pull the operator starts again.
-    const { history } = this.#world;
-    if (['declare', 'move'].includes(action.kind) && history.head !== history.tip) {
-      this.#world.story.push('The push is rejected.');
-      for (const command of ['pull', 'switch']) history.git([command]);
-      return false;
-    }
+    if (['declare', 'move'].includes(action.kind) && this.#pullsFirst()) return false;
     const perform = this.#actions[action.kind] as Handler<RemedyAction> | undefined;
     if (perform === undefined) throw new Error(`The model's operator cannot follow the remedy ${action.kind}.`);
     return perform(action, context);
@@ -304,6 +307,8 @@ class Operator {
   }
 
   async #runAndFollow(command: Command, { actions, depth, isFirst }: Context): Promise<boolean> {
+    // To skip a preflight check is to accept its harm, which the model's operator never does.
+    if ('ignorePreflight' in command) return false;
     // The command line accepts only a declared server.
     const needsServer = command.kind === 'rejoin' || (command.kind === 'recover' && !command.abandon);
     if (needsServer && !this.#world.inventory.servers.includes(command.host)) return false;
@@ -368,7 +373,7 @@ class Operator {
   async #confirmName({ message }: Advice): Promise<boolean> {
     const { state, inventory } = this.#world;
     const [, host, node] = /If (\S+) really is node (\S+), set/.exec(message) ?? [];
-    if (host === undefined || nodeNameOf(state, host) !== node) return false;
+    if (host === undefined || nodeNameOf(state, host) !== node || this.#pullsFirst()) return false;
     return this.#world.commit({ ...inventory, nodeNames: { ...inventory.nodeNames, [host]: node } });
   }
 

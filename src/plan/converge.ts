@@ -7,7 +7,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import { isSleepingAgent } from '../state/sleeping-agents.js';
 import { trustsForeignCa } from '../state/trust.js';
 import { planBareServers } from './bare-servers.js';
-import { withMembersBeforeRejoin } from './fix-order.js';
+import { withObstaclesFirst } from './fix-order.js';
 import type { NextSteps } from './host-plan.js';
 import { needsEtcdMigration, planFiles, planHost, planUnfencing } from './host-steps.js';
 import { planRecoveryFiles, planSuperseded } from './recovery/superseded.js';
@@ -54,7 +54,7 @@ export function planDrift(facts: Facts, hosts: readonly HostFacts[]): NextSteps 
   const named = new Set(next.refused.flatMap((refusal) => refusal.hosts));
   const others = hosts.filter(({ name }) => !named.has(name));
   const refused = [...next.refused, ...checkEndState(facts, others)];
-  return { steps: [], refused: withMembersBeforeRejoin(facts, refused, ({ remedy }) => remedy) };
+  return { steps: [], refused: withObstaclesFirst(facts, refused, ({ remedy }) => remedy) };
 }
 
 /** What precedes or prevents the changes of single hosts; null if nothing does. */
@@ -116,7 +116,7 @@ function planHosts(
     .map((host) => ({ host, next: planHost(facts, host) }))
     .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
   const { steps, refused } = schedule(facts, pending);
-  return { steps, refused: withMembersBeforeRejoin(facts, [...blocked.values(), ...refused], ({ remedy }) => remedy) };
+  return { steps, refused: withObstaclesFirst(facts, [...blocked.values(), ...refused], ({ remedy }) => remedy) };
 }
 
 function entryOf(host: HostFacts, blocker: Refusal | null): readonly (readonly [string, Refusal])[] {

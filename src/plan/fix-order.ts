@@ -1,17 +1,26 @@
-import type { Remedy } from '../operations/remedy.js';
+import type { Remedy, RemedyAction } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 
 /**
- * A rejoin is refused while another etcd member is stopped or cannot be inspected. If one of the problems asks for a
- * rejoin, those of the other members therefore move to the front. The order is otherwise kept.
+ * A command that changes etcd's membership is refused while another member is stopped or cannot be inspected, and while
+ * one host is mistaken for another. If a problem asks for such a command, those problems therefore move to the front.
  */
-export function withMembersBeforeRejoin<T extends { readonly hosts: readonly string[] }>(
+export function withObstaclesFirst<T extends { readonly hosts: readonly string[] }>(
   facts: Facts,
   problems: readonly T[],
   remedyOf: (problem: T) => Remedy | undefined,
 ): readonly T[] {
-  const isRejoin = (problem: T): boolean => remedyOf(problem)?.actions[0]?.kind === 'rejoin';
-  if (!problems.some(isRejoin)) return problems;
-  const first = problems.filter((each) => !isRejoin(each) && facts.host(each.hosts[0] ?? '')?.isMember);
-  return [...first, ...problems.filter((each) => !first.includes(each))];
+  const waiting = problems.filter((problem) => remedyOf(problem)?.actions.slice(0, 1).some(changesMembership));
+  if (waiting.length === 0) return problems;
+  const isOtherMember = (name: string): boolean =>
+    facts.host(name)?.isMember === true && !waiting.some(({ hosts }) => hosts[0] === name);
+  const obstacles = problems.filter((problem) => {
+    const [name = ''] = problem.hosts;
+    return !waiting.includes(problem) && (isOtherMember(name) || facts.ties.conflicts.has(name));
+  });
+  return [...obstacles, ...problems.filter((problem) => !obstacles.includes(problem))];
+}
+
+function changesMembership(action: RemedyAction): boolean {
+  return action.kind === 'apply' ? action.forceUnreachable === true : ['rejoin', 'recover'].includes(action.kind);
 }

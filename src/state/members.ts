@@ -67,7 +67,7 @@ export class Members {
     const rejoined = rejoinTarget(intent);
     this.recoveries = new RecoveryHistory({ desired, observed });
     const servers = new Map([...observed.servers].filter(([name]) => !this.recoveries.oldServers.has(name)));
-    const partitions = partitionsOf(hostsNamed(desired.hosts, servers.keys()), servers);
+    const partitions = partitionsOf(hostsNamed(desired.hosts, servers.keys()), servers, observed);
     const recorded = countRecordedIdentities(desired.hosts, observed, rejoined);
     this.isIdentityRecorded =
       recorded.size > 0 || [...servers.values()].some(({ record }) => valueOr(record, null) !== null);
@@ -233,6 +233,7 @@ const NOT_QUERIED = { kind: 'unknown', why: 'no server was queried' } as const;
 function partitionsOf(
   hosts: readonly DesiredHost[],
   servers: ReadonlyMap<string, ServerObservation>,
+  observed: ClusterState['observed'],
 ): readonly Partition[] {
   const partitions = new Map<string, { readonly identity: string; readonly hosts: string[] }>();
   for (const { host } of hosts) {
@@ -244,7 +245,10 @@ function partitionsOf(
       (other) => other.members.kind === 'known' && valueOr(other.identity, null) === identity,
     );
     const names = valueOr(listed?.members ?? NOT_QUERIED, []).map(({ name, addresses }) => name || addresses.join());
-    const key = `${identity} ${names.sort().join()}`;
+    // A server that is restored from a disk image of before the migration to etcd has the same identity, but no member.
+    const current = observed.hosts.get(host.name);
+    const isOnSqlite = current?.kind === 'reached' && valueOr(current.datastore, null) === 'sqlite';
+    const key = `${identity} ${isOnSqlite ? 'sqlite' : names.sort().join()}`;
     const partition = partitions.get(key) ?? { identity, hosts: [] };
     partition.hosts.push(host.name);
     partitions.set(key, partition);

@@ -1,7 +1,7 @@
 import { hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
 import { blocksEveryRun } from '../diagnosis/situation.js';
 import { isWritingCommand } from '../operations/remedy.js';
-import { withMembersBeforeRejoin } from '../plan/fix-order.js';
+import { withObstaclesFirst } from '../plan/fix-order.js';
 import { planNextApply } from '../plan/next-apply.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { Facts } from '../state/facts.js';
@@ -47,14 +47,15 @@ export function evaluateStatus(
   });
   const found = [
     ...ofCluster.map((problem) => (isPlanned ? withPlannedStarts(problem, apply) : problem)),
-    ...withMembersBeforeRejoin(facts, ofHosts, ({ advice }) => advice.remedy),
+    ...ofHosts,
     ...workloadProblems(facts, evidence.workloads),
     ...leftoverVolumeWarnings(facts, evidence),
   ];
   const situation = situationOf(apply, evidence);
   const isFaultless = readings.quorum === true && !found.some(({ severity }) => severity === 'error');
   const healthy = isFaultless && situation?.kind !== 'slow-api';
-  const all = [...withEachFixOnce(found), ...leftoverKeyWarnings(facts, evidence, healthy)];
+  const ordered = withObstaclesFirst(facts, withEachFixOnce(found), ({ advice }) => advice.remedy);
+  const all = [...ordered, ...leftoverKeyWarnings(facts, evidence, healthy)];
   const problems = situation === null ? all : explainBy(situation, all, facts);
   const { error: errors = [], warning: warnings = [] } = Object.groupBy(problems, ({ severity }) => severity);
   return {

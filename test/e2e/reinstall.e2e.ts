@@ -100,13 +100,13 @@ stage('the command that status prints for a wiped first server fences it', async
   expect(unwrapped(status)).toContain('Do not run your playbook yet: it would bootstrap a second cluster');
   const { code, output } = await type(commandsIn(status)[0]?.command ?? '');
   expect(code, output).toBe(1);
-  advice = unwrapped(output);
+  advice = output;
   expect(await fleet.machine('mini-1').read('/etc/github-runner/role'), output).toMatch(/^nobody/);
 });
 
 stage('the playbook starts no second cluster, and the next command rejoins the server', async () => {
-  const [, command = ''] = /Then run "(.+?)"/.exec(advice) ?? [];
-  await followInstallation(fleet, advice);
+  const [{ command }] = commandsIn(advice, 'Refused');
+  await followInstallation(fleet, unwrapped(advice));
   expect(await fleet.machine('mini-1').read('/etc/systemd/system/k3s.service')).not.toBeNull();
   expect(
     await fleet.machine('mini-1').run('systemctl is-active k3s; ls /var/lib/rancher/k3s/server/db 2>/dev/null; :'),

@@ -221,7 +221,12 @@ class Operator {
         ? this.#correctNames(advice) || this.#confirmName(advice)
         : this.#recognisesDatastores(actions);
     },
-    reconnect: ({ host }) => this.#reconnect(machineAt(this.#world.state, this.#hostCalled(host))),
+    // For a host that has left the inventory, a stopped engine is the error that the message says to fix.
+    reconnect: ({ host }, { advice }) =>
+      this.#reconnect(
+        machineAt(this.#world.state, this.#hostCalled(host)),
+        advice.message.includes(`${host} could not be inspected: Docker`),
+      ),
     'power-off': (action, { advice }) => {
       const { state } = this.#world;
       // The member may run on another machine than the one at the host's address.

@@ -222,8 +222,8 @@ export function checkNotRedirected(command: Command, { plan, failures, effects }
   const [refusal] = plan.refusals;
   const actions = refusal?.remedy?.actions ?? [];
   if (effects.length + failures.length > 0 || commandsOf(actions.slice(0, 1)).length === 0) return;
-  // A second cluster may start while a recovery is unfinished. Only the recovery has to have it stopped.
-  if (command.kind === 'recover' && refusal?.code === 'two-identities') return;
+  // Only a recovery checks that no other cluster responds before it resets a server.
+  if (command.kind === 'recover' && ['two-identities', 'has-quorum'].includes(refusal?.code ?? '')) return;
   if (commandsOf(actions).at(-1)?.command !== commandOf(command).command)
     throw new Violation('bad advice', `${command.kind} is refused in favour of ${actions[0]?.kind} (${refusal?.code})`);
 }

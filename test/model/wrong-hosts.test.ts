@@ -142,6 +142,16 @@ describe.each([
     expect(voters(world).sort()).toEqual(['n1', 'n2', 'n3']);
   });
 
+  test('an image from before the migration to etcd is not migrated a second time', async () => {
+    const world = worldOf('SAA', { systemd, sqlite: true });
+    await declare(world, { n2: 'server', n3: 'server' });
+    await world.run(APPLY);
+    world.state = wrong.restoreImage(world.state, 'n1', world.image);
+    expect((await world.run(APPLY)).plan).toMatchObject({ steps: [], refusals: [{ code: 'two-identities' }] });
+    await followAdvice(world);
+    expect(voters(world).sort()).toEqual(['n1', 'n2', 'n3']);
+  });
+
   test('a stopped old image of the only server is not started beside its successor', async () => {
     const world = worldOf('SAA', { systemd });
     await declare(world, { n1: 'agent', n2: 'server' });

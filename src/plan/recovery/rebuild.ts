@@ -2,7 +2,7 @@ import { readLog, stopServer } from '../../diagnosis/advice/host-commands.js';
 import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { reworded } from '../../operations/refusal.js';
-import { advise, inline, MANUAL, quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
+import { advise, inline, isWritingCommand, MANUAL, quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -23,11 +23,11 @@ export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
   return { steps, refused: refused.map((refusal) => withExit(facts, survivor, refusal)) };
 }
 
-/** The markers keep out the apply or rejoin that a refusal may ask for. By now, abandoning only removes them. */
+/** The markers keep out every other command that a refusal may ask for. By now, abandoning only removes them. */
 function withExit(facts: Facts, survivor: HostFacts, refusal: Refusal): Refusal {
   const exit = [abandonment(facts, survivor.name), STATUS];
   const actions = refusal.remedy?.actions ?? MANUAL.actions;
-  const isKeptOut = actions.some(({ kind }) => kind === 'apply' || kind === 'rejoin');
+  const isKeptOut = actions.some((action) => isWritingCommand(action) && action.kind !== 'recover');
   const message = `${refusal.message} ${isKeptOut ? 'Before that' : 'If that is not possible'}, end the recovery, which keeps the recovered cluster: ${quoteCommands(...exit)}.`;
   return { ...reworded(refusal, message), remedy: isKeptOut ? remedyOf(...exit) : { actions, fallback: exit } };
 }

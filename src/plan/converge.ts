@@ -7,7 +7,6 @@ import type { HostFacts } from '../state/host-facts.js';
 import { isSleepingAgent } from '../state/sleeping-agents.js';
 import { trustsForeignCa } from '../state/trust.js';
 import { planBareServers } from './bare-servers.js';
-import { withObstaclesFirst } from './fix-order.js';
 import type { NextSteps } from './host-plan.js';
 import { needsEtcdMigration, planFiles, planHost, planUnfencing } from './host-steps.js';
 import { planRecoveryFiles, planSuperseded } from './recovery/superseded.js';
@@ -53,8 +52,7 @@ export function planDrift(facts: Facts, hosts: readonly HostFacts[]): NextSteps 
   if (next.steps.length > 0 || !facts.state.observed.isLive) return next;
   const named = new Set(next.refused.flatMap((refusal) => refusal.hosts));
   const others = hosts.filter(({ name }) => !named.has(name));
-  const refused = [...next.refused, ...checkEndState(facts, others)];
-  return { steps: [], refused: withObstaclesFirst(facts, refused, ({ remedy }) => remedy) };
+  return { steps: [], refused: [...next.refused, ...checkEndState(facts, others)] };
 }
 
 /** What precedes or prevents the changes of single hosts; null if nothing does. */
@@ -116,7 +114,7 @@ function planHosts(
     .map((host) => ({ host, next: planHost(facts, host) }))
     .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
   const { steps, refused } = schedule(facts, pending);
-  return { steps, refused: withObstaclesFirst(facts, [...blocked.values(), ...refused], ({ remedy }) => remedy) };
+  return { steps, refused: [...blocked.values(), ...refused] };
 }
 
 function entryOf(host: HostFacts, blocker: Refusal | null): readonly (readonly [string, Refusal])[] {

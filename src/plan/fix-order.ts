@@ -5,7 +5,7 @@ import type { Facts } from '../state/facts.js';
  * A command that changes etcd's membership is refused while another member is stopped or cannot be inspected, and while
  * one host is mistaken for another. If a problem asks for such a command, those problems therefore move to the front.
  */
-export function withObstaclesFirst<T extends { readonly hosts: readonly string[] }>(
+export function withObstaclesFirst<T extends { readonly code: string; readonly hosts: readonly string[] }>(
   facts: Facts,
   problems: readonly T[],
   remedyOf: (problem: T) => Remedy | undefined,
@@ -14,10 +14,10 @@ export function withObstaclesFirst<T extends { readonly hosts: readonly string[]
   if (waiting.length === 0) return problems;
   const isOtherMember = (name: string): boolean =>
     facts.host(name)?.isMember === true && !waiting.some(({ hosts }) => hosts[0] === name);
-  const obstacles = problems.filter((problem) => {
-    const [name = ''] = problem.hosts;
-    return !waiting.includes(problem) && (isOtherMember(name) || facts.ties.conflicts.has(name));
-  });
+  const obstacles = problems.filter(
+    (problem) =>
+      !waiting.includes(problem) && (problem.code === 'unknown-node' || isOtherMember(problem.hosts[0] ?? '')),
+  );
   return [...obstacles, ...problems.filter((problem) => !obstacles.includes(problem))];
 }
 

@@ -1,7 +1,9 @@
 import { Facts, type SafetyRules } from '../state/facts.js';
-import { isMaintenance, runOf } from '../state/run.js';
+import type { HostFacts } from '../state/host-facts.js';
+import { isMaintenance, type Run, runOf } from '../state/run.js';
 import { type ClusterState, hostsToContact } from '../state/state.js';
 import { planApply, planDrift, planRejoin, planRollback } from './converge.js';
+import { withObstaclesFirst } from './fix-order.js';
 import type { NextSteps } from './host-plan.js';
 import { planMaintenance } from './maintenance/steps.js';
 import { planDrain, planUncordon } from './maintenance/take-out.js';
@@ -19,6 +21,12 @@ export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
   const run = runOf(state);
   if (run.kind === 'recovery') return planRecovery(facts, run.request);
+  const next = planRun(facts, hosts, run);
+  return { ...next, refused: withObstaclesFirst(facts, next.refused, ({ remedy }) => remedy) };
+}
+
+function planRun(facts: Facts, hosts: readonly HostFacts[], run: Exclude<Run, { kind: 'recovery' }>): NextSteps {
+  const { state } = facts;
   const unfinished = checkRecoveries(facts);
   if (unfinished.length > 0) {
     const mayRestore =

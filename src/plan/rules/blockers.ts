@@ -65,7 +65,9 @@ function checkNames(facts: Facts): readonly Refusal[] {
 export function blockersBesidesOutage(facts: Facts): readonly Refusal[] {
   // Each of those hosts has an error of its own.
   if (checkNames(facts).length > 0) return [];
-  return firstOf(facts, ...SERVER_CHECKS, ...(facts.members.identity === null ? [] : CHANGE_CHECKS));
+  // A stale commit leaves a cluster healthy, so it must not hide a member list that cannot be trusted.
+  const withApi = [diagnosed('lists'), ...CHANGE_CHECKS];
+  return firstOf(facts, ...SERVER_CHECKS, ...(facts.members.identity === null ? [] : withApi));
 }
 
 /**

@@ -14,10 +14,11 @@ export function withObstaclesFirst<T extends { readonly code: string; readonly h
   if (waiting.length === 0) return problems;
   const isOtherMember = (name: string): boolean =>
     facts.host(name)?.isMember === true && !waiting.some(({ hosts }) => hosts[0] === name);
-  const obstacles = problems.filter(
-    (problem) =>
-      !waiting.includes(problem) && (problem.code === 'unknown-node' || isOtherMember(problem.hosts[0] ?? '')),
-  );
+  // Any other problem may be why too few members are known to be healthy, such as a server that the inventory has lost.
+  const awaitsQuorum = !facts.members.hasQuorum && waiting.some(({ code }) => code === 'needs-rejoin');
+  const isObstacle = ({ code, hosts: [name = ''] }: T): boolean =>
+    awaitsQuorum || code === 'unknown-node' || isOtherMember(name);
+  const obstacles = problems.filter((problem) => !waiting.includes(problem) && isObstacle(problem));
   return [...obstacles, ...problems.filter((problem) => !obstacles.includes(problem))];
 }
 

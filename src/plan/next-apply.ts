@@ -70,7 +70,7 @@ function forecast(state: ClusterState): { readonly scope: Scope; readonly end: C
 /** A restart, a drain or an uncordon may need an apply first. If that would be refused, its fix comes before it. */
 export function withObstaclesOfApply(state: ClusterState, refusals: readonly Refusal[]): readonly Refusal[] {
   const needsApply = ({ code, remedy }: Refusal): boolean =>
-    code === 'pending-change' && remedy?.actions[0]?.kind === 'apply';
+    (code === 'pending-change' || code === 'adoption') && remedy?.actions[0]?.kind === 'apply';
   if (!isMaintenance(state.intent) || !state.observed.isLive || !refusals.some(needsApply)) return refusals;
   const { scope } = forecast(asPlainApply(state));
   return refusals.map((refusal) => {

@@ -214,9 +214,6 @@ export function checkSpared({ step, machine, before }: Effect, start: State, slo
     throw new Violation('harm', `${step.action} ${machine} after a timed-out probe`);
 }
 
-/** Before a reset, a recovery reads every datastore, which no other command does. These refusals can follow from that. */
-const BEFORE_RESET = ['two-identities', 'has-quorum', 'quorum-restorable', 'unknown-node'];
-
 /**
  * Throws if a command that fleet-role printed has changed nothing, and was refused in favour of another command. A
  * refusal whose fix ends with the same command only adds a step before it.
@@ -225,7 +222,8 @@ export function checkNotRedirected(command: Command, { plan, failures, effects }
   const [refusal] = plan.refusals;
   const actions = refusal?.remedy?.actions ?? [];
   if (effects.length + failures.length > 0 || commandsOf(actions.slice(0, 1)).length === 0) return;
-  if (command.kind === 'recover' && BEFORE_RESET.includes(refusal?.code ?? '')) return;
+  // Before a reset, a recovery inspects every host and datastore, which no other command does.
+  if (command.kind === 'recover') return;
   if (commandsOf(actions).at(-1)?.command !== commandOf(command).command)
     throw new Violation('bad advice', `${command.kind} is refused in favour of ${actions[0]?.kind} (${refusal?.code})`);
 }

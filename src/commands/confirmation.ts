@@ -3,12 +3,14 @@ import { COMMANDS } from '../operations/command-properties.js';
 import type { Step } from '../operations/step.js';
 import { changesRole, isDisruptive, isSameChange } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
+import { isConverged } from '../plan/next-steps.js';
 import { storedWork, workAfterSuccess } from '../plan/pending-work.js';
 import { type ClusterPlan, restoresApi } from '../plan/plan.js';
 import type { Assessment } from '../reconcile/assess.js';
 import { describeStep } from '../report/text.js';
 import { Facts } from '../state/facts.js';
 import { isSameWork } from '../state/observation.js';
+import { rejoinTarget } from '../state/run.js';
 import { type CommandContext, createReport } from './context.js';
 import { describeSource, recordsCommit, recordWarning } from './source.js';
 
@@ -28,7 +30,7 @@ export async function confirmPlans(
   const hasSteps = plans.some(({ steps }) => steps.length > 0);
   const changesRecord = plans.some(({ cluster, refusals }, index) => {
     const assessment = assessments[index];
-    return cluster.valid && refusals.length === 0 && assessment !== undefined && !isRecorded(assessment);
+    return cluster.valid && refusals.length === 0 && assessment !== undefined && !hasNothingToRecord(assessment);
   });
   if (signal.aborted || !(hasSteps || (changesRecord && recordsCommit(context)))) return false;
   const source = await describeSource(context);
@@ -39,9 +41,11 @@ export async function confirmPlans(
   throw new UserError('The plan was not confirmed. Nothing was changed.');
 }
 
-function isRecorded({ input: { desired, baseCommit }, intent, observed }: Assessment): boolean {
+function hasNothingToRecord({ input: { desired, baseCommit }, intent, observed }: Assessment): boolean {
   if (!desired.cluster.isEnabled) return intent.relation === 'none';
   const facts = new Facts({ desired, intent, observed });
+  // A rejoin that leaves work to an apply does not record its commit.
+  if (rejoinTarget(intent) !== null && !isConverged(facts.state)) return true;
   return intent.relation === 'same' && isSameWork(storedWork(facts), workAfterSuccess(facts, baseCommit));
 }
 

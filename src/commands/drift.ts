@@ -7,12 +7,14 @@ import { valueOr } from '../state/observation.js';
 import type { FleetAccess } from './clients.js';
 import type { CommandContext } from './context.js';
 import { planObserved } from './plan.js';
+import { checkSource } from './source.js';
 
 /** The job that applies a merge needs about this long to get a runner and take the lock. */
 const APPLY_START_SECONDS = 60;
 
 /** Compares the hosts with the last applied commit. In drift mode, `assess` makes that commit the desired state. */
-export function drift(context: CommandContext): Promise<RunReport> {
+export async function drift(context: CommandContext): Promise<RunReport> {
+  await checkSource(context);
   return planObserved(
     context,
     (access) => assessBetweenApplies(context, access),

@@ -23,7 +23,8 @@ export async function checkSource(context: CommandContext): Promise<void> {
   const files = await fleets.uncommitted();
   if (files.length > 0) {
     const difference = `The working tree differs from ${source} in ${formatList(files)}.`;
-    if (io.isInteractive && !settings.dryRun && settings.ref === null) {
+    const isReadOnly = settings.dryRun || settings.mode === 'drift';
+    if (io.isInteractive && !isReadOnly && settings.ref === null) {
       const isElsewhere = settings.branch !== null && settings.branch !== (await repository.currentBranch());
       const fix = isElsewhere ? `Merge the edits into ${settings.branch} or switch to it` : 'Commit or stash the edits';
       throw new UserError(`${difference} Only commits are applied. ${fix}, then run this again.`);

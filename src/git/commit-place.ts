@@ -13,7 +13,8 @@ export async function findInClone(git: Git, gitDir: string, commit: string, head
     }
   };
   if ((await ask('rev-parse', '--is-shallow-repository')) === 'true') return { kind: 'shallow' };
-  if ((await ask('cat-file', '-t', commit)) !== 'commit') return { kind: 'missing' };
+  if ((await ask('cat-file', '-t', commit)) !== 'commit')
+    return { kind: 'missing', canPull: (await ask('rev-list', '--max-count=1', '@{upstream}..HEAD')) === '' };
   if ((await ask('rev-parse', 'HEAD')) !== head) return { kind: 'no-checkout' };
   if ((await ask('rev-list', '--max-count=1', commit, '^@{upstream}')) === '') return { kind: 'upstream' };
   const listed = await ask('for-each-ref', `--contains=${commit}`, '--format=%(refname:lstrip=2)', 'refs/heads');

@@ -73,7 +73,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     ...(observed !== null && target?.isHealthyVoter && { healthyRejoinTarget: target.name }),
     base,
     ...outlineOf(scope.facts, changes, steps),
-    refusals: endsOutage(scope.facts, steps, refused) ? [] : withObstaclesOfApply(state, refused),
+    refusals: endsOutage(scope.facts, steps, refused) ? [] : withObstaclesOfApply(end, refused),
     // A condition that refuses the run needs no note as well.
     notes: notes.filter((note) => !refused.some((refusal) => isSameCondition(note, refusal))),
     preflight: observed === null ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,

@@ -5,6 +5,7 @@ import type { Step } from '../operations/step.js';
 import { isRoutine } from '../operations/step-properties.js';
 import type { Scope } from '../preflight/scope.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { rejoinTarget } from '../state/run.js';
 import { differencesOf } from './differences.js';
 
 /**
@@ -13,9 +14,12 @@ import { differencesOf } from './differences.js';
  */
 export function observedChanges(declared: readonly Change[], scope: Scope): readonly Change[] {
   const { hosts } = scope.facts;
-  const settled = new Set(hosts.filter((host) => isSettled(host, scope)).map(({ name }) => name));
+  // A rejoin leaves the role changes of other hosts to an apply.
+  const target = rejoinTarget(scope.facts.state.intent);
+  const isLeftOut = (host: HostFacts): boolean => (target !== null && host.name !== target) || isSettled(host, scope);
+  const leftOut = new Set(hosts.filter(isLeftOut).map(({ name }) => name));
   const pending = declared.filter(
-    ({ kind, host }) => !(['promotion', 'demotion', 'added', 'removed'].includes(kind) && settled.has(host)),
+    ({ kind, host }) => !(['promotion', 'demotion', 'added', 'removed'].includes(kind) && leftOut.has(host)),
   );
   const byHost = Map.groupBy(pending, ({ host }) => host);
   const movesServer = hosts.some((host) => scope.has(host, 'await-voter', 'confirm-removed'));

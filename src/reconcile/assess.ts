@@ -177,8 +177,10 @@ async function ancestryOf(
   for (const commit of [record.pending?.latest ?? head, record.commit]) {
     const relation = await compare(repository, head, commit);
     if (!isStale({ relation })) continue;
-    const place = await repository.placeOf(commit, head);
-    return { relation, appliedCommit: { commit, repository: record.repository, place } };
+    const applied = { commit, repository: record.repository, place: await repository.placeOf(commit, head) };
+    if (commit === record.commit) return { relation, appliedCommit: applied };
+    const relationToCompleted = await compare(repository, head, record.commit);
+    return { relation, appliedCommit: { ...applied, relationToCompleted } };
   }
   return { relation: head === record.commit ? 'same' : 'forward' };
 }

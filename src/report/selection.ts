@@ -1,4 +1,4 @@
-import { type Note, type NoteCode, type Notice, reworded } from '../operations/refusal.js';
+import { type Note, type NoteCode, type Notice, type Refusal, reworded } from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Item } from './block.js';
 import { groupFindings } from './findings.js';
@@ -85,11 +85,14 @@ export function findingsOf(plan: ClusterPlan): Findings {
 }
 
 /** A host that waits for another one needs no item of its own if that host has a refusal. */
-function isSymptom({ isSymptom, causedBy }: Notice, { refusals }: ClusterPlan): boolean {
-  if (isSymptom) return true;
-  return (
-    causedBy !== undefined && refusals.some((other) => other.causedBy === undefined && other.hosts[0] === causedBy)
-  );
+function isSymptom(notice: Notice, plan: ClusterPlan): boolean {
+  return notice.isSymptom === true || causeOf(notice, plan) !== undefined;
+}
+
+/** The refusal of the host that this one waits for. */
+export function causeOf({ causedBy }: Notice, { refusals }: ClusterPlan): Refusal | undefined {
+  if (causedBy === undefined) return undefined;
+  return refusals.find((other) => other.causedBy === undefined && other.hosts[0] === causedBy);
 }
 
 /** While the commit is stale or the API is slow, the fix of a note would be refused for the same reason. */

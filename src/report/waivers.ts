@@ -6,6 +6,7 @@ import { isBlocked } from '../preflight/check.js';
 import { availability } from './impact.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
+import { causeOf } from './selection.js';
 import { formatList } from './text.js';
 
 /** What a real run would still do, although its dry run is blocked or refused. Empty if it would do nothing. */
@@ -20,7 +21,8 @@ export function despiteRefusals(report: RunReport, plan: ClusterPlan): string {
     effects === '' ? [] : [`${blocked ? `Waived for a repair: ${run.toLowerCase()}` : run} still ${effects}.`];
   if (!blocked) sentences.push(...availability(plan));
   // Some reports list the refusals above this text and some below, so it names their codes.
-  const codes = [...new Set(refusals.filter(({ retryable }) => retryable).map(({ code }) => `[${code}]`))];
+  const awaited = refusals.filter(({ retryable }) => retryable).map((each) => causeOf(each, plan) ?? each);
+  const codes = [...new Set(awaited.map(({ code }) => `[${code}]`))];
   if (codes.length === 0 && !blocked && hasGoal(plan, 'restore-quorum'))
     sentences.push('Once the API responds, it plans again and makes every change that is not refused.');
   if (codes.length === 0) return sentences.join(' ');
@@ -46,7 +48,7 @@ function minorEffect(steps: readonly PlannedStep[]): string {
     steps.some(({ action }) => actions.includes(action));
   if (steps.some(isHostStep)) return 'updates the configuration of';
   if (has('snapshot')) return 'saves an etcd snapshot on';
-  if (has('await-voter', 'await-ready', 'await-workloads', 'settle', 'confirm-removed')) return 'waits for';
+  if (has('await-voter', 'await-ready', 'await-workloads', 'settle', 'confirm-removed')) return 'verifies';
   return "updates the cluster's records of";
 }
 

@@ -61,7 +61,13 @@ export interface Intent {
   /** The head's ancestry relative to the last applied commit. */
   readonly relation: Relation;
   /** Set if the head does not descend from this commit, which is the last applied one or a later, unfinished one. */
-  readonly appliedCommit?: { readonly commit: string; readonly repository: string; readonly place: CommitPlace };
+  readonly appliedCommit?: {
+    readonly commit: string;
+    readonly repository: string;
+    readonly place: CommitPlace;
+    /** Set for an unfinished commit: the head's ancestry relative to the last one whose apply was completed. */
+    readonly relationToCompleted?: Relation;
+  };
   /** The nodes of this run's runner and workflow pods; empty if it is not in a pod of this cluster. */
   readonly runsOn: readonly string[];
   /** Why the search for those pods failed. The run may then be on any node. */
@@ -82,11 +88,13 @@ export type Relation = 'none' | 'forward' | 'same' | 'behind' | 'diverged' | 'un
  * Where the operator's clone has a commit that the head lacks.
  * - `upstream`: on the remote branch that the current one tracks, so a pull brings it in.
  * - `branch`: on another local branch. `unreferenced`: on none, as after an amend or a reset.
- * - `missing`: nowhere. `shallow`: the clone has too little history to tell.
+ * - `missing`: nowhere, and `canPull` if the branch could be fast-forwarded to its upstream.
+ * - `shallow`: the clone has too little history to tell.
  * - `no-checkout`: the head is not checked out, as in a workflow or with `ref`, so no git command would change it.
  */
 export type CommitPlace =
-  | { readonly kind: 'upstream' | 'unreferenced' | 'missing' | 'shallow' | 'no-checkout' }
+  | { readonly kind: 'upstream' | 'unreferenced' | 'shallow' | 'no-checkout' }
+  | { readonly kind: 'missing'; readonly canPull: boolean }
   | { readonly kind: 'branch'; readonly name: string };
 
 /** The complete input of the planner. */

@@ -53,8 +53,8 @@ function snapshotOf(servers: readonly HostFacts[], evidence: StatusEvidence): Cl
 
 function lastAppliedOf({ members, state }: Facts): ClusterReadings['lastApplied'] {
   const { record, apiServers } = members;
-  if (record !== null)
-    return { state: 'found', commit: record.commit, repository: record.repository, relation: state.intent.relation };
+  const relation = state.intent.appliedCommit?.relationToCompleted ?? state.intent.relation;
+  if (record !== null) return { state: 'found', commit: record.commit, repository: record.repository, relation };
   const isRead = apiServers.some(({ name }) => state.observed.servers.get(name)?.record.kind === 'known');
   return { state: isRead ? 'none' : 'unknown' };
 }

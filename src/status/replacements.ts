@@ -13,6 +13,8 @@ export function replacementsFor(
   candidates: readonly CheckedCandidate[],
   latest: Cluster = facts.state.desired.cluster,
 ): ReadonlyMap<string, Replacement> {
+  // While a server is slow to answer, every agent's checks are inconclusive.
+  if (facts.hosts.some((host) => host.unknownReadiness !== null)) return new Map();
   const agents = latest.hosts
     .filter(({ role }) => role === 'agent')
     .toSorted((a, b) => Number(b.eligible === true) - Number(a.eligible === true))

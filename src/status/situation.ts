@@ -44,7 +44,7 @@ const FROM_INVENTORY: readonly Fault['code'][] = [
   'restart-pending',
 ];
 
-/** The situation as a problem, followed by the others. It is an error if it explains one, or leaves the health unknown. */
+/** The situation as a problem, followed by the others. It is an error if it has the fix of one, or leaves the health unknown. */
 export function explainBy(situation: Situation, problems: readonly Fault[], facts: Facts): readonly Fault[] {
   const { kind, hosts, advice } = situation;
   const explained = problems.map((problem): Fault => {
@@ -54,7 +54,8 @@ export function explainBy(situation: Situation, problems: readonly Fault[], fact
     if (!blocksEveryRun(situation) || !dependsOnCommit(problem.advice)) return problem;
     return problem.severity === 'error' ? reduced : { ...reduced, symptom: true };
   });
-  const isError = kind === 'slow-api' || explained.some(({ symptom, severity }) => symptom && severity === 'error');
+  const isError =
+    kind === 'slow-api' || explained.some((each) => each.severity === 'error' && !problems.includes(each));
   return [{ code: codeOf(situation, facts), severity: isError ? 'error' : 'warning', hosts, advice }, ...explained];
 }
 

@@ -61,6 +61,11 @@ async function applyMove(session: Session): Promise<void> {
   await session.run('apply');
 }
 
+function cancelAfterStop(session: Session): Promise<string> {
+  const inject = ({ action }) => void (action === 'stop-service' && process.emit('SIGINT', 'SIGINT'));
+  return session.run('apply', { exitCode: 1, inject });
+}
+
 describe('a commit that does not descend from the applied one', () => {
   const SLIPS: Record<string, readonly [(session: Session) => Promise<void>, RegExp]> = {
     'a clone that has not pulled': [(session) => inEarlierClone(session, () => applyMove(session)), /^git pull$/],
@@ -108,6 +113,34 @@ describe('a commit that does not descend from the applied one', () => {
     await session.run('apply');
     expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
     expect((await statusOf(session, 0)).situation).toBeUndefined();
+  });
+
+  test.for<[string, string[]]>([
+    ['a commit of its own', ['commit', '--allow-empty', '--message=Change nothing']],
+    ['no upstream', ['switch', '--create', 'topic']],
+    ['a detached HEAD', ['switch', '--detach']],
+  ])('in a clone with %s is fetched, because git would refuse to pull', async ([, args]) => {
+    const session = await adopted();
+    await inEarlierClone(session, () => applyMove(session));
+    git(session, ...args);
+    for (const expected of [/^git fetch$/, /^git merge /]) {
+      const [command] = offered(await session.run('status', { exitCode: 1 }));
+      expect(command).toMatch(expected);
+      git(session, ...pastedWords(command).slice(1));
+    }
+    await session.run('status');
+  });
+
+  test("during another clone's interrupted move comes first, and is told from the last applied commit", async () => {
+    const session = await adopted();
+    await inEarlierClone(session, async () => {
+      session.edit(MOVE);
+      session.commit();
+      await cancelAfterStop(session);
+    });
+    const screen = flat(await session.run('status', { exitCode: 1 }));
+    expect(screen).toMatch(/Errors - \[rollback\] This clone lacks the commit of an unfinished apply/);
+    expect(screen).toMatch(/Last applied commit: \w+ \(the current commit\)/);
   });
 
   test('leaves the symptoms to --verbose and JSON, and allow-rollback still applies it', async () => {
@@ -160,6 +193,14 @@ describe('a readiness probe that times out', () => {
     }
     expect(session.state.machines).toEqual(machines);
     expect(await statusOf(session, 1, slow)).toMatchObject({ situation: 'slow-api', faultTolerance: null });
+  });
+
+  test('beside a dead server does not rule out the spare agents', async () => {
+    const session = await adopted();
+    session.state = powerOff(session.state, 'n2');
+    const screen = flat(await session.run('status', { exitCode: 1, ...slow }));
+    expect(screen.match(/too slow/g), screen).toHaveLength(1);
+    expect(screen).not.toContain('No agent can replace it');
   });
 
   test('delays an unattended apply, which then promotes before it demotes', async () => {
@@ -238,11 +279,24 @@ describe.for([true, false])('an interrupted move (systemd: %s)', (systemd) => {
     expect(tried).toBeGreaterThan(1);
   });
 
+  test('is not reported as finished by a rejoin of the new server', async () => {
+    const session = await withCommittedMove(systemd);
+    await cancelAfterStop(session);
+    expect(await session.run('rejoin n4')).not.toMatch(/demote n3|n3 +server → agent/i);
+    expect(voters(session)).toEqual(['n1', 'n2', 'n3', 'n4']);
+  });
+
+  test('that waits for a dead server names the refusal that is shown', async () => {
+    const session = await withCommittedMove(systemd);
+    await cancelAfterStop(session);
+    session.state = powerOff(session.state, 'n2');
+    const screen = await session.run('apply --dry-run', { exitCode: 1 });
+    expect(screen.match(/\[[a-z-]+\]/g)).toEqual(['[unreachable]', '[unreachable]']);
+  });
+
   test('is undone by a revert and the apply', async () => {
     const session = await withCommittedMove(systemd);
-    const inject = ({ action }: { action: string }) =>
-      void (action === 'stop-service' && process.emit('SIGINT', 'SIGINT'));
-    await session.run('apply', { exitCode: 1, inject });
+    await cancelAfterStop(session);
     expect(flat(await session.run('drift', { exitCode: 1 }))).toMatch(/stopped on n4. .* promote n4 and demote n3/);
     expect(await session.run('apply --dry-run')).not.toContain('Warnings');
     session.revert();
@@ -275,7 +329,7 @@ test('status tells an edit that is not committed from one that is not applied', 
   const session = await adopted();
   session.edit(MOVE);
   expect(flat(await session.run('status', { exitCode: 1 }))).toContain('The move from n3 to n4 is not committed.');
-  await session.run('drift');
+  expect(flat(await session.run('drift'))).toContain('These edits are left out');
   session.commit();
   expect(await statusOf(session, 1)).toMatchObject({ situation: 'not-applied' });
 });
@@ -334,7 +388,22 @@ describe('status, drift, a dry run and an apply agree', () => {
 });
 
 test('a rejoin of a healthy server says why it does nothing', async () => {
-  expect(await (await adopted()).run('rejoin n2')).toContain('Nothing to do: n2 is a healthy etcd voter.');
+  for (const session of [await adopted(), await withCommittedMove()]) {
+    const screen = await session.run('rejoin n2');
+    expect(screen).toContain('Nothing to do: n2 is a healthy etcd voter.');
+    expect(screen).not.toContain('Type yes');
+  }
+});
+
+test('the uncordon of a node whose promotion is committed is followed only by the apply', async () => {
+  const session = await adopted();
+  await session.run('drain n4');
+  session.edit(MOVE);
+  session.commit();
+  expect(offered(await session.run('apply', { exitCode: 1 }))).toEqual(['fleet-role uncordon n4']);
+  expect(new Set(offered(await session.run('uncordon n4', { exitCode: 1 })))).toEqual(new Set(['fleet-role apply']));
+  await session.run('apply');
+  expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
 });
 
 test('a plan whose base is invalid does not say that there is nothing to do', async () => {

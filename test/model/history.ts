@@ -91,7 +91,7 @@ export class History {
   };
 
   readonly placeOf = async (commit: string): Promise<CommitPlace> => {
-    if (!this.#isInClone(commit)) return { kind: 'missing' };
+    if (!this.#isInClone(commit)) return { kind: 'missing', canPull: true };
     return this.descends(this.tip, commit) ? { kind: 'branch', name: 'main' } : { kind: 'unreferenced' };
   };
 

@@ -95,7 +95,7 @@ function byEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', edit?: 
   const edits = [edit ?? [], lost ? `add it to ${LOST_HOSTS}` : []].flat().join(', ');
   const run = `run ${quoteCommands(apply)}${isForced ? inputHint('force-unreachable', true) : ''}`;
   return [
-    `Only if ${name} is permanently lost, ${edits === '' ? '' : `${edits} and `}${run}.`,
+    `Only if ${name} is permanently lost, ${edits === '' ? '' : `${edits}, commit that and `}${run}.`,
     { kind: 'power-off', host: name },
     ...(edits === '' ? [] : [{ kind: 'declare', host: name, role, ...(lost && { lost }) } as const]),
     apply,

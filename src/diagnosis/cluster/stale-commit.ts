@@ -31,19 +31,23 @@ function unreadRecord(cluster: string): Finding {
 
 function describe({ relation }: Intent, applied: NonNullable<Intent['appliedCommit']>): Finding {
   const id = applied.commit.slice(0, 12);
+  const noun =
+    applied.relationToCompleted === undefined ? 'the last applied commit' : 'the commit of an unfinished apply';
   if (applied.place.kind === 'missing') {
-    const text = 'If it was never pushed, push it from the clone that applied it. To get it, run:';
-    return { cause: `This clone lacks the last applied commit, ${id}.`, fix: advise(text, git('pull')) };
+    // git refuses to pull into a detached HEAD, a branch without an upstream, or one with commits of its own.
+    const [then, command] = applied.place.canPull ? ['', 'pull'] : [' before you run this again', 'fetch'];
+    const text = `If it was never pushed, push it from the clone that applied it. To get it${then}, run:`;
+    return { cause: `This clone lacks ${noun}, ${id}.`, fix: advise(text, git(command)) };
   }
   if (applied.place.kind === 'shallow') {
-    const cause = `This clone is shallow, so it cannot show whether this commit follows the last applied one, ${id}.`;
+    const cause = `This clone is shallow, so it cannot show whether this commit follows ${noun}, ${id}.`;
     const text = byFrontEnd({
       action: 'Set fetch-depth: 0 on actions/checkout, or run:',
       cli: 'To get its history, run:',
     });
     return { cause, fix: advise(text, git('fetch', '--unshallow')) };
   }
-  const last = `the last applied commit (${id} of ${applied.repository})`;
+  const last = `${noun} (${id} of ${applied.repository})`;
   if (relation === 'behind') {
     const cause = `This commit is older than ${last}, so applying it would undo later changes.`;
     return { cause, fix: adviseCatchingUp(applied, id) };

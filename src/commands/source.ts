@@ -23,7 +23,7 @@ export async function checkSource(context: CommandContext): Promise<void> {
   const files = await fleets.uncommitted();
   if (files.length > 0) {
     const difference = `The working tree differs from ${source} in ${formatList(files)}.`;
-    const isReadOnly = settings.dryRun || settings.mode === 'drift';
+    const isReadOnly = settings.dryRun || commandNamed(settings.mode)?.report === 'drift';
     if (io.isInteractive && !isReadOnly && settings.ref === null) {
       const isElsewhere = settings.branch !== null && settings.branch !== (await repository.currentBranch());
       const fix = isElsewhere ? `Merge the edits into ${settings.branch} or switch to it` : 'Commit or stash the edits';

@@ -67,7 +67,10 @@ function merge(facts: Facts, pending: readonly PendingHost[]): NextSteps {
 
 /** Disruption blockers do not apply to steps such as writing a file or uncordoning. */
 function checkDisruption(facts: Facts, host: HostFacts, steps: readonly Step[]): Refusal | null {
-  return steps.some(interruptsJobs) ? disruptionBlocker(facts, host) : null;
+  // Without a drain, the removal of a healthy voter begins with its fence, which a refusal of the next step would lift.
+  const fencesVoter =
+    host.isHealthyVoter && steps.some((step) => step.action === 'write-role' && step.role === 'nobody');
+  return fencesVoter || steps.some(interruptsJobs) ? disruptionBlocker(facts, host) : null;
 }
 
 /** Changes to servers run one at a time. Agents may start and stop concurrently. */

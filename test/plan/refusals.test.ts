@@ -225,6 +225,13 @@ const CASES: readonly Case[] = [
     intent: { runsOn: ['elsewhere', 'n4'] },
   },
   {
+    code: 'runs-on-node',
+    when: 'the runner is on a server that would leave without a drain',
+    change: 'SS SS SS AS SA',
+    hosts: 'n5',
+    intent: { runsOn: ['n5'], drain: 'none' },
+  },
+  {
     code: 'running-role',
     when: 'fleet-role is disabled while a host runs an undeclared role',
     change: 'SS AA',

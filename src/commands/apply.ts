@@ -4,14 +4,13 @@ import type { MaintenanceRecord } from '../operations/maintenance-record.js';
 import { APPLY, MANUAL, remedyOf } from '../operations/remedy.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
-import type { Assessment } from '../reconcile/assess.js';
+import { type Assessment, factsOf } from '../reconcile/assess.js';
 import type { RunFailure } from '../reconcile/ending.js';
 import { type ApplyResult, applyCluster } from '../reconcile/execute.js';
 import type { Clients } from '../reconcile/observe.js';
 import { isFullyBlocked, planWithPreflight } from '../reconcile/preflight.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { describeStep } from '../report/text.js';
-import { Facts } from '../state/facts.js';
 import { maintenanceOf } from '../state/maintenance.js';
 import type { Review } from '../state/state.js';
 import { type FleetAccess, withClients } from './clients.js';
@@ -113,15 +112,16 @@ export async function reconcileFleet(
 }
 
 /** A refusal that precedes every change to its cluster says nothing about the other clusters. */
-function isLeftUnfinished({ input, intent, observed }: Assessment, { plan, failures }: ApplyResult): boolean {
-  const { record } = new Facts({ desired: input.desired, intent, observed }).members;
+function isLeftUnfinished(assessment: Assessment, { plan, failures }: ApplyResult): boolean {
+  const { record } = factsOf(assessment).members;
   const hasBegun =
-    plan.steps.some(({ state }) => state !== 'to-come') || record?.pending?.commits.includes(intent.head) === true;
+    plan.steps.some(({ state }) => state !== 'to-come') ||
+    record?.pending?.commits.includes(assessment.intent.head) === true;
   return failures.length > 0 || (plan.refusals.length > 0 && hasBegun);
 }
 
-export function maintenanceIn({ input, intent, observed }: Assessment): MaintenanceRecord | null {
-  return maintenanceOf(new Facts({ desired: input.desired, intent, observed }));
+export function maintenanceIn(assessment: Assessment): MaintenanceRecord | null {
+  return maintenanceOf(factsOf(assessment));
 }
 
 function heldBack(plan: ClusterPlan, { cluster: earlier }: ClusterPlan, mode: Mode): ClusterPlan {

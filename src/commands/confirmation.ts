@@ -1,7 +1,7 @@
 import { UserError } from '../errors.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Step } from '../operations/step.js';
-import { changesRole, isDisruptive, isSameChange } from '../operations/step-properties.js';
+import { changesRole, confirmationKey, isDisruptive } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { isConverged } from '../plan/next-steps.js';
 import { storedWork, workAfterSuccess } from '../plan/pending-work.js';
@@ -61,14 +61,16 @@ export function limitTo(
   confirmed: readonly Step[],
 ): (batch: readonly Step[], remaining: readonly Step[]) => StepResult {
   const impactOf = (step: Step): number => (changesRole(step) ? CHANGES_ROLE : isDisruptive(step) ? INTERRUPTS : 0);
-  const wasShown = (step: Step): boolean => confirmed.some((each) => isSameChange(each, step));
+  const shown = new Set(confirmed.map(confirmationKey));
   const allowed = new Map<string, number>();
   for (const step of confirmed) allowed.set(step.host, Math.max(allowed.get(step.host) ?? 0, impactOf(step)));
   let hasStarted = false;
   return (batch, remaining) => {
     const hosts = new Set(batch.map(({ host }) => host));
     const unconfirmed = [...batch, ...remaining].find((step) =>
-      hasStarted ? hosts.has(step.host) && impactOf(step) > (allowed.get(step.host) ?? 0) : !wasShown(step),
+      hasStarted
+        ? hosts.has(step.host) && impactOf(step) > (allowed.get(step.host) ?? 0)
+        : !shown.has(confirmationKey(step)),
     );
     if (unconfirmed !== undefined) {
       const needs = `needs the step "${describeStep(unconfirmed)}"`;

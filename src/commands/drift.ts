@@ -46,8 +46,7 @@ async function assessBetweenApplies(context: CommandContext, access: FleetAccess
       await io.during('Waiting for the apply of the newest commit to start', () => clients.sleep(seconds * 1000));
     }
     // An apply that is in progress looks like an interrupted one.
-    const hasBegun = (factsOf(first).members.record?.pending?.commits.length ?? 0) > 0;
-    const isSettled = !hasBegun && !isWorse(rating?.severity ?? 'none', 'warning');
+    const isSettled = !factsOf(first).members.hasUnfinishedApply && !isWorse(rating?.severity ?? 'none', 'warning');
     assessments.push(isSettled ? first : await io.during(phase, () => confirmDrift(first, { ...options, observe })));
   }
   return assessments;

@@ -27,6 +27,12 @@ export interface Refusal extends Notice {
   readonly situation?: 'stale-commit' | 'slow-api';
 }
 
+/** The refusal of the host that this notice waits for, unless that host waits for another one itself. */
+export function awaitedRefusal({ causedBy }: Notice, refusals: readonly Refusal[]): Refusal | undefined {
+  if (causedBy === undefined) return undefined;
+  return refusals.find((other) => other.causedBy === undefined && other.hosts[0] === causedBy);
+}
+
 /** The message in parts. One that was written as a whole has its commands in its text. */
 export function adviceIn({ advice, message, remedy = MANUAL }: Notice): Advice {
   return advice ?? { text: message, remedy, shown: [] };

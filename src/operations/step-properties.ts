@@ -140,11 +140,10 @@ const SHOWN_FIELDS: readonly FieldOf<Step>[] = [
   'remove',
 ];
 
-/** Whether an operator who has confirmed one of the steps has confirmed the other. */
-export function isSameChange(one: Step, other: Step): boolean {
-  const keyOf = (step: Readonly<Partial<Record<FieldOf<Step>, unknown>>>): string =>
-    JSON.stringify(SHOWN_FIELDS.map((field) => step[field] ?? null));
-  return keyOf(one) === keyOf(other);
+/** An operator who has confirmed a step has confirmed every step with the same key. */
+export function confirmationKey(step: Step): string {
+  const fields: Readonly<Partial<Record<FieldOf<Step>, unknown>>> = step;
+  return JSON.stringify(SHOWN_FIELDS.map((field) => fields[field] ?? null));
 }
 
 /** Selects steps by their action or by a property. */

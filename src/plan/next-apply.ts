@@ -1,6 +1,6 @@
 import type { Situation } from '../diagnosis/situation.js';
 import type { Change } from '../fleet/diff/change.js';
-import { adviceIn, type Refusal } from '../operations/refusal.js';
+import { adviceIn, awaitedRefusal, type Refusal } from '../operations/refusal.js';
 import { type Advice, APPLY, advise, inline, STATUS, withCause } from '../operations/remedy.js';
 import type { Action, Step } from '../operations/step.js';
 import { checkMembership } from '../preflight/cluster.js';
@@ -11,7 +11,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import { namesOf } from '../state/host-names.js';
 import { isMaintenance } from '../state/run.js';
 import type { ClusterState } from '../state/state.js';
-import { observedChanges } from './observed-changes.js';
+import { isRoleChange, observedChanges } from './observed-changes.js';
 import { planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
 import { checkRecoveries } from './recovery/superseded.js';
@@ -90,7 +90,7 @@ export function rootRefusal(
   const isQueued = own.length === 0 && !steps.some(({ host }) => hosts.includes(host));
   const concerning = isQueued ? refusals : own;
   const first = concerning.find(({ causedBy }) => causedBy === undefined) ?? concerning[0];
-  return refusals.find(({ hosts: [name], causedBy }) => causedBy === undefined && name === first?.causedBy) ?? first;
+  return first && (awaitedRefusal(first, refusals) ?? first);
 }
 
 function blockingSituation({ facts, refusals }: Scope): Situation | null {
@@ -117,8 +117,6 @@ function invalidEdit({ editProblem }: PlanInput, facts: Facts): Situation | null
   return { kind: 'invalid-edit', problemCode: editProblem.code, summary, advice, hosts: hostsUnlikeInventory(facts) };
 }
 
-const ROLE_CHANGES: readonly Change['kind'][] = ['promotion', 'demotion', 'added', 'removed'];
-
 function changeSituation(input: PlanInput, scope: Scope, isLocked: boolean): Situation | null {
   const { facts } = scope;
   const { record } = facts.members;
@@ -126,12 +124,12 @@ function changeSituation(input: PlanInput, scope: Scope, isLocked: boolean): Sit
   // A host that was removed while it was off is on record already, and new SSH settings ask for nothing on the hosts.
   const removed = record.pending?.removed.map(({ host }) => host) ?? [];
   const changes = input.changes.filter(({ kind, host }) => kind !== 'connection' && !removed.includes(host));
-  const hasBegun = (record.pending?.commits.length ?? 0) > 0;
+  const hasBegun = facts.members.hasUnfinishedApply;
   // After a revert, the inventory is the applied one again, but the hosts are still half changed.
   const halfChanged = hasBegun ? facts.hosts.filter((host) => isHalfChanged(host, scope)) : [];
   if (changes.length === 0 && halfChanged.length === 0) return null;
 
-  const roleChanges = changes.filter(({ kind }) => ROLE_CHANGES.includes(kind));
+  const roleChanges = changes.filter(isRoleChange);
   const involved = [...new Set([...roleChanges.map(({ host }) => host), ...namesOf(halfChanged)])];
   const subject = nameChange(changes, involved);
   const situation = (kind: Situation['kind'], summary: string, rest: Advice, hosts = involved): Situation => ({

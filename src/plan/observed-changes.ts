@@ -18,9 +18,7 @@ export function observedChanges(declared: readonly Change[], scope: Scope): read
   const target = rejoinTarget(scope.facts.state.intent);
   const isLeftOut = (host: HostFacts): boolean => (target !== null && host.name !== target) || isSettled(host, scope);
   const leftOut = new Set(hosts.filter(isLeftOut).map(({ name }) => name));
-  const pending = declared.filter(
-    ({ kind, host }) => !(['promotion', 'demotion', 'added', 'removed'].includes(kind) && leftOut.has(host)),
-  );
+  const pending = declared.filter((change) => !(isRoleChange(change) && leftOut.has(change.host)));
   const byHost = Map.groupBy(pending, ({ host }) => host);
   const movesServer = hosts.some((host) => scope.has(host, 'await-voter', 'confirm-removed'));
   const undeclared = hosts.flatMap((facts): readonly Change[] => {
@@ -50,6 +48,10 @@ export function observedChanges(declared: readonly Change[], scope: Scope): read
     return change('join-url', 'the join URL follows the change of servers', joinUrl);
   });
   return [...pending, ...undeclared];
+}
+
+export function isRoleChange({ kind }: Change): boolean {
+  return ['promotion', 'demotion', 'added', 'removed'].includes(kind);
 }
 
 export function observedRole(host: HostFacts): Role | null {

@@ -33,7 +33,7 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
   const changed = new Set(edit?.changes.flatMap(({ kind, host }) => (kind === 'connection' ? [] : host)));
   const notes = [...(plan.cluster.valid ? driftNotes(latest, intent.head, [...changed]) : []), ...plan.notes];
   plan = { ...plan, notes };
-  const isUnfinished = changed.size > 0 || (facts.members.record?.pending?.commits.length ?? 0) > 0;
+  const isUnfinished = changed.size > 0 || facts.members.hasUnfinishedApply;
   if (clients !== undefined && plan.cluster.valid && (isStale(intent) ? !isOvertaken(intent) : isUnfinished)) {
     const situation = await situationOfHead(first, history, clients);
     if (situation !== null) plan = { ...plan, ...withSituation(plan, situation), situation };

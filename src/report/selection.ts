@@ -1,4 +1,4 @@
-import { type Note, type NoteCode, type Notice, type Refusal, reworded } from '../operations/refusal.js';
+import { awaitedRefusal, type Note, type NoteCode, type Notice, reworded } from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Item } from './block.js';
 import { groupFindings } from './findings.js';
@@ -86,13 +86,7 @@ export function findingsOf(plan: ClusterPlan): Findings {
 
 /** A host that waits for another one needs no item of its own if that host has a refusal. */
 function isSymptom(notice: Notice, plan: ClusterPlan): boolean {
-  return notice.isSymptom === true || causeOf(notice, plan) !== undefined;
-}
-
-/** The refusal of the host that this one waits for. */
-export function causeOf({ causedBy }: Notice, { refusals }: ClusterPlan): Refusal | undefined {
-  if (causedBy === undefined) return undefined;
-  return refusals.find((other) => other.causedBy === undefined && other.hosts[0] === causedBy);
+  return notice.isSymptom === true || awaitedRefusal(notice, plan.refusals) !== undefined;
 }
 
 /** While the commit is stale or the API is slow, the fix of a note would be refused for the same reason. */

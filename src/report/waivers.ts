@@ -1,4 +1,5 @@
 import { COMMANDS } from '../operations/command-properties.js';
+import { awaitedRefusal } from '../operations/refusal.js';
 import { hostsOf, isHostStep, restartsService, type StepSelector } from '../operations/step-properties.js';
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
@@ -6,7 +7,6 @@ import { isBlocked } from '../preflight/check.js';
 import { availability } from './impact.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { causeOf } from './selection.js';
 import { formatList } from './text.js';
 
 /** What a real run would still do, although its dry run is blocked or refused. Empty if it would do nothing. */
@@ -21,7 +21,7 @@ export function despiteRefusals(report: RunReport, plan: ClusterPlan): string {
     effects === '' ? [] : [`${blocked ? `Waived for a repair: ${run.toLowerCase()}` : run} still ${effects}.`];
   if (!blocked) sentences.push(...availability(plan));
   // Some reports list the refusals above this text and some below, so it names their codes.
-  const awaited = refusals.filter(({ retryable }) => retryable).map((each) => causeOf(each, plan) ?? each);
+  const awaited = refusals.filter(({ retryable }) => retryable).map((each) => awaitedRefusal(each, refusals) ?? each);
   const codes = [...new Set(awaited.map(({ code }) => `[${code}]`))];
   if (codes.length === 0 && !blocked && hasGoal(plan, 'restore-quorum'))
     sentences.push('Once the API responds, it plans again and makes every change that is not refused.');

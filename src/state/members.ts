@@ -135,6 +135,11 @@ export class Members {
     return this.all.find((member) => member.name === name && member.nodeName !== node);
   }
 
+  /** An apply has begun to change hosts since the last complete one. It was interrupted, or is still running. */
+  get hasUnfinishedApply(): boolean {
+    return (this.record?.pending?.commits.length ?? 0) > 0;
+  }
+
   /** A SQLite cluster has one server and no etcd members. */
   get isSqlite(): boolean {
     return this.datastore === 'sqlite';
@@ -191,6 +196,11 @@ export class Members {
   }
 }
 
+function hasDatastore({ hosts }: ClusterState['observed'], name: string, datastore: Datastore): boolean {
+  const current = hosts.get(name);
+  return current?.kind === 'reached' && valueOr(current.datastore, null) === datastore;
+}
+
 /** The servers that respond for the cluster decide. Without them, any sign of etcd does, because k3s never leaves etcd. */
 function datastoreOf(
   { desired, observed }: Pick<ClusterState, 'desired' | 'observed'>,
@@ -198,10 +208,8 @@ function datastoreOf(
 ): Datastore | null {
   const has =
     (datastore: Datastore) =>
-    (name: string): boolean => {
-      const current = observed.hosts.get(name);
-      return current?.kind === 'reached' && valueOr(current.datastore, null) === datastore;
-    };
+    (name: string): boolean =>
+      hasDatastore(observed, name, datastore);
   if (primary !== null) return primary.hosts.some(has('sqlite')) ? 'sqlite' : 'etcd';
   const declared = declaredServers(desired.hosts).map(({ host }) => host.name);
   const servers = [...observed.hosts].flatMap(([name, current]) =>
@@ -245,9 +253,8 @@ function partitionsOf(
       (other) => other.members.kind === 'known' && valueOr(other.identity, null) === identity,
     );
     const names = valueOr(listed?.members ?? NOT_QUERIED, []).map(({ name, addresses }) => name || addresses.join());
-    // A server that is restored from a disk image of before the migration to etcd has the same identity, but no member.
-    const current = observed.hosts.get(host.name);
-    const isOnSqlite = current?.kind === 'reached' && valueOr(current.datastore, null) === 'sqlite';
+    // A server that is restored from a disk image taken before the migration to etcd has the same identity, but no member.
+    const isOnSqlite = hasDatastore(observed, host.name, 'sqlite');
     const key = `${identity} ${isOnSqlite ? 'sqlite' : names.sort().join()}`;
     const partition = partitions.get(key) ?? { identity, hosts: [] };
     partition.hosts.push(host.name);

@@ -15,6 +15,7 @@ import { MEMBER_ADDRESS, MEMBER_NAME, queryServer, REMOVE, REMOVED, SERVER_ANNOT
 import type { ClusterOptions, ClusterStep, StepOptions } from './options.js';
 import { POLL_SECONDS, poll } from './poll.js';
 import { Servers } from './servers.js';
+import { list } from './table.js';
 import { syncTaints } from './taints.js';
 import { returnToService } from './uncordon.js';
 import type { Watch } from './watches.js';
@@ -27,6 +28,7 @@ const KUBELET_SECONDS = 120;
 /** A running kubelet renews its Lease every ten seconds. */
 const HEARTBEAT_SECONDS = 12;
 const HEARTBEAT_POLL_SECONDS = 1;
+const FINALIZERS = '.metadata.finalizers';
 
 export interface StepContext {
   readonly through: readonly Kubectl[];
@@ -103,7 +105,7 @@ export async function executeStep(context: StepContext, options: StepOptions): P
         '--ignore-not-found',
       ]);
     case 'delete-node':
-      return deleteNode(servers, node);
+      return deleteNode(servers, node, options);
   }
 }
 
@@ -111,10 +113,29 @@ export async function executeStep(context: StepContext, options: StepOptions): P
  * When a Node with the etcd label is deleted, k3s removes whichever member its annotations name. That can be the member
  * of a healthy server which once started under this Node's name, so the label goes first.
  */
-async function deleteNode(servers: Servers, node: string): Promise<StepResult> {
+async function deleteNode(servers: Servers, node: string, options: ClusterOptions): Promise<StepResult> {
   const unlabelled = await patchNode(servers, node, deletionPatch([ETCD_LABEL], []));
   if (!unlabelled.ok && !unlabelled.reason.includes('(NotFound)')) return unlabelled;
-  return servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
+  const deleted = await servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
+  if (!deleted.ok) return deleted;
+  let finalizers: readonly string[] = [];
+  const gone = await poll(options.stepTimeoutSeconds, options, async () => {
+    const rows = await list(
+      servers,
+      ['nodes', `--field-selector=metadata.name=${node}`],
+      ['.metadata.name', FINALIZERS],
+    );
+    if (rows.kind === 'unknown') return failed(rows.why);
+    if (rows.value.length === 0) return OK;
+    finalizers = JSON.parse(rows.value[0]?.get(FINALIZERS) || '[]');
+    return failed(`The Node ${node} still exists`);
+  });
+  if (gone.ok || !gone.hasTimedOut) return gone;
+  // The host is gone, so nothing on it would explain the timeout.
+  if (finalizers.length === 0) return failed(gone.reason);
+  return failed(
+    `${gone.reason} Its finalizers hold it: ${finalizers.join(', ')}. Repair the controller that owns each, or remove them with "kubectl edit node ${node}".`,
+  );
 }
 
 function deletionPatch(labels: readonly string[], annotations: readonly string[]): object {

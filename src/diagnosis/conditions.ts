@@ -2,6 +2,7 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { memoize } from '../state/memoize.js';
 import { withCosts } from './advice/costs.js';
+import { orReplace } from './advice/lost-host.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
 import { wrongClocks } from './cluster/clocks.js';
 import { nodePressure } from './cluster/pressure.js';
@@ -31,15 +32,16 @@ import { downForWork, takenOutNodes } from './taken-out.js';
 
 const HOST_DETECTORS = {
   'down-for-work': downForWork,
-  unreachable: access.unreachable,
+  unreachable: orReplace(access.unreachable),
   'loss-unconfirmed': lossUnconfirmed,
-  'engine-down': access.engineDown,
+  'engine-down': orReplace(access.engineDown),
   'taken-down': access.takenDown,
-  'services-unknown': access.servicesUnknown,
-  'datastore-unknown': access.datastoreUnknown,
-  obstacle: access.obstacle,
+  'services-unknown': orReplace(access.servicesUnknown),
+  'datastore-unknown': orReplace(access.datastoreUnknown),
+  obstacle: orReplace(access.obstacle),
+  'down-with-obstacle': orReplace(access.downWithObstacle),
   'not-installed': notInstalled,
-  'wrong-machine': wrongMachine,
+  'wrong-machine': orReplace(wrongMachine),
   'former-name': formerName,
   unregistered: identity.unregistered,
   'node-name-unknown': identity.nodeNameUnknown,

@@ -1,8 +1,10 @@
 import { advise, uncordon } from '../operations/remedy.js';
 import { quoteWords } from '../quote-words.js';
+import { absenceOf } from '../state/absence.js';
+import { isDeadVoter } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isDownForWork, takenOutHosts } from '../state/taken-out.js';
+import { takenOutHosts } from '../state/taken-out.js';
 import { adviseIfLost } from './advice/lost-host.js';
 import { formatAge } from './age.js';
 import { type ClusterDetector, type Finding, finding, type HostDetector } from './finding.js';
@@ -18,10 +20,10 @@ export function describeTakenOut({ state }: Facts, { name, node }: HostFacts): s
 
 /** The machine is expected back, so only the remedy's fallback gives it up. */
 export const downForWork: HostDetector = (facts, host) => {
-  if (!isDownForWork(facts, host)) return null;
+  if (absenceOf(facts, host)?.reason !== 'taken-out') return null;
   const { name, answersSsh } = host;
   const fix = advise('When the machine is ready, run:', { kind: 'reconnect', host: name }, uncordon(name));
-  const ifLost = answersSsh ? {} : adviseIfLost(facts, host).remedy;
+  const ifLost = answersSsh && !isDeadVoter(facts, host) ? {} : adviseIfLost(facts, host).remedy;
   return {
     cause: `${describeTakenOut(facts, host)}, and ${describeDown(host)}.`,
     fix: { ...fix, remedy: { ...ifLost, ...fix.remedy } },
@@ -47,5 +49,5 @@ export function takenOutFinding(facts: Facts, host: HostFacts): Finding {
 /** A host that is down has a condition of its own. */
 export const takenOutNodes: ClusterDetector = (facts) =>
   takenOutHosts(facts)
-    .filter((host) => host.desiredRole !== 'nobody' && !isDownForWork(facts, host))
+    .filter((host) => host.desiredRole !== 'nobody' && absenceOf(facts, host)?.reason !== 'taken-out')
     .map((host) => ({ ...takenOutFinding(facts, host), hosts: [host.name] }));

@@ -62,7 +62,7 @@ export interface Cluster {
   readonly problems: readonly Problem[];
   readonly warnings: readonly Warning[];
   readonly hosts: readonly Host[];
-  /** The names in `fleet_role_lost_hosts`. They may include hosts that the inventory no longer lists. */
+  /** The names in `fleet_role_lost_hosts`. They may repeat, and include hosts that the inventory no longer lists. */
   readonly lostHosts?: readonly string[];
   /** The declared k3s versions that differ from the base commit. An apply does not act on them. */
   readonly versionChanges?: readonly VersionChange[];

@@ -43,6 +43,8 @@ export interface Repository {
   readonly name: string;
   /** False for remote and bare repositories. */
   readonly hasWorkTree: boolean;
+  /** False for a repository that is read in place. */
+  readonly isRemote: boolean;
   /**
    * Resolves a branch, tag or SHA to a commit. On a remote, `HEAD` is the default branch. Local repositories also
    * accept revisions such as `HEAD~1`. A full SHA is returned without verification.
@@ -69,6 +71,12 @@ export interface Repository {
   isAncestor(ancestor: string, descendant: string): Promise<'yes' | 'no' | 'unknown'>;
   /** Where a clone has a commit that `head` does not descend from. */
   placeOf(commit: string, head: string): Promise<CommitPlace>;
+  /**
+   * The newest commit of the fleet branch, which is read again at each call. A clone is not fetched, and may have several:
+   * that of the local branch, that of its remote branch, and that of the current branch's upstream.
+   * @param branch null for the default branch.
+   */
+  branchTips(branch: string | null): Promise<readonly string[]>;
   /** Returns a temporary clone of the commit, without credentials or submodules. `close` removes it. */
   checkOut(commit: string): Promise<string>;
   /** Deletes the fetched data. */
@@ -120,9 +128,13 @@ function authorization(server: string, token: string, mask: (secret: string) => 
   ];
 }
 
+/** What a clone may call the default branch, likeliest first. */
+const DEFAULT_BRANCHES = ['origin/HEAD', 'origin/main', 'origin/master', 'main', 'master'];
+
 class GitRepository implements Repository {
   readonly name: string;
   readonly hasWorkTree: boolean;
+  readonly isRemote: boolean;
   readonly #retry: RetryOptions;
   readonly #location: Location;
   readonly #git: Git;
@@ -139,6 +151,7 @@ class GitRepository implements Repository {
     this.#location = locate(repository, environment);
     this.name = this.#location.name;
     this.hasWorkTree = this.#location.isLocal && basename(this.#location.at) === '.git';
+    this.isRemote = !this.#location.isLocal;
     this.#retry = retry;
     this.#makeFolder = makeFolder;
     const settings = token === null ? [] : authorization(serverUrl(environment), token, mask);
@@ -174,11 +187,23 @@ class GitRepository implements Repository {
   }
 
   async defaultBranch(): Promise<string | null> {
-    for (const branch of ['origin/HEAD', 'origin/main', 'origin/master', 'main', 'master']) {
+    for (const branch of DEFAULT_BRANCHES) {
       const found = await this.resolve(branch, 'base-ref').catch(rethrowFetchError);
       if (found !== undefined) return found;
     }
     return null;
+  }
+
+  async branchTips(branch: string | null): Promise<readonly string[]> {
+    const name = branch?.replace(/^refs\/heads\//, '');
+    if (this.isRemote) {
+      const ref = name === undefined ? 'HEAD' : `refs/heads/${name}`;
+      this.#fetched.delete(`files ${ref}`);
+      return [await this.resolve(ref, 'branch')];
+    }
+    const refs = ['@{upstream}', ...(name === undefined ? DEFAULT_BRANCHES : [`origin/${name}`, `refs/heads/${name}`])];
+    const tips = await Promise.all(refs.map((ref) => this.resolve(ref, 'branch').catch(rethrowFetchError)));
+    return [...new Set(tips.filter((tip) => tip !== undefined))];
   }
 
   async files(commit: string): Promise<CommitFiles> {

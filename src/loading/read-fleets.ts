@@ -42,6 +42,8 @@ export interface Fleets {
   readonly confidential: Confidential;
   /** Reads and caches the fleet at another commit, such as the last applied one. The repository must be open. */
   readonly at: (commit: string) => Promise<Base>;
+  /** The tip of the fleet branch as it is now, if that has superseded the head. A clone may have several. */
+  readonly newerCommits: () => Promise<readonly string[]>;
 }
 
 /**
@@ -131,6 +133,13 @@ export async function readFleets(
     confidential,
     base: before,
     at,
+    async newerCommits() {
+      const tips = (await repository.branchTips(settings.branch)).filter((tip) => tip !== files.commit);
+      // Such a head was taken from the fleet branch. If the tip does not descend from it, a force push has dropped it.
+      if (repository.isRemote && settings.ref === null && base.kind === 'record') return tips;
+      const ancestry = await Promise.all(tips.map((tip) => repository.isAncestor(files.commit, tip)));
+      return tips.filter((_, index) => ancestry[index] === 'yes');
+    },
     sameInventory: atBase !== null && changed.length === 0,
     changedFiles: changed,
     async uncommitted() {

@@ -1,6 +1,6 @@
+import { hasLostNode } from '../state/deferred-work.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { hasLostNode } from '../state/sleeping-agents.js';
 import { trustsForeignCa } from '../state/trust.js';
 
 function isPlainAgent(host: HostFacts): boolean {

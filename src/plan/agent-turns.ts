@@ -1,12 +1,12 @@
 import { unmetEndState } from '../diagnosis/views/end-state.js';
 import type { Step } from '../operations/step.js';
 import { isPrerequisite } from '../operations/step-properties.js';
+import { isDeferred } from '../state/absence.js';
 import { excerptOf, mergeExcerpts } from '../state/excerpt.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { maintenanceOf } from '../state/maintenance.js';
 import { runOf } from '../state/run.js';
-import { isSleepingAgent } from '../state/sleeping-agents.js';
 import type { ClusterState } from '../state/state.js';
 import { queueOf } from './maintenance/selection.js';
 import { nextSteps } from './next-steps.js';
@@ -93,7 +93,7 @@ function waitingHosts(facts: Facts): readonly HostFacts[] {
 function isBystander(facts: Facts, host: HostFacts): boolean {
   if (host.desiredRole !== 'agent' || isMovedByEdit(host) || maintenanceOf(facts)?.active?.host === host.name)
     return false;
-  if (isSleepingAgent(facts, host)) return true;
+  if (isDeferred(facts, host)) return true;
   if (host.isCordonedByUs || host.hasFenceFile || host.isUnverified || awaitsWorkloads(facts, host)) return false;
   return unmetEndState(facts, host) === null && hostBlocker(facts, host) === null;
 }

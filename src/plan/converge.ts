@@ -1,10 +1,9 @@
 import { checkEndState } from '../diagnosis/views/end-state.js';
 import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
-import { skippedServers } from '../state/down-servers.js';
+import { hostsLeftDown, isDeferred } from '../state/absence.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isSleepingAgent } from '../state/sleeping-agents.js';
 import { trustsForeignCa } from '../state/trust.js';
 import { planBareServers } from './bare-servers.js';
 import type { NextSteps } from './host-plan.js';
@@ -20,7 +19,7 @@ import { schedule } from './schedule.js';
 export function planApply(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
   const first = planWholeCluster(facts);
   if (first !== null) return first;
-  const skipped = skippedServers(facts);
+  const skipped = hostsLeftDown(facts);
   if (skipped.length === 0) return conclude(facts, hosts, planHosts(facts, hosts), hosts);
   // A rollout needs every server, so it is left to the apply that replaces or reaches them.
   const degraded = new Facts({ ...facts.state, intent: { ...facts.state.intent, skipsRollout: true } }, facts.rules);
@@ -90,7 +89,7 @@ function planHosts(
   isTargeted = (_: HostFacts): boolean => true,
 ): NextSteps {
   const { state } = facts;
-  const hosts = contacted.filter((host) => !isSleepingAgent(facts, host));
+  const hosts = contacted.filter((host) => !isDeferred(facts, host));
   const blocked = new Map(hosts.filter(isTargeted).flatMap((host) => entryOf(host, hostBlocker(facts, host))));
   // A host without k3s can only leave etcd or the cluster.
   const unblocked = hosts.filter(

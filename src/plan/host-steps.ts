@@ -106,6 +106,7 @@ function planMemberRemoval(facts: Facts, host: HostFacts): HostPlan {
   // Fencing is the only rule that fleet-role can satisfy itself. It is checked last, so all other rules have passed.
   if (refused?.code === 'guards' && host.current !== null) return planFencing(facts, host);
   if (refused !== null) return { steps: [], refused };
+  if (canFenceLostHost(facts, host)) return proceed([...snapshotFirst(facts), fence(host)]);
   const member = facts.members.memberOf(host.host)?.name ?? '';
   const isRequested = host.node?.removalRequested === true && !host.node.previouslyRemoved;
   return proceed([
@@ -114,6 +115,18 @@ function planMemberRemoval(facts: Facts, host: HostFacts): HostPlan {
     step(host, { action: 'confirm-removed', member }),
     step(host, SETTLE_AFTER_REMOVAL),
   ]);
+}
+
+/**
+ * The role file of a Compose host can be written without Docker. Such a host cannot report its node name, so its
+ * identity file must show that it is a server of this cluster, and every server that stays must be accounted for.
+ */
+function canFenceLostHost({ members, hosts, state }: Facts, host: HostFacts): boolean {
+  const machine = host.observation?.kind === 'unreachable' ? host.observation.inspected : undefined;
+  if (machine === undefined || machine.roleFile !== 'server' || machine.clusterId !== members.identity) return false;
+  const isWritable = machine.engine !== undefined || machine.takenDown !== undefined;
+  if (!isWritable || host.did('write-role') || state.observed.stepFailures?.has(host.name)) return false;
+  return hosts.every((other) => !other.isMember || other.isHealthyVoter || other.needsMemberRemoval);
 }
 
 /** Prevents the server from starting again. A healthy server keeps running until its member is removed. */
@@ -138,7 +151,10 @@ function planRoleChange(facts: Facts, host: HostFacts): HostPlan {
   const { desiredRole, current, node } = host;
   if (current === null) {
     // For an unreachable host, the only possible step is to delete its Node.
-    return desiredRole === 'nobody' && node !== null ? proceed([step(host, { action: 'delete-node' })]) : NO_STEPS;
+    if (desiredRole !== 'nobody' || node === null) return NO_STEPS;
+    if (!host.did('delete-node')) return proceed([step(host, { action: 'delete-node' })]);
+    const message = `The Node of ${host.name} is listed again after its deletion, so k3s may still run there. Reconnect ${host.name} or power it off, then run this again.`;
+    return { steps: [], refused: { code: 'unknown-node', message, hosts: [host.name] } };
   }
   const joins = host.needsJoin;
   // A running server that is not yet a member may still be joining, unless an agent holds its ports.

@@ -1,22 +1,29 @@
 import type { Note } from '../operations/refusal.js';
 import { quoteCommands, STATUS } from '../operations/remedy.js';
+import { absenceOf } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 
 /** What the names that an edit adds to `fleet_role_lost_hosts` mean for its plan. `facts` precedes the steps. */
 export function lostHostNotes(facts: Facts): readonly Note[] {
+  if (facts.state.intent.withdrawal !== undefined) return [];
   return facts.hosts.flatMap((host) => {
     const message = host.isDeclaredLost ? describeLoss(facts, host) : null;
     return message === null ? [] : { code: 'lost-host', message, hosts: [host.name] };
   });
 }
 
-function describeLoss({ state }: Facts, { name, isMember, isLost, current, entry }: HostFacts): string | null {
-  if (isMember && isLost)
-    return `${name} is declared lost, so it leaves etcd first, without a drain or a fence. Keep it powered off until the apply has finished.`;
-  if (state.observed.isLive)
-    return isMember && current !== null ? `${name} is declared lost, but is back, so it leaves etcd as usual.` : null;
+function describeLoss(facts: Facts, host: HostFacts): string | null {
+  const { name, isMember, entry } = host;
+  if (isMember && absenceOf(facts, host)?.reason === 'lost') {
+    const order = `${name} is declared lost, so it leaves etcd without a drain, before its replacement joins.`;
+    return host.answersSsh ? order : `${order} If it is off, keep it off until the apply has finished.`;
+  }
+  if (facts.state.observed.isLive)
+    return host.isHealthyVoter && host.current?.obstacle === null
+      ? `${name} is declared lost, but is back, so it leaves etcd as usual.`
+      : null;
   return entry.before?.role === 'server'
     ? `${name} is one of too many lost servers for etcd to have quorum. This plan assumes that you have recovered the cluster: run ${quoteCommands(STATUS)} first.`
-    : `${name} is declared lost. If it is still an etcd member, the apply removes it without a drain or a fence.`;
+    : `${name} is declared lost. If it is still an etcd member, the apply removes it without a drain.`;
 }

@@ -1,9 +1,10 @@
+import { describeTolerance } from '../diagnosis/cluster/lost-voters.js';
 import { withArticle } from '../fleet/fleet.js';
 import type { Note } from '../operations/refusal.js';
 import { quoteCommands, uncordon } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { MemberState } from '../state/members.js';
+import { type MemberState, quorumOf } from '../state/members.js';
 import { isMaintenance } from '../state/run.js';
 
 const MEMBERSHIP: Readonly<Record<MemberState, string>> = {
@@ -48,4 +49,15 @@ export function nodeStateNote({ state }: Facts, host: HostFacts): Note {
     hosts: [name],
     brief: isHarmless ? null : host.service('server') === null ? service : brief,
   };
+}
+
+/** The members that a failed run leaves, if it was changing them, and they are too few or some are down. */
+export function memberCountNotes({ members, hosts }: Facts): readonly Note[] {
+  const [all, healthy] = [members.voters.length, members.healthyVoters.length];
+  if (all === 0 || members.untrustedReason !== null || !hosts.some((host) => host.changesMembership)) return [];
+  if (all === healthy && all >= hosts.filter(({ desiredRole }) => desiredRole === 'server').length) return [];
+  const working = all === healthy ? '' : `, of which ${healthy} ${healthy === 1 ? 'works' : 'work'}`;
+  const tolerance = describeTolerance(healthy - quorumOf(all));
+  const message = `etcd has ${all} ${all === 1 ? 'member' : 'members'}${working}, so the cluster ${tolerance}.`;
+  return [{ code: 'node-state', message, hosts: [] }];
 }

@@ -37,11 +37,19 @@ export function notesOf(state: ClusterState): readonly Note[] {
     const names = hosts.filter(applies).map(({ name }) => name);
     if (names.length > 0) notes.push({ code, message: message(names.join(', ')), hosts: names });
   };
+  const isUnreached = (host: HostFacts): boolean => host.desiredRole === 'nobody' && host.current === null;
+  const isForgotten = (host: HostFacts): boolean =>
+    state.intent.forceUnreachable || host.entry.addressTakenBy !== undefined;
+  const unreached = (names: string): string => `fleet-role cannot reach ${names}, which the inventory no longer lists.`;
   addNote(
     'unreachable',
-    (host) => host.desiredRole === 'nobody' && host.current === null,
-    (names) =>
-      `fleet-role cannot reach ${names}, which the inventory no longer lists. ${state.intent.forceUnreachable ? 'No later run will fence it, so wipe it before it returns to the network.' : 'Do not start k3s there until fleet-role has connected and fenced it.'}`,
+    (host) => isUnreached(host) && isForgotten(host),
+    (names) => `${unreached(names)} No later run will fence it, so wipe it before it returns to the network.`,
+  );
+  addNote(
+    'unreachable',
+    (host) => isUnreached(host) && !isForgotten(host),
+    (names) => `${unreached(names)} Do not start k3s there until fleet-role has connected and fenced it.`,
   );
   const needsProvisioning = (host: HostFacts): boolean =>
     host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;

@@ -1,5 +1,6 @@
 import { isOverrideListedByPlaybook } from '../fleet/collection-override.js';
 import { keepsNodeName } from '../fleet/diff/host-pairs.js';
+import { addsLostHost } from '../fleet/diff/lost-hosts.js';
 import type { Host, Role } from '../fleet/fleet.js';
 import type { Refusal } from '../operations/refusal.js';
 import { Facts } from '../state/facts.js';
@@ -17,7 +18,7 @@ import {
   type ServiceObservation,
   unknown,
 } from '../state/observation.js';
-import type { ClusterState, Desired, DesiredHost } from '../state/state.js';
+import { type ClusterState, type Desired, type DesiredHost, withoutAddress } from '../state/state.js';
 import { correctsDatastore } from './assumed-datastore.js';
 import { assumedSettings } from './container-settings.js';
 import { renameBlocker } from './rules/host-blockers.js';
@@ -42,7 +43,9 @@ export function assumeBase(desired: Desired, rollsOut = false): Observation {
   const servers = baseHosts.filter(({ role }) => role === 'server');
   const isEtcd = base?.datastore !== 'sqlite' || correctsDatastore(desired);
   const lost = new Set(hosts.filter((entry) => isDeclaredLost(desired, entry)).map(({ host }) => host.name));
-  const isUp = ({ name }: Host): boolean => !lost.has(name);
+  // The machine of a deleted host is gone if another host has its address.
+  const gone = new Set(hosts.flatMap(({ host, addressTakenBy }) => (addressTakenBy === undefined ? [] : host.name)));
+  const isUp = ({ name }: Host): boolean => !lost.has(name) && !gone.has(name);
   // Without a majority, a recovery comes first, and leaves the lost servers out.
   const survivors = servers.filter(isUp);
   const members = (survivors.length < quorumOf(servers.length) ? survivors : servers).map((host): Member => {
@@ -62,7 +65,8 @@ export function assumeBase(desired: Desired, rollsOut = false): Observation {
     hosts: new Map(
       hosts.map((entry) => [
         entry.host.name,
-        isUp(entry.host) ? assumeHost(entry, isEtcd, base?.isEnabled === true, rollsOut) : LOST,
+        withoutAddress(entry) ??
+          (isUp(entry.host) ? assumeHost(entry, isEtcd, base?.isEnabled === true, rollsOut) : LOST),
       ]),
     ),
     servers: new Map(
@@ -82,8 +86,9 @@ export function offlineRefusals(state: ClusterState): readonly Refusal[] {
 
 /** An apply does not go by the base commit here, because an unfinished or refused run leaves other servers. */
 function totalLossRefusals({ desired: { base, cluster } }: ClusterState): readonly Refusal[] {
-  const hosts = base?.valid ? base.servers : [];
-  if (hosts.length === 0 || !hosts.every((name) => cluster.lostHosts?.includes(name))) return [];
+  if (!base?.valid) return [];
+  const hosts = base.servers;
+  if (hosts.length === 0 || !hosts.every((name) => addsLostHost(base, cluster, name))) return [];
   const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see docs/recovery.md#restore-a-snapshot. If the previous commit was never applied, revert it first, in a separate commit.`;
   return [{ code: 'no-majority', message, hosts }];
 }

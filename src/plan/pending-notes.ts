@@ -3,11 +3,11 @@ import { isTolerated, refuseUnmet, unmetEndState } from '../diagnosis/views/end-
 import { changesHosts } from '../operations/command-properties.js';
 import type { Note } from '../operations/refusal.js';
 import { APPLY, quoteCommands, STATUS } from '../operations/remedy.js';
+import { absenceOf } from '../state/absence.js';
+import { hasDeferredWork, wasServer } from '../state/deferred-work.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isMaintenance, rejoinTarget } from '../state/run.js';
-import { hasDeferredWork, isSleepingAgent, wasServer } from '../state/sleeping-agents.js';
-import { isDownForWork } from '../state/taken-out.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
 export function pendingNotes(facts: Facts): readonly Note[] {
@@ -22,18 +22,23 @@ export function pendingNotes(facts: Facts): readonly Note[] {
 }
 
 function hostNote(facts: Facts, host: HostFacts): Note | null {
-  // The condition has a note of its own.
-  if (isDownForWork(facts, host)) return null;
+  // These have notes of their own.
+  const absence = absenceOf(facts, host);
+  if (absence?.reason === 'taken-out' || absence?.treatment === 'left-down') return null;
   const { name, observation } = host;
   const { intent } = facts.state;
   const note = (code: Note['code'], message: string): Note => ({ code, message, hosts: [name] });
-  if (isMaintenance(intent) && intent.host === name) return null;
-  if (observation?.kind === 'unreachable' && isSleepingAgent(facts, host)) {
-    if (wasServer(host))
-      return note(
-        'unreachable',
-        `${name} stays set up as a server while it is away. When it returns, run ${quoteCommands(APPLY)} before your playbook. If it never will, delete it from the inventory, which releases its pods.`,
-      );
+  const isSkipped = absence?.treatment === 'deferred';
+  // The result speaks of the named host itself, unless that was lost as a server while its turn was open.
+  if (isMaintenance(intent) && intent.host === name && !(isSkipped && wasServer(host))) return null;
+  if (observation?.kind === 'unreachable' && isSkipped) {
+    if (wasServer(host)) {
+      const state = host.answersSsh
+        ? `${describeUnreachable(name, observation)} ${name} stays set up as a server.`
+        : `${name} stays set up as a server while it is away.`;
+      const fix = `When it returns, run ${quoteCommands(APPLY)} before your playbook. If it never will, delete it from the inventory, which releases its pods.`;
+      return note('unreachable', `${state} ${fix}`);
+    }
     const work = hasDeferredWork(facts, host)
       ? `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`
       : 'The inventory asks for no change there.';
@@ -42,7 +47,7 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
   }
   const unmet = unmetEndState(facts, host);
   if (unmet === null) {
-    if (observation?.kind !== 'unreachable' || intent.forceUnreachable) return null;
+    if (observation?.kind !== 'unreachable' || intent.forceUnreachable || host.entry.addressTakenBy) return null;
     // A forced apply would be refused while a member that matches no host may be this one's.
     if (!host.cannotBeMember) return null;
     const forget = quoteCommands({ ...APPLY, forceUnreachable: true });

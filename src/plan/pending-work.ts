@@ -7,10 +7,11 @@ import {
   startsService,
   stopsService,
 } from '../operations/step-properties.js';
+import { isDeferred } from '../state/absence.js';
+import { hasDeferredWork } from '../state/deferred-work.js';
 import type { Facts } from '../state/facts.js';
 import type { PendingWork } from '../state/observation.js';
 import { NO_PENDING_WORK } from '../state/observation.js';
-import { hasDeferredWork, isSleepingAgent } from '../state/sleeping-agents.js';
 
 // What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
 
@@ -47,11 +48,11 @@ export function workAfterPartialRun(facts: Facts, failed: readonly string[]): Pe
 /** After a complete run, only unreachable hosts have work left. `force-unreachable` gives up the removed ones. */
 export function workAfterSuccess(facts: Facts, baseCommit: string | null): PendingWork {
   const { hosts, state } = facts;
-  const deferred = hosts.filter((host) => isSleepingAgent(facts, host) && hasDeferredWork(facts, host));
+  const deferred = hosts.filter((host) => isDeferred(facts, host) && hasDeferredWork(facts, host));
   const removed = hosts.flatMap(({ name, entry, observation }) => {
     const commit = entry.listedAt ?? baseCommit;
     const isUnreached = entry.leaving && observation?.kind === 'unreachable' && !state.intent.forceUnreachable;
-    return isUnreached && commit !== null ? [{ host: name, commit }] : [];
+    return isUnreached && commit !== null && entry.addressTakenBy === undefined ? [{ host: name, commit }] : [];
   });
   return { ...NO_PENDING_WORK, deferred: deferred.map(({ name }) => name), removed };
 }

@@ -24,8 +24,8 @@ import { withStaleUrl } from './container-settings.js';
 
 /** The state that will be observed after a step succeeds. */
 export function predict(step: Step, state: ClusterState): ClusterState {
-  const { observed } = state;
   const facts = new Facts(state);
+  const { observed } = facts.state;
   const host = facts.host(step.host);
   const done = [...observed.done, { action: step.action, host: step.host }];
   if (host === undefined) return { ...state, observed: { ...observed, done } };

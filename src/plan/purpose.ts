@@ -1,5 +1,6 @@
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import { hostsOf, startsService, stopsService } from '../operations/step-properties.js';
+import { absenceOf } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
@@ -183,7 +184,7 @@ function declaredGoal(change: Change): readonly ApplyGoal[] {
 function observedGoal(facts: Facts, change: Change, steps: readonly PlannedStep[]): readonly ApplyGoal[] {
   const { desired, observed } = facts.state;
   const host = facts.host(change.host);
-  if (change.kind === 'demotion' && host?.isLost && host.isMember)
+  if (change.kind === 'demotion' && host?.isMember && absenceOf(facts, host)?.reason === 'lost')
     return [{ kind: 'demote', hosts: [host.name], isLost: true }];
   if (host == null || !observed.isLive) return declaredGoal(change);
   const kind = change.kind === 'added' && desired.base === null ? kindWithoutBase(facts, host, steps) : change.kind;

@@ -2,9 +2,9 @@ import type { Cluster, VersionChange } from '../fleet/fleet.js';
 import { parseK3sVersion, versionsDiffer } from '../fleet/k3s-version.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Warning } from '../problem.js';
+import { isDeferred } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isSleepingAgent } from '../state/sleeping-agents.js';
 import { upgradeFaultsOf } from '../state/upgrade-faults.js';
 
 /**
@@ -39,7 +39,7 @@ export function withRunningVersions(cluster: Cluster, facts: Facts): Cluster {
 /** A channel, or a host without a Node, leaves only the edit to go by. */
 function pendingChange(facts: Facts, host: HostFacts, edit: VersionChange | undefined): VersionChange | undefined {
   // A sleeping agent cannot be upgraded, and may never return.
-  if (edit === undefined && isSleepingAgent(facts, host)) return undefined;
+  if (edit === undefined && isDeferred(facts, host)) return undefined;
   const [from, to] = [host.node?.version ?? '', host.host.k3sVersion?.text ?? ''];
   const hosts = [host.name];
   if (parseK3sVersion(from) === null || parseK3sVersion(to) === null) return edit && { ...edit, hosts };

@@ -1,10 +1,11 @@
 import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { interruptsJobs } from '../operations/step-properties.js';
+import { awaitedReplacements } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { agentRepairReason } from './agent-repairs.js';
-import type { HostPlan, NextSteps } from './host-plan.js';
+import { type HostPlan, type NextSteps, proceed, step } from './host-plan.js';
 import { needsEtcdMigration, planJoinPause } from './host-steps.js';
 import { accessBlocker, disruptionBlocker, identityBlocker } from './rules/host-blockers.js';
 import { awaitsWorkloads } from './turn/end.js';
@@ -20,16 +21,18 @@ export function schedule(facts: Facts, pending: readonly PendingHost[]): NextSte
   const changes = pending.filter((each) => !needsAgentRepair(each));
   const queue = changes.filter(({ host }) => mustRunSerially(facts, host));
   const rank = (each: PendingHost): number => PRIORITIES.indexOf(priorityOf(facts, each));
-  const [active] = queue.toSorted((a, b) => rank(a) - rank(b));
+  const ranked = queue.toSorted((a, b) => rank(a) - rank(b));
+  const [active] = ranked;
   const joiners = active?.host.needsMemberRemoval && !active.host.isHealthyVoter ? waitingJoiners(facts) : [];
   if (joiners.length > 0)
     return merge(
       facts,
       joiners.map((host) => ({ host, next: { steps: planJoinPause(facts, host), refused: null } })),
     );
+  const runnable = changes.filter((each) => each === active || !queue.includes(each));
   const next = merge(
     facts,
-    changes.filter((each) => each === active || !queue.includes(each)),
+    runnable.map((each) => drainOfReplacement(facts, each, ranked) ?? each),
   );
   if (next.steps.length > 0) return next;
   // A broken agent must not hold up the control plane, so it comes last. Agents that run pods take turns.
@@ -40,6 +43,17 @@ export function schedule(facts: Facts, pending: readonly PendingHost[]): NextSte
     repairs.filter((each) => each === drained || !each.host.isInService),
   );
   return { steps: repair.steps, refused: [...next.refused, ...repair.refused] };
+}
+
+/**
+ * A drain can fail, or wait an hour for a job. While the member of a dead server is listed, that costs nothing, and the
+ * server can still return. Null if the host's own steps need not wait.
+ */
+function drainOfReplacement(facts: Facts, leaving: PendingHost, ranked: readonly PendingHost[]): PendingHost | null {
+  const replacements = leaving.next.refused === null ? awaitedReplacements(facts, leaving.host) : [];
+  const first = ranked.find(({ host }) => replacements.includes(host))?.host;
+  if (first === undefined || first.isDrained) return null;
+  return { host: first, next: proceed([step(first, first.drainAction)]) };
 }
 
 /** The running servers that etcd does not list. */
@@ -97,6 +111,8 @@ const PRIORITIES = [
   'learner',
   'blocks-joins',
   'joining',
+  // A dead server has left etcd, and this agent was drained to take its place. The dead one may never work again.
+  'drained-replacement',
   // The operator may turn this server off at any moment, so it leaves etcd before another does.
   'taken-out',
   // A node that is out of service returns before the next one is drained.
@@ -120,6 +136,7 @@ function priorityOf(facts: Facts, { host, next }: PendingHost): (typeof PRIORITI
   // A running server that is not listed blocks every join, so an unwanted one stops before the others are awaited.
   if (host.desiredRole !== 'server' && host.isUp('server') && host.member === 'none') return 'blocks-joins';
   if (host.desiredRole === 'server' && host.isUp('server') && !host.isMember) return 'joining';
+  if (host.needsJoin && host.runningRole === 'agent' && host.did('drain', 'uncordon')) return 'drained-replacement';
   const awaitsReplacement =
     host.needsMemberRemoval &&
     !host.node?.removalRequested &&

@@ -1,13 +1,14 @@
 import { lostVoters } from '../diagnosis/cluster/lost-voters.js';
 import type { Note } from '../operations/refusal.js';
 import { APPLY, quoteCommands } from '../operations/remedy.js';
-import { isAddedAgent, skippedServers } from '../state/down-servers.js';
+import { hostsLeftDown } from '../state/absence.js';
+import { isAddedAgent } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import { namesOf } from '../state/host-names.js';
 
 /** Warns of the servers that the apply leaves down, and offers an added agent for each. `facts` is the state at the end. */
 export function skippedServerNotes(facts: Facts): readonly Note[] {
-  const hosts = namesOf(skippedServers(facts));
+  const hosts = namesOf(hostsLeftDown(facts));
   const lost = hosts.length === 0 ? null : lostVoters(facts);
   if (lost === null) return [];
   const waits = facts.hosts.some((host) => host.pendingActivation !== null) ? ' The rollout has to wait.' : '';

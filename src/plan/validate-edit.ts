@@ -1,4 +1,5 @@
 import type { Comparison } from '../fleet/diff/compare-clusters.js';
+import { lostServerProblems } from '../fleet/diff/lost-hosts.js';
 import { renameHint } from '../fleet/diff/renames.js';
 import { renumberingProblem } from '../fleet/diff/renumbering.js';
 import type { Cluster } from '../fleet/fleet.js';
@@ -10,6 +11,7 @@ import type { Problem } from '../problem.js';
 export function validateEdit(before: Cluster, cluster: Cluster, comparison: Comparison): Cluster {
   const checks = [
     rejectRenumbering,
+    rejectLostServer,
     rejectReturnToSqlite,
     rejectEvenServers,
     rejectNewBootstrapServer,
@@ -24,6 +26,11 @@ export function validateEdit(before: Cluster, cluster: Cluster, comparison: Comp
 function rejectRenumbering(before: Cluster, cluster: Cluster, { pairs }: Comparison): Cluster {
   const problem = cluster.valid ? renumberingProblem(before, cluster, pairs) : null;
   return problem === null ? cluster : { ...cluster, valid: false, problems: [problem], warnings: [] };
+}
+
+function rejectLostServer(before: Cluster, cluster: Cluster): Cluster {
+  const problems = cluster.valid ? lostServerProblems(before, cluster) : [];
+  return problems.length === 0 ? cluster : { ...cluster, valid: false, problems, warnings: [] };
 }
 
 /**

@@ -12,6 +12,8 @@ import {
   type StepSelector,
   startsService,
 } from '../operations/step-properties.js';
+import { absenceOf } from '../state/absence.js';
+import { awaitedReplacements } from '../state/dead-servers.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isBareServer } from '../state/host-facts.js';
@@ -124,6 +126,19 @@ export class Scope {
     };
     const isNewRelease = (step: Step): boolean =>
       'version' in step && this.servers.every(({ node }) => versionsDiffer(node?.version ?? '', step.version ?? ''));
+    const down = this.facts.hosts.filter(({ node }) => node?.ready === false);
+    const deadNodesAt = ({ name }: HostFacts): readonly string[] => {
+      if (down.length === 0) return [];
+      const earlier = this.steps.slice(
+        0,
+        this.steps.findIndex((step) => step.host === name && displacesPods(step)),
+      );
+      // Their pods return when k3s starts, and are replaced when the Node is deleted.
+      const released = earlier.filter((step) => matchesAny(step, [startsService, 'await-ready', 'delete-node']));
+      return down.flatMap(({ host }) =>
+        released.some((step) => step.host === host.name) ? [] : (host.nodeName ?? []),
+      );
+    };
     return this.changing
       .filter((host) => host.node !== null && this.has(host, displacesPods))
       .map((host) => ({
@@ -138,6 +153,7 @@ export class Scope {
         upgradesServer: host.desiredRole === 'server' && this.stepsOf(host).some(isNewRelease),
         earlierChanges: countEarlierChanges(host),
         isRemoved: this.has(host, 'delete-node'),
+        deadNodes: deadNodesAt(host),
       }));
   }
 
@@ -152,7 +168,7 @@ export class Scope {
         maintenanceOf(this.facts)?.active?.host === host.name && !(host.isInService && this.has(host, displacesPods))
       );
     if (isMaintenance(this.facts.state.intent)) return !this.has(host, 'take-out');
-    if (current === null) return host.isLost;
+    if (current === null) return absenceOf(this.facts, host)?.reason === 'lost';
     if (host.isSuperseded || isBareServer(host)) return true;
     if (host.hasFenceFile && (node !== null || host.isMember)) return true;
     // A second cluster keeps out the runs that would clear the check, so it is stopped even if its server cannot join.
@@ -188,7 +204,9 @@ export class Scope {
     // The refusal for a server without k3s says that this run has fenced it, which may take nothing but the guards.
     const hasOwnSteps = (host: HostFacts): boolean =>
       this.stepsOf(host).some((step) => !isPrerequisite(step) || isBareServer(host));
-    return this.facts.hosts.filter((host) => hasOwnSteps(host) && this.isRepair(host)).map(({ name }) => name);
+    return this.facts.hosts
+      .filter((host) => hasOwnSteps(host) && this.isRepair(host) && awaitedReplacements(this.facts, host).length === 0)
+      .map(({ name }) => name);
   }
 }
 

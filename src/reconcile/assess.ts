@@ -6,10 +6,12 @@ import { COMMANDS } from '../operations/command-properties.js';
 import { withFormerHosts, withoutStrangers } from '../plan/former-hosts.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
 import { Facts } from '../state/facts.js';
+import { isDeclaredLost } from '../state/lost-hosts.js';
 import { known, type LastAppliedRecord, type Observation, valueOr } from '../state/observation.js';
-import { type DesiredHost, hostsToContact, type Intent, type Relation } from '../state/state.js';
+import { type Desired, type DesiredHost, hostsToContact, type Intent, type Relation } from '../state/state.js';
 import { observeEndpoints } from './endpoints.js';
 import { type Clients, observe, readLastApplied } from './observe.js';
+import { findWithdrawal } from './withdrawal.js';
 
 /** An observed cluster, with the base commit adjusted to its last-applied record. */
 export interface Assessment {
@@ -64,7 +66,8 @@ export async function assess(
     ordersServers ? findLeader(apiServers, options) : undefined,
   ]);
   const runner = { runsOn: valueOr(own, []), runnerUnknown: own.kind === 'unknown' ? own.why : undefined };
-  return { input, observed: { ...observed, leader }, intent: { ...intent, ...ancestry, ...runner } };
+  const withdrawal = await findWithdrawal(input.desired, options.fleets, options.repository);
+  return { input, observed: { ...observed, leader }, intent: { ...intent, ...ancestry, ...runner, withdrawal } };
 }
 
 /** Another base commit usually lists the same hosts, which have only just been observed. */
@@ -74,11 +77,12 @@ async function observeIfOther(
   observed: Observation,
   clients: Clients,
 ): Promise<Observation> {
-  const differsIn = (fields: (entry: DesiredHost) => readonly unknown[]): boolean => {
-    const keyOf = ({ desired }: PlanInput): string => JSON.stringify(hostsToContact(desired).map(fields));
+  const differsIn = (fields: (entry: DesiredHost, desired: Desired) => readonly unknown[]): boolean => {
+    const keyOf = ({ desired }: PlanInput): string =>
+      JSON.stringify(hostsToContact(desired).map((entry) => fields(entry, desired)));
     return input !== earlier && keyOf(input) !== keyOf(earlier);
   };
-  if (differsIn(({ host, listedAt }) => [host.name, host.role, listedAt]))
+  if (differsIn((entry, desired) => [entry.host.name, entry.host.role, entry.listedAt, isDeclaredLost(desired, entry)]))
     return observe(input.desired, clients, { done: [] }, observed.hosts);
   // A host's former address decides only whether a join URL names that host, and so which URLs are probed.
   if (!differsIn(({ before }) => [before?.address])) return observed;

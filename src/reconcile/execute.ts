@@ -2,14 +2,14 @@ import type { ClusterLock } from '../cluster/lock.js';
 import { describeWait } from '../diagnosis/views/waits.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
-import { endsK3s } from '../operations/step-properties.js';
+import { endsK3s, isHostStep } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { NextSteps } from '../plan/host-plan.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
 import { makePlan, outlineOf } from '../plan/make-plan.js';
 import { withObstaclesOfApply } from '../plan/next-apply.js';
 import { isConverged, nextSteps } from '../plan/next-steps.js';
-import { nodeStateNote } from '../plan/node-state.js';
+import { memberCountNotes, nodeStateNote } from '../plan/node-state.js';
 import { demotionNotes } from '../plan/notes.js';
 import { storedWork, workAfterPartialRun, workAfterSuccess, workBefore } from '../plan/pending-work.js';
 import {
@@ -26,6 +26,7 @@ import { isProvisioningNote, provisioningNotes } from '../plan/provisioning-note
 import { abandonedDrains, hostsToRollBack, withRollback } from '../plan/rollback.js';
 import type { Preflight } from '../preflight/check.js';
 import { Scope } from '../preflight/scope.js';
+import { awaitedReplacements } from '../state/dead-servers.js';
 import { Facts } from '../state/facts.js';
 import type { DoneStep, HostObservation, PendingWork } from '../state/observation.js';
 import { isSameWork } from '../state/observation.js';
@@ -110,6 +111,8 @@ class ClusterRun {
   readonly #snapshots: string[] = [];
   /** Hosts whose step failed. A rollback starts with none. */
   readonly #skipped = new Set<string>();
+  /** Why steps failed on lost hosts. The planner goes on without such a host. */
+  readonly #stepFailures = new Map<string, string>();
   #rollback: readonly string[] | null = null;
   /** The run began by restoring the API, and has not been assessed since. */
   #lacksBase: boolean;
@@ -128,7 +131,7 @@ class ClusterRun {
 
   #replan({ observed, ...rest }: Assessment): void {
     const { replacements } = this.#assessment.observed;
-    const assessment = { ...rest, observed: { ...observed, replacements } };
+    const assessment = { ...rest, observed: { ...observed, replacements, stepFailures: new Map(this.#stepFailures) } };
     this.#assessment = assessment;
     this.#observedSteps = this.#steps.length;
     this.#remaining = planOf(assessment);
@@ -257,7 +260,8 @@ class ClusterRun {
   }
 
   async #rollBack(formerAgents: readonly string[]): Promise<void> {
-    const names = hostsToRollBack(this.#facts(), this.#steps, formerAgents);
+    const steps = this.#steps.filter(({ host }) => !this.#stepFailures.has(host));
+    const names = hostsToRollBack(this.#facts(), steps, formerAgents);
     if (names.length === 0) return;
     this.#rollback = names;
     this.#skipped.clear();
@@ -290,7 +294,7 @@ class ClusterRun {
     const affected = facts.hosts.filter(
       (host) => this.#failedHosts.includes(host.name) || host.isCordonedByUs || host.did('drain'),
     );
-    this.#notes.unshift(...affected.map((host) => nodeStateNote(facts, host)));
+    this.#notes.unshift(...affected.map((host) => nodeStateNote(facts, host)), ...memberCountNotes(facts));
     // The remaining plan predates those steps too, and may say that a node is still cordoned.
     const notes = this.#remaining.notes.flatMap((note) =>
       note.code === 'maintenance-pending' ? maintenanceNotes(facts) : note,
@@ -366,6 +370,10 @@ class ClusterRun {
           : await this.#executeStep(step, observations);
         this.#steps[index] = { ...entry, state: result.ok ? 'done' : 'failed' };
         this.#reportProgress();
+        if (!result.ok && this.#mayGiveUp(step, done)) {
+          this.#stepFailures.set(name, result.reason);
+          break;
+        }
         if (!result.ok) {
           this.#failures.push({
             kind: 'step',
@@ -384,8 +392,37 @@ class ClusterRun {
     // GitHub kills a cancelled job within ten seconds, which an observation could use up.
     if (this.#options.signal.aborted) return;
     const isLastBatch = this.#remaining.steps.length === 0;
-    if (isLastBatch) await this.#observe(this.#sleepingHosts(observations), done);
+    if (this.#hasDrainedReplacement(done)) await this.#assessAgain(done);
+    else if (isLastBatch) await this.#observe(this.#sleepingHosts(observations), done);
     else await this.#observe(observations, done, this.#earlierAnswers(steps));
+  }
+
+  /** Whether the failed step only shows that a lost host cannot be changed, as with a full disk. */
+  #mayGiveUp(step: Step, done: readonly DoneStep[]): boolean {
+    if (this.#options.signal.aborted || this.#stepFailures.has(step.host) || !isHostStep(step)) return false;
+    const [atStart, now] = [this.#start.facts.host(step.host), this.#facts().host(step.host)];
+    if (!now?.isDeclaredLost || atStart?.isHealthyVoter || (now.isMember && now.memberActivity !== 'silent'))
+      return false;
+    // From this step on, the Node no longer shows a later run that the host was a server.
+    const isCleaned = done.some(({ host, action }) => host === step.host && action === 'clean-node');
+    return now.node?.hasServerMetadata === true && !isCleaned;
+  }
+
+  /**
+   * A drain can take hours. Meanwhile, the dead server may have returned, or the fleet branch may have withdrawn its loss.
+   */
+  #hasDrainedReplacement(done: readonly DoneStep[]): boolean {
+    const facts = this.#facts();
+    const awaited = facts.hosts.flatMap((host) => awaitedReplacements(facts, host));
+    return done.some(({ action, host }) => action === 'drain' && awaited.some(({ name }) => name === host));
+  }
+
+  async #assessAgain(more: readonly DoneStep[] = []): Promise<void> {
+    const { input, observed } = this.#assessment;
+    const assessment = await this.#options.assess(input);
+    this.#replan({ ...assessment, observed: { ...assessment.observed, done: [...observed.done, ...more] } });
+    this.#answers.noteObservation(observed, undefined);
+    this.#reusesHosts = false;
   }
 
   /** Without the lock, or after a failure, the observation after a batch asks everything again. */
@@ -454,9 +491,7 @@ class ClusterRun {
    * removed, and would report every other host as new.
    */
   async #assessAfterOutage(): Promise<void> {
-    const { done } = this.#assessment.observed;
-    const assessment = await this.#options.assess(this.#assessment.input);
-    this.#replan({ ...assessment, observed: { ...assessment.observed, done } });
+    await this.#assessAgain();
     this.#start = { facts: this.#facts(), changes: this.#remaining.changes };
     // An API that has only just come back may fail once more.
     this.#lacksBase = this.#facts().members.identity === null;

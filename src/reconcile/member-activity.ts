@@ -1,10 +1,11 @@
 import type { Hosts } from '../hosts/hosts.js';
+import { isDeclaredLost } from '../state/lost-hosts.js';
 import { type MemberActivity, type Observation, valueOr } from '../state/observation.js';
 import type { Desired } from '../state/state.js';
 import type { EtcdMetrics } from '../state/status-evidence.js';
 import type { Sleep } from '../wait.js';
 
-// A failed SSH login says nothing about etcd, so the other members are asked whether a lost host's member still talks to
+// What answers SSH says nothing about etcd, so the other members are asked whether a lost host's member still talks to
 // them. The gauge etcd_network_active_peers is not used, because it can count a peer twice and then stays at 1.
 
 /** A member answers the leader's heartbeat, which k3s sends every 500 ms. */
@@ -12,19 +13,25 @@ const LISTENING_MILLISECONDS = 3000;
 
 type Sample = readonly (EtcdMetrics | null)[];
 
-/** Undefined unless a host in `fleet_role_lost_hosts` is unreachable and may be a voter. */
+/** Undefined unless the edit declares a host lost, and some member is not seen to work. */
 export async function observeMemberActivity(
   desired: Desired,
   { hosts, servers }: Pick<Observation, 'hosts' | 'servers'>,
   clients: { readonly hosts: Hosts; readonly sleep: Sleep },
 ): Promise<Observation['activity']> {
-  if (!desired.cluster.lostHosts?.some((name) => hosts.get(name)?.kind === 'unreachable')) return undefined;
+  if (!desired.hosts.some((entry) => isDeclaredLost(desired, entry))) return undefined;
   const witnesses = desired.hosts.flatMap(({ host }) => {
     const members = servers.get(host.name)?.members;
     return members?.kind === 'known' ? [{ host, members: members.value }] : [];
   });
   const members = new Map(witnesses.flatMap((each) => each.members.map((member) => [member.name, member])));
-  if (members.size <= witnesses.length) return undefined;
+  // The address of a lost host may lead to another server, so servers are counted by the name that they report.
+  const working = witnesses.flatMap(({ host }) => {
+    const [observation, ready] = [hosts.get(host.name), servers.get(host.name)?.ready];
+    const isUsable = observation?.kind === 'reached' && observation.obstacle === null;
+    return isUsable && ready !== undefined && valueOr(ready, false) ? (observation.nodeName ?? host.name) : [];
+  });
+  if (members.size <= new Set(working).size) return undefined;
   const sample = (): Promise<Sample> =>
     Promise.all(witnesses.map(async ({ host }) => valueOr((await clients.hosts.probeDatastore(host)).metrics, null)));
   const before = await sample();

@@ -5,7 +5,7 @@ import type { Hosts } from '../hosts/hosts.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { HostObservation, LastAppliedRecord, Observation } from '../state/observation.js';
 import { valueOr } from '../state/observation.js';
-import { type Desired, hostsToContact } from '../state/state.js';
+import { type Desired, type DesiredHost, hostsToContact, withoutAddress } from '../state/state.js';
 import type { WaitOptions } from '../wait.js';
 import { observeSettled } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
@@ -56,21 +56,12 @@ export async function observe(
 ): Promise<Observation> {
   const time = clients.clock();
   const limit = hostLimit(clients);
-  const entries = hostsToContact(desired).map(({ host }) => host);
-  const former = new Set(desired.hosts.flatMap(({ host, listedAt }) => (listedAt === undefined ? [] : host.name)));
-  const observeHost = async (host: Host): Promise<HostObservation> => {
-    const found = known.get(host.name) ?? (await observeSettled(host, clients));
-    // A machine that left the inventory earlier may no longer run Docker. That must not block the cluster.
-    return former.has(host.name) && found.kind === 'reached' && found.services.kind === 'unknown'
-      ? {
-          kind: 'unreachable',
-          message: `${host.name} could not be inspected: ${found.services.why}.`,
-          answersSsh: true,
-        }
-      : found;
-  };
+  const contacted = hostsToContact(desired);
+  const entries = contacted.map(({ host }) => host);
+  const observeHost = async (entry: DesiredHost): Promise<HostObservation> =>
+    withoutAddress(entry) ?? known.get(entry.host.name) ?? observeSettled(entry.host, clients);
   const observations = await Promise.all(
-    entries.map((host) => limit(async () => [host.name, await observeHost(host)] as const)),
+    contacted.map((entry) => limit(async () => [entry.host.name, await observeHost(entry)] as const)),
   );
   const hosts = new Map(observations);
   const serving = entries.filter((host) => {

@@ -1,14 +1,14 @@
 import type { Cluster } from '../fleet/fleet.js';
 import { asPlainApply } from '../plan/next-apply.js';
-import { skippedServers } from '../state/down-servers.js';
+import { hostsLeftDown } from '../state/absence.js';
+import { deadVoters } from '../state/dead-servers.js';
 import { Facts } from '../state/facts.js';
-import { unreachableVoters } from '../status/candidates.js';
 import { replacementsFor } from '../status/replacements.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates, withSharedQueries } from './candidates.js';
 import type { Clients } from './observe.js';
 
-/** Adds an agent for each declared server that does not answer, so that every command offers the same move. */
+/** Adds an agent for each declared server that is dead, so that every command offers the same move. */
 export async function findReplacements(
   assessment: Assessment,
   clients: Clients,
@@ -17,8 +17,8 @@ export async function findReplacements(
   const { input, intent, observed } = assessment;
   // A promotion is planned as in an apply, because other runs leave out steps.
   const facts = new Facts(asPlainApply({ desired: input.desired, observed, intent }));
-  const isMissed = unreachableVoters(facts).some((host) => host.desiredRole === 'server' && !host.isTakenOut);
-  if (!isMissed || skippedServers(facts).length > 0 || input.desired.cluster.isEnabled !== true) return assessment;
+  const isMissed = deadVoters(facts).some((host) => host.desiredRole === 'server' && !host.isTakenOut);
+  if (!isMissed || hostsLeftDown(facts).length > 0 || input.desired.cluster.isEnabled !== true) return assessment;
   const candidates = await checkCandidates(facts, withSharedQueries(clients, facts));
   return { ...assessment, observed: { ...observed, replacements: replacementsFor(facts, candidates, latest) } };
 }

@@ -8,6 +8,7 @@ import { memoize } from './memoize.js';
 import { assumedTies, claimedNames, tieHosts, withNodeNames } from './node-names.js';
 import type { NodeTies } from './observation.js';
 import type { ClusterState, DesiredHost } from './state.js';
+import { withoutUnusableHosts } from './unusable-hosts.js';
 
 /** Returns the reason why a membership change is unsafe now, or null if the rule allows it. */
 export type SafetyRule = (facts: Facts, host: HostFacts) => Refusal | null;
@@ -84,19 +85,24 @@ export class Facts {
 
 /** Planning and predicting a step each ask about the same state, so the result is kept. */
 const clusterOf = memoize((state: ClusterState): Pick<Facts, 'ties' | 'state' | 'members'> => {
-  const under = (names: NodeTies['names']): Pick<Facts, 'state' | 'members'> => {
-    const named = withNodeNames(state, names);
-    return { state: named, members: new Members(named) };
-  };
   const settled = state.observed.isLive ? state.observed.ties : assumedTies(state.desired);
-  if (settled !== undefined) return { ties: settled, ...under(settled.names) };
+  if (settled !== undefined) return { ties: settled, ...underNames(state, settled.names) };
+  return tieCluster(withoutUnusableHosts(state, tieCluster));
+});
+
+function tieCluster(state: ClusterState): Pick<Facts, 'ties' | 'state' | 'members'> {
   // Only the managed cluster's lists are evidence for a name, so that cluster is found first.
   const claimed = claimedNames(state);
-  const found = under(claimed);
+  const found = underNames(state, claimed);
   const ties = tieHosts(state, found.members);
   const isAsClaimed = [...ties.names].every(([host, name]) => claimed.get(host) === name);
-  return { ties, ...(isAsClaimed ? found : under(ties.names)) };
-});
+  return { ties, ...(isAsClaimed ? found : underNames(state, ties.names)) };
+}
+
+function underNames(state: ClusterState, names: NodeTies['names']): Pick<Facts, 'state' | 'members'> {
+  const named = withNodeNames(state, names);
+  return { state: named, members: new Members(named) };
+}
 
 const findSqliteServer = memoize((hosts: readonly HostFacts[]) =>
   hosts.find((host) => host.isOnSqlite && host.isUp('server')),

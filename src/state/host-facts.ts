@@ -52,7 +52,7 @@ export class HostFacts {
     return this.host.name;
   }
 
-  /** The machine is known to be up, whether or not it could be inspected. It must never be treated as lost. */
+  /** A machine at the host's address is known to be up, whether or not it could be inspected. */
   get answersSsh(): boolean {
     return this.observation?.kind === 'reached' || this.observation?.answersSsh === true;
   }
@@ -64,19 +64,6 @@ export class HostFacts {
   get memberActivity(): MemberActivity {
     const member = this.#members.memberOf(this.host);
     return (member && this.#state.observed.activity?.get(member.name)) ?? 'unknown';
-  }
-
-  /**
-   * The host is unreachable, and the operator has promised that it stays off. `force-unreachable` is taken at its word.
-   * An edit may be days old when it is merged, so the cluster has to find the host down as well.
-   */
-  get isLost(): boolean {
-    if (this.current !== null) return false;
-    if (this.#state.intent.forceUnreachable) return true;
-    if (!this.isDeclaredLost || this.answersSsh) return false;
-    if (this.isMember) return this.memberActivity === 'silent';
-    // The Node of a server stays Ready for a while after the machine has gone down.
-    return (this.cannotBeMember || this.#members.isSqlite) && (!this.node?.ready || this.node.hasServerMetadata);
   }
 
   service(role: Role): ServiceObservation | null {

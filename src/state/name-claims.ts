@@ -2,7 +2,14 @@ import type { Host } from '../fleet/fleet.js';
 import { isOrWasServer } from './host-index.js';
 import { holdsServerData } from './host-signs.js';
 import { isNamedLike, NodeEvidence, type NodeLists, WEIGHT } from './node-evidence.js';
-import { type Member, type NameConflict, type NodeTies, type ReachedHost, valueOr } from './observation.js';
+import {
+  type LastAppliedRecord,
+  type Member,
+  type NameConflict,
+  type NodeTies,
+  type ReachedHost,
+  valueOr,
+} from './observation.js';
 import { recoveryFilesOf } from './recovery-history.js';
 import { pendingActivation } from './rollout.js';
 import { isMaintenance } from './run.js';
@@ -13,6 +20,7 @@ import type { ClusterState, DesiredHost } from './state.js';
 /** The managed cluster, as found with the names that the hosts report. */
 export interface ManagedCluster extends NodeLists {
   readonly apiServers: readonly Host[];
+  readonly record: LastAppliedRecord | null;
   memberBehind(node: string): Member | undefined;
 }
 
@@ -227,7 +235,7 @@ export class Claims {
     const [own, theirs] = [this.#evidence.weight(entry, node), this.#evidence.weight(other, node)];
     // A replacement may take over the name of a machine that is gone.
     if (other.leaving && this.nameOf(other) === null)
-      return theirs > own && this.#cluster.nodes?.get(node)?.ready === true;
+      return theirs > own && this.likeliestFor(other) === node && this.#cluster.nodes?.get(node)?.ready === true;
     // A clone has the node password too, so it can write its own address to the Node of a host that sleeps.
     if (this.#isSilentOwner(other, node)) return own < WEIGHT.memberAddress;
     if (theirs <= own || isNamedLike(entry, node)) return false;

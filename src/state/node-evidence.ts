@@ -36,13 +36,16 @@ export class NodeEvidence {
     const byShortName = Map.groupBy(this.registered, shortName);
     const addressOf = ({ address }: Host): string => address.toLowerCase();
     // Hosts behind one NAT gateway have the same address, which then identifies none of them.
-    const users = Map.groupBy(hosts, ({ host }) => addressOf(host));
+    const users = Map.groupBy(
+      hosts.filter(({ addressTakenBy }) => addressTakenBy === undefined),
+      ({ host }) => addressOf(host),
+    );
     const formerUsers = Map.groupBy(hosts, ({ host, before }) => addressOf(before ?? host));
     const nodeAt = nodesByAddress(nodes);
     for (const entry of hosts) {
       const [now, former] = [addressOf(entry.host), addressOf(entry.before ?? entry.host)];
       const addresses = [
-        ...(users.get(now)?.length === 1 ? [now] : []),
+        ...(users.get(now)?.length === 1 && entry.addressTakenBy === undefined ? [now] : []),
         ...(formerUsers.get(former)?.length === 1 ? [former] : []),
       ];
       // After a renumbering, a member keeps its former address, which another host may have by now.
@@ -56,10 +59,9 @@ export class NodeEvidence {
         own.map(({ nodeName }) => nodeName),
         WEIGHT.memberAddress,
       );
-      add(
-        addresses.map((each) => nodeAt.get(each)),
-        WEIGHT.nodeAddress,
-      );
+      // A working Node at an address that has passed to another host is that host's.
+      const isOwn = (node?: string): boolean => entry.addressTakenBy === undefined || !nodes?.get(node ?? '')?.ready;
+      add(addresses.map((each) => nodeAt.get(each)).filter(isOwn), WEIGHT.nodeAddress);
       const similar = [entry.host, entry.before ?? entry.host].flatMap(
         ({ name }) => byShortName.get(shortName(name)) ?? [],
       );

@@ -14,6 +14,9 @@ import type { ClusterState, Desired, DesiredHost } from './state.js';
 // For example, the agent n4 is cloned from n3 and reports the name n3. If that were believed, n4 would be an agent with
 // an etcd member, and an apply would remove the member of the healthy n3.
 
+/** Kubernetes accepts no longer name, and a host may report any text. */
+export const MAX_NAME_LENGTH = 253;
+
 /** The node name to use for a host that was not observed. */
 export function assumedNodeName(host: Host): string {
   return host.nodeName ?? host.name;
@@ -96,7 +99,7 @@ export function tieHosts(state: ClusterState, cluster: ManagedCluster): NodeTies
  */
 function findLostServer(
   { hosts, cluster }: Desired,
-  { all: members, nodes }: ManagedCluster,
+  { all: members, nodes, record }: ManagedCluster,
   nameOf: (entry: DesiredHost) => string | undefined,
 ): { readonly entry: DesiredHost; readonly node: string } | null {
   // An inventory without a bootstrap server lists only a part of the cluster.
@@ -106,9 +109,13 @@ function findLostServer(
   // The Node outlasts the member, and has to be deleted next.
   const untiedNodes = [...nodes].flatMap(([name, each]) => (each.hasServerMetadata && !tied.has(name) ? name : []));
   const [node, ...otherNodes] = untiedMembers.length > 0 ? untiedMembers : untiedNodes;
+  // Once the replacement has been applied, only the record shows that the host was the server whose member is gone.
+  const deferred = untiedMembers.length > 0 ? [] : (record?.pending?.deferred ?? []);
+  const isDeferred = ({ host }: DesiredHost): boolean => deferred.includes(host.name);
   const [entry, ...otherHosts] = hosts.filter(
-    (each) => nameOf(each) === undefined && (each.before === null || isOrWasServer(each)),
+    (each) => nameOf(each) === undefined && (each.before === null || isOrWasServer(each) || isDeferred(each)),
   );
   if (node === undefined || entry === undefined || otherNodes.length + otherHosts.length > 0) return null;
-  return (entry.before ?? entry.host).role === 'server' && nodes.get(node)?.ready !== true ? { entry, node } : null;
+  const wasServer = (entry.before ?? entry.host).role === 'server' || isDeferred(entry);
+  return wasServer && nodes.get(node)?.ready !== true ? { entry, node } : null;
 }

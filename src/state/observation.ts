@@ -38,6 +38,8 @@ export interface Unreachable {
   readonly sshOutput?: string;
   /** sshd answers, but admits no user until the machine has booted. */
   readonly isBooting?: true;
+  /** What could be read on a host that has been given up and cannot be changed. See unusable-hosts.ts. */
+  readonly inspected?: ReachedHost;
 }
 
 /** Why a host's Docker engine cannot be used, although the login works. */
@@ -258,7 +260,7 @@ export interface Member {
 /** Whether the other members receive Raft messages from a member. */
 export type MemberActivity = 'active' | 'silent' | 'unknown';
 
-/** The agent that can take an unreachable voter's place. */
+/** The agent that can take a dead voter's place. */
 export type Replacement =
   | { readonly kind: 'found'; readonly host: string }
   | { readonly kind: 'none'; readonly why: string };
@@ -414,7 +416,9 @@ export interface Observation {
   readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
   /** By member name. Measured only while a host that is declared lost may be a member. */
   readonly activity?: ReadonlyMap<string, MemberActivity> | undefined;
-  /** By the inventory name of each unreachable voter. It is kept from a run's first observation. */
+  /** By inventory name, why a step of this run has failed on a lost host. */
+  readonly stepFailures?: ReadonlyMap<string, string> | undefined;
+  /** By the inventory name of each dead voter. It is kept from a run's first observation. */
   readonly replacements?: ReadonlyMap<string, Replacement> | undefined;
   /** The inventory name of the etcd leader. Only a restart or an upgrade that has not begun looks it up. */
   readonly leader?: string | undefined;

@@ -1,8 +1,9 @@
 import type { HostPairs } from '../fleet/diff/causes.js';
+import { projectOf } from '../fleet/diff/host-pairs.js';
 import type { Cluster, Host, Role } from '../fleet/fleet.js';
 import type { Mode } from '../operations/command-properties.js';
 import type { MaintenanceRequest } from './maintenance-request.js';
-import type { Observation } from './observation.js';
+import type { Observation, Unreachable } from './observation.js';
 import type { RecoveryRequest } from './recovery-request.js';
 
 /** A host that is declared at the head commit, or one that is leaving (declared only at the base). */
@@ -16,6 +17,8 @@ export interface DesiredHost {
   readonly movedAcross: string | null;
   /** For a leaving host that the base does not list: a commit that does. */
   readonly listedAt?: string;
+  /** For a leaving host: the listed host that has its address now. The leaving one is then not contacted. */
+  readonly addressTakenBy?: string | undefined;
 }
 
 /** The desired state of one cluster. */
@@ -68,10 +71,19 @@ export interface Intent {
     /** Set for an unfinished commit: the head's ancestry relative to the last one whose apply was completed. */
     readonly relationToCompleted?: Relation;
   };
+  readonly withdrawal?: Withdrawal | undefined;
   /** The nodes of this run's runner and workflow pods; empty if it is not in a pod of this cluster. */
   readonly runsOn: readonly string[];
   /** Why the search for those pods failed. The run may then be on any node. */
   readonly runnerUnknown?: string | undefined;
+}
+
+/** A newer commit of the fleet branch, which no longer declares these hosts lost, or cannot be read. */
+export interface Withdrawal {
+  readonly commit: string;
+  readonly place: CommitPlace;
+  readonly hosts: readonly string[];
+  readonly isReadable: boolean;
 }
 
 /** The role and membership changes that a pull request's plan showed. */
@@ -116,9 +128,17 @@ export function desiredState(
     const before = pairs.get(host.name) ?? null;
     return { host, leaving: false, before, movedAcross: before === null ? elsewhere(host) : null };
   });
-  const removed = leaving.map(
-    (host): DesiredHost => ({ host, leaving: true, before: host, movedAcross: elsewhere(host) }),
-  );
+  const hostAt = new Map(leaving.length === 0 ? [] : head.hosts.map((host) => [projectOf(host), host.name]));
+  const removed = leaving.map((host): DesiredHost => {
+    const addressTakenBy = hostAt.get(projectOf(host));
+    return {
+      host,
+      leaving: true,
+      before: host,
+      movedAcross: elsewhere(host),
+      ...(addressTakenBy && { addressTakenBy }),
+    };
+  });
   return { cluster: head, base, hosts: [...declared, ...removed] };
 }
 
@@ -130,4 +150,11 @@ export function hostsToContact({ cluster, base, hosts }: Desired): readonly Desi
   const [wasOn, isOn] = [base?.isEnabled === true, cluster.isEnabled === true];
   if (!cluster.valid || !(wasOn || isOn)) return [];
   return hosts.filter(({ leaving, listedAt }) => !leaving || (isOn && (wasOn || listedAt !== undefined)));
+}
+
+/** The observation of a deleted host whose address another host has taken; null for any other host. */
+export function withoutAddress({ addressTakenBy }: DesiredHost): Unreachable | null {
+  return addressTakenBy === undefined
+    ? null
+    : { kind: 'unreachable', message: `${addressTakenBy} has its address now.` };
 }

@@ -210,6 +210,8 @@ export interface DisruptedNode {
   readonly podsSurvive?: boolean;
   /** It is a server that starts with a release that no server runs yet. */
   readonly upgradesServer?: boolean;
+  /** The nodes that are not Ready, and that no step before its drain starts or deletes. */
+  readonly deadNodes?: readonly string[];
   /** How many of the plan's Node changes precede its drain. */
   readonly earlierChanges?: number;
   /** The plan deletes the Node. */

@@ -4,11 +4,13 @@ import { asEnabled } from '../fleet/topology/assign-roles.js';
 import { planSteps } from '../plan/plan.js';
 import type { Preflight } from '../preflight/check.js';
 import { isRunning, Scope } from '../preflight/scope.js';
+import { absenceOf } from '../state/absence.js';
 import { apiPortOf } from '../state/api-port.js';
+import { deadVoters, isDeadVoter, memberNodeOf } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { namesOf } from '../state/host-names.js';
-import { known, valueOr } from '../state/observation.js';
+import { type HostObservation, known, valueOr } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import type { Candidate } from './status.js';
@@ -23,10 +25,15 @@ export interface CheckedCandidate extends Candidate {
 /** Every server probes each candidate, so checking all agents of a large fleet would take minutes. */
 export const MAX_CANDIDATES = 20;
 
-export function agentsOf({ hosts, state }: Facts): readonly HostFacts[] {
+export function agentsOf(facts: Facts): readonly HostFacts[] {
+  const { hosts, state } = facts;
   if (!state.desired.cluster.valid) return [];
   return hosts.filter(
-    (host) => !host.isMember && !host.entry.leaving && (host.runningRole ?? host.desiredRole) === 'agent',
+    (host) =>
+      !host.isMember &&
+      !host.entry.leaving &&
+      !isDeadVoter(facts, host) &&
+      (host.runningRole ?? host.desiredRole) === 'agent',
   );
 }
 
@@ -39,25 +46,23 @@ export function agentsToCheck(facts: Facts): readonly HostFacts[] {
     .slice(0, MAX_CANDIDATES);
 }
 
-/** The voters that an edit could declare lost. */
-export function unreachableVoters({ hosts }: Facts): readonly HostFacts[] {
-  return hosts.filter((host) => host.member === 'voter' && !host.answersSsh);
-}
-
 /**
  * The plan that adds one agent to the current servers, as if the cluster were adopted. No server can join beside a voter
- * that is down, so the agent takes the place of those that are unreachable.
+ * that is down, so the agent takes the place of those that are dead.
  */
 export function planPromotion(facts: Facts, agent: HostFacts): Scope {
   const { desired, observed, intent } = facts.state;
-  const involved = facts.hosts.filter((host) => host === agent || host.isMember || host.isUp('server'));
-  const lost = namesOf(unreachableVoters(facts));
+  const lost = namesOf(deadVoters(facts));
+  const involved = facts.hosts.filter(
+    (host) => host === agent || host.isMember || host.isUp('server') || lost.includes(host.name),
+  );
   const survivor = involved.find((host) => host.isHealthyVoter)?.host;
   const survivorUrl = survivor === undefined ? null : joinUrlOf(survivor.address, apiPortOf(facts));
   const liveUrl = (url: string | null): string | null =>
     lost.includes(facts.joinUrls.targetOf(url ?? '')?.name ?? '') ? survivorUrl : url;
-  const declare = ({ name, host }: HostFacts): Host => {
-    if (lost.includes(name)) return { ...host, role: 'agent' };
+  const declare = (subject: HostFacts): Host => {
+    const { name, host } = subject;
+    if (lost.includes(name)) return { ...host, role: 'agent', nodeName: memberNodeOf(facts, subject) };
     // A URL that the inventory sets itself does not follow a move.
     const joinUrl = host.serverUrl === null ? liveUrl(host.joinUrl) : host.joinUrl;
     return {
@@ -78,10 +83,15 @@ export function planPromotion(facts: Facts, agent: HostFacts): Scope {
     return { host, before, leaving: false, movedAcross: null };
   });
   const record = known({ commit: intent.head, repository: intent.repository });
-  const adopted = new Map([...observed.servers].map(([name, server]) => [name, { ...server, record }]));
+  const live = [...observed.servers].filter(([name]) => !lost.includes(name));
+  const adopted = new Map(live.map(([name, server]) => [name, { ...server, record }]));
+  const off = lost.map((name): [string, HostObservation] => [
+    name,
+    { kind: 'unreachable', message: `${name} is lost.` },
+  ]);
   const state: ClusterState = {
     desired: { cluster, base: desired.cluster, hosts },
-    observed: { ...observed, servers: adopted },
+    observed: { ...observed, hosts: new Map([...observed.hosts, ...off]), servers: adopted },
     intent: { ...intent, allowRollback: true, forceUnreachable: lost.length > 0 },
   };
   const { steps, refused } = planSteps(state);
@@ -102,8 +112,9 @@ export function refusedCandidate(host: string, { joining, refusals }: Scope): Ch
 }
 
 export function checkedCandidate(host: string, { results }: Preflight, { facts }: Scope): CheckedCandidate {
+  const lost = namesOf(facts.hosts.filter((each) => absenceOf(facts, each)?.reason === 'lost'));
   const isAboutLost = (names: readonly string[]): boolean =>
-    names.length > 0 && names.every((name) => facts.host(name)?.isLost);
+    names.length > 0 && names.every((name) => lost.includes(name));
   const blocking = results.filter(
     ({ effect, hosts }) => effect === 'blocks' || (effect === 'waived' && !isAboutLost(hosts)),
   );

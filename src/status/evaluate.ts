@@ -12,6 +12,7 @@ import { clusterProblems } from './cluster-problems.js';
 import { hostProblem } from './host-problems.js';
 import { leftoverKeyWarnings } from './leftover-keys.js';
 import { leftoverVolumeWarnings } from './leftover-volumes.js';
+import { obsoleteLostHosts } from './lost-hosts.js';
 import { leavingHostProblem, withEachFixOnce, withPlannedFix, withPlannedStarts } from './planned-fixes.js';
 import { clusterReadings, hostReadings } from './readings.js';
 import { explainBy, situationOf } from './situation.js';
@@ -50,6 +51,7 @@ export function evaluateStatus(
     ...ofHosts,
     ...workloadProblems(facts, evidence.workloads),
     ...leftoverVolumeWarnings(facts, evidence),
+    ...obsoleteLostHosts(facts),
   ];
   const situation = situationOf(apply, evidence);
   const isFaultless = readings.quorum === true && !found.some(({ severity }) => severity === 'error');

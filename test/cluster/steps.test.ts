@@ -140,9 +140,19 @@ describe('a node', () => {
 
   it('loses its etcd label before it is deleted, so that k3s removes no member with it', async () => {
     cluster.node('n3', { ...cluster.get('nodes', 'n3').metadata, finalizers: ['wrangler.cattle.io/node'] });
-    expect(await executeStep({ action: 'delete-node' })).toEqual(OK);
+    const deleted = executeStep({ action: 'delete-node' });
+    await vi.advanceTimersByTimeAsync(10_000);
     const { labels, deletionTimestamp } = cluster.get('nodes', 'n3').metadata;
     expect([labels['node-role.kubernetes.io/etcd'], deletionTimestamp]).toEqual([undefined, 'now']);
+    cluster.delete('nodes', 'n3');
+    expect(await until(deleted)).toEqual(OK);
+  });
+
+  it('that a finalizer holds fails its deletion, which names the finalizer', async () => {
+    cluster.node('n3', { finalizers: ['example.org/hold'] });
+    expect(await until(executeStep({ action: 'delete-node' }, 30))).toEqual(
+      failed(expect.stringMatching(/n3 still exists.*30 seconds.*example.org\/hold/)),
+    );
   });
 
   it('is deleted idempotently', async () => {

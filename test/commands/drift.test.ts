@@ -4,7 +4,7 @@ import { known, type NodeObservation, type Observation, unknown, valueOr } from 
 import { NO_WORKLOADS } from '../../src/state/workloads.js';
 import type { Session } from '../docs/session.js';
 import { sweep } from '../helpers/sweeps.js';
-import { crashLoop, powerOff, stop, stopEngine } from '../model/events.js';
+import { crashLoop, powerOff, stop } from '../model/events.js';
 import { quiesce, withMachine } from '../model/fleet.js';
 import { worldOf } from '../model/sequences.js';
 import { adopted, flat, MOVE } from './five-hosts.js';
@@ -63,7 +63,7 @@ test('the severity rises with each machine that goes down', async () => {
 test('a server that is down on a reachable host is to be repaired', async () => {
   const session = await adopted(false);
   const { state } = session;
-  for (const broken of [stop(state, 'n2'), stopEngine(state, 'n2'), crashLoop(state, 'n2', 'server')]) {
+  for (const broken of [stop(state, 'n2'), crashLoop(state, 'n2', 'server')]) {
     session.state = broken;
     expect(await drift(session, 1)).toMatchObject(rated('degraded', /^The server n2 is down(?!.*--lost)/));
   }

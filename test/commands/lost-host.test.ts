@@ -1,13 +1,14 @@
-import { describe, expect, test } from 'vitest';
-import type { Session } from '../docs/session.js';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { Session } from '../docs/session.js';
 import { sweep } from '../helpers/sweeps.js';
 import { VERSION } from '../model/clients.js';
-import { powerOff, reconnect } from '../model/events.js';
+import { die, powerOff, reconnect } from '../model/events.js';
 import { quiesce, votersOf, withMachine } from '../model/fleet.js';
 import { withLost, withRoles } from '../model/history.js';
 import { withVersions } from '../model/maintenance.js';
+import { fleetOf, observeFleet } from '../model/run.js';
 import { worldOf } from '../model/sequences.js';
-import { adopted, flat, MOVE } from './five-hosts.js';
+import { adopted, flat, INVENTORY, MOVE } from './five-hosts.js';
 
 const voters = ({ state }: Session) => votersOf(state, 0).map(({ host }) => host);
 
@@ -31,10 +32,10 @@ const stepsIn = (screen: string) =>
   JSON.parse(screen.slice(screen.indexOf('{'))).clusters[0].steps.map(({ action, host }) => `${action} ${host}`);
 
 /** The machine runs, and only its SSH login fails. */
-const withoutSsh = (name: string, extra = {}) => ({
+const withoutSsh = (name: string) => ({
   distort: (observed) => ({
     ...observed,
-    hosts: new Map([...observed.hosts, [name, { kind: 'unreachable', message: 'No route.', ...extra }]]),
+    hosts: new Map([...observed.hosts, [name, { kind: 'unreachable', message: 'No route.' }]]),
   }),
 });
 
@@ -100,12 +101,11 @@ test('a member that etcd still hears is kept', async () => {
 });
 
 test.each([
-  ['its sshd answers', {}, withoutSsh('n3', { answersSsh: true })],
-  ['another host is declared lost', { lost: 'n5' }, {}],
-  ['its replacement is off too', { off: ['n3', 'n4'] }, {}],
-])('a silent member is kept if %s', async (_, options, hooks) => {
+  ['another host is declared lost', { lost: 'n5' }],
+  ['its replacement is off too', { off: ['n3', 'n4'] }],
+])('a silent member is kept if %s', async (_, options) => {
   const session = await merged(options);
-  await session.run('apply', { exitCode: 1, ...hooks });
+  await session.run('apply', { exitCode: 1 });
   expect(voters(session)).toEqual(['n1', 'n2', 'n3']);
 });
 
@@ -132,12 +132,126 @@ test('a later commit can declare the loss after the move was refused', async () 
   expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
 });
 
-test('a failed replacement continues at the next apply', async () => {
+test('a loss that the fleet branch has withdrawn removes no member', async () => {
   const session = await merged();
-  await session.run('apply', { exitCode: 1, failing: 'drain' });
-  expect(voters(session)).toEqual(['n1', 'n2']);
-  await session.run('apply');
+  session.revert();
+  // The apply of the revert is refused, because n3 is away, and so records nothing.
+  await session.run('apply', { exitCode: 1 });
+  session.switchTo('HEAD~');
+  expect(flat(await session.run('apply --yes', { exitCode: 1 }))).toMatch(/has withdrawn that.*git switch main/);
+  expect(voters(session)).toEqual(['n1', 'n2', 'n3']);
+});
+
+test('a loss that is withdrawn during the drain removes no member', async () => {
+  const session = await merged();
+  const beforeStep = (state, { action }) => {
+    if (action === 'drain') session.revert();
+    return state;
+  };
+  expect(flat(await session.run('apply --yes', { exitCode: 1, beforeStep }))).toContain('has withdrawn that');
+  expect(voters(session)).toEqual(['n1', 'n2', 'n3']);
+  expect(session.state.nodes.n4.cordoned).toBe(false);
+});
+
+test('a newer commit that keeps the declaration does not withdraw it', async () => {
+  const session = await merged();
+  session.edit('         n5:\n+# A comment\n');
+  session.commit();
+  session.switchTo('HEAD~');
+  await session.run('apply --yes');
   expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
+});
+
+describe('an old name in the list', () => {
+  async function returned(): Promise<Session> {
+    const session = await merged();
+    await session.run('apply');
+    expect(await session.run('status')).not.toContain('[lost-host]');
+    session.state = quiesce(reconnect(session.state, 'n3'));
+    await session.run('apply');
+    return session;
+  }
+  const MOVE_BACK = '-        n4:\n+        n3:\n     agent:\n       hosts:\n-        n3:\n+        n4:\n';
+
+  test('is mentioned once its host is back, or has been deleted', async () => {
+    const session = await returned();
+    expect(flat(await session.run('status'))).toContain(
+      'n3 is back in service. Remove n3 from fleet_role_lost_hosts (inventory.yml:2).',
+    );
+    session.edit('-        n3:\n');
+    session.commit();
+    await session.run('apply');
+    expect(flat(await session.run('status'))).toMatch(/n3 is no longer in k3s_cluster.*remove n3 from/);
+  });
+
+  test.each([false, true])('blocks no promotion and no later loss (after a plain move: %s)', async (isMoved) => {
+    const session = await returned();
+    session.edit(MOVE_BACK);
+    await session.run('plan');
+    session.commit();
+    await session.run('apply');
+    session.state = quiesce(powerOff(session.state, 'n3'));
+    if (isMoved) {
+      await session.run('move n3 n4');
+      session.commit();
+    }
+    expect(flat(await session.run('apply', { exitCode: 1 }))).toContain('fleet-role move n3 n4 --lost');
+    expect(voters(session)).toEqual(['n1', 'n2', 'n3']);
+    await session.run('move n3 n4 --lost');
+    session.commit();
+    expect(await session.run('move n3 n4 --lost')).toContain('Nothing to edit');
+    await session.run('apply');
+    expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
+  });
+});
+
+test('the offline plan needs no connection setting of the lost server', async () => {
+  const session = await adopted();
+  session.edit("-        n3:\n+        n3: { ansible_user: \"{{ lookup('pipe', 'whoami') }}\" }\n");
+  session.commit();
+  expect(flat(await session.run('move n3 n4 --lost'))).toContain('3 → 2 → 3');
+  expect(flat(await session.run('plan'))).not.toContain('force-unreachable');
+});
+
+test.each([
+  ['a listed host', 'n5'],
+  ['a new host', 'n6'],
+])('a deleted server whose address %s has taken is not contacted', async (_, taker) => {
+  const inventory = INVENTORY.replace(/n(\d):/g, 'n$1: { ansible_host: n$1 }');
+  const session = await Session.start(inventory, fleetOf(['SS', 'SS', 'SS', 'AA', 'AA', '--'], { systemd: true }));
+  onTestFinished(() => session.close());
+  await session.run('apply');
+  session.state = quiesce(die(session.state, 'n3', { takenBy: taker }));
+  session.edit(
+    '-        n3: { ansible_host: n3 }\n+        n4: { ansible_host: n4 }\n     agent:\n       hosts:\n-        n4: { ansible_host: n4 }\n',
+  );
+  session.edit(
+    `${taker === 'n5' ? '-' : ' '}        n5: { ansible_host: n5 }\n+        ${taker}: { ansible_host: n3 }\n`,
+  );
+  declareLost(session, 'n3');
+  const plan = flat(await session.run('plan'));
+  expect(plan).toContain('3 → 2 → 3');
+  expect(plan).not.toContain('renamed');
+  session.commit();
+  expect(flat(await session.run('apply'))).toContain('No later run will fence it');
+  expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
+  expect(Object.keys(session.state.nodes)).not.toContain('n3');
+  expect(await session.run('apply')).not.toContain('n3');
+});
+
+test('a Node that is listed again after its deletion is not deleted again and again', async () => {
+  const session = await adopted();
+  session.state = quiesce(powerOff(session.state, 'n5'));
+  const { nodes } = observeFleet(session.state).servers.get('n1');
+  const distort = (observed) => ({
+    ...observed,
+    servers: new Map([...observed.servers].map(([name, server]) => [name, { ...server, nodes }])),
+  });
+  session.edit('-        n5:\n');
+  session.commit();
+  const screen = await session.run('apply', { distort, exitCode: 1 });
+  expect(screen.match(/✔ Removed n5/g)).toHaveLength(1);
+  expect(flat(screen)).toContain('The Node of n5 is listed again');
 });
 
 test('a lost server can be deleted from the inventory, at once or later', async () => {

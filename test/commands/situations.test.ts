@@ -410,7 +410,7 @@ test('a plan whose base is invalid does not say that there is nothing to do', as
   const session = await adopted();
   const [valid, invalid] = [
     '  vars: { fleet_role_enabled: true }',
-    '  vars: { fleet_role_enabled: true, fleet_role_lost_hosts: [n2] }',
+    '  vars: { fleet_role_enabled: true, fleet_role_rollout: sometimes }',
   ];
   session.edit(`-${valid}\n+${invalid}\n`);
   session.commit();

@@ -105,6 +105,11 @@ export class Session {
     this.#git('revert', '--no-edit', 'HEAD');
   }
 
+  /** Checks out a commit or a branch. */
+  switchTo(ref: string): void {
+    this.#git('checkout', '--quiet', ref);
+  }
+
   close(): void {
     rmSync(this.#home, { recursive: true, force: true });
   }

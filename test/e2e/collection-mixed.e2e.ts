@@ -8,7 +8,7 @@ import { unwrapped, type Workstation } from '../helpers/workstation.js';
 import { runCollectionPlaybook } from '../test-fleet/collection-playbook.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
-import { type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
+import { BROKEN_DOCKER, type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
 import { CONTAINERS, OVERRIDE, overrideEntries } from './host-state.js';
 import { leftoverKeys } from './leftover-keys.js';
 import { INVENTORY, NewUser } from './new-user.js';
@@ -217,15 +217,15 @@ if (isFullSuite) {
   }
 }
 
-stage('a dead Mac is replaced by the command that drift prints, and returns as an agent', async () => {
+stage('a Mac without Docker is replaced by the command that drift prints, and returns as an agent', async () => {
   const edit = async (args: readonly string[]) => {
     const { code, stdout, stderr } = await user.run(args);
     expect(code, stdout + stderr).toBe(0);
     await newUser.origin.repository.setBranch('main', (await propose({})).headSha);
   };
   const operator: Operator = { fleet, run, tip, edit };
-  await replaceDeadServer(operator, THIRD_SERVER, 'mini-2');
-  move = await returnDeadServer(operator, THIRD_SERVER, 'mini-2');
+  await replaceDeadServer(operator, THIRD_SERVER, 'mini-2', BROKEN_DOCKER);
+  move = await returnDeadServer(operator, THIRD_SERVER, 'mini-2', BROKEN_DOCKER);
 });
 
 if (isFullSuite) {

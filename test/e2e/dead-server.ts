@@ -3,6 +3,7 @@ import type { ActionResult } from '../helpers/action.js';
 import { type ActionEvent, plainEvent, pullRequestEvent, pushEvent, scheduleEvent } from '../helpers/events.js';
 import { unwrapped } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
+import type { Machine } from '../test-fleet/machine.js';
 import { expectInService } from './in-service.js';
 import { describeRun, expectResult, stepsOf } from './scenario.js';
 
@@ -15,10 +16,49 @@ export interface Operator {
   edit(args: readonly string[]): Promise<void>;
 }
 
-/** Powers a server off, and does only what the nightly check prints. `witness` is a server that stays. */
-export async function replaceDeadServer({ fleet, run, tip, edit }: Operator, dead: string, witness: string) {
+/** How a server dies and is repaired. */
+export interface Death {
+  strike(machine: Machine): Promise<unknown>;
+  repair(machine: Machine): Promise<unknown>;
+  /** What the nightly check has to name. */
+  readonly cause: string;
+  /** The fence is written although the host is dead. */
+  readonly isFenced?: boolean;
+}
+
+export const POWER_LOSS: Death = {
+  strike: (machine) => machine.kill(),
+  repair: (machine) => machine.start(),
+  cause: 'does not answer SSH',
+};
+
+/** After a disk error, the kernel remounts the file system. etcd exits at its next write, and k3s cannot start again. */
+export const READ_ONLY_DISK: Death = {
+  strike: (machine) =>
+    machine.run(`set -e
+for path in /etc /var/lib/rancher/k3s; do mount --rbind $path $path; mount -o remount,bind,ro $path; done
+systemctl restart --no-block k3s`),
+  async repair(machine) {
+    await machine.kill();
+    await machine.start();
+  },
+  cause: 'has turned read-only',
+};
+
+const colima = (verb: string) => `runuser -l fleet -c 'PATH=/opt/homebrew/bin:$PATH; colima ${verb}'`;
+
+export const BROKEN_DOCKER: Death = {
+  strike: (machine) => machine.run(`${colima('stop')} && systemctl mask --runtime docker && ! ${colima('start')}`),
+  repair: (machine) => machine.run(`systemctl unmask --runtime docker && ${colima('start')}`),
+  cause: 'The Docker engine on',
+  isFenced: true,
+};
+
+/** Lets a server die, and does only what the nightly check prints. `witness` is a server that stays. */
+export async function replaceDeadServer(operator: Operator, dead: string, witness: string, death: Death) {
+  const { fleet, run, tip, edit } = operator;
   const survivors = (await fleet.voters(witness)).filter((name) => name !== dead);
-  await fleet.machine(dead).kill();
+  await death.strike(fleet.machine(dead));
   await fleet.until(`${dead} is NotReady`, async () => {
     const ready = await fleet.ready(witness);
     return survivors.every((name) => ready.includes(name)) && !ready.includes(dead);
@@ -32,6 +72,7 @@ export async function replaceDeadServer({ fleet, run, tip, edit }: Operator, dea
   const drift = await run(scheduleEvent(baseSha));
   expect(drift.exitCode, describeRun(drift)).toBe(1);
   expect.soft(unwrapped(drift.log)).toContain(`The server ${dead} has been down for 9 hours.`);
+  expect.soft(unwrapped(drift.log)).toContain(death.cause);
   const [, command = '', replacement] = /fleet-role (move \S+ (\S+) --lost)/.exec(unwrapped(drift.log)) ?? [];
   expect(command, describeRun(drift)).toContain(dead);
 
@@ -44,15 +85,17 @@ export async function replaceDeadServer({ fleet, run, tip, edit }: Operator, dea
   const outline = (result: ActionResult) =>
     stepsOf(result).filter((step) => /^(drain|remove-member|await-voter)/.test(step));
   expect.soft(outline(applied)).toEqual(outline(planned));
+  expect.soft(outline(applied).slice(0, 2)).toEqual([`drain ${replacement}`, `remove-member ${dead}`]);
+  expect.soft(stepsOf(applied).some((step) => step.startsWith(`write-role ${dead}`))).toBe(death.isFenced === true);
   for (const name of [...survivors, replacement])
     expect(await fleet.voters(name)).toEqual([...survivors, replacement].sort());
   expectResult(await run(scheduleEvent(headSha)), 'unchanged');
 }
 
-export async function returnDeadServer({ fleet, run, tip }: Operator, dead: string, witness: string) {
+export async function returnDeadServer({ fleet, run, tip }: Operator, dead: string, witness: string, death: Death) {
   const voters = await fleet.voters(witness);
   const machine = fleet.machine(dead);
-  await machine.start();
+  await death.repair(machine);
   const isUp = 'systemctl is-active ssh && { ! systemctl is-enabled docker || systemctl is-active docker; }';
   await fleet.until(`${dead} has booted`, async () => (await machine.try(isUp)).code === 0);
   const applied = await run(plainEvent('workflow_dispatch', await tip()), { mode: 'apply' });

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, inject } from 'vitest';
 import { plainEvent } from '../helpers/events.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import type { Node } from '../test-fleet/tools/tool.js';
-import { type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
+import { type Operator, POWER_LOSS, READ_ONLY_DISK, replaceDeadServer, returnDeadServer } from './dead-server.js';
 import { expectAsProvisioned, fileTimes } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { addAgent } from './playbook-advice.js';
@@ -13,6 +13,7 @@ import { SERVER_START, stages } from './scenario.js';
 
 const tool = inject('tool');
 const hasBindAddress = tool === 'k3s-ansible';
+const death = tool === 'k3s-ansible' ? READ_ONLY_DISK : POWER_LOSS;
 const stage = stages();
 const HOSTS = ['mini-1', 'mini-2', 'mini-3', 'mini-4'];
 
@@ -66,14 +67,15 @@ stage('a server that is declared lost stays in etcd if only its sshd is down', a
   expect(outputs.plan).toContain('still talks to the others');
   expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
   await managed.git('revert', '--no-edit', 'HEAD');
+  await fleet.machine('mini-2').run('systemctl start ssh');
 });
 
 stage('a dead server is replaced by the command that drift prints', () =>
-  replaceDeadServer(operator(), 'mini-2', 'mini-1'),
+  replaceDeadServer(operator(), 'mini-2', 'mini-1', death),
 );
 
 stage('one apply makes it an agent when it returns', async () => {
-  await returnDeadServer(operator(), 'mini-2', 'mini-1');
+  await returnDeadServer(operator(), 'mini-2', 'mini-1', death);
   // The later stages write the whole inventory themselves.
   await managed.git('revert', '--no-commit', 'HEAD');
 });

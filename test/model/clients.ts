@@ -31,6 +31,7 @@ import {
   withMachine,
 } from './fleet.js';
 import { type Backend, k3sMemberName, modelKubectl } from './kubectl.js';
+import { Violation } from './oracles.js';
 import { applyStep, authorityOf, observeFleet, observeHost, observeServer, UNRESPONSIVE } from './run.js';
 
 /** The ways in which a test interferes with a run. */
@@ -149,6 +150,9 @@ export class Simulation implements Backend {
           host,
         ),
       executeStep: async (host, step) => {
+        const { death } = machineOf(this.state, this.#at(host));
+        if (death === 'stranger' || typeof death === 'object')
+          throw new Violation('harm', `${step.action} ${host.name} is sent to another machine`);
         const result = await this.#execute(step, this.#at(host));
         if (result.ok) this.state = recreateContainer(this.state, this.#at(host), host, step);
         return result;

@@ -1,5 +1,16 @@
 import type { Role } from '../../src/fleet/fleet.js';
-import { isActive, machineOf, quiesce, reboot, type State, settle, start, UNMANAGED, withMachine } from './fleet.js';
+import {
+  type Death,
+  isActive,
+  machineOf,
+  quiesce,
+  reboot,
+  type State,
+  settle,
+  start,
+  UNMANAGED,
+  withMachine,
+} from './fleet.js';
 
 // What happens to a fleet without fleet-role: faults, an operator's own commands, and k3s-ansible's playbooks.
 
@@ -39,7 +50,11 @@ export function wipe(state: State, name: string): State {
 
 /** The machine is lost, as far as the operator can tell. */
 export function powerOff(state: State, name: string): State {
-  return withMachine(state, name, { at: 'dead', engine: undefined });
+  return withMachine(state, name, { at: 'dead', engine: undefined, death: undefined });
+}
+
+export function die(state: State, name: string, death: Death): State {
+  return withMachine(powerOff(state, name), name, { death });
 }
 
 /** To its peers, a node whose engine has stopped is cut off. SSH still answers. */
@@ -73,7 +88,7 @@ export function beforeAdoption(state: State, { servers }: Inventory): State {
 /** Heals a partition, or boots a machine that was thought lost. */
 export function reconnect(state: State, name: string): State {
   if (machineOf(state, name).engine) return startEngine(state, name);
-  const up = withMachine(state, name, { at: 'up' });
+  const up = withMachine(state, name, { at: 'up', death: undefined });
   return machineOf(state, name).at === 'dead' ? reboot(up, name) : settle(up);
 }
 

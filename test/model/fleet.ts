@@ -7,6 +7,8 @@ import type { PendingWork } from '../../src/state/observation.js';
 export interface Machine {
   /** `cut`: the machine is running but partitioned from the network. */
   readonly at: 'up' | 'cut' | 'dead';
+  /** The machine is dead, but something still answers SSH at its address. */
+  readonly death?: Death | undefined;
   readonly server: ModelService;
   readonly agent: ModelService;
   /** The guards apply to the server's next start. */
@@ -64,6 +66,18 @@ export interface Machine {
     readonly staged?: string | undefined;
   };
 }
+
+/**
+ * With a disk fault, k3s keeps exiting. A stranger with another host key rejects the login, whereas `stranger` and
+ * `{ takenBy }`, another machine of the fleet, accept it.
+ */
+export type Death =
+  | 'read-only disk'
+  | 'full disk'
+  | 'broken engine'
+  | 'other host key'
+  | 'stranger'
+  | { readonly takenBy: string };
 
 /** `off`: stopped, and not started at boot. `loops`: in a crash loop. `waits`: an agent whose URL does not answer. */
 export type ModelService = 'runs' | 'held' | 'off' | 'absent' | 'loops' | 'waits';

@@ -95,6 +95,11 @@ export class History {
     return this.descends(this.tip, commit) ? { kind: 'branch', name: 'main' } : { kind: 'unreferenced' };
   };
 
+  /** The tip of the fleet branch, if the clone has it and has not checked it out. */
+  newerThan(head: string): readonly string[] {
+    return head !== this.tip && this.#isInClone(this.tip) && this.descends(this.tip, head) ? [this.tip] : [];
+  }
+
   /** Commits the inventory to the fleet branch, unless a plan from `base` would reject it. */
   async merge(inventory: Inventory, base = this.tip): Promise<boolean> {
     const fleet = { ...(await parse(this.inventory(base))), commit: base };

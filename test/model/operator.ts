@@ -221,12 +221,15 @@ class Operator {
         ? this.#correctNames(advice) || this.#confirmName(advice)
         : this.#recognisesDatastores(actions);
     },
-    // For a host that has left the inventory, a stopped engine is the error that the message says to fix.
-    reconnect: ({ host }, { advice }) =>
-      this.#reconnect(
-        machineAt(this.#world.state, this.#hostCalled(host)),
-        advice.message.includes(`${host} could not be inspected: Docker`),
-      ),
+    reconnect: ({ host }, { advice }) => {
+      const { state } = this.#world;
+      const machine = machineAt(state, this.#hostCalled(host));
+      // Where the message offers nothing else, the operator looks into the host key, and finds the other device.
+      if (machineOf(state, machine).death === 'other host key' && advice.remedy?.fallback === undefined)
+        return this.#change(`free the address of ${machine}`, powerOff(state, machine));
+      // For a host that has been given up, a stopped engine is the error that the message says to fix.
+      return this.#reconnect(machine, advice.message.includes(`The Docker engine on ${host} is`));
+    },
     'power-off': (action, { advice }) => {
       const { state } = this.#world;
       // The member may run on another machine than the one at the host's address.

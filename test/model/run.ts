@@ -17,7 +17,9 @@ import {
   unknown,
 } from '../../src/state/observation.js';
 import type { ClusterState, Desired, DesiredHost, Intent } from '../../src/state/state.js';
+import { wipe } from './events.js';
 import {
+  type Death,
   hasKubelet,
   hostnameOf,
   identityOf,
@@ -204,11 +206,30 @@ const hasLeftoverUnit = ({ systemd, server, agent }: Machine): boolean =>
 
 /** `declared` is the host's role in the inventory. */
 export function observeHost(state: State, name: string, declared: Role = 'agent'): HostObservation {
-  const { at, engine, isTakenDown, roleFile } = machineOf(state, name);
+  const { at, engine, isTakenDown, roleFile, death } = machineOf(state, name);
+  if (death !== undefined) return observeDead(state, name, death);
   if (engine !== undefined) return withoutEngine(observeNode(state, name), engine);
   if (at !== 'up') return { kind: 'unreachable', message: `${name} is unreachable.` };
   const node = observeNode(state, name);
   return isTakenDown ? withoutContainers(node, roleFile === null || roleFile === 'nobody' ? declared : roleFile) : node;
+}
+
+function observeDead(state: State, name: string, death: Death): HostObservation {
+  const failing = withMachine(state, name, isActive(machineOf(state, name).server) ? { server: 'loops' } : {});
+  switch (death) {
+    case 'read-only disk':
+      return { ...observeNode(failing, name), obstacle: '/etc has turned read-only.' };
+    case 'full disk':
+      return observeNode(failing, name);
+    case 'broken engine':
+      return withoutEngine(observeNode(state, name), 'stopped');
+    case 'other host key':
+      return { kind: 'unreachable', answersSsh: true, message: `${name}: The host key has changed.` };
+    case 'stranger':
+      return { ...observeNode(wipe(state, name), name), nodeName: 'nas', nodePasswords: [] };
+    default:
+      return observeHost(state, death.takenBy);
+  }
 }
 
 /** What a Compose host shows only through its containers. */
@@ -386,7 +407,9 @@ export function applyStep(state: State, step: Step): Outcome {
   const api = Object.keys(state.machines).some((each) => servedBy(state, each) === 0);
   const listed = (state.clusters[0] ?? []).find(({ host }) => host === name);
   const onHost = (change: () => Outcome): Outcome =>
-    isOperable(state, name) ? change() : { failed: `${name} is unreachable` };
+    isOperable(state, name)
+      ? change()
+      : { failed: machine.death === 'full disk' ? 'No space left on device.' : `${name} is unreachable` };
   const byApi = (change: () => Outcome): Outcome => (api ? change() : { failed: 'no API server responds' });
   switch (step.action) {
     case 'install-guards':
@@ -394,8 +417,11 @@ export function applyStep(state: State, step: Step): Outcome {
       return onHost(() => withMachine(state, name, { lacksGuards: false, ...(machine.systemd && { guarded: true }) }));
     case 'remove-guards':
       return onHost(() => withMachine(state, name, UNMANAGED));
-    case 'write-role':
-      return onHost(() => withMachine(state, name, { roleFile: step.role }));
+    case 'write-role': {
+      // The role file is on the host itself, so it needs no Docker.
+      const written = withMachine(state, name, { roleFile: step.role });
+      return machine.engine !== undefined || machine.death === 'broken engine' ? written : onHost(() => written);
+    }
     case 'write-join-url': {
       const join = parseJoinUrl(step.url)?.host ?? '';
       const joinFile = join === '' ? null : { host: join, token: machine.joinFile?.token ?? false };

@@ -1,11 +1,23 @@
 import fc from 'fast-check';
 import { VERSION } from './clients.js';
 import * as events from './events.js';
-import { isOperable, machineAt, machineOf, quiesce, reboot, type State, start, withMachine } from './fleet.js';
+import {
+  hasKubelet,
+  hasQuorum,
+  isOperable,
+  isTiedByPasswordOnly,
+  machineAt,
+  machineOf,
+  quiesce,
+  reboot,
+  type State,
+  start,
+  withMachine,
+} from './fleet.js';
 import { type Roles, withLost, withRoles } from './history.js';
 import { withVersions } from './maintenance.js';
 import { followAdvice } from './operator.js';
-import { hasData, Violation } from './oracles.js';
+import { hasData, serverDefect, Violation } from './oracles.js';
 import { killedAt } from './recover.js';
 import { fleetOf, nameOf } from './run.js';
 import { type Command, type RunOptions, World } from './world.js';
@@ -135,6 +147,18 @@ const slip = fc.record({
   host: choice,
   isBrief: fc.boolean(),
 });
+/**
+ * A server dies, and something still answers SSH at its address. That happens before one event, or once the operator has
+ * repaired everything else. Only then does another machine accept the login, because in the middle of other faults, it
+ * could not be told from the server after a new installation.
+ */
+const death = fc.record({
+  before: fc.constantFrom(0, 1, 3, null, null, null),
+  kind: fc.constantFrom('its own fault', 'its own fault', 'other host key', 'stranger', 'an agent'),
+  host: choice,
+  /** The operator may replace the server without asking, in a run that meets trouble. */
+  move: fc.option(commandEvent, { freq: 2 }),
+});
 const sequence = fc.record({
   events: fc.array(
     fc.oneof(
@@ -158,6 +182,7 @@ const sequence = fc.record({
   work: fc.oneof({ withCrossShrink: true }, fc.constant([]), fc.array(work, { minLength: 1, maxLength: 3 })),
   slips: fc.array(slip, { maxLength: 2 }),
   startsWithDrift: fc.boolean(),
+  death: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 1 }, death),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
@@ -340,6 +365,43 @@ async function makeSlip(world: World, { kind, change, host, isBrief }: ValueOf<t
   }
 }
 
+/** Returns the server's name, or null if the fleet does not allow that death. */
+function killServer(world: World, { kind, host, before }: ValueOf<typeof death>): string | null {
+  const { state, inventory } = world;
+  const name = pick(inventory.servers, host);
+  const agent = inventory.agents.find((each) => machineOf(state, each).agent === 'runs');
+  const acceptsLogin = kind === 'stranger' || kind === 'an agent';
+  if (acceptsLogin && (before !== null || agent === undefined || isTiedByPasswordOnly(state))) return null;
+  const ownFault = machineOf(state, name).systemd ? 'read-only disk' : 'broken engine';
+  const cause = kind === 'its own fault' ? ownFault : kind === 'an agent' ? { takenBy: agent } : kind;
+  const after = quiesce(events.die(state, name, cause));
+  if (!world.isAdopted || serverDefect(state, name) !== null || !hasQuorum(after, 0)) return null;
+  world.story.push(`! ${name} dies: ${JSON.stringify(cause)}`);
+  world.state = after;
+  return name;
+}
+
+/** A recovery has to fence every host that answers, so in an outage the operator powers such machines off. */
+function powerOffInOutage(world: World): void {
+  const dead = Object.keys(world.state.machines).filter((name) => machineOf(world.state, name).death !== undefined);
+  if (!hasQuorum(world.state, 0)) world.state = dead.reduce(events.powerOff, world.state);
+}
+
+/** The server is replaced, and returns as an agent once it has been repaired. */
+async function replaceAndRepair(world: World, event: ValueOf<typeof death>, options: object): Promise<void> {
+  const [spare] = world.inventory.agents.filter((name) => hasKubelet(world.state, name));
+  const name = spare === undefined ? null : killServer(world, event);
+  if (name === null) return;
+  if (event.move !== null) {
+    await world.commit(withLost(withRoles(world.inventory, { [name]: 'agent', [spare]: 'server' }), name));
+    await runCommand(world, { ...event.move, command: 'push', trouble: event.move.isForced ? 'kill' : 'fail' });
+  }
+  await followAdvice(world, options);
+  world.story.push(`! ${name} is repaired`);
+  world.state = events.reconnect(world.state, name);
+  await followAdvice(world, options);
+}
+
 export interface Failure {
   readonly violation: Violation;
   readonly story: readonly string[];
@@ -349,6 +411,7 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
   const world = worldOf(roles, options);
   try {
     for (const [index, event] of list.entries()) {
+      if (index === options.death?.before) killServer(world, options.death);
       for (const each of options.slips) if (each.before === index) await makeSlip(world, each);
       for (const each of options.work) await doWork(world, each, index);
       if (index === options.outage?.before) await loseMajority(world, options.outage);
@@ -367,8 +430,10 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
       if (!('command' in event)) world.state = quiesce(world.state);
     }
     for (const each of options.slips) if (each.before === null) await makeSlip(world, each);
+    powerOffInOutage(world);
     world.story.push('The operator follows the advice.');
     await followAdvice(world, options);
+    if (options.death?.before === null) await replaceAndRepair(world, options.death, options);
     return null;
   } catch (error) {
     if (error instanceof Violation) return { violation: error, story: world.story };

@@ -271,7 +271,8 @@ export class World {
     const intent: Intent = { ...INTENT, ...request, head: history.head, relation: 'none' };
     const clients = simulation.clients({ commit: intent.head, repository: intent.repository });
     const head = (await history.at(history.head)).fleet as Fleet;
-    const fleets = { head, headSince: async () => head, base, at: history.at } as unknown as Fleets;
+    const newerCommits = async () => history.newerThan(intent.head);
+    const fleets = { head, headSince: async () => head, base, at: history.at, newerCommits } as unknown as Fleets;
     const context = { repository: history, fleets, intent, usesLastAppliedBase: true };
     return {
       simulation,

@@ -437,10 +437,10 @@ test("in an outage, one server's files from another cluster do not supersede the
 
 test("a replacement's files from another cluster do not hold up the removal of a lost member", async () => {
   const world = worldOf('SSSSSA');
-  world.state = wrong.leaveForeignFiles(['n1', 'n2'].reduce(events.powerOff, world.state), 'n6', true);
+  world.state = wrong.leaveForeignFiles(events.powerOff(world.state, 'n1'), 'n6', true);
   await declare(world, { n1: 'nobody', n6: 'server' });
   await world.run({ ...APPLY, forceUnreachable: true });
-  expect(voters(world)).toEqual(['n2', 'n3', 'n4', 'n5']);
+  expect(voters(world)).toEqual(['n2', 'n3', 'n4', 'n5', 'n6']);
 });
 
 test("a new machine at a sleeping server's address is not told to take that server's name", async () => {

@@ -254,25 +254,47 @@ const TURNS: readonly Mutation[] = [
 ];
 
 const lostTest = (name: string) => ({ file: 'test/commands/lost-host.test.ts', name });
+const deadTest = (name: string) => ({ file: 'test/commands/dead-server.test.ts', name });
 
 const LOST_HOSTS: readonly Mutation[] = [
   {
     name: 'lost: etcd is not asked',
-    file: 'src/state/host-facts.ts',
-    from: "this.memberActivity === 'silent'",
+    file: 'src/state/absence.ts',
+    from: "host.memberActivity === 'silent'",
     to: 'true',
     test: lostTest('etcd still hears'),
   },
   {
-    name: 'lost: a host whose sshd answers is lost',
-    file: 'src/state/host-facts.ts',
-    from: '!this.isDeclaredLost || this.answersSsh',
-    to: '!this.isDeclaredLost',
-    test: lostTest('its sshd answers'),
+    name: 'lost: a host that could start unguarded is given up',
+    file: 'src/state/absence.ts',
+    from: '!mayStartUnguarded(facts, host)',
+    to: 'true',
+    test: deadTest('without guards'),
+  },
+  {
+    name: 'lost: another machine is taken for the host',
+    file: 'src/state/unusable-hosts.ts',
+    from: '!isFormerHost && isOtherMachine(suspect)',
+    to: 'false',
+    test: deadTest('stranger.*one merge'),
+  },
+  {
+    name: 'lost: the member is removed before the drain',
+    file: 'src/plan/schedule.ts',
+    from: 'first === undefined || first.isDrained',
+    to: 'true',
+    test: deadTest('a failed drain'),
+  },
+  {
+    name: 'lost: a withdrawn declaration counts',
+    file: 'src/plan/rules/withdrawal.ts',
+    from: 'withdrawal === undefined || forceUnreachable',
+    to: 'true',
+    test: lostTest('fleet branch has withdrawn'),
   },
   {
     name: 'lost: a name counts in later edits',
-    file: 'src/state/lost-hosts.ts',
+    file: 'src/fleet/diff/lost-hosts.ts',
     from: 'base.valid &&',
     to: 'false &&',
     test: lostTest('only in the edit'),

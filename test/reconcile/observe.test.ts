@@ -4,9 +4,10 @@ import { assumeBase } from '../../src/plan/offline.js';
 import { observeSettled } from '../../src/reconcile/crash-watch.js';
 import { observe, readLastApplied } from '../../src/reconcile/observe.js';
 import { Facts } from '../../src/state/facts.js';
-import { known, PLAIN_NODE, unknown } from '../../src/state/observation.js';
+import { known, PLAIN_NODE } from '../../src/state/observation.js';
+import { stopEngine } from '../model/events.js';
 import { INTENT } from '../model/explore.js';
-import { desiredOf } from '../model/run.js';
+import { desiredOf, fleetOf, observeHost } from '../model/run.js';
 
 test('only a host that left the inventory earlier counts as unreachable when Docker is down', async () => {
   const desired = desiredOf(['SS', 'AA']);
@@ -14,11 +15,12 @@ test('only a host that left the inventory earlier counts as unreachable when Doc
   const clients = {
     clock: Date.now,
     hosts: {
-      observe: async () => ({ kind: 'reached', services: unknown('no engine'), datastore: unknown('no engine') }),
+      observe: async ({ name }) => observeHost(stopEngine(fleetOf(['SS', 'AA']), name), name),
     },
   };
   const observed = await observe({ ...desired, hosts }, clients);
-  expect(Object.fromEntries(observed.hosts)).toMatchObject({
+  const { state } = new Facts({ desired: { ...desired, hosts }, observed, intent: INTENT });
+  expect(Object.fromEntries(state.observed.hosts)).toMatchObject({
     n1: { kind: 'reached' },
     n2: { kind: 'unreachable', answersSsh: true },
   });

@@ -11,6 +11,11 @@ grep -nsE "^ *(export +)?($ENV_NAMES)=" .env | sed 's/^/env /'
 if ! found=$(ask_docker 8 ps -aq --no-trunc --filter "$label"); then
   printf '%s\n' "$found" | sed 's/^/docker /'
   describe_engines "${1-}" "$label" "$found"
+  # Without an engine, only the files show whether the containers have the guards: the override, or a mount of their own.
+  if { printenv COMPOSE_FILE; grep -sE '^ *(export +)?COMPOSE_FILE=' .env; } | grep -qF "$OVERRIDE" ||
+    grep -lsF fleet-role.d ./*.yml ./*.yaml | grep -qvF "$OVERRIDE"; then
+    echo mounts-roles
+  fi
   exit 0
 fi
 # shellcheck disable=SC2086 # `found` is a list of IDs.

@@ -81,7 +81,7 @@ export function nextCommands(
     ...text(
       `Wrote ${formatList(written)}.`,
       // Otherwise the plan says so.
-      ...(isLost && isDeclared ? [`Keep ${from} powered off until the apply has finished.`] : []),
+      ...(isLost && isDeclared ? [`If ${from} is off, keep it off until the apply has finished.`] : []),
       ...(move.cluster.lostHosts?.includes(to)
         ? [`${to} is no longer declared lost. The apply needs it to be up.`]
         : []),

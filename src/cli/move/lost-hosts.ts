@@ -7,12 +7,14 @@ import type { Draft } from './draft.js';
 import type { Move } from './request.js';
 
 /** Takes the new server off the list of lost hosts, and adds the old one if it is lost. */
-export async function editLostHosts(draft: Draft, { from, to, isLost, cluster }: Move): Promise<void> {
+export async function editLostHosts(draft: Draft, { from, to, addsName, cluster }: Move): Promise<void> {
   const listsOf = (host: string): readonly Variable[] => draft.after.inventory.valuesOf(host, LOST_HOSTS);
   const namesIn = ({ written }: Variable): readonly string[] => textsIn(written).filter((name) => name !== '');
   const hosts = cluster.hosts.map(({ name }) => name);
-  if (isLost && !draft.clusterOf(to)?.lostHosts?.includes(from)) {
-    const host = hosts.find((each) => listsOf(each).length > 0) ?? to;
+  if (addsName) {
+    const withList = hosts.filter((each) => listsOf(each).length > 0);
+    const hasName = (each: string): boolean => listsOf(each).slice(0, 1).flatMap(namesIn).includes(from);
+    const host = withList.find(hasName) ?? withList[0] ?? to;
     const [list] = listsOf(host);
     await (list === undefined ? createList(draft, from) : draft.replace(host, list, [...namesIn(list), from]));
   }

@@ -22,7 +22,7 @@ import { type Project, readProject } from '../init/project.js';
 import { diffBlocks, manualEdit, nextCommands, text } from './display.js';
 import { draftMove } from './edit.js';
 import { inheritanceWarnings } from './keep-settings.js';
-import { hostIn, type Move, resolveMove } from './request.js';
+import { type History, hostIn, type Move, resolveMove } from './request.js';
 
 /** How many versions of the inventory are searched for a former server. */
 const MAX_VERSIONS = 30;
@@ -49,7 +49,7 @@ export async function runMove(
   return withRepository(settings, io, async (repository) => {
     const sops = createSops({ env: io.env, temp: io.temp, isTrusted: true });
     const project = await readProject(checkout, await repository.workTree(), { ...settings, sops });
-    const move = await resolveMove(project, request, (host) => wasServer(project, repository, host));
+    const move = await resolveMove(project, request, historyOf(project, repository));
     const draft = await draftMove(project, move);
     const confidential = new Confidential().add(project).add(draft.after);
     const end = (exitCode: number, ...parts: readonly (readonly Block[])[]): number => {
@@ -92,17 +92,18 @@ function nothingToEdit({ from, to, cluster }: Move): readonly Block[] {
   );
 }
 
-/** A shallow clone cannot tell, so the operator is believed. */
-async function wasServer(
-  { checkout, source, inputs }: Project,
-  repository: Repository,
-  host: string,
-): Promise<boolean> {
+function historyOf({ checkout, source, inputs }: Project, repository: Repository): History {
   const paths = [...source.files, ':(glob)**/group_vars/**', ':(glob)**/host_vars/**'];
-  for (const commit of checkout.git('rev-list', `--max-count=${MAX_VERSIONS}`, 'HEAD', '--', ...paths)?.match(/\w+/g) ??
-    []) {
-    const { fleet } = await readFleet(await repository.files(commit), inputs, null);
-    if (fleet.clusters.some(({ servers }) => servers.includes(host))) return true;
-  }
-  return checkout.git('rev-parse', '--is-shallow-repository') === 'true';
+  return {
+    isShallow: checkout.git('rev-parse', '--is-shallow-repository') === 'true',
+    async lastAsServer(host) {
+      const commits = checkout.git('rev-list', `--max-count=${MAX_VERSIONS}`, 'HEAD', '--', ...paths)?.match(/\w+/g);
+      for (const commit of commits ?? []) {
+        const { fleet } = await readFleet(await repository.files(commit), inputs, null);
+        const cluster = fleet.clusters.find(({ servers }) => servers.includes(host));
+        if (cluster !== undefined) return cluster;
+      }
+      return null;
+    },
+  };
 }

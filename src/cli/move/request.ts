@@ -1,4 +1,5 @@
 import { UserError } from '../../errors.js';
+import { countInLostHosts } from '../../fleet/diff/lost-hosts.js';
 import type { Cluster, Host } from '../../fleet/fleet.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import { listNames } from '../../problem.js';
@@ -15,20 +16,25 @@ export interface Move extends Request {
   readonly cluster: Cluster;
   /** The inventory already has the requested roles. */
   readonly isDeclared: boolean;
+  /** The edit adds `from` to the list of lost hosts. A name that is left from an earlier outage is listed again. */
+  readonly addsName: boolean;
   /** The server that comes first afterwards. It is `to` only if no other server remains. */
   readonly first: string;
 }
 
+/** The committed versions of the inventory. */
+export interface History {
+  readonly isShallow: boolean;
+  /** The newest version of the cluster in which the host is a server; null if there is none. */
+  lastAsServer(host: string): Promise<Cluster | null>;
+}
+
 /**
- * Checks the operands. A move that was made earlier looks like one with swapped or mistyped operands, so `wasServer`
- * says whether the history has the host as a server.
+ * Checks the operands. A move that was made earlier looks like one with swapped or mistyped operands, so the
+ * history has to tell them apart.
  * @throws UserError unless they are, or were, a server and an agent of one cluster.
  */
-export async function resolveMove(
-  { fleet, inventory }: Project,
-  request: Request,
-  wasServer: (host: string) => Promise<boolean>,
-): Promise<Move> {
+export async function resolveMove({ fleet, inventory }: Project, request: Request, history: History): Promise<Move> {
   const { from, to, isLost } = request;
   const [own, cluster] = [from, to].map((name) => fleet.clusters.find((each) => hostIn(each, name)));
   const choices = (role: Host['role']): string => {
@@ -47,7 +53,10 @@ export async function resolveMove(
     throw new UserError(`${from} is in ${own.name}, but ${to} is in ${cluster.name}. ${choices('agent')}`);
   const [isServer, isDeclared] = [cluster.servers.includes(from), cluster.servers.includes(to)];
   if (isServer && isDeclared) throw new UserError(`${to} is already a server. ${choices('agent')}`);
-  if (!isServer && !(isDeclared && (cluster.lostHosts?.includes(from) || (await wasServer(from))))) {
+  const lastAsServer = isServer ? cluster : isDeclared ? await history.lastAsServer(from) : null;
+  // A shallow clone cannot tell, so the operator is believed.
+  const wasServer = lastAsServer !== null || cluster.lostHosts?.includes(from) || history.isShallow;
+  if (!isServer && !(isDeclared && wasServer)) {
     if (own === undefined) throw unknown(from, 'server');
     if (!isDeclared) {
       const ifReplaced = ` If a server has already replaced ${from}, move that server to ${to} instead, without --lost.`;
@@ -64,7 +73,10 @@ export async function resolveMove(
     candidates.find(({ bootstrap }) => bootstrap) ??
     candidates.find(({ declaredBootstrap, serverUrl }) => declaredBootstrap !== false && serverUrl === null) ??
     candidates[0];
-  return { ...request, cluster, isDeclared, first: first?.name ?? to };
+  // If the name was listed as often when the host was last a server, it is about an earlier outage.
+  const isListed = countInLostHosts(cluster, from) > (lastAsServer === null ? 0 : countInLostHosts(lastAsServer, from));
+  const addsName = isLost && !isListed;
+  return { ...request, cluster, isDeclared, addsName, first: first?.name ?? to };
 }
 
 export function hostIn(cluster: Cluster | undefined, name: string): Host | undefined {

@@ -10,23 +10,23 @@ import { isRoleVariable } from './role-variables.js';
 
 /** How the edited inventory, as it is read back, differs from the request. `moved` are the hosts that changed groups. */
 export function unwantedEffects(draft: Draft, move: Move, moved: readonly string[]): readonly string[] {
-  const { from, to, first, isLost, isDeclared } = move;
+  const { from, to, first, addsName, isDeclared } = move;
   const cluster = draft.clusterOf(to);
   const isRejection = ({ code }: Warning): boolean => code === 'collection-rejects';
   // A playbook that fails already is no reason to hold up the move.
   const rejections = move.cluster.warnings.some(isRejection) ? [] : (cluster?.warnings.filter(isRejection) ?? []);
   const problems = [...draft.after.fleet.clusters.flatMap((each) => each.problems), ...rejections];
   if (problems.length > 0) return problems.map(({ message, code }) => `${message} [${code}]`);
-  const lost = new Set([...(move.cluster.lostHosts ?? []).filter((name) => name !== to), ...(isLost ? [from] : [])]);
+  const lost = [...(move.cluster.lostHosts ?? []).filter((name) => name !== to), ...(addsName ? [from] : [])];
   return [
     ...hostEffects(draft, move),
     ...variableEffects(draft, move, moved),
     ...(!isDeclared && first !== to && cluster?.bootstrap === to
       ? [`${to} would be the first server, on which a playbook bootstraps the cluster.`]
       : []),
-    ...(isDeepStrictEqual(new Set(cluster?.lostHosts), lost)
+    ...(isDeepStrictEqual((cluster?.lostHosts ?? []).toSorted(), lost.toSorted())
       ? []
-      : [`${LOST_HOSTS} would not be [${[...lost].join(', ')}].`]),
+      : [`${LOST_HOSTS} would not be [${lost.join(', ')}].`]),
   ];
 }
 

@@ -1,9 +1,9 @@
 import { versionsDiffer } from '../../fleet/k3s-version.js';
+import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
-import { isSleepingAgent } from '../../state/sleeping-agents.js';
 import { upgradeFaultsOf, upgradeIssuesOf } from '../../state/upgrade-faults.js';
 import type { ClusterFinding } from '../finding.js';
 import { finding } from '../finding.js';
@@ -15,7 +15,7 @@ export function versionDifferences(
 ): readonly ClusterFinding[] {
   if (maintenanceOf(facts)?.target) return [];
   // A sleeping agent cannot be upgraded, and may never return.
-  const hosts = facts.hosts.filter((host) => !isSleepingAgent(facts, host));
+  const hosts = facts.hosts.filter((host) => !isDeferred(facts, host));
   const differences = hosts.flatMap((host) => {
     const [declared, running] = [host.host.k3sVersion, host.node?.version ?? versions?.get(host.name)];
     if (!declared || !running || !versionsDiffer(declared.text, running)) return [];

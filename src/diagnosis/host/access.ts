@@ -1,8 +1,10 @@
 import { APPLY, advise, STATUS, withFallback } from '../../operations/remedy.js';
+import { isDeferred } from '../../state/absence.js';
+import { isDeadVoter } from '../../state/dead-servers.js';
+import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { Unreachable } from '../../state/observation.js';
-import { isSleepingAgent, wasServer } from '../../state/sleeping-agents.js';
 import { startProject } from '../advice/host-commands.js';
 import { adviseIfLost } from '../advice/lost-host.js';
 import { type Finding, finding, type HostDetector, sentence } from '../finding.js';
@@ -20,8 +22,24 @@ export const unreachable: HostDetector = (facts, subject) => {
   const { observation, name, host, desiredRole, member } = subject;
   if (observation?.kind === 'reached') return null;
   const error = sentence(observation?.message ?? `${name} was not contacted`);
+  if (wasServer(subject) && isDeferred(facts, subject)) {
+    const text =
+      'If it never returns, remove it from the inventory. If it does, make it an agent before your playbook runs:';
+    const ifBack = advise(text, { kind: 'reconnect', host: name }, APPLY);
+    const fix = withFallback(ifBack, { kind: 'declare', host: name, role: 'nobody' }, APPLY);
+    const cause = subject.answersSsh
+      ? `${name} has left etcd. ${error}`
+      : `${name} has left etcd, and does not answer SSH.`;
+    return { cause, fix };
+  }
+  if (subject.entry.addressTakenBy !== undefined)
+    return { cause: `${name} cannot be contacted. ${error}`, fix: adviseIfLost(facts, subject) };
   if (subject.answersSsh)
-    return finding(error, `${name} is up, so fix that and run this again.`, { kind: 'reconnect', host: name });
+    return finding(
+      error,
+      isDeadVoter(facts, subject) ? 'Fix that, and run this again.' : `${name} is up, so fix that and run this again.`,
+      { kind: 'reconnect', host: name },
+    );
   const [recovery] = facts.members.recoveries.pending;
   if (recovery !== undefined && recovery.host !== name && desiredRole === 'server' && member !== 'voter')
     return finding(error, `Keep ${name} powered off until the recovery has finished.`, {
@@ -30,13 +48,6 @@ export const unreachable: HostDetector = (facts, subject) => {
     });
   // No connection was tried if the inventory's settings are unusable, and the error then says what to correct.
   if (host.connectionProblem !== null) return { cause: error, fix: adviseIfLost(facts, subject) };
-  if (wasServer(subject) && isSleepingAgent(facts, subject)) {
-    const text =
-      'If it never returns, remove it from the inventory. If it does, make it an agent before your playbook runs:';
-    const ifBack = advise(text, { kind: 'reconnect', host: name }, APPLY);
-    const fix = withFallback(ifBack, { kind: 'declare', host: name, role: 'nobody' }, APPLY);
-    return { cause: `${name} has left etcd, and does not answer SSH.`, fix };
-  }
   const cause = observation === null ? error : describeUnreachable(name, observation);
   if (awaitsPromotion(facts, subject)) {
     const text = `The inventory makes ${name} a server. If it stays off, revert that edit. Otherwise, wake or reconnect it, and run:`;
@@ -101,3 +112,7 @@ export const datastoreUnknown: HostDetector = (_facts, host) => {
 
 export const obstacle: HostDetector = (_facts, { name, current }) =>
   current?.obstacle == null ? null : finding(`${name} cannot be changed.`, current.obstacle);
+
+/** The obstacle, such as a read-only disk, is then probably why k3s is down, and it rules out every other repair. */
+export const downWithObstacle: HostDetector = (facts, host) =>
+  facts.isAdopted && isDeadVoter(facts, host) ? obstacle(facts, host) : null;

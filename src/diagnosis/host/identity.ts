@@ -1,9 +1,9 @@
 import { APPLY, adviseInWords, quoteCommands, withFallback } from '../../operations/remedy.js';
-import { awaitsDownServer } from '../../state/down-servers.js';
+import { awaitsDownServer } from '../../state/dead-servers.js';
+import { hasLostNode } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observation.js';
-import { hasLostNode } from '../../state/sleeping-agents.js';
 import { readLog, stopService } from '../advice/host-commands.js';
 import { finding, type HostDetector } from '../finding.js';
 

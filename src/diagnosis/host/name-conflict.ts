@@ -2,6 +2,7 @@ import { NODE_NAME } from '../../fleet/variables.js';
 import { advise, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { MAX_NAME_LENGTH } from '../../state/node-names.js';
 import type { NameConflict } from '../../state/observation.js';
 import { recreateContainer, restartService, setHostname } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
@@ -9,8 +10,6 @@ import { type Finding, finding, type HostDetector } from '../finding.js';
 // A host that reports the name of another node has either a wrong hostname or a wrong address. The fix for the first
 // would rename a healthy node in the second case, so a command is given only if the machine is known to be another one.
 
-/** Kubernetes accepts no longer name, and a host may report any text. */
-const MAX_NAME_LENGTH = 253;
 const IF_EXCHANGED = 'If their addresses were exchanged, correct ansible_host for both, or your SSH configuration.';
 
 /** If the host is not the node that it says, a step would change the wrong machine. */

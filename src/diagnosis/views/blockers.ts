@@ -1,8 +1,9 @@
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
+import { absenceOf } from '../../state/absence.js';
+import { hasLostNode } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
-import { hasLostNode } from '../../state/sleeping-agents.js';
 import type { ClusterRow } from '../conditions.js';
 import { allInCluster, type ClusterView, firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
 import { reportOf } from '../finding.js';
@@ -18,19 +19,14 @@ interface HostBlocker extends HostRow {
 }
 
 /** An unreachable host is never assumed to match the inventory, unless it has left or the operator calls it lost. */
-function needsConnection({ members, state: { intent } }: Facts, host: HostFacts): boolean {
-  const { desiredRole, node } = host;
-  if (host.observation === null) return false;
-  const hasNoMember = host.member === 'none' || (members.isSqlite && members.identity !== null);
-  if (desiredRole === 'nobody' && hasNoMember && (!node?.ready || host.isLost)) return false;
-  if (desiredRole === 'nobody' && host.cannotBeMember && host.isLost) return false;
-  return !(host.isMember && host.isLost && (desiredRole !== 'server' || intent.host === host.name));
+function mustBeReached(facts: Facts, host: HostFacts): boolean {
+  return host.observation !== null && absenceOf(facts, host)?.treatment !== 'removed';
 }
 
 const HOST_BLOCKERS: HostView<HostBlocker> = {
   'down-for-work': { code: 'taken-out', concern: 'access' },
   'loss-unconfirmed': { code: 'unreachable', concern: 'access' },
-  unreachable: { code: 'unreachable', concern: 'access', applies: needsConnection },
+  unreachable: { code: 'unreachable', concern: 'access', applies: mustBeReached },
   'not-installed': {
     code: 'not-provisioned',
     concern: 'installation',
@@ -65,6 +61,7 @@ const HOST_BLOCKERS: HostView<HostBlocker> = {
   'no-token': null,
   'certificate-expired': null,
   'crash-looping': null,
+  'down-with-obstacle': null,
   starting: null,
   stopped: null,
   learner: null,

@@ -1,9 +1,9 @@
 import { adviceIn, type Note, type NoteCode, type Refusal } from '../../operations/refusal.js';
 import { APPLY, inline } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
+import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import { listOf, namesOf } from '../../state/host-names.js';
-import { isSleepingAgent } from '../../state/sleeping-agents.js';
 import { takenOutHosts } from '../../state/taken-out.js';
 import { isObserved, membershipOf } from '../../state/voters.js';
 import { lostVoters } from '../cluster/lost-voters.js';
@@ -101,7 +101,7 @@ export function rateDrift(facts: Facts, findings: Findings): DriftRating {
   );
   headlines.unshift(...takenOutHosts(facts).map((host) => `${describeTakenOut(facts, host)}.`));
   if (headlines.length > 0) return rating('pending', headlines.join(' '));
-  return rating(facts.hosts.some((host) => isSleepingAgent(facts, host)) ? 'warning' : 'none');
+  return rating(facts.hosts.some((host) => isDeferred(facts, host)) ? 'warning' : 'none');
 }
 
 /** Work that the operator may have postponed on purpose. */

@@ -1,9 +1,9 @@
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { inline } from '../../operations/remedy.js';
+import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDriftCheck } from '../../state/run.js';
-import { isSleepingAgent } from '../../state/sleeping-agents.js';
 import { listsWholeCluster } from '../cluster/unlisted.js';
 import type { ClusterRow, ClusterView } from '../conditions.js';
 import { allInCluster, firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
@@ -60,6 +60,7 @@ const HOST_END_STATE: HostView<EndRow> = {
   // With these, the node works.
   'datastore-unknown': null,
   obstacle: null,
+  'down-with-obstacle': null,
   'wrong-machine': null,
   'node-name-unknown': null,
   'no-token': null,
@@ -104,8 +105,8 @@ export function unmetEndState(facts: Facts, host: HostFacts): UnmetEndState | nu
 
 /** Whether the run may succeed regardless. A drift check tolerates only a sleeping agent. */
 export function isTolerated(facts: Facts, host: HostFacts, { row }: UnmetEndState): boolean {
-  if (isDriftCheck(facts.state.intent)) return isSleepingAgent(facts, host);
-  return isSleepingAgent(facts, host) || (row.isMinor?.(host) === true && !host.isAffected);
+  if (isDriftCheck(facts.state.intent)) return isDeferred(facts, host);
+  return isDeferred(facts, host) || (row.isMinor?.(host) === true && !host.isAffected);
 }
 
 /** The code says what the run has missed. The message gives the root cause, whose fix has to come first. */

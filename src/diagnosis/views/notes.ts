@@ -21,6 +21,7 @@ const HOST_NOTES: HostView<HostRow & { readonly code: NoteCode }> = {
   'services-unknown': null,
   'datastore-unknown': null,
   obstacle: null,
+  'down-with-obstacle': null,
   'wrong-machine': null,
   'former-name': null,
   unregistered: null,

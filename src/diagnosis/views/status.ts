@@ -1,8 +1,9 @@
 import type { NoteCode, RefusalCode, StatusCode } from '../../operations/refusal.js';
 import type { Advice } from '../../operations/remedy.js';
+import { isDeferred } from '../../state/absence.js';
+import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isSleepingAgent } from '../../state/sleeping-agents.js';
 import { adviseLog } from '../advice/host-commands.js';
 import { knowsAllNodeNames } from '../cluster/unlisted.js';
 import type { ClusterRow, ClusterView } from '../conditions.js';
@@ -50,17 +51,18 @@ const hasLostDatastore = (host: HostFacts): boolean =>
 const hasKubectl = ({ state }: Facts, { name }: HostFacts): boolean => !state.observed.servers.get(name)?.kubectlError;
 
 const HOST_PROBLEMS: HostView<HostStatusRow> = {
-  'down-for-work': { ...error('access', 'taken-out'), isMinor: isSleepingAgent },
+  'down-for-work': { ...error('access', 'taken-out'), isMinor: isDeferred },
   'loss-unconfirmed': error('access', 'unreachable'),
   unreachable: {
     ...error('access', 'unreachable'),
-    isMinor: (facts, host) => !host.answersSsh && isSleepingAgent(facts, host),
+    isMinor: (facts, host) => (!host.answersSsh || wasServer(host)) && isDeferred(facts, host),
   },
   'wrong-machine': error('access', 'unknown-node'),
   'engine-down': error('access', 'unknown-state'),
   'taken-down': error('access', 'not-running'),
   'services-unknown': error('access', 'unknown-state'),
   'datastore-unknown': error('access', 'unknown-state'),
+  'down-with-obstacle': error('access', 'obstacle'),
   'not-installed': error('access', 'not-provisioned', (_, host) => !leavesFirst(host)),
   'foreign-datastore': error('health', 'two-identities'),
   'left-inventory': error('health', 'role-differs'),

@@ -43,6 +43,7 @@ const WAIT_CAUSES: HostView<WaitRow> = {
   'down-for-work': null,
   'datastore-unknown': null,
   obstacle: null,
+  'down-with-obstacle': null,
   'not-installed': null,
   'former-name': null,
   unregistered: null,

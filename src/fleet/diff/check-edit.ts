@@ -14,7 +14,7 @@ import { lateLanAddresses, recreatedContainers, strandedArcVariables } from './p
 import { nativeHostsWithoutDomain, removedHeadscaleHosts } from './playbook-rejections.js';
 import { rejectedServerCount } from './pyratlabs-rejections.js';
 import { removalProblems, stillListed } from './removals.js';
-import { possibleRenames } from './renames.js';
+import { possibleRenames, takenAddresses } from './renames.js';
 import { movesOnOldVersion, versionEdits } from './version-edits.js';
 
 /** Adds the findings that need both commits' inventories. `changed` lists the files that differ. */
@@ -43,6 +43,7 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
       ...stillListed(edit),
       ...unknownLostHosts(edit),
       ...possibleRenames(edit),
+      ...takenAddresses(edit),
       ...movesOnOldVersion(edit),
       ...lateLanAddresses(edit),
       ...versions.warnings,

@@ -1,6 +1,7 @@
 import type { Cluster, Host } from '../fleet.js';
 import { machineOf } from '../topology/connection.js';
 import type { HostPairs } from './causes.js';
+import { addsLostHost } from './lost-hosts.js';
 
 // Which host of the base commit each host of the head is.
 
@@ -30,6 +31,14 @@ export function pairHosts(base: Cluster, head: Cluster): HostPairs {
     [nameOf],
     [({ nodeName }) => nodeName],
   ];
+  const [baseNames, headNames] = [new Set(base.hosts.map(nameOf)), new Set(head.hosts.map(nameOf))];
+  // DHCP gives the address of a dead machine to another, which is then not the deleted host under a new name. If the
+  // former owner of the address is still listed, both readings are possible, and renumbering.ts rejects the edit.
+  const hasTakenAddress = (former: Host, host: Host): boolean => {
+    if (headNames.has(former.name)) return false;
+    const isSameNode = host.nodeName !== null && host.nodeName === former.nodeName;
+    return addsLostHost(base, head, former.name) || (baseNames.has(host.name) && !isSameNode);
+  };
   const pairs = new Map<string, Host>();
   const kept = new Set<Host>();
   for (const [keyAtBase, keyAtHead = keyAtBase] of keys) {
@@ -38,6 +47,7 @@ export function pairHosts(base: Cluster, head: Cluster): HostPairs {
       const key = pairs.has(host.name) ? null : keyAtHead(host);
       const same = key === null ? undefined : left.get(key);
       if (same === undefined || kept.has(same)) continue;
+      if (keyAtBase === projectOf && hasTakenAddress(same, host)) continue;
       pairs.set(host.name, same);
       kept.add(same);
     }

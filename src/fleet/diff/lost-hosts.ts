@@ -1,8 +1,33 @@
 import { show } from '../../inventory/value.js';
-import type { SourceLocation, Warning } from '../../problem.js';
+import type { Problem, SourceLocation, Warning } from '../../problem.js';
 import type { Cluster } from '../fleet.js';
 import { LOST_HOSTS } from '../variables.js';
 import type { Edit } from './edit.js';
+
+export function countInLostHosts({ lostHosts = [] }: Cluster, name: string): number {
+  return lostHosts.filter((each) => each === name).length;
+}
+
+/**
+ * A name that was in the list before is a promise about an earlier outage, so a host that is lost again is listed again.
+ * An invalid base was never applied, so its names have not been used up.
+ */
+export function addsLostHost(base: Cluster, head: Cluster, name: string): boolean {
+  if (!head.lostHosts?.includes(name)) return false;
+  return !(base.valid && countInLostHosts(base, name) >= countInLostHosts(head, name));
+}
+
+/** The edit declares a host lost, but has it as a server. */
+export function lostServerProblems(base: Cluster, head: Cluster): readonly Problem[] {
+  return head.servers
+    .filter((name) => head.lostHosts?.includes(name) && countInLostHosts(head, name) > countInLostHosts(base, name))
+    .map((name) => ({
+      code: 'lost-server',
+      message: `${name} is in ${LOST_HOSTS}, but would be a server. If it is lost, make another host a server in its place. If it is back, remove it from that list.`,
+      ...lostHostsLocation(head),
+      hosts: [name],
+    }));
+}
 
 /** Only a warning, because an earlier commit, whose apply was refused, may have deleted the host. */
 export function unknownLostHosts({ before, after }: Edit): readonly Warning[] {
@@ -12,12 +37,12 @@ export function unknownLostHosts({ before, after }: Edit): readonly Warning[] {
     .map((name) => ({
       code: 'lost-host',
       message: `${LOST_HOSTS} names ${show(name)}, which is not a host of ${after.name} in either commit. Unless it was deleted earlier or belongs to another cluster, use the inventory name.`,
-      ...listLocation(after),
+      ...lostHostsLocation(after),
       hosts: [],
     }));
 }
 
-function listLocation({ hosts }: Cluster): SourceLocation {
+export function lostHostsLocation({ hosts }: Cluster): SourceLocation {
   const source = hosts.map(({ sources }) => sources.get(LOST_HOSTS)).find((each) => each !== undefined);
   return { file: source?.file ?? null, line: source?.line ?? null };
 }

@@ -1,6 +1,9 @@
 import type { Warning } from '../../problem.js';
 import type { Host } from '../fleet.js';
+import { PREVIOUS_NAME } from '../variables.js';
 import type { Edit } from './edit.js';
+import { projectOf } from './host-pairs.js';
+import { addsLostHost } from './lost-hosts.js';
 
 /** How to declare a rename, for an edit that replaces hosts by unknown ones. Empty, or a sentence after a space. */
 export function renameHint(removed: readonly Host[], added: readonly Host[]): string {
@@ -42,4 +45,15 @@ export function possibleRenames({ after, kept, removed, inventory }: Edit): read
       const message = `This edit removes ${old.name} and adds ${host.name}.${renameHint([old], [host])}`;
       return [{ code: 'possible-rename', message, ...host.location, hosts: [host.name, old.name] }];
     });
+}
+
+/** Warns if a host has the address of a deleted one, because it could also be that machine under a new name. */
+export function takenAddresses({ before, after, removed }: Edit): readonly Warning[] {
+  return removed.flatMap((old) => {
+    const host = after.hosts.find((each) => projectOf(each) === projectOf(old));
+    if (host === undefined || addsLostHost(before, after, old.name)) return [];
+    const message = `${host.name} has the address of the deleted host ${old.name}, which is therefore not contacted. If ${host.name} is that machine under a new name, set ${PREVIOUS_NAME}: ${old.name} for it.`;
+    const { file, line } = host.sources.get('ansible_host') ?? host.location;
+    return { code: 'possible-rename', message, file, line, hosts: [host.name, old.name] };
+  });
 }

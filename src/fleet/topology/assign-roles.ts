@@ -108,7 +108,7 @@ export function declareCluster(
     datastore: settings.datastore,
     bootstrap: bootstrap?.name ?? null,
     servers: servers.map((host) => host.name),
-    lostHosts: [...new Set(declared.flatMap(({ read }) => read.lostHosts))],
+    lostHosts: mergeLists(declared.map(({ read }) => read.lostHosts)),
     problems: all,
     warnings:
       all.length > 0
@@ -167,4 +167,13 @@ function unreachable(declared: readonly DeclaredHost[]): readonly Warning[] {
     const message = `An apply cannot reach ${problem.hosts.join(', ')}: ${problem.message}`;
     return { ...problem, code: 'cannot-connect', message };
   });
+}
+
+/** Each name as often as any one of the lists has it. */
+function mergeLists(lists: readonly (readonly string[])[]): readonly string[] {
+  const merged = new Map<string, readonly string[]>();
+  for (const list of lists)
+    for (const [name, entries] of Map.groupBy(list, (each) => each))
+      if (entries.length > (merged.get(name)?.length ?? 0)) merged.set(name, entries);
+  return [...merged.values()].flat();
 }

@@ -4,7 +4,7 @@ import { isPinActive } from '../deprecated.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import type { ClusterSettings, Role } from '../fleet.js';
 import { isLoopback, parseJoinUrl } from '../join-url.js';
-import { ENABLED, LOST_HOSTS, PREFIX, ROLLOUT } from '../variables.js';
+import { ENABLED, PREFIX, ROLLOUT } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 
 /** The result of role assignment, as input for cluster-wide validation. */
@@ -25,7 +25,6 @@ export function clusterProblems(outcome: Outcome): readonly Problem[] {
     ...mergeByLocation(outcome.declared.flatMap((host) => host.read.reader.problems)),
     ...bootstrapProblems(outcome),
     ...serverProblems(outcome),
-    ...lostServerProblems(outcome),
     ...joinProblems(outcome),
     ...nodeNameProblems(outcome.declared),
   ];
@@ -102,15 +101,6 @@ function serverProblems({ found, declared, settings, roles, servers }: Outcome):
     problems.push(problemOf(last, 'sqlite-servers', 'node_role', message, names));
   }
   return problems;
-}
-
-/** A name counts only in the edit that adds it, so it has to leave the list before the host can be lost again. */
-function lostServerProblems({ declared, servers }: Outcome): readonly Problem[] {
-  return servers.flatMap(({ name }): readonly Problem[] => {
-    const location = declared.find(({ read }) => read.lostHosts.includes(name))?.read.reader.location(LOST_HOSTS);
-    const message = `${name} is in ${LOST_HOSTS}, but would be a server. If it is lost, make another host a server in its place. If it is back, remove it from that list.`;
-    return location === undefined ? [] : [{ code: 'lost-server', message, ...location, hosts: [name] }];
-  });
 }
 
 function joinProblems({ declared, settings, bootstrap, servers, joinUrl }: Outcome): readonly Problem[] {

@@ -10,6 +10,7 @@ export function guardsOf(project: Project): Pick<ReachedHost, 'hasGuards' | 'has
     ...Object.values(project.definitions).flatMap((each) =>
       each === null || isMounted(null, each) ? [] : `the service ${each.service} does not mount fleet-role.d`,
     ),
+    ...(project.engine !== undefined && !project.mentionsRoleDirectory ? ['no Compose file mounts fleet-role.d'] : []),
     ...project.format1.modifiedScripts.map((name) => `fleet-role.d/${name} was modified`),
   ];
   const [isIntact, isCurrent] = [guardDifferences.length === 0, upgradeScript(project) === ''];

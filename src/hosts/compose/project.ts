@@ -102,6 +102,8 @@ export interface Project {
   readonly volumes: ReadonlyMap<string, string>;
   /** The engine has a volume that Compose created for this project. */
   readonly hasOwnVolumes: boolean;
+  /** A Compose file in use names the role directory. Only read if Docker cannot be used. */
+  readonly mentionsRoleDirectory: boolean;
   readonly hasDirectory: boolean;
   /** The Docker context in use. Only read if it has no container of the project. */
   readonly context: string;
@@ -206,6 +208,7 @@ export function parseProject(result: Result & { readonly kind: 'done' }): Projec
       ...external.map(([key, volume]): [string, string] => [key, volume?.name ?? key]),
     ]),
     hasOwnVolumes: valuesOf('volume').length > 0,
+    mentionsRoleDirectory: lines.includes('mounts-roles'),
     hasDirectory: missing === undefined,
     context: valuesOf('context')[0] || 'in use',
     dockerError: problem?.why ?? null,

@@ -34,7 +34,9 @@ export function writeHolderScript(holder: Role, phase: NodeStorage['phase']): st
 }
 
 /** Precedes a fence, and a stop behind a fence that an earlier release or the operator wrote. */
-export function recordHolderScript({ storage, roleFile }: ReachedHost): string {
+export function recordHolderScript({ storage, roleFile, engine }: ReachedHost): string {
+  // Without Docker, only the role file that the fence replaces shows where the data is.
+  if (engine !== undefined && roleFile === 'server') return writeHolderScript(roleFile, null);
   if (storage?.isSeparate && storage.holder !== null) return writeHolderScript(storage.holder, storage.phase);
   return roleFile === 'nobody' ? '' : writeRoleFilesScript({ [HOLDER_FILE]: null });
 }

@@ -122,10 +122,14 @@ export function unknownObservation(why: string, dataDir: string): ReachedHost {
   };
 }
 
-export function obstacleOf({ user, systemd, isWritable, units }: Machine): string | null {
+export function obstacleOf({ user, systemd, isWritable, units, files, dataDir }: Machine): string | null {
   if (user !== 'root') return `The user ${user} cannot change systemd units. Set ansible_become: true.`;
   if (systemd !== null && systemd < 243)
     return `systemd ${systemd} does not support ExecCondition, which the guards need. Upgrade to systemd 243 or later.`;
+  // A host that has fleet-role's identity file was writable once.
+  const hasTurned = !isWritable && files.has(IDENTITY_FILE);
+  if (hasTurned || files.has('read-only data'))
+    return `${hasTurned ? '/etc' : dataDir} has turned read-only, which usually follows a disk error. Repair the disk, and reboot.`;
   if (!isWritable)
     return '/etc/systemd/system is read-only. Change the role in the configuration that the system is built from.';
   if (units.some((unit) => valueOfFlag(unit, 'datastore-endpoint') !== null)) {

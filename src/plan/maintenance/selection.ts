@@ -2,13 +2,14 @@ import { type Cluster, ROLES } from '../../fleet/fleet.js';
 import { parseK3sVersion } from '../../fleet/k3s-version.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
+import { isDeferred } from '../../state/absence.js';
+import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { memoize } from '../../state/memoize.js';
-import { isSleepingAgent, wasServer } from '../../state/sleeping-agents.js';
 import { runsVersion } from '../turn/checks.js';
 
 // Which hosts a restart or an upgrade covers, and in which order.
@@ -38,7 +39,7 @@ function serversFirst(hosts: readonly HostFacts[], only: string | null): readonl
 export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly HostFacts[] {
   const { hosts, state } = facts;
   const isLeftOut = (host: HostFacts): boolean =>
-    host.current === null ? wasServer(host) && isSleepingAgent(facts, host) : host.node === null && !host.isProvisioned;
+    host.current === null ? wasServer(host) && isDeferred(facts, host) : host.node === null && !host.isProvisioned;
   const isLeader = ({ name }: HostFacts): number => Number(name === state.observed.leader);
   return serversFirst(
     hosts.toSorted((a, b) => isLeader(a) - isLeader(b)),
@@ -66,8 +67,8 @@ export function queueOf(facts: Facts, { pending, active }: MaintenanceRecord): r
 }
 
 /** An agent that sleeps or is taken out is left for a later run, unless its own restart may be why it does not answer. */
-export function isDeferred(facts: Facts, host: HostFacts): boolean {
-  const isAway = isSleepingAgent(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
+export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
+  const isAway = isDeferred(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
   return isAway && maintenanceOf(facts)?.active?.host !== host.name;
 }
 

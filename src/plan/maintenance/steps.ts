@@ -22,7 +22,7 @@ import {
 import {
   continuesRecord,
   invocationOf,
-  isDeferred,
+  isLeftForLater,
   needsMaintenance,
   needsUpgrade,
   queueOf,
@@ -63,7 +63,7 @@ function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: M
     contacted.filter(({ name }) => name !== request.host),
   );
   const queue = selectHosts(facts, request);
-  const awake = queue.filter((host) => !isDeferred(facts, host));
+  const awake = queue.filter((host) => !isLeftForLater(facts, host));
   const refused = unconverged.length > 0 ? unconverged : checkQueue(facts, request, awake.length > 0 ? awake : queue);
   const [first] = awake;
   if (refused.length > 0 || first === undefined) return stop(refused);
@@ -89,7 +89,7 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   if (!continuesRecord(facts, request, record)) return stop([describeUnfinished(facts, record)]);
   const { true: deferred = [], false: queue = [] } = Object.groupBy(
     queueOf(facts, record),
-    (each) => `${isDeferred(facts, each)}`,
+    (each) => `${isLeftForLater(facts, each)}`,
   );
   const [host] = queue;
   if (host === undefined) return planEnd(facts, record, deferred);

@@ -10,6 +10,7 @@ import { isObserved, mayBeServer, membershipOf } from '../../state/voters.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
 import { accessBlocker, hostBlocker, identityBlocker } from './host-blockers.js';
 import { checkPolicies } from './policy.js';
+import { checkWithdrawal } from './withdrawal.js';
 
 // Why a run may change nothing in a cluster. The etcd membership rules are in membership.ts.
 
@@ -40,6 +41,7 @@ const SERVER_CHECKS: readonly Check[] = [
 const CHANGE_CHECKS: readonly Check[] = [
   diagnosed('commit'),
   diagnosed('lists'),
+  checkWithdrawal,
   checkSwaps,
   checkHeadscale,
   checkPolicies,

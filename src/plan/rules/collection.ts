@@ -2,6 +2,7 @@ import { type Role, withArticle } from '../../fleet/fleet.js';
 import { roleEdit } from '../../fleet/topology/role-edit.js';
 import { PREFIX } from '../../fleet/variables.js';
 import type { Refusal } from '../../operations/refusal.js';
+import { absenceOf } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
@@ -14,14 +15,16 @@ export function checkHeadscale(facts: Facts): readonly Refusal[] {
 }
 
 /** By default the playbook sets Headscale up on whichever server bootstraps the cluster, and moves no data there. */
-function checkHeadscalePlacement({ hosts, state }: Facts): readonly Refusal[] {
+function checkHeadscalePlacement(facts: Facts): readonly Refusal[] {
+  const { hosts, state } = facts;
   const next = hosts.find(({ host, entry }) => host.bootstrap && !entry.leaving);
   const former = state.desired.base?.hosts.find(({ bootstrap }) => bootstrap);
   const [from, to] = [former?.headscale, next?.host.headscale];
   if (!former || !next || !from || !to || to.host !== null || from.isInCluster !== to.isInCluster) return [];
   const oldName = from.host ?? former.name;
   const owner = hosts.find(({ entry }) => entry.before?.name === oldName);
-  if (owner === next || next.current?.hostsHeadscale || owner?.isLost) return [];
+  const isLost = owner !== undefined && absenceOf(facts, owner)?.reason === 'lost';
+  if (owner === next || next.current?.hostsHeadscale || isLost) return [];
   const name = owner?.name ?? oldName;
   const fix = to.isInCluster
     ? `Set ${PREFIX}bootstrap: true for ${name} only`
@@ -31,11 +34,13 @@ function checkHeadscalePlacement({ hosts, state }: Facts): readonly Refusal[] {
 }
 
 /** An in-cluster Headscale is a static pod of one server, and its data does not move with the role. */
-function checkHeadscaleServer({ hosts, state }: Facts): readonly Refusal[] {
+function checkHeadscaleServer(facts: Facts): readonly Refusal[] {
+  const { hosts, state } = facts;
   return hosts.flatMap((host): readonly Refusal[] => {
     const { name, current, entry, desiredRole } = host;
     const isHost = entry.before?.hostsHeadscale === true || current?.hostsHeadscale === true;
-    const isServer = current === null ? !host.isLost : host.isMember || host.isUp('server');
+    const isServer =
+      current === null ? absenceOf(facts, host)?.reason !== 'lost' : host.isMember || host.isUp('server');
     if (!isHost || !isServer || desiredRole === 'server') return [];
     const isMoved =
       entry.before?.hostsHeadscale === true &&

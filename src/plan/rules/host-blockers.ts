@@ -9,6 +9,7 @@ import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, advise, inline, type RemedyAction, rejoin } from '../../operations/remedy.js';
+import { absenceOf } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
@@ -65,8 +66,8 @@ const checkAdoption: HostCheck = (facts, host) => {
   if (facts.isAdopted || isExempt || !host.isProvisioned) return null;
   if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;
   const replacesLostServer = host.desiredRole === 'server' && refillsCluster(facts);
-  if (replacesLostServer && (facts.state.intent.forceUnreachable || facts.hosts.some((each) => each.isLost)))
-    return null;
+  const isLost = (each: HostFacts): boolean => absenceOf(facts, each)?.reason === 'lost';
+  if (replacesLostServer && (facts.state.intent.forceUnreachable || facts.hosts.some(isLost))) return null;
   const status = runs === null ? 'is not running k3s' : `runs as ${withArticle(runs)}`;
   const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
   if (runs !== null && replacesLostServer) {

@@ -13,12 +13,13 @@ import {
   withCause,
 } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
+import { absenceOf } from '../../state/absence.js';
+import { isDeadVoter, mayReturnAsVoter } from '../../state/dead-servers.js';
 import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
 import { valueOr } from '../../state/observation.js';
 import { rolloutOf } from '../../state/rollout.js';
-import { isDownForWork } from '../../state/taken-out.js';
 import { isObserved } from '../../state/voters.js';
 import { requireNoServerOut, requireNotTakenOut } from './taken-out.js';
 
@@ -84,10 +85,11 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
     const declare = { kind: 'declare', host: unhealthy.nodeName ?? unhealthy.name, role: 'agent' } as const;
     return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedyOf(declare, APPLY));
   }
-  // An edit that demotes an unreachable server is usually meant to replace it, so a wait would only delay that advice.
+  // An edit that demotes a dead server is usually meant to replace it, so a wait would only delay that advice.
   // A run that has drained a node has more to lose by stopping.
   const hasBegun = facts.hosts.some((each) => each.did('drain'));
-  const isGivenUp = voter.desiredRole === 'nobody' || (voter.desiredRole === 'agent' && !voter.answersSsh && !hasBegun);
+  const isReplaced = voter.desiredRole === 'agent' && isDeadVoter(facts, voter) && !hasBegun;
+  const isGivenUp = voter.desiredRole === 'nobody' || isReplaced || (voter.isDeclaredLost && voter.answersSsh);
   const mayRecover =
     !isGivenUp &&
     !voter.isTakenOut &&
@@ -112,8 +114,7 @@ const requireToken: SafetyRule = (_facts, host) => {
 
 /** An unhealthy voter leaves before its replacement joins. If none can, the voter is worth keeping: it may only be asleep. */
 const requireReachableReplacement: SafetyRule = (facts, host) => {
-  const mayReturn = host.member === 'voter' && (host.current === null || host.hasEtcdDatastore);
-  if (!mayReturn || host.isHealthyVoter || host.needsRejoin || facts.state.intent.rollsBack) return null;
+  if (!mayReturnAsVoter(facts, host)) return null;
   const away = facts.hosts.filter((other) => other.desiredRole === 'server' && !other.isMember && !isObserved(other));
   if (away[0] === undefined) return null;
   const names = away.map(({ name }) => name).join(', ');
@@ -139,10 +140,10 @@ const requireLostServerGone: SafetyRule = (_facts, host) => {
 };
 
 /** A removed server that restarts would join again or bootstrap a second cluster. */
-const requireFencing: SafetyRule = (_facts, host) => {
+const requireFencing: SafetyRule = (facts, host) => {
   // A running server without a datastore joins again as soon as its old member is removed.
   const wouldJoin = host.isUp('server') && !host.hasEtcdDatastore;
-  if ((host.isFenceEnforced && !wouldJoin) || host.isLost) return null;
+  if ((host.isFenceEnforced && !wouldJoin) || absenceOf(facts, host)?.reason === 'lost') return null;
   const message = `${host.name} cannot leave etcd because nothing prevents it from restarting as a server. Activate its guards with ${optionValue('rollout', true)}, then run this again.`;
   return refuse('guards', host, message, ROLLOUT);
 };
@@ -153,7 +154,7 @@ const requireNoDependentJoinUrls: SafetyRule = (facts, host) => {
   // and on one that is down for work, at its uncordon.
   const needsJoinUrl = (other: HostFacts): boolean =>
     other.desiredRole !== 'nobody' &&
-    !isDownForWork(facts, other) &&
+    absenceOf(facts, other)?.reason !== 'taken-out' &&
     (other.current === null || other.isProvisioned) &&
     !(other.member === 'voter' && other.hasEtcdDatastore);
   const others = facts.joinUrls.joiningThrough(host).filter(needsJoinUrl);

@@ -1,17 +1,19 @@
 import type { Refusal } from '../../operations/refusal.js';
 import { bareOption, optionNoun, optionValue } from '../../options.js';
+import { absenceOf } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 
 /** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
-export function checkPolicies({ state, hosts, members }: Facts): readonly Refusal[] {
+export function checkPolicies(facts: Facts): readonly Refusal[] {
+  const { state, hosts, members } = facts;
   const { review, skipGuards } = state.intent;
   if (review === undefined && !skipGuards) return [];
   if (!state.observed.isLive || members.identity === null) return [];
   return hosts.filter(changesRoleOrMembership).flatMap((host): readonly Refusal[] => {
     const { name, desiredRole } = host;
     const change = `${name} would ${desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`}`;
-    const reliesOnLoss = host.isMember && host.isLost && !state.intent.forceUnreachable;
+    const reliesOnLoss = host.isMember && absenceOf(facts, host)?.reason === 'lost' && !state.intent.forceUnreachable;
     const isShown = (what: typeof desiredRole | 'lost'): boolean =>
       review?.includes(state.desired.cluster.name, name, what) === true;
     if (review !== undefined && !(isShown(desiredRole) && (!reliesOnLoss || isShown('lost')))) {

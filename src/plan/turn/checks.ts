@@ -6,12 +6,12 @@ import type { NodeBeforeRestart } from '../../operations/maintenance-record.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { reworded } from '../../operations/refusal.js';
 import { APPLY, MANUAL } from '../../operations/remedy.js';
+import { absenceOf } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import { memoize } from '../../state/memoize.js';
-import { isDownForWork } from '../../state/taken-out.js';
 import { ignores, overrideOf } from '../../state/turn-checks.js';
 import { abbreviate } from '../../state/workloads.js';
 import { disruptionBlocker, hostBlocker } from '../rules/host-blockers.js';
@@ -25,7 +25,8 @@ export function refuse(code: RefusalCode, { name }: HostFacts, message: string, 
 /** A rollout checks the turn of every pending host in each round, so the hosts that can stop a turn are found once. */
 const outOfService = memoize((facts: Facts) =>
   facts.hosts.filter(
-    (host) => host.isCordonedByUs || (unmetEndState(facts, host) !== null && !isDownForWork(facts, host)),
+    (host) =>
+      host.isCordonedByUs || (unmetEndState(facts, host) !== null && absenceOf(facts, host)?.reason !== 'taken-out'),
   ),
 );
 

@@ -8,7 +8,14 @@ import { VAULT_FILE } from '../init/layouts.js';
 /** `words` are those after `fleet-role move`. */
 export async function draftOf(project: Project, words: string): Promise<Draft> {
   const [from = '', to = '', flag] = words.split(' ');
-  return draftMove(project, await resolveMove(project, { from, to, isLost: flag === '--lost' }, async () => true));
+  return draftMove(
+    project,
+    await resolveMove(
+      project,
+      { from, to, isLost: flag === '--lost' },
+      { isShallow: true, lastAsServer: async () => null },
+    ),
+  );
 }
 
 /** Each file has both versions: `«old→new»`. A file that is empty in one version does not exist in it. */

@@ -1,0 +1,30 @@
+import { reportOf } from '../../diagnosis/finding.js';
+import { LOST_HOSTS } from '../../fleet/variables.js';
+import type { Refusal } from '../../operations/refusal.js';
+import { type Advice, advise, git } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import { listOf, namesOf } from '../../state/host-names.js';
+import type { CommitPlace } from '../../state/state.js';
+
+/**
+ * A run applies the commit of its event, however long it was queued and however often it is repeated. Meanwhile, the
+ * operator may have found that the server only sleeps, and reverted the edit. The apply of that revert is refused while
+ * the server sleeps, so the cluster's record does not show it.
+ */
+export function checkWithdrawal({ state, hosts }: Facts): readonly Refusal[] {
+  const { withdrawal, forceUnreachable } = state.intent;
+  if (withdrawal === undefined || forceUnreachable) return [];
+  const members = hosts.filter((host) => host.isMember && withdrawal.hosts.includes(host.name));
+  if (members.length === 0) return [];
+  const tip = `The fleet branch (${withdrawal.commit.slice(0, 12)})`;
+  const cause = withdrawal.isReadable
+    ? `This commit adds ${listOf(members)} to ${LOST_HOSTS}. ${tip} has withdrawn that.`
+    : `This commit adds ${listOf(members)} to ${LOST_HOSTS}. ${tip} may have withdrawn that, and its inventory cannot be read.`;
+  return [reportOf('rollback', { cause, fix: adviseNewestCommit(withdrawal.place), hosts: namesOf(members) })];
+}
+
+function adviseNewestCommit(place: CommitPlace): Advice {
+  if (place.kind === 'upstream') return advise('To catch up, run:', git('pull'));
+  if (place.kind === 'branch') return advise('To return to that branch, run:', git('switch', place.name));
+  return advise('Apply its newest commit instead.');
+}

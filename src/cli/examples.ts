@@ -16,7 +16,7 @@ const EXAMPLES: Readonly<Record<CommandName, Readonly<Record<string, string>>>> 
   },
   move: {
     'Write the edit that makes node3 an agent and node4 a server': 'node3 node4',
-    'The same, if node3 is dead and stays off': 'node3 node4 --lost',
+    'The same, if node3 is dead': 'node3 node4 --lost',
   },
   plan: {
     'Preview your edit without contacting a host': '',

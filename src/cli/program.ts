@@ -157,7 +157,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--action <reference>': 'OWNER/REPOSITORY@REF of the Action. Defaults to the origin of this copy.',
   '--no-workflow': 'Write no workflow, and print the steps for applying from this terminal.',
   '--overwrite': 'Replace a workflow file that has other changes.',
-  '--lost': 'Declare that OLD is dead and stays off, so that the apply removes it from etcd without reaching it.',
+  '--lost': 'Declare that OLD is dead, so that the apply removes it from etcd even if it cannot be reached or changed.',
   '-y, --yes': 'Do not ask for confirmation.',
   '--verbose': 'Print every step and check, as a check run shows them.',
   '--json': 'Print the plan or status as JSON, and everything else to standard error.',

@@ -371,7 +371,7 @@ class ClusterRun {
         this.#steps[index] = { ...entry, state: result.ok ? 'done' : 'failed' };
         this.#reportProgress();
         if (!result.ok && this.#mayGiveUp(step, done)) {
-          this.#stepFailures.set(name, result.reason);
+          this.#giveUp(name, result.reason);
           break;
         }
         if (!result.ok) {
@@ -408,9 +408,15 @@ class ClusterRun {
     return now.node?.hasServerMetadata === true && !isCleaned;
   }
 
-  /**
-   * A drain can take hours. Meanwhile, the dead server may have returned, or the fleet branch may have withdrawn its loss.
-   */
+  /** The run's purpose is stated from its first observation, and no longer includes the demotion of this host. */
+  #giveUp(host: string, reason: string): void {
+    this.#stepFailures.set(host, reason);
+    const { state } = this.#start.facts;
+    const observed = { ...state.observed, stepFailures: new Map(this.#stepFailures) };
+    this.#start = { ...this.#start, facts: new Facts({ ...state, observed }) };
+  }
+
+  /** A drain can take hours. Meanwhile, the dead server may return, or the fleet branch may withdraw its loss. */
   #hasDrainedReplacement(done: readonly DoneStep[]): boolean {
     const facts = this.#facts();
     const awaited = facts.hosts.flatMap((host) => awaitedReplacements(facts, host));

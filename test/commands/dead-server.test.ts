@@ -40,7 +40,7 @@ describe.each<[Death, string]>([
     await declare(session);
     const applied = flat(await session.run('apply'));
     expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
-    expect.soft(applied).not.toContain('is back');
+    expect.soft(applied).not.toContain('but is back');
     expect.soft(applied).toContain('n3 stays set up as a server');
     expect(session.state.machines.n3.roleFile).toBe(death === 'broken engine' ? 'nobody' : 'server');
     for (const command of ['apply', 'drift', 'status']) expect(flat(await session.run(command))).toContain(cause);
@@ -65,7 +65,7 @@ describe.each<[Death, string]>([
 
 test('a server whose fault shows only when it is written to is given up then', async () => {
   const session = await declare(await withDeath('full disk'));
-  expect(flat(await session.run('apply'))).toMatch(/No space left on device.*Applied/);
+  expect(flat(await session.run('apply'))).toMatch(/No space left on device.*Applied: .* remove the lost server n3/);
   expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
 });
 
@@ -79,7 +79,7 @@ test('a server whose k3s is only stopped is fenced, and becomes an agent after i
   session.state = withMachine(session.state, 'n3', { server: 'off' });
   const screen = flat(await session.run('apply'));
   expect(screen).toMatch(/Drained n4.*n3 left etcd.*n4 joined etcd.*agent on n3 is ready/);
-  expect(screen).not.toContain('is back,');
+  expect(screen).not.toContain('but is back');
 });
 
 test.each<Death>(['read-only disk', 'broken engine'])(

@@ -145,3 +145,12 @@ test('a role that moves with an exchange of names is put down to the rename', as
     'through mini1 (formerly mini4) instead of mini4 (formerly mini1),',
   );
 });
+
+test('a listed host that takes the address of a deleted one stays the same host, unless it declares the rename', async () => {
+  const edit = (pink: string) => inventory('red=11 green=12 cyan=21', pink);
+  const { changes, error, warning } = await planEdit(BASE, edit('pink=13'));
+  expect(changes).toEqual(expect.arrayContaining(['connection pink', 'removed blue']));
+  expect(error?.message).toMatch(/^blue cannot be contacted. pink has its address now.*move blue cyan --lost/);
+  expect(warning('possible-rename')?.message).toContain('set fleet_role_previous_name: blue');
+  expect(await changesOf(edit('pink=13<blue'))).toContain('renamed pink, demotion pink');
+});

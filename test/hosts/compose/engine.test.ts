@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, type TestContext, test } from 'vitest';
 import { observe } from '../../../src/hosts/compose/observe.js';
 import { parseProject } from '../../../src/hosts/compose/project.js';
+import { recordHolderScript, writeHolderScript } from '../../../src/hosts/compose/storage-holder.js';
 import { command, tryCommand } from '../../helpers/command.js';
 import { fleetOf } from '../../helpers/inventory.js';
 import { isAlive, temporaryFolder } from '../../helpers/temporary.js';
@@ -17,6 +18,7 @@ const STOPPED = 'Cannot connect to the Docker daemon at unix:///var/run/docker.s
 const STOPPED_29 =
   'failed to connect to the docker API at unix:///var/run/docker.sock; check if the path is correct and if the daemon is running: dial unix /var/run/docker.sock: connect: no such file or directory';
 const CLOSED = 'error during connect: Get "http://docker.sock/v1.47/containers/json?all=1": EOF';
+const OVERRIDE = 'docker-compose.fleet-role.yml';
 const noContext = (name: string) =>
   `Failed to initialize: unable to resolve docker endpoint: context "${name}": context not found: open meta.json: no such file or directory`;
 
@@ -63,6 +65,7 @@ async function createMac({ onTestFinished }: TestContext, options: MacOptions) {
   return {
     bin,
     scripts,
+    write,
     observe: () => observe({ run }, host),
     async listen(path: string) {
       const server = createServer().listen(join(home, path));
@@ -228,4 +231,19 @@ test("root does not see the user's running Colima as stopped", () => {
     engine: undefined,
     dockerError: expect.stringContaining('without ansible_become'),
   });
+});
+
+test.for([
+  ['a listed override', { '.env': `COMPOSE_FILE=docker-compose.yml:${OVERRIDE}`, [OVERRIDE]: 'fleet-role.d' }, true],
+  ['a mount of its own', { 'compose.yaml': './fleet-role.d:/etc/github-runner' }, true],
+  ['an override that is no longer listed', { '.env': `# COMPOSE_FILE=${OVERRIDE}`, [OVERRIDE]: 'fleet-role.d' }, false],
+])('without an engine, the files show whether a project with %s has guards', async ([, files, hasGuards], context) => {
+  const mac = await createMac(context, { ps: fails(STOPPED), contexts: DEFAULT });
+  for (const [name, text] of Object.entries(files)) await mac.write(`node/${name}`, `${text}\n`);
+  expect(await mac.observe()).toMatchObject({ engine: { state: 'stopped' }, hasGuards });
+});
+
+test('a fence without an engine records that the server has the volumes', async (context) => {
+  const mac = await createMac(context, { ps: fails(STOPPED), contexts: DEFAULT });
+  expect(recordHolderScript(await mac.observe())).toBe(writeHolderScript('server', null));
 });

@@ -137,3 +137,12 @@ test.each([
   await Promise.all([hosts.checkConfig(native, step, null), hosts.inspectStart(native, { step }, null)]);
   expect(run.mock.calls.filter(([script]) => script.includes(INSPECT_SCRIPT))).toHaveLength(inspections);
 });
+
+test.each([
+  ['a system that is built read-only', { writable: null }, /configuration that the system is built from/],
+  ['a managed server', { writable: null, '/etc/github-runner/cluster': 'id' }, /^\/etc has turned read-only/],
+  ['a data directory', { 'read-only data': '' }, /^\/var\/lib\/rancher\/k3s has turned read-only/],
+])('a read-only file system is explained for %s', async (_, { writable, ...files }, obstacle) => {
+  const machine = await machineOf(1, 'server', { files });
+  expect(observationOf({ ...machine, isWritable: writable !== null }).obstacle).toMatch(obstacle);
+});

@@ -184,7 +184,9 @@ function declaredGoal(change: Change): readonly ApplyGoal[] {
 function observedGoal(facts: Facts, change: Change, steps: readonly PlannedStep[]): readonly ApplyGoal[] {
   const { desired, observed } = facts.state;
   const host = facts.host(change.host);
-  if (change.kind === 'demotion' && host?.isMember && absenceOf(facts, host)?.reason === 'lost')
+  // A lost server that returns during the run is demoted after all.
+  const isStarted = (): boolean => steps.some((step) => step.host === change.host && step.action === 'start-service');
+  if (change.kind === 'demotion' && host?.isMember && absenceOf(facts, host)?.reason === 'lost' && !isStarted())
     return [{ kind: 'demote', hosts: [host.name], isLost: true }];
   if (host == null || !observed.isLive) return declaredGoal(change);
   const kind = change.kind === 'added' && desired.base === null ? kindWithoutBase(facts, host, steps) : change.kind;

@@ -26,7 +26,7 @@ import { isProvisioningNote, provisioningNotes } from '../plan/provisioning-note
 import { abandonedDrains, hostsToRollBack, withRollback } from '../plan/rollback.js';
 import type { Preflight } from '../preflight/check.js';
 import { Scope } from '../preflight/scope.js';
-import { awaitedReplacements } from '../state/dead-servers.js';
+import { awaitedReplacements, wasGivenUp } from '../state/dead-servers.js';
 import { Facts } from '../state/facts.js';
 import type { DoneStep, HostObservation, PendingWork } from '../state/observation.js';
 import { isSameWork } from '../state/observation.js';
@@ -400,12 +400,12 @@ class ClusterRun {
   /** Whether the failed step only shows that a lost host cannot be changed, as with a full disk. */
   #mayGiveUp(step: Step, done: readonly DoneStep[]): boolean {
     if (this.#options.signal.aborted || this.#stepFailures.has(step.host) || !isHostStep(step)) return false;
-    const [atStart, now] = [this.#start.facts.host(step.host), this.#facts().host(step.host)];
-    if (!now?.isDeclaredLost || atStart?.isHealthyVoter || (now.isMember && now.memberActivity !== 'silent'))
-      return false;
+    const facts = this.#facts();
+    const host = facts.host(step.host);
+    if (host === undefined || this.#start.facts.host(step.host)?.isHealthyVoter) return false;
     // From this step on, the Node no longer shows a later run that the host was a server.
-    const isCleaned = done.some(({ host, action }) => host === step.host && action === 'clean-node');
-    return now.node?.hasServerMetadata === true && !isCleaned;
+    const isCleaned = done.some((each) => each.host === step.host && each.action === 'clean-node');
+    return !isCleaned && wasGivenUp(facts, host);
   }
 
   /** The run's purpose is stated from its first observation, and no longer includes the demotion of this host. */

@@ -124,7 +124,7 @@ function mayDeferAgent({ members, state }: Facts, host: HostFacts, isLost: boole
   // Only the run that has given the server up may vouch for it while its Node is still Ready or cordoned.
   if (node?.hasServerMetadata && pending?.deferred.includes(name) && entry.before?.role !== 'server') return true;
   // A machine that is up but cannot be inspected will not get better by itself.
-  if (isDriftCheck(state.intent) && host.answersSsh) return false;
+  if (isDriftCheck(state.intent) && host.answersSsh && !wasServer(host)) return false;
   if (host.isCordonedByUs || (node?.hasServerMetadata && node.ready)) return false;
   if (!host.isAffected) return true;
   // An added host has registered, or an earlier run has removed the member.

@@ -58,19 +58,25 @@ function lacksGuardFiles({ roleFile, hasGuards, hasEarlierGuards }: ReachedHost)
   return roleFile === null || !(hasGuards || hasEarlierGuards);
 }
 
-/** A voter that is down and leaves etcd, but would work again if its machine or its k3s came back. */
-export function mayReturnAsVoter({ state }: Facts, host: HostFacts): boolean {
-  if (host.member !== 'voter' || host.isHealthyVoter || host.desiredRole === 'server' || state.intent.rollsBack)
-    return false;
-  return host.current === null || host.hasEtcdDatastore;
+/** A lost server that has been neither heard nor demoted since, or a host that was away when it was removed. */
+export function wasGivenUp({ members }: Facts, host: HostFacts): boolean {
+  if (host.isMember) return host.isDeclaredLost && host.memberActivity === 'silent';
+  const { deferred = [], removed = [] } = members.record?.pending ?? {};
+  if (host.node === null) return removed.some((each) => each.host === host.name);
+  return host.node.hasServerMetadata && (host.isDeclaredLost || deferred.includes(host.name));
+}
+
+/** A voter that is down, and that the inventory no longer has as a server. */
+export function isFailedLeavingVoter({ state }: Facts, host: HostFacts): boolean {
+  return host.member === 'voter' && !host.isHealthyVoter && host.desiredRole !== 'server' && !state.intent.rollsBack;
 }
 
 /**
- * The running agents that are to take the place of this voter; empty unless it may return. The removal of its member
- * cannot be undone, so it waits until the first of them has passed the preflight checks and has been drained.
+ * The running agents that are to take the place of a voter that is down. The removal of its member cannot be undone, so
+ * it waits until the first of them has passed the preflight checks and has been drained.
  */
 export function awaitedReplacements(facts: Facts, host: HostFacts): readonly HostFacts[] {
-  if (!mayReturnAsVoter(facts, host) || host.node?.removalRequested) return [];
+  if (!isFailedLeavingVoter(facts, host) || host.node?.removalRequested) return [];
   return facts.hosts.filter((other) => other.needsJoin && other.runningRole === 'agent');
 }
 

@@ -78,13 +78,11 @@ export interface Intent {
   readonly runnerUnknown?: string | undefined;
 }
 
-/** A newer commit of the fleet branch, which no longer declares these hosts lost, or cannot be read. */
-export interface Withdrawal {
-  readonly commit: string;
-  readonly place: CommitPlace;
-  readonly hosts: readonly string[];
-  readonly isReadable: boolean;
-}
+/** The edit declares `hosts` lost. A newer commit of the fleet branch no longer does, or that could not be checked. */
+export type Withdrawal = { readonly hosts: readonly string[] } & (
+  | { readonly kind: 'withdrawn'; readonly commit: string; readonly place: CommitPlace }
+  | { readonly kind: 'unknown'; readonly why: string }
+);
 
 /** The role and membership changes that a pull request's plan showed. */
 export interface Review {

@@ -26,8 +26,9 @@ export function withoutUnusableHosts(state: ClusterState, find: (state: ClusterS
   const deferred = new Set(records.flatMap((record) => record?.pending?.deferred ?? []));
   const suspects = desired.hosts.flatMap((entry) => {
     const machine = observed.hosts.get(entry.host.name);
+    const { name } = entry.host;
     const mayBeGivenUp =
-      isDeclaredLost(desired, entry) || deferred.has(entry.host.name) || entry.listedAt !== undefined;
+      desired.cluster.lostHosts?.includes(name) || deferred.has(name) || entry.listedAt !== undefined;
     return machine?.kind === 'reached' && mayBeGivenUp ? { entry, machine } : [];
   });
   if (suspects.length === 0) return state;

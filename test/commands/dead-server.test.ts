@@ -1,11 +1,12 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { observeWorkloads } from '../../src/cluster/workloads.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { putPod, READY } from '../cluster/objects.js';
-import type { Session } from '../docs/session.js';
-import { die, hangEngine, powerOff, reconnect } from '../model/events.js';
+import { Session } from '../docs/session.js';
+import { die, hangEngine, powerOff, reconnect, wipe } from '../model/events.js';
 import { type Death, quiesce, UNMANAGED, votersOf, withMachine } from '../model/fleet.js';
-import { adopted, flat } from './five-hosts.js';
+import { fleetOf } from '../model/run.js';
+import { adopted, flat, INVENTORY } from './five-hosts.js';
 
 // The server n3 is dead, and n4 replaces it.
 
@@ -67,6 +68,11 @@ test('a server whose fault shows only when it is written to is given up then', a
   const session = await declare(await withDeath('full disk'));
   expect(flat(await session.run('apply'))).toMatch(/No space left on device.*Applied: .* remove the lost server n3/);
   expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
+  expect(flat(await session.run('apply'))).toContain('n3 cannot be changed. No space left on device.');
+  session.edit('-        n3:\n');
+  session.commit();
+  for (let run = 0; run < 2; run++) await session.run('apply --yes');
+  expect(Object.keys(session.state.nodes)).not.toContain('n3');
 });
 
 test('a server that is back is not given up after a failed step', async () => {
@@ -97,6 +103,26 @@ test.each<Death>(['read-only disk', 'broken engine'])(
   },
 );
 
+test('an apply of another move does not wait for a server whose disk is read-only', async () => {
+  const session = await withDeath('read-only disk');
+  await session.run('move n2 n5');
+  session.commit();
+  const onWait = () => expect.unreachable('The apply waits.');
+  expect(flat(await session.run('apply --yes', { exitCode: 1, onWait }))).toContain('/etc has turned read-only');
+});
+
+test('before the adoption, the way on is to power the server off', async () => {
+  const fleet = fleetOf(['SS', 'SS', 'SS', 'AA', 'AA'], { systemd: true, guarded: false });
+  const session = await Session.start(INVENTORY, quiesce(die(fleet, 'n3', 'read-only disk')));
+  onTestFinished(() => session.close());
+  await declare(session);
+  const refused = await session.run('apply --yes --force-unreachable', { exitCode: 1 });
+  expect(flat(refused)).toContain('If n3 is beyond repair, power it off and run this again.');
+  session.state = powerOff(session.state, 'n3');
+  await session.run('apply --yes --force-unreachable');
+  expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
+});
+
 test('a member that still works in a hung engine is kept, and the refusal names both ways on', async () => {
   const session = await declare(await adopted(false));
   session.state = hangEngine(session.state, 'n3');
@@ -105,16 +131,21 @@ test('a member that still works in a hung engine is kept, and the refusal names 
 });
 
 describe('the replacement is drained first', () => {
-  test('so a failed drain costs no member, and the failure says how many work', async () => {
-    const session = await declare(await withDeath(null));
-    const screen = flat(await session.run('apply', { exitCode: 1, failing: 'drain' }));
-    expect(voters(session)).toEqual(['n1', 'n2', 'n3']);
-    expect(screen).toContain('etcd has 3 members, of which 2 work, so the cluster has no fault tolerance left.');
-  });
+  test.each([powerOff, wipe])(
+    'so a failed drain costs no member, and the failure says how many work (%#)',
+    async (fault) => {
+      const session = await declare(await adopted());
+      session.state = quiesce(fault(session.state, 'n3'));
+      const screen = flat(await session.run('apply', { exitCode: 1, failing: 'drain' }));
+      expect(voters(session)).toEqual(['n1', 'n2', 'n3']);
+      expect(screen).toContain('etcd has 3 members, of which 2 work, so the cluster has no fault tolerance left.');
+    },
+  );
 
   test('a later failure gives the members that remain, and the next apply continues', async () => {
-    const session = await declare(await withDeath(null));
+    const session = await declare(await withDeath('read-only disk'));
     expect(flat(await session.run('apply', { exitCode: 1, failing: 'stop-service' }))).toContain('etcd has 2 members');
+    expect(await session.run('drift', { exitCode: 1 })).not.toContain('Refused');
     await session.run('apply');
     expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
   });
@@ -126,7 +157,7 @@ describe('the replacement is drained first', () => {
       counts.add(votersOf(state, 0).length);
       return action === 'drain' && host === 'n4' ? quiesce(reconnect(state, 'n3')) : state;
     };
-    await session.run('apply --yes', { beforeStep });
+    expect(flat(await session.run('apply --yes', { beforeStep }))).toMatch(/Applied: .*demote n3 to agent/);
     expect([...counts].sort()).toEqual([3, 4]);
     expect(session.state.machines.n3.agent).toBe('runs');
   });

@@ -153,6 +153,15 @@ test('a loss that is withdrawn during the drain removes no member', async () => 
   expect(session.state.nodes.n4.cordoned).toBe(false);
 });
 
+test('a newer commit that cannot be read may have withdrawn the loss', async () => {
+  const session = await merged();
+  session.edit('-        n5:\n+        n5: [\n');
+  session.commit();
+  session.switchTo('HEAD~');
+  expect(flat(await session.run('apply --yes', { exitCode: 1 }))).toContain('could not be checked for a revert');
+  expect(voters(session)).toEqual(['n1', 'n2', 'n3']);
+});
+
 test('a newer commit that keeps the declaration does not withdraw it', async () => {
   const session = await merged();
   session.edit('         n5:\n+# A comment\n');

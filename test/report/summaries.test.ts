@@ -70,7 +70,11 @@ const EDITS: readonly Edit[] = [
   ['a new machine replaces the first server', (text) => text.replace('mini-1:', 'mini-6:')],
   [
     'the machine of a removed agent is given the name of a server',
-    (text) => without(text, 'mini-4').replace('{ ansible_host: 10.0.0.2 }', '{ ansible_host: mini-4 }'),
+    (text) =>
+      without(text, 'mini-4').replace(
+        '{ ansible_host: 10.0.0.2 }',
+        '{ ansible_host: mini-4, fleet_role_previous_name: mini-4 }',
+      ),
     (text) => text.replace('mini-2:', 'mini-2: { ansible_host: 10.0.0.2 }'),
   ],
   ['a server is removed, and an agent takes its place', (text) => toServers(without(text, 'mini-2'), 'mini-4')],

@@ -16,7 +16,7 @@ import { isDeadVoter } from '../../state/dead-servers.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isOrWasServer } from '../../state/host-index.js';
-import type { HostDetector } from '../finding.js';
+import type { Finding, HostDetector } from '../finding.js';
 
 // How to give up a machine that is down. Only the operator knows whether it returns, so the remedy is always to
 // reconnect or repair it, and the text and the fallback are for the other case.
@@ -35,7 +35,8 @@ export function adviseIfLost(facts: Facts, host: HostFacts): Advice {
 export function orReplace(detector: HostDetector): HostDetector {
   return (facts, host) => {
     const found = detector(facts, host);
-    if (found === null || !host.answersSsh || !isDeadVoter(facts, host) || !canDeclareLost(facts, host)) return found;
+    if (found === null || !host.answersSsh || !isDeadVoter(facts, host) || host.isDeclaredLost) return found;
+    if (!facts.isAdopted) return orPowerOff(facts, host, found);
     // A server that is taken out is expected to be down, and one that was not checked has no replacement to name.
     if (host.desiredRole === 'server' && !facts.state.observed.replacements?.has(host.name)) return found;
     const [ifDead, ...actions] =
@@ -52,8 +53,16 @@ export function orReplace(detector: HostDetector): HostDetector {
   };
 }
 
+/** Before the adoption, no guard is known to hold the server, so it can be given up only once it is off. */
+function orPowerOff({ ties }: Facts, { name, current }: HostFacts, found: Finding): Finding {
+  if (current === null || ties.conflicts.has(name)) return found;
+  const text = `If ${name} is beyond repair, power it off and run this again. ${found.fix.text}`;
+  return { ...found, fix: withFallback({ ...found.fix, text }, { kind: 'power-off', host: name }, STATUS) };
+}
+
 /** Continues "if HOST". */
-function fateOf({ answersSsh }: HostFacts): string {
+function fateOf({ ties }: Facts, { name, answersSsh }: HostFacts): string {
+  if (ties.conflicts.has(name)) return 'is dead and another machine has its address';
   return answersSsh ? 'is beyond repair' : 'stays off';
 }
 
@@ -98,24 +107,24 @@ function byReplacement(facts: Facts, host: HostFacts): Fallback {
     case undefined:
       // A status expects such a server back, and names no replacement.
       if (host.isTakenOut) return [`If ${name} never returns, see docs/drain.md#if-it-never-returns.`, STATUS];
-      return [`If ${name} ${fateOf(host)}, run ${quoteCommands(STATUS)} to find a replacement.`, STATUS];
+      return [`If ${name} ${fateOf(facts, host)}, run ${quoteCommands(STATUS)} to find a replacement.`, STATUS];
     case 'found':
       return byMove(facts, host, replacement.host);
     case 'none': {
       const [, ...withoutSpare] = byEdit(facts, host, 'nobody', 'replace it in the inventory');
-      const text = `${replacement.why} If ${name} ${fateOf(host)}, see docs/operations.md#without-a-spare-agent.`;
+      const text = `${replacement.why} If ${name} ${fateOf(facts, host)}, see docs/operations.md#without-a-spare-agent.`;
       return [text, ...withoutSpare];
     }
   }
 }
 
-function byMove({ state }: Facts, subject: HostFacts, to: string): Fallback {
+function byMove(facts: Facts, subject: HostFacts, to: string): Fallback {
   const { name, host, desiredRole } = subject;
   const move = { kind: 'move', host: name, to, lost: true } as const;
   const unpin = host.pinned && desiredRole === 'server' ? 'remove its pin from the inventory and ' : '';
-  const others = [...(state.observed.replacements?.keys() ?? [])].filter((each) => each !== name);
+  const others = [...(facts.state.observed.replacements?.keys() ?? [])].filter((each) => each !== name);
   const together = others.length === 0 ? '' : `${others.join(', ')} must return, or be replaced in the same edit. `;
-  const text = `${together}Only if ${name} ${fateOf(subject)}, ${unpin}replace it:`;
+  const text = `${together}Only if ${name} ${fateOf(facts, subject)}, ${unpin}replace it:`;
   return [text, { kind: 'power-off', host: name }, move, APPLY];
 }
 

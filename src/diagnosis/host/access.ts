@@ -37,7 +37,9 @@ export const unreachable: HostDetector = (facts, subject) => {
   if (subject.answersSsh)
     return finding(
       error,
-      isDeadVoter(facts, subject) ? 'Fix that, and run this again.' : `${name} is up, so fix that and run this again.`,
+      subject.node?.ready === false
+        ? 'Fix that, and run this again.'
+        : `${name} is up, so fix that and run this again.`,
       { kind: 'reconnect', host: name },
     );
   const [recovery] = facts.members.recoveries.pending;

@@ -70,8 +70,15 @@ export function observationOf(machine: Machine): ReachedHost {
     token: knownIfRoot(hasToken),
     nodePasswords: user === 'root' ? [files.get(NODE_PASSWORD)?.text?.trim() ?? []].flat() : undefined,
     hasPods: files.has('pods'),
-    obstacle: obstacleOf(machine),
+    obstacle: obstacleOf(machine) ?? fullDiskOf(machine, services.server),
   };
+}
+
+/** root can still write to the reserved blocks of a full disk, so it is an obstacle only once the server has failed. */
+function fullDiskOf({ files, dataDir }: Machine, server: ServiceObservation): string | null {
+  const hasFailed = server.state !== 'absent' && (server.state !== 'running' || server.isCrashLooping === true);
+  if (!files.has('full disk') || !files.has(IDENTITY_FILE) || !hasFailed) return null;
+  return `The disk of ${dataDir} is full. Free some space on it.`;
 }
 
 function factsTextOf({ files }: Machine): string {

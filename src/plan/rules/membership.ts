@@ -14,7 +14,7 @@ import {
 } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
 import { absenceOf } from '../../state/absence.js';
-import { isDeadVoter, mayReturnAsVoter } from '../../state/dead-servers.js';
+import { isDeadVoter, isFailedLeavingVoter } from '../../state/dead-servers.js';
 import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
@@ -90,8 +90,11 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
   const hasBegun = facts.hosts.some((each) => each.did('drain'));
   const isReplaced = voter.desiredRole === 'agent' && isDeadVoter(facts, voter) && !hasBegun;
   const isGivenUp = voter.desiredRole === 'nobody' || isReplaced || (voter.isDeclaredLost && voter.answersSsh);
+  // A disk that has turned read-only does not recover by itself, whereas Docker may be about to start.
+  const hasLastingFault = voter.unknownState === null && voter.current !== null && isDeadVoter(facts, voter);
   const mayRecover =
     !isGivenUp &&
+    !hasLastingFault &&
     !voter.isTakenOut &&
     (voter.current === null || voter.unknownState !== null || voter.hasEtcdDatastore);
   const refusal = refuseBecauseOf(facts, 'unhealthy-voter', host, cause, voter);
@@ -114,7 +117,8 @@ const requireToken: SafetyRule = (_facts, host) => {
 
 /** An unhealthy voter leaves before its replacement joins. If none can, the voter is worth keeping: it may only be asleep. */
 const requireReachableReplacement: SafetyRule = (facts, host) => {
-  if (!mayReturnAsVoter(facts, host)) return null;
+  const mayReturn = host.current === null || host.hasEtcdDatastore;
+  if (!mayReturn || !isFailedLeavingVoter(facts, host)) return null;
   const away = facts.hosts.filter((other) => other.desiredRole === 'server' && !other.isMember && !isObserved(other));
   if (away[0] === undefined) return null;
   const names = away.map(({ name }) => name).join(', ');

@@ -1,5 +1,4 @@
-import { reportOf } from '../../diagnosis/finding.js';
-import { LOST_HOSTS } from '../../fleet/variables.js';
+import { finding, reportOf, sentence } from '../../diagnosis/finding.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { type Advice, advise, git } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
@@ -16,10 +15,14 @@ export function checkWithdrawal({ state, hosts }: Facts): readonly Refusal[] {
   if (withdrawal === undefined || forceUnreachable) return [];
   const members = hosts.filter((host) => host.isMember && withdrawal.hosts.includes(host.name));
   if (members.length === 0) return [];
-  const tip = `The fleet branch (${withdrawal.commit.slice(0, 12)})`;
-  const cause = withdrawal.isReadable
-    ? `This commit adds ${listOf(members)} to ${LOST_HOSTS}. ${tip} has withdrawn that.`
-    : `This commit adds ${listOf(members)} to ${LOST_HOSTS}. ${tip} may have withdrawn that, and its inventory cannot be read.`;
+  const declares = `This commit declares ${listOf(members)} lost`;
+  if (withdrawal.kind === 'unknown') {
+    const cause = `${declares}, and the fleet branch could not be checked for a revert of that. ${sentence(withdrawal.why)}`;
+    return [
+      reportOf('unknown-state', { ...finding(cause, 'When that is fixed, run this again.'), hosts: namesOf(members) }),
+    ];
+  }
+  const cause = `${declares}, but the fleet branch (${withdrawal.commit.slice(0, 12)}) has withdrawn that.`;
   return [reportOf('rollback', { cause, fix: adviseNewestCommit(withdrawal.place), hosts: namesOf(members) })];
 }
 

@@ -146,3 +146,17 @@ test.each([
   const machine = await machineOf(1, 'server', { files });
   expect(observationOf({ ...machine, isWritable: writable !== null }).obstacle).toMatch(obstacle);
 });
+
+test.each([
+  [
+    'failed',
+    { 'unit k3s.service': `ActiveState=failed\nFragmentPath=${UNITS.server}` },
+    expect.stringContaining('is full'),
+  ],
+  ['running', { 'runs k3s.service': 'k3s server' }, null],
+])('a full disk is an obstacle only on a server that is down: %s', async (_, state, obstacle) => {
+  const machine = await machineOf(1, 'server', {
+    files: { writable: '', 'full disk': '', '/etc/github-runner/cluster': 'id', ...state },
+  });
+  expect(observationOf(machine).obstacle).toEqual(obstacle);
+});

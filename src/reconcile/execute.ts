@@ -260,8 +260,7 @@ class ClusterRun {
   }
 
   async #rollBack(formerAgents: readonly string[]): Promise<void> {
-    const steps = this.#steps.filter(({ host }) => !this.#stepFailures.has(host));
-    const names = hostsToRollBack(this.#facts(), steps, formerAgents);
+    const names = hostsToRollBack(this.#facts(), this.#withoutGivenUp(this.#steps), formerAgents);
     if (names.length === 0) return;
     this.#rollback = names;
     this.#skipped.clear();
@@ -413,7 +412,13 @@ class ClusterRun {
     this.#stepFailures.set(host, reason);
     const { state } = this.#start.facts;
     const observed = { ...state.observed, stepFailures: new Map(this.#stepFailures) };
-    this.#start = { ...this.#start, facts: new Facts({ ...state, observed }) };
+    const { changes } = makePlan(this.#assessment.input, state.intent, observed);
+    this.#start = { facts: new Facts({ ...state, observed }), changes };
+  }
+
+  /** Leaves out what the run had begun on the hosts that it has given up. */
+  #withoutGivenUp(steps: readonly PlannedStep[]): readonly PlannedStep[] {
+    return steps.filter((step) => !(this.#stepFailures.has(step.host) && isHostStep(step)));
   }
 
   /** A drain can take hours. Meanwhile, the dead server may return, or the fleet branch may withdraw its loss. */
@@ -567,12 +572,12 @@ class ClusterRun {
   }
 
   /** The executed steps, followed by the remaining ones. */
-  #plan(refusals: readonly Refusal[]): ClusterPlan {
-    const steps = [...this.#steps, ...this.#remaining.steps].map((step, index) => ({ ...step, number: index + 1 }));
+  #plan(refusals: readonly Refusal[], executed: readonly PlannedStep[] = this.#steps): ClusterPlan {
+    const steps = [...executed, ...this.#remaining.steps].map((step, index) => ({ ...step, number: index + 1 }));
     // A demotion that is still planned may never happen, so the result speaks only of those that did.
     const current = this.#remaining.notes.filter((note) => note.code !== 'leftover-keys' && !isProvisioningNote(note));
     const notes = [...current, ...provisioningNotes(this.#start.facts), ...this.#notes];
-    this.#outline ??= outlineOf(this.#start.facts, this.#start.changes, steps);
+    this.#outline ??= outlineOf(this.#start.facts, this.#start.changes, this.#withoutGivenUp(steps));
     return withPreflight({ ...this.#remaining, ...this.#outline, steps, refusals, notes }, this.#gate.latest);
   }
 
@@ -582,7 +587,9 @@ class ClusterRun {
       ({ hosts }) => hosts.length === 0 || !hosts.every((host) => this.#failedHosts.includes(host)),
     );
     this.#outline = null;
-    return { plan: this.#plan(withObstaclesOfApply(this.#state, refusals)), failures: this.#failures };
+    // The step that showed a lost host to be unusable is no failure of the run. The note on that host has its error.
+    const executed = this.#steps.filter(({ host, state }) => !(state === 'failed' && this.#stepFailures.has(host)));
+    return { plan: this.#plan(withObstaclesOfApply(this.#state, refusals), executed), failures: this.#failures };
   }
 }
 

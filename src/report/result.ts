@@ -51,9 +51,8 @@ function clusterResult(
   if (steps.length === 0) return notes.some(isUnapplied) ? 'drifted' : 'unchanged';
   if (COMMANDS[mode].report === 'drift') return 'drifted';
   if (!executesSteps(report)) return 'planned';
-  // An apply that leaves steps unfinished without a refusal has failed. The run lists its failures itself, because
-  // a step that fails on a lost host is not one.
-  return steps.every(({ state }) => state === 'done' || state === 'failed') ? 'applied' : 'failed';
+  // An apply that leaves steps unfinished without a refusal has failed.
+  return steps.every(({ state }) => state === 'done') ? 'applied' : 'failed';
 }
 
 /** Whether the run executes its steps. */

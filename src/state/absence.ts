@@ -118,7 +118,7 @@ function mayDeferAgent({ members, state }: Facts, host: HostFacts, isLost: boole
   const hasWrongSettings = state.observed.isLive && host.host.connectionProblem !== null;
   if (hasWrongSettings || entry.movedAcross !== null || isRenamed) return false;
   if (host.isMember || (host.host.nodeName === null && !members.areAllMatched)) return false;
-  if (wasServer(host) && isLost) return true;
+  if (wasServer(host) && (isLost || state.observed.stepFailures?.has(name))) return true;
   const pending = members.record?.pending;
   if (pending?.unverified.includes(name)) return false;
   // Only the run that has given the server up may vouch for it while its Node is still Ready or cordoned.

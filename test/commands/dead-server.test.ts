@@ -3,6 +3,7 @@ import { observeWorkloads } from '../../src/cluster/workloads.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { putPod, READY } from '../cluster/objects.js';
 import { Session } from '../docs/session.js';
+import { sweep } from '../helpers/sweeps.js';
 import { die, hangEngine, powerOff, reconnect, wipe } from '../model/events.js';
 import { type Death, quiesce, UNMANAGED, votersOf, withMachine } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
@@ -52,7 +53,7 @@ describe.each<[Death, string]>([
     expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
   });
 
-  test.each(['at once', 'later'])('can be deleted from the inventory %s', async (when) => {
+  test.each(sweep(['at once', 'later']))('can be deleted from the inventory %s', async (when) => {
     const session = await declare(await withDeath(death));
     if (when === 'later') await session.run('apply');
     session.edit('-        n3:\n');
@@ -68,7 +69,9 @@ test('a server whose fault shows only when it is written to is given up then', a
   const session = await declare(await withDeath('full disk'));
   expect(flat(await session.run('apply'))).toMatch(/No space left on device.*Applied: .* remove the lost server n3/);
   expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
-  expect(flat(await session.run('apply'))).toContain('n3 cannot be changed. No space left on device.');
+  const repeated = flat(await session.run('apply'));
+  expect(repeated).toContain('n3 cannot be changed. No space left on device.');
+  expect(repeated).not.toContain('Applied');
   session.edit('-        n3:\n');
   session.commit();
   for (let run = 0; run < 2; run++) await session.run('apply --yes');
@@ -198,4 +201,15 @@ describe("a dead server's replica", () => {
       'allows no disruption',
     );
   });
+});
+
+test('a demotion that fails half way on a lost server is not reported as done', async () => {
+  const session = await declare(await adopted());
+  session.state = withMachine(session.state, 'n3', { server: 'off' });
+  for (const result of [
+    /Applied: .* remove the lost server n3 from etcd\.$/,
+    /n3 stays set up as a server(?!.*Applied.*n3)/,
+  ])
+    expect(flat(await session.run('apply --yes', { failing: 'set-datastore-aside' }))).toMatch(result);
+  expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
 });

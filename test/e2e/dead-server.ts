@@ -3,8 +3,8 @@ import type { ActionResult } from '../helpers/action.js';
 import { type ActionEvent, plainEvent, pullRequestEvent, pushEvent, scheduleEvent } from '../helpers/events.js';
 import { unwrapped } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
-import type { Machine } from '../test-fleet/machine.js';
 import { expectInService } from './in-service.js';
+import { inMacTerminal } from './mac-login.js';
 import { describeRun, expectResult, stepsOf } from './scenario.js';
 
 /** An operator's repository and its workflow. */
@@ -18,8 +18,8 @@ export interface Operator {
 
 /** How a server dies and is repaired. */
 export interface Death {
-  strike(machine: Machine): Promise<unknown>;
-  repair(machine: Machine): Promise<unknown>;
+  strike(fleet: Fleet, name: string): Promise<unknown>;
+  repair(fleet: Fleet, name: string): Promise<unknown>;
   /** What the nightly check has to name. */
   readonly cause: string;
   /** The fence is written although the host is dead. */
@@ -27,29 +27,34 @@ export interface Death {
 }
 
 export const POWER_LOSS: Death = {
-  strike: (machine) => machine.kill(),
-  repair: (machine) => machine.start(),
+  strike: (fleet, name) => fleet.machine(name).kill(),
+  repair: (fleet, name) => fleet.machine(name).start(),
   cause: 'does not answer SSH',
 };
 
 /** After a disk error, the kernel remounts the file system. etcd exits at its next write, and k3s cannot start again. */
 export const READ_ONLY_DISK: Death = {
-  strike: (machine) =>
-    machine.run(`set -e
+  strike: (fleet, name) =>
+    fleet.machine(name).run(`set -e
 for path in /etc /var/lib/rancher/k3s; do mount --rbind $path $path; mount -o remount,bind,ro $path; done
 systemctl restart --no-block k3s`),
-  async repair(machine) {
-    await machine.kill();
-    await machine.start();
+  async repair(fleet, name) {
+    await fleet.machine(name).kill();
+    await fleet.machine(name).start();
   },
   cause: 'has turned read-only',
 };
 
-const colima = (verb: string) => `runuser -l fleet -c 'PATH=/opt/homebrew/bin:$PATH; colima ${verb}'`;
-
 export const BROKEN_DOCKER: Death = {
-  strike: (machine) => machine.run(`${colima('stop')} && systemctl mask --runtime docker && ! ${colima('start')}`),
-  repair: (machine) => machine.run(`systemctl unmask --runtime docker && ${colima('start')}`),
+  async strike(fleet, name) {
+    await inMacTerminal(fleet, name, 'colima stop');
+    await fleet.machine(name).run('systemctl mask --runtime docker');
+    await expect(inMacTerminal(fleet, name, 'colima start')).rejects.toThrow();
+  },
+  async repair(fleet, name) {
+    await fleet.machine(name).run('systemctl unmask --runtime docker');
+    await inMacTerminal(fleet, name, 'colima start');
+  },
   cause: 'The Docker engine on',
   isFenced: true,
 };
@@ -58,7 +63,7 @@ export const BROKEN_DOCKER: Death = {
 export async function replaceDeadServer(operator: Operator, dead: string, witness: string, death: Death) {
   const { fleet, run, tip, edit } = operator;
   const survivors = (await fleet.voters(witness)).filter((name) => name !== dead);
-  await death.strike(fleet.machine(dead));
+  await death.strike(fleet, dead);
   await fleet.until(`${dead} is NotReady`, async () => {
     const ready = await fleet.ready(witness);
     return survivors.every((name) => ready.includes(name)) && !ready.includes(dead);
@@ -95,7 +100,7 @@ export async function replaceDeadServer(operator: Operator, dead: string, witnes
 export async function returnDeadServer({ fleet, run, tip }: Operator, dead: string, witness: string, death: Death) {
   const voters = await fleet.voters(witness);
   const machine = fleet.machine(dead);
-  await death.repair(machine);
+  await death.repair(fleet, dead);
   const isUp = 'systemctl is-active ssh && { ! systemctl is-enabled docker || systemctl is-active docker; }';
   await fleet.until(`${dead} has booted`, async () => (await machine.try(isUp)).code === 0);
   const applied = await run(plainEvent('workflow_dispatch', await tip()), { mode: 'apply' });

@@ -1,9 +1,7 @@
-import { join } from 'node:path';
 import { split } from 'shlex';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { FixCommand } from '../../src/operations/remedy.js';
 import type { ClusterStatus } from '../../src/status/status.js';
-import { command } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { unwrapped, Workstation } from '../helpers/workstation.js';
@@ -13,6 +11,7 @@ import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { composeEnv, instances, restartedSince, roleFile } from './host-state.js';
 import { expectInService } from './in-service.js';
 import { readVolume, writeVolume } from './local-volumes.js';
+import { inMacTerminal, onMac } from './mac-login.js';
 import { stages } from './scenario.js';
 
 // The everyday faults of a Mac, each repaired by doing only what status prints. Then a rollback, a restart and a drain.
@@ -23,8 +22,6 @@ const isFullSuite = inject('isFullSuite');
 const SERVERS = isFullSuite ? [MAC, 'mini-2', 'mini-3'] : [MAC];
 const AGENT = `mini-${SERVERS.length + 1}`;
 const stage = stages();
-/** What Homebrew adds to a user's profile. A command that sshd runs does not get it. */
-const PROFILE = 'PATH=/opt/homebrew/bin:$PATH; ';
 
 let fleet: Fleet;
 let user: Workstation;
@@ -38,15 +35,9 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([fleet?.close(), user?.close()]));
 
-function ssh(name: string, line: string): Promise<string> {
-  const knownHosts = `-oUserKnownHostsFile=${join(user.home, '.ssh/known_hosts')}`;
-  const login = ['-F', 'none', '-oBatchMode=yes', knownHosts, '-i', fleet.privateKeyFile];
-  return command('ssh', [...login, `fleet@${fleet.machine(name).address}`, line], { timeout: 180_000 });
-}
-
 /** Runs a printed command in a terminal on its host, or in the fleet repository. */
 async function follow({ host, command }: FixCommand): Promise<void> {
-  if (host !== null) return void (await ssh(host, PROFILE + command));
+  if (host !== null) return void (await inMacTerminal(fleet, host, command));
   const { code, stdout, stderr } = await user.run([...split(command).slice(1), '--yes']);
   expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
 }
@@ -94,14 +85,14 @@ stage('a hung engine is restarted', async () => {
   await mac.run('kill -STOP $(systemctl show -p MainPID --value docker)');
   const restart = await engineCommand();
   expect(await mac.run('cat /proc/[0-9]*/comm 2>/dev/null || :')).not.toMatch(/^docker$/m);
-  await ssh(MAC, restart);
+  await onMac(fleet, MAC, restart);
   expect(codesOf(await untilHealthy())).not.toContain('missing-services');
 });
 
 stage('a stopped engine, whose context is gone, is started', async () => {
-  await ssh(MAC, `${PROFILE}colima stop`);
-  expect(await ssh(MAC, `${PROFILE}docker context ls --quiet`)).toBe('default\n');
-  await ssh(MAC, await engineCommand());
+  await inMacTerminal(fleet, MAC, 'colima stop');
+  expect(await inMacTerminal(fleet, MAC, 'docker context ls --quiet')).toBe('default\n');
+  await onMac(fleet, MAC, await engineCommand());
   await untilHealthy();
   expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
 });
@@ -123,7 +114,7 @@ if (isFullSuite) {
 
   stage('after "docker compose down -v", the server rejoins and no work is left', async () => {
     // The role actuator is an orphan to this command. If it stayed, it would keep the datastore's volume in use.
-    await ssh(MAC, `${PROFILE}cd ${DIRECTORY} && docker compose --profile '*' down -v --remove-orphans`);
+    await inMacTerminal(fleet, MAC, `cd ${DIRECTORY} && docker compose --profile '*' down -v --remove-orphans`);
     const followed: string[] = [];
     for (let round = 0; round < 10; round++) {
       const { problems } = await status();
@@ -141,7 +132,7 @@ if (isFullSuite) {
     expect(await fleet.voters()).toEqual(['mini-1', 'mini-2', 'mini-3']);
 
     const before = await instances(fleet, TOOL);
-    const playbook = await ssh(MAC, `${PROFILE}cd ${DIRECTORY} && docker compose --profile server up -d 2>&1`);
+    const playbook = await inMacTerminal(fleet, MAC, `cd ${DIRECTORY} && docker compose --profile server up -d 2>&1`);
     expect(playbook).not.toMatch(/Creat|Recreat|Start/);
     expect(await instances(fleet, TOOL)).toEqual(before);
   });
@@ -191,7 +182,7 @@ if (isFullSuite) {
       host: null,
       command: `fleet-role drain ${MAC}`,
     });
-    await ssh(MAC, `${PROFILE}colima stop`);
+    await inMacTerminal(fleet, MAC, 'colima stop');
     const { stdout } = await user.run(['uncordon', MAC, '--yes', '--json']);
     const [start] = JSON.parse(stdout).clusters[0].refusals[0].remedy.actions;
     expect(start).toMatchObject({ kind: 'start-engine', host: MAC });

@@ -12,7 +12,7 @@ if ! found=$(ask_docker 8 ps -aq --no-trunc --filter "$label"); then
   printf '%s\n' "$found" | sed 's/^/docker /'
   describe_engines "${1-}" "$label" "$found"
   # Without an engine, only the files show whether the containers have the guards: the override, or a mount of their own.
-  if { printenv COMPOSE_FILE; grep -sE '^ *(export +)?COMPOSE_FILE=' .env; } | grep -qF "$OVERRIDE" ||
+  if export -p | grep -shE '^ *(export +)?COMPOSE_FILE=' - .env | grep -qF "$OVERRIDE" ||
     grep -lsF fleet-role.d ./*.yml ./*.yaml | grep -qvF "$OVERRIDE"; then
     echo mounts-roles
   fi

@@ -27,8 +27,10 @@ export function withoutUnusableHosts(state: ClusterState, find: (state: ClusterS
   const suspects = desired.hosts.flatMap((entry) => {
     const machine = observed.hosts.get(entry.host.name);
     const { name } = entry.host;
+    // A drift check has no edit, and knows an unfinished replacement only by the list. An old name may be a server again.
+    const isListed = desired.cluster.lostHosts?.includes(name) && entry.host.role !== 'server';
     const mayBeGivenUp =
-      desired.cluster.lostHosts?.includes(name) || deferred.has(name) || entry.listedAt !== undefined;
+      isDeclaredLost(desired, entry) || isListed || deferred.has(name) || entry.listedAt !== undefined;
     return machine?.kind === 'reached' && mayBeGivenUp ? { entry, machine } : [];
   });
   if (suspects.length === 0) return state;

@@ -78,6 +78,16 @@ test('a server whose fault shows only when it is written to is given up then', a
   expect(Object.keys(session.state.nodes)).not.toContain('n3');
 });
 
+test('old names of the other servers in the list do not keep a dead one from being replaced', async () => {
+  const inventory = INVENTORY.replace('enabled: true', 'enabled: true, fleet_role_lost_hosts: [n1, n2]');
+  const session = await Session.start(inventory, fleetOf(['SS', 'SS', 'SS', 'AA', 'AA'], { systemd: true }));
+  onTestFinished(() => session.close());
+  await session.run('apply');
+  session.state = quiesce(die(session.state, 'n3', 'read-only disk'));
+  await (await declare(session)).run('apply');
+  expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
+});
+
 test('a server that is back is not given up after a failed step', async () => {
   const session = await declare(await adopted());
   await session.run('apply', { exitCode: 1, inject: ({ host }) => (host === 'n3' ? 'fail' : undefined) });

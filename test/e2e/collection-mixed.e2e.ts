@@ -11,6 +11,7 @@ import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { BROKEN_DOCKER, type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
 import { CONTAINERS, OVERRIDE, overrideEntries } from './host-state.js';
 import { leftoverKeys } from './leftover-keys.js';
+import { readVolume, writeVolume } from './local-volumes.js';
 import { INVENTORY, NewUser } from './new-user.js';
 import { collectionProgram } from './playbook-program.js';
 import { describeRun, expectResult, stages, stepsOf } from './scenario.js';
@@ -224,8 +225,12 @@ stage('a Mac without Docker is replaced by the command that drift prints, and re
     await newUser.origin.repository.setBranch('main', (await propose({})).headSha);
   };
   const operator: Operator = { fleet, run, tip, edit };
+  // The fourth Mac has been an agent before, so only its fence can record which container has the current volumes.
+  const mac = fleet.machine(THIRD_SERVER);
+  if (isFullSuite) await writeVolume(mac, 'server', 'rows');
   await replaceDeadServer(operator, THIRD_SERVER, 'mini-2', BROKEN_DOCKER);
   move = await returnDeadServer(operator, THIRD_SERVER, 'mini-2', BROKEN_DOCKER);
+  if (isFullSuite) expect(await readVolume(mac, 'agent')).toContain('rows');
 });
 
 if (isFullSuite) {

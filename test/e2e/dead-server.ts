@@ -3,6 +3,7 @@ import type { ActionResult } from '../helpers/action.js';
 import { type ActionEvent, plainEvent, pullRequestEvent, pushEvent, scheduleEvent } from '../helpers/events.js';
 import { unwrapped } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
+import { file } from '../test-fleet/tools/tool.js';
 import { expectInService } from './in-service.js';
 import { inMacTerminal } from './mac-login.js';
 import { describeRun, expectResult, stepsOf } from './scenario.js';
@@ -45,14 +46,16 @@ systemctl restart --no-block k3s`),
   cause: 'has turned read-only',
 };
 
+const DOCKER_FAULT = '/etc/systemd/system/docker.service.d/fault.conf';
+
 export const BROKEN_DOCKER: Death = {
   async strike(fleet, name) {
     await inMacTerminal(fleet, name, 'colima stop');
-    await fleet.machine(name).run('systemctl mask --runtime docker');
-    await expect(inMacTerminal(fleet, name, 'colima start')).rejects.toThrow();
+    await fleet.machine(name).put({ [DOCKER_FAULT]: file('[Service]\nExecStartPre=/bin/false\nRestart=no\n') });
+    await fleet.machine(name).run('systemctl daemon-reload && ! systemctl start docker');
   },
   async repair(fleet, name) {
-    await fleet.machine(name).run('systemctl unmask --runtime docker');
+    await fleet.machine(name).run(`rm ${DOCKER_FAULT} && systemctl daemon-reload`);
     await inMacTerminal(fleet, name, 'colima start');
   },
   cause: 'The Docker engine on',

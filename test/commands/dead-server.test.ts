@@ -88,6 +88,13 @@ test('old names of the other servers in the list do not keep a dead one from bei
   expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
 });
 
+test('a revert of the replacement, while the server is still dead, is to be reverted', async () => {
+  const session = await declare(await withDeath('broken engine'));
+  await session.run('apply');
+  session.revert();
+  expect(flat(await session.run('status', { exitCode: 1 }))).toContain('If it is beyond repair, revert that edit.');
+});
+
 test('a server that is back is not given up after a failed step', async () => {
   const session = await declare(await adopted());
   await session.run('apply', { exitCode: 1, inject: ({ host }) => (host === 'n3' ? 'fail' : undefined) });

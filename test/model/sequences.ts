@@ -371,7 +371,8 @@ function killServer(world: World, { kind, host, before }: ValueOf<typeof death>)
   const name = pick(inventory.servers, host);
   const agent = inventory.agents.find((each) => machineOf(state, each).agent === 'runs');
   const acceptsLogin = kind === 'stranger' || kind === 'an agent';
-  if (acceptsLogin && (before !== null || agent === undefined || isTiedByPasswordOnly(state))) return null;
+  if (acceptsLogin && (before !== null || agent === undefined || isTiedByPasswordOnly(state) || state.routes))
+    return null;
   const ownFault = machineOf(state, name).systemd ? 'read-only disk' : 'broken engine';
   const cause = kind === 'its own fault' ? ownFault : kind === 'an agent' ? { takenBy: agent } : kind;
   const after = quiesce(events.die(state, name, cause));

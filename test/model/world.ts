@@ -230,7 +230,7 @@ export class World {
     ];
   }
 
-  #unreported(plan: Noting, { servers, agents }: Inventory): readonly string[] {
+  #unreported(plan: Noting, { servers, agents, lost = [] }: Inventory): readonly string[] {
     const { state } = this;
     // Nothing shows which machine is behind an address that does not answer, so the host's own Node counts as well.
     const seemsAsleep = (name: string) =>
@@ -238,8 +238,11 @@ export class World {
     // Only its password would show which Node a silent host had, so a note on that Node is all that a run can give.
     const isUntraceable = (name: string) =>
       isTiedByPasswordOnly(state) && machineOf(state, name).at !== 'up' && isNoted(plan, nodeNameOf(state, name));
+    // Another machine may answer at the address of a lost host.
+    const isLost = (name: string) => lost.includes(name) && machineOf(state, name).at !== 'up';
     const isSkipped = (name: string) =>
-      (mayBeSkipped(state, machineAt(state, name)) || seemsAsleep(name) || isUntraceable(name)) && isNoted(plan, name);
+      (mayBeSkipped(state, machineAt(state, name)) || isLost(name) || seemsAsleep(name) || isUntraceable(name)) &&
+      isNoted(plan, name);
     const skipped = agents.filter(isSkipped);
     // A machine without k3s has no Node to identify it, so a run reports it under the name whose address leads to it.
     const bare = skipped.map((name) => machineAt(state, name)).filter((name) => machineOf(state, name).at === 'up');

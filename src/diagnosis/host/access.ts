@@ -1,4 +1,4 @@
-import { APPLY, advise, STATUS, withFallback } from '../../operations/remedy.js';
+import { type Advice, APPLY, advise, STATUS, withFallback } from '../../operations/remedy.js';
 import { isDeferred } from '../../state/absence.js';
 import { isDeadVoter } from '../../state/dead-servers.js';
 import { wasServer } from '../../state/deferred-work.js';
@@ -34,13 +34,15 @@ export const unreachable: HostDetector = (facts, subject) => {
   }
   if (subject.entry.addressTakenBy !== undefined)
     return { cause: `${name} cannot be contacted. ${error}`, fix: adviseIfLost(facts, subject) };
+  const reconnect = { kind: 'reconnect', host: name } as const;
+  const isDown = subject.node?.ready === false;
+  if (subject.answersSsh && isDown && awaitsPromotion(facts, subject))
+    return { cause: error, fix: advisePromotion(subject, 'is beyond repair', 'fix that') };
   if (subject.answersSsh)
     return finding(
       error,
-      subject.node?.ready === false
-        ? 'Fix that, and run this again.'
-        : `${name} is up, so fix that and run this again.`,
-      { kind: 'reconnect', host: name },
+      isDown ? 'Fix that, and run this again.' : `${name} is up, so fix that and run this again.`,
+      reconnect,
     );
   const [recovery] = facts.members.recoveries.pending;
   if (recovery !== undefined && recovery.host !== name && desiredRole === 'server' && member !== 'voter')
@@ -51,15 +53,12 @@ export const unreachable: HostDetector = (facts, subject) => {
   // No connection was tried if the inventory's settings are unusable, and the error then says what to correct.
   if (host.connectionProblem !== null) return { cause: error, fix: adviseIfLost(facts, subject) };
   const cause = observation === null ? error : describeUnreachable(name, observation);
-  if (awaitsPromotion(facts, subject)) {
-    const text = `The inventory makes ${name} a server. If it stays off, revert that edit. Otherwise, wake or reconnect it, and run:`;
-    const revert = { kind: 'declare', host: name, role: subject.entry.before?.role ?? 'nobody' } as const;
-    return { cause, fix: withFallback(advise(text, { kind: 'reconnect', host: name }, APPLY), revert, APPLY) };
-  }
+  if (awaitsPromotion(facts, subject))
+    return { cause, fix: advisePromotion(subject, 'stays off', 'wake or reconnect it') };
   // A Mac that does not answer is usually asleep, so waking it comes before the advice for a loss. The address is in
   // doubt only if the cluster does not show the host as down too.
   const ifLost = adviseIfLost(facts, subject);
-  const address = subject.node?.ready === false ? '' : ', or correct its ansible_host or ansible_port';
+  const address = isDown ? '' : ', or correct its ansible_host or ansible_port';
   const text = `Wake or reconnect ${name}${address}, then run this again. ${ifLost.text}`.trimEnd();
   return { cause, fix: { ...ifLost, text } };
 };
@@ -68,6 +67,12 @@ export const unreachable: HostDetector = (facts, subject) => {
 function awaitsPromotion({ isAdopted, state }: Facts, { desiredRole, member, entry }: HostFacts): boolean {
   const isEdited = state.desired.base !== null && entry.before?.role !== 'server';
   return isAdopted && isEdited && desiredRole === 'server' && member === 'none';
+}
+
+function advisePromotion({ name, entry }: HostFacts, fate: string, repair: string): Advice {
+  const text = `The inventory makes ${name} a server. If it ${fate}, revert that edit. Otherwise, ${repair}, and run:`;
+  const revert = { kind: 'declare', host: name, role: entry.before?.role ?? 'nobody' } as const;
+  return withFallback(advise(text, { kind: 'reconnect', host: name }, APPLY), revert, APPLY);
 }
 
 export const engineDown: HostDetector = (_facts, { name, host, current }) => {

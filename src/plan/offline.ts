@@ -47,7 +47,7 @@ export function assumeBase(desired: Desired, rollsOut = false): Observation {
   const gone = new Set(hosts.flatMap(({ host, addressTakenBy }) => (addressTakenBy === undefined ? [] : host.name)));
   const isUp = ({ name }: Host): boolean => !lost.has(name) && !gone.has(name);
   // Without a majority, a recovery comes first, and leaves the lost servers out.
-  const survivors = servers.filter(isUp);
+  const survivors = servers.filter(({ name }) => !lost.has(name));
   const members = (survivors.length < quorumOf(servers.length) ? survivors : servers).map((host): Member => {
     return { name: memberNameOf(host), nodeName: assumedNodeName(host), addresses: [], learner: false };
   });

@@ -13,8 +13,8 @@ import { awaitsDemotion, isMovedByEdit } from './role-taints.js';
 export function metadataBeforeStart(facts: Facts, host: HostFacts, role: Role): readonly ClusterAction[] {
   if (host.node === null) return [];
   const taints = changedValues(roleFlags(facts.state.desired, host.name, role), 'node-taint');
-  const isLeftForLater = role === 'server' && isMovedByEdit(host) && awaitsDemotion(facts, host);
-  const [add, remove] = [isLeftForLater ? [] : taints.add, taints.remove];
+  const isDeferred = role === 'server' && isMovedByEdit(host) && awaitsDemotion(facts, host);
+  const [add, remove] = [isDeferred ? [] : taints.add, taints.remove];
   return [
     ...labelActions(facts, host, role),
     ...(add.length + remove.length === 0 ? [] : [{ action: 'sync-taints', add, remove } as const]),

@@ -423,9 +423,11 @@ class ClusterRun {
 
   /** A drain can take hours. Meanwhile, the dead server may return, or the fleet branch may withdraw its loss. */
   #hasDrainedReplacement(done: readonly DoneStep[]): boolean {
+    const drained = done.filter(({ action }) => action === 'drain').map(({ host }) => host);
+    if (drained.length === 0) return false;
     const facts = this.#facts();
     const awaited = facts.hosts.flatMap((host) => awaitedReplacements(facts, host));
-    return done.some(({ action, host }) => action === 'drain' && awaited.some(({ name }) => name === host));
+    return awaited.some(({ name }) => drained.includes(name));
   }
 
   async #assessAgain(more: readonly DoneStep[] = []): Promise<void> {

@@ -46,7 +46,8 @@ export function withoutUnusableHosts(state: ClusterState, find: (state: ClusterS
 
 const UNASKED: Unreachable = { kind: 'unreachable', message: '' };
 
-function withUnreachable(state: ClusterState, replaced: ReadonlyMap<string, Unreachable>): ClusterState {
+/** Replaces the observations of these hosts, and forgets what they answered as servers. */
+export function withUnreachable(state: ClusterState, replaced: ReadonlyMap<string, Unreachable>): ClusterState {
   const { observed } = state;
   const hosts = new Map([...observed.hosts, ...replaced]);
   const servers = new Map([...observed.servers].filter(([name]) => !replaced.has(name)));

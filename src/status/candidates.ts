@@ -10,9 +10,10 @@ import { deadVoters, isDeadVoter, memberNodeOf } from '../state/dead-servers.js'
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { namesOf } from '../state/host-names.js';
-import { type HostObservation, known, valueOr } from '../state/observation.js';
+import { known, type Unreachable, valueOr } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
+import { withUnreachable } from '../state/unusable-hosts.js';
 import type { Candidate } from './status.js';
 
 type CandidateFinding = Candidate['findings'][number] & { readonly cause: string; readonly isAboutLeftovers?: boolean };
@@ -83,17 +84,16 @@ export function planPromotion(facts: Facts, agent: HostFacts): Scope {
     return { host, before, leaving: false, movedAcross: null };
   });
   const record = known({ commit: intent.head, repository: intent.repository });
-  const live = [...observed.servers].filter(([name]) => !lost.includes(name));
-  const adopted = new Map(live.map(([name, server]) => [name, { ...server, record }]));
-  const off = lost.map((name): [string, HostObservation] => [
-    name,
-    { kind: 'unreachable', message: `${name} is lost.` },
-  ]);
-  const state: ClusterState = {
+  const adopted = new Map([...observed.servers].map(([name, server]) => [name, { ...server, record }]));
+  const off = new Map<string, Unreachable>(
+    lost.map((name) => [name, { kind: 'unreachable', message: `${name} is lost.` }]),
+  );
+  const edited: ClusterState = {
     desired: { cluster, base: desired.cluster, hosts },
-    observed: { ...observed, hosts: new Map([...observed.hosts, ...off]), servers: adopted },
+    observed: { ...observed, servers: adopted },
     intent: { ...intent, allowRollback: true, forceUnreachable: lost.length > 0 },
   };
+  const state = withUnreachable(edited, off);
   const { steps, refused } = planSteps(state);
   return new Scope(state, { steps, refusals: refused });
 }

@@ -20,7 +20,7 @@ export function addsLostHost(base: Cluster, head: Cluster, name: string): boolea
 /** The edit declares a host lost, but has it as a server. */
 export function lostServerProblems(base: Cluster, head: Cluster): readonly Problem[] {
   return head.servers
-    .filter((name) => head.lostHosts?.includes(name) && countInLostHosts(head, name) > countInLostHosts(base, name))
+    .filter((name) => countInLostHosts(head, name) > countInLostHosts(base, name))
     .map((name) => ({
       code: 'lost-server',
       message: `${name} is in ${LOST_HOSTS}, but would be a server. If it is lost, make another host a server in its place. If it is back, remove it from that list.`,

@@ -10,7 +10,7 @@ import { maskSecret } from '../github/logger.js';
 import type { CommitFiles } from '../inventory/paths.js';
 import type { Logger } from '../log.js';
 import type { Settings } from '../settings/settings.js';
-import { Checkout } from './init/checkout.js';
+import { Checkout } from './inventory-editor/checkout.js';
 
 export function openCheckout({ repository }: Settings, command: string): Checkout {
   const { isLocal, at } = locate(repository, process.env);

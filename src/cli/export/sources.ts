@@ -11,7 +11,7 @@ import {
   inventoryAt,
   searchRounds,
 } from '../../inventory/paths.js';
-import type { Checkout } from '../init/checkout.js';
+import type { Checkout } from '../inventory-editor/checkout.js';
 
 /** What Ansible reads as one inventory. */
 export interface Sources {

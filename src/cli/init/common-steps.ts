@@ -5,8 +5,8 @@ import { filesToRead, normalizePath } from '../../inventory/paths.js';
 import { locationOf } from '../../problem.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
-import { plainTokenWarnings } from './ignored-files.js';
-import type { Project } from './project.js';
+import { plainTokenWarnings } from '../inventory-editor/ignored-files.js';
+import type { Project } from '../inventory-editor/project.js';
 import { disablingVariables, willRollOut } from './variables.js';
 
 // The steps after init that are the same with and without a workflow.

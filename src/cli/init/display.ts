@@ -4,8 +4,8 @@ import type { Warning } from '../../problem.js';
 import type { Block } from '../../report/block.js';
 import { groupFindings } from '../../report/findings.js';
 import { agentsOf, describeDatastore, describeJoinUrls } from '../../report/topology.js';
+import type { Project } from '../inventory-editor/project.js';
 import { render } from '../output.js';
-import type { Project } from './project.js';
 
 /** Prints text that is already escaped, as a paragraph. */
 export function print(text: string): void {

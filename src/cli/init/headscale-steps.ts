@@ -3,10 +3,10 @@ import { allHosts, type Host } from '../../fleet/fleet.js';
 import { PREFIX } from '../../fleet/variables.js';
 import { locationOf } from '../../problem.js';
 import { formatList } from '../../report/text.js';
+import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
 import { RUNNER_TAG, sshGrant } from './grant.js';
 import type { Login } from './logins.js';
-import type { Project } from './project.js';
 
 const POLICY = `${PREFIX}headscale_policy`;
 

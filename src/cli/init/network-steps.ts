@@ -1,10 +1,10 @@
 import { formatList } from '../../report/text.js';
+import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
 import { RUNNER_TAG, sshGrant } from './grant.js';
 import { headscaleKeyStep } from './headscale-steps.js';
 import type { Login } from './logins.js';
 import type { Names } from './names.js';
-import type { Project } from './project.js';
 import { HOSTED, isHosted, type Labels } from './runners.js';
 import type { WorkflowSpec } from './workflow.js';
 

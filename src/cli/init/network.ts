@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 import { PREFIX } from '../../fleet/variables.js';
-import type { Project } from './project.js';
+import type { Project } from '../inventory-editor/project.js';
 
 /** How the job that logs in reaches the hosts. */
 export const NETWORKS = {

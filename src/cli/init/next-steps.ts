@@ -4,6 +4,7 @@ import { ENABLED } from '../../fleet/variables.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
 import type { Options } from '../arguments.js';
+import type { Project } from '../inventory-editor/project.js';
 import {
   adoptionRestarts,
   composeFileSteps,
@@ -20,7 +21,6 @@ import type { Access } from './logins.js';
 import type { Names } from './names.js';
 import { networkSteps } from './network-steps.js';
 import { PLACEHOLDER_ACTION } from './own-action.js';
-import type { Project } from './project.js';
 import { pinSteps, protectionSteps } from './security-steps.js';
 import { sopsSteps } from './sops-steps.js';
 import { applyCommand } from './terminal-steps.js';

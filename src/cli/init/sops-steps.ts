@@ -1,9 +1,9 @@
 import { join } from 'shlex';
 import type { LockedFile } from '../../inventory/commit-reader.js';
 import { formatList } from '../../report/text.js';
+import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
 import type { Names } from './names.js';
-import type { Project } from './project.js';
 import { SOPS_SECRET, type WorkflowSpec } from './workflow.js';
 
 /** The steps that let the workflow decrypt the SOPS files. `sopsJobs` are those of the workflow on disk. */

@@ -5,6 +5,7 @@ import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
 import type { Options } from '../arguments.js';
 import { isRepeatable, PATH_OPTIONS } from '../given-options.js';
+import type { Project } from '../inventory-editor/project.js';
 import {
   adoptionRestarts,
   composeFileSteps,
@@ -15,7 +16,6 @@ import {
   rolloutSteps,
   type Step,
 } from './common-steps.js';
-import type { Project } from './project.js';
 import { clustersLeftOff } from './variables.js';
 
 const SWITCHES = ['ask-vault-pass', 'ask-become-pass'];

@@ -1,6 +1,6 @@
 import { configPaths, folderOf, joinPath, normalizePath } from '../../inventory/paths.js';
+import type { Project } from '../inventory-editor/project.js';
 import { DEFAULT_NAMES } from './names.js';
-import type { Project } from './project.js';
 
 /** Every path that can affect a plan, including variables directories that do not exist yet. */
 export function triggerPaths(

@@ -12,11 +12,11 @@ import { findDumps, readTexts } from '../../inventory/dumps.js';
 import { exportPathOf, isDynamic } from '../../inventory/exports.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { folderOf, isExample, joinPath, searchRounds } from '../../inventory/paths.js';
-import type { FileEdit } from './checkout.js';
-import { findGenerated } from './generated-files.js';
-import { withFile } from './ignored-files.js';
+import type { FileEdit } from '../inventory-editor/checkout.js';
+import { findGenerated } from '../inventory-editor/generated-files.js';
+import { withFile } from '../inventory-editor/ignored-files.js';
+import { type Project, topologyOf } from '../inventory-editor/project.js';
 import { insertForAll, insertIntoYaml, type NewVariables } from './insert-variables.js';
-import { type Project, topologyOf } from './project.js';
 
 /**
  * The edit that pins the groups, enables fleet-role and keeps a playbook from recreating containers; null if all

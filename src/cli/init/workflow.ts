@@ -2,9 +2,9 @@ import { isSeq, parseDocument, type YAMLSeq } from 'yaml';
 import { asset } from '../../assets.js';
 import { UserError } from '../../errors.js';
 import { inventoryAt } from '../../inventory/paths.js';
+import type { Project } from '../inventory-editor/project.js';
 import { DEFAULT_NAMES, type Names, namesFor } from './names.js';
 import type { Network } from './network.js';
-import type { Project } from './project.js';
 import { defaultLabels, HOSTED, isHosted, type Labels } from './runners.js';
 import { literal } from './trigger-paths.js';
 

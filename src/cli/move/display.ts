@@ -3,9 +3,9 @@ import { join } from 'shlex';
 import { credentialIn, isCredentialName } from '../../inventory/credentials.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../report/text.js';
-import { editBlocks } from '../init/edit-diff.js';
-import { plainTokenWarnings } from '../init/ignored-files.js';
-import type { Draft } from './draft.js';
+import type { Draft } from '../inventory-editor/draft.js';
+import { editBlocks } from '../inventory-editor/edit-diff.js';
+import { plainTokenWarnings } from '../inventory-editor/ignored-files.js';
 import type { Move } from './request.js';
 
 export function text(...lines: readonly string[]): readonly Block[] {

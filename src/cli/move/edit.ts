@@ -1,9 +1,9 @@
 // Builds the edit of a move in stages, each of which reads the result of the one before. For example, a host that has
 // joined the group `control` needs no `k3s_control_node: true` of its own if that group sets it.
 
-import { findGenerated } from '../init/generated-files.js';
-import type { Project } from '../init/project.js';
-import { Draft } from './draft.js';
+import { Draft } from '../inventory-editor/draft.js';
+import { findGenerated } from '../inventory-editor/generated-files.js';
+import type { Project } from '../inventory-editor/project.js';
 import { keepSurvivorFirst, repointEndpoint } from './first-server.js';
 import { planRelocations } from './groups.js';
 import { keepSettings } from './keep-settings.js';

@@ -9,7 +9,7 @@ import { isTemplate } from '../../inventory/templates.js';
 import { type Value, Vaulted } from '../../inventory/value.js';
 import { locationOf } from '../../problem.js';
 import { formatList } from '../../report/text.js';
-import { type Draft, isOwn } from './draft.js';
+import { type Draft, isOwn } from '../inventory-editor/draft.js';
 import { generalRoleOf, groupOf } from './groups.js';
 import { isRoleVariable } from './role-variables.js';
 

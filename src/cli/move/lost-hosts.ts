@@ -3,7 +3,7 @@ import type { Variable } from '../../inventory/inventory.js';
 import { textsIn } from '../../inventory/value.js';
 import { insertForAll } from '../init/insert-variables.js';
 import { candidateFiles } from '../init/variables.js';
-import type { Draft } from './draft.js';
+import type { Draft } from '../inventory-editor/draft.js';
 import type { Move } from './request.js';
 
 /** Takes the new server off the list of lost hosts, and adds the old one if it is lost. */

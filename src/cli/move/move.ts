@@ -18,7 +18,7 @@ import type { Options } from '../arguments.js';
 import { openCheckout, quietIo, withWorkTree } from '../editing.js';
 import type { GivenOptions } from '../given-options.js';
 import { show } from '../init/display.js';
-import { type Project, readProject } from '../init/project.js';
+import { type Project, readProject } from '../inventory-editor/project.js';
 import { diffBlocks, manualEdit, nextCommands, text } from './display.js';
 import { draftMove } from './edit.js';
 import { inheritanceWarnings } from './keep-settings.js';

@@ -2,7 +2,7 @@ import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
 import type { SourceLocation } from '../../problem.js';
 import { locationOf } from '../../problem.js';
 import { formatList } from '../../report/text.js';
-import type { Draft } from './draft.js';
+import type { Draft } from '../inventory-editor/draft.js';
 import {
   bareEntry,
   type Copy,
@@ -14,7 +14,7 @@ import {
   removeEntry,
   splitRange,
   withComment,
-} from './text/entries.js';
+} from '../inventory-editor/text/entries.js';
 
 export interface Place {
   readonly group: string;

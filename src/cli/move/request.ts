@@ -3,7 +3,7 @@ import { countInLostHosts } from '../../fleet/diff/lost-hosts.js';
 import type { Cluster, Host } from '../../fleet/fleet.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import { listNames } from '../../problem.js';
-import type { Project } from '../init/project.js';
+import type { Project } from '../inventory-editor/project.js';
 
 /** `fleet-role move FROM TO`, by inventory name. */
 export interface Request {

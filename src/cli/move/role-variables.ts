@@ -4,7 +4,7 @@ import type { Role } from '../../fleet/fleet.js';
 import { VariableReader } from '../../fleet/variable-reader.js';
 import { HOST_ROLE_VARIABLES, PREFIX } from '../../fleet/variables.js';
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Draft } from './draft.js';
+import type { Draft } from '../inventory-editor/draft.js';
 import type { Move } from './request.js';
 
 const NODE_ROLE = `${PREFIX}node_role`;

@@ -3,7 +3,7 @@ import { hasSameAccess } from '../../fleet/diff/compare-clusters.js';
 import { type Fleet, type Host, withArticle } from '../../fleet/fleet.js';
 import { ENDPOINT_VARIABLES, LOST_HOSTS } from '../../fleet/variables.js';
 import type { Warning } from '../../problem.js';
-import { type Draft, isOwn } from './draft.js';
+import { type Draft, isOwn } from '../inventory-editor/draft.js';
 import { BOOTSTRAP } from './first-server.js';
 import type { Move } from './request.js';
 import { isRoleVariable } from './role-variables.js';

@@ -1,10 +1,10 @@
 import { Vault } from 'ansible-vault';
 import { expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
-import { Checkout } from '../../../src/cli/init/checkout.js';
 import { DEFAULT_NAMES } from '../../../src/cli/init/names.js';
-import { readProject } from '../../../src/cli/init/project.js';
 import { sopsSteps } from '../../../src/cli/init/sops-steps.js';
+import { Checkout } from '../../../src/cli/inventory-editor/checkout.js';
+import { readProject } from '../../../src/cli/inventory-editor/project.js';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
 import { flat, INVENTORY } from '../../commands/five-hosts.js';
 import { Session } from '../../docs/session.js';

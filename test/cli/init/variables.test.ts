@@ -2,10 +2,10 @@ import { rm } from 'node:fs/promises';
 import { Vault } from 'ansible-vault';
 import { diffChars } from 'diff';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { Checkout } from '../../../src/cli/init/checkout.js';
 import { insertIntoYaml } from '../../../src/cli/init/insert-variables.js';
-import { readProject } from '../../../src/cli/init/project.js';
 import { clustersLeftOff, planVariables } from '../../../src/cli/init/variables.js';
+import { Checkout } from '../../../src/cli/inventory-editor/checkout.js';
+import { readProject } from '../../../src/cli/inventory-editor/project.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import {

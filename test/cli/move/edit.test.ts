@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { Vault } from 'ansible-vault';
 import { expect, onTestFinished, test } from 'vitest';
-import { Checkout } from '../../../src/cli/init/checkout.js';
-import { readProject } from '../../../src/cli/init/project.js';
+import { Checkout } from '../../../src/cli/inventory-editor/checkout.js';
+import { readProject } from '../../../src/cli/inventory-editor/project.js';
 import { diffBlocks } from '../../../src/cli/move/display.js';
 import { inheritanceWarnings } from '../../../src/cli/move/keep-settings.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';

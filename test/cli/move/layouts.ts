@@ -1,5 +1,5 @@
-import type { Project } from '../../../src/cli/init/project.js';
-import type { Draft } from '../../../src/cli/move/draft.js';
+import type { Draft } from '../../../src/cli/inventory-editor/draft.js';
+import type { Project } from '../../../src/cli/inventory-editor/project.js';
 import { draftMove } from '../../../src/cli/move/edit.js';
 import { resolveMove } from '../../../src/cli/move/request.js';
 import type { Files } from '../../helpers/edits.js';

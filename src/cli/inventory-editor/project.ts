@@ -15,7 +15,7 @@ import type { SopsResult } from '../../inventory/sops.js';
 import { withLocation } from '../../problem.js';
 import type { Checkout } from './checkout.js';
 import { ignoredVariables, requireTracked, withIgnoredConfigs } from './ignored-files.js';
-import { type SopsUse, sopsUse } from './sops.js';
+import { type SopsUse, sopsUse } from './sops-use.js';
 
 /** A working tree with a valid inventory. */
 export interface Project {

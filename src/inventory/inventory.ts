@@ -25,6 +25,11 @@ export interface Variable extends SourceLocation {
   readonly isConfidential: boolean;
 }
 
+/** Whether a host has the variable itself, rather than from a group. */
+export function isOwn({ source }: Variable): boolean {
+  return /^host |(?:^|\/)host_vars\//.test(source);
+}
+
 /** The text of a confidential variable that was resolved, and so may reach a report. */
 export interface ConfidentialValue {
   readonly text: string;

@@ -17,6 +17,7 @@ import type { Options } from '../arguments.js';
 import { openCheckout, quietIo, withWorkTree } from '../editing.js';
 import type { Checkout, FileEdit } from '../inventory-editor/checkout.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
+import { filesWithVariables } from '../inventory-editor/group-all.js';
 import { withFile } from '../inventory-editor/ignored-files.js';
 import { type Project, readProject, withoutHosts } from '../inventory-editor/project.js';
 import { completeChoices, readChoices, withEarlierChoices } from './choices.js';
@@ -28,7 +29,7 @@ import { DEFAULT_NAMES, type Names } from './names.js';
 import { nextSteps } from './next-steps.js';
 import { createQuestions, type Questions } from './questions.js';
 import { terminalSteps } from './terminal-steps.js';
-import { filesWithVariables, planVariables } from './variables.js';
+import { planVariables } from './variables.js';
 import { choicesIn, chooseNames, isGenerated, renderWorkflow, type WorkflowSpec } from './workflow.js';
 
 /** Sets up a fleet repository: pins its groups, writes the workflow and prints what remains. No host is changed. */

@@ -4,21 +4,26 @@ import { readFleet } from '../../fleet/read-fleet.js';
 import { assignment, type Literal } from '../../fleet/topology/playbook-checks/rejection.js';
 import { hasCredential, isCredentialName } from '../../inventory/credentials.js';
 import { exportCommand, exportedSource } from '../../inventory/exports.js';
-import type { Variable } from '../../inventory/inventory.js';
+import { isOwn, type Variable } from '../../inventory/inventory.js';
 import { isYamlInventory } from '../../inventory/inventory-files.js';
 import { folderOf, joinPath } from '../../inventory/paths.js';
 import type { Value } from '../../inventory/value.js';
 import type { SourceLocation } from '../../problem.js';
-import { insertLines } from '../init/insert-variables.js';
 import type { FileEdit } from './checkout.js';
-import type { WhyGenerated } from './generated-files.js';
+import { findGenerated, type WhyGenerated } from './generated-files.js';
 import { withFile } from './ignored-files.js';
 import type { Project } from './project.js';
-import { type Format, isEntryOf, splitRange } from './text/entries.js';
+import { type Format, insertLines, isEntryOf, splitRange } from './text/entries.js';
 import { INI } from './text/ini.js';
 import { YAML } from './text/yaml.js';
 
-/** An edit of the working tree, in memory. Each change is also kept in words, in case the operator has to make it. */
+/** Returns the new text of a file, or null if the file has a shape that cannot be edited. */
+type Change = (text: string, format: Format) => string | null;
+
+/**
+ * An edit of the working tree, in memory, which is read back as an inventory after each change. Each change is also kept
+ * in words, in case the operator has to make it.
+ */
 export class Draft {
   readonly before: Project;
   /** The project as of the last `reread`. */
@@ -26,10 +31,14 @@ export class Draft {
   readonly instructions: string[] = [];
   /** Why the edit must not be written. */
   readonly obstacles = new Set<string>();
-  readonly #edits = new Map<string, FileEdit>();
+  #edits = new Map<string, FileEdit>();
   readonly whyGenerated: WhyGenerated;
 
-  constructor(project: Project, whyGenerated: WhyGenerated) {
+  static async open(project: Project): Promise<Draft> {
+    return new Draft(project, await findGenerated(project));
+  }
+
+  private constructor(project: Project, whyGenerated: WhyGenerated) {
     this.whyGenerated = whyGenerated;
     this.before = project;
     this.after = project;
@@ -43,21 +52,33 @@ export class Draft {
     return this.after.fleet.clusters.find(({ hosts }) => hosts.some(({ name }) => name === host));
   }
 
+  /** Keeps an edit only if its result can be read and `isRight` accepts that. Returns whether the edit was kept. */
+  async editIf(path: string, change: Change, isRight: (edited: Project) => Promise<boolean>): Promise<boolean> {
+    const earlier = new Map(this.#edits);
+    const edited = this.#tryEdit(path, change) ? await this.#readBack() : null;
+    if (edited !== null && (await isRight(edited))) {
+      this.after = edited;
+      return true;
+    }
+    this.#edits = earlier;
+    return false;
+  }
+
   /** False if the file cannot be edited, or if `change` returns null. */
-  tryEdit(path: string, change: (text: string, format: Format) => string | null): boolean {
+  #tryEdit(path: string, change: Change): boolean {
     const { checkout, source } = this.before;
     const known = this.#edits.get(path);
     if (known === undefined && (!checkout.isPlainText(path) || this.whyGenerated(path) !== null)) return false;
     const before = known === undefined ? checkout.read(path) : known.before;
     const text = known?.after ?? before ?? '---\n';
     const format = source.files.includes(path) && !isYamlInventory(path, text) ? INI : YAML;
-    const after = change(insertLines(text, text.length, []), format);
+    const after = format.isEditable(text) ? change(insertLines(text, text.length, []), format) : null;
     if (after !== null) this.#edits.set(path, { path, before, after });
     return after !== null;
   }
 
-  edit(path: string | null, change: (text: string, format: Format) => string | null): void {
-    if (path !== null && this.tryEdit(path, change)) return;
+  edit(path: string | null, change: Change): void {
+    if (path !== null && this.#tryEdit(path, change)) return;
     this.obstacles.add(this.#obstacleIn(path));
   }
 
@@ -70,15 +91,21 @@ export class Draft {
   }
 
   async reread(): Promise<void> {
+    const edited = await this.#readBack();
+    if (edited !== null) this.after = edited;
+    else if (this.obstacles.size === 0)
+      this.obstacles.add('The edited inventory would be unreadable, as when a YAML alias comes before its anchor.');
+  }
+
+  /** Null if the edits have made the inventory unreadable. */
+  async #readBack(): Promise<Project | null> {
     const files = this.edits.reduce((all, { path, after }) => withFile(all, path, after), this.before.files);
     const { inputs } = this.before;
     const { fleet, inventory: found } = await readFleet(files, inputs, null);
     // Half-way through a move there may be no agent, and so no cluster to discover. Naming a group gets the inventory.
     const inventory = found ?? (await readFleet(files, { ...inputs, serverGroups: ['all'] }, null)).inventory;
-    if (inventory !== null && inventory.problems.length <= this.before.inventory.problems.length)
-      this.after = { ...this.before, files, fleet, inventory };
-    else if (this.obstacles.size === 0)
-      this.obstacles.add('The edited inventory would be unreadable, as when a YAML alias comes before its anchor.');
+    if (inventory === null || inventory.problems.length > this.before.inventory.problems.length) return null;
+    return { ...this.before, files, fleet, inventory };
   }
 
   /** Changes an assignment that `host` sees, in its place. An undefined value removes it. */
@@ -103,7 +130,7 @@ export class Draft {
     if (current !== undefined && isOwn(current)) return this.replace(host, current, value);
     const path = this.#hostVarsFor(host, name);
     const isInHostVars =
-      path !== undefined && this.tryEdit(path, (text, { assign }) => assign(text, null, name, value));
+      path !== undefined && this.#tryEdit(path, (text, { assign }) => assign(text, null, name, value));
     const [inline] = inventory.groups.hosts.get(host)?.values() ?? [];
     const location = inline ?? inventory.groups.hostsOf('all').get(host) ?? NO_LOCATION;
     if (!isInHostVars) this.#assignInline(host, location, name, value);
@@ -140,11 +167,6 @@ export class Draft {
         : assign(splitRange(text, entry, host), { host, group: entry.group }, name, value);
     });
   }
-}
-
-/** Whether a host has the variable itself, rather than from a group. */
-export function isOwn({ source }: Variable): boolean {
-  return /^host |(?:^|\/)host_vars\//.test(source);
 }
 
 function spell(file: string | null, name: string, value: Value): string {

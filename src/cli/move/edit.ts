@@ -2,7 +2,6 @@
 // joined the group `control` needs no `k3s_control_node: true` of its own if that group sets it.
 
 import { Draft } from '../inventory-editor/draft.js';
-import { findGenerated } from '../inventory-editor/generated-files.js';
 import type { Project } from '../inventory-editor/project.js';
 import { keepSurvivorFirst, repointEndpoint } from './first-server.js';
 import { planRelocations } from './groups.js';
@@ -24,7 +23,7 @@ export async function draftMove(project: Project, move: Move): Promise<Draft> {
 }
 
 async function draftWith(project: Project, move: Move, relocations: readonly Relocation[]): Promise<Draft> {
-  const draft = new Draft(project, await findGenerated(project));
+  const draft = await Draft.open(project);
   const moved = relocations.map(({ host }) => host);
   if (!move.isDeclared) {
     await relocate(draft, relocations);

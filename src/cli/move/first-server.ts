@@ -3,7 +3,8 @@
 import { parseJoinUrl } from '../../fleet/join-url.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { PREFIX } from '../../fleet/variables.js';
-import { type Draft, isOwn } from '../inventory-editor/draft.js';
+import { isOwn } from '../../inventory/inventory.js';
+import type { Draft } from '../inventory-editor/draft.js';
 import { relocate } from './relocate.js';
 import { hostIn, type Move } from './request.js';
 

@@ -4,12 +4,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { PREFIX } from '../../fleet/variables.js';
 import { isCredentialName } from '../../inventory/credentials.js';
-import type { Inventory, Resolved } from '../../inventory/inventory.js';
+import { type Inventory, isOwn, type Resolved } from '../../inventory/inventory.js';
 import { isTemplate } from '../../inventory/templates.js';
 import { type Value, Vaulted } from '../../inventory/value.js';
 import { locationOf } from '../../problem.js';
 import { formatList } from '../../report/text.js';
-import { type Draft, isOwn } from '../inventory-editor/draft.js';
+import type { Draft } from '../inventory-editor/draft.js';
 import { generalRoleOf, groupOf } from './groups.js';
 import { isRoleVariable } from './role-variables.js';
 

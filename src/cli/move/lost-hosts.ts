@@ -1,9 +1,8 @@
 import { LOST_HOSTS } from '../../fleet/variables.js';
 import type { Variable } from '../../inventory/inventory.js';
 import { textsIn } from '../../inventory/value.js';
-import { insertForAll } from '../init/insert-variables.js';
-import { candidateFiles } from '../init/variables.js';
 import type { Draft } from '../inventory-editor/draft.js';
+import { setForAll } from '../inventory-editor/group-all.js';
 import type { Move } from './request.js';
 
 /** Takes the new server off the list of lost hosts, and adds the old one if it is lost. */
@@ -33,9 +32,6 @@ export async function editLostHosts(draft: Draft, { from, to, addsName, cluster 
 async function createList(draft: Draft, host: string): Promise<void> {
   const { source } = draft.before;
   draft.instructions.push(`Set ${LOST_HOSTS} to ${JSON.stringify([host])} for the group all.`);
-  const isWritten = (await candidateFiles(draft.before)).some((path) =>
-    draft.tryEdit(path, (text) => insertForAll(text, source.files.includes(path), { [LOST_HOSTS]: [host] })),
-  );
-  if (!isWritten) draft.obstacles.add(`Neither ${source.path} nor its group_vars can be edited safely.`);
-  await draft.reread();
+  if (!(await setForAll(draft, { [LOST_HOSTS]: [host] })))
+    draft.obstacles.add(`Neither ${source.path} nor its group_vars can be edited safely.`);
 }

@@ -2,8 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { hasSameAccess } from '../../fleet/diff/compare-clusters.js';
 import { type Fleet, type Host, withArticle } from '../../fleet/fleet.js';
 import { ENDPOINT_VARIABLES, LOST_HOSTS } from '../../fleet/variables.js';
+import { isOwn } from '../../inventory/inventory.js';
 import type { Warning } from '../../problem.js';
-import { type Draft, isOwn } from '../inventory-editor/draft.js';
+import { type ChangedVariable, changedVariables } from '../inventory-editor/changed-variables.js';
+import type { Draft } from '../inventory-editor/draft.js';
 import { BOOTSTRAP } from './first-server.js';
 import type { Move } from './request.js';
 import { isRoleVariable } from './role-variables.js';
@@ -47,16 +49,14 @@ function hostsOf({ clusters }: Fleet): ReadonlyMap<string, Host> {
   return new Map(clusters.flatMap(({ hosts }) => hosts.map((host) => [host.name, host])));
 }
 
-/** Covers hosts outside the cluster too, which may share a YAML anchor with a node. */
 function variableEffects({ before, after }: Draft, { from, to }: Move, moved: readonly string[]): readonly string[] {
-  const inventories = [before.inventory, after.inventory];
   const edited = [LOST_HOSTS, BOOTSTRAP, ...ENDPOINT_VARIABLES];
-  return before.inventory.groups.namesOf('all').flatMap((host) =>
-    [...new Set(inventories.flatMap((each) => each.namesOf(host)))].flatMap((name) => {
-      if (edited.includes(name) || ([from, to].includes(host) && isRoleVariable(name))) return [];
-      const [old, current] = inventories.map((each) => each.valuesOf(host, name)[0]);
-      if (moved.includes(host) && (old === undefined || !isOwn(old))) return [];
-      return isDeepStrictEqual(old?.written, current?.written) ? [] : `${name} of ${host} would change.`;
-    }),
-  );
+  const isIntended = ({ host, name, old }: ChangedVariable): boolean => {
+    if (edited.includes(name) || ([from, to].includes(host) && isRoleVariable(name))) return true;
+    // A host that changes groups inherits other variables.
+    return moved.includes(host) && (old === undefined || !isOwn(old));
+  };
+  return changedVariables(before.inventory, after.inventory)
+    .filter((change) => !isIntended(change))
+    .map(({ host, name }) => `${name} of ${host} would change.`);
 }

@@ -1,4 +1,5 @@
 import type { Inventory } from '../../inventory/inventory.js';
+import type { ValueMap } from '../../inventory/value.js';
 import { option } from '../../options.js';
 import { listNames } from '../../problem.js';
 import type { Pin } from '../fleet.js';
@@ -12,7 +13,7 @@ import { roleName } from './role-groups.js';
 
 export type PinProposal =
   /** `value` is the value for `fleet_role_clusters`. */
-  | { readonly kind: 'proposed'; readonly value: Readonly<Record<string, object>> }
+  | { readonly kind: 'proposed'; readonly value: ValueMap }
   | { readonly kind: 'pinned' }
   | { readonly kind: 'impossible'; readonly reason: string };
 
@@ -36,7 +37,7 @@ export function proposePins(inventory: Inventory, inputs: GroupInputs, leftOut: 
     if (clusters.every(({ members }) => pinned.some((other) => hasMembers(other, members)))) return { kind: 'pinned' };
     return impossible(`${PINS} already selects other hosts or roles. Edit that variable, or remove it and try again.`);
   }
-  const entries: [string, object][] = [];
+  const entries: [string, ValueMap][] = [];
   for (const cluster of clusters) {
     const { name } = cluster;
     const members = cluster.members.filter((member) => !leftOut.includes(member.name));
@@ -49,7 +50,7 @@ export function proposePins(inventory: Inventory, inputs: GroupInputs, leftOut: 
           ? `No pin for ${name} can leave out ${listNames(leftOut)}. List each k3s node in an agent group, and move other machines out of ${name}.`
           : `The groups of ${name} overlap, so they cannot be pinned. Give its servers and its agents a group each.`,
       );
-    entries.push([name, pin.agents === AUTO_AGENTS ? { ...pin, agents: AUTO } : pin]);
+    entries.push([name, pin.agents === AUTO_AGENTS ? { ...pin, agents: AUTO } : { ...pin }]);
   }
   return { kind: 'proposed', value: Object.fromEntries(entries) };
 }

@@ -5,7 +5,7 @@
 // part keeps its text, so the same template in both roles is no difference between them.
 
 import { isCredentialName } from '../../inventory/credentials.js';
-import type { Inventory, Variable } from '../../inventory/inventory.js';
+import { type Inventory, isOwn, type Variable } from '../../inventory/inventory.js';
 import { isValueMap, type Value } from '../../inventory/value.js';
 import { parseValue } from '../../inventory/yaml.js';
 import type { Role, ToolName } from '../fleet.js';
@@ -34,7 +34,7 @@ export function readRoleSettings(inventory: Inventory, host: string, tool: ToolN
   for (const name of VARIABLES[tool][role]) {
     for (const [index, variable] of inventory.valuesOf(host, name).entries()) {
       const read = new FlagReader(inventory, host, variable).read();
-      if (!/^host |(?:^|\/)host_vars\//.test(variable.source)) inherited.push(...read);
+      if (!isOwn(variable)) inherited.push(...read);
       // The PyratLabs role merges its two mappings, and a key of the second replaces the whole value of the first.
       const isReplaced = ({ flag }: DeclaredFlag): boolean =>
         tool === 'pyratlabs' && flag !== ANY_FLAG && read.some((each) => each.flag === flag);

@@ -2,10 +2,10 @@ import { rm } from 'node:fs/promises';
 import { Vault } from 'ansible-vault';
 import { diffChars } from 'diff';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { insertIntoYaml } from '../../../src/cli/init/insert-variables.js';
 import { clustersLeftOff, planVariables } from '../../../src/cli/init/variables.js';
 import { Checkout } from '../../../src/cli/inventory-editor/checkout.js';
 import { readProject } from '../../../src/cli/inventory-editor/project.js';
+import { YAML } from '../../../src/cli/inventory-editor/text/yaml.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import {
@@ -53,7 +53,7 @@ test('a cluster that was left off beside an enabled one stays off', async () => 
 });
 
 test('a SOPS file is never edited', () => {
-  expect(insertIntoYaml('a: 1\nsops: { mac: x }\n', [], { b: true })).toBeNull();
+  expect(YAML.isEditable('a: 1\nsops: { mac: x }\n')).toBe(false);
 });
 
 test('nothing is written if a file changed after it was shown', () => {

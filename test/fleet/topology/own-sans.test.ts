@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { insertIntoIni } from '../../../src/cli/init/insert-variables.js';
+import { INI } from '../../../src/cli/inventory-editor/text/ini.js';
 import { OWN_ADDRESS, TLS_SANS } from '../../../src/fleet/collection-settings.js';
 import { read } from '../../docs/markdown.js';
 import { inventoryText } from '../../helpers/inventory.js';
@@ -21,7 +21,9 @@ test.each([
 });
 
 test('an INI inventory holds the template too', async () => {
-  const files = { 'hosts.ini': insertIntoIni('[github_runner_cluster]\na\nb\nc\n', { [TLS_SANS]: [OWN_ADDRESS] }) };
+  const files = {
+    'hosts.ini': INI.assign('[github_runner_cluster]\na\nb\nc\n', { group: 'all' }, TLS_SANS, [OWN_ADDRESS]),
+  };
   expect((await planEdit(files, files)).cluster.hosts.map(({ tlsSans }) => tlsSans)).toEqual([['a'], ['b'], ['c']]);
 });
 

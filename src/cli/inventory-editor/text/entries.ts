@@ -3,7 +3,6 @@
 
 import { expandHostPattern } from '../../../inventory/host-names.js';
 import type { Value } from '../../../inventory/value.js';
-import { insertLines } from '../../init/insert-variables.js';
 
 /** A line of an INI file, or a pair of a YAML mapping. Except in the style `flow`, it consists of whole lines. */
 export interface Entry {
@@ -21,8 +20,13 @@ export interface HostEntry extends Entry {
 export type Owner = { readonly host?: string; readonly group: string } | null;
 
 export interface Format {
+  /** Whether a file, which may lack its final line break, can be edited as text. */
+  isEditable(text: string): boolean;
   hostEntries(text: string): readonly HostEntry[];
-  /** Sets a variable, or removes it if `value` is undefined. Null if the text has a shape that cannot be edited. */
+  /**
+   * Sets a variable, or removes it if `value` is undefined. Of the groups, only `all` can get a new variable. Null if the
+   * text has a shape that cannot be edited.
+   */
   assign(text: string, owner: Owner, name: string, value: Value | undefined): string | null;
 }
 
@@ -33,6 +37,14 @@ export interface Copy extends Pick<Entry, 'style' | 'key'> {
 
 export function splice(text: string, start: number, end: number, inserted = ''): string {
   return text.slice(0, start) + inserted + text.slice(end);
+}
+
+/** Inserts whole lines, with the line ending that the text uses. */
+export function insertLines(text: string, offset: number, lines: readonly string[]): string {
+  const newline = text.includes('\r\n') ? '\r\n' : '\n';
+  const before = text.slice(0, offset);
+  const separator = before === '' || before.endsWith('\n') ? '' : newline;
+  return before + separator + lines.map((line) => line + newline).join('') + text.slice(offset);
 }
 
 export function lineStart(text: string, offset: number): number {

@@ -101,7 +101,9 @@ test.each(LAYOUTS)('%s: every host keeps its variables', (name, words) => {
   const [before, after] = [listed(name, 'before'), listed(name, 'after')];
   const kept = (variables: object) =>
     Object.fromEntries(
-      Object.entries(variables).filter(([key]) => !/role|control_node|bootstrap|endpoint|label/.test(key)),
+      Object.entries(variables).filter(
+        ([key]) => !/role|control_node|bootstrap|_init|endpoint|label|lost_hosts/.test(key),
+      ),
     );
   expect(after.hosts).toEqual(before.hosts);
   for (const host of before.hosts) expect(kept(after.variablesOf(host))).toEqual(kept(before.variablesOf(host)));

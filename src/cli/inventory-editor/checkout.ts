@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { chmodSync, lstatSync, mkdirSync, readFileSync, renameSync, rmSync, type Stats, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
+import { join as shellJoin } from 'shlex';
 import { messageOf, UserError } from '../../errors.js';
 import { isEncrypted } from '../../inventory/commit-reader.js';
 
@@ -31,6 +32,15 @@ export class Checkout {
       maxBuffer: Number.POSITIVE_INFINITY,
     });
     return status === 0 ? stdout.trim() : null;
+  }
+
+  get containsWorkingDirectory(): boolean {
+    return !relative(this.root, process.cwd()).startsWith('..');
+  }
+
+  /** A git command for the operator to paste into the current directory. */
+  gitCommand(...args: readonly string[]): string {
+    return shellJoin(['git', ...(this.containsWorkingDirectory ? [] : ['-C', this.root]), ...args]);
   }
 
   /** The remote's default branch, else `main` or `master`, else the current branch. */

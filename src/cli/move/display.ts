@@ -6,6 +6,8 @@ import { formatList } from '../../report/text.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { plainTokenWarnings } from '../inventory-editor/ignored-files.js';
+import { groupWarnings } from './groups.js';
+import { inheritanceWarnings } from './keep-settings.js';
 import type { Move } from './request.js';
 
 export function text(...lines: readonly string[]): readonly Block[] {
@@ -32,6 +34,12 @@ function withoutCredentials(lines: readonly string[]): readonly string[] {
   });
 }
 
+/** What the operator has to check in the edit. */
+export function warningBlocks(draft: Draft, move: Move): readonly Block[] {
+  const inherited = move.cluster.hosts.flatMap(({ name }) => inheritanceWarnings(draft, name));
+  return text(...[...groupWarnings(draft, move), ...inherited].map((warning) => `Warning: ${warning}`));
+}
+
 export function manualEdit({ obstacles, instructions }: Draft): readonly Block[] {
   const items = [...new Set(instructions)].map((each) => ({ code: null, text: each }));
   return [
@@ -54,9 +62,8 @@ export function nextCommands(
   // The plan covers the whole working tree, such as an earlier move that is not committed yet.
   const read = move.cluster.hosts.flatMap(({ sources }) => [...sources.values()].map(({ file }) => file));
   const earlier = [...checkout.uncommitted()].filter((path) => [...written, ...source.files, ...read].includes(path));
-  const isInside = !relative(checkout.root, process.cwd()).startsWith('..');
-  const git = (...words: readonly string[]): string =>
-    join(['git', ...(isInside ? [] : ['-C', checkout.root]), ...words]);
+  const isInside = checkout.containsWorkingDirectory;
+  const git = (...words: readonly string[]): string => checkout.gitCommand(...words);
   const paths = [...new Set([...written, ...earlier])];
   const local = paths.map((path) => (isInside ? relative('.', resolve(checkout.root, path)) : path));
   const subject =

@@ -3,16 +3,20 @@
 
 import { Draft } from '../inventory-editor/draft.js';
 import type { Project } from '../inventory-editor/project.js';
-import { keepSurvivorFirst, repointEndpoint } from './first-server.js';
+import { handOverFlags, keepSurvivorFirst, repointEndpoint } from './first-server.js';
 import { planRelocations } from './groups.js';
 import { keepSettings } from './keep-settings.js';
 import { editLostHosts } from './lost-hosts.js';
 import { type Relocation, relocate } from './relocate.js';
 import type { Move } from './request.js';
 import { setRoleVariables } from './role-variables.js';
+import { requireDecrypted } from './unread-files.js';
 import { unwantedEffects } from './verify.js';
 
-/** Writes nothing. The draft may be written only if it has no obstacles. */
+/**
+ * Writes nothing. The draft may be written only if it has no obstacles.
+ * @throws UserError if the result depends on a file that could not be decrypted.
+ */
 export async function draftMove(project: Project, move: Move): Promise<Draft> {
   const relocations = move.isDeclared ? [] : planRelocations(project.inventory, move);
   const draft = await draftWith(project, move, relocations);
@@ -27,8 +31,10 @@ async function draftWith(project: Project, move: Move, relocations: readonly Rel
   const moved = relocations.map(({ host }) => host);
   if (!move.isDeclared) {
     await relocate(draft, relocations);
+    requireDecrypted(draft, moved);
     for (const host of moved) await keepSettings(draft, host);
     await setRoleVariables(draft, move);
+    await handOverFlags(draft, move);
     await keepSurvivorFirst(draft, move);
     await repointEndpoint(draft, move);
   }

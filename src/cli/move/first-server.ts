@@ -1,21 +1,47 @@
 // Playbooks bootstrap a cluster on the first server, and the other nodes join through it. The new server has no data yet.
 
+import { flagsOnlyOf, isFlagSet } from '../../fleet/diff/first-server-flags.js';
+import { meansFirstServer } from '../../fleet/discovery/role-groups.js';
 import { parseJoinUrl } from '../../fleet/join-url.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { PREFIX } from '../../fleet/variables.js';
-import { isOwn } from '../../inventory/inventory.js';
+import { isOwn, type Variable } from '../../inventory/inventory.js';
+import type { Value } from '../../inventory/value.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { relocate } from './relocate.js';
 import { hostIn, type Move } from './request.js';
 
-export const BOOTSTRAP = `${PREFIX}bootstrap`;
+const BOOTSTRAP = `${PREFIX}bootstrap`;
 
-export async function keepSurvivorFirst(draft: Draft, { from, to, first, cluster }: Move): Promise<void> {
-  const [marker] = draft.after.inventory.valuesOf(from, BOOTSTRAP);
-  if (marker !== undefined && hostIn(draft.clusterOf(from), from)?.declaredBootstrap === true) {
-    await (isOwn(marker) ? draft.replace(from, marker, undefined) : draft.set(from, BOOTSTRAP, false));
-    return draft.set(first, BOOTSTRAP, true);
+/** Whether a variable selects the first server. A flag such as `has_gpu` describes the machine, and stays with it. */
+export function isFirstServerFlag(name: string): boolean {
+  return name === BOOTSTRAP || meansFirstServer(name);
+}
+
+/** Passes the old server's flags, such as `k3s_init: true`, to the server that comes first afterwards. */
+export async function handOverFlags(draft: Draft, { from, to, first, cluster }: Move): Promise<void> {
+  const before = draft.before.inventory;
+  for (const name of flagsOnlyOf(before, cluster, from).filter(isFirstServerFlag)) {
+    const assignmentOf = (host: string): Variable | undefined => draft.after.inventory.valuesOf(host, name)[0];
+    const ownValueOf = (host: string): Value | undefined => before.valuesOf(host, name).find(isOwn)?.written;
+    const isSetFor = (host: string): boolean => isFlagSet(draft.after.inventory, host, name);
+    // If the other hosts spell out that the flag is false, the playbook may need it to be defined.
+    const old = assignmentOf(from);
+    if (old !== undefined && isOwn(old)) await draft.replace(from, old, ownValueOf(to));
+    if (isSetFor(from)) await draft.set(from, name, false);
+    // A playbook may compare its own flag with the text `true` or `yes`, so that spelling is kept.
+    const spelling = name === BOOTSTRAP ? undefined : ownValueOf(from);
+    if (!isSetFor(first)) await draft.set(first, name, spelling ?? true);
+    if (first === to) continue;
+    const ofJoiningServer = ownValueOf(first);
+    if (isSetFor(to)) await draft.set(to, name, false);
+    else if (ofJoiningServer !== undefined && assignmentOf(to) === undefined)
+      await draft.set(to, name, ofJoiningServer);
   }
+}
+
+/** Where the order of the hosts selects the first server, the new server must not come before the survivor. */
+export async function keepSurvivorFirst(draft: Draft, { to, first, cluster }: Move): Promise<void> {
   const survivor = hostIn(cluster, first);
   if (first === to || survivor === undefined || draft.clusterOf(to)?.bootstrap !== to) return;
   if (toolOf(survivor).bootstrapVariable !== null) return draft.set(first, BOOTSTRAP, true);

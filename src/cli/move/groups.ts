@@ -1,77 +1,168 @@
-// Decides which groups the two hosts leave and join. Groups that say nothing about the role, such as a rack, stay.
+// Decides which groups the two hosts leave and join. They exchange their places in the groups that give them their roles:
+// those of the pin, or else those that discovery would pin, and those that set a role variable. Every other group stays as
+// it is, because its name proves nothing: `workers` may be a list of physical machines.
+//
+// The exception is a group for the first server alone. A playbook runs `--cluster-init` there, so it passes to a server
+// that has the cluster's data. With `[primary] red` and `[secondary] green blue`, `move red pink` gives `[primary] green`
+// and `[secondary] blue pink`.
 
-import { marksFirst, roleName } from '../../fleet/discovery/role-groups.js';
-import type { Role } from '../../fleet/fleet.js';
+import { withoutPins } from '../../fleet/discovery/find-clusters.js';
+import { counterpartOf } from '../../fleet/discovery/pinned-clusters.js';
+import { hasAutoAgents } from '../../fleet/discovery/pins.js';
+import { isK3sName, marksFirst, meansFirstServer, roleName } from '../../fleet/discovery/role-groups.js';
+import { type Cluster, type Role, withArticle } from '../../fleet/fleet.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
+import type { Draft } from '../inventory-editor/draft.js';
 import type { Place, Relocation } from './relocate.js';
-import type { Move } from './request.js';
+import { hostIn, type Move } from './request.js';
 import { ROLE_VARIABLES } from './role-variables.js';
 
 export function planRelocations(inventory: Inventory, move: Move): readonly Relocation[] {
-  const { from, to, first, cluster } = move;
-  const { groups } = inventory;
-  const listed = (group: string): readonly string[] => [...(groups.get(group)?.hosts.keys() ?? [])];
-  const atEnd = (group: string): Place => ({ group, after: listed(group).at(-1) ?? '' });
+  const { from, to, first } = move;
+  const atEnd = (group: string): Place => ({ group, after: listedIn(inventory, group).at(-1) ?? '' });
+  const inPlaceOf = (host: string, groups: readonly string[]): readonly Place[] =>
+    groups.map((group) => (listedIn(inventory, group).includes(host) ? { group, after: host } : atEnd(group)));
   const serverGroups = roleGroupsOf(inventory, move, from, 'server');
-  const agentGroups = roleGroupsOf(inventory, move, to, 'agent');
-  if (serverGroups.length === 0) return [];
-
-  // A host must not inherit the settings of a group such as `gpu_workers` if the role has a general group.
-  const general = (own: readonly string[], pinned: readonly string[] = []): readonly string[] => {
-    const isGeneral = (group: string): boolean => generalRoleOf(group) !== null && listed(group).length > 0;
-    return [own.filter(isGeneral), pinned.filter(isGeneral).slice(-1)].find(({ length }) => length > 0) ?? own;
-  };
-  const inPlaceOf =
-    (host: string) =>
-    (group: string): Place =>
-      listed(group).includes(host) ? { group, after: host } : atEnd(group);
+  const firstGroups = firstServerGroups(inventory, move, serverGroups);
+  const leftByOld = [...new Set([...serverGroups, ...firstGroups])];
+  if (leftByOld.length === 0) return [];
+  // Where variables assign the roles, only a group for the first server may have to change.
+  const agentGroups = serverGroups.length === 0 ? [] : roleGroupsOf(inventory, move, to, 'agent');
   const demotion: Relocation = {
     host: from,
-    leaves: serverGroups,
-    joins: general(agentGroups, cluster.groups?.agents)
-      .filter((group) => !listed(group).includes(from))
-      .map(inPlaceOf(to)),
+    leaves: leftByOld,
+    joins: inPlaceOf(to, groupsForFormerServer(inventory, move, agentGroups)),
   };
-  const ofAllServers = serverGroups.filter((group) => cluster.servers.every((host) => listed(group).includes(host)));
-  const targets = [...new Set([...ofAllServers, ...general(serverGroups, cluster.groups?.servers)])];
   const promotion = (joins: readonly Place[]): Relocation => ({ host: to, leaves: agentGroups, joins });
-  if (first === to) return [demotion, promotion(targets.map(inPlaceOf(from)))];
+  if (first === to || (firstGroups.length === 0 && move.cluster.servers[0] !== from))
+    return [demotion, promotion(inPlaceOf(from, leftByOld))];
 
-  const { alone = [], shared = [] } = Object.groupBy(targets, (group) =>
-    listed(group).join() === from ? 'alone' : 'shared',
+  // The new server comes last, among the servers that join.
+  const shared = serverGroups.filter((group) => listedIn(inventory, group).length > 1);
+  const ofSurvivor = roleGroupsOf(inventory, move, first, 'server').filter((group) => !serverGroups.includes(group));
+  // Only a group that gives the survivor its role can replace the groups that do so now.
+  const leftBySurvivor = firstGroups.some((group) => serverGroups.includes(group)) ? ofSurvivor : [];
+  const joinedByNew = shared.length > 0 ? [...shared, ...leftBySurvivor] : ofSurvivor;
+  const handover: Relocation = { host: first, leaves: leftBySurvivor, joins: inPlaceOf(from, firstGroups) };
+  return [demotion, promotion(joinedByNew.map(atEnd)), handover].filter(
+    ({ leaves, joins }) => leaves.length + joins.length > 0,
   );
-  const isFirst = cluster.servers[0] === from || alone.some(marksFirst);
-  if (!isFirst) return [demotion, promotion(targets.map(inPlaceOf(from)))];
-  // A group for the first server alone, such as `k3s_init`, passes to a server that already has the cluster's data.
-  const inherited = alone.filter((group) => roleName(group) !== null).map(inPlaceOf(from));
-  const others = roleGroupsOf(inventory, move, first, 'server').filter((group) => !serverGroups.includes(group));
-  if (inherited.length === 0) return [demotion, promotion((shared.length > 0 ? shared : others).map(atEnd))];
-  return [demotion, promotion([...shared, ...others].map(atEnd)), { host: first, leaves: others, joins: inherited }];
 }
 
-/** The groups that list the host itself, and that give it its role or are named after that role. */
+/** The hosts that a group lists itself, rather than through a child. */
+function listedIn({ groups }: Inventory, group: string): readonly string[] {
+  return [...(groups.get(group)?.hosts.keys() ?? [])];
+}
+
+/** `agents: auto` leaves the agent groups to discovery. */
+function pinnedGroups(inventory: Inventory, cluster: Cluster, role: Role): readonly string[] {
+  const pin = cluster.groups ?? {};
+  if (role === 'server') return pin.servers ?? [];
+  const source = hasAutoAgents(inventory, pin) ? counterpartOf(cluster.hosts, withoutPins(inventory))?.pin : pin;
+  return source?.agents ?? [];
+}
+
+/** The groups that list the host itself and give it its role. */
 function roleGroupsOf(inventory: Inventory, move: Move, host: string, role: Role): readonly string[] {
   const { groups } = inventory;
   const { cluster, from, to } = move;
-  const lineOf = (group: string): readonly string[] => [group, ...groups.ancestorsOf(group)];
+  const withAncestors = (group: string): readonly string[] => [group, ...groups.ancestorsOf(group)];
   // A group in which the other host stays, such as one of all nodes, does not tell the roles apart.
   const left = role === 'server' ? [] : roleGroupsOf(inventory, move, from, 'server');
   const common = groups
     .directGroupsOf(role === 'server' ? to : from)
     .filter((group) => !left.includes(group))
-    .flatMap(lineOf);
-  const pinned = cluster.groups?.[role === 'server' ? 'servers' : 'agents'] ?? [];
+    .flatMap(withAncestors);
+  const pinned = pinnedGroups(inventory, cluster, role);
   const peers = new Set(cluster.hosts.flatMap((each) => (each.role === role ? each.name : [])));
-  const origins = ROLE_VARIABLES.flatMap((name) => inventory.valuesOf(host, name).map(groupOf));
-  const isNamed = (group: string): boolean => cluster.groups?.roles !== 'order' && generalRoleOf(group) === role;
-  const givesRole = (group: string): boolean =>
-    !common.includes(group) &&
-    (pinned.includes(group) ||
-      ((origins.includes(group) || isNamed(group)) && groups.namesOf(group).every((each) => peers.has(each))));
+  const settingRole = ROLE_VARIABLES.flatMap((name) => inventory.valuesOf(host, name).map(groupOf));
+  // Before the first pin, hosts that each set `k3s_control_node` also change between `masters` and `workers`.
+  const followsNames = !cluster.hasExplicitGroups && ![undefined, 'order'].includes(cluster.groups?.roles);
+  const givesRole = (group: string): boolean => {
+    if (common.includes(group)) return false;
+    if (pinned.includes(group)) return true;
+    const isCandidate = settingRole.includes(group) || (followsNames && generalRoleOf(group) === role);
+    return isCandidate && groups.namesOf(group).every((each) => peers.has(each));
+  };
   const own = groups.directGroupsOf(host).filter((group) => !common.includes(group));
-  const found = own.filter((group) => lineOf(group).some(givesRole));
+  const found = own.filter((group) => withAncestors(group).some(givesRole));
   // An agent may be in no role group, but directly in the cluster's.
   return found.length > 0 || role === 'server' ? found : own.filter((group) => group === cluster.name);
+}
+
+/** The groups that hold the old server alone, because it is the first. */
+function firstServerGroups(
+  inventory: Inventory,
+  { from, cluster }: Move,
+  serverGroups: readonly string[],
+): readonly string[] {
+  const pinned = pinnedGroups(inventory, cluster, 'server');
+  const qualifiers = pinned.flatMap((group) => roleName(group)?.qualifier ?? []);
+  return inventory.groups.directGroupsOf(from).filter((group) => {
+    if (group === 'all' || listedIn(inventory, group).join() !== from) return false;
+    if (!serverGroups.includes(group)) return meansFirstServer(group, qualifiers);
+    // A pinned group may also have a child for each rack or kind of hardware, which says nothing about the order.
+    const isRoleGroup = pinned.includes(group) || roleName(group) !== null;
+    return marksFirst(group) || (cluster.servers[0] === from && isRoleGroup);
+  });
+}
+
+/** The groups of the promoted agent, without those that make it a special one, such as `gpu` within `agents`. */
+function groupsForFormerServer(
+  inventory: Inventory,
+  { from, cluster }: Move,
+  agentGroups: readonly string[],
+): readonly string[] {
+  const { groups } = inventory;
+  const pinned = pinnedGroups(inventory, cluster, 'agent').filter((group) => listedIn(inventory, group).length > 0);
+  const isPartOf = (group: string, other: string): boolean =>
+    groups.namesOf(group).length < groups.namesOf(other).length &&
+    groups.namesOf(group).every((host) => groups.hostsOf(other).has(host));
+  const parents = pinned.filter((parent) => agentGroups.some((group) => groups.ancestorsOf(group).has(parent)));
+  const candidates = [...new Set([...agentGroups, ...parents])].filter(
+    (group) => !listedIn(inventory, group).includes(from),
+  );
+  const widest = candidates.filter((group) => !candidates.some((other) => isPartOf(group, other)));
+  if (cluster.hasExplicitGroups || widest.length === 0) return widest;
+  // Without a pin, the names have selected the groups, and they also tell `k3s_workers` from `k3s_gpu_workers`.
+  const isGeneral = (group: string): boolean => generalRoleOf(group) !== null;
+  if (widest.some(isGeneral)) return widest.filter(isGeneral);
+  return pinned.some(isGeneral) ? pinned.filter(isGeneral).slice(-1) : widest;
+}
+
+/** What the operator has to decide: the groups that look like a role and were not edited, and a choice of agent groups. */
+export function groupWarnings({ before, after }: Draft, { from, to, cluster, isDeclared }: Move): readonly string[] {
+  if (isDeclared) return [];
+  const groupsOf = ({ groups }: Inventory, host: string): readonly string[] =>
+    groups.chainOf(host).map(({ name }) => name);
+  const looksLike = (group: string, role: Role): boolean => {
+    const members = before.inventory.groups.namesOf(group);
+    if (members.some((host) => (hostIn(cluster, host)?.role ?? role) !== role)) return false;
+    const isForFirst = isK3sName(group) && members.join() === from && cluster.servers[0] === from;
+    return isForFirst || (generalRoleOf(group) ?? roleName(group)?.role) === role;
+  };
+  const stillListed = (host: string, oldRole: Role, newRole: Role): readonly string[] =>
+    groupsOf(before.inventory, host)
+      .filter((group) => groupsOf(after.inventory, host).includes(group) && looksLike(group, oldRole))
+      .map(
+        (group) =>
+          `The group ${group} still has ${host}, which becomes ${withArticle(newRole)}. fleet-role takes no role from that group. If your playbook does, edit it too.`,
+      );
+  const agentGroups = pinnedGroups(before.inventory, cluster, 'agent');
+  const joined = agentGroups.filter((group) => groupsOf(after.inventory, from).includes(group));
+  const wasChosen = cluster.hasExplicitGroups && joined.length > 0;
+  const others = agentGroups.filter(
+    (group) =>
+      wasChosen &&
+      !joined.includes(group) &&
+      !joined.some((each) => before.inventory.groups.ancestorsOf(group).has(each)),
+  );
+  const choice = `${from} takes the place of ${to} in ${joined.join(' and ')}. If it belongs in ${others.join(' or ')} instead, move it there.`;
+  return [
+    ...stillListed(from, 'server', 'agent'),
+    ...stillListed(to, 'agent', 'server'),
+    ...(others.length > 0 ? [choice] : []),
+  ];
 }
 
 /** Null if the group's name says more than a role, as `k3s_nfs_server` does, or says none. */

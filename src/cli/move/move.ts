@@ -1,3 +1,4 @@
+import { join } from 'shlex';
 import { createContext } from '../../commands/context.js';
 import type { FrontEnd } from '../../commands/invoke.js';
 import { planOffline } from '../../commands/plan.js';
@@ -10,7 +11,7 @@ import { localRun } from '../../github/events.js';
 import { createSops } from '../../loading/sops.js';
 import type { Logger } from '../../log.js';
 import { quoteCommands } from '../../operations/remedy.js';
-import type { Block } from '../../report/block.js';
+import { type Block, retryBlock } from '../../report/block.js';
 import { documentOf } from '../../report/document.js';
 import { verdictOf } from '../../report/result.js';
 import { readSettings } from '../../settings/settings.js';
@@ -19,10 +20,11 @@ import { openCheckout, quietIo, withWorkTree } from '../editing.js';
 import type { GivenOptions } from '../given-options.js';
 import { show } from '../init/display.js';
 import { type Project, readProject } from '../inventory-editor/project.js';
-import { diffBlocks, manualEdit, nextCommands, text } from './display.js';
+import { diffBlocks, manualEdit, nextCommands, text, warningBlocks } from './display.js';
 import { draftMove } from './edit.js';
-import { inheritanceWarnings } from './keep-settings.js';
+import { referenceBlocks } from './references.js';
 import { type History, hostIn, type Move, resolveMove } from './request.js';
+import { MissingVaultPassword } from './unread-files.js';
 
 /** How many versions of the inventory are searched for a former server. */
 const MAX_VERSIONS = 30;
@@ -50,7 +52,15 @@ export async function runMove(
     const sops = createSops({ env: io.env, temp: io.temp, isTrusted: true });
     const project = await readProject(checkout, await repository.workTree(), { ...settings, sops });
     const move = await resolveMove(project, request, historyOf(project, repository));
-    const draft = await draftMove(project, move);
+    const draft = await draftMove(project, move).catch((error: unknown) => {
+      if (error instanceof MissingVaultPassword) return error;
+      throw error;
+    });
+    if (draft instanceof MissingVaultPassword) {
+      const command = join(['fleet-role', 'move', move.from, move.to, '-J']);
+      show([...text(draft.message), retryBlock('To enter the Vault password,', command, given.retry)]);
+      return 1;
+    }
     const confidential = new Confidential().add(project).add(draft.after);
     const end = (exitCode: number, ...parts: readonly (readonly Block[])[]): number => {
       show(confidential.hide(parts.flat()));
@@ -72,9 +82,17 @@ export async function runMove(
     const plan = (terminal?.blocksOf ?? documentOf)(report);
     if (exitCode !== 0)
       return end(1, diffBlocks(draft), plan, text('Nothing was written, because this edit could not be applied.'));
-    const warnings = move.cluster.hosts.flatMap(({ name }) => inheritanceWarnings(draft, name));
     // An offline plan takes a merged move as applied, and would say that there is nothing to do.
-    const preview = [...diffBlocks(draft), ...(move.isDeclared && !changed ? [] : plan), ...text(...warnings)];
+    const showsPlan = changed || !move.isDeclared;
+    const reported = report.plan.clusters
+      .flatMap(({ cluster }) => cluster.warnings)
+      .flatMap(({ code, file }) => (code === 'former-server' && showsPlan ? (file ?? []) : []));
+    const preview = [
+      ...diffBlocks(draft),
+      ...(showsPlan ? plan : []),
+      ...warningBlocks(draft, move),
+      ...referenceBlocks(draft, move, reported),
+    ];
     if (/^true$/i.test(readInput('dry-run'))) return end(0, preview, text('This was a dry run. Nothing was written.'));
     const next = nextCommands(draft, move, settings.branch, `fleet-role apply ${given.forCommand('apply')}`.trimEnd());
     checkout.write(draft.edits);

@@ -6,7 +6,7 @@ import { isOwn } from '../../inventory/inventory.js';
 import type { Warning } from '../../problem.js';
 import { type ChangedVariable, changedVariables } from '../inventory-editor/changed-variables.js';
 import type { Draft } from '../inventory-editor/draft.js';
-import { BOOTSTRAP } from './first-server.js';
+import { isFirstServerFlag } from './first-server.js';
 import type { Move } from './request.js';
 import { isRoleVariable } from './role-variables.js';
 
@@ -49,10 +49,15 @@ function hostsOf({ clusters }: Fleet): ReadonlyMap<string, Host> {
   return new Map(clusters.flatMap(({ hosts }) => hosts.map((host) => [host.name, host])));
 }
 
-function variableEffects({ before, after }: Draft, { from, to }: Move, moved: readonly string[]): readonly string[] {
-  const edited = [LOST_HOSTS, BOOTSTRAP, ...ENDPOINT_VARIABLES];
+function variableEffects(
+  { before, after }: Draft,
+  { from, to, first }: Move,
+  moved: readonly string[],
+): readonly string[] {
+  const edited = [LOST_HOSTS, ...ENDPOINT_VARIABLES];
   const isIntended = ({ host, name, old }: ChangedVariable): boolean => {
     if (edited.includes(name) || ([from, to].includes(host) && isRoleVariable(name))) return true;
+    if ([from, to, first].includes(host) && isFirstServerFlag(name)) return true;
     // A host that changes groups inherits other variables.
     return moved.includes(host) && (old === undefined || !isOwn(old));
   };

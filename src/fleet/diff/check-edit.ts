@@ -6,6 +6,7 @@ import { PREFIX } from '../variables.js';
 import { findBaseCluster } from './continuity.js';
 import type { Edit } from './edit.js';
 import { encryptedEdits } from './encrypted-edits.js';
+import { lostFirstServerFlags } from './first-server-flags.js';
 import { formerServerReferences } from './former-servers.js';
 import { pairHosts, removedHosts } from './host-pairs.js';
 import { unknownLostHosts } from './lost-hosts.js';
@@ -48,6 +49,7 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
       ...lateLanAddresses(edit),
       ...versions.warnings,
       ...sshAddresses(edit),
+      ...lostFirstServerFlags(edit),
       ...formerServerReferences(edit),
       ...after.warnings,
       ...rejectedServerCount(edit),

@@ -153,6 +153,15 @@ export function marksFirst(group: string): boolean {
   return group.split(/[^A-Za-z]+/).some((word) => FIRST.test(word.toLowerCase()));
 }
 
+/**
+ * Whether the name of a group or a flag means the first k3s server, as `k3s_init` and `is_first_master` do, but not
+ * `dns_primary`. `qualifiers` are those of the cluster's own server groups, such as `prod`.
+ */
+export function meansFirstServer(name: string, qualifiers: readonly string[] = []): boolean {
+  const parsed = roleName(`k3s_${name}`.replace('_is_', '_').replace('etcd', 'server'));
+  return marksFirst(name) && parsed?.role === 'server' && ['', ...qualifiers].includes(parsed.qualifier);
+}
+
 /** A `controller` group with only local connections is Ansible's control node, unless there are no other hosts. */
 function isAnsibleControlNode(inventory: Inventory, name: string): boolean {
   const hosts = inventory.groups.namesOf(name);

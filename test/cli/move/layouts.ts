@@ -34,10 +34,12 @@ export function inventoryOf(files: Files): string {
 const P = 'github_runner_cluster_';
 const LOST = 'fleet_role_lost_hosts';
 const INI = '[server]\nn1\nn2\n«n3→n4»\n[agent]\n«n4→n3»\nn5\n';
+const FIRST = '[server]\n«n1\n→»n2\nn3\n«→n4\n»[agent]\n«n4→n1»\n';
+const SPLIT = 'k3s_cp_primary, k3s_cp_secondary';
 const ini = (text: string, others: Files = {}): Files => ({ 'hosts.ini': text, ...others });
 const yaml = (text: string, others: Files = {}): Files => ({ 'hosts.yml': text, ...others });
-const pin = (agents: string): Files => ({
-  'group_vars/all.yml': `fleet_role_clusters: { k3s: { servers: [server], agents: [${agents}] } }\n`,
+const pin = (agents: string, servers = 'server'): Files => ({
+  'group_vars/all.yml': `fleet_role_clusters: { k3s: { servers: [${servers}], agents: [${agents}] } }\n`,
 });
 const N3 = '    # Old disk\n    n3:  # loud\n      ansible_host: 10.0.0.3\n      motd: |\n        a\n\n        b\n';
 const COMMENTED = `server:\n  hosts:\n    n1:\n    n2:\n«${N3}→    n4:\n»\n# Runners\nagent:\n  hosts:\n    # Keep sorted\n«    n4:\n→${N3}»    n5:\n`;
@@ -119,7 +121,7 @@ export const LAYOUTS: readonly (readonly [name: string, words: string, files: Fi
   [
     'a service on a server, and a group for etcd',
     'n3 n4',
-    ini(`${INI}[k3s_nfs_server]\nn3\n[etcd]\nn1\nn2\n«n3→n4»\n`, pin('agent')),
+    ini(`${INI}[k3s_nfs_server]\nn3\n[etcd]\nn1\nn2\nn3\n`, pin('agent')),
   ],
   [
     'racks in a group of all nodes',
@@ -141,6 +143,58 @@ export const LAYOUTS: readonly (readonly [name: string, words: string, files: Fi
     'a first server in two groups',
     'n1 n4',
     ini('[first_master]\n«n1→n2»\n[masters]\n«n1 a=1\n→»n2\nn3\n«→n4\n»[workers]\n«n4→n1 a=1»\n'),
+  ],
+  [
+    'a joining server, beside a group for the first',
+    'n3 n4',
+    ini('[k3s_cp_primary]\nn1\n[k3s_cp_secondary]\nn2\n«n3→n4»\n[agent]\n«n4→n3»\n', pin('agent', SPLIT)),
+  ],
+  [
+    'the first server, beside a group for the joining ones',
+    'n1 n4',
+    ini('[k3s_cp_primary]\n«n1→n2»\n[k3s_cp_secondary]\n«n2\nn3→n3\nn4»\n[agent]\n«n4→n1»\n', pin('agent', SPLIT)),
+  ],
+  [
+    'a group for the first server that is pinned last',
+    'n1 n4',
+    ini('[joiners]\n«n2\nn3→n3\nn4»\n[init]\n«n1→n2»\n[agent]\n«n4→n1»\n', pin('agent', 'joiners, init')),
+  ],
+  [
+    'pinned groups whose names say nothing',
+    'n1 n4',
+    ini('[a]\n«n1→n2»\n[b]\n«n2\nn3→n3\nn4»\n[c]\nn5\n[d]\n«n4→n1»\n', pin('c, d', 'a, b')),
+  ],
+  [
+    'joining servers in a child of the pinned group',
+    'n3 n4',
+    ini('[server]\nn1\n[server:children]\njoiners\n[joiners]\nn2\n«n3→n4»\n[agent]\n«n4→n3»\n', pin('agent')),
+  ],
+  [
+    'groups for a first host outside the pin',
+    'n1 n4',
+    ini(`[bootstrap]\n«n1→n2»\n[dns_primary]\nn1\n${FIRST}`, pin('agent')),
+  ],
+  ['machines in a group called workers', 'n3 n4', ini(`[workers]\nn4\nn5\n${INI}`, pin('agent'))],
+  [
+    'special agents within a pinned group',
+    'n3 n4',
+    ini('[server]\nn1\nn2\n«n3→n4»\n[agent]\nn5\n«→n3\n»[agent:children]\ngpu\n[gpu]\n«n4\n→»', pin('agent')),
+  ],
+  ['agents that the pin leaves to discovery', 'n3 n4', ini(INI, pin('auto'))],
+  [
+    'a flag for the first server',
+    'n1 n4',
+    ini('[server]\n«n1 k3s_init=true usb=true\nn2→n2 k3s_init=true»\nn3\n«→n4\n»[agent]\n«n4→n1 usb=true»\n'),
+  ],
+  [
+    'a flag for the first server that the others set to false',
+    'n1 n4',
+    ini(FIRST, {
+      'host_vars/n1.yml': '«cluster_init: true\n→»dns_primary: true\n',
+      'host_vars/n2.yml': 'cluster_init: «false→true»\n',
+      'host_vars/n3.yml': 'cluster_init: false\n',
+      'host_vars/n4.yml': '«→---\ncluster_init: false\n»',
+    }),
   ],
   [
     'a login for each group',
@@ -218,5 +272,15 @@ export const LAYOUTS: readonly (readonly [name: string, words: string, files: Fi
     ini(INI, { 'group_vars/all.yml': `${LOST}:\n«- n4\n→»- n5 # flood\n«→- n3\n»a: 1\n` }),
   ],
   ['an empty list of lost hosts', 'n3 n4 --lost', ini(INI, { 'group_vars/all.yml': `${LOST}:«→ [n3]»\n` })],
+  ...['all:\n«→  vars:\n»', 'all:\n  vars:\n', 'all:\n  vars:\n    # ansible_user: ops\n'].map(
+    (head, index) =>
+      [
+        `a lost host beside Vault, with the empty key ${index}`,
+        'n3 n4 --lost',
+        yaml(`${head}«→    ${LOST}: [n3]\n»${COMMENTED}`, { 'group_vars/all.yml': VAULT_FILE }),
+      ] as const,
+  ),
+  ['the last lost host in YAML', 'n3 n4', yaml(`${COMMENTED}«all:\n  vars:\n    ${LOST}: [n4]\n→»`)],
+  ['the last lost host in INI', 'n3 n4', ini(`${INI}«\n[all:vars]\n${LOST}=["n4"]\n→»`)],
   ['the last lost host', 'n3 n4', ini(INI, { 'group_vars/all.yml': `a: 1\n«${LOST}:\n- n4\n→»# End\n` })],
 ];

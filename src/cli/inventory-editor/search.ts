@@ -1,0 +1,15 @@
+import type { Checkout } from './checkout.js';
+
+/** No playbook acts on documentation or pictures. */
+const NOT_SEARCHED = ['md', 'markdown', 'rst', 'adoc', 'svg', 'drawio', 'excalidraw', 'lock'].map(
+  (extension) => `:(exclude,icase)*.${extension}`,
+);
+
+/** The tracked text files that have one of these words, in any letter case. */
+export function trackedFilesWith(checkout: Checkout, words: readonly string[]): readonly string[] {
+  if (words.length === 0) return [];
+  const patterns = words.flatMap((word) => ['-e', word]);
+  const options = ['--files-with-matches', '--null', '--no-color', '-I', '--ignore-case', '--word-regexp', '-F'];
+  const list = checkout.git('grep', ...options, ...patterns, '--', ...NOT_SEARCHED);
+  return list?.split('\0').filter((path) => path !== '') ?? [];
+}

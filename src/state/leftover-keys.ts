@@ -6,7 +6,7 @@ export interface LeftoverKeys {
   readonly external: readonly string[];
   /** Files with the server token that a service still needs. */
   readonly tokenFiles: readonly string[];
-  /** Kubeconfigs for this cluster that have other clusters or logins too. */
+  /** Kubeconfigs for this cluster that have another client key, or other clusters or logins too. */
   readonly kubeconfigs: readonly string[];
 }
 

@@ -77,7 +77,7 @@ function remainingSecrets(name: string, keys: LeftoverKeys, { snapshot }: Cluste
     ...note(
       keys.kubeconfigs,
       (list) =>
-        `${list} stays on ${name}, because it has other clusters or logins too. Remove this cluster's admin user from it.`,
+        `${list} stays on ${name}, because it is not just a copy of the admin kubeconfig. If it has this cluster's admin user, remove that user from it.`,
     ),
   ];
 }

@@ -84,17 +84,45 @@ ln -s token data/server/node-token; echo K3S_TOKEN=the-token >agent.env; put own
     expect(list().paths).toEqual([]);
   });
 
+  test.each([
+    ['by fleet-role', DEMOTE],
+    ['by hand', ':'],
+  ])(
+    "only k3s's own files are deleted from the disk that server/db links to, after a demotion %s",
+    async (_, demote) => {
+      const { purge, files, list } = await host(`mkdir -p data/server disk; ln -s "$PWD/disk" data/server/db; ${SERVER}
+put disk/etcd-old-1700000000/db disk/state.db-wal disk/etcd-backups/other disk/snapshots/vm1 disk/state.db.mine; ${demote}`);
+      expect(list().external).toEqual([expect.stringMatching(/disk.*snapshots$/)]);
+      purge();
+      expect(files().map((path) => path.replace(/\.demoted\.\w+\//, ''))).toEqual([
+        'disk/etcd-backups/other',
+        'disk/snapshots/vm1',
+        'disk/state.db.mine',
+      ]);
+      expect(list().paths).toEqual([]);
+    },
+  );
+
   const KUBECONFIGS = Object.entries({ written: ['Y2E='], copy: ['Y2E='], merged: ['Y2E=', 'b3Ro'], other: ['b3Ro'] })
     .map(([name, authorities]) => `printf %s ${quote(kubeconfig(...authorities))} >${name}`)
+    .concat('sed s/a2V5/b3du/ copy >certificate; sed s/client-key-data/token/ copy | sed s/a2V5/viewer/ >token')
     .concat('ln -s written k3s.yaml; mkdir -p data')
     .join('\n');
-  const PLACES = ['admin:k3s.yaml', 'copy:copy', 'copy:merged', 'copy:other', 'copy:missing'];
+  const PLACES = [
+    'admin:k3s.yaml',
+    'copy:copy',
+    'copy:merged',
+    'copy:other',
+    'copy:missing',
+    'copy:certificate',
+    'copy:token',
+  ];
 
   test("the admin kubeconfig and its copies are deleted, unlike a user's own", async () => {
     const { purge, files, list, root } = await host(`${KUBECONFIGS}; ${SERVER}; ${DEMOTE}`, ...PLACES);
-    expect(list().kubeconfigs).toEqual([`${root}/merged`]);
+    expect(list().kubeconfigs).toEqual([`${root}/merged`, `${root}/certificate`]);
     purge();
-    expect(files()).toEqual(['merged', 'other']);
+    expect(files()).toEqual(['certificate', 'merged', 'other', 'token']);
   });
 
   test('an agent that has never been a server has nothing to delete', async () => {

@@ -10,7 +10,8 @@ const run = (name, ...args) => execFileSync(`node_modules/.bin/${name}`, args, {
 
 // Stale files from an earlier build must not be shipped.
 for (const folder of ['lib', 'dist']) rmSync(folder, { recursive: true, force: true });
+await import('./own-words.mjs');
 run('tsc');
 // ncc's cache outlives the clone and can inject code from another commit that was built at the same path.
 run('ncc', 'build', 'lib/index.js', '--no-cache', '-o', 'dist', '--license', 'licenses.txt');
-for (const file of globSync('src/**/*.{sh,yml,conf}')) cpSync(file, file.replace('src', 'dist'));
+for (const file of globSync('src/**/*.{sh,yml,conf,txt}')) cpSync(file, file.replace('src', 'dist'));

@@ -1,4 +1,5 @@
-import type { Logger } from '../log.js';
+import type { Logger, LogLocation } from '../log.js';
+import { legendFor } from '../report/legend.js';
 import type { RunReport } from '../report/run.js';
 import type { CommandContext } from './context.js';
 import type { Io } from './io.js';
@@ -10,13 +11,26 @@ export async function withConfidentialOutput(
 ): Promise<RunReport> {
   const { io, fleets } = context;
   const hide = <T>(data: T): T => fleets.confidential.hide(data);
+  const hideReport = (report: RunReport): RunReport => ({ ...hide(report), legend: fleets.confidential.legend });
+  const explained = new Set<string>();
+  const log =
+    (level: 'info' | 'notice' | 'warning' | 'error') =>
+    (message: string, at?: LogLocation): void => {
+      const hidden = hide(message);
+      io.logger[level](hidden, hide(at));
+      if (hidden === message) return;
+      for (const line of legendFor(hidden, fleets.confidential.legend)) {
+        if (!explained.has(line)) io.logger.info(line);
+        explained.add(line);
+      }
+    };
   const logger: Logger = {
-    debug: (...args) => io.logger.debug(...hide(args)),
-    info: (...args) => io.logger.info(...hide(args)),
-    notice: (...args) => io.logger.notice(...hide(args)),
-    warning: (...args) => io.logger.warning(...hide(args)),
-    error: (...args) => io.logger.error(...hide(args)),
-    group: (...args) => io.logger.group(...hide(args)),
+    debug: (message) => io.logger.debug(hide(message)),
+    info: log('info'),
+    notice: log('notice'),
+    warning: log('warning'),
+    error: log('error'),
+    group: (name) => io.logger.group(hide(name)),
   };
   const { confirm } = io;
   const hiding: Io = {
@@ -24,15 +38,17 @@ export async function withConfidentialOutput(
     logger,
     during: (text, work, done) => io.during(hide(text), work, hide(done)),
     wait: (text, limit) => io.wait?.(hide(text), limit),
-    progress: (report) => io.progress(hide(report)),
-    ...(confirm && { confirm: (report, question, ...rest) => confirm(hide(report), hide(question), ...rest) }),
+    progress: (report) => io.progress(hideReport(report)),
+    ...(confirm && { confirm: (report, question, ...rest) => confirm(hideReport(report), hide(question), ...rest) }),
   };
   try {
-    return hide(await command({ ...context, io: hiding }));
+    return hideReport(await command({ ...context, io: hiding }));
   } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    const hidden = hide(error.message);
+    const message = [hidden, ...legendFor(hidden, fleets.confidential.legend)].join(' ');
     // The message of a DOMException, such as that of an aborted request, cannot be assigned.
-    if (error instanceof Error)
-      Object.defineProperties(error, { stack: { value: hide(error.stack) }, message: { value: hide(error.message) } });
+    Object.defineProperties(error, { stack: { value: hide(error.stack) }, message: { value: message } });
     throw error;
   }
 }

@@ -10,7 +10,7 @@ import { withLocation } from '../problem.js';
 import type { RunReport } from '../report/run.js';
 import type { Settings } from '../settings/settings.js';
 import type { Intent } from '../state/state.js';
-import type { Io } from './io.js';
+import { audienceOf, type Io } from './io.js';
 
 /** The input of every command: the request, and the fleet as declared at the base and head commits. */
 export interface CommandContext {
@@ -30,7 +30,7 @@ export async function createContext(
   repository: Repository,
 ): Promise<CommandContext> {
   const sops = createSops({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
-  const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops);
+  const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops, audienceOf(io));
   // An observed plan also previews a disabled cluster, so that its hosts can be checked before opting in.
   const canConnect = event.trustsInventory && (io.workstation !== undefined || settings.sshKnownHosts !== null);
   const preview = !event.contactsHosts || (COMMANDS[event.mode].access === 'optional' && canConnect);

@@ -1,4 +1,5 @@
 import type { Workstation } from '../hosts/ssh/options.js';
+import type { Audience } from '../loading/confidential.js';
 import type { Logger } from '../log.js';
 import type { RunReport } from '../report/run.js';
 import type { Review } from '../state/state.js';
@@ -34,4 +35,9 @@ export interface Io extends Operator {
   readonly wait?: (text: string, limitSeconds?: number) => void;
   /** Called whenever an apply makes progress. */
   readonly progress: (report: RunReport) => void;
+}
+
+/** A CI service may give its job a terminal, but keeps the output. So does whatever runs a command without a terminal. */
+export function audienceOf({ isInteractive, env }: Io): Audience {
+  return isInteractive && !env.CI && !env.GITHUB_ACTIONS ? 'operator' : 'others';
 }

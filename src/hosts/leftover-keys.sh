@@ -73,15 +73,17 @@ server_files() {
 }
 
 admin_value() { paths admin | while IFS= read -r path; do [ ! -f "$path" ] || sed -n "s/^[ -]*$1: //p" "$path"; done; }
+is_admin() { printf '%s\n' "$written" | grep -qxF -e "$1" || { [ -n "$key" ] && printf '%s\n' "$key" | grep -qF -f - "$1"; }; }
 
 # A copy of the admin kubeconfig has the admin's key, and nothing else. Any other file for this cluster is the user's.
 kubeconfigs() {
   authority=$(admin_value certificate-authority-data)
   key=$(admin_value client-key-data)
-  [ -n "$authority" ] && [ -n "$key" ] || return 0
-  { paths copy; paths admin | while IFS= read -r path; do readlink -f "$path"; done; } | while IFS= read -r path; do
+  [ -n "$authority" ] || return 0
+  written=$(paths admin | while IFS= read -r path; do readlink -f "$path"; done)
+  { paths copy; printf '%s\n' "$written"; } | while IFS= read -r path; do
     { [ -f "$path" ] && grep -qF -e "$authority" "$path"; } || continue
-    if printf '%s\n' "$key" | grep -qF -f - "$path" && [ "$(grep -cE '^[ -]*(server: |user: *$)' "$path")" = 2 ]; then
+    if is_admin "$path" && [ "$(grep -cE '^[ -]*(server: |user: *$)' "$path")" = 2 ]; then
       printf 'secret %s\n' "$path"
     # Another client key may be that of an earlier admin certificate, which stays valid.
     elif grep -q 'client-key-data:' "$path"; then

@@ -2,7 +2,7 @@ import { Vault } from 'ansible-vault';
 import { isMap } from 'yaml';
 import { option } from '../options.js';
 import type { Problem } from '../problem.js';
-import { credentialIn } from './credentials.js';
+import { credentialIn, credentialsIn } from './credentials.js';
 import { addVariables } from './inventory-files.js';
 import { ownWords } from './quoting.js';
 import { hasCiphertext, isSopsFile, lockValues, type SopsDecrypter } from './sops.js';
@@ -39,6 +39,8 @@ export class CommitReader {
   readonly locked = new Map<string, LockedFile>();
   /** Decrypted strings, which callers must mask in all output. */
   readonly secrets = new Set<string>();
+  /** The passwords, tokens and keys among them, without surrounding white space. */
+  readonly credentials = new Set<string>();
   readonly paths: readonly string[];
   readonly #files: ReadonlyMap<string, Uint8Array>;
   readonly #password: string | null;
@@ -164,6 +166,7 @@ export class CommitReader {
     for (const [name, entry] of encrypted) {
       const value = decrypted.get(name)?.value ?? null;
       this.#keepSecret(value);
+      this.keepCredentials(name, value);
       variables.set(name, { ...entry, value, isDecrypted: true });
     }
   }
@@ -205,7 +208,12 @@ export class CommitReader {
       if (this.#decrypted.get(entry.file ?? '') !== 'vault') continue;
       variables.set(name, { ...entry, isDecrypted: true });
       this.#keepSecret(entry.value);
+      this.keepCredentials(name, entry.value);
     }
+  }
+
+  keepCredentials(name: string, value: Value): void {
+    for (const text of credentialsIn(name, value)) this.credentials.add(text);
   }
 
   #keepSecret(value: Value): void {

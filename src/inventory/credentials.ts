@@ -1,6 +1,6 @@
 // Passwords and tokens in files that are not encrypted. They have no format, so the name before them identifies them.
 
-import type { Value } from './value.js';
+import { textsIn, type Value, Vaulted } from './value.js';
 
 const NAME_ENDING = '(?:token|pass(?:word|wd|phrase)?|secret|(?:auth|api|secret|access|join)[_-]?key)';
 const NAME = new RegExp(`(?<!by|com)${NAME_ENDING}$`, 'i');
@@ -36,6 +36,14 @@ export function hasCredential(value: Value): boolean {
   return Object.entries(value).some(
     ([key, item]) => isCredentialName(key) || hasCredential(key) || hasCredential(item),
   );
+}
+
+/** The texts in a variable's value that are credentials, or contain one. */
+export function credentialsIn(name: string, value: Value): readonly string[] {
+  if (isCredentialName(name) || /_key$/i.test(name)) return textsIn(value);
+  if (typeof value === 'string') return hasCredential(value) ? textsIn(value) : [];
+  if (typeof value !== 'object' || value === null || value instanceof Vaulted) return [];
+  return Object.entries(value).flatMap(([key, item]) => credentialsIn(key, item));
 }
 
 /**

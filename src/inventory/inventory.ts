@@ -159,6 +159,11 @@ export class Inventory {
     return this.#reader.secrets;
   }
 
+  /** The confidential texts that are passwords, tokens or keys. The set grows as variables are resolved. */
+  get credentials(): ReadonlySet<string> {
+    return this.#reader.credentials;
+  }
+
   /** Ansible Vault files that were skipped because no password was given. */
   get locked(): ReadonlySet<string> {
     return new Set([...this.#reader.locked.values()].filter(({ names }) => names === null).map(({ file }) => file));
@@ -217,6 +222,7 @@ export class Inventory {
     try {
       const value = this.#resolved(variable.written, host);
       const isConfidential = this.#ingredients.size > 0;
+      if (isConfidential) this.#reader.keepCredentials(name, value);
       // The sudo password is in no report. If it were a common word, hiding that word would give it away.
       if (isConfidential && !isCredentialName(name)) this.#keepConfidential(name, value);
       return { ...variable, kind: 'known', value, isConfidential };

@@ -1,4 +1,3 @@
-import { Confidential } from '../fleet/confidential.js';
 import { withoutDoubtedHosts } from '../fleet/diff/adoption.js';
 import { checkEdit } from '../fleet/diff/check-edit.js';
 import { withContinuityProblems, withOrphanedVarsWarnings, withVaultProblems } from '../fleet/diff/continuity.js';
@@ -14,10 +13,8 @@ import type { SopsDecrypter } from '../inventory/sops.js';
 import { type Base, NO_BASE } from '../plan/plan-inputs.js';
 import type { ProblemCode } from '../problem.js';
 import type { Settings } from '../settings/settings.js';
+import { type Audience, Confidential, secretsToMask } from './confidential.js';
 import { editedFiles, readWorkTree } from './work-tree.js';
-
-/** Shorter decrypted values are not masked, because masking them would hide ordinary words in the log. */
-const SHORTEST_SECRET = 4;
 
 const AUTO_DISCOVERY = { inventory: null, clusterGroups: [], serverGroups: [], agentGroups: [] };
 const NOT_FOUND_CODES: readonly ProblemCode[] = ['no-inventory', 'no-such-group'];
@@ -48,7 +45,7 @@ export interface Fleets {
 
 /**
  * Reads the fleet at the head and the base. An unreadable head throws a UserError. An unreadable base is returned with
- * the reason, never as an empty inventory. Decrypted values are passed to `mask` before any output.
+ * the reason, never as an empty inventory. Decrypted values are passed to `mask` before any
  * @param sops is used for every commit, so that the base and the head are read alike.
  */
 export async function readFleets(
@@ -58,6 +55,7 @@ export async function readFleets(
   settings: Settings,
   mask: (secret: string) => void,
   sops?: SopsDecrypter,
+  audience: Audience = 'others',
 ): Promise<Fleets> {
   const headInput = settings.ref === null && settings.branch !== null ? 'branch' : 'ref';
   const { files, ignoredInventory } =
@@ -67,17 +65,17 @@ export async function readFleets(
           files: await repository.files(await repository.resolve(head ?? fleetHead(settings), headInput)),
           ignoredInventory: null,
         };
-  const confidential = new Confidential();
+  const confidential = new Confidential(audience);
   const read = async (
     files: CommitFiles,
     preferredPath: string | null,
     inputs: FindInputs = settings,
     isEdited?: (path: string) => boolean,
   ): Promise<FleetAtCommit> => {
-    const fleet = await readFleet(files, { ...inputs, sops }, preferredPath, isEdited);
-    for (const secret of fleet.inventory?.secrets ?? []) if (secret.length >= SHORTEST_SECRET) mask(secret);
-    confidential.add(fleet);
-    return { ...fleet, files };
+    const reading = { ...(await readFleet(files, { ...inputs, sops }, preferredPath, isEdited)), files };
+    for (const secret of secretsToMask(reading)) mask(secret);
+    confidential.add(reading);
+    return reading;
   };
   const commits = new Map<string, Promise<FleetAtCommit>>();
   const readBase = async (files: CommitFiles): Promise<FleetAtCommit> => {

@@ -7,6 +7,7 @@ import { type Block, type Item, type Line, type Retry, retryBlock, without } fro
 import { causes, describeMovedBase, documentOf } from './document.js';
 import { driftHeadline } from './drift.js';
 import { minutesOf } from './impact.js';
+import { withLegend } from './legend.js';
 import { describeOutcome } from './maintenance.js';
 import { nodeDiff } from './node-diff.js';
 import { preflightWarnings } from './preflight.js';
@@ -39,7 +40,7 @@ const list = (title: string, items: readonly Item[]): readonly Block[] =>
 
 export function briefOf(report: RunReport, options: BriefOptions): readonly Block[] {
   const { clusters } = report.plan;
-  if (report.status !== undefined) return statusBlocks(report.status, false);
+  if (report.status !== undefined) return withLegend(statusBlocks(report.status, false), report.legend);
   if (report.explanation !== null || clusters.length === 0) return documentOf(report);
   const unchanged = clusters.length === 1 ? [] : clusters.filter(isUnchanged);
   const sections = clusters
@@ -49,11 +50,8 @@ export function briefOf(report: RunReport, options: BriefOptions): readonly Bloc
       ...driftHeadline(plan),
       ...sectionOf(report, plan, options),
     ]);
-  return [
-    ...text([...describeUnchanged(report, unchanged), ...describeMovedBase(report)]),
-    ...sections,
-    ...interruptionOf(report, options),
-  ];
+  const introduction = text([...describeUnchanged(report, unchanged), ...describeMovedBase(report)]);
+  return withLegend([...introduction, ...sections, ...interruptionOf(report, options)], report.legend);
 }
 
 const isInterrupted = ({ failures, cancelled }: RunReport): boolean => failures.length > 0 || cancelled;

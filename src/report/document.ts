@@ -8,6 +8,7 @@ import { type Block, type Item, without } from './block.js';
 import { driftHeadline, worstCluster } from './drift.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
+import { withLegend } from './legend.js';
 import { nodeDiff } from './node-diff.js';
 import { preflightBlocks } from './preflight.js';
 import { purgedPaths } from './purge.js';
@@ -22,6 +23,10 @@ import { timelineOf } from './timeline.js';
 
 /** The whole report, with the summary first and the details last. */
 export function documentOf(report: RunReport): readonly Block[] {
+  return withLegend(contentOf(report), report.legend);
+}
+
+function contentOf(report: RunReport): readonly Block[] {
   const { plan, outside, explanation } = report;
   if (report.status !== undefined) return statusBlocks(report.status);
   if (explanation !== null) return explanationBlocks(explanation);

@@ -3,6 +3,7 @@ import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Explanation } from '../fleet/explain.js';
 import type { Plan } from '../plan/plan.js';
 import type { FleetStatus } from '../status/status.js';
+import type { Legend } from './legend.js';
 
 /** The only input for the check run, job summary, terminal report and outputs. */
 export interface RunReport {
@@ -38,6 +39,8 @@ export interface RunReport {
   readonly explanation: Explanation | null;
   /** The result of status mode, whose plan has no clusters. */
   readonly status?: FleetStatus;
+  /** Set once the confidential values have been replaced. */
+  readonly legend?: Legend;
 }
 
 export interface Failure {

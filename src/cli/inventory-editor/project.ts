@@ -1,5 +1,4 @@
 import { UserError } from '../../errors.js';
-import { Confidential } from '../../fleet/confidential.js';
 import type { Fleet } from '../../fleet/fleet.js';
 import { type FindInputs, readFleet } from '../../fleet/read-fleet.js';
 import type { Inventory } from '../../inventory/inventory.js';
@@ -12,6 +11,7 @@ import {
   searchRounds,
 } from '../../inventory/paths.js';
 import type { SopsResult } from '../../inventory/sops.js';
+import { type Audience, Confidential } from '../../loading/confidential.js';
 import { withLocation } from '../../problem.js';
 import type { Checkout } from './checkout.js';
 import { ignoredVariables, requireTracked, withIgnoredConfigs } from './ignored-files.js';
@@ -34,7 +34,12 @@ export interface Project {
 }
 
 /** @throws UserError with the inventory's errors. */
-export async function readProject(checkout: Checkout, visible: CommitFiles, inputs: FindInputs): Promise<Project> {
+export async function readProject(
+  checkout: Checkout,
+  visible: CommitFiles,
+  inputs: FindInputs,
+  audience: Audience = 'others',
+): Promise<Project> {
   const ignored = checkout.ignoredAnsibleFiles();
   const files = withIgnoredConfigs(checkout, visible, ignored);
   await requireTracked(checkout, files, inputs.inventory, ignored);
@@ -58,7 +63,7 @@ export async function readProject(checkout: Checkout, visible: CommitFiles, inpu
     );
   if (errors.size > 0 || inventory === null || named === null)
     throw new UserError(
-      new Confidential().add({ fleet, inventory }).hide([...errors, 'Nothing was written.'].join('\n')),
+      new Confidential(audience).add({ fleet, inventory, files }).hide([...errors, 'Nothing was written.'].join('\n')),
     );
   const { configured } = searchRounds(files.entries, await files.read(configPaths(files.entries)));
   const merged = configured.find(

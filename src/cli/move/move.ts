@@ -1,18 +1,20 @@
 import { join } from 'shlex';
 import { createContext } from '../../commands/context.js';
 import type { FrontEnd } from '../../commands/invoke.js';
+import { audienceOf } from '../../commands/io.js';
 import { planOffline } from '../../commands/plan.js';
 import { withRepository } from '../../commands/run.js';
 import { UserError } from '../../errors.js';
-import { Confidential } from '../../fleet/confidential.js';
 import { readFleet } from '../../fleet/read-fleet.js';
 import type { Repository } from '../../git/repository.js';
 import { localRun } from '../../github/events.js';
+import { Confidential } from '../../loading/confidential.js';
 import { createSops } from '../../loading/sops.js';
 import type { Logger } from '../../log.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import { type Block, retryBlock } from '../../report/block.js';
 import { documentOf } from '../../report/document.js';
+import { withLegend } from '../../report/legend.js';
 import { verdictOf } from '../../report/result.js';
 import { readSettings } from '../../settings/settings.js';
 import type { Options } from '../arguments.js';
@@ -50,7 +52,7 @@ export async function runMove(
   const request = { from: options.host ?? '', to: options.to ?? '', isLost: options.lost === 'true' };
   return withRepository(settings, io, async (repository) => {
     const sops = createSops({ env: io.env, temp: io.temp, isTrusted: true });
-    const project = await readProject(checkout, await repository.workTree(), { ...settings, sops });
+    const project = await readProject(checkout, await repository.workTree(), { ...settings, sops }, audienceOf(io));
     const move = await resolveMove(project, request, historyOf(project, repository));
     const draft = await draftMove(project, move).catch((error: unknown) => {
       if (error instanceof MissingVaultPassword) return error;
@@ -61,9 +63,9 @@ export async function runMove(
       show([...text(draft.message), retryBlock('To enter the Vault password,', command, given.retry)]);
       return 1;
     }
-    const confidential = new Confidential().add(project).add(draft.after);
+    const confidential = new Confidential(audienceOf(io)).add(project).add(draft.after);
     const end = (exitCode: number, ...parts: readonly (readonly Block[])[]): number => {
-      show(confidential.hide(parts.flat()));
+      show(withLegend(confidential.hide(parts.flat()), confidential.legend));
       return exitCode;
     };
     if (draft.obstacles.size > 0) return end(1, manualEdit(draft));
@@ -96,7 +98,10 @@ export async function runMove(
     if (/^true$/i.test(readInput('dry-run'))) return end(0, preview, text('This was a dry run. Nothing was written.'));
     const next = nextCommands(draft, move, settings.branch, `fleet-role apply ${given.forCommand('apply')}`.trimEnd());
     checkout.write(draft.edits);
-    return end(0, preview, next);
+    end(0, preview);
+    // These commands have only committed paths, host names and the operator's own options.
+    show(next);
+    return 0;
   });
 }
 

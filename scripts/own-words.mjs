@@ -1,0 +1,21 @@
+// Writes the words and paths in the program's own strings, which src/loading/confidential.ts never replaces.
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { parseAst } from 'vitest/node';
+
+/** No report contains the help or the demo's inventory. */
+const SKIPPED = ['src/cli/demo.ts', 'src/cli/examples.ts', 'src/cli/program.ts'];
+/** A shorter value is never hidden. */
+const MIN_LENGTH = 4;
+
+function stringsIn(node) {
+  if (typeof node !== 'object' || node === null || node.type === 'ImportDeclaration') return [];
+  if (node.type === 'TemplateElement') return [node.value.cooked ?? ''];
+  if (node.type === 'Literal') return typeof node.value === 'string' ? [node.value] : [];
+  return Object.values(node).flatMap(stringsIn);
+}
+
+const words = globSync('src/**/*.ts', { exclude: SKIPPED })
+  .flatMap((path) => stringsIn(parseAst(readFileSync(path, 'utf8'), { lang: 'ts' })))
+  .flatMap((text) => text.toLowerCase().match(/(?:~?\/|\.)?\w(?:[\w./-]*\w)?/g) ?? [])
+  .filter((word) => word.length >= MIN_LENGTH);
+writeFileSync('src/loading/own-words.txt', `${[...new Set(words)].sort().join('\n')}\n`);

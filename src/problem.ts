@@ -70,12 +70,19 @@ export interface Problem extends SourceLocation {
   readonly hosts: readonly string[];
 }
 
+export interface VariableProblem extends Problem {
+  /** The name of the variable that has the problem. */
+  readonly variable: string;
+}
+
 /** Something that a reviewer should see although the cluster is valid. */
 export interface Warning extends SourceLocation {
   /** The rollout that makes the warning void. */
   readonly rollout?: 'servers' | 'all';
   /** It takes the base commit for the hosts' state. A run that observes them has its own check. */
   readonly isOfflineOnly?: true;
+  /** It concerns logging in to the hosts, and an offline plan is the same without that. */
+  readonly isLiveOnly?: true;
   readonly code: string;
   readonly message: string;
   /** As in a `Problem`. */

@@ -15,6 +15,7 @@ given=$(printf '%s\n' "$@")
 paths() { printf '%s\n' "$given" | sed -n "s/^$1://p"; }
 has_content() { if [ -d "$1" ]; then [ -n "$(ls -A "$1/")" ]; else [ -s "$1" ]; fi; }
 has_mount_below() { grep -qsF " $(printf '%s' "$(pwd -P)/$1" | sed 's/ /\\040/g')/" /proc/self/mountinfo; }
+is_elsewhere() { [ -L "server/$1" ] || (cd -P server 2>/dev/null && is_mount "$1"); }
 in_use=$(paths token | while IFS= read -r path; do readlink -f "$path"; done)
 
 # A snapshot directory can be a share that other servers use too, so mounts and links are never entered.
@@ -36,14 +37,33 @@ classify() (
 
 classify_all() { for entry in "$@"; do ! is_there "$entry" || classify "$entry" || return 1; done; }
 
+# The files of a datastore in the directory $1, by the names that k3s and a recovery give them.
+datastore_files() {
+  classify_all "$1"/etcd "$1"/etcd-tmp "$1"/etcd-old-[0-9]* "$1"/etcd.partial "$1"/etcd.abandoned.[0-9]* \
+    "$1"/state.db "$1"/state.db-shm "$1"/state.db-wal "$1"/state.db-journal "$1"/state.db.migrated
+}
+
+# If server/db is a link or a mount, its disk may hold the user's own directories. A demotion archives all of them
+# in server/db/.demoted.*, so those archives are not deleted as a whole either.
+database_files() {
+  for folder in server/db/.demoted.* server/db; do
+    datastore_files "$folder" || return 1
+    if [ "$folder" = server/db ] && ! is_elsewhere db; then
+      classify_all "$folder/snapshots" || return 1
+    elif has_content "$folder/snapshots"; then
+      printf 'external %s\n' "$(readlink -f "$folder/snapshots")"
+    fi
+  done
+}
+
 # A host that was demoted by hand or by the collection's controller has its files under their usual names.
 server_files() {
   classify_all server/node-token server/agent-token server/token \
-    server/manifests.demoted* agent/pod-manifests.demoted server/db.before-recovery-* \
-    server/db/etcd* server/db/state.db* server/db/snapshots server/db/.demoted.* server/db.demoted* \
-    server/rotate-ca server/tls-[0-9]* server/cred.demoted* server/tls.demoted* || return 1
+    server/manifests.demoted* agent/pod-manifests.demoted server/db.before-recovery-* || return 1
+  database_files || return 1
+  classify_all server/db.demoted* server/rotate-ca server/tls-[0-9]* server/cred.demoted* server/tls.demoted* || return 1
   for folder in server/cred server/tls; do
-    if [ -L "$folder" ] || (cd -P server 2>/dev/null && is_mount "${folder#*/}"); then
+    if is_elsewhere "${folder#*/}"; then
       # A demotion archives the content of such a directory inside it.
       classify_all "$folder"/.demoted.* "$folder"/*.key "$folder"/*.kubeconfig "$folder"/etcd "$folder"/passwd
     else
@@ -52,14 +72,23 @@ server_files() {
   done
 }
 
+admin_value() { paths admin | while IFS= read -r path; do [ ! -f "$path" ] || sed -n "s/^[ -]*$1: //p" "$path"; done; }
+is_admin() { printf '%s\n' "$written" | grep -qxF -e "$1" || { [ -n "$key" ] && printf '%s\n' "$key" | grep -qF -f - "$1"; }; }
+
+# A copy of the admin kubeconfig has the admin's key, and nothing else. Any other file for this cluster is the user's.
 kubeconfigs() {
-  authority=$(paths admin | while IFS= read -r path; do [ ! -f "$path" ] || sed -n 's/^ *certificate-authority-data: //p' "$path"; done)
+  authority=$(admin_value certificate-authority-data)
+  key=$(admin_value client-key-data)
   [ -n "$authority" ] || return 0
-  { paths copy; paths admin | while IFS= read -r path; do readlink -f "$path"; done; } | while IFS= read -r path; do
+  written=$(paths admin | while IFS= read -r path; do readlink -f "$path"; done)
+  { paths copy; printf '%s\n' "$written"; } | while IFS= read -r path; do
     { [ -f "$path" ] && grep -qF -e "$authority" "$path"; } || continue
-    # The user may have merged other clusters or logins into the file.
-    if [ "$(grep -cE '^[ -]*(server: |user: *$)' "$path")" = 2 ]; then kind=secret; else kind=kubeconfig; fi
-    printf '%s %s\n' "$kind" "$path"
+    if is_admin "$path" && [ "$(grep -cE '^[ -]*(server: |user: *$)' "$path")" = 2 ]; then
+      printf 'secret %s\n' "$path"
+    # Another client key may be that of an earlier admin certificate, which stays valid.
+    elif grep -q 'client-key-data:' "$path"; then
+      printf 'kubeconfig %s\n' "$path"
+    fi
   done
 }
 

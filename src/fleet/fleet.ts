@@ -1,4 +1,4 @@
-import type { Problem, SourceLocation, Warning } from '../problem.js';
+import type { Problem, SourceLocation, VariableProblem, Warning } from '../problem.js';
 import type { RoleSettings } from './node-flags.js';
 
 export type Role = 'server' | 'agent';
@@ -50,6 +50,7 @@ export interface Cluster {
   readonly hasExplicitGroups?: boolean;
   /** Where `fleet_role_clusters` is set, if that is what names them. */
   readonly pinnedAt?: SourceLocation | undefined;
+  readonly sharedAddress?: SharedAddress | undefined;
   /** Cluster-wide settings; null if the cluster is unreadable. */
   readonly settings: ClusterSettings | null;
   /** The value of `fleet_role_enabled`; null if the cluster is unreadable. */
@@ -150,7 +151,7 @@ export interface Host {
   readonly provisioning: Provisioning;
   readonly connection: HostConnection;
   /** An inventory problem that prevents connecting to the host, if any. */
-  readonly connectionProblem: Problem | null;
+  readonly connectionProblem: VariableProblem | null;
   /** The Compose project directory; a leading `~` is the home of the connecting user, before become. */
   readonly directory: string;
   readonly composeProject: string;
@@ -230,4 +231,13 @@ export function dockerCommand({ dockerContext }: Host): readonly string[] {
 /** The hosts of every cluster. */
 export function allHosts({ clusters }: Fleet): readonly Host[] {
   return clusters.flatMap(({ hosts }) => hosts);
+}
+
+/** A variable that fleet-role does not read, but that seems to hold a load balancer's or virtual address of the API. */
+export interface SharedAddress extends SourceLocation {
+  readonly variable: string;
+  readonly address: string;
+  readonly isConfidential: boolean;
+  /** The value of `api_endpoint` that would declare it. Null if the user has to work that out. */
+  readonly endpoint: string | null;
 }

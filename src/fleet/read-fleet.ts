@@ -25,7 +25,7 @@ import { isK3sName, roleName } from './discovery/role-groups.js';
 import type { Cluster, Fleet } from './fleet.js';
 import { declareClusters, unreadableFleet } from './topology/clusters.js';
 import { unreadFiles } from './unread-files.js';
-import { isOneTypo, PINS } from './variables.js';
+import { ENABLED, isOneTypo, PINS } from './variables.js';
 
 /** The inputs that locate and decode the inventory. */
 export interface FindInputs extends GroupInputs {
@@ -34,6 +34,8 @@ export interface FindInputs extends GroupInputs {
   /** Null or absent: detected above the inventory. */
   readonly playbookDir?: string | null;
   readonly vaultPassword: string | null;
+  /** The inventory that enabled fleet-role in the base commit. An edit that disables it is still about that inventory. */
+  readonly enabledBefore?: string | null;
   readonly sops?: SopsDecrypter | undefined;
 }
 
@@ -116,7 +118,8 @@ async function find(
   const configs = configPaths(entries);
   const rounds = searchRounds(entries, await files.read(configs));
   const scanned = new Map<readonly InventorySource[], ScanResult>();
-  const selected = await select(files, inputs, rounds, previousPath, scanned);
+  const first = await select(files, inputs, rounds, previousPath, scanned);
+  const selected = (await enabledInstead(files, inputs, rounds, first)) ?? first;
   const skipped = [...rounds.skipped.byName, ...(scanned.has(rounds.others) ? rounds.skipped.others : [])];
   if ('code' in selected) {
     const message =
@@ -152,6 +155,37 @@ async function find(
   }
   const clusters = selected.clusters.map((each) => ({ ...each, warnings: [...warnings, ...each.warnings] }));
   return { ...selected, clusters, paths: [...configs, ...selected.paths] };
+}
+
+/**
+ * After `init -i prod.ini`, that inventory is meant, even if the search finds several or ansible.cfg names another.
+ * Returns the only one that enables fleet-role, or null if `first` stands.
+ */
+async function enabledInstead(
+  files: CommitFiles,
+  inputs: FindInputs,
+  { byName, others }: SearchRounds,
+  first: Candidate | NotFound,
+): Promise<Candidate | null> {
+  if ('code' in first ? first.code !== 'several-inventories' : isSetUp(first)) return null;
+  const before = inputs.enabledBefore ? inventoryAt(files.entries, inputs.enabledBefore) : null;
+  const [earlier] = before === null ? [] : (await scan(files, inputs, [before])).found;
+  if (earlier !== undefined) return earlier;
+  const found = [...(await scan(files, inputs, byName)).found, ...(await scan(files, inputs, others, true)).found];
+  const enabled = bestCandidates(found).filter(
+    ({ location, clusters }) => !isExample(location.path) && clusters.some(({ isEnabled }) => isEnabled === true),
+  );
+  const [only] = enabled;
+  if (only === undefined || enabled.length > 1) return null;
+  return 'code' in first || only.location.path !== first.location.path ? only : null;
+}
+
+/** An inventory with `fleet_role_enabled: false` may be about to be released, so a run must not turn to another. */
+function isSetUp({ inventory, clusters }: Candidate): boolean {
+  const hasVariables = inventory.defines(ENABLED) || inventory.defines(PINS);
+  // An inventory with errors may enable fleet-role once they are fixed.
+  const mayBeEnabled = inventory.problems.length > 0 || clusters.some(({ isEnabled }) => isEnabled !== false);
+  return hasVariables || mayBeEnabled;
 }
 
 /** Scans the rounds in priority order until one has a real inventory. Each result is added to `scanned`. */

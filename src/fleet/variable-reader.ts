@@ -1,7 +1,7 @@
 import type { Inventory, Resolved, Variable } from '../inventory/inventory.js';
 import { NOT_SHOWN } from '../inventory/quoting.js';
 import { show, type Value } from '../inventory/value.js';
-import type { Problem, ProblemCode, SourceLocation } from '../problem.js';
+import type { ProblemCode, SourceLocation, VariableProblem } from '../problem.js';
 
 // The boolean spellings that Ansible accepts.
 const TRUE_WORDS = new Set(['y', 'yes', 'on', '1', 'true', 't', '1.0']);
@@ -13,9 +13,9 @@ const FALSE_WORDS = new Set(['n', 'no', 'off', '0', 'false', 'f', '0.0']);
  */
 export class VariableReader {
   readonly host: string;
-  readonly problems: Problem[] = [];
+  readonly problems: VariableProblem[] = [];
   /** The problems that a run with the Vault password or the SOPS key may not have. */
-  readonly locked: Problem[] = [];
+  readonly locked: VariableProblem[] = [];
   readonly #inventory: Inventory;
   readonly #fallback: SourceLocation;
 
@@ -132,7 +132,7 @@ export class VariableReader {
   }
 
   problem(code: ProblemCode, name: string, message: string): void {
-    this.problems.push({ code, message, ...this.location(name), hosts: [this.host] });
+    this.problems.push({ code, message, ...this.location(name), hosts: [this.host], variable: name });
   }
 
   #reportInvalid(name: string, value: Value, accepted: string, code: ProblemCode = 'bad-value'): void {

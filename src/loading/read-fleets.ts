@@ -78,13 +78,17 @@ export async function readFleets(
     return reading;
   };
   const commits = new Map<string, Promise<FleetAtCommit>>();
+  let headInventory: string | null = null;
   const readBase = async (files: CommitFiles): Promise<FleetAtCommit> => {
     const named = await read(files, null);
     const isFound = named.fleet.clusters.some(
       ({ problems }) => !problems.some(({ code }) => NOT_FOUND_CODES.includes(code)),
     );
     // The inputs describe the head. The inventory file and its groups may have had other names in the base.
-    return isFound ? named : read(files, null, { ...settings, ...AUTO_DISCOVERY });
+    const found = isFound ? named : await read(files, null, { ...settings, ...AUTO_DISCOVERY });
+    if (!isAboutOtherInventory(found, headInventory)) return found;
+    const same = await read(files, null, { ...settings, inventory: headInventory });
+    return same.inventory === null ? found : same;
   };
   const readCommit = (commit: string): Promise<FleetAtCommit> => {
     const known = commits.get(commit) ?? repository.files(commit).then(readBase);
@@ -109,7 +113,12 @@ export async function readFleets(
   const isEdited = (path: string): boolean =>
     discovered !== null && changedFiles([path], discovered.files, files).length > 0;
   // Try the base's inventory path first, so that a broken inventory does not make discovery pick another file.
-  const atHead = await read(files, discovered?.fleet.inventory ?? null, settings, isEdited);
+  const previous = discovered?.fleet.inventory ?? null;
+  const enabledBefore = discovered !== null && isEnabled(discovered.fleet) ? previous : null;
+  const atHead = await read(files, previous, { ...settings, enabledBefore }, isEdited);
+  headInventory = settings.inventory === null && isEnabled(atHead.fleet) ? atHead.fleet.inventory : null;
+  if (discovered !== null && isAboutOtherInventory(discovered, headInventory))
+    commits.set(discovered.files.commit, readBase(discovered.files));
   // An edit may only pin groups that discovery cannot find. Their hosts were a cluster in the base too, and are not new.
   const clusterGroups = atHead.fleet.clusters.filter((each) => each.hasExplicitGroups).map(({ name }) => name);
   const isUndiscovered = discovered?.fleet.clusters.every(({ problems }) => problems[0]?.code === 'no-cluster');
@@ -152,6 +161,15 @@ export async function readFleets(
 
 interface FleetAtCommit extends ReadFleet {
   readonly files: CommitFiles;
+}
+
+function isEnabled({ clusters }: Fleet): boolean {
+  return clusters.some((cluster) => cluster.isEnabled === true);
+}
+
+/** The head may be the first commit in which only one of several inventories enables fleet-role. */
+function isAboutOtherInventory({ fleet }: FleetAtCommit, headInventory: string | null): boolean {
+  return headInventory !== null && fleet.inventory !== headInventory && !isEnabled(fleet);
 }
 
 /** The head's fleet with the problems and warnings that depend on an earlier commit. */

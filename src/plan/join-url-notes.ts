@@ -42,7 +42,10 @@ export function joinUrlNotes(facts: Facts): readonly Note[] {
  */
 export function mayKeepEndpoint(facts: Facts, { host, entry: { before, leaving }, current }: HostFacts): boolean {
   const declares = (each: Host): boolean => Boolean(each.joinAddressVariable) || each.serverUrl !== null;
-  if (facts.state.observed.isLive || leaving || before === null || !declares(before) || declares(host)) return false;
+  if (facts.state.observed.isLive || leaving || before === null || !declares(before)) return false;
+  // The bootstrap server has no join address of its own, so the other hosts show whether one is still declared.
+  const declaring = host.bootstrap ? facts.state.desired.cluster.hosts : [host];
+  if (declaring.some(declares)) return false;
   const url = current?.joinUrl ?? '';
   return url !== '' && url !== host.joinUrlFile && facts.joinUrls.targetOf(url) === undefined;
 }

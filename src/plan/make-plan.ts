@@ -65,7 +65,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
       : observed === null
         ? declared
         : observedChanges(declared, scope);
-  const warnings = cluster.warnings.filter(({ isOfflineOnly }) => observed === null || !isOfflineOnly);
+  const warnings = cluster.warnings.filter((each) => !(observed === null ? each.isLiveOnly : each.isOfflineOnly));
   return {
     cluster: withRunningVersions(withoutRolloutAdvice({ ...cluster, warnings }, rollout), scope.facts),
     preview: input.preview && steps.length > 0,

@@ -49,7 +49,7 @@ const commitsOf = (layout, files) => ({
 afterEach(() => vi.restoreAllMocks());
 
 /** Runs a command in this process. Every host fails with an error that repeats its settings, as ssh and Docker do. */
-async function outputsOf(commits, inputs = {}, hostSays = '') {
+async function outputsOf(commits, inputs = {}, hostSays = '', operator = {}) {
   vi.spyOn(gitModule, 'openRepository').mockReturnValue({
     name: 'fleet',
     resolve: async (ref) => (ref === 'base' ? 'b' : 'a').repeat(40),
@@ -71,13 +71,15 @@ async function outputsOf(commits, inputs = {}, hostSays = '') {
   const given = { mode: 'plan', ref: 'head', 'base-ref': 'base', 'vault-password': PASSWORD, ...inputs };
   const settings = readSettings((name) => given[name] ?? '');
   const logger = new RecordingLogger();
+  const masked = [];
   const io = {
     env: {},
     temp: tmpdir(),
     logger,
     signal: new AbortController().signal,
-    mask() {},
+    mask: (secret) => masked.push(secret),
     during: (_, work) => work(),
+    ...operator,
   };
   const report = await run(settings, readEvent({}, {}, settings), io).catch((error) => error);
   if (report.name === 'UserError') return { text: report.message };
@@ -85,7 +87,7 @@ async function outputsOf(commits, inputs = {}, hostSays = '') {
   const json = validPlan(planToJson(report.plan));
   const brief = briefOf(report, { host: null, wasShown: () => false });
   const all = [json, documentOf(report), brief, checkRunOutput(report, null), annotationsOf(report.plan), logger];
-  return { text: JSON.stringify(all), cluster: json.clusters[0] };
+  return { text: JSON.stringify(all), cluster: json.clusters[0], masked };
 }
 
 const OBSERVE = { observe: 'true', 'ssh-known-hosts': 'n1 ssh-ed25519 AAAA' };
@@ -340,6 +342,37 @@ describe('a report still gives', () => {
     };
     const plain = await plan(String);
     expect(plain.cluster.steps).not.toEqual([]);
-    expect(await plan(encrypt)).toEqual(plain);
+    expect(await plan(encrypt)).toEqual({ ...plain, masked: expect.any(Array) });
+  });
+});
+
+describe('who reads the output', () => {
+  const settings = `ansible_user: deploy\n${PREFIX}docker_context: lab-2\ndb_password: Hunter-22\n`;
+  const commits = commitsOf('collection', { 'group_vars/all.yml': encrypt(settings) });
+  const TERMINAL = { isInteractive: true };
+
+  test("the operator's terminal hides only credentials", async () => {
+    const { text } = await outputsOf(commits, OBSERVE, 'rejected Hunter-22', TERMINAL);
+    expect(text).toMatch(/deploy .* lab-2 rejected HIDDEN_VALUE/);
+    const token = encrypt(`vault_token: ${MARKER}\nansible_user: "{{ vault_token }}"\n`);
+    const mistaken = commitsOf('groups', { 'group_vars/all.yml': token });
+    expect(leaksIn((await outputsOf(mistaken, OBSERVE, '', TERMINAL)).text)).toBeNull();
+  });
+
+  test.each([{}, { ...TERMINAL, env: { CI: 'true' } }])('a log gets placeholders and their meaning: %j', async (io) => {
+    const { text } = await outputsOf(commits, OBSERVE, '', io);
+    expect(text).not.toMatch(/deploy|lab-2/);
+    expect(text).toContain(`HIDDEN_DOCKER_CONTEXT stands for the confidential value of ${PREFIX}docker_context.`);
+    expect(text).not.toContain('HIDDEN_VALUE');
+  });
+
+  test('our words and committed paths stay whole, also on a runner, but not a login', async () => {
+    const variables = 'ansible_user: fleet-role\nstage: Production\nunit: k3s-agent\nother: Private-1\n';
+    const files = { 'group_vars/all.yml': encrypt(variables), 'envs/production/site.yml': '' };
+    const says = 'fleet-role@n1: see envs/production/site.yml, k3s-agent.service and fleet-role-n1-17 in Production';
+    const { text, cluster, masked } = await outputsOf(commitsOf('groups', files), OBSERVE, says);
+    expect(text).toContain(says.replace('fleet-role', 'HIDDEN_ANSIBLE_USER').replace('Production', 'HIDDEN_VALUE'));
+    expect(cluster.hosts[0].connection.user).toBe('HIDDEN_ANSIBLE_USER');
+    expect(masked).toEqual(['Private-1']);
   });
 });

@@ -34,8 +34,10 @@ const { phaseView } = progressModule;
 
 interface RunOptions extends Hooks {
   readonly exitCode?: number | 'any';
+  /** Further environment variables. */
+  readonly env?: Readonly<Record<string, string>>;
   /** It may change the hosts while the prompt waits. */
-  readonly answer?: (simulation: Simulation) => string;
+  readonly answer?: (simulation: Simulation, prompt: string) => string;
 }
 
 /** An operator's clone of a fleet repository, and the hosts that it describes. */
@@ -101,6 +103,19 @@ export class Session {
     this.#git('commit', '--quiet', '--message=Edit the inventory');
   }
 
+  /** Runs a pasted command in a real shell. */
+  shell(command: string): string {
+    const identity = { NAME: 'docs', EMAIL: 'docs@example.org' };
+    const env = Object.entries(identity).flatMap(([key, value]) =>
+      ['AUTHOR', 'COMMITTER'].map((role) => [`GIT_${role}_${key}`, value]),
+    );
+    return execFileSync('sh', ['-ec', command], {
+      cwd: this.#clone,
+      env: { ...this.#env, ...Object.fromEntries(env) },
+      encoding: 'utf8',
+    });
+  }
+
   revert(): void {
     this.#git('revert', '--no-edit', 'HEAD');
   }
@@ -117,7 +132,7 @@ export class Session {
   /** Runs `fleet-role WORDS`, and answers every question, by default with yes. Throws if the exit code is not the expected one. */
   async run(
     words: string | readonly string[],
-    { exitCode = 0, answer = () => 'yes', ...hooks }: RunOptions = {},
+    { exitCode = 0, env = {}, answer = () => 'yes', ...hooks }: RunOptions = {},
   ): Promise<string> {
     const simulation = new Simulation(this.state, { onWait: advance, ...hooks });
     simulation.configMap = this.#record;
@@ -127,11 +142,11 @@ export class Session {
       screen += String(text);
       return true;
     };
-    const restore = this.#enter();
+    const restore = this.#enter(env);
     try {
       simulateHosts(simulation, this.#git('rev-parse', 'HEAD'));
       reuseGitAnswers(this.#clone);
-      simulateTerminal(print, () => answer(simulation));
+      simulateTerminal(print, (prompt) => answer(simulation, prompt));
       const code = await runCli(args);
       if (exitCode !== 'any' && code !== exitCode) throw new Error(`The exit code is ${code}:\n${screen}`);
     } finally {
@@ -144,11 +159,11 @@ export class Session {
   }
 
   /** Makes this process look like the operator's. Returns the function that undoes that. */
-  #enter(): () => void {
+  #enter(added: Readonly<Record<string, string>>): () => void {
     const [directory, env, isTerminal] = [process.cwd(), process.env, process.stdin.isTTY];
     const listeners = INTERRUPTS.map((name) => [name, process.listeners(name)] as const);
     process.chdir(this.#clone);
-    process.env = { ...this.#env };
+    process.env = { ...this.#env, ...added };
     process.stdin.isTTY = true;
     return () => {
       vi.restoreAllMocks();
@@ -157,7 +172,7 @@ export class Session {
       process.env = env;
       process.stdin.isTTY = isTerminal;
       for (const [name, before] of listeners)
-        for (const added of process.listeners(name).filter((each) => !before.includes(each))) process.off(name, added);
+        for (const own of process.listeners(name).filter((each) => !before.includes(each))) process.off(name, own);
     };
   }
 }
@@ -199,7 +214,7 @@ function simulateHosts(simulation: Simulation, commit: string): void {
   });
 }
 
-function simulateTerminal(print: (text: string | Uint8Array) => boolean, answer: () => string): void {
+function simulateTerminal(print: (text: string | Uint8Array) => boolean, answer: (prompt: string) => string): void {
   vi.spyOn(process.stdout, 'write').mockImplementation(print);
   vi.spyOn(process.stderr, 'write').mockImplementation(print);
   vi.spyOn(loggerModule, 'terminalOptions').mockReturnValue({ columns: COLUMNS, colours: false });
@@ -210,12 +225,13 @@ function simulateTerminal(print: (text: string | Uint8Array) => boolean, answer:
     tick() {},
   }));
   vi.spyOn(promptModule, 'ask').mockImplementation(async (prompt) => {
-    const text = answer();
+    const text = answer(prompt);
     print(`${prompt}${text}\n\n`);
     return text;
   });
+  vi.spyOn(promptModule, 'askPassword').mockImplementation(async (label) => answer(label));
   vi.spyOn(questionsModule, 'createQuestions').mockResolvedValue({
-    confirm: async () => true,
+    confirm: async (question) => answer(question) !== 'no',
     network: async (suggested) => suggested,
     action: async () => 'OWNER/fleet-role@v1.0.0',
   });

@@ -67,8 +67,7 @@ stage('the printed commands open a pull request that plans the adoption', async 
   const [baseSha = '', headSha = ''] = (await newUser.stored('pull-request')).split('\n');
   await newUser.workflow(pullRequestEvent({ baseSha, headSha }));
   expect(origin.github.comments).toMatchObject([{ body: expect.stringContaining('Start managing') }]);
-  expect(origin.github.comments[0].body).toContain('Only a run that logs in needs the key');
-  expect(origin.github.comments[0].body).not.toMatch(/connection settings|cannot reach/);
+  expect(origin.github.comments[0].body).not.toMatch(/connection settings|cannot reach|encrypted/);
 });
 
 stage('a status and a dry run test access before the merge, and nothing is adopted', async () => {

@@ -18,11 +18,15 @@ const CASES = readFileSync(new URL('cases/edits.jsonl', import.meta.url), 'utf8'
   .split('\n')
   .map((line) => JSON.parse(line));
 
-// A refusal, a warning or a note must have the text in `refused_naming`.
-test.each(CASES)('$name', async ({ expect: { refused_naming: phrase, servers, agents }, ...edit }) => {
-  const { report, verdict, json } = await withEdit(edit, runHere);
-  const text = toTerminal(documentOf(report), { columns: 200, colours: false });
-  if (phrase !== undefined) expect(text).toContain(phrase);
-  else
-    expectPlan({ ...edit, exitCode: 0, roles: [...servers, '|', ...agents].join(' ') }, verdict.exitCode, json, text);
-});
+// A refusal, a warning or a note must have the text in `refused_naming`. Nothing may have that in `not_naming`.
+test.each(CASES)(
+  '$name',
+  async ({ expect: { refused_naming: phrase, not_naming: omitted, servers, agents }, ...edit }) => {
+    const { report, verdict, json } = await withEdit(edit, runHere);
+    const text = toTerminal(documentOf(report), { columns: 200, colours: false });
+    if (phrase !== undefined) expect(text).toContain(phrase);
+    else if (omitted !== undefined) expect(text).not.toContain(omitted);
+    else
+      expectPlan({ ...edit, exitCode: 0, roles: [...servers, '|', ...agents].join(' ') }, verdict.exitCode, json, text);
+  },
+);

@@ -4,6 +4,7 @@ import type { Io } from '../../commands/io.js';
 import { Progress } from '../../commands/progress.js';
 import { status } from '../../commands/status.js';
 import { UserError } from '../../errors.js';
+import { parseJoinUrl } from '../../fleet/join-url.js';
 import { terminalOptions } from '../../github/logger.js';
 import type { Assessment } from '../../reconcile/assess.js';
 import { documentOf } from '../../report/document.js';
@@ -15,9 +16,13 @@ import { print, show } from './display.js';
 
 /**
  * Shows the running clusters, which also tests SSH and sudo. `context` must be that of a status.
+ * Returns the join URLs that the nodes use.
  * @throws UserError unless every host is healthy in its declared role.
  */
-export async function compareWithCluster(context: CommandContext): Promise<void> {
+export async function compareWithCluster(
+  context: CommandContext,
+  offered: string | null = null,
+): Promise<readonly string[]> {
   const progress = new Progress(phaseView(context.io.logger), context.settings);
   const io: Io = { ...context.io, during: (...args) => progress.during(...args) };
   const assessments: Assessment[] = [];
@@ -31,6 +36,7 @@ export async function compareWithCluster(context: CommandContext): Promise<void>
     );
   }
   const lines = ['SSH and any required sudo work on every host, and each runs in its declared role.'];
+  const joinUrls: string[] = [];
   for (const { input, observed } of assessments) {
     const { cluster } = input.desired;
     const datastore = report.status.clusters.find(({ name }) => name === cluster.name)?.datastore;
@@ -41,7 +47,10 @@ export async function compareWithCluster(context: CommandContext): Promise<void>
     }
     const declared = ['', ...joinUrlsOf(cluster), ...cluster.hosts.map(({ joinUrlFile }) => joinUrlFile)];
     const urls = [...observed.hosts.values()].flatMap((host) => (host.kind === 'reached' ? host.joinUrl : []));
-    const others = [...new Set(urls)].filter((url) => !declared.includes(url));
+    joinUrls.push(...urls);
+    // init goes on to offer to declare the shared address.
+    const isOffered = (url: string): boolean => parseJoinUrl(url)?.host === offered;
+    const others = [...new Set(urls)].filter((url) => !declared.includes(url) && !isOffered(url));
     if (others.length > 0) {
       lines.push(
         `Warning: nodes of ${cluster.name} join through ${formatList(others)}, which the inventory does not declare. "fleet-role plan --observe" shows whether adoption changes that.`,
@@ -50,4 +59,5 @@ export async function compareWithCluster(context: CommandContext): Promise<void>
   }
   if (context.io.signal.aborted) throw new UserError('Cancelled. Nothing was written.');
   show([{ kind: 'text', lines: context.fleets.confidential.hide(lines) }]);
+  return joinUrls;
 }

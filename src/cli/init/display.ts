@@ -21,7 +21,10 @@ export function say(message: string): void {
 }
 
 /** What discovery found. Lists are never shortened, because the user is about to pin them. */
-export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFiles }: Project): readonly Block[] {
+export function discoveryBlocks(
+  { fleet, inventory, source, ignored: ignoredFiles }: Project,
+  offersEndpoint = false,
+): readonly Block[] {
   const list = (names: readonly string[]): string => names.join(', ') || 'none';
   const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
   const ignored = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
@@ -31,6 +34,8 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
       : [
           `Warning: git ignores ${list(ignoredFiles)}. Ansible reads such files, but fleet-role does not. Commit any roles, addresses, SSH users and versions that they set, without the secrets, and run init again.`,
         ];
+  const isShown = (warning: Warning): boolean =>
+    isLeftToUser(warning) && !(offersEndpoint && warning.code === 'undeclared-endpoint');
   const clusters = fleet.clusters.map(
     (cluster): Block => ({
       kind: 'text',
@@ -47,12 +52,10 @@ export function discoveryBlocks({ fleet, inventory, source, ignored: ignoredFile
           (text) => `k3s version: ${text}`,
         ),
         cluster.discoverySummary,
-        ...groupFindings([...oldVersion(cluster.hosts), ...cluster.warnings.filter(isLeftToUser)], cluster).map(
-          (item) => ({
-            ...item,
-            text: `Warning: ${item.text}`,
-          }),
-        ),
+        ...groupFindings([...oldVersion(cluster.hosts), ...cluster.warnings.filter(isShown)], cluster).map((item) => ({
+          ...item,
+          text: `Warning: ${item.text}`,
+        })),
       ],
     }),
   );

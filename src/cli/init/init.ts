@@ -24,6 +24,7 @@ import { completeChoices, readChoices, withEarlierChoices } from './choices.js';
 import { compareWithCluster } from './compare.js';
 import { discoveryBlocks, say, show } from './display.js';
 import { hostsToLeaveOut } from './doubted-hosts.js';
+import { declarableAddress, offerEndpoint } from './endpoint.js';
 import { planAccess, withInventoryConfig } from './logins.js';
 import { DEFAULT_NAMES, type Names } from './names.js';
 import { nextSteps } from './next-steps.js';
@@ -69,14 +70,18 @@ async function setUp(session: Session): Promise<void> {
   const project = withoutHosts(found, leftOut);
   const io = withInventoryConfig(session.io, join(checkout.root, project.source.path), settings.sshUser);
   const names = options.workflow === 'false' ? null : chooseNames(project, Boolean(options.overwrite));
-  show(new Confidential(audience).add(project).hide(discoveryBlocks(project)));
+  const shared = declarableAddress(project);
+  show(new Confidential(audience).add(project).hide(discoveryBlocks(project, shared !== undefined)));
   if (names !== null && names !== DEFAULT_NAMES && checkout.read(names.path) === null)
     say(`${DEFAULT_NAMES.path} serves another inventory, so this one gets its own workflow, key and secrets.`);
-  const variables = await planVariables(project, leftOut);
+  const pin = await planVariables(project, leftOut);
   const question = 'Log in to the hosts to check this? Nothing is changed.';
-  if ('observe' in options ? settings.observe : await questions?.confirm(question, true))
-    await observe({ ...session, io }, project, variables, leftOut);
-  else say('The hosts were not contacted. To check them, add --observe.');
+  const observes = 'observe' in options ? settings.observe : await questions?.confirm(question, true);
+  if (!observes) say('The hosts were not contacted. To check them, add --observe.');
+  const pinned = leftOut.length === 0 ? null : pin;
+  const joinUrls = observes ? await observe({ ...session, io }, project, pinned, shared?.address ?? null) : null;
+  const endpoint = shared === undefined ? null : await offerEndpoint(shared, joinUrls, questions);
+  const variables = endpoint === null ? pin : await planVariables(project, leftOut, endpoint);
   const route: Route =
     names === null
       ? { edit: null, steps: (paths) => terminalSteps(project, paths, options) }
@@ -118,22 +123,20 @@ async function throughWorkflow(
 async function observe(
   session: Session,
   project: Project,
-  variables: FileEdit | null,
-  leftOut: readonly string[],
-): Promise<void> {
+  pin: FileEdit | null,
+  offeredAddress: string | null,
+): Promise<readonly string[]> {
   const { io } = session;
   // The hosts are those that the workflow will see: an ignored ansible.cfg may name the inventory, and a pin omit hosts.
   const settings = { ...session.settings, inventory: project.inputs.inventory };
-  const pinned =
-    variables === null || leftOut.length === 0 ? null : withFile(project.files, variables.path, variables.after);
+  const pinned = pin === null ? null : withFile(project.files, pin.path, pin.after);
   const repository = pinned === null ? session.repository : withWorkTree(session.repository, pinned);
   const cancel = new AbortController();
   const abort = (): void => cancel.abort();
   for (const signal of INTERRUPTS) process.on(signal, abort);
   try {
-    await compareWithCluster(
-      await createContext(settings, localRun(settings), { ...io, signal: cancel.signal }, repository),
-    );
+    const context = await createContext(settings, localRun(settings), { ...io, signal: cancel.signal }, repository);
+    return await compareWithCluster(context, offeredAddress);
   } finally {
     for (const signal of INTERRUPTS) process.off(signal, abort);
   }

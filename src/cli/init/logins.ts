@@ -7,9 +7,10 @@ import pLimit from 'p-limit';
 import type { Io } from '../../commands/io.js';
 import { UserError } from '../../errors.js';
 import type { Host } from '../../fleet/fleet.js';
+import { mergeByVariable } from '../../fleet/topology/connection-warnings.js';
 import { sshArguments, writeSshFiles } from '../../hosts/ssh/client.js';
 import type { ConnectorOptions } from '../../hosts/ssh/options.js';
-import { withoutNames } from '../../problem.js';
+import { withLocation } from '../../problem.js';
 import { formatList } from '../../report/text.js';
 import { readAnsibleConfig } from '../ansible-config.js';
 import { readSshSettings } from '../ssh-settings.js';
@@ -92,16 +93,8 @@ export async function planAccess(hosts: readonly Host[], io: Io, chosenUser: str
   return { logins, sshUser, warnings };
 }
 
-/** A group's variable gives every host the same problem. */
 function connectionProblems(hosts: readonly Host[]): readonly string[] {
-  const affected = hosts.filter(({ connectionProblem }) => connectionProblem !== null);
-  const groups = Map.groupBy(affected, ({ name, connectionProblem }) =>
-    withoutNames(connectionProblem?.message ?? '', [name]),
-  );
-  return [...groups.values()].map(([first, ...others]) => {
-    const more = others.length === 0 ? '' : ` The same applies to ${formatList(others.map(({ name }) => name))}.`;
-    return `${first?.connectionProblem?.message}${more}`;
-  });
+  return mergeByVariable(hosts.flatMap(({ connectionProblem }) => connectionProblem ?? [])).map(withLocation);
 }
 
 function jumpsOf({ connection }: Host): readonly string[] {

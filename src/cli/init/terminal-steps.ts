@@ -18,8 +18,6 @@ import {
 } from './common-steps.js';
 import { clustersLeftOff } from './variables.js';
 
-const SWITCHES = ['ask-vault-pass', 'ask-become-pass'];
-
 /** What remains after `init --no-workflow`, as numbered steps with commands to paste. `paths` are the files to commit. */
 export function terminalSteps(project: Project, paths: readonly string[], options: Options): readonly Block[] {
   const { checks, commands } = planCommit(project, paths, 'An apply');
@@ -65,8 +63,14 @@ function optionsOf({ inputs, checkout }: Project, options: Options): readonly st
       ]),
     ),
   };
+  // A password that was given as text or through a pipe cannot be repeated, so the command asks for it.
+  const asksFor = (kind: string): boolean => {
+    const sources = [`${kind}-password`, `${kind}-password-file`];
+    const isWithheld = sources.some((name) => options[name] && !isRepeatable(name, options[name]));
+    return isWithheld || options[`ask-${kind}-pass`] === 'true';
+  };
   return [
     ...Object.entries(values).flatMap(([name, value]) => (value ? [`--${name}`, value] : [])),
-    ...SWITCHES.flatMap((name) => (options[name] === 'true' ? `--${name}` : [])),
+    ...['vault', 'become'].flatMap((kind) => (asksFor(kind) ? `--ask-${kind}-pass` : [])),
   ];
 }

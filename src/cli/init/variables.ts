@@ -15,13 +15,18 @@ import { Draft } from '../inventory-editor/draft.js';
 import { groupVarsOf, neighbourOf, setForAll } from '../inventory-editor/group-all.js';
 import { type Project, topologyOf } from '../inventory-editor/project.js';
 import { toYaml } from '../inventory-editor/text/yaml.js';
+import { ENDPOINT } from './endpoint.js';
 
 /**
  * The edit that pins the groups, enables fleet-role and keeps a playbook from recreating containers; null if all
  * of that is set. The pin omits `leftOut`, which `project` must not have either.
  * @throws UserError if no file can take the variables.
  */
-export async function planVariables(project: Project, leftOut: readonly string[] = []): Promise<FileEdit | null> {
+export async function planVariables(
+  project: Project,
+  leftOut: readonly string[] = [],
+  endpoint: string | null = null,
+): Promise<FileEdit | null> {
   const { inventory, inputs, source } = project;
   await refuseNewSecrets(project);
   const pins = proposePins(inventory, inputs, leftOut);
@@ -36,10 +41,12 @@ export async function planVariables(project: Project, leftOut: readonly string[]
     ...(pins.kind === 'proposed' && { [PINS]: pins.value }),
     ...(unlisted !== undefined && { [COMPOSE_FILES]: composeFilesTemplate(unlisted) }),
     ...rolloutVariables(project),
+    ...(endpoint !== null && { [ENDPOINT]: endpoint }),
   };
   if (Object.keys(variables).length === 0) return null;
   const draft = await Draft.open(project);
-  if (await setForAll(draft, variables, (edited) => keepsTopology(project, edited))) return draft.edits[0] ?? null;
+  if (await setForAll(draft, variables, (edited) => keepsTopology(project, edited, endpoint === null)))
+    return draft.edits[0] ?? null;
   const lines = toYaml(variables).join('\n');
   const generated = source.files.map(draft.whyGenerated).find((why) => why !== null);
   if (generated) {
@@ -114,12 +121,12 @@ export function disablingVariables({ fleet, inventory }: Project): readonly Vari
 }
 
 /** Reads the edited tree as the workflow will: without the group options. */
-async function keepsTopology(project: Project, { files }: Project): Promise<boolean> {
+async function keepsTopology(project: Project, { files }: Project, withJoinUrls: boolean): Promise<boolean> {
   const inputs = { ...project.inputs, serverGroups: [], agentGroups: [], layout: 'auto' } as const;
   const { fleet, inventory } = await readFleet(files, inputs, null);
   return (
     inventory !== null &&
-    topologyOf(fleet) === topologyOf(project.fleet) &&
+    topologyOf(fleet, withJoinUrls) === topologyOf(project.fleet, withJoinUrls) &&
     proposePins(inventory, inputs).kind === 'pinned' &&
     disablingVariables({ ...project, fleet, inventory }).length === disablingVariables(project).length
   );

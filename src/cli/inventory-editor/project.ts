@@ -107,11 +107,11 @@ export function withoutHosts(project: Project, names: readonly string[]): Projec
 }
 
 /** Equal for two readings that have the same hosts, roles, addresses and join URLs. */
-export function topologyOf({ clusters }: Fleet): string {
+export function topologyOf({ clusters }: Fleet, withJoinUrls = true): string {
   return JSON.stringify(
     clusters.map(({ valid, hosts }) => [
       valid,
-      hosts.map(({ name, role, address, joinUrl }) => [name, role, address, joinUrl]),
+      hosts.map(({ name, role, address, joinUrl }) => [name, role, address, withJoinUrls && joinUrl]),
     ]),
   );
 }

@@ -34,7 +34,11 @@ export interface History {
  * history has to tell them apart.
  * @throws UserError unless they are, or were, a server and an agent of one cluster.
  */
-export async function resolveMove({ fleet, inventory }: Project, request: Request, history: History): Promise<Move> {
+export async function resolveMove(
+  { fleet, inventory, source }: Project,
+  request: Request,
+  history: History,
+): Promise<Move> {
   const { from, to, isLost } = request;
   const [own, cluster] = [from, to].map((name) => fleet.clusters.find((each) => hostIn(each, name)));
   const choices = (role: Host['role']): string => {
@@ -46,7 +50,7 @@ export async function resolveMove({ fleet, inventory }: Project, request: Reques
   };
   const unknown = (name: string, role: Host['role']): UserError =>
     new UserError(
-      `The host ${JSON.stringify(name)} is not in ${inventory.groups.hosts.has(name) ? 'a cluster group' : 'the inventory'}. ${choices(role)}`,
+      `The host ${JSON.stringify(name)} is not in ${inventory.groups.hosts.has(name) ? 'a cluster group' : 'the inventory'}. ${choices(role)} This run read ${source.path || '.'}.`,
     );
   if (cluster === undefined) throw unknown(to, 'agent');
   if (own !== undefined && own !== cluster)

@@ -5,7 +5,7 @@ import { doubtedMembers } from '../discovery/doubts.js';
 import { withoutPins } from '../discovery/find-clusters.js';
 import { counterpartOf, pinnedCluster } from '../discovery/pinned-clusters.js';
 import { hasAutoAgents } from '../discovery/pins.js';
-import { roleName, suggestsNodes } from '../discovery/role-groups.js';
+import { isK3sName, roleName, suggestsNodes } from '../discovery/role-groups.js';
 import { type Cluster, type Pin, type Role, withArticle } from '../fleet.js';
 import { PINS } from '../variables.js';
 import type { Edit } from './edit.js';
@@ -80,10 +80,13 @@ function regroupedOutsiders(
   const { groups } = inventory;
   return [...groups.hosts.keys()].flatMap((host): readonly Disagreement[] => {
     if (members.has(host)) return [];
-    const isOwn = (group: string): boolean =>
-      groups.ancestorsOf(group).has(after.name) && removed.some(({ name }) => name === host);
+    const isRemoved = removed.some(({ name }) => name === host);
+    const isOwn = (group: string): boolean => isRemoved && groups.ancestorsOf(group).has(after.name);
     const gained = gainedGroups(baseInventory, inventory, host);
-    const group = gained.findLast(suggestsNodes) ?? gained.findLast(isOwn);
+    // A new machine in `proxmox_nodes` or `web_servers` is not meant for k3s.
+    const isForNodes = (group: string): boolean =>
+      suggestsNodes(group) && (isK3sName(group) || roleName(group) !== null || /worker|agent/i.test(group));
+    const group = gained.findLast(isRemoved ? suggestsNodes : isForNodes) ?? gained.findLast(isOwn);
     const found = pin.roles === 'order' ? 'member' : (roleName(group ?? '')?.role ?? 'agent');
     return group === undefined ? [] : [{ host, pinned: null, found, by: `the group ${group}` }];
   });

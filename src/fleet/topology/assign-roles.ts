@@ -7,8 +7,9 @@ import { joinUrlOf } from '../join-url.js';
 import { PREFIX } from '../variables.js';
 import { apiPortOf } from './api-port.js';
 import { collectionWarnings } from './collection-warnings.js';
+import { connectionWarnings } from './connection-warnings.js';
 import type { DeclaredHost, RoleInput } from './declared-host.js';
-import { clusterProblems, mergeByLocation } from './validate.js';
+import { clusterProblems } from './validate.js';
 
 /** The result of role assignment. */
 export interface Roles<H extends RoleInput> {
@@ -116,7 +117,7 @@ export function declareCluster(
         : [
             ...evenServers(found, servers),
             ...apiPort.warnings,
-            ...unreachable(declared),
+            ...connectionWarnings(declared),
             ...deprecationWarnings(declared),
             ...collectionWarnings(declared, hosts, settings),
             ...(settings.isEnabled ? droppedOverrideWarnings(declared) : []),
@@ -149,24 +150,6 @@ function evenServers(found: DiscoveredCluster, servers: readonly DeclaredHost[])
   if (last === undefined || servers.length % 2 !== 0) return [];
   const message = `${found.name} has ${servers.length} servers, which gives the same failure tolerance (${servers.length / 2 - 1}) as ${servers.length - 1}. Use an odd number of servers.`;
   return [{ code: 'even-servers', message, ...last.location, hosts: servers.map(({ name }) => name) }];
-}
-
-/**
- * Invalid connection settings are only warnings here, because an offline plan does not need them. Encrypted ones are
- * not invalid: a pull request's job lacks the key on purpose.
- */
-function unreachable(declared: readonly DeclaredHost[]): readonly Warning[] {
-  const invalid = declared.flatMap(
-    ({
-      read: {
-        connectionReader: { problems, locked },
-      },
-    }) => problems.find((each) => !locked.includes(each)) ?? [],
-  );
-  return mergeByLocation(invalid).map((problem) => {
-    const message = `An apply cannot reach ${problem.hosts.join(', ')}: ${problem.message}`;
-    return { ...problem, code: 'cannot-connect', message };
-  });
 }
 
 /** Each name as often as any one of the lists has it. */

@@ -12,7 +12,7 @@ import { type DeclaredHost, declareHost, withAgentServers } from './declared-hos
 import { encryptedConnectionWarnings, encryptedFileWarnings, encryptedRoleProblems } from './encrypted-files.js';
 import { groupsListedAsHosts, isUnrelated } from './misplaced-entries.js';
 import { credentialsAsSettings, typoProblems, typoWarnings } from './typos.js';
-import { garbledValues, inactiveHosts, undeclaredEndpoint } from './unread-settings.js';
+import { findSharedAddress, garbledValues, inactiveHosts, undeclaredEndpoint } from './unread-settings.js';
 import { mergeByLocation } from './validate.js';
 
 /** An inventory's clusters, and whether it is certain that they are k3s clusters. */
@@ -71,21 +71,20 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
       ...typoProblems(inventory, hosts),
       ...(shared.get(cluster.name) ?? []),
     ]);
-    const locked = encryptedFileWarnings(
-      inventory,
-      hosts.map(({ name }) => name),
-    );
+    const locked = encryptedFileWarnings(inventory, hosts);
+    const sharedAddress = result.valid ? findSharedAddress(inventory, hosts) : undefined;
     const doubts = result.valid
       ? [
           ...discoveryDoubts(inventory, cluster, inputs.clusterGroups.length > 0 ? [] : found),
           ...credentialsAsSettings(inventory, hosts),
           ...inactiveHosts(hosts),
           ...garbledValues(inventory, hosts),
-          ...undeclaredEndpoint(inventory, hosts),
+          ...undeclaredEndpoint(sharedAddress),
         ]
       : [];
     return {
       ...result,
+      sharedAddress,
       warnings: [
         ...typoWarnings(inventory, hosts, cluster.isExplicit === true),
         ...result.warnings,

@@ -1,5 +1,5 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import { listNames, type Problem, type Warning } from '../../problem.js';
+import { listNames, type Problem, type VariableProblem, type Warning } from '../../problem.js';
 import { CONNECTION_VARIABLES, HOST_ROLE_VARIABLES, isReadVariable, PASSWORD_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 
@@ -8,33 +8,44 @@ const LOGIN_VARIABLES: ReadonlySet<string> = new Set(
   [...CONNECTION_VARIABLES, ...PASSWORD_VARIABLES].filter((name) => !name.endsWith('_host')),
 );
 
-/** Warns about the encrypted variables files of these hosts that could not be read, once for each cause. */
-export function encryptedFileWarnings(inventory: Inventory, hosts: readonly string[]): readonly Warning[] {
-  const uses = hosts.flatMap((host) => inventory.lockedFilesOf(host).map((locked) => ({ host, locked })));
-  return [...Map.groupBy(uses, ({ locked }) => locked.why)].map(([why, users]) => {
+/** The host's settings that are encrypted, directly or through a template. */
+function lockedSettings({ read }: DeclaredHost): readonly VariableProblem[] {
+  return read.connectionReader.locked;
+}
+
+function isLogin(variable: string): boolean {
+  return LOGIN_VARIABLES.has(variable);
+}
+
+/**
+ * Warns about the encrypted variables files that could not be read, once for each cause. A SOPS file shows the names of
+ * its variables, so it gets no warning in a run that needs none of them.
+ */
+export function encryptedFileWarnings(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Warning[] {
+  const uses = hosts.flatMap((host) => inventory.lockedFilesOf(host.name).map((locked) => ({ host, locked })));
+  return [...Map.groupBy(uses, ({ locked }) => locked.why)].flatMap(([why, users]): Warning | [] => {
     const files = [...new Set(users.map(({ locked }) => locked))];
-    const needed = files.some(({ names }) => names === null)
-      ? undefined
-      : [...new Set(files.flatMap(({ names }) => names ?? []).filter(isReadVariable))];
+    const affected = [...new Set(users.map(({ host }) => host))];
+    const direct = files.flatMap(({ names }) => names ?? []).filter(isReadVariable);
+    const indirect = affected.flatMap(lockedSettings).map(({ variable }) => variable);
+    const needed = [...new Set([...direct, ...indirect])];
+    const hidesNames = files.some(({ names }) => names === null);
+    if (!hidesNames && needed.length === 0) return [];
+    const effect = hidesNames
+      ? 'Any roles, addresses or logins in it are ignored.'
+      : `fleet-role needs these encrypted values: ${needed.join(', ')}.`;
     const paths = files.map(({ file }) => file);
-    const effect =
-      needed === undefined
-        ? 'Any roles, addresses or logins in it are ignored.'
-        : needed.length === 0
-          ? 'It sets no encrypted variable that fleet-role reads directly.'
-          : `fleet-role needs these encrypted values: ${needed.join(', ')}.`;
     const subject = `${paths.length > 1 ? 'Each of ' : ''}${listNames(paths)}`;
-    const message =
-      needed?.length && needed.every((name) => LOGIN_VARIABLES.has(name))
-        ? `${subject} is encrypted with SOPS, so this run did not check ${needed.join(', ')}. Only a run that logs in needs the key.`
-        : `${subject} ${why}. ${effect}`;
+    const isLiveOnly = !hidesNames && needed.every(isLogin);
+    const aboutLogin = `${subject} ${why}. Only a run that logs in needs the key, for ${needed.join(', ')}.`;
     return {
       code: 'encrypted-file',
-      message,
+      message: isLiveOnly ? aboutLogin : `${subject} ${why}. ${effect}`,
+      ...(isLiveOnly && { isLiveOnly }),
       namesFile: true,
       file: paths[0] ?? null,
       line: null,
-      hosts: [...new Set(users.map(({ host }) => host))],
+      hosts: affected.map(({ name }) => name),
     };
   });
 }
@@ -44,18 +55,14 @@ export function encryptedConnectionWarnings(
   inventory: Inventory,
   declared: readonly DeclaredHost[],
 ): readonly Warning[] {
-  const problems = declared.flatMap(
-    ({
-      name,
-      read: {
-        connectionReader: { locked },
-      },
-    }) => (locked.length === 0 || inventory.lockedFilesOf(name).length > 0 ? [] : locked.slice(0, 1)),
-  );
+  const problems = declared
+    .filter(({ name }) => inventory.lockedFilesOf(name).length === 0)
+    .flatMap((host) => lockedSettings(host));
   if (problems[0] === undefined) return [];
-  const hosts = problems.flatMap((each) => each.hosts);
+  const hosts = [...new Set(problems.flatMap((each) => each.hosts))];
+  const isLiveOnly = problems.every(({ variable }) => isLogin(variable));
   const message = `The connection settings of ${listNames(hosts)} are encrypted, so this run did not check them. A run that logs in needs the Vault password.`;
-  return [{ ...problems[0], code: 'encrypted-file', message, hosts }];
+  return [{ ...problems[0], code: 'encrypted-file', message, hosts, ...(isLiveOnly && { isLiveOnly }) }];
 }
 
 /** An encrypted role variable could put any host of the inventory into the cluster, in either role. */

@@ -1,5 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import { listNames, type Problem, type Warning } from '../../problem.js';
+import type { SharedAddress } from '../fleet.js';
 import { isJoinable, isLoopback, parseJoinUrl } from '../join-url.js';
 import { FLAG_VARIABLES, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
@@ -61,11 +62,15 @@ const API =
 const OTHER_PURPOSE =
   /ingress|traefik|metal_?lb|service|dns|datastore|etcd|s3|registry|proxmox|bgp|range|pool|cidr|version|tag|image|interface|iface/i;
 
-/** Warns if nodes would join a single server although a variable seems to hold a shared API address. */
-export function undeclaredEndpoint(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly Warning[] {
-  const isDeclared = ({ read, serverUrl, sources }: DeclaredHost): boolean =>
-    !sources.has(ROLE_SOURCE) || serverUrl !== null || read.reader.isSet(read.endpointVariable);
-  if (hosts.length < 2 || hosts.some(isDeclared)) return [];
+/** A variable that seems to hold a shared API address, although nodes would join a single server. */
+export function findSharedAddress(inventory: Inventory, hosts: readonly DeclaredHost[]): SharedAddress | undefined {
+  // An empty api_endpoint says that there is no such address.
+  const isDeclared = ({ name, read, serverUrl, sources }: DeclaredHost): boolean =>
+    !sources.has(ROLE_SOURCE) ||
+    serverUrl !== null ||
+    read.reader.isSet(read.endpointVariable) ||
+    inventory.valuesOf(name, 'api_endpoint').length > 0;
+  if (hosts.length < 2 || hosts.some(isDeclared)) return undefined;
   const own = new Set(hosts.flatMap(({ name, address }) => [name, address]));
   // The first host is a server, and the last an agent if there is one.
   for (const { name: host, read } of [...hosts.slice(0, 1), ...hosts.slice(-1)]) {
@@ -76,13 +81,22 @@ export function undeclaredEndpoint(inventory: Inventory, hosts: readonly Declare
       const text = read.reader.textIfKnown(name)?.replace(/\/\d+$/, '') ?? '';
       const address = (parseJoinUrl(text) ?? parseJoinUrl(`https://${text}`))?.host ?? text;
       if (!/[.:]/.test(address) || !isJoinable(address) || isLoopback(address) || own.has(address)) continue;
-      const fix =
-        address === read.reader.textIfKnown(name)
-          ? `api_endpoint: "{{ ${name} }}"`
-          : 'api_endpoint to its hostname or IP address';
-      const message = `${name} looks like a shared address of the API, but fleet-role does not read it, so an offline plan assumes that nodes join one server. If they join through that address, set ${fix}.`;
-      return [{ code: 'undeclared-endpoint', message, ...read.reader.location(name), hosts: [] }];
+      const port = /[^:]:(\d+)\/?$/.exec(text.replace(address, 'host'))?.[1];
+      const isConfidential = inventory.resolve(host, name)?.isConfidential === true;
+      // A template would fail on a host that lacks the variable, such as an agent if only the servers' group sets it.
+      const isSetForAll = hosts.every((each) => each.read.reader.textIfKnown(name) === address);
+      const canCopy = !isConfidential && (port === undefined || Number(port) === read.settings.apiPort);
+      const endpoint = isSetForAll ? `{{ ${name} }}` : canCopy ? address : null;
+      return { variable: name, address, endpoint, isConfidential, ...read.reader.location(name) };
     }
   }
-  return [];
+  return undefined;
+}
+
+export function undeclaredEndpoint(shared: SharedAddress | undefined): readonly Warning[] {
+  if (shared === undefined) return [];
+  const { variable, endpoint, file, line } = shared;
+  const fix = endpoint === null ? 'api_endpoint to its hostname or IP address' : `api_endpoint: "${endpoint}"`;
+  const message = `${variable} looks like a shared address of the API, but fleet-role does not read it, so an offline plan assumes that nodes join one server. If they join through that address, set ${fix}.`;
+  return [{ code: 'undeclared-endpoint', message, file, line, hosts: [] }];
 }

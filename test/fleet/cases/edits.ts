@@ -64,7 +64,8 @@ export const EDITS: readonly Edit[] = [
     base: { ...FLEET, 'host_vars/b.sops.yml': sops('ansible_user') },
     head: MOVE,
     exitCode: 0,
-    says: ['Only a run that logs in needs the key', 'Merge to apply'],
+    says: ['Merge to apply'],
+    omits: ['encrypted'],
   },
   {
     name: 'a role in a SOPS file is refused',

@@ -68,15 +68,12 @@ describe('variables files', () => {
   });
 
   test('an encrypted file that moves is an edit only if it applies to other hosts', async () => {
-    expect((await planEdit(sops('A', 'a'), sops('A', 'a/main'))).warningCodes).toEqual(['encrypted-file']);
+    expect((await planEdit(sops('A', 'a'), sops('A', 'a/main'))).warningCodes).toEqual([]);
     expect((await planEdit(sops('A', 'a'), sops('A', 'b'))).warningCodes).toContain('encrypted-edit');
   });
 
-  test('re-encrypted files share their warnings', async () => {
-    expect((await planEdit(sops('A', 'a', 'b'), sops('B', 'a', 'b'))).warningCodes).toEqual([
-      'encrypted-edit',
-      'encrypted-file',
-    ]);
+  test('re-encrypted files share their warning', async () => {
+    expect((await planEdit(sops('A', 'a', 'b'), sops('B', 'a', 'b'))).warningCodes).toEqual(['encrypted-edit']);
   });
 
   test('ambiguous inventories do not make the group all disappear', async () => {

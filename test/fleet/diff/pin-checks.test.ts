@@ -74,6 +74,11 @@ describe('an edit that makes the pin and discovery disagree', () => {
     },
   );
 
+  test.each(['proxmox_nodes', 'web_servers'])('a new machine in %s gets no warning', async (group) => {
+    const plan = await planEdit(pinned(FLEET, BOTH), pinned(`${FLEET} [${group}] x`, BOTH));
+    expect(plan.warning('pin-differs')).toBeUndefined();
+  });
+
   test('a role variable that contradicts the pin is refused, and a warning if it was there before', async () => {
     const edited = pinned(`${FLEET} k3s_role=server`, BOTH);
     expect((await planEdit(pinned(FLEET, BOTH), edited)).error).toMatchObject({ code: 'unclear-roles', hosts: ['e'] });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Host } from '../../../src/fleet/fleet.js';
 import { fleetOf, type Variables } from '../../helpers/inventory.js';
+import { planEdit } from '../plan-edit.js';
 
 function hostWith(variables: Variables): Host {
   const [cluster] = fleetOf('c', { hosts: { n1: variables } }).clusters;
@@ -69,4 +70,12 @@ const CONNECTIONS: readonly (readonly [Variables, Partial<Host['connection']>])[
 
 test.each(CONNECTIONS)('connects with %j as %j', (variables, connection) => {
   expect(hostWith(variables)).toMatchObject({ connection, connectionProblem: null });
+});
+
+test('hosts whose addresses come from a file that is not committed share one warning', async () => {
+  const hosts = ['a', 'b', 'c'].map((name) => `${name} ansible_host="{{ ip_${name} }}"\n`).join('');
+  const { cluster } = await planEdit({ 'hosts.ini': `[server]\n${hosts}` });
+  expect(cluster.warnings).toMatchObject([
+    { code: 'cannot-connect', hosts: ['a', 'b', 'c'], message: expect.stringContaining('ansible_host of b, c too') },
+  ]);
 });

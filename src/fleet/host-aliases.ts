@@ -28,8 +28,10 @@ function ownAddresses(inventory: Inventory, host: string): readonly string[] {
   });
 }
 
-/** Whether a text has an alias as a whole word. `blue.lan` names blue, but `blue-2` and `192.0.2.130` name other hosts. */
+/** Whether a text has an alias as a whole word. `blue.lan` and `hostvars.blue.ip` name blue, but `blue-2` does not. */
 export function mentions(text: string, aliases: readonly string[]): boolean {
   const words = text.toLowerCase().match(/(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4}(?![\w.])|\w[\w.-]*/g) ?? [];
-  return words.some((word) => aliases.some((alias) => word === alias || word.startsWith(`${alias}.`)));
+  return words.some((word) =>
+    aliases.some((alias) => `${word}.`.startsWith(`${alias}.`) || word.includes(`.${alias}.`)),
+  );
 }

@@ -11,12 +11,13 @@ import type { Questions } from './questions.js';
 export const ENDPOINT = 'api_endpoint';
 
 /** The address that one line for the group all could declare; undefined if there is none. */
-export function declarableAddress({ fleet, checkout }: Project): SharedAddress | undefined {
+export function declarableAddress({ fleet, checkout, inventory, ignored }: Project): SharedAddress | undefined {
   const shared = fleet.clusters[0]?.sharedAddress;
   // With an encrypted join address, every pull request would need the key.
   if (shared === undefined || shared.endpoint === null || shared.isConfidential) return undefined;
   if (!fleet.clusters.every(({ sharedAddress }) => sharedAddress?.endpoint === shared.endpoint)) return undefined;
-  // A playbook that has a default for the variable would act on the new value.
+  // A file that was not read may set the variable, and a playbook that has a default for it would act on the new value.
+  if (inventory.locked.size > 0 || ignored.some((path) => !path.endsWith('ansible.cfg'))) return undefined;
   return trackedFilesWith(checkout, [ENDPOINT]).length === 0 ? shared : undefined;
 }
 
@@ -30,13 +31,15 @@ export async function offerEndpoint(
   joinUrls: readonly string[] | null,
   questions: Questions | null,
 ): Promise<string | null> {
-  if (joinUrls !== null && !joinUrls.some((url) => parseJoinUrl(url)?.host === address)) {
-    say(`No node joins through ${address} (${variable}). To keep plans from warning about it, set ${ENDPOINT}: "".`);
+  const decline = (reason: string): null => {
+    say(`${reason}To keep plans from warning about ${variable}, set ${ENDPOINT}: "" for the group all.`);
     return null;
-  }
+  };
+  if (joinUrls !== null && !joinUrls.some((url) => parseJoinUrl(url)?.host === address))
+    return decline(`No node joins through ${address}. `);
   if (questions !== null) {
     const question = `Do the nodes join through ${address} (${variable})? If so, init sets ${ENDPOINT}.`;
-    return (await questions.confirm(question, true)) ? endpoint : null;
+    return (await questions.confirm(question, true)) ? endpoint : decline('');
   }
   if (joinUrls === null)
     say(

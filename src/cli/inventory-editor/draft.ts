@@ -147,7 +147,9 @@ export class Draft {
       entry && this.whyGenerated(entry) !== null ? joinPath(folderOf(entry), `host_vars/${host}.yml`) : undefined;
     const [path = fallback] = inventory.groups.namesOf('all').flatMap((other) => {
       const file = inventory.valuesOf(other, name)[0]?.file ?? '';
-      return file.includes(`host_vars/${other}`) ? file.replace(`host_vars/${other}`, () => `host_vars/${host}`) : [];
+      // The counterpart of an encrypted file would be a plain one with a name such as vault.yml.
+      const isModel = file.includes(`host_vars/${other}`) && checkout.isPlainText(file);
+      return isModel ? file.replace(`host_vars/${other}`, () => `host_vars/${host}`) : [];
     });
     if (path === undefined) return undefined;
     // Ansible reads only the first of these that exists, so a new one could hide another.

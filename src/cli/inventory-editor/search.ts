@@ -1,7 +1,7 @@
 import type { Checkout } from './checkout.js';
 
 /** No playbook acts on documentation or pictures. */
-const NOT_SEARCHED = ['md', 'markdown', 'rst', 'adoc', 'svg', 'drawio', 'excalidraw', 'lock'].map(
+const NOT_SEARCHED = ['md', 'markdown', 'rst', 'adoc', 'svg', 'drawio', 'excalidraw', 'lock', 'gitignore'].map(
   (extension) => `:(exclude,icase)*.${extension}`,
 );
 

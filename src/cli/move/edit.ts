@@ -10,7 +10,7 @@ import { editLostHosts } from './lost-hosts.js';
 import { type Relocation, relocate } from './relocate.js';
 import type { Move } from './request.js';
 import { setRoleVariables } from './role-variables.js';
-import { requireDecrypted } from './unread-files.js';
+import { requireDecrypted, requireJoinAddress } from './unread-files.js';
 import { unwantedEffects } from './verify.js';
 
 /**
@@ -18,6 +18,7 @@ import { unwantedEffects } from './verify.js';
  * @throws UserError if the result depends on a file that could not be decrypted.
  */
 export async function draftMove(project: Project, move: Move): Promise<Draft> {
+  if (!move.isDeclared) requireJoinAddress(project, move);
   const relocations = move.isDeclared ? [] : planRelocations(project.inventory, move);
   const draft = await draftWith(project, move, relocations);
   if (draft.obstacles.size === 0 || relocations.length === 0 || move.cluster.groups?.roles === undefined) return draft;

@@ -1,11 +1,11 @@
 // Playbooks bootstrap a cluster on the first server, and the other nodes join through it. The new server has no data yet.
 
-import { flagsOnlyOf, isFlagSet } from '../../fleet/diff/first-server-flags.js';
+import { isFlagSet } from '../../fleet/diff/first-server-flags.js';
 import { meansFirstServer } from '../../fleet/discovery/role-groups.js';
 import { parseJoinUrl } from '../../fleet/join-url.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { PREFIX } from '../../fleet/variables.js';
-import { isOwn, type Variable } from '../../inventory/inventory.js';
+import { type Inventory, isOwn, type Variable } from '../../inventory/inventory.js';
 import type { Value } from '../../inventory/value.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { relocate } from './relocate.js';
@@ -18,26 +18,43 @@ export function isFirstServerFlag(name: string): boolean {
   return name === BOOTSTRAP || meansFirstServer(name);
 }
 
-/** Passes the old server's flags, such as `k3s_init: true`, to the server that comes first afterwards. */
+/**
+ * Passes the old server's flags, such as `k3s_init: true`, to the server that comes first afterwards. The new server never
+ * gets such a flag, even if its group sets it and the joining servers override that.
+ */
 export async function handOverFlags(draft: Draft, { from, to, first, cluster }: Move): Promise<void> {
   const before = draft.before.inventory;
-  for (const name of flagsOnlyOf(before, cluster, from).filter(isFirstServerFlag)) {
-    const assignmentOf = (host: string): Variable | undefined => draft.after.inventory.valuesOf(host, name)[0];
-    const ownValueOf = (host: string): Value | undefined => before.valuesOf(host, name).find(isOwn)?.written;
-    const isSetFor = (host: string): boolean => isFlagSet(draft.after.inventory, host, name);
-    // If the other hosts spell out that the flag is false, the playbook may need it to be defined.
-    const old = assignmentOf(from);
-    if (old !== undefined && isOwn(old)) await draft.replace(from, old, ownValueOf(to));
-    if (isSetFor(from)) await draft.set(from, name, false);
-    // A playbook may compare its own flag with the text `true` or `yes`, so that spelling is kept.
-    const spelling = name === BOOTSTRAP ? undefined : ownValueOf(from);
-    if (!isSetFor(first)) await draft.set(first, name, spelling ?? true);
+  const names = new Set(cluster.servers.flatMap((server) => before.namesOf(server)).filter(isFirstServerFlag));
+  for (const name of names) {
+    // If all servers have `cluster_init: true`, it only selects etcd.
+    const [holder, ...others] = cluster.servers.filter((server) => isFlagSet(before, server, name));
+    if (holder === undefined || others.length > 0) continue;
+    if (holder === from) await passFlag(draft, name, from, to, first);
     if (first === to) continue;
-    const ofJoiningServer = ownValueOf(first);
-    if (isSetFor(to)) await draft.set(to, name, false);
-    else if (ofJoiningServer !== undefined && assignmentOf(to) === undefined)
-      await draft.set(to, name, ofJoiningServer);
+    // If the joining servers spell out that the flag is false, the playbook may need it to be defined.
+    const ofJoiningServer = ownValueOf(before, holder === from ? first : from, name);
+    const isUndefined = draft.after.inventory.valuesOf(to, name).length === 0;
+    if (isFlagSet(draft.after.inventory, to, name)) await draft.set(to, name, false);
+    else if (ofJoiningServer !== undefined && isUndefined) await draft.set(to, name, ofJoiningServer);
   }
+}
+
+async function passFlag(draft: Draft, name: string, from: string, to: string, first: string): Promise<void> {
+  const before = draft.before.inventory;
+  const assignment = (): Variable | undefined => draft.after.inventory.valuesOf(from, name)[0];
+  const own = assignment();
+  const ofAgent = isFlagSet(before, to, name) ? undefined : ownValueOf(before, to, name);
+  if (own !== undefined && isOwn(own)) await draft.replace(from, own, ofAgent);
+  const inherited = assignment();
+  if (inherited !== undefined && !isOwn(inherited) && isFlagSet(draft.after.inventory, from, name))
+    await draft.set(from, name, false);
+  // A playbook may compare its own flag with the text `true` or `yes`, so that spelling is kept.
+  const spelling = name === BOOTSTRAP ? undefined : ownValueOf(before, from, name);
+  if (!isFlagSet(draft.after.inventory, first, name)) await draft.set(first, name, spelling ?? true);
+}
+
+function ownValueOf(inventory: Inventory, host: string, name: string): Value | undefined {
+  return inventory.valuesOf(host, name).find(isOwn)?.written;
 }
 
 /** Where the order of the hosts selects the first server, the new server must not come before the survivor. */

@@ -31,6 +31,11 @@ import { MissingVaultPassword } from './unread-files.js';
 /** How many versions of the inventory are searched for a former server. */
 const MAX_VERSIONS = 30;
 
+const ADOPT_FIRST = [
+  'Nothing was written. The last commit does not enable fleet-role, and the first apply cannot change roles. [adoption]',
+  'Commit and apply the changes of "fleet-role init" first, as its steps say. Then run this move again.',
+];
+
 /** Edits the working tree so that an agent replaces a server, and returns the exit code. No host is contacted. */
 export async function runMove(
   options: Options,
@@ -82,6 +87,8 @@ export async function runMove(
     const report = context.fleets.confidential.hide({ ...planOffline(context), isDraft: true });
     const { exitCode, changed } = verdictOf(report);
     const plan = (terminal?.blocksOf ?? documentOf)(report);
+    const isAdoption = report.plan.clusters.some(({ refusals }) => refusals.some(({ code }) => code === 'adoption'));
+    if (isAdoption && settings.baseRef === null) return end(1, text(...ADOPT_FIRST));
     if (exitCode !== 0)
       return end(1, diffBlocks(draft), plan, text('Nothing was written, because this edit could not be applied.'));
     // An offline plan takes a merged move as applied, and would say that there is nothing to do.

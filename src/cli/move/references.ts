@@ -4,12 +4,15 @@
 import { aliasesOf, mentions } from '../../fleet/host-aliases.js';
 import { LOST_HOSTS } from '../../fleet/variables.js';
 import type { Block } from '../../report/block.js';
+import { count } from '../../report/text.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { trackedFilesWith } from '../inventory-editor/search.js';
 import { hostIn, type Move } from './request.js';
 
 const MAX_FILES = 10;
 const MAX_LINES = 3;
+/** In YAML, shell, INI, Jinja and Terraform. */
+const COMMENT = /(?:^\s*(?:;|\/\/|\{#|\/\*)|(?:^|\s)#).*/;
 /** The list of lost hosts, with its items if they are on lines of their own. */
 const LOST_LIST = new RegExp(String.raw`${LOST_HOSTS}.*(?:\r?\n\s*[-#].*)*`, 'g');
 
@@ -44,13 +47,12 @@ export function referenceBlocks(
   const list: Block = { kind: 'list', title, items };
   if (found.length <= MAX_FILES) return [list];
   const search = checkout.gitCommand('grep', '-inwF', ...aliases.flatMap((alias) => ['-e', alias]), '--', ':/');
-  const more = `There are ${found.length - MAX_FILES} more. To see every line, run:`;
+  const more = `The list omits ${count(found.length - MAX_FILES, 'more file')}. To see every line, run:`;
   return [list, { kind: 'preformatted', isCommand: true, title: more, lines: [search] }];
 }
 
 /** The numbers of the lines. Their text is not shown, because it may hold a secret. */
 function linesNaming(text: string, aliases: readonly string[]): readonly number[] {
   const lines = text.replace(LOST_LIST, (list) => list.replace(/[^\n]/g, '')).split('\n');
-  const isComment = (line: string): boolean => /^\s*(?:#|;|\/\/)/.test(line);
-  return lines.flatMap((line, index) => (!isComment(line) && mentions(line, aliases) ? index + 1 : []));
+  return lines.flatMap((line, index) => (mentions(line.replace(COMMENT, ''), aliases) ? index + 1 : []));
 }

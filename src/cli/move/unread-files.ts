@@ -2,11 +2,15 @@
 // host's login, so the read-back cannot show that the host is still reachable.
 
 import { UserError } from '../../errors.js';
+import { ENDPOINT_VARIABLES } from '../../fleet/variables.js';
 import type { LockedFile } from '../../inventory/commit-reader.js';
 import type { Inventory } from '../../inventory/inventory.js';
+import { locationOf } from '../../problem.js';
 import { formatList } from '../../report/text.js';
 import type { Draft } from '../inventory-editor/draft.js';
+import type { Project } from '../inventory-editor/project.js';
 import { groupOf } from './groups.js';
+import type { Move } from './request.js';
 
 /** @throws UserError if a moved host would gain or lose a file that could not be decrypted. */
 export function requireDecrypted({ before, after }: Draft, moved: readonly string[]): void {
@@ -23,6 +27,17 @@ export function requireDecrypted({ before, after }: Draft, moved: readonly strin
   const sops = locked.find(({ names }) => names !== null);
   if (sops !== undefined) throw new UserError(`${cause} ${sops.file} ${sops.why}.`);
   throw new MissingVaultPassword(cause);
+}
+
+/** @throws UserError if the join address, which may be that of the old server, is encrypted and could not be read. */
+export function requireJoinAddress({ inventory }: Project, { from, first }: Move): void {
+  for (const name of ENDPOINT_VARIABLES) {
+    const variable = inventory.resolve(first, name);
+    if (variable?.kind !== 'unresolved' || variable.code !== 'vault-locked') continue;
+    const cause = `Nothing was written. ${name} (${locationOf(variable)}) may name ${from}, but it`;
+    if (inventory.inlineVaultOf(first, name) === null) throw new UserError(`${cause} ${variable.why}.`);
+    throw new MissingVaultPassword(`${cause} is encrypted.`);
+  }
 }
 
 /** The operator has to repeat the command with the Vault password. */

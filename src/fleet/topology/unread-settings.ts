@@ -81,6 +81,10 @@ export function findSharedAddress(inventory: Inventory, hosts: readonly Declared
       const text = read.reader.textIfKnown(name)?.replace(/\/\d+$/, '') ?? '';
       const address = (parseJoinUrl(text) ?? parseJoinUrl(`https://${text}`))?.host ?? text;
       if (!/[.:]/.test(address) || !isJoinable(address) || isLoopback(address) || own.has(address)) continue;
+      // A playbook may have a default address for a feature that is off, as with `kube_vip_enabled: false`.
+      const feature = name.replace(/_(?:address|ip|vip)$/, '');
+      const switches = [`${feature}_enabled`, `enable_${feature}`, `use_${feature}`];
+      if (switches.some((each) => inventory.valuesOf(host, each)[0]?.written === false)) continue;
       const port = /[^:]:(\d+)\/?$/.exec(text.replace(address, 'host'))?.[1];
       const isConfidential = inventory.resolve(host, name)?.isConfidential === true;
       // A template would fail on a host that lacks the variable, such as an agent if only the servers' group sets it.

@@ -24,6 +24,8 @@ test.each([
   ['no node joins through it', {}, 'init --no-workflow --observe', 'yes'],
   ['a playbook uses api_endpoint', { 'roles/k3s/defaults/main.yml': 'api_endpoint: localhost\n' }, INIT, 'yes'],
   ['it has another port', { 'group_vars/all.yml': 'k3s_url: https://192.0.2.100:8443\n' }, INIT, 'yes'],
+  ['its feature is off', { 'group_vars/all.yml': `${VIP}kube_vip_enabled: false\n` }, INIT, 'yes'],
+  ['a file that was not read may set it', { 'group_vars/server.yml': encrypt('a: 1\n') }, INIT, 'yes'],
   ['it is encrypted', { 'group_vars/all.yml': encrypt(VIP) }, `${INIT} ${WITH_PASSWORD}`, 'yes'],
 ])('init leaves the address alone if %s', async (_, files, words, reply) => {
   const { session } = await repositoryWith({ hosts: HOSTS, 'group_vars/all.yml': VIP, ...files });

@@ -32,6 +32,7 @@ test.each([
     },
     'n3 would lose its ansible_user',
   ],
+  ['a join address', { 'group_vars/all.yml': inline('api_endpoint', 'n3') }, 'fleet-role move n3 n4 -J'],
   [
     'a file that git ignores',
     { '.gitignore': 'secret.yml', 'group_vars/agent/vars.yml': REFERENCE, 'group_vars/agent/secret.yml': SECRET },
@@ -46,6 +47,15 @@ test.each([
 test('Vault files that stay with their hosts need no password', async () => {
   const files = { 'group_vars/all.yml': encrypt('a: 1\n'), 'host_vars/n4.yml': encrypt('b: 1\n') };
   expect(await (await repositoryWith({ hosts: ENABLED, ...files })).run('move n3 n4')).toContain('Wrote hosts');
+});
+
+test("a host's setting never goes into a plain file that is named after another host's Vault file", async () => {
+  const files = {
+    'group_vars/server.yml': 'ansible_user: ops\n',
+    'host_vars/n4/vault.yml': encrypt('ansible_user: me\n'),
+  };
+  const { run } = await repositoryWith({ hosts: ENABLED, ...files });
+  expect(await run(`move n3 n4 ${WITH_PASSWORD}`)).toContain('Wrote hosts.');
 });
 
 test('the advice for a password of the old group names the encrypted variable too, and following it works', async () => {

@@ -197,6 +197,13 @@ export const LAYOUTS: readonly (readonly [name: string, words: string, files: Fi
     }),
   ],
   [
+    'a flag for the first server that the joining ones override',
+    'n3 n4',
+    ini(
+      '[server]\nn1\nn2 k3s_init=False\n«n3→n4» k3s_init=False\n[agent]\n«n4→n3 k3s_init=False»\n[server:vars]\nk3s_init=True\n',
+    ),
+  ],
+  [
     'a login for each group',
     'n3 n4',
     ini(

@@ -39,6 +39,12 @@ test('plans only its own edit when the remote branch is behind the adoption', as
   expect(await run('move n3 n4')).toContain('Wrote inventory.yml');
 });
 
+test('says to commit and apply the edit of init first', async () => {
+  const { run, path } = await start(INVENTORY.replace('fleet_role_enabled: true', 'fleet_role_enabled: false'));
+  writeFileSync(path, INVENTORY);
+  expect(await run('move n3 n4', 1)).toMatch(/Nothing was written.* Commit and apply the changes of .*init/);
+});
+
 test('pushes before the apply if the branch has an upstream', async () => {
   const { session, run } = await start();
   for (const words of [

@@ -11,7 +11,7 @@ test('move lists the tracked files that name the old server or its address, with
     'roles/lb/templates/haproxy.cfg.j2': 'server a 192.0.2.1:6443 hunter2\n',
     'main.tf': 'first = "N1.example.org"\n',
     'group_vars/all.yml': 'join: https://n1:6443\n',
-    'others.yml': '# n1\nhosts: [n10, n1-old, 192.0.2.10]\n',
+    'others.yml': '# n1\nhosts: [n10, n1-old, 192.0.2.10] # n1\n{# n1 #}\n',
     'host_vars/n1.yml': 'name: n1\n',
     'README.md': 'n1\n',
   });
@@ -28,7 +28,7 @@ test('the list has a limit, and a command that shows the rest', async () => {
   const { session } = await repositoryWith({ hosts, 'z.yml': 'hosts: n1', ...Object.fromEntries(targets) });
   const screen = await session.run('move n1 n4');
   expect(screen.match(/\.yml:1/g)).toHaveLength(10);
-  expect(screen).toMatch(/z\.yml:1\n.*0\.yml:1, 2, 3, ….*There are 3 more/s);
+  expect(screen).toMatch(/z\.yml:1\n.*0\.yml:1, 2, 3, ….*omits 3 more files/s);
   expect(session.shell(commandBlocks(screen, 'git grep')[0])).toContain('targets/9.yml:5:n1');
 });
 

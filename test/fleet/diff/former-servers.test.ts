@@ -44,6 +44,7 @@ test.each([
   'x: https://[2001:DB8::13]:6443',
   'x: https://BLUE.example.org:6443/api',
   'x: blue.lan',
+  'x: "{{ hostvars.blue.ansible_default_ipv4.address }}"',
   'x: red,green,blue',
   'x: red green blue',
   'x: --join blue --debug',
@@ -109,7 +110,8 @@ const firstServer = (first: string, green = 'green') => ({
   hosts: `[server]\n${first}\n${green}\nblue\n[agent]\ncyan\n`,
 });
 const withoutRed = (green: string, agent = RED) => ({ hosts: `[server]\n${green}\nblue\ncyan\n[agent]\n${agent}\n` });
-const flagsIn = (base, head) => warningsOf(base, head).map(({ message }) => message.split(' ')[0]);
+const flagsIn = (base, head) =>
+  warningsOf(base, head).flatMap(({ message }) => /had (.*), and no/.exec(message)[1].split(', '));
 
 test.each([RED, 'pink'])('a flag that only the first server had is named if the agent is %s', (agent) => {
   expect(flagsIn(firstServer(RED, 'green k3s_init=false'), withoutRed('green', agent))).toEqual(['k3s_init', 'zigbee']);
@@ -121,10 +123,17 @@ test('a flag is not named once a server has it, or if another node had it too', 
   expect(flagsIn({ ...firstServer(RED), ...agents }, withoutRed('green'))).toEqual(['k3s_init']);
 });
 
+test('cluster-init in the k3s settings of the first server alone is named too', () => {
+  const files = { 'host_vars/red.yml': 'k3s_server: {cluster-init: true}\nargs: --cluster-init=false' };
+  expect(flagsIn({ ...firstServer('red'), ...files }, { ...withoutRed('green', 'red'), ...files })).toEqual([
+    'cluster-init in k3s_server',
+  ]);
+});
+
 test('of the flags of another server, only one that means the first server is named', () => {
   const blue = 'blue cluster_init=true zigbee=true';
   expect(demote({}, {}, blue).map(({ message }) => message)).toEqual([
-    'cluster_init was true only for blue, and is now true for no server. If it marks the first server, set it for red instead before your playbook runs.',
+    'Only blue had cluster_init, and no server has it now. If it marks the first server, move it to red before your playbook runs.',
   ]);
 });
 

@@ -74,7 +74,7 @@ test.each(CONNECTIONS)('connects with %j as %j', (variables, connection) => {
 
 test('hosts whose addresses come from a file that is not committed share one warning', async () => {
   const hosts = ['a', 'b', 'c'].map((name) => `${name} ansible_host="{{ ip_${name} }}"\n`).join('');
-  const { cluster } = await planEdit({ 'hosts.ini': `[server]\n${hosts}` });
+  const { cluster } = await planEdit({ 'hosts.ini': `[server]\n${hosts}[agent]\nd\n` });
   expect(cluster.warnings).toMatchObject([
     { code: 'cannot-connect', hosts: ['a', 'b', 'c'], message: expect.stringContaining('ansible_host of b, c too') },
   ]);

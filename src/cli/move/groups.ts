@@ -76,12 +76,17 @@ function roleGroupsOf(inventory: Inventory, move: Move, host: string, role: Role
   const pinned = pinnedGroups(inventory, cluster, role);
   const peers = new Set(cluster.hosts.flatMap((each) => (each.role === role ? each.name : [])));
   const settingRole = ROLE_VARIABLES.flatMap((name) => inventory.valuesOf(host, name).map(groupOf));
-  // Before the first pin, hosts that each set `k3s_control_node` also change between `masters` and `workers`.
-  const followsNames = !cluster.hasExplicitGroups && ![undefined, 'order'].includes(cluster.groups?.roles);
+  // Hosts that each set `k3s_control_node` may also be divided into `masters` and `workers`. With a pin, such a group
+  // counts only if it is a part of the pinned `hosts`.
+  const { roles, hosts: pinnedHosts = [] } = cluster.groups ?? {};
+  const repeatsVariable = (group: string): boolean => {
+    const isInCluster = !cluster.hasExplicitGroups || pinnedHosts.some((each) => groups.ancestorsOf(group).has(each));
+    return roles !== undefined && roles !== 'order' && isInCluster && generalRoleOf(group) === role;
+  };
   const givesRole = (group: string): boolean => {
     if (common.includes(group)) return false;
     if (pinned.includes(group)) return true;
-    const isCandidate = settingRole.includes(group) || (followsNames && generalRoleOf(group) === role);
+    const isCandidate = settingRole.includes(group) || repeatsVariable(group);
     return isCandidate && groups.namesOf(group).every((each) => peers.has(each));
   };
   const own = groups.directGroupsOf(host).filter((group) => !common.includes(group));

@@ -180,6 +180,14 @@ export const LAYOUTS: readonly (readonly [name: string, words: string, files: Fi
     'n3 n4',
     ini('[server]\nn1\nn2\n«n3→n4»\n[agent]\nn5\n«→n3\n»[agent:children]\ngpu\n[gpu]\n«n4\n→»', pin('agent')),
   ],
+  [
+    'role groups within the pinned hosts, and one outside',
+    'n3 n4',
+    ini(
+      '[master]\nn[1:2] k3s_control_node=True\n«n3→n4» k3s_control_node=True\n[node]\n«n4→n3 k3s_control_node=False»\n[k3s:children]\nmaster\nnode\n[workers]\nn4\n',
+      { 'group_vars/all.yml': 'fleet_role_clusters: { k3s: { roles: k3s_control_node, hosts: [k3s] } }\n' },
+    ),
+  ],
   ['agents that the pin leaves to discovery', 'n3 n4', ini(INI, pin('auto'))],
   [
     'a flag for the first server',

@@ -55,19 +55,11 @@ export async function runMove(
   const checkout = openCheckout(settings, 'move');
   const io = quietIo(operator, logger);
   const request = { from: options.host ?? '', to: options.to ?? '', isLost: options.lost === 'true' };
-  return withRepository(settings, io, async (repository) => {
+  const editAndReport = async (repository: Repository): Promise<number> => {
     const sops = createSops({ env: io.env, temp: io.temp, isTrusted: true });
     const project = await readProject(checkout, await repository.workTree(), { ...settings, sops }, audienceOf(io));
     const move = await resolveMove(project, request, historyOf(project, repository));
-    const draft = await draftMove(project, move).catch((error: unknown) => {
-      if (error instanceof MissingVaultPassword) return error;
-      throw error;
-    });
-    if (draft instanceof MissingVaultPassword) {
-      const command = join(['fleet-role', 'move', move.from, move.to, '-J']);
-      show([...text(draft.message), retryBlock('To enter the Vault password,', command, given.retry)]);
-      return 1;
-    }
+    const draft = await draftMove(project, move);
     const confidential = new Confidential(audienceOf(io)).add(project).add(draft.after);
     const end = (exitCode: number, ...parts: readonly (readonly Block[])[]): number => {
       show(withLegend(confidential.hide(parts.flat()), confidential.legend));
@@ -109,7 +101,15 @@ export async function runMove(
     // These commands have only committed paths, host names and the operator's own options.
     show(next);
     return 0;
-  });
+  };
+  try {
+    return await withRepository(settings, io, editAndReport);
+  } catch (error) {
+    if (!(error instanceof MissingVaultPassword)) throw error;
+    const command = join(['fleet-role', 'move', request.from, request.to, '-J']);
+    show([...text(error.message), retryBlock('To enter the Vault password,', command, given.retry)]);
+    return 1;
+  }
 }
 
 function nothingToEdit({ from, to, cluster }: Move): readonly Block[] {

@@ -30,13 +30,15 @@ export function requireDecrypted({ before, after }: Draft, moved: readonly strin
 }
 
 /** @throws UserError if the join address, which may be that of the old server, is encrypted and could not be read. */
-export function requireJoinAddress({ inventory }: Project, { from, first }: Move): void {
+export function requireJoinAddress({ inventory, inputs }: Project, { from, first }: Move): void {
   for (const name of ENDPOINT_VARIABLES) {
     const variable = inventory.resolve(first, name);
     if (variable?.kind !== 'unresolved' || variable.code !== 'vault-locked') continue;
     const cause = `Nothing was written. ${name} (${locationOf(variable)}) may name ${from}, but it`;
-    if (inventory.inlineVaultOf(first, name) === null) throw new UserError(`${cause} ${variable.why}.`);
-    throw new MissingVaultPassword(`${cause} is encrypted.`);
+    const lacksPassword = inputs.vaultPassword === null && inventory.inlineVaultOf(first, name) !== null;
+    throw lacksPassword
+      ? new MissingVaultPassword(`${cause} is encrypted.`)
+      : new UserError(`${cause} ${variable.why}.`);
   }
 }
 

@@ -184,7 +184,7 @@ export const LAYOUTS: readonly (readonly [name: string, words: string, files: Fi
     'role groups within the pinned hosts, and one outside',
     'n3 n4',
     ini(
-      '[master]\nn[1:2] k3s_control_node=True\n«n3→n4» k3s_control_node=True\n[node]\n«n4→n3 k3s_control_node=False»\n[k3s:children]\nmaster\nnode\n[workers]\nn4\n',
+      '[master]\nn[1:2] k3s_control_node=True\n«n3→n4» k3s_control_node=True\n[node]\n«n4→n3» k3s_control_node=False\n[k3s:children]\nmaster\nnode\n[workers]\nn4\n',
       { 'group_vars/all.yml': 'fleet_role_clusters: { k3s: { roles: k3s_control_node, hosts: [k3s] } }\n' },
     ),
   ],

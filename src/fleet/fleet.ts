@@ -233,6 +233,10 @@ export function allHosts({ clusters }: Fleet): readonly Host[] {
   return clusters.flatMap(({ hosts }) => hosts);
 }
 
+export function hasEnabledCluster({ clusters }: Pick<Fleet, 'clusters'>): boolean {
+  return clusters.some(({ isEnabled }) => isEnabled === true);
+}
+
 /** A variable that fleet-role does not read, but that seems to hold a load balancer's or virtual address of the API. */
 export interface SharedAddress extends SourceLocation {
   readonly variable: string;

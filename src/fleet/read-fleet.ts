@@ -22,7 +22,7 @@ import { listNames } from '../problem.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
 import { type GroupInputs, likelyCollectionGroups } from './discovery/find-clusters.js';
 import { isK3sName, roleName } from './discovery/role-groups.js';
-import type { Cluster, Fleet } from './fleet.js';
+import { type Cluster, type Fleet, hasEnabledCluster } from './fleet.js';
 import { declareClusters, unreadableFleet } from './topology/clusters.js';
 import { unreadFiles } from './unread-files.js';
 import { ENABLED, isOneTypo, PINS } from './variables.js';
@@ -119,7 +119,7 @@ async function find(
   const rounds = searchRounds(entries, await files.read(configs));
   const scanned = new Map<readonly InventorySource[], ScanResult>();
   const first = await select(files, inputs, rounds, previousPath, scanned);
-  const selected = (await enabledInstead(files, inputs, rounds, first)) ?? first;
+  const selected = (await enabledInstead(files, inputs, rounds, first, scanned)) ?? first;
   const skipped = [...rounds.skipped.byName, ...(scanned.has(rounds.others) ? rounds.skipped.others : [])];
   if ('code' in selected) {
     const message =
@@ -166,14 +166,16 @@ async function enabledInstead(
   inputs: FindInputs,
   { byName, others }: SearchRounds,
   first: Candidate | NotFound,
+  scanned: ReadonlyMap<readonly InventorySource[], ScanResult>,
 ): Promise<Candidate | null> {
   if ('code' in first ? first.code !== 'several-inventories' : isSetUp(first)) return null;
   const before = inputs.enabledBefore ? inventoryAt(files.entries, inputs.enabledBefore) : null;
   const [earlier] = before === null ? [] : (await scan(files, inputs, [before])).found;
   if (earlier !== undefined) return earlier;
-  const found = [...(await scan(files, inputs, byName)).found, ...(await scan(files, inputs, others, true)).found];
-  const enabled = bestCandidates(found).filter(
-    ({ location, clusters }) => !isExample(location.path) && clusters.some(({ isEnabled }) => isEnabled === true),
+  const named = scanned.get(byName) ?? (await scan(files, inputs, byName));
+  const guessed = scanned.get(others) ?? (await scan(files, inputs, others, true));
+  const enabled = bestCandidates([...named.found, ...guessed.found]).filter(
+    (each) => !isExample(each.location.path) && hasEnabledCluster(each),
   );
   const [only] = enabled;
   if (only === undefined || enabled.length > 1) return null;
@@ -222,7 +224,7 @@ async function select(
       continue;
     }
     // A configured inventory that enables fleet-role is in use, whatever its name.
-    const isInUse = round === configured && one.clusters.some(({ isEnabled }) => isEnabled === true);
+    const isInUse = round === configured && hasEnabledCluster(one);
     if (isInUse || !isExample(one.location.path))
       return best.length > 1
         ? ambiguousInventories(best)

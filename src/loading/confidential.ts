@@ -26,8 +26,6 @@ const ORDINARY_WORDS = new Set(
   headscale_in_cluster root admin user ansible docker default colima fleet github runner rancher kubernetes
   github-runner github-runner-k3s github-runner-k3s-agent ~/.github-runner /var/lib/rancher/k3s`.split(/\s+/),
 );
-/** One word or path a line, in lower case. `npm run bundle` collects them from the source. */
-const OWN_WORDS = asset('loading/own-words.txt');
 /** A runner that masked a shorter value would damage ordinary words in its log. */
 const SHORTEST_MASKED = 4;
 /** Very short text, a port, an IPv4 address or a k3s release. The hosts report these too. */
@@ -98,13 +96,18 @@ export class Confidential {
 export function secretsToMask({ inventory, files }: Reading): readonly string[] {
   const secrets = [...(inventory?.secrets ?? [])].filter(({ length }) => length >= SHORTEST_MASKED);
   if (secrets.length === 0) return [];
-  const publicText = OWN_WORDS + [...files.entries.keys()].join('\n').toLowerCase();
+  const publicText = ownWords() + [...files.entries.keys()].join('\n').toLowerCase();
   const isPublic = (secret: string): boolean =>
     secret
       .toLowerCase()
       .split(/\s+/)
       .every((word) => publicText.includes(word));
   return secrets.filter((secret) => inventory?.credentials.has(secret.trim()) || !isPublic(secret));
+}
+
+/** One word or path a line, in lower case. `npm run bundle` collects them from the source. */
+function ownWords(): string {
+  return asset('loading/own-words.txt');
 }
 
 type Replace = (text: string) => string;
@@ -147,7 +150,7 @@ function publicTextsWith(
       return end < 0 ? path : path.slice(0, end);
     }),
   );
-  const texts = [...addresses, ...readings.flatMap(namesOf), ...paths, ...OWN_WORDS.split('\n')];
+  const texts = [...addresses, ...readings.flatMap(namesOf), ...paths, ...ownWords().split('\n')];
   return new Set(texts.map((text) => text.toLowerCase()).filter((text) => text.search(secret) >= 0));
 }
 

@@ -4,7 +4,7 @@ import { withContinuityProblems, withOrphanedVarsWarnings, withVaultProblems } f
 import { withHiddenFileWarnings } from '../fleet/diff/hidden-variables.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
 import { hasLeftItsGroup } from '../fleet/diff/removals.js';
-import type { Fleet, Host } from '../fleet/fleet.js';
+import { type Fleet, type Host, hasEnabledCluster } from '../fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.js';
 import { CommitError, type CommitFiles, type Repository } from '../git/repository.js';
 import { type BaseSpec, fleetHead } from '../github/events.js';
@@ -45,7 +45,7 @@ export interface Fleets {
 
 /**
  * Reads the fleet at the head and the base. An unreadable head throws a UserError. An unreadable base is returned with
- * the reason, never as an empty inventory. Decrypted values are passed to `mask` before any
+ * the reason, never as an empty inventory. Decrypted values are passed to `mask` before any output.
  * @param sops is used for every commit, so that the base and the head are read alike.
  */
 export async function readFleets(
@@ -114,9 +114,9 @@ export async function readFleets(
     discovered !== null && changedFiles([path], discovered.files, files).length > 0;
   // Try the base's inventory path first, so that a broken inventory does not make discovery pick another file.
   const previous = discovered?.fleet.inventory ?? null;
-  const enabledBefore = discovered !== null && isEnabled(discovered.fleet) ? previous : null;
+  const enabledBefore = discovered !== null && hasEnabledCluster(discovered.fleet) ? previous : null;
   const atHead = await read(files, previous, { ...settings, enabledBefore }, isEdited);
-  headInventory = settings.inventory === null && isEnabled(atHead.fleet) ? atHead.fleet.inventory : null;
+  headInventory = settings.inventory === null && hasEnabledCluster(atHead.fleet) ? atHead.fleet.inventory : null;
   if (discovered !== null && isAboutOtherInventory(discovered, headInventory))
     commits.set(discovered.files.commit, readBase(discovered.files));
   // An edit may only pin groups that discovery cannot find. Their hosts were a cluster in the base too, and are not new.
@@ -163,13 +163,9 @@ interface FleetAtCommit extends ReadFleet {
   readonly files: CommitFiles;
 }
 
-function isEnabled({ clusters }: Fleet): boolean {
-  return clusters.some((cluster) => cluster.isEnabled === true);
-}
-
 /** The head may be the first commit in which only one of several inventories enables fleet-role. */
 function isAboutOtherInventory({ fleet }: FleetAtCommit, headInventory: string | null): boolean {
-  return headInventory !== null && fleet.inventory !== headInventory && !isEnabled(fleet);
+  return headInventory !== null && fleet.inventory !== headInventory && !hasEnabledCluster(fleet);
 }
 
 /** The head's fleet with the problems and warnings that depend on an earlier commit. */

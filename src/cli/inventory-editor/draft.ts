@@ -145,12 +145,13 @@ export class Draft {
     const entry = inventory.groups.hostsOf('all').get(host)?.file;
     const fallback =
       entry && this.whyGenerated(entry) !== null ? joinPath(folderOf(entry), `host_vars/${host}.yml`) : undefined;
-    const [path = fallback] = inventory.groups.namesOf('all').flatMap((other) => {
-      const file = inventory.valuesOf(other, name)[0]?.file ?? '';
-      // The counterpart of an encrypted file would be a plain one with a name such as vault.yml.
-      const isModel = file.includes(`host_vars/${other}`) && checkout.isPlainText(file);
-      return isModel ? file.replace(`host_vars/${other}`, () => `host_vars/${host}`) : [];
-    });
+    const fileOf = (other: string): string => inventory.valuesOf(other, name)[0]?.file ?? '';
+    // The counterpart of an encrypted file would be a plain one with a name such as vault.yml.
+    const model = inventory.groups
+      .namesOf('all')
+      .find((other) => fileOf(other).includes(`host_vars/${other}`) && checkout.isPlainText(fileOf(other)));
+    const path =
+      model === undefined ? fallback : fileOf(model).replace(`host_vars/${model}`, () => `host_vars/${host}`);
     if (path === undefined) return undefined;
     // Ansible reads only the first of these that exists, so a new one could hide another.
     const stem = `${path.slice(0, path.indexOf(`host_vars/${host}`))}host_vars/${host}`;

@@ -6,7 +6,7 @@ import { formatList } from '../../report/text.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { plainTokenWarnings } from '../inventory-editor/ignored-files.js';
-import { groupWarnings } from './groups.js';
+import { groupWarnings } from './group-warnings.js';
 import { inheritanceWarnings } from './keep-settings.js';
 import type { Move } from './request.js';
 

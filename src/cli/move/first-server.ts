@@ -8,6 +8,7 @@ import { PREFIX } from '../../fleet/variables.js';
 import { type Inventory, isOwn, type Variable } from '../../inventory/inventory.js';
 import type { Value } from '../../inventory/value.js';
 import type { Draft } from '../inventory-editor/draft.js';
+import { listedIn } from './groups.js';
 import { relocate } from './relocate.js';
 import { hostIn, type Move } from './request.js';
 
@@ -64,7 +65,7 @@ export async function keepSurvivorFirst(draft: Draft, { to, first, cluster }: Mo
   if (toolOf(survivor).bootstrapVariable !== null) return draft.set(first, BOOTSTRAP, true);
   const { groups } = draft.after.inventory;
   const leaves = groups.directGroupsOf(to).filter((group) => {
-    const listed = [...(groups.get(group)?.hosts.keys() ?? [])];
+    const listed = listedIn(draft.after.inventory, group);
     return listed.indexOf(to) < listed.indexOf(first);
   });
   if (leaves.length === 0) draft.instructions.push(`List ${first} before ${to}.`);

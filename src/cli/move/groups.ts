@@ -9,12 +9,11 @@
 import { withoutPins } from '../../fleet/discovery/find-clusters.js';
 import { counterpartOf } from '../../fleet/discovery/pinned-clusters.js';
 import { hasAutoAgents } from '../../fleet/discovery/pins.js';
-import { isK3sName, marksFirst, meansFirstServer, roleName } from '../../fleet/discovery/role-groups.js';
-import { type Cluster, type Role, withArticle } from '../../fleet/fleet.js';
+import { marksFirst, meansFirstServer, roleName } from '../../fleet/discovery/role-groups.js';
+import type { Cluster, Role } from '../../fleet/fleet.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
-import type { Draft } from '../inventory-editor/draft.js';
 import type { Place, Relocation } from './relocate.js';
-import { hostIn, type Move } from './request.js';
+import type { Move } from './request.js';
 import { ROLE_VARIABLES } from './role-variables.js';
 
 export function planRelocations(inventory: Inventory, move: Move): readonly Relocation[] {
@@ -50,12 +49,12 @@ export function planRelocations(inventory: Inventory, move: Move): readonly Relo
 }
 
 /** The hosts that a group lists itself, rather than through a child. */
-function listedIn({ groups }: Inventory, group: string): readonly string[] {
+export function listedIn({ groups }: Inventory, group: string): readonly string[] {
   return [...(groups.get(group)?.hosts.keys() ?? [])];
 }
 
 /** `agents: auto` leaves the agent groups to discovery. */
-function pinnedGroups(inventory: Inventory, cluster: Cluster, role: Role): readonly string[] {
+export function pinnedGroups(inventory: Inventory, cluster: Cluster, role: Role): readonly string[] {
   const pin = cluster.groups ?? {};
   if (role === 'server') return pin.servers ?? [];
   const source = hasAutoAgents(inventory, pin) ? counterpartOf(cluster.hosts, withoutPins(inventory))?.pin : pin;
@@ -133,41 +132,6 @@ function groupsForFormerServer(
   const isGeneral = (group: string): boolean => generalRoleOf(group) !== null;
   if (widest.some(isGeneral)) return widest.filter(isGeneral);
   return pinned.some(isGeneral) ? pinned.filter(isGeneral).slice(-1) : widest;
-}
-
-/** What the operator has to decide: the groups that look like a role and were not edited, and a choice of agent groups. */
-export function groupWarnings({ before, after }: Draft, { from, to, cluster, isDeclared }: Move): readonly string[] {
-  if (isDeclared) return [];
-  const groupsOf = ({ groups }: Inventory, host: string): readonly string[] =>
-    groups.chainOf(host).map(({ name }) => name);
-  const looksLike = (group: string, role: Role): boolean => {
-    const members = before.inventory.groups.namesOf(group);
-    if (members.some((host) => (hostIn(cluster, host)?.role ?? role) !== role)) return false;
-    const isForFirst = isK3sName(group) && members.join() === from && cluster.servers[0] === from;
-    return isForFirst || (generalRoleOf(group) ?? roleName(group)?.role) === role;
-  };
-  const stillListed = (host: string, oldRole: Role, newRole: Role): readonly string[] =>
-    groupsOf(before.inventory, host)
-      .filter((group) => groupsOf(after.inventory, host).includes(group) && looksLike(group, oldRole))
-      .map(
-        (group) =>
-          `The group ${group} still has ${host}, which becomes ${withArticle(newRole)}. fleet-role takes no role from that group. If your playbook does, edit it too.`,
-      );
-  const agentGroups = pinnedGroups(before.inventory, cluster, 'agent');
-  const joined = agentGroups.filter((group) => groupsOf(after.inventory, from).includes(group));
-  const wasChosen = cluster.hasExplicitGroups && joined.length > 0;
-  const others = agentGroups.filter(
-    (group) =>
-      wasChosen &&
-      !joined.includes(group) &&
-      !joined.some((each) => before.inventory.groups.ancestorsOf(group).has(each)),
-  );
-  const choice = `${from} takes the place of ${to} in ${joined.join(' and ')}. If it belongs in ${others.join(' or ')} instead, move it there.`;
-  return [
-    ...stillListed(from, 'server', 'agent'),
-    ...stillListed(to, 'agent', 'server'),
-    ...(others.length > 0 ? [choice] : []),
-  ];
 }
 
 /** Null if the group's name says more than a role, as `k3s_nfs_server` does, or says none. */

@@ -6,38 +6,42 @@ import { listNames, type Warning } from '../../problem.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { meansFirstServer } from '../discovery/role-groups.js';
 import { VariableReader } from '../variable-reader.js';
-import type { Edit } from './edit.js';
+import { type Edit, survivingServer } from './edit.js';
 
 /** The meaning of these variables is known. */
-const KNOWN = /^(?:ansible|fleet_role|github_runner)_/;
+const UNDERSTOOD = /^(?:ansible|fleet_role|github_runner)_/;
 const CLUSTER_INIT = /cluster-init(?!"?[:=] ?"?false)/;
 
 export function isFlagSet(inventory: Inventory, host: string, name: string): boolean {
   const written = inventory.valuesOf(host, name)[0]?.written;
+  if (written === true) return true;
   // A count, a list or a secret is no flag.
-  const mayBeFlag = written === true || (typeof written === 'string' && /^(?:true|yes|on)$|^\{\{/i.test(written));
-  const isPublic = mayBeFlag && inventory.renderPublic(host, written) !== undefined;
-  return (written === true || isPublic) && new VariableReader(inventory, host, NO_LOCATION).boolean(name, false);
+  if (typeof written !== 'string' || !/^(?:true|yes|on)$|^\{\{/i.test(written)) return false;
+  if (inventory.renderPublic(host, written) === undefined) return false;
+  return new VariableReader(inventory, host, NO_LOCATION).boolean(name, false);
 }
 
 /** Whether a variable is true, or passes `cluster-init` to k3s as `k3s_server: {cluster-init: true}` does. */
-function marks(inventory: Inventory, host: string, name: string): boolean {
+function mayMarkFirstServer(inventory: Inventory, host: string, name: string): boolean {
   const written = inventory.valuesOf(host, name)[0]?.written ?? null;
   return isFlagSet(inventory, host, name) || CLUSTER_INIT.test(JSON.stringify(written));
 }
 
-export function lostFirstServerFlags({ before, after, baseInventory, inventory, kept }: Edit): readonly Warning[] {
+export function lostFirstServerFlags(edit: Edit): readonly Warning[] {
+  const { before, after, baseInventory, inventory, kept } = edit;
   const remaining = kept.filter(({ old, host }) => old.role === 'server' && host.role === 'server');
-  const successor = remaining[0]?.host.name ?? after.servers[0];
+  const successor = survivingServer(edit);
   const formerServers = before.servers.filter((name) => !remaining.some(({ old }) => old.name === name));
   return formerServers.flatMap((server): Warning | [] => {
     const wasOnlyItsOwn = (name: string): boolean =>
-      marks(baseInventory, server, name) &&
-      !before.hosts.some((other) => other.name !== server && marks(baseInventory, other.name, name));
+      mayMarkFirstServer(baseInventory, server, name) &&
+      !before.hosts.some((other) => other.name !== server && mayMarkFirstServer(baseInventory, other.name, name));
     const names = baseInventory
       .namesOf(server)
-      .filter((name) => !KNOWN.test(name) && (server === before.bootstrap || meansFirstServer(name)))
-      .filter((name) => wasOnlyItsOwn(name) && !after.servers.some((host) => marks(inventory, host, name)));
+      .filter((name) => !UNDERSTOOD.test(name) && (server === before.bootstrap || meansFirstServer(name)))
+      .filter(
+        (name) => wasOnlyItsOwn(name) && !after.servers.some((host) => mayMarkFirstServer(inventory, host, name)),
+      );
     if (names[0] === undefined) return [];
     const flags = names.map((name) => (isFlagSet(baseInventory, server, name) ? name : `cluster-init in ${name}`));
     const { file, line } = inventory.valuesOf(server, names[0])[0] ?? NO_LOCATION;

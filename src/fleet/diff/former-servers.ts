@@ -11,7 +11,7 @@ import type { Host } from '../fleet.js';
 import { aliasesOf, mentions } from '../host-aliases.js';
 import { parseJoinUrl } from '../join-url.js';
 import { PREFIX } from '../variables.js';
-import type { Edit } from './edit.js';
+import { type Edit, survivingServer } from './edit.js';
 
 /** One assignment, and a host for which it takes effect. */
 interface Use {
@@ -31,8 +31,7 @@ export function formerServerReferences(edit: Edit): readonly Warning[] {
   );
   if (former.length === 0) return [];
   const servers = after.hosts.filter(({ role }) => role === 'server');
-  const stays = kept.find(({ old, host }) => old.role === 'server' && host.role === 'server');
-  const successor = stays?.host.name ?? after.servers[0] ?? '';
+  const successor = survivingServer(edit);
   const agents = before.hosts.filter(({ role }) => role === 'agent');
   const agentAliases = agents.flatMap((agent) => aliasesOf(baseInventory, agent));
   const uses = usesIn(inventory);

@@ -1,9 +1,10 @@
 // Playbooks bootstrap a cluster on the first server, and the other nodes join through it. The new server has no data yet.
 
-import { isFlagSet } from '../../fleet/diff/first-server-flags.js';
+import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
 import { meansFirstServer } from '../../fleet/discovery/role-groups.js';
 import { parseJoinUrl } from '../../fleet/join-url.js';
 import { toolOf } from '../../fleet/tools/tools.js';
+import { VariableReader } from '../../fleet/variable-reader.js';
 import { PREFIX } from '../../fleet/variables.js';
 import { type Inventory, isOwn, type Variable } from '../../inventory/inventory.js';
 import type { Value } from '../../inventory/value.js';
@@ -28,14 +29,14 @@ export async function handOverFlags(draft: Draft, { from, to, first, cluster }: 
   const names = new Set(cluster.servers.flatMap((server) => before.namesOf(server)).filter(isFirstServerFlag));
   for (const name of names) {
     // If all servers have `cluster_init: true`, it only selects etcd.
-    const [holder, ...others] = cluster.servers.filter((server) => isFlagSet(before, server, name));
+    const [holder, ...others] = cluster.servers.filter((server) => isTrue(before, server, name));
     if (holder === undefined || others.length > 0) continue;
     if (holder === from) await passFlag(draft, name, from, to, first);
     if (first === to) continue;
     // If the joining servers spell out that the flag is false, the playbook may need it to be defined.
     const ofJoiningServer = ownValueOf(before, holder === from ? first : from, name);
     const isUndefined = draft.after.inventory.valuesOf(to, name).length === 0;
-    if (isFlagSet(draft.after.inventory, to, name)) await draft.set(to, name, false);
+    if (isTrue(draft.after.inventory, to, name)) await draft.set(to, name, false);
     else if (ofJoiningServer !== undefined && isUndefined) await draft.set(to, name, ofJoiningServer);
   }
 }
@@ -44,14 +45,18 @@ async function passFlag(draft: Draft, name: string, from: string, to: string, fi
   const before = draft.before.inventory;
   const assignment = (): Variable | undefined => draft.after.inventory.valuesOf(from, name)[0];
   const own = assignment();
-  const ofAgent = isFlagSet(before, to, name) ? undefined : ownValueOf(before, to, name);
+  const ofAgent = isTrue(before, to, name) ? undefined : ownValueOf(before, to, name);
   if (own !== undefined && isOwn(own)) await draft.replace(from, own, ofAgent);
   const inherited = assignment();
-  if (inherited !== undefined && !isOwn(inherited) && isFlagSet(draft.after.inventory, from, name))
+  if (inherited !== undefined && !isOwn(inherited) && isTrue(draft.after.inventory, from, name))
     await draft.set(from, name, false);
   // A playbook may compare its own flag with the text `true` or `yes`, so that spelling is kept.
   const spelling = name === BOOTSTRAP ? undefined : ownValueOf(before, from, name);
-  if (!isFlagSet(draft.after.inventory, first, name)) await draft.set(first, name, spelling ?? true);
+  if (!isTrue(draft.after.inventory, first, name)) await draft.set(first, name, spelling ?? true);
+}
+
+function isTrue(inventory: Inventory, host: string, name: string): boolean {
+  return new VariableReader(inventory, host, NO_LOCATION).boolean(name, false);
 }
 
 function ownValueOf(inventory: Inventory, host: string, name: string): Value | undefined {

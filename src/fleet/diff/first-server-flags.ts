@@ -12,7 +12,7 @@ import { type Edit, survivingServer } from './edit.js';
 const UNDERSTOOD = /^(?:ansible|fleet_role|github_runner)_/;
 const CLUSTER_INIT = /cluster-init(?!"?[:=] ?"?false)/;
 
-export function isFlagSet(inventory: Inventory, host: string, name: string): boolean {
+function isFlagSet(inventory: Inventory, host: string, name: string): boolean {
   const written = inventory.valuesOf(host, name)[0]?.written;
   if (written === true) return true;
   // A count, a list or a secret is no flag.

@@ -21,7 +21,8 @@ interface Use {
 
 /** These may name a machine of any role. Editing the collection's TLS SANs would also recreate the servers. */
 const ANY_ROLE = new RegExp(`^(?:fleet_role_|ansible_(?!ssh_\\w+_args)|${PREFIX}(?:headscale_|tls_sans$|node_))`);
-const EXPECTS_HOST = /(?:host(?:name)?|server|master|node|first|endpoint|url|ip|addr(?:ess)?|backend)(?:e?s)?$/i;
+const EXPECTS_HOST =
+  /(?:host(?:name)?|server|master|node|first|bootstrap|primary|leader|init|delegate|endpoint|url|ip|addr(?:ess)?|backend|peer)(?:e?s|_name)?$/i;
 const URL_HOST = /(?<=:\/\/|@)[\w.-]+(?=:\d|\/|\s)/g;
 
 export function formerServerReferences(edit: Edit): readonly Warning[] {

@@ -275,6 +275,13 @@ export const LAYOUTS: readonly (readonly [name: string, words: string, files: Fi
       `[github_runner_cluster]\nn1 ${P}«bootstrap=true→node_role=agent»\nn2«→ ${P}bootstrap=True»\nn3\nn4«→ ${P}node_role=server»\n`,
     ),
   ],
+  [
+    'a bootstrap server that is declared with 1',
+    'n1 n4',
+    ini(
+      `[github_runner_cluster]\nn1 ${P}«bootstrap=1→node_role=agent»\nn2«→ ${P}bootstrap=True»\nn3\nn4«→ ${P}node_role=server»\n`,
+    ),
+  ],
   ['a first lost host', 'n3 n4 --lost', ini(INI, { 'group_vars/all.yml': `«→---\n${LOST}: [n3]\n»` })],
   [
     'a lost host beside Vault',

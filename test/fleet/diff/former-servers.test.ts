@@ -94,6 +94,10 @@ test('an encrypted value counts only where a host is expected', () => {
   expect(warnings.map(({ message }) => message.split(' ')[0])).toEqual(['init_host', 'url']);
 });
 
+test.each(['k3s_leader', 'k3s_primary', 'k3s_bootstrap', 'server_name'])('an encrypted %s expects a host', (name) => {
+  expect(demote({ 'group_vars/server.yml': encrypted(`${name}: blue`) })).toHaveLength(1);
+});
+
 test('copies of a variable share one warning', () => {
   expect(demote({ 'host_vars/red.yml': 'x: blue', 'host_vars/green.yml': 'x: blue' })).toMatchObject([
     { message: expect.stringContaining('also set in host_vars/green.yml:1') },

@@ -14,7 +14,7 @@
  * are loaded before the choice, so a message with an option must be built in a function, and not in a constant.
  */
 
-import { quoteWords } from './quote-words.js';
+import { quoteWords } from './text/quoting.js';
 
 /** The inputs in action.yml that default to true or false. Their flags need no value. */
 export const SWITCH_NAMES = [

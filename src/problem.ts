@@ -101,12 +101,6 @@ export function withLocation(problem: Pick<Problem, 'message' | 'file' | 'line' 
   return location === null ? problem.message : `${location}: ${problem.message}`;
 }
 
-/** Names for a message. A list over the limit ends like `and 4 more`, and only the names shown are described. */
-export function listNames(names: readonly string[], limit = 10, describe = (name: string): string => name): string {
-  const more = names.length - limit;
-  return names.slice(0, limit).map(describe).join(', ') + (more > 0 ? ` and ${more} more` : '');
-}
-
 /** A whole host name or IPv4 address, so that `n1` does not match a part of `n10`. */
 const NAME = /\w+(?:[.-]\w+)*/g;
 

@@ -8,10 +8,11 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
 /** The top-level modules of src/. Each may import only from those listed before it. */
 const MODULES =
-  'errors log wait remove-directory assets quote-words options problem inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
+  'errors log wait remove-directory assets text options problem inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
     ' ',
   );
 const PURE = [
+  'text',
   'inventory',
   'fleet',
   'fitness',

@@ -1,7 +1,7 @@
 import { type Command, CommanderError } from 'commander';
 import { UserError } from '../errors.js';
 import { commandNamed } from '../operations/command-properties.js';
-import { quoteWords } from '../quote-words.js';
+import { quoteWords } from '../text/quoting.js';
 import { SHELLS } from './completion/script.js';
 import { createProgram } from './program.js';
 

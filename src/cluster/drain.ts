@@ -1,7 +1,6 @@
 import { addAbortListener } from 'node:events';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
-import { quoteWords } from '../quote-words.js';
 import { isDnsPod } from '../state/dns.js';
 import { type Known, known } from '../state/observation.js';
 import {
@@ -14,6 +13,7 @@ import {
   type Pod,
   WORKFLOW_LABEL,
 } from '../state/workloads.js';
+import { quoteWords } from '../text/quoting.js';
 import { waitFor } from '../wait.js';
 import { recordBaseline } from './baseline.js';
 import { cordon, type NodeState, nodeQuery, takeCordon } from './cordon.js';

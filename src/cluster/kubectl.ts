@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { isLoopback, parseJoinUrl } from '../fleet/join-url.js';
 import type { K3sCommands } from '../hosts/hosts.js';
 import { redactSecrets } from '../hosts/redact.js';
-import { quote } from '../hosts/remote-command.js';
 import { remoteScript } from '../hosts/remote-script.js';
 import type { Connection, Result } from '../hosts/ssh/connection.js';
 import { type Known, known, unknown, valueOr } from '../state/observation.js';
+import { quote } from '../text/quoting.js';
 
 /** One kubectl invocation. No argument may contain a line break. */
 export interface KubectlCall {

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
-import { quoteWords } from '../quote-words.js';
 import { type Known, known, unknown, valueOr } from '../state/observation.js';
+import { quoteWords } from '../text/quoting.js';
 import { type WaitOptions, waitFor } from '../wait.js';
 import { create, DEFAULT_TIMEOUT_SECONDS, type KubectlCall } from './kubectl.js';
 import { API_OUTAGE_SECONDS, despiteOutage } from './outage.js';

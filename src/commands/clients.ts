@@ -12,8 +12,8 @@ import type { PlanInput } from '../plan/plan-inputs.js';
 import { type Assessment, assess } from '../reconcile/assess.js';
 import type { Clients } from '../reconcile/observe.js';
 import { findReplacements } from '../reconcile/replacements.js';
-import { count } from '../report/text.js';
 import { hostsToContact } from '../state/state.js';
+import { count } from '../text/sentences.js';
 import { realSleep } from '../wait.js';
 import type { CommandContext } from './context.js';
 

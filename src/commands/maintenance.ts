@@ -7,7 +7,7 @@ import { optionNamed } from '../options.js';
 import type { Assessment } from '../reconcile/assess.js';
 import { awaitBoot, bootingHost } from '../reconcile/await-boot.js';
 import type { RunReport } from '../report/run.js';
-import { formatList } from '../report/text.js';
+import { formatList } from '../text/lists.js';
 import { type FleetRun, maintenanceIn, reconcileFleet } from './apply.js';
 import { type CommandContext, requireHost } from './context.js';
 import { runOperatorCommand } from './operator-command.js';

@@ -1,7 +1,7 @@
 import { UserError } from '../errors.js';
 import { commandNamed } from '../operations/command-properties.js';
 import { RUN_POLICIES } from '../reconcile/run-policy.js';
-import { formatList } from '../report/text.js';
+import { formatList } from '../text/lists.js';
 import type { CommandContext } from './context.js';
 
 /** The commit that a local run applies, such as `commit 3edd13fc2fda (main)`. */

@@ -1,6 +1,6 @@
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { listOf, namesOf } from '../state/host-names.js';
+import { listOf, namesOf } from '../text/lists.js';
 import { restartWithoutWaiting } from './advice/host-commands.js';
 import { type ClusterDetector, finding, type HostDetector } from './finding.js';
 

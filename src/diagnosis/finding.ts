@@ -47,8 +47,3 @@ export function reportOf<Code>(
 ): Statement & { readonly code: Code; readonly hosts: readonly string[] } {
   return { code, hosts: found.hosts, ...inline(adviceOf(found)) };
 }
-
-/** Ends text from a host or a library with one full stop. */
-export function sentence(text: string): string {
-  return text.endsWith('.') ? text : `${text}.`;
-}

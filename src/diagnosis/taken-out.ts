@@ -1,10 +1,10 @@
 import { advise, uncordon } from '../operations/remedy.js';
-import { quoteWords } from '../quote-words.js';
 import { absenceOf } from '../state/absence.js';
 import { isDeadVoter } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { takenOutHosts } from '../state/taken-out.js';
+import { quoteWords } from '../text/quoting.js';
 import { adviseIfLost } from './advice/lost-host.js';
 import { formatAge } from './age.js';
 import { type ClusterDetector, type Finding, finding, type HostDetector } from './finding.js';

@@ -1,5 +1,6 @@
 import { isTemplate } from '../inventory/templates.js';
-import { listNames, type SourceLocation, type Warning } from '../problem.js';
+import type { SourceLocation, Warning } from '../problem.js';
+import { listNames } from '../text/lists.js';
 import { DEPRECATED_NAMES } from './deprecated.js';
 import type { Host } from './fleet.js';
 import { ENABLED, PREFIX, ROLE_SOURCE } from './variables.js';

@@ -1,14 +1,15 @@
 // What an export or a dump keeps from a plan. For example, a dump gives each host a copy of `k3s_version`, which outranks
 // group_vars. The playbook runs the plugin and sees a new version there, but the plan would have nothing to do.
 
-import { isCredentialName } from '../inventory/credentials.js';
 import { type Dump, readTexts } from '../inventory/dumps.js';
 import { checksumOf, exportCommand, exportedSource } from '../inventory/exports.js';
 import type { Inventory, Variable } from '../inventory/inventory.js';
 import { type CommitFiles, folderOf, type InventorySource } from '../inventory/paths.js';
 import { isTemplate } from '../inventory/templates.js';
 import { isValueMap, textsIn, type Value } from '../inventory/value.js';
-import { listNames, type Warning } from '../problem.js';
+import type { Warning } from '../problem.js';
+import { listNames } from '../text/lists.js';
+import { isCredentialName } from '../text/secret-names.js';
 import { ENABLED, isKnownVariable, PINS, sourceOf, VERSION_VARIABLES } from './variables.js';
 
 export async function exportWarnings(

@@ -18,7 +18,7 @@ import {
 import type { SopsDecrypter } from '../inventory/sops.js';
 import { option, optionNoun, optionValue } from '../options.js';
 import type { Problem, Warning } from '../problem.js';
-import { listNames } from '../problem.js';
+import { listNames } from '../text/lists.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
 import { type GroupInputs, likelyCollectionGroups } from './discovery/find-clusters.js';
 import { isK3sName, roleName } from './discovery/role-groups.js';

@@ -3,7 +3,7 @@ import { messageOf } from '../errors.js';
 import type { Logger } from '../log.js';
 import type { Annotation, AnnotationLevel } from '../report/annotations.js';
 import type { Result } from '../report/result.js';
-import { count } from '../report/text.js';
+import { count } from '../text/sentences.js';
 
 /** The runner's limit for one step. */
 const RUNNER_ANNOTATIONS_PER_LEVEL = 10;

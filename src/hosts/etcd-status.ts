@@ -1,8 +1,9 @@
 import { metricValue } from '../fitness/metrics.js';
 import { known, unknown } from '../state/observation.js';
 import type { DatastoreEvidence } from '../state/status-evidence.js';
+import { quote } from '../text/quoting.js';
 import { ETCD_FUNCTIONS, etcdHealth, type ProbeTarget } from './preflight.js';
-import { describeFailure, quote } from './remote-command.js';
+import { describeFailure } from './remote-command.js';
 import { remoteScript } from './remote-script.js';
 
 const PROBE_SECONDS = 40;

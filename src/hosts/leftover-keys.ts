@@ -1,6 +1,7 @@
 import type { LeftoverKeys } from '../state/leftover-keys.js';
 import { type Known, known, unknown } from '../state/observation.js';
-import { describeFailure, quote } from './remote-command.js';
+import { quote } from '../text/quoting.js';
+import { describeFailure } from './remote-command.js';
 import { remoteScript } from './remote-script.js';
 import { DIRECTORY_FUNCTIONS } from './set-aside.js';
 import type { Result } from './ssh/connection.js';

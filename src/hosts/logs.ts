@@ -1,6 +1,6 @@
 import { dockerCommand, type Host } from '../fleet/fleet.js';
+import { quote } from '../text/quoting.js';
 import { redactSecrets, rememberSecret } from './redact.js';
-import { quote } from './remote-command.js';
 import type { Connection } from './ssh/connection.js';
 
 const MAX_LINES = 5;

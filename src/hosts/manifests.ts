@@ -1,6 +1,6 @@
 import { type ConfigProblem, configFailure } from '../state/config-problem.js';
+import { quote } from '../text/quoting.js';
 import { AGENT_PODS, ETCD_DIRECTORY } from './paths.js';
-import { quote } from './remote-command.js';
 import { remoteScript } from './remote-script.js';
 import type { PrepareStep } from './runtime.js';
 import { DIRECTORY_FUNCTIONS } from './set-aside.js';

@@ -1,7 +1,8 @@
 import type { Host } from '../fleet/fleet.js';
 import { type Known, known, unknown } from '../state/observation.js';
+import { quote } from '../text/quoting.js';
 import { ETCD_FUNCTIONS } from './preflight.js';
-import { describeFailure, quote } from './remote-command.js';
+import { describeFailure } from './remote-command.js';
 import { remoteScript } from './remote-script.js';
 import type { Connection } from './ssh/connection.js';
 

@@ -1,6 +1,6 @@
 import { asset } from '../assets.js';
+import { quote } from '../text/quoting.js';
 import { RENEWED_CERTIFICATES, SERVER_CA, TRUSTED_CA } from './certificates.js';
-import { quote } from './remote-command.js';
 
 export interface NodeFacts {
   readonly trustedCa: string | undefined;

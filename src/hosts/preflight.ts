@@ -8,8 +8,9 @@ import {
   type HostEvidence,
   type PortState,
 } from '../state/preflight-evidence.js';
+import { quote } from '../text/quoting.js';
 import { firstLine } from './output.js';
-import { describeFailure, quote } from './remote-command.js';
+import { describeFailure } from './remote-command.js';
 import { remoteScript } from './remote-script.js';
 import type { Connection } from './ssh/connection.js';
 import { parseTokenDigest, TOKEN_DIGEST } from './token-digest.js';

@@ -1,7 +1,8 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
 import { known, type UrlProbe, unknown } from '../state/observation.js';
+import { quote } from '../text/quoting.js';
 import { type ProbeTarget, portState, REQUEST_FUNCTIONS } from './preflight.js';
-import { describeFailure, quote } from './remote-command.js';
+import { describeFailure } from './remote-command.js';
 
 const PROBE_SECONDS = 40;
 /** The addresses that getent prints, or BusyBox's nslookup after those of the name server. */

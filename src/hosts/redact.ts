@@ -4,17 +4,18 @@
 // A host chooses that text, so every pattern must take linear time. `A.*B` does not: on a line without B, it scans to the
 // end from every A. If the first A fails, so do the others, and `A(?<!A.*?A).*B` therefore skips them.
 
+import { isSecretName } from '../text/secret-names.js';
+
 const MASK = '***';
 /** Masking a shorter value, such as the token "k3s", would garble messages and give it away. */
 const MIN_SECRET_LENGTH = 6;
-const SECRET_NAME = /(?:token|password|secret|key|auth)$/i;
 
 /** A token that the user chose matches no pattern, so the values that this process has read are masked as well. */
 const secrets = new Set<string>();
 
 /** Masks the value of a flag or variable from now on, if its name is that of a secret. */
 export function rememberSecret(name: string, value: string): void {
-  if (!SECRET_NAME.test(name)) return;
+  if (!isSecretName(name)) return;
   const bare = value.trim().replace(/^["']|["']$/g, '');
   for (const part of [bare, bare.replace(/^K10\w*::\w+:|^.*joinKey=([^,]*).*/, '$1')])
     if (part.length >= MIN_SECRET_LENGTH) secrets.add(part);

@@ -2,11 +2,6 @@ import { firstLine } from './output.js';
 import { redactSecrets } from './redact.js';
 import type { Connection, Result } from './ssh/connection.js';
 
-/** Quotes any text as a single shell word. */
-export function quote(text: string): string {
-  return `'${text.replaceAll("'", `'\\''`)}'`;
-}
-
 /** Describes a failed command in one line without a full stop. */
 export function describeFailure(result: Exclude<Result, { kind: 'done' }>): string {
   switch (result.kind) {

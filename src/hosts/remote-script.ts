@@ -1,6 +1,6 @@
 import { asset } from '../assets.js';
+import { quote } from '../text/quoting.js';
 import { DATASTORE_PATHS, ETCD_DIRECTORY, NODE_PASSWORD, REGRADE_LEVEL } from './paths.js';
-import { quote } from './remote-command.js';
 
 /** Every script may use these. Relative paths start at the data directory. */
 const PATHS = {

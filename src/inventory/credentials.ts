@@ -1,22 +1,18 @@
 // Passwords and tokens in files that are not encrypted. They have no format, so the name before them identifies them.
 
+import { CREDENTIAL_ENDING, ENDS_LIKE_CREDENTIAL, isCredentialName, isSecretName } from '../text/secret-names.js';
 import { textsIn, type Value, Vaulted } from './value.js';
 
-const NAME_ENDING = '(?:token|pass(?:word|wd|phrase)?|secret|(?:auth|api|secret|access|join)[_-]?key)';
-const NAME = new RegExp(`(?<!by|com)${NAME_ENDING}$`, 'i');
-/** Such as `vault_password_n1`, but not `token_file`. */
-const NAME_WITH_SUFFIX = /(?:^|_)(?:token|password|passwd)_(?!file|path|dir|location|host|address|url|port|user|auth)/i;
 /** What precedes a credential: its name and a separator, a flag, the prefix of a k3s token, or the user in a URL. */
-const LEAD = new RegExp(`${NAME_ENDING}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@]{1,64}:(?=[^\\s/@]{1,256}@)`, 'i');
-const ASSIGNED = new RegExp(`(=|${NAME_ENDING}["']?[:\\s]).+`, 'is');
-
-export function isCredentialName(variable: string): boolean {
-  return NAME.test(variable) || NAME_WITH_SUFFIX.test(variable);
-}
+const LEAD = new RegExp(
+  `${CREDENTIAL_ENDING}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@]{1,64}:(?=[^\\s/@]{1,256}@)`,
+  'i',
+);
+const ASSIGNED = new RegExp(`(=|${CREDENTIAL_ENDING}["']?[:\\s]).+`, 'is');
 
 /** Whether a line ends where a credential should follow, as in `mini-1 ansible_password=`. */
 export function awaitsCredential(line: string): boolean {
-  return line.endsWith('=') && NAME.test(line.slice(0, -1));
+  return line.endsWith('=') && ENDS_LIKE_CREDENTIAL.test(line.slice(0, -1));
 }
 
 /**
@@ -40,7 +36,7 @@ export function hasCredential(value: Value): boolean {
 
 /** The texts in a variable's value that are credentials, or contain one. */
 export function credentialsIn(name: string, value: Value): readonly string[] {
-  if (isCredentialName(name) || /_key$/i.test(name)) return textsIn(value);
+  if (isSecretName(name)) return textsIn(value);
   if (typeof value === 'string') return hasCredential(value) ? textsIn(value) : [];
   if (typeof value !== 'object' || value === null || value instanceof Vaulted) return [];
   return Object.entries(value).flatMap(([key, item]) => credentialsIn(key, item));

@@ -1,7 +1,8 @@
 import { option } from '../options.js';
 import type { Problem, SourceLocation } from '../problem.js';
+import { isCredentialName } from '../text/secret-names.js';
 import { type CommitReader, isEncrypted, type Layer, type LockedFile } from './commit-reader.js';
-import { hasCredential, isCredentialName } from './credentials.js';
+import { hasCredential } from './credentials.js';
 import { exportedSource, exportPathOf, isDynamic } from './exports.js';
 import { type Group, Groups } from './groups.js';
 import { addInventoryFile, type InventoryFile, type SkippedEntry } from './inventory-files.js';

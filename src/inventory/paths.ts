@@ -1,5 +1,5 @@
 import { option } from '../options.js';
-import { listNames } from '../problem.js';
+import { listNames } from '../text/lists.js';
 import { exportedSource, exportPathOf } from './exports.js';
 import { withLineFeeds } from './text.js';
 

@@ -12,12 +12,12 @@
 import { asset } from '../assets.js';
 import type { Fleet, Host } from '../fleet/fleet.js';
 import { isJoinable, parseJoinUrl } from '../fleet/join-url.js';
-import { shellWord } from '../fleet/shell-word.js';
 import { PREFIX } from '../fleet/variables.js';
 import type { ConfidentialValue, Inventory } from '../inventory/inventory.js';
 import type { CommitFiles } from '../inventory/paths.js';
 import { MAX_SHOWN_LENGTH } from '../inventory/value.js';
 import type { Legend } from '../report/legend.js';
+import { shellWord } from '../text/quoting.js';
 
 /** Keywords, defaults and generic user names. They are shown even as a login, because they are easy to guess. */
 const ORDINARY_WORDS = new Set(

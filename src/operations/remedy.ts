@@ -1,5 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
-import { shellWord } from '../fleet/shell-word.js';
+import { shellWord } from '../text/quoting.js';
 import type { MaintenanceMode } from './maintenance-record.js';
 
 // These types are part of the plan and status JSON.

@@ -5,12 +5,12 @@ import { type Advice, APPLY, advise, inline, STATUS, withCause } from '../operat
 import type { Action, Step } from '../operations/step.js';
 import { checkMembership } from '../preflight/cluster.js';
 import { Scope } from '../preflight/scope.js';
-import { listNames, withLocation } from '../problem.js';
+import { withLocation } from '../problem.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { namesOf } from '../state/host-names.js';
 import { isMaintenance } from '../state/run.js';
 import type { ClusterState } from '../state/state.js';
+import { listNames, namesOf } from '../text/lists.js';
 import { isRoleChange, observedChanges } from './observed-changes.js';
 import { planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';

@@ -4,7 +4,7 @@ import { APPLY, quoteCommands } from '../operations/remedy.js';
 import { hostsLeftDown } from '../state/absence.js';
 import { isAddedAgent } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
-import { namesOf } from '../state/host-names.js';
+import { namesOf } from '../text/lists.js';
 
 /** Warns of the servers that the apply leaves down, and offers an added agent for each. `facts` is the state at the end. */
 export function skippedServerNotes(facts: Facts): readonly Note[] {

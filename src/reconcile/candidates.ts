@@ -2,7 +2,6 @@ import type { Host } from '../fleet/fleet.js';
 import { routesOf } from '../preflight/ports.js';
 import type { Scope } from '../preflight/scope.js';
 import type { Facts } from '../state/facts.js';
-import { namesOf } from '../state/host-names.js';
 import type { LeftoverVolumes } from '../state/node-storage.js';
 import { known } from '../state/observation.js';
 import {
@@ -13,6 +12,7 @@ import {
   planPromotion,
   refusedCandidate,
 } from '../status/candidates.js';
+import { namesOf } from '../text/lists.js';
 import { type Clients, hostLimit } from './observe.js';
 import { runPreflight } from './preflight.js';
 

@@ -3,6 +3,8 @@ import { shellWords } from '../operations/remedy.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
+import { formatList } from '../text/lists.js';
+import { count, sentence } from '../text/sentences.js';
 import { type Block, type Item, type Line, type Retry, retryBlock, without } from './block.js';
 import { causes, describeMovedBase, documentOf } from './document.js';
 import { driftHeadline } from './drift.js';
@@ -18,7 +20,6 @@ import { failuresOf, findingsOf, isUnchanged } from './selection.js';
 import { statusBlocks } from './status.js';
 import { describeUnchanged, summaryOf } from './summary.js';
 import { describeUncleared } from './take-out.js';
-import { count, formatList, sentence } from './text.js';
 import { timelineOf } from './timeline.js';
 
 // The terminal's report. The check run is a document to review, and has everything. This one says what will happen or has

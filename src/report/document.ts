@@ -4,6 +4,8 @@ import { COMMANDS } from '../operations/command-properties.js';
 import { changesMemberList } from '../operations/step-properties.js';
 import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import { locationOf, withoutNames } from '../problem.js';
+import { formatList } from '../text/lists.js';
+import { count, sentence } from '../text/sentences.js';
 import { type Block, type Item, without } from './block.js';
 import { driftHeadline, worstCluster } from './drift.js';
 import { groupFindings } from './findings.js';
@@ -18,7 +20,7 @@ import type { RunReport } from './run.js';
 import { failuresOf, findingsOf, isUnchanged } from './selection.js';
 import { statusBlocks, statusTitle } from './status.js';
 import { describeUnchanged, headlineOf, summaryOf } from './summary.js';
-import { count, describeStep, formatList, sentence } from './text.js';
+import { describeStep } from './text.js';
 import { timelineOf } from './timeline.js';
 
 /** The whole report, with the summary first and the details last. */

@@ -1,10 +1,10 @@
 import type { Cluster } from '../fleet/fleet.js';
 import type { Notice } from '../operations/refusal.js';
 import { commandsOf, hasCommands } from '../operations/remedy.js';
-import type { Problem, SourceLocation } from '../problem.js';
-import { locationOf, withLocation, withoutNames } from '../problem.js';
+import { locationOf, type Problem, type SourceLocation, withLocation, withoutNames } from '../problem.js';
+import { formatList } from '../text/lists.js';
+import { sentence } from '../text/sentences.js';
 import type { Item } from './block.js';
-import { formatList, sentence } from './text.js';
 
 /** An inventory error, warning, refusal or note. */
 interface Finding extends Notice, Partial<Pick<Problem, 'file' | 'line' | 'namesFile'>> {

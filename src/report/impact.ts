@@ -1,7 +1,9 @@
 import { hostsOf } from '../operations/step-properties.js';
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
 import { type Goal, hasGoal } from '../plan/purpose.js';
-import { count, formatList, secondsOf } from './text.js';
+import { formatList } from '../text/lists.js';
+import { count } from '../text/sentences.js';
+import { secondsOf } from './text.js';
 
 const PLANS_AGAIN = 'Once the API responds, any pending change is planned, and may drain and restart nodes.';
 

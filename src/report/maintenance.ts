@@ -1,11 +1,12 @@
 import type { ClusterPlan } from '../plan/plan.js';
 import type { MaintenanceGoal } from '../plan/purpose.js';
+import { formatList } from '../text/lists.js';
+import { count } from '../text/sentences.js';
 import type { Line } from './block.js';
 import { availability, disruption, minutesOf } from './impact.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { count, formatList } from './text.js';
 import { despiteRefusals } from './waivers.js';
 
 /** The summary of a restart or an upgrade that has ended without a failed step. `warnings` begins with any refusal. */

@@ -1,8 +1,8 @@
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import type { ClusterPlan } from '../plan/plan.js';
+import { count } from '../text/sentences.js';
 import type { Block } from './block.js';
 import { visible } from './escape.js';
-import { count } from './text.js';
 
 interface Category {
   readonly kinds: readonly ChangeKind[];

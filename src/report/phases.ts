@@ -1,6 +1,6 @@
 import type { Action } from '../operations/step.js';
 import type { PlannedStep } from '../plan/plan.js';
-import { count } from './text.js';
+import { count } from '../text/sentences.js';
 
 // A terminal shows a few phases instead of every step. Each phase ends with one of these steps.
 

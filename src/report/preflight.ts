@@ -1,6 +1,7 @@
 import { CHECKS, type CheckOutcome, isBlocked, type Preflight } from '../preflight/check.js';
+import { formatList } from '../text/lists.js';
+import { count } from '../text/sentences.js';
 import { type Block, type Item, type Line, without } from './block.js';
-import { count, formatList } from './text.js';
 
 const SUFFIXES: Readonly<Record<CheckOutcome['effect'], string>> = {
   none: '',

@@ -1,7 +1,8 @@
 import { roleVariable } from '../fleet/diff/causes.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { changesRoles, type Goal, type HostGoalKind, type MaintenanceGoal } from '../plan/purpose.js';
-import { formatList, sentence } from './text.js';
+import { formatList } from '../text/lists.js';
+import { sentence } from '../text/sentences.js';
 
 type Described = Pick<ClusterPlan, 'cluster' | 'purpose' | 'changes'>;
 

@@ -2,12 +2,12 @@ import type { Cluster } from '../fleet/fleet.js';
 import { holdPlaybook } from '../fleet/tools/advice.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { RecoveryGoal } from '../plan/purpose.js';
+import { formatList } from '../text/lists.js';
 import type { Line } from './block.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { findingsOf } from './selection.js';
-import { formatList } from './text.js';
 
 export const EXPERIMENTAL = 'Recovery is experimental: it has not been run against real k3s.';
 

@@ -3,8 +3,9 @@ import { withoutNames } from '../problem.js';
 import type { Relation } from '../state/state.js';
 import { MAX_CANDIDATES } from '../status/candidates.js';
 import type { Candidate, ClusterStatus, FleetStatus, HostStatus, StatusProblem } from '../status/status.js';
+import { formatList } from '../text/lists.js';
+import { count } from '../text/sentences.js';
 import type { Block, Item } from './block.js';
-import { count, formatList } from './text.js';
 
 export function statusTitle({ clusters }: FleetStatus): string {
   const [only] = clusters;

@@ -2,7 +2,7 @@ import { describeTolerance } from '../diagnosis/cluster/lost-voters.js';
 import { quoteCommands, uncordon } from '../operations/remedy.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { TakeOutGoal } from '../plan/purpose.js';
-import { quoteWords } from '../quote-words.js';
+import { quoteWords } from '../text/quoting.js';
 import type { Line } from './block.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';

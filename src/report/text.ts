@@ -1,22 +1,6 @@
 import type { Action, Step } from '../operations/step.js';
-import { listNames } from '../problem.js';
-
-/** `1 step`, `2 steps`. */
-export function count(number: number, one: string, many = `${one}s`): string {
-  return `${number} ${number === 1 ? one : many}`;
-}
-
-/** Formats `a, b and c`. A list that is well over the limit ends like `and 4 more`. */
-export function formatList(names: readonly string[], limit = 5): string {
-  if (names.length > limit + 1) return listNames(names, limit);
-  const last = names.at(-1) ?? 'none';
-  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
-}
-
-/** Adds a full stop if the text has no closing punctuation. */
-export function sentence(text: string): string {
-  return /[.?!]$/.test(text) ? text : `${text}.`;
-}
+import { formatList } from '../text/lists.js';
+import { count } from '../text/sentences.js';
 
 interface StepInfo<A extends Action> {
   readonly describe: (step: Step & { readonly action: A }) => string;

@@ -1,6 +1,7 @@
 import type { Cluster } from '../fleet/fleet.js';
 import { isJoinAddressAssumed, isSqliteAssumed } from '../fleet/topology/assumptions.js';
-import { count, formatList } from './text.js';
+import { formatList } from '../text/lists.js';
+import { count } from '../text/sentences.js';
 
 export function describeTopology({ name, servers, hosts }: Cluster): string {
   const agents = hosts.length - servers.length;

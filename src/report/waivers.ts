@@ -4,10 +4,10 @@ import { hostsOf, isHostStep, restartsService, type StepSelector } from '../oper
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
+import { formatList } from '../text/lists.js';
 import { availability } from './impact.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { formatList } from './text.js';
 
 /** What a real run would still do, although its dry run is blocked or refused. Empty if it would do nothing. */
 export function despiteRefusals(report: RunReport, plan: ClusterPlan): string {

@@ -1,11 +1,10 @@
 import { UserError } from '../errors.js';
 import { isUserName } from '../fleet/topology/connection.js';
 import { hasControlCharacter } from '../fleet/variable-reader.js';
-import type { Mode } from '../operations/command-properties.js';
-import { COMMAND_INPUTS, commandNamed, MODES, modesWhere } from '../operations/command-properties.js';
+import { COMMAND_INPUTS, commandNamed, MODES, type Mode, modesWhere } from '../operations/command-properties.js';
 import { bareOption, byFrontEnd, type OptionName, option, optionNamed } from '../options.js';
 import { IGNORABLE_CHECKS } from '../preflight/check.js';
-import { formatList } from '../report/text.js';
+import { formatList } from '../text/lists.js';
 import { translateInputs } from './deprecated-inputs.js';
 
 export const DRAIN_MODES = ['wait', 'evict', 'none'] as const;

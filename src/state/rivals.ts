@@ -1,7 +1,7 @@
 import type { Host } from '../fleet/fleet.js';
+import { namesOf } from '../text/lists.js';
 import { haveDifferentCas } from './authority.js';
 import { declaredServers } from './host-index.js';
-import { namesOf } from './host-names.js';
 import { type ReachedHost, valueOr } from './observation.js';
 import { recoveryFilesOf } from './recovery-history.js';
 import type { ClusterState, DesiredHost } from './state.js';

@@ -1,6 +1,6 @@
 // Kubernetes' selectors, and the scheduler's most common filters.
 
-import { listNames } from '../problem.js';
+import { listNames } from '../text/lists.js';
 import type { Taint } from './taint.js';
 import type {
   DisruptionBudget,

@@ -1,4 +1,4 @@
-import { listNames } from '../problem.js';
+import { listNames } from '../text/lists.js';
 import { type Known, known } from './observation.js';
 import type { Taint } from './taint.js';
 // The parts of Kubernetes objects that drains and workload checks read.

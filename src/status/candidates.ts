@@ -9,11 +9,11 @@ import { apiPortOf } from '../state/api-port.js';
 import { deadVoters, isDeadVoter, memberNodeOf } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { namesOf } from '../state/host-names.js';
 import { known, type Unreachable, valueOr } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { withUnreachable } from '../state/unusable-hosts.js';
+import { namesOf } from '../text/lists.js';
 import type { Candidate } from './status.js';
 
 type CandidateFinding = Candidate['findings'][number] & { readonly cause: string; readonly isAboutLeftovers?: boolean };

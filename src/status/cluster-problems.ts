@@ -10,10 +10,10 @@ import { supersededNotes } from '../plan/recovery/notes.js';
 import { advisePending, checkRecoveries } from '../plan/recovery/superseded.js';
 import { blockersBesidesOutage } from '../plan/rules/blockers.js';
 import type { Facts } from '../state/facts.js';
-import { namesOf } from '../state/host-names.js';
 import { valueOr } from '../state/observation.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { isForeign, isObserved, membershipOf, sqliteOwners, votersToStart } from '../state/voters.js';
+import { namesOf } from '../text/lists.js';
 import { quorumProblem } from './quorum.js';
 import { type ClusterReadings, error, errorOf, type Fault, inventoryError, refusalError, warning } from './status.js';
 

@@ -1,8 +1,8 @@
 import { purgeKeys } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { listOf, namesOf } from '../state/host-names.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
+import { listOf, namesOf } from '../text/lists.js';
 import { type Fault, warning } from './status.js';
 
 /** The inventory, the host and etcd agree that the host is an agent, so nothing uses a server's files on it. */

@@ -1,8 +1,8 @@
 import { lostHostsLocation } from '../fleet/diff/lost-hosts.js';
 import { LOST_HOSTS } from '../fleet/variables.js';
 import { advise, withCause } from '../operations/remedy.js';
-import { listNames } from '../problem.js';
 import type { Facts } from '../state/facts.js';
+import { listNames } from '../text/lists.js';
 import type { Fault } from './status.js';
 
 /** A name counts only in the edit that adds it. It is mentioned once its host is back, or is gone for good. */

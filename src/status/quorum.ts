@@ -2,12 +2,12 @@ import { adviseOutage } from '../diagnosis/advice/outage.js';
 import { withCause } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { namesOf } from '../state/host-names.js';
 import { quorumOf } from '../state/members.js';
 import { valueOr } from '../state/observation.js';
 import { faultOf } from '../state/server-faults.js';
 import { isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
 import { isForeign, isObserved, membershipOf } from '../state/voters.js';
+import { namesOf } from '../text/lists.js';
 import { errorOf, type Fault } from './status.js';
 
 /** Null if the evidence proves neither. */

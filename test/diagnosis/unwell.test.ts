@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { finding, reportOf, sentence } from '../../src/diagnosis/finding.js';
+import { finding, reportOf } from '../../src/diagnosis/finding.js';
 import { describeWait } from '../../src/diagnosis/views/waits.js';
 import { hostKeyFailure } from '../../src/hosts/ssh/failures.js';
 import { wrap } from '../../src/report/paragraph.js';
 import { Facts } from '../../src/state/facts.js';
 import { known, type Observation, valueOr } from '../../src/state/observation.js';
 import { clusterReadings } from '../../src/status/readings.js';
+import { sentence } from '../../src/text/sentences.js';
 import { adopted, flat } from '../commands/five-hosts.js';
 import { applyToModel } from '../model/apply.js';
 import { Simulation } from '../model/clients.js';

@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { realpathSync, rmSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { keysArguments, parseKeys } from '../../src/hosts/leftover-keys.js';
-import { quote } from '../../src/hosts/remote-command.js';
 import { SET_DATASTORE_ASIDE } from '../../src/hosts/set-aside.js';
+import { quote } from '../../src/text/quoting.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { shells } from '../node/shells.js';
 

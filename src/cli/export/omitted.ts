@@ -9,7 +9,7 @@ import { isReadVariable, VERSION_VARIABLES } from '../../fleet/variables.js';
 import { CommitReader } from '../../inventory/commit-reader.js';
 import { Inventory } from '../../inventory/inventory.js';
 import { type CommitFiles, filesToRead, normalizePath, withExports } from '../../inventory/paths.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import { isRoleVariable } from '../move/role-variables.js';
 
 export function affectsRuns(name: string): boolean {

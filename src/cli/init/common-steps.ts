@@ -4,7 +4,7 @@ import type { Cluster } from '../../fleet/fleet.js';
 import { filesToRead, normalizePath } from '../../inventory/paths.js';
 import { locationOf } from '../../problem.js';
 import type { Block } from '../../report/block.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import { plainTokenWarnings } from '../inventory-editor/ignored-files.js';
 import type { Project } from '../inventory-editor/project.js';
 import { disablingVariables, willRollOut } from './variables.js';

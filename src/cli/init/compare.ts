@@ -9,8 +9,8 @@ import { terminalOptions } from '../../github/logger.js';
 import type { Assessment } from '../../reconcile/assess.js';
 import { documentOf } from '../../report/document.js';
 import { statusToTerminal } from '../../report/status-terminal.js';
-import { formatList } from '../../report/text.js';
 import { joinUrlsOf } from '../../report/topology.js';
+import { formatList } from '../../text/lists.js';
 import { phaseView } from '../live-progress.js';
 import { print, show } from './display.js';
 

@@ -1,6 +1,6 @@
 import { UserError } from '../../errors.js';
 import { doubtedHosts } from '../../fleet/discovery/propose-pins.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
 import { say } from './display.js';
 import type { Questions } from './questions.js';

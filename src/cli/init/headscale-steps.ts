@@ -2,7 +2,7 @@ import { join, quote } from 'shlex';
 import { allHosts, type Host } from '../../fleet/fleet.js';
 import { PREFIX } from '../../fleet/variables.js';
 import { locationOf } from '../../problem.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
 import { RUNNER_TAG, sshGrant } from './grant.js';

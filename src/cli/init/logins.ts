@@ -11,7 +11,7 @@ import { mergeByVariable } from '../../fleet/topology/connection-warnings.js';
 import { sshArguments, writeSshFiles } from '../../hosts/ssh/client.js';
 import type { ConnectorOptions } from '../../hosts/ssh/options.js';
 import { withLocation } from '../../problem.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import { readAnsibleConfig } from '../ansible-config.js';
 import { readSshSettings } from '../ssh-settings.js';
 

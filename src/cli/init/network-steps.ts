@@ -1,4 +1,4 @@
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
 import { RUNNER_TAG, sshGrant } from './grant.js';

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { quote } from 'shlex';
 import { ENABLED } from '../../fleet/variables.js';
 import type { Block } from '../../report/block.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import type { Options } from '../arguments.js';
 import type { Project } from '../inventory-editor/project.js';
 import {

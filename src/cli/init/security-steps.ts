@@ -1,5 +1,5 @@
 import { parseDocument, visit } from 'yaml';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import type { Step } from './common-steps.js';
 import { isActionReference, PLACEHOLDER_ACTION } from './own-action.js';
 

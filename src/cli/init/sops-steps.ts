@@ -1,6 +1,6 @@
 import { join } from 'shlex';
 import type { LockedFile } from '../../inventory/commit-reader.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
 import type { Names } from './names.js';

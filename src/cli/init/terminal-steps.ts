@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { join } from 'shlex';
 import { ENABLED } from '../../fleet/variables.js';
 import type { Block } from '../../report/block.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import type { Options } from '../arguments.js';
 import { isRepeatable, PATH_OPTIONS } from '../given-options.js';
 import type { Project } from '../inventory-editor/project.js';

@@ -10,7 +10,7 @@ import {
   normalizePath,
   searchRounds,
 } from '../../inventory/paths.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import type { Checkout } from './checkout.js';
 
 // Ansible reads files that git ignores, and a workflow cannot. techno-tim's README, for example, leaves both ansible.cfg

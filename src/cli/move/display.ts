@@ -1,8 +1,9 @@
 import { relative, resolve } from 'node:path';
 import { join } from 'shlex';
-import { credentialIn, isCredentialName } from '../../inventory/credentials.js';
+import { credentialIn } from '../../inventory/credentials.js';
 import type { Block } from '../../report/block.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
+import { isCredentialName } from '../../text/secret-names.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { plainTokenWarnings } from '../inventory-editor/ignored-files.js';

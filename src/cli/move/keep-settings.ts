@@ -3,12 +3,12 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { PREFIX } from '../../fleet/variables.js';
-import { isCredentialName } from '../../inventory/credentials.js';
 import { type Inventory, isOwn, type Resolved } from '../../inventory/inventory.js';
 import { isTemplate } from '../../inventory/templates.js';
 import { textsIn, type Value, Vaulted } from '../../inventory/value.js';
 import { locationOf } from '../../problem.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
+import { isCredentialName } from '../../text/secret-names.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import type { Project } from '../inventory-editor/project.js';
 import { generalRoleOf, groupOf } from './groups.js';

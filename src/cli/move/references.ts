@@ -4,7 +4,7 @@
 import { aliasesOf, mentions } from '../../fleet/host-aliases.js';
 import { LOST_HOSTS } from '../../fleet/variables.js';
 import type { Block } from '../../report/block.js';
-import { count } from '../../report/text.js';
+import { count } from '../../text/sentences.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { trackedFilesWith } from '../inventory-editor/search.js';
 import { hostIn, type Move } from './request.js';

@@ -1,7 +1,6 @@
 import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
-import type { SourceLocation } from '../../problem.js';
-import { locationOf } from '../../problem.js';
-import { formatList } from '../../report/text.js';
+import { locationOf, type SourceLocation } from '../../problem.js';
+import { formatList } from '../../text/lists.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import {
   bareEntry,

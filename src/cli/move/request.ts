@@ -2,7 +2,7 @@ import { UserError } from '../../errors.js';
 import { countInLostHosts } from '../../fleet/diff/lost-hosts.js';
 import type { Cluster, Host } from '../../fleet/fleet.js';
 import { quoteCommands } from '../../operations/remedy.js';
-import { listNames } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
 
 /** `fleet-role move FROM TO`, by inventory name. */

@@ -6,7 +6,7 @@ import { ENDPOINT_VARIABLES } from '../../fleet/variables.js';
 import type { LockedFile } from '../../inventory/commit-reader.js';
 import type { Inventory } from '../../inventory/inventory.js';
 import { locationOf } from '../../problem.js';
-import { formatList } from '../../report/text.js';
+import { formatList } from '../../text/lists.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import type { Project } from '../inventory-editor/project.js';
 import { groupOf } from './groups.js';

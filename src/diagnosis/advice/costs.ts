@@ -9,8 +9,8 @@ import {
 } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf } from '../../state/host-names.js';
 import { quorumOf } from '../../state/members.js';
+import { listOf } from '../../text/lists.js';
 
 // A command that the operator pastes bypasses the drain and the quorum rules of fleet-role's own steps. Every fix
 // therefore passes through here, and says what its commands cost.

@@ -1,7 +1,7 @@
 import { type Advice, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf } from '../../state/host-names.js';
+import { listOf } from '../../text/lists.js';
 import { removeIdentity } from './host-commands.js';
 
 /**

@@ -11,7 +11,6 @@ import {
 import { flagOf } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf, namesOf } from '../../state/host-names.js';
 import { quorumOf } from '../../state/members.js';
 import { valueOr } from '../../state/observation.js';
 import { isDisplacedServer } from '../../state/rivals.js';
@@ -25,6 +24,7 @@ import {
   sqliteOwners,
   votersToStart,
 } from '../../state/voters.js';
+import { listOf, namesOf } from '../../text/lists.js';
 import { readLog, releaseGuards, startProject, startService, stopService } from './host-commands.js';
 import { unlessLeftOver } from './leftover-identity.js';
 

@@ -3,10 +3,9 @@ import { ONE_AT_A_TIME } from '../../fleet/tools/tools.js';
 import { APPLY, advise, type FleetRoleCommand } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf, namesOf } from '../../state/host-names.js';
 import type { ClusterState } from '../../state/state.js';
-import type { ClusterDetector, ClusterFinding } from '../finding.js';
-import { finding } from '../finding.js';
+import { listOf, namesOf } from '../../text/lists.js';
+import { type ClusterDetector, type ClusterFinding, finding } from '../finding.js';
 
 // A running container gets new mounts and variables, and with them the guards, only when it is recreated. A playbook
 // does that without a drain, so the operator has to get there first with a rollout.

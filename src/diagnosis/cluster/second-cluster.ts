@@ -2,8 +2,8 @@ import { type Advice, APPLY, advise, MANUAL, rejoin, STATUS, withFallback } from
 import { haveDifferentCas } from '../../state/authority.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf, namesOf } from '../../state/host-names.js';
 import { rejoinTarget } from '../../state/run.js';
+import { listOf, namesOf } from '../../text/lists.js';
 import { stopServer } from '../advice/host-commands.js';
 import { unlessLeftOver } from '../advice/leftover-identity.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';

@@ -1,7 +1,7 @@
 import { type Advice, APPLY, advise, git, withFallback } from '../../operations/remedy.js';
 import { byFrontEnd, optionValue } from '../../options.js';
-import { namesOf } from '../../state/host-names.js';
 import type { Intent } from '../../state/state.js';
+import { namesOf } from '../../text/lists.js';
 import type { ClusterDetector, Finding } from '../finding.js';
 
 // The commit of this run does not descend from the last applied one, so applying it could undo a change. Usually a clone

@@ -1,7 +1,7 @@
 import { withFallback } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { namesOf } from '../../state/host-names.js';
 import type { SplitFlag } from '../../state/observation.js';
+import { namesOf } from '../../text/lists.js';
 import { readLog } from '../advice/host-commands.js';
 import { type ClusterDetector, finding, RETRY_LATER } from '../finding.js';
 import { describeRenamedServer } from '../host/name-conflict.js';

@@ -1,8 +1,8 @@
 import { NODE_NAME } from '../../fleet/variables.js';
 import { APPLY, adviseInWords, type RemedyAction } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
-import { listNames } from '../../problem.js';
 import type { Facts } from '../../state/facts.js';
+import { listNames } from '../../text/lists.js';
 import { deleteNode } from '../advice/host-commands.js';
 import { type ClusterDetector, type ClusterFinding, finding } from '../finding.js';
 import { secondNodeOf } from '../host/name-conflict.js';

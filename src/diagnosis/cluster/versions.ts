@@ -2,11 +2,10 @@ import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf, namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import { upgradeFaultsOf, upgradeIssuesOf } from '../../state/upgrade-faults.js';
-import type { ClusterFinding } from '../finding.js';
-import { finding } from '../finding.js';
+import { listOf, namesOf } from '../../text/lists.js';
+import { type ClusterFinding, finding } from '../finding.js';
 
 /** The hosts that run another k3s than the declared one. `versions` stands in for Nodes that could not be read. */
 export function versionDifferences(

@@ -5,9 +5,10 @@ import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { Unreachable } from '../../state/observation.js';
+import { sentence } from '../../text/sentences.js';
 import { startProject } from '../advice/host-commands.js';
 import { adviseIfLost } from '../advice/lost-host.js';
-import { type Finding, finding, type HostDetector, sentence } from '../finding.js';
+import { type Finding, finding, type HostDetector } from '../finding.js';
 
 // Conditions that keep fleet-role from observing or changing a host.
 

@@ -1,5 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import { listNames, type Warning } from '../../problem.js';
+import type { Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import type { Edit } from './edit.js';
 
 /** Warns once if a host's undecrypted files differ. A file that only moves, and applies to the same hosts, does not. */

@@ -2,10 +2,11 @@
 // `k3s_server_url: https://192.0.2.13:6443`. Once that host is demoted or removed, the playbook's next run points nodes
 // at a machine without an API. What a variable means is unknown, so this is a warning. It never quotes a value.
 
-import { isCredentialName } from '../../inventory/credentials.js';
 import { type Inventory, isOwn, type Variable } from '../../inventory/inventory.js';
 import { isValueMap, type Value, Vaulted } from '../../inventory/value.js';
-import { listNames, type Warning } from '../../problem.js';
+import type { Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
+import { isCredentialName } from '../../text/secret-names.js';
 import { roleName } from '../discovery/role-groups.js';
 import type { Host } from '../fleet.js';
 import { aliasesOf, mentions } from '../host-aliases.js';

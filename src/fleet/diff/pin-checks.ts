@@ -1,5 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import { listNames, type Problem, type Warning } from '../../problem.js';
+import type { Problem, Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import { type DiscoveredCluster, type Member, NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { doubtedMembers } from '../discovery/doubts.js';
 import { withoutPins } from '../discovery/find-clusters.js';

@@ -1,4 +1,5 @@
-import { listNames, type Warning } from '../../problem.js';
+import type { Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import { isCollectionComposeHost, losesOverride, takesPartInController } from '../collection-override.js';
 import type { Cluster, Host } from '../fleet.js';
 import { canRunOneAtATime } from '../tools/advice.js';

@@ -1,4 +1,5 @@
-import { listNames, type Warning } from '../../problem.js';
+import type { Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import type { Host } from '../fleet.js';
 import { assignment, rejection } from '../topology/playbook-checks/rejection.js';
 import { PREFIX, ROLE_SOURCE } from '../variables.js';

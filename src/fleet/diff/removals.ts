@@ -1,5 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import { listNames, type Problem, type Warning } from '../../problem.js';
+import type { Problem, Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import { suggestsNodes } from '../discovery/role-groups.js';
 import type { Host } from '../fleet.js';
 import { PINS, ROLE_SOURCE } from '../variables.js';

@@ -1,4 +1,5 @@
-import { listNames, type Problem } from '../../problem.js';
+import type { Problem } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import type { Cluster, Host } from '../fleet.js';
 import { PREVIOUS_NAME } from '../variables.js';
 import type { HostPairs } from './causes.js';

@@ -1,6 +1,7 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import { option } from '../../options.js';
-import { listNames, type Warning } from '../../problem.js';
+import type { Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import { HOST_ROLE_VARIABLES, isGlobal, PINS } from '../variables.js';
 import type { DiscoveredCluster, Member } from './discovered-cluster.js';
 import { isK3sName, roleName } from './role-groups.js';

@@ -1,7 +1,7 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { ValueMap } from '../../inventory/value.js';
 import { option } from '../../options.js';
-import { listNames } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import type { Pin } from '../fleet.js';
 import { PINS } from '../variables.js';
 import { type DiscoveredCluster, type Member, NO_LOCATION } from './discovered-cluster.js';

@@ -1,5 +1,5 @@
 import { byFrontEnd, optionNamed } from '../../options.js';
-import { quoteWords } from '../../quote-words.js';
+import { quoteWords } from '../../text/quoting.js';
 import { losesOverride } from '../collection-override.js';
 import type { Cluster, Host } from '../fleet.js';
 import { inlineTokenFault, SET_TOKEN } from './token.js';

@@ -1,4 +1,4 @@
-import { quoteWords } from '../../quote-words.js';
+import { quoteWords } from '../../text/quoting.js';
 import type { Host, ToolName } from '../fleet.js';
 import type { AnsibleRun } from './ansible-run.js';
 

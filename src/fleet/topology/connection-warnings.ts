@@ -1,4 +1,5 @@
-import { listNames, type VariableProblem, type Warning } from '../../problem.js';
+import type { VariableProblem, Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import type { DeclaredHost } from './declared-host.js';
 
 /**

@@ -1,5 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import { listNames, type Problem, type VariableProblem, type Warning } from '../../problem.js';
+import type { Problem, VariableProblem, Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import { CONNECTION_VARIABLES, HOST_ROLE_VARIABLES, isReadVariable, PASSWORD_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 

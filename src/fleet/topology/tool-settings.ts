@@ -4,10 +4,10 @@
 // `--node-ip={{ ansible_facts.x }} --node-label pool=runners`, the label is known and the address is not. An unknown
 // part keeps its text, so the same template in both roles is no difference between them.
 
-import { isCredentialName } from '../../inventory/credentials.js';
 import { type Inventory, isOwn, type Variable } from '../../inventory/inventory.js';
 import { isValueMap, type Value } from '../../inventory/value.js';
 import { parseValue } from '../../inventory/yaml.js';
+import { isCredentialName } from '../../text/secret-names.js';
 import type { Role, ToolName } from '../fleet.js';
 import { ANY_FLAG, type DeclaredFlag, itemsIn, type RoleSettings, SHORT_FLAGS } from '../node-flags.js';
 import { PREFIX } from '../variables.js';

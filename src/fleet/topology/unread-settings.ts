@@ -1,5 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import { listNames, type Problem, type Warning } from '../../problem.js';
+import type { Problem, Warning } from '../../problem.js';
+import { listNames } from '../../text/lists.js';
 import type { SharedAddress } from '../fleet.js';
 import { isJoinable, isLoopback, parseJoinUrl } from '../join-url.js';
 import { FLAG_VARIABLES, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';

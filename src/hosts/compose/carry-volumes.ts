@@ -1,7 +1,8 @@
 import { ROLES, type Role } from '../../fleet/fleet.js';
 import { failed, IDLE, OK, type StepResult } from '../../operations/step-result.js';
 import { type ReachedHost, valueOr } from '../../state/observation.js';
-import { describeFailure, quote } from '../remote-command.js';
+import { quote } from '../../text/quoting.js';
+import { describeFailure } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { Peer } from '../runtime.js';
 import { BUILD_SECONDS } from './image.js';

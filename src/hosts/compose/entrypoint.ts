@@ -1,7 +1,8 @@
 import { asset } from '../../assets.js';
 import { OVERRIDE } from '../../fleet/collection-override.js';
 import { failed, OK } from '../../operations/step-result.js';
-import { describeFailure, quote } from '../remote-command.js';
+import { quote } from '../../text/quoting.js';
+import { describeFailure } from '../remote-command.js';
 import type { Runtime } from '../runtime.js';
 import { FILE_FUNCTIONS, overrideText } from './files.js';
 import { inspectProject, observe } from './observe.js';

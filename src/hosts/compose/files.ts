@@ -1,7 +1,7 @@
 import { isOverride, isOverrideListedByPlaybook, OVERRIDE } from '../../fleet/collection-override.js';
 import type { Host } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../state/observation.js';
-import { quote } from '../remote-command.js';
+import { quote } from '../../text/quoting.js';
 import { remoteScript } from '../remote-script.js';
 import { type EnvEdit, editsForJoinUrl, isCollectionEnv, variableIn } from './env.js';
 import { isMounted, type Project, ROLE_FILES, ROLE_MOUNT } from './project.js';

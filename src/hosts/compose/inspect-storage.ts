@@ -1,7 +1,8 @@
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../../state/node-storage.js';
 import { type Known, known, unknown } from '../../state/observation.js';
-import { describeFailure, quote } from '../remote-command.js';
+import { quote } from '../../text/quoting.js';
+import { describeFailure } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { Peer } from '../runtime.js';
 import { composeCommand } from './advice.js';

@@ -1,8 +1,8 @@
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type LeftoverKeys, NO_LEFTOVER_KEYS } from '../../state/leftover-keys.js';
 import { type Known, known, type ReachedHost, unknown, valueOr } from '../../state/observation.js';
+import { quote } from '../../text/quoting.js';
 import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys } from '../leftover-keys.js';
-import { quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { Peer } from '../runtime.js';
 import { datastoreLocation, inspectProject, instanceOf, isUp } from './observe.js';

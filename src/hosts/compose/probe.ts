@@ -2,11 +2,11 @@ import { asset } from '../../assets.js';
 import type { Role } from '../../fleet/fleet.js';
 import { type Known, known, SPLIT_FLAGS, unknown } from '../../state/observation.js';
 import { ROLE_KEYS } from '../../state/taint.js';
+import { quote } from '../../text/quoting.js';
 import { bundlesIn, firstExpiryIn } from '../certificates.js';
 import { nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
 import { firstLine } from '../output.js';
 import { DATASTORE_PATHS, NODE_PASSWORD } from '../paths.js';
-import { quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import { type Container, DATA, ROLE_MOUNT } from './project.js';
 

@@ -1,10 +1,10 @@
 import { OVERRIDE } from '../../fleet/collection-override.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { EngineFault } from '../../state/observation.js';
+import { quote } from '../../text/quoting.js';
 import { type Format1, INSPECT_FORMAT_1, readFormat1 } from '../format-migration/compose.js';
 import { firstLine } from '../output.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
-import { quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { Result } from '../ssh/connection.js';
 import { ENGINE_FUNCTIONS, parseEngine } from './engine.js';

@@ -3,6 +3,7 @@ import type { DatastoreAction } from '../../operations/step.js';
 import { failed, type StepResult } from '../../operations/step-result.js';
 import { type Known, known, unknown } from '../../state/observation.js';
 import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
+import { quote } from '../../text/quoting.js';
 import {
   copyArguments,
   DATASTORE_SCRIPT,
@@ -13,7 +14,6 @@ import {
   parseInspection,
   RESET_JOB,
 } from '../recovery/datastore.js';
-import { quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { Peer } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';

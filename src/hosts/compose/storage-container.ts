@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { dockerCommand, type Host } from '../../fleet/fleet.js';
 import { shellWords } from '../../operations/remedy.js';
 import { RETIRED_STORAGE } from '../../state/node-storage.js';
-import { quote } from '../remote-command.js';
+import { quote } from '../../text/quoting.js';
 import { remoteScript } from '../remote-script.js';
 import { DIRECTORY_FUNCTIONS } from '../set-aside.js';
 import type { StoragePlaces } from './mounts.js';

@@ -1,7 +1,7 @@
 // Upgrades a Compose host from stored format 1. See docs/upgrading.md.
 
 import { asset } from '../../assets.js';
-import { quote } from '../remote-command.js';
+import { quote } from '../../text/quoting.js';
 import { remoteScript } from '../remote-script.js';
 import { isReleased } from './released.js';
 

@@ -3,8 +3,9 @@ import type { DatastoreAction } from '../../operations/step.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type Known, known, unknown } from '../../state/observation.js';
 import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
+import { quote } from '../../text/quoting.js';
 import { relevantLines } from '../logs.js';
-import { describeFailure, quote } from '../remote-command.js';
+import { describeFailure } from '../remote-command.js';
 import type { Connection, Result } from '../ssh/connection.js';
 import { isDamagedDatabase, type MetaSample } from './bbolt.js';
 

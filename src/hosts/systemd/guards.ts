@@ -1,5 +1,5 @@
 import { asset } from '../../assets.js';
-import { quoteWords } from '../../quote-words.js';
+import { quoteWords } from '../../text/quoting.js';
 import { isReleased } from '../format-migration/released.js';
 import { needsUpgrade, upgrade } from '../format-migration/systemd.js';
 import { RECOVERY_FILES } from '../recovery/files.js';

@@ -1,7 +1,7 @@
 import type { LeftoverKeys } from '../../state/leftover-keys.js';
 import { type Known, unknown } from '../../state/observation.js';
+import { quote } from '../../text/quoting.js';
 import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys } from '../leftover-keys.js';
-import { quote } from '../remote-command.js';
 import type { Peer } from '../runtime.js';
 import { HostError, run } from './commands.js';
 import { valueOfFlag } from './derive-config.js';

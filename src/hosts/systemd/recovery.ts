@@ -2,6 +2,7 @@ import { asset } from '../../assets.js';
 import type { DatastoreAction } from '../../operations/step.js';
 import type { Known } from '../../state/observation.js';
 import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
+import { quote } from '../../text/quoting.js';
 import {
   copyArguments,
   DATASTORE_SCRIPT,
@@ -12,7 +13,6 @@ import {
   parseInspection,
   RESET_JOB,
 } from '../recovery/datastore.js';
-import { quote } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import { HostError } from './commands.js';
 import { valueOfFlag } from './derive-config.js';

@@ -1,7 +1,7 @@
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
-import { quoteWords } from '../../quote-words.js';
 import type { ReachedHost } from '../../state/observation.js';
+import { quoteWords } from '../../text/quoting.js';
 import { realSleep, waitFor } from '../../wait.js';
 import { firstLine } from '../output.js';
 import { releaseVirtualAddressScript, stopPodsScript } from '../pod-processes.js';

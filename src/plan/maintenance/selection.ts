@@ -6,10 +6,10 @@ import { isDeferred } from '../../state/absence.js';
 import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { namesOf } from '../../state/host-names.js';
 import { maintenanceOf } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { memoize } from '../../state/memoize.js';
+import { namesOf } from '../../text/lists.js';
 import { runsVersion } from '../turn/checks.js';
 
 // Which hosts a restart or an upgrade covers, and in which order.

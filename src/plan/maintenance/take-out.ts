@@ -1,9 +1,9 @@
 import { checkHosts } from '../../diagnosis/views/end-state.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { quoteWords } from '../../quote-words.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { maintenanceOf } from '../../state/maintenance.js';
+import { quoteWords } from '../../text/quoting.js';
 import { agentRepairReason } from '../agent-repairs.js';
 import { batch, type NextSteps, stop } from '../host-plan.js';
 import { planFiles, planHost } from '../host-steps.js';

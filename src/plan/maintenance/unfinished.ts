@@ -1,4 +1,3 @@
-import { sentence } from '../../diagnosis/finding.js';
 import type { MaintenanceRecord } from '../../operations/maintenance-record.js';
 import type { Note, Refusal } from '../../operations/refusal.js';
 import {
@@ -12,9 +11,10 @@ import {
 import { flagOf } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { namesOf } from '../../state/host-names.js';
 import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
 import { abbreviate } from '../../state/workloads.js';
+import { namesOf } from '../../text/lists.js';
+import { sentence } from '../../text/sentences.js';
 
 // What every command says about a restart or an upgrade that has not finished.
 

@@ -3,12 +3,11 @@ import { readLog, stopServer, stopService } from '../../diagnosis/advice/host-co
 import { unlessLeftOver } from '../../diagnosis/advice/leftover-identity.js';
 import { startServers } from '../../diagnosis/advice/outage.js';
 import { detectInCluster } from '../../diagnosis/conditions.js';
-import { reportOf, sentence } from '../../diagnosis/finding.js';
+import { reportOf } from '../../diagnosis/finding.js';
 import { adviseRenamed } from '../../diagnosis/host/name-conflict.js';
 import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
 import type { RecoveryMarker } from '../../operations/host-files.js';
-import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { reworded } from '../../operations/refusal.js';
+import { type Refusal, type RefusalCode, reworded } from '../../operations/refusal.js';
 import {
   advise,
   type FleetRoleCommand,
@@ -21,7 +20,6 @@ import {
 import { bareOption, optionNoun, optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf, namesOf } from '../../state/host-names.js';
 import { quorumOf } from '../../state/members.js';
 import { isNotRunning } from '../../state/not-running.js';
 import { unknown, valueOr } from '../../state/observation.js';
@@ -36,6 +34,8 @@ import {
   membershipOf,
   votersToStart,
 } from '../../state/voters.js';
+import { listOf, namesOf } from '../../text/lists.js';
+import { sentence } from '../../text/sentences.js';
 import { accessBlocker, datastoreUnknownBlocker, identityBlocker } from '../rules/host-blockers.js';
 import { abandonment, describeSuperseded } from './superseded.js';
 

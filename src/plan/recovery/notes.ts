@@ -2,12 +2,12 @@ import type { Note } from '../../operations/refusal.js';
 import { APPLY, remedyOf } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf } from '../../state/host-names.js';
 import { valueOr } from '../../state/observation.js';
 import { formatTime } from '../../state/recovery-history.js';
 import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery-request.js';
 import { isCrashingInRecovery } from '../../state/server-faults.js';
 import { isObserved, mayBeServer, runningMajority } from '../../state/voters.js';
+import { listOf } from '../../text/lists.js';
 import { checkAccess, checkReset, unlistedMembers } from './checks.js';
 import { describeSuperseded, isWritable } from './superseded.js';
 

@@ -1,12 +1,11 @@
 import { removeRecoveryFiles } from '../../diagnosis/advice/host-commands.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
-import { listNames } from '../../problem.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf, namesOf } from '../../state/host-names.js';
 import { formatTime } from '../../state/recovery-history.js';
 import { isObserved } from '../../state/voters.js';
+import { listNames, listOf, namesOf } from '../../text/lists.js';
 
 /**
  * Some hosts have the file of a recovery that no server confirms. If the recovery was real, the servers hold the old

@@ -1,9 +1,10 @@
-import { finding, reportOf, sentence } from '../../diagnosis/finding.js';
+import { finding, reportOf } from '../../diagnosis/finding.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { type Advice, advise, git } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
-import { listOf, namesOf } from '../../state/host-names.js';
 import type { CommitPlace } from '../../state/state.js';
+import { listOf, namesOf } from '../../text/lists.js';
+import { sentence } from '../../text/sentences.js';
 
 /**
  * A run applies the commit of its event, however long it was queued and however often it is repeated. Meanwhile, the

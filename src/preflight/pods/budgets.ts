@@ -1,7 +1,7 @@
 import { bareOption, optionValue } from '../../options.js';
-import { listNames } from '../../problem.js';
 import { budgetsOf } from '../../state/scheduling.js';
 import { abbreviate, type DisruptionBudget, isReplica, isTerminating, keyOf, type Pod } from '../../state/workloads.js';
+import { listNames } from '../../text/lists.js';
 import { type Finding, fail, isSibling, type Subject, unread, warn } from './subject.js';
 
 export function checkBudgets(subject: Subject): readonly Finding[] {

@@ -1,4 +1,5 @@
-import { listNames, type Warning } from '../../../problem.js';
+import type { Warning } from '../../../problem.js';
+import { listNames } from '../../../text/lists.js';
 import { TLS_SANS } from '../../collection-settings.js';
 import { assignment, type CheckedHost, lineOf, rejectHosts, rejection, textOf } from './rejection.js';
 
